@@ -420,3 +420,21 @@ fn a_new_port_in_a_label_reaches_the_old_tasks_and_not_their_check() {
         !label.says("PLAN", 0, &["The labels send requests to port 3017"]).contains("The health check of")
     );
 }
+
+#[test]
+fn a_constraint_that_no_node_meets_moves_no_data() {
+    let service = format!("{DATABASE}, deploy: {{placement: {{constraints: [node.hostname==wVERSION]}}}}");
+    let change = Change::of("no-node", "x-swarm-sim: {managers: [m], workers: [w16]}", &service);
+    assert!(!change.says("PLAN", 1, &["never ends"]).contains("away from its data"));
+}
+
+#[test]
+fn advice_is_tried_in_the_run_that_shows_the_loss() {
+    let change = Change::of(
+        "rare",
+        "",
+        &format!("{WEB}, deploy: {{placement: {{constraints: [node.role==manager]}}}}"),
+    );
+    change.write("new.yml", &change.read("old.yml").replace("app:", "front:"));
+    assert!(!change.says("PLAN --prune", 1, &["front does not answer"]).contains("start-first"));
+}

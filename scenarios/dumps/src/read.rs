@@ -151,7 +151,9 @@ impl Reading<'_> {
             }
         }
         let original = fields.get("Spec").cloned().unwrap_or_default();
+        let updated = fields.get("UpdatedAt").and_then(Value::as_str).and_then(time);
         let service = DumpedService::from(self.typed::<Service>(Value::Object(fields))?);
+        self.engine.updated.extend(updated.map(|time| (service.id.clone(), time)));
         let name = &service.spec.name;
         if original["TaskTemplate"].get("ContainerSpec").is_none() {
             let remark = format!("the service {name} was left out: it runs a plugin, not containers");

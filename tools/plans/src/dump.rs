@@ -62,6 +62,13 @@ pub fn conceal_with_engine(dump: Dump, engine: &LocalEngine, digests: &Digests) 
         }
         object
     });
+    let services = dump.services.iter().map(|service| {
+        let mut object = json!(service);
+        if let Some(time) = engine.updated.get(&service.id) {
+            object["UpdatedAt"] = humantime::format_rfc3339(*time).to_string().into();
+        }
+        object
+    });
     let objects = std::iter::once(info)
         .chain(dump.nodes.iter().map(|node| json!(node)))
         .chain(networks)
@@ -70,7 +77,7 @@ pub fn conceal_with_engine(dump: Dump, engine: &LocalEngine, digests: &Digests) 
             true => json!({ "Config": spec.name }),
             false => json!({ "Spec": spec }),
         }))
-        .chain(dump.services.iter().map(|service| json!(service)))
+        .chain(services)
         .chain(dump.tasks.iter().map(|task| json!(task)));
     format!("[\n{}\n]\n", objects.map(|object: Value| object.to_string()).collect::<Vec<_>>().join(",\n"))
 }

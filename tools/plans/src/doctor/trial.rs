@@ -1,7 +1,7 @@
 //! Tries the candidates of a row on the copy of the cluster.
 use std::collections::BTreeSet;
 
-use reports::plural;
+use reports::{WritableMount, plural};
 use scenarios::Cluster;
 use scenarios::advice::internal::is_harm;
 use scenarios::cluster::secs;
@@ -17,7 +17,7 @@ use super::copy::{self, allowed_hosts};
 use super::draft::{Candidate, Draft};
 use super::{Diagnosis, Repair};
 use crate::inputs::users::Route;
-use crate::specs::{restart_delay, stop_grace_period};
+use crate::specs::{restart_delay, starts_first, stop_grace_period};
 use crate::trial::exits::{WAIT_MAX, time_to_fail_check};
 use crate::trial::settle::{Look, STABLE_PERIOD, settle};
 use crate::trial::{is_well, through_nodes, working};
@@ -60,6 +60,9 @@ pub(super) fn finish(
                 break;
             }
             result = run_in_all_orders(case, &services, &candidate);
+        }
+        if result.is_ok() {
+            result = replace_dropped(case, &services, &mut candidate).map_or(result, Ok);
         }
         row.repairs.extend(result.ok().map(|tried| candidate.into_repair(tried)));
     }
@@ -105,6 +108,40 @@ fn run_in_all_orders(
     Ok(tried)
 }
 
+/// Adds an update for each service whose waiting task the scheduler may have dropped. Returns what the candidate then achieves.
+fn replace_dropped(case: &Case<'_>, services: &[String], candidate: &mut Candidate) -> Option<String> {
+    let is_left = |own: &&ServiceHistory<'_>| {
+        services.iter().any(|name| name == own.name())
+            && case.may_be_dropped(own)
+            && !candidate.updates(own.name())
+    };
+    let left: Vec<_> = case.services.iter().filter(is_left).collect();
+    let (count, names) =
+        (candidate.commands.len(), list(&left.iter().map(|own| own.name()).collect::<Vec<_>>()));
+    left.first()?;
+    // A task that was not dropped runs by then, and the next one must not meet it.
+    let could_meet = |name: &str| {
+        case.spec(name).is_some_and(|spec| starts_first(spec) && WritableMount::of(spec).is_some())
+    };
+    let order: &[&str] = &["--force", "--update-order", "stop-first"];
+    candidate.commands.extend(
+        left.iter().map(|own| case.update(own, if could_meet(own.name()) { order } else { &order[..1] })),
+    );
+    let tried = run_in_all_orders(case, services, candidate).ok();
+    if tried.is_some() {
+        candidate.repair.text += &format!(
+            " Then update {names}: the scheduler may have dropped a task that has waited since before the last deployment."
+        );
+    } else {
+        candidate.commands.truncate(count);
+        let clause = format!("the scheduler has not dropped a task of {names} since the last deployment");
+        let other = candidate.repair.assumption.take();
+        candidate.repair.assumption =
+            Some(other.map_or(clause.clone(), |other| format!("{other}, and {clause}")));
+    }
+    tried
+}
+
 /// True if a replica has a task that gets no node.
 fn waits(service: &ServiceHistory<'_>) -> bool {
     service.replicas.iter().any(|own| {
@@ -120,13 +157,7 @@ fn add_pin(case: &Case<'_>, name: &str, candidate: &mut Candidate) -> bool {
         return false;
     };
     // A pin must not contradict the constraints that it has.
-    if case.allows(name, node) != Some(true)
-        || candidate
-            .pins
-            .iter()
-            .chain(&candidate.commands)
-            .any(|words| words.last().is_some_and(|last| last == name))
-    {
+    if case.allows(name, node) != Some(true) || candidate.updates(name) {
         return false;
     }
     candidate.pins.push(case.update(service, &["--detach"]));
@@ -137,6 +168,10 @@ fn add_pin(case: &Case<'_>, name: &str, candidate: &mut Candidate) -> bool {
 }
 
 impl Candidate {
+    fn updates(&self, service: &str) -> bool {
+        self.pins.iter().chain(&self.commands).any(|words| words.last().is_some_and(|last| last == service))
+    }
+
     fn into_repair(self, tried: String) -> Repair {
         let shown = |word: &String| {
             if self.stand_in.as_ref() == Some(word) { "NODE".to_owned() } else { word.clone() }

@@ -137,7 +137,8 @@ fn at_proxy(stack: &str, service: &ServicePlan, route: &Route, way: &WayOutcome)
         if let Cause::Proxy(problem) = *cause
             && problem != ProxyProblem::NoRoute
         {
-            reasons.push(format!("Meanwhile, {}.", proxy_sentence(problem, &proxy, Some(&service.name), "")));
+            let sentence = proxy_sentence(problem, &proxy, Some(&service.name), "");
+            reasons.push(format!("Meanwhile, {sentence}{}", if sentence.ends_with('?') { "" } else { "." }));
         }
     }
     reasons

@@ -37,7 +37,9 @@ fn refusal(runs: &Runs<'_>) -> Option<ReportedFinding> {
             let section = format!("{}s", attempt.kind);
             finding = finding.at_keys(&[&section, key(&runs.prepared.deploy.stack, &attempt.name)]);
         }
-        finding.reasons.push(done_by_then(done));
+        finding
+            .reasons
+            .push(done_by_then(done, errors.iter().find_map(|error| Some(error.attempt.as_ref()?.kind))));
     }
     if let Some(edit) = first.edit() {
         let (kind, stack) = (edit.kind, &runs.prepared.deploy.stack);
@@ -127,7 +129,7 @@ fn rename(name: &mut String, names: &BTreeMap<String, String>) {
 }
 
 /// What docker has done before it gives up, in the order of its first step of each kind.
-fn done_by_then(done: &[ObjectChange]) -> String {
+fn done_by_then(done: &[ObjectChange], refused: Option<details::ObjectKind>) -> String {
     let mut parts = Vec::new();
     for (index, step) in done.iter().enumerate() {
         let is_same = |other: &&ObjectChange| (other.action, other.kind) == (step.action, step.kind);
@@ -145,18 +147,17 @@ fn done_by_then(done: &[ObjectChange]) -> String {
             counted(done.iter().filter(is_same).count() as u64, &step.kind.to_string())
         ));
     }
-    match parts.is_empty() {
-        true => "Nothing has changed by then.".to_owned(),
-        false
-            if done.iter().any(|step| {
-                step.kind == details::ObjectKind::Service && step.action != details::Action::Remove
-            }) =>
-        {
-            format!(
-                "By then it may have {}, since it takes the services in a random order. The rest stays as it is.",
-                full_list(&parts)
-            )
-        }
-        false => format!("By then it has {}. The rest stays as it is.", full_list(&parts)),
+    let is_by_chance = |step: &&ObjectChange| {
+        (step.kind == details::ObjectKind::Service || Some(step.kind) == refused)
+            && step.action != details::Action::Remove
+    };
+    match done.iter().rfind(is_by_chance) {
+        _ if parts.is_empty() => "Nothing has changed by then.".to_owned(),
+        Some(step) => format!(
+            "By then it may have {}, since it takes the {}s in a random order. The rest stays as it is.",
+            full_list(&parts),
+            step.kind
+        ),
+        None => format!("By then it has {}. The rest stays as it is.", full_list(&parts)),
     }
 }

@@ -32,6 +32,7 @@ struct Loss {
 }
 
 const KEEP_OR_COPY: &str = "Keep the old mount, or stop the service and copy the data first.";
+const SAME_MOUNT: &str = "The mount is the same, but with the new image or settings the program looks elsewhere. Move or convert the data first.";
 
 pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let Some(before) = service.before else { return in_place_of_another(service) };
@@ -112,6 +113,7 @@ fn compare(service: &Deployed<'_>, old: &Kept<'_>, new: Option<&Kept<'_>>, path:
     let (name, had) = (service.name, &old.place);
     let target = new.map_or(path, |new| &new.mount.target).to_owned();
     let loss = |text, remedy| Some(Loss { text, remedy, is_certain: old.is_declared, target });
+    let remedy = if service.container().mounts.contains(old.mount) { SAME_MOUNT } else { KEEP_OR_COPY };
     let Some(new) = new else {
         if let Some(heir) = heir(service, old.mount) {
             let text = format!("{name} no longer sees the data in {had}, which {heir} gets instead.");
@@ -122,10 +124,7 @@ fn compare(service: &Deployed<'_>, old: &Kept<'_>, new: Option<&Kept<'_>>, path:
             "{name} no longer sees the data in {had}; what it writes to {} ends with each task.",
             plain(path)
         );
-        let has_new_path = service.container().mounts.contains(old.mount);
-        let moved =
-            "Its data has another path now. Mount a volume there, and move or convert the data first.";
-        return loss(text, if has_new_path { moved } else { KEEP_OR_COPY });
+        return loss(text, remedy);
     };
     // New options of a volume are a finding of their own.
     let has_new_options =
@@ -142,7 +141,7 @@ fn compare(service: &Deployed<'_>, old: &Kept<'_>, new: Option<&Kept<'_>>, path:
         true => format!("{} is new and empty", plain(&new.place.name)),
         false => format!("it gets {} instead", new.place),
     };
-    loss(format!("{name} no longer sees the data in {had}; {instead}."), KEEP_OR_COPY)
+    loss(format!("{name} no longer sees the data in {had}; {instead}."), remedy)
 }
 
 /// The service that mounts a volume in place of this one.

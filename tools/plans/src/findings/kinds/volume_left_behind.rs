@@ -92,7 +92,8 @@ fn excluded(service: &Deployed<'_>, kept: &Kept<'_>, origin: &Origin<'_>) -> Opt
         return None;
     }
     let is_certain = match origin.nodes.as_ref().zip(service.allowed_nodes()) {
-        Some((data, allowed)) if data.is_subset(&allowed) => return None,
+        // Without any node, the task waits.
+        Some((data, allowed)) if data.is_subset(&allowed) || allowed.is_empty() => return None,
         Some((_, allowed)) => origin.is_seen_running() || origin.is_apart_from(&allowed),
         // The nodes are made up, so only a constraint that contradicts an old one is certain to move the task.
         None => added.iter().any(|new| {

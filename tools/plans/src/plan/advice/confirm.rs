@@ -4,7 +4,7 @@ use sim_core::model::command::StackDeploy;
 
 use super::files::{Edited, Files, Patch, Unwritten};
 use super::remedy::{Remedy, with_remedies};
-use super::search::{Found, Impact, impact, is_unmeasured, loss, seeds, unresolved_if};
+use super::search::{Found, Impact, impact, is_unmeasured, loss, seeds, tries, unresolved_if};
 use crate::findings::data::is_overlap;
 use crate::findings::{Advice, Evidence, Level, ReportedFinding, Topic};
 use crate::inputs::Prepared;
@@ -56,9 +56,9 @@ pub(super) fn together(
         let remedies = || tried.iter().map(|(remedy, _)| *remedy);
         let is_for_bad_release = matches!(tried.first()?.1, Goal::SurvivesBadRelease);
         let seeds = match remedies().any(|remedy| remedy.is_behind_proxy) {
-            _ if is_for_bad_release => 1..=1,
-            true => 1..=(planned.outcomes.len() / 2).clamp(2, RUNS_BEHIND_PROXY_MAX) as u64,
-            false => seeds(planned),
+            _ if is_for_bad_release => [1].into(),
+            true => seeds(planned, (planned.outcomes.len() / 2).clamp(2, RUNS_BEHIND_PROXY_MAX), remedies()),
+            false => seeds(planned, tries(planned), remedies()),
         };
         let prepared = prepare(planned.prepared, files, edited.as_ref(), remedies());
         let runs = planned.variant(&prepared, seeds);

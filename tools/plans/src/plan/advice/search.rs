@@ -1,7 +1,8 @@
 //! The search for the fewest rules that save the requests of each service. Every run tries a remedy for all services at once.
 //!
 //! Behind a proxy, no rule helps alone. So the search starts with all that apply.
-use std::ops::RangeInclusive;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use scenarios::advice::internal::{Experiment, Subject, search};
@@ -10,7 +11,7 @@ use sim_core::kernel::SimDuration;
 
 use super::remedy::{Drafter, Remedy, sets, sets_label, with_remedies};
 use crate::inputs::Prepared;
-use crate::trial::{End, Runs};
+use crate::trial::{End, Runs, ServiceOutcome};
 
 /// The most runs with each remedy.
 const RUNS_MAX: usize = 3;
@@ -56,9 +57,25 @@ pub(super) fn loss(runs: &Runs<'_>, service: &str) -> Impact {
     Impact { kind: Harm::Passing, ..impact(runs, service) }
 }
 
-/// The seeds with which a remedy is tried.
-pub(super) fn seeds(runs: &Runs<'_>) -> RangeInclusive<u64> {
-    1..=(runs.outcomes.len() / RUNS_PER_TRY).clamp(1, RUNS_MAX) as u64
+/// The number of runs with a remedy, besides those for the worst cases.
+pub(super) fn tries(runs: &Runs<'_>) -> usize {
+    (runs.outcomes.len() / RUNS_PER_TRY).clamp(1, RUNS_MAX)
+}
+
+/// The seeds with which remedies are tried: the first ones, and that of the worst run of each service. Without it, a rare loss
+/// would seem to be cured by anything.
+pub(super) fn seeds<'a>(
+    runs: &Runs<'_>,
+    first: usize,
+    remedies: impl IntoIterator<Item = &'a Remedy>,
+) -> BTreeSet<u64> {
+    let worst = |remedy: &Remedy| {
+        let harm = |run: &&ServiceOutcome| {
+            (run.end != End::Converged, run.outage(), run.failed_requests(), Reverse(run.seed))
+        };
+        runs.of(&remedy.service).max_by_key(harm).map(|run| run.seed)
+    };
+    (1..=first as u64).chain(remedies.into_iter().filter_map(worst)).collect()
 }
 
 /// The remedy that the search has found for a service.
@@ -109,7 +126,7 @@ impl Experiment for Deployments<'_> {
     const SHARES_TRIALS: bool = true;
 
     fn work(&self) -> u64 {
-        self.drafter.runs.outcomes[0].work * seeds(self.drafter.runs).end()
+        self.drafter.runs.outcomes[0].work * tries(self.drafter.runs) as u64
     }
 
     fn remedy(&self, subject: usize, rules: &[&'static Rule]) -> Option<Remedy> {
@@ -129,7 +146,7 @@ impl Experiment for Deployments<'_> {
         let planned = self.drafter.runs;
         self.prepared.deploy =
             with_remedies(&planned.prepared.deploy, remedies.iter().chain(others.iter().copied()));
-        let runs = planned.variant(&self.prepared, seeds(planned));
+        let runs = planned.variant(&self.prepared, seeds(planned, tries(planned), remedies));
         let own = |remedy: &Remedy| {
             unresolved_if(is_unmeasured(&runs, &remedy.service), impact(&runs, &remedy.service))
         };
