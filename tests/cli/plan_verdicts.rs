@@ -438,3 +438,13 @@ fn advice_is_tried_in_the_run_that_shows_the_loss() {
     change.write("new.yml", &change.read("old.yml").replace("app:", "front:"));
     assert!(!change.says("PLAN --prune", 1, &["front does not answer"]).contains("start-first"));
 }
+
+#[test]
+fn a_backup_with_the_old_image_does_not_hide_the_port_of_a_database() {
+    let others = "  web: {image: web, environment: {DB_HOST: app}}\n  backup: {image: 'postgres:16', command: sleep 1d}\nvolumes:";
+    let change = Change::of("backup", ONE_NODE, DATABASE);
+    let old = change.read("old.yml").replace("\nvolumes:", &format!("\n{others}"));
+    change.write("old.yml", &old);
+    change.write("new.yml", &old.replacen("postgres:16", "postgres:16.4", 1));
+    change.says("PLAN", 0, &["No new problem"]);
+}

@@ -6,6 +6,7 @@ mod case;
 mod commands;
 mod copy;
 mod diagnoses;
+mod doubts;
 mod draft;
 mod group;
 mod trial;
@@ -60,6 +61,8 @@ pub struct Diagnosis {
     pub(crate) topic: Topic,
     /// Those of its services that are only presumed to suffer from it. No trial can show that they recover.
     pub(crate) callers: Vec<String>,
+    /// True if tasks that wait now had failed before. The copy does not repeat that.
+    pub(crate) hides_failure: bool,
 }
 
 /// What a diagnosis is about, the most urgent first.

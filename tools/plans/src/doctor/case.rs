@@ -168,24 +168,6 @@ impl<'a> Case<'a> {
             .collect()
     }
 
-    /// True if a task waits since before the last change of its service. The scheduler drops such a task when it next finds no
-    /// node for it, and nothing shows whether it has.
-    pub(super) fn may_be_dropped(&self, service: &ServiceHistory<'_>) -> bool {
-        let changed = match &service.service.update_status {
-            Some(status) => time(&status.started_at),
-            None => service
-                .service
-                .previous_spec
-                .as_ref()
-                .and(self.engine.updated.get(&service.service.id).copied()),
-        };
-        let is_older =
-            |own: &TaskRecord<'_>| time(&own.task.created_at).is_some_and(|created| Some(created) < changed);
-        service
-            .tasks()
-            .any(|own| own.is_live() && own.state == TaskState::Pending && own.is_current && is_older(own))
-    }
-
     /// True if a service is meant to keep running, as far as its spec shows.
     pub(super) fn is_server(&self, service: &ServiceHistory<'_>) -> bool {
         let Some(spec) = self.spec(service.name()).filter(|_| !service.is_job()) else { return false };

@@ -73,6 +73,7 @@ impl Kind {
             nodes: Vec::new(),
             topic: self.topic,
             callers: Vec::new(),
+            hides_failure: false,
         };
         Draft { row, advice: fill(self.advice, values, str::to_owned), candidates: Vec::new() }
     }
@@ -117,6 +118,11 @@ impl Candidate {
     pub(super) fn assuming(mut self, clause: impl Into<String>) -> Self {
         self.repair.assumption = Some(clause.into());
         self
+    }
+
+    pub(super) fn also_assume(&mut self, clause: &str) {
+        let others = self.repair.assumption.take().map(|own| own + ", and ");
+        self.repair.assumption = Some(others.unwrap_or_default() + clause);
     }
 
     pub(super) fn changing(self, change: impl Fn(&mut Setup) + Send + Sync + 'static) -> Self {

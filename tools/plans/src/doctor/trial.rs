@@ -5,7 +5,7 @@ use reports::{WritableMount, plural};
 use scenarios::Cluster;
 use scenarios::advice::internal::is_harm;
 use scenarios::cluster::secs;
-use scenarios::dump::internal::{Condition, ServiceHistory, node_names, with_node_reference};
+use scenarios::dump::internal::{ServiceHistory, node_names, with_node_reference};
 use scenarios::shell::quote_for_terminal;
 
 use sim_core::kernel::SimDuration;
@@ -14,6 +14,7 @@ use sim_core::model::{DataCertainty, NodeState, Setup, Storage, TaskState, Updat
 
 use super::case::Case;
 use super::copy::{self, allowed_hosts};
+use super::doubts::{self, may_be_dropped, waits};
 use super::draft::{Candidate, Draft};
 use super::{Diagnosis, Repair};
 use crate::inputs::users::Route;
@@ -49,6 +50,7 @@ pub(super) fn finish(
     let (tries, mut dangers) = (tries && case.copy.is_some() && !candidates.is_empty(), Vec::new());
     let services: Vec<String> =
         row.services.iter().filter(|name| !row.callers.contains(name)).cloned().collect();
+    let doubts = doubts::of(case, &services, &mut row);
     for mut candidate in candidates.into_iter().filter(|_| tries) {
         if row.repairs.len() == REPAIRS_MAX {
             break;
@@ -64,6 +66,7 @@ pub(super) fn finish(
         if result.is_ok() {
             result = replace_dropped(case, &services, &mut candidate).map_or(result, Ok);
         }
+        doubts.iter().for_each(|clause| candidate.also_assume(clause));
         row.repairs.extend(result.ok().map(|tried| candidate.into_repair(tried)));
     }
     if row.repairs.is_empty() {
@@ -112,7 +115,7 @@ fn run_in_all_orders(
 fn replace_dropped(case: &Case<'_>, services: &[String], candidate: &mut Candidate) -> Option<String> {
     let is_left = |own: &&ServiceHistory<'_>| {
         services.iter().any(|name| name == own.name())
-            && case.may_be_dropped(own)
+            && may_be_dropped(case, own)
             && !candidate.updates(own.name())
     };
     let left: Vec<_> = case.services.iter().filter(is_left).collect();
@@ -134,20 +137,11 @@ fn replace_dropped(case: &Case<'_>, services: &[String], candidate: &mut Candida
         );
     } else {
         candidate.commands.truncate(count);
-        let clause = format!("the scheduler has not dropped a task of {names} since the last deployment");
-        let other = candidate.repair.assumption.take();
-        candidate.repair.assumption =
-            Some(other.map_or(clause.clone(), |other| format!("{other}, and {clause}")));
+        candidate.also_assume(&format!(
+            "the scheduler has not dropped a task of {names} since the last deployment"
+        ));
     }
     tried
-}
-
-/// True if a replica has a task that gets no node.
-fn waits(service: &ServiceHistory<'_>) -> bool {
-    service.replicas.iter().any(|own| {
-        matches!(own.condition, Condition::Unschedulable | Condition::Stuck)
-            && own.witness().state == TaskState::Pending
-    })
 }
 
 /// Lets a candidate begin by keeping a waiting service with its data. False if that is not possible, or not new.

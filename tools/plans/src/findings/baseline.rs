@@ -79,7 +79,9 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
         }
 
         if is_open(finding) && finding.is_passing {
-            let comparison = with_old_settings(finding, &baseline);
+            // The baseline has no update of a service that suffers from the change of another one.
+            let comparison = with_old_settings(finding, &baseline)
+                .filter(|_| service_of(finding, evidence).is_some_and(is_touched));
             finding.reasons.extend(comparison);
             let is_own = |old: &&ReportedFinding| old.service == finding.service;
             let had_overlap =
@@ -290,6 +292,9 @@ fn changes_rollout(service: &ServicePlan, runs: &Runs<'_>) -> bool {
 
 /// A sentence that compares a transient harm with the baseline.
 fn with_old_settings(finding: &ReportedFinding, baseline: &Runs<'_>) -> Option<String> {
+    if seen(finding, baseline).iter().any(|run| run.end != End::Converged) {
+        return None;
+    }
     let worst = seen(finding, baseline).into_iter().max_by_key(|run| (downtime(run), harm(run)))?;
     let result = match (&worst.requests, downtime(worst)) {
         (_, outage) if !outage.is_zero() => format!("takes it down for {}", span(outage)),

@@ -118,7 +118,7 @@ pub(super) fn judge(diagnoses: Vec<Diagnosis>, findings: &[ReportedFinding], run
             && diagnosis.topic != Topic::Data
             && !(runs_again && findings.iter().any(loses_data)))
         .then_some(runs_again);
-        let is_assumed = diagnosis.topic == Topic::FailingTasks
+        let is_assumed = (diagnosis.topic == Topic::FailingTasks || diagnosis.hides_failure)
             && is_repaired == Some(true)
             && !seen.iter().all(|run| goes_back(run));
         let is_own = diagnosis.services.iter().any(|name| runs.of(name).next().is_some());

@@ -6,7 +6,7 @@ use scenarios::cluster::{NodeState, Requests, TaskState, secs};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{EntryCheck, Origin, RequestUrl};
-use sim_core::model::{HostId, PublishMode, TrafficId, TransportProtocol};
+use sim_core::model::{HostId, PublishMode, ServiceSpec, TrafficId, TransportProtocol};
 
 use super::{Trial, through_nodes};
 use crate::calls::Call;
@@ -165,7 +165,7 @@ impl Senders {
                         nodes,
                     )
                 }
-                Way::Call(call) => (Some(from_caller(call, cluster)), CALL_LOAD, Vec::new()),
+                Way::Call(call) => (Some(from_caller(call, cluster, trial)), CALL_LOAD, Vec::new()),
             };
             let Some(requests) = requests else { continue };
             let rate =
@@ -262,15 +262,17 @@ fn from_outside(
     }))
 }
 
-/// A call without a port goes to the first one that the program listens on.
-fn from_caller(call: &Call, cluster: &Cluster) -> Requests {
-    let usual = || {
-        let service = cluster.store()?.service_by_name(&call.service)?;
-        let image = &service.spec.task.container.image;
+/// A call without a port goes to the first one that the program is known to listen on, with its old image or its new one.
+fn from_caller(call: &Call, cluster: &Cluster, trial: &Trial<'_>) -> Requests {
+    let old = cluster.store().and_then(|store| store.service_by_name(&call.service)).map(|own| &*own.spec);
+    let new =
+        trial.deploy.services.iter().map(|own| &own.spec).find(|own| own.annotations.name == call.service);
+    let first_port = |spec: &ServiceSpec| {
         let ports =
-            cluster.simulation().view().setup().images.profile(image, HostId(0)).server.ports.as_ref()?;
+            trial.setup.images.profile(&spec.task.container.image, HostId(0)).server.ports.as_ref()?;
         ports.iter().find(|(protocol, _)| *protocol == TransportProtocol::Tcp).map(|(_, port)| *port)
     };
+    let usual = || old.into_iter().chain(new).find_map(first_port);
     let requests =
         Requests::to(&call.service).from(&call.caller).port(call.port.or_else(usual).unwrap_or(80));
     requests.with(|traffic| {

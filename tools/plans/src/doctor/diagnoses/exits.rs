@@ -117,6 +117,7 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
         }
         if check.is_some_and(|check| check.always_fails()) {
             draft.set_cause("The command of the check fails whatever the program does.");
+            "Correct the health check.".clone_into(&mut draft.advice);
             draft.candidates.push(
                 group.updates("Turn the check off until you have corrected it.", &["--no-healthcheck"]),
             );
@@ -147,10 +148,14 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
         Some(255) => "Besides programs, a restart of the engine or the host gives the code 255.".to_owned(),
         Some(137) => {
             let Some(limit) = spec.and_then(memory_limit) else { return };
+            let previous = group.service().service.previous_spec.as_ref();
+            let earlier = previous
+                .and_then(|own| own.task_template.resources.limits.as_ref())
+                .map_or(0, |own| own.memory_bytes);
             draft.candidates.push(group.assumed(
                 "Raise the limit.",
                 "that is enough, and the program has no leak",
-                &["--limit-memory", &memory(limit.saturating_mul(2))],
+                &["--limit-memory", &memory(limit.saturating_mul(2).max(earlier))],
             ));
             format!(
                 "The kernel kills them at their memory limit of {}, or when the node has no memory left.",

@@ -1,4 +1,5 @@
 //! Routes that a proxy drops or cannot follow, and other ways to a service that its settings close.
+use scenarios::known_images;
 use sim_core::internal::traefik::{ENABLE, PORT, Section, TraefikLabels};
 use sim_core::proxy::Reviewer;
 
@@ -26,7 +27,14 @@ pub(super) const KIND: Kind = Kind {
 pub(super) fn find(case: &Case<'_>) -> Vec<Draft> {
     let Some(copy) = &case.copy else { return Vec::new() };
     let services: Vec<_> = existing(&copy.setup).collect();
-    let findings = reach::of_services("", &services, true, &copy.setup, &Unknown::default());
+    // The copy lacks the ports of known images.
+    let mut setup = copy.setup.clone();
+    known_images::describe(
+        &mut setup,
+        &services.iter().map(|own| own.spec.clone()).collect::<Vec<_>>(),
+        &|_| false,
+    );
+    let findings = reach::of_services("", &services, true, &setup, &Unknown::default());
     let is_present = |own: &ReportedFinding| {
         own.level == Level::Problem
             || own.level == Level::Warning

@@ -1,4 +1,6 @@
 //! Replicas that run without their earlier data, or write to the same files.
+use std::path::Path;
+
 use scenarios::dump::DumpedNode;
 use scenarios::dump::internal::{ReplicaHistory, Secret, ServiceHistory, TaskRecord, is_away};
 use scenarios::shell::quote_for_terminal;
@@ -45,6 +47,9 @@ pub(super) const WRITERS: Kind = Kind {
     causes: &[("Both have {volume}, and the program does not notice a second one in another container.", "")],
     advice: "Stop its clients and export the data, then leave one task. Check the data against a backup: either task may have overwritten what the other has committed.",
 };
+
+/// The folders of a container whose files a program does not need again.
+const EXPENDABLE: [&str; 3] = ["/var/log", "/var/cache", "/tmp"];
 
 pub(super) fn find(case: &Case<'_>) -> Vec<Draft> {
     let Some(copy) = &case.copy else { return Vec::new() };
@@ -100,14 +105,19 @@ fn two_writers(case: &Case<'_>, cluster: &Cluster) -> Vec<Draft> {
 fn not_kept(case: &Case<'_>, service: &ServiceHistory<'_>, cluster: &Cluster) -> Option<Draft> {
     let (name, [replica]) = (service.name(), &service.replicas[..]) else { return None };
     let (now, before) = (replica.working().filter(|own| own.age < DAY)?, replica.writers().nth(1)?);
-    case.second_writer(name).filter(|own| {
-        *own != SecondWriter::Shares
-            && known_images::of_reference(image(now)).is_some_and(|known| !known.is_cache())
+    let container = &case.spec(name)?.task.container;
+    let behaviour = case.copy.as_ref()?.setup.extensions().data_of(&container.image)?;
+    let has_new_folder = behaviour.per_hostname && container.hostname.is_empty();
+    known_images::of_reference(image(now)).filter(|known| {
+        has_new_folder
+            || !known.is_cache() && behaviour.second_writer.is_some_and(|own| own != SecondWriter::Shares)
     })?;
     let data = cluster.volumes().replicas_of(name).find(|own| own.certainty == DataCertainty::Declared)?;
     let [new, old] = [now, before].map(|own| &own.task.spec.container_spec.mounts);
     let cause = if matches!(data.copy.storage, Storage::AnonymousVolume | Storage::Container) {
         "No named volume is mounted at its data path, so each new task starts empty.".to_owned()
+    } else if has_new_folder {
+        "Its data folder is named after the host name of the container, which is new for each task. Set `hostname`.".to_owned()
     } else {
         // A new version that needs its data migrated is given a new volume on purpose.
         let mount = new.iter().find(|own| *own.source == *data.copy.source && image(now) == image(before))?;
@@ -160,6 +170,9 @@ fn moved<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, replica: &ReplicaHis
     let is_known = setup.extensions().data_of(&case.spec(name)?.task.container.image).is_some();
     // A folder is often shared, or has only logs.
     let is_volume = mount.place(setup).0 == Storage::NamedVolume;
+    if !is_known && EXPENDABLE.iter().any(|folder| Path::new(&mount.target).starts_with(folder)) {
+        return None;
+    }
     let (now, host) = (replica.working().filter(|_| is_known || is_volume)?, |own: &TaskRecord<'_>| {
         case.hostname(&own.task.node_id)
     });

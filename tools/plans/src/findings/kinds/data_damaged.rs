@@ -6,6 +6,7 @@ use sim_core::model::setup::SecondWriter;
 use crate::findings::data::first_harm;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic};
+use crate::specs::replicas;
 
 pub(crate) const KIND: Kind = Kind {
     code: "data-damaged",
@@ -27,8 +28,14 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         .flat_map(|run| &run.data)
         .find(|(note, _)| note.fact.event == DataEvent::LockFileLost);
     let level = if service.is_cache() { Level::Warning } else { KIND.level };
+    let is_heir = service.before.is_none()
+        && deployed::earlier_services(service.prepared).next().is_some()
+        && replicas(service.after) == Some(1);
+    let stop_first =
+        "If it takes the place of another service, scale that one to 0 and let it stop before you deploy.";
     Some(
         finding
+            .because(is_heir.then_some(stop_first))
             .because(exit.map(|(_, sentence)| format!("{sentence}.")))
             .at_level(level)
             .assumed_if(service.is_crowding_assumed()),

@@ -1,7 +1,7 @@
 //! More than a few requests to a service fail.
 use super::outage::{is_meant_to_answer, outage};
 use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, causes, how_often};
-use crate::trial::{Runs, ServiceOutcome, ServicePlan};
+use crate::trial::{End, Runs, ServiceOutcome, ServicePlan};
 use crate::words::span;
 
 pub(crate) const KIND: Kind = Kind {
@@ -26,7 +26,7 @@ fn failed_requests(
     let worst = affected.iter().max_by_key(|run| run.failed_requests())?;
     let requests = worst.requests.as_ref()?;
     let percent = (requests.lost * 100).div_ceil(requests.sent.max(1));
-    let when = match requests.is_lasting {
+    let when = match requests.is_lasting || matches!(worst.end, End::Exits(Some(_), _)) {
         true => format!("from {} on, without end", span(requests.span.0)),
         false => format!("for {}", span(requests.length())),
     };

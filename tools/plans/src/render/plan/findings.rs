@@ -328,6 +328,10 @@ fn result(report: &PlanReport, finding: &ReportedFinding, advice: &Advice, were_
 /// What still fails with a piece of advice. Without requests, only tasks were counted.
 fn remaining_impact(advice: &Advice, were_sent: bool) -> String {
     match (were_sent, advice.silence.is_zero(), advice.lost) {
+        // A few runs cannot show that no poll of the proxy comes at a bad moment.
+        (true, true, 0) if advice.settings.iter().any(Setting::is_label) => {
+            "hardly any request fails".to_owned()
+        }
         (true, true, 0) => "no request fails".to_owned(),
         (false, true, 0) => "a task runs all the time".to_owned(),
         (_, true, lost) => format!("{} {}", counted(lost, "request"), plural(lost, "fails", "fail")),

@@ -22,7 +22,8 @@ pub(super) fn table(report: &PlanReport, detail: Detail) -> Vec<Block> {
         sign: match service.action {
             Action::Create => (Tone::Good, '+'),
             Action::Remove => (Tone::Bad, '-'),
-            Action::Update | Action::None | Action::Orphan => (Tone::Command, '~'),
+            Action::Orphan => (Tone::Faint, '='),
+            Action::Update | Action::None => (Tone::Command, '~'),
         },
         name: service.name.clone(),
         effect: match report.endings.get(&service.name).filter(|_| !report.refuses_edit) {

@@ -3,7 +3,7 @@ use reports::{counted, plural};
 use sim_core::kernel::SimDuration;
 
 use super::summary::{ASSUMED_NODES, ASSUMED_TIMES};
-use crate::findings::{Level, ReportedFinding, Topic, in_short, kinds};
+use crate::findings::{Level, ReportedFinding, Setting, Topic, in_short, kinds};
 use crate::plan::PlanReport;
 use crate::trial::{ServicePlan, WhatIf, what_if};
 use crate::words::{distinct, full_list, grouped, list, span};
@@ -43,12 +43,13 @@ fn remedies(findings: &[&ReportedFinding]) -> Option<String> {
         let mut advised =
             own.iter().flat_map(|finding| finding.advice.first()).flat_map(|advice| &advice.settings);
         // The deployment that adds a label ends tasks before the proxy has read it.
-        let when = if advised.any(|own| own.path.starts_with("deploy.labels")) {
-            " once the label is deployed"
-        } else {
-            ""
-        };
-        format!("with {settings}, no request to {} fails{when}", list(&names(&own)))
+        match advised.any(Setting::is_label) {
+            true => format!(
+                "with {settings}, hardly any request to {} fails once the label is deployed",
+                list(&names(&own))
+            ),
+            false => format!("with {settings}, no request to {} fails", list(&names(&own))),
+        }
     };
     let clauses: Vec<String> = grouped(remedies).into_iter().map(clause).collect();
     (!clauses.is_empty()).then(|| format!("Tried: {}.", clauses.join("; ")))

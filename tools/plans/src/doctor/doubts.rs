@@ -1,0 +1,82 @@
+//! What a trial on the copy takes for granted, although the dump gives reason to doubt it.
+use scenarios::dump::internal::{Condition, ErrorClass, ServiceHistory, TaskRecord, time};
+use sim_core::model::TaskState;
+
+use super::Diagnosis;
+use super::case::Case;
+use super::group::image;
+
+/// Notes the doubts about the services of a row. Returns them as clauses that follow "assuming".
+pub(super) fn of(case: &Case<'_>, services: &[String], row: &mut Diagnosis) -> Vec<String> {
+    let mut clauses = Vec::new();
+    for service in case.services.iter().filter(|own| services.iter().any(|name| name == own.name())) {
+        let name = service.name();
+        if let Some(task) = earlier_failure(service) {
+            row.hides_failure = true;
+            row.notes.push(format!(
+                "Before they had to wait, tasks with {} failed, and they may do so again ({}).",
+                image(task),
+                case.evidence(service, task)
+            ));
+            clauses.push(format!("the earlier failures of {name} are over"));
+        }
+        let is_free = case.allowed.get(name).is_some_and(|hosts| hosts.len() > 1);
+        if let Some(mount) = case
+            .local_mount(service)
+            .filter(|_| is_free && waits(service) && case.data_nodes(service).is_empty())
+        {
+            row.notes.push(format!(
+                "Its history does not show that {name} has run. If it has, look for {} on each node, and first pin it to that one.",
+                mount.source
+            ));
+            clauses.push(format!("{name} has no data on another node"));
+        }
+    }
+    clauses
+}
+
+/// True if a replica has a task that gets no node.
+pub(super) fn waits(service: &ServiceHistory<'_>) -> bool {
+    service.replicas.iter().any(|own| {
+        matches!(own.condition, Condition::Unschedulable | Condition::Stuck)
+            && own.witness().state == TaskState::Pending
+    })
+}
+
+/// The last task of a replica that waits for a node, if it has failed with the present image and none has run with that since.
+fn earlier_failure<'h, 'a>(service: &'h ServiceHistory<'a>) -> Option<&'h TaskRecord<'a>> {
+    let wanted = service.service.spec.task_template.container_spec.image.split('@').next()?;
+    if !waits(service) || service.tasks().any(|own| own.runs() && image(own) == wanted) {
+        return None;
+    }
+    service.replicas.iter().find_map(|replica| {
+        // An update or a drain also stops the task that sits out its restart delay.
+        let has_started = |own: &&TaskRecord<'_>| {
+            let was_stopped = own.state == TaskState::Shutdown || own.class() == Some(ErrorClass::Evicted);
+            own.state.is_terminal() && !(was_stopped && own.took <= own.restart_delay() * 2)
+        };
+        let has_failed = |own: &&TaskRecord<'_>| {
+            matches!(own.state, TaskState::Failed | TaskState::Rejected)
+                && own.class() != Some(ErrorClass::Evicted)
+                && image(own) == wanted
+        };
+        let failures: Vec<_> = replica.tasks.iter().filter(has_started).take_while(has_failed).collect();
+        failures.first().copied().filter(|last| failures.len() > 1 || !last.may_have_run())
+    })
+}
+
+/// True if a task waits since before the last change of its service. The scheduler drops such a task when it next finds no node
+/// for it, and nothing shows whether it has.
+pub(super) fn may_be_dropped(case: &Case<'_>, service: &ServiceHistory<'_>) -> bool {
+    let changed = match &service.service.update_status {
+        Some(status) => time(&status.started_at),
+        None => {
+            service.service.previous_spec.as_ref().and(case.engine.updated.get(&service.service.id).copied())
+        }
+    };
+    let is_older =
+        |own: &TaskRecord<'_>| time(&own.task.created_at).is_some_and(|created| Some(created) < changed);
+    service
+        .tasks()
+        .any(|own| own.is_live() && own.state == TaskState::Pending && own.is_current && is_older(own))
+}
