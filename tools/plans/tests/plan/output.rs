@@ -45,7 +45,7 @@ fn a_first_deployment() {
               + api     1 task        on one of w1, w3
                                       port 8080
               + db      0 tasks
-              ~ other   1 task kept
+              = other   1 task kept
               + web     3 tasks       on w1, w2 and w3
                                       port 80
 
