@@ -183,3 +183,10 @@ fn start_first_does_no_harm_while_no_old_task_runs() {
     let ran = run(Path::new("tests/testdata/doctor/dumps"), &arguments.split(' ').collect::<Vec<_>>());
     assert!(ran.code == 0 && ran.stdout.contains("As before, data is at risk"), "{}", ran.stdout);
 }
+
+#[test]
+fn scaling_back_ends_the_rejections_in_a_full_subnet() {
+    let arguments = ["plan", "-c", "subnet-just-full-back.yml", "--cluster", "subnet-just-full.json"];
+    let ran = run(Path::new("tests/testdata/doctor"), &arguments);
+    assert!(ran.code == 0 && ran.stdout.contains("This deployment repairs it."), "{}", ran.stdout);
+}

@@ -448,3 +448,25 @@ fn a_backup_with_the_old_image_does_not_hide_the_port_of_a_database() {
     change.write("new.yml", &old.replacen("postgres:16", "postgres:16.4", 1));
     change.says("PLAN", 0, &["No new problem"]);
 }
+
+#[test]
+fn a_database_that_loses_the_flag_for_its_data_path_loses_its_data() {
+    let service = "image: 'mariadb:10.11', command: --datadir=/data, environment: {MARIADB_ROOT_PASSWORD: x}, volumes: ['data:/data']";
+    let change = Change::of("datadir", ONE_NODE, service);
+    change.write("new.yml", &change.read("old.yml").replace("command: --datadir=/data, ", ""));
+    change.says("PLAN", 1, &["PROBLEM app loses its data with each task"]);
+}
+
+#[test]
+fn rabbitmq_finds_its_data_by_the_name_of_its_node() {
+    for (settings, code) in [
+        ("hostname: mqVERSION", 1),
+        ("hostname: mq.dVERSION.example", 0),
+        ("environment: {RABBITMQ_NODENAME: rVERSION@localhost}", 1),
+        ("hostname: mqVERSION, environment: {RABBITMQ_NODENAME: r@localhost}", 0),
+    ] {
+        let service = format!("image: 'rabbitmq:3.13', {settings}, volumes: ['data:/var/lib/rabbitmq']");
+        let text = Change::of("rabbitmq", ONE_NODE, &service).says("PLAN", code, &[]);
+        assert_eq!(text.contains("no longer sees the data"), code == 1, "{text}");
+    }
+}

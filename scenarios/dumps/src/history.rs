@@ -305,12 +305,26 @@ impl<'a> ServiceHistory<'a> {
         matches!(self.update, Some(UpdateState::Paused | UpdateState::RollbackPaused))
     }
 
-    /// The ID of the node on which a replica has probably run its previous spec, if the failures of a paused update have pushed that
+    /// True if its last update is paused, or has gone on although its tasks fail.
+    #[must_use]
+    pub fn has_failed_update(&self) -> bool {
+        let goes_on =
+            self.service.spec.update_config.as_ref().is_some_and(|own| own.failure_action == "continue");
+        self.update == Some(UpdateState::Paused)
+            || goes_on
+                && self.update == Some(UpdateState::Completed)
+                && self
+                    .replicas
+                    .iter()
+                    .all(|own| own.keeps_failing() && own.writers().all(|task| !task.is_current))
+    }
+
+    /// The ID of the node on which a replica has probably run its previous spec, if the failures of an update have pushed that
     /// task out of the history. The scheduler moves a failing replica only after several failures.
     #[must_use]
     pub fn node_before_update(&self, replica: &ReplicaHistory<'a>) -> Option<&'a str> {
         let nodes: BTreeSet<&str> = replica.ends.iter().map(|own| &*own.task.node_id).collect();
-        let is_hidden = self.update == Some(UpdateState::Paused)
+        let is_hidden = self.has_failed_update()
             && self.service.previous_spec.is_some()
             && replica.tasks.iter().all(|task| task.is_current);
         nodes.first().copied().filter(|node| {

@@ -6,6 +6,7 @@ mod fit;
 pub(crate) mod labels;
 pub(crate) mod nearby;
 mod neighbours;
+mod own_data;
 mod placeholders;
 mod question;
 mod reader;

@@ -344,8 +344,10 @@ fn danger<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, cluster: &Cluster) 
 }
 
 fn where_data_is<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> String {
+    let name =
+        |id: &&str| case.node(id).map_or_else(|| format!("the removed node {id}"), |_| case.hostname(id));
     let [nodes, earlier] = [case.data_nodes(service), case.earlier_data_nodes(service)]
-        .map(|nodes| nodes.iter().map(|node| case.hostname(node)).collect::<Vec<_>>());
+        .map(|nodes| nodes.iter().map(name).collect::<Vec<_>>());
     if !earlier.is_empty() {
         let (name, earlier, nodes) = (service.name(), list(&earlier), list(&nodes));
         return format!(

@@ -9,6 +9,7 @@ use sim_core::model::setup::DataBehaviour;
 use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::{ContainerSpec, ServiceSpec, Storage};
 
+use super::commands::variable;
 use super::deployed::Deployed;
 use crate::specs::{names_node, replicas, starts_first};
 use crate::trial::quotations;
@@ -123,6 +124,18 @@ pub(super) fn is_same_volume(left: &Mount, right: &Mount) -> bool {
         && left.source == right.source
 }
 
+/// The name of the node, which RabbitMQ gives to its data folder. Empty if that is new for each task.
+fn rabbitmq_node(container: &ContainerSpec) -> String {
+    let is_long =
+        variable(container, "RABBITMQ_USE_LONGNAME") == Some("true") || container.hostname.contains("{{");
+    let host = container.hostname.split('.').next().filter(|_| !is_long).unwrap_or(&container.hostname);
+    match variable(container, "RABBITMQ_NODENAME") {
+        Some(name) if name.contains('@') => name.to_owned(),
+        _ if host.is_empty() => String::new(),
+        name => format!("{}@{host}", name.unwrap_or("rabbit")),
+    }
+}
+
 /// True for a device such as a GPU or a serial port.
 fn is_device(mount: &Mount) -> bool {
     let name = mount.source.strip_prefix("/dev/").filter(|_| mount.kind == MountKind::Bind);
@@ -171,7 +184,10 @@ impl<'a> Deployed<'a> {
 
     /// What the image says about its data.
     pub(super) fn behaviour(&self, spec: &ServiceSpec) -> Option<&'a DataBehaviour> {
-        self.prepared.setup.extensions().data_of(&spec.task.container.image).filter(|_| !spec.mode.is_job())
+        let (prepared, container) = (self.prepared, &spec.task.container);
+        let behaviour =
+            prepared.own_data.get(container).or(prepared.setup.extensions().data_of(&container.image));
+        behaviour.filter(|_| !spec.mode.is_job())
     }
 
     /// True if its image is mostly used for data that may be lost.
@@ -218,7 +234,9 @@ impl<'a> Deployed<'a> {
             let is_inside = |mount: &&Mount| contains(path, &mount.target) && self.seems_to_hold_data(mount);
             let mount = above.or_else(|| container.mounts.iter().find(is_inside))?;
             let mut place = self.place_in(mount, path)?;
-            if behaviour.per_hostname {
+            if self.known_image().is_some_and(|image| image.name() == "rabbitmq") {
+                place = place.below(&rabbitmq_node(container));
+            } else if behaviour.per_hostname {
                 place = place.below(&container.hostname);
             }
             Some(Kept { mount, place, is_declared: true })

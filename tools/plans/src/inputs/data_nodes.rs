@@ -58,6 +58,11 @@ impl DataNodes {
         !self.now.is_empty() && self.earlier.is_empty()
     }
 
+    /// True if the history has a task that may have worked.
+    pub(crate) fn has_writers(&self) -> bool {
+        !self.written.is_empty()
+    }
+
     /// The nodes that may have the copy which counts. None if the history shows no task that has run.
     pub(crate) fn in_use(&self) -> Option<&BTreeSet<String>> {
         [&self.now, &self.written, &self.earlier].into_iter().find(|nodes| !nodes.is_empty())

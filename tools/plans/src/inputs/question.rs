@@ -20,6 +20,7 @@ use crate::error::PlanError;
 use crate::inputs::assumed::{self, NodeSize, is_same, provide_prerequisites};
 use crate::inputs::data_nodes::{self, DataNodes};
 use crate::inputs::nearby::NearbyFiles;
+use crate::inputs::own_data::OwnData;
 use crate::inputs::stated::{ClusterFlags, StatedCluster};
 use crate::inputs::users::Users;
 use crate::inputs::{self, Gaps, Inputs, Neighbour, Sides};
@@ -123,6 +124,7 @@ pub(crate) struct Prepared {
     pub(crate) described_images: BTreeSet<String>,
     /// The references that are described by known images.
     pub(crate) known_images: Vec<String>,
+    pub(crate) own_data: OwnData,
     /// Those of them that neither users nor other programs connect to.
     pub(crate) uncalled_images: Vec<String>,
     /// Further constraints for the first placement of the old tasks, by service.
@@ -324,6 +326,7 @@ impl Question<'_> {
             was_stack: was_stack.map(Arc::new),
             unknown_files,
             described_images,
+            own_data: OwnData::of(&setup, &specs, &known_images),
             known_images,
             uncalled_images,
             pins,

@@ -3,7 +3,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use scenarios::dump::Dump;
-use sim_core::internal::{FailureScope, TaskFlag};
+use scenarios::dump::internal::ErrorClass;
+use sim_core::internal::{FailureEnd, FailureScope, TaskFailure, TaskFlag};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::{ServiceSpec, TaskState};
 
@@ -39,6 +40,7 @@ pub(super) fn assume_callers_recover(prepared: &mut Prepared, diagnoses: &[Diagn
     if prepared.setup.extensions().initial_state.failures.is_empty() {
         return;
     }
+    free_addresses(prepared);
     let before = reach(existing(&prepared.setup));
     let after = reach(existing(&prepared.setup).chain(&prepared.deploy.services));
     let mut callers: Vec<&String> = after.difference(&before).map(|(caller, _)| caller).collect();
@@ -69,6 +71,23 @@ pub(super) fn assume_callers_recover(prepared: &mut Prepared, diagnoses: &[Diagn
     let failures = &mut Arc::make_mut(&mut prepared.setup).extensions_mut().initial_state.failures;
     for (_, own) in failures.iter_mut().filter(|(name, _)| callers.contains(name)) {
         own.retain(|failure| failure.depends_on != FailureScope::Container);
+    }
+}
+
+/// Ends the rejections for lack of addresses if the deployment scales a service down. The runs allocate addresses themselves.
+fn free_addresses(prepared: &mut Prepared) {
+    let has_fewer = |old: &ServiceCreate| {
+        let new = prepared
+            .deploy
+            .services
+            .iter()
+            .find(|own| own.spec.annotations.name == old.spec.annotations.name);
+        new.is_some_and(|new| replicas(&new.spec) < replicas(&old.spec))
+    };
+    let lacks_address = |failure: &TaskFailure| matches!(&failure.end, FailureEnd::Rejected(error) if ErrorClass::of(error) == Some(ErrorClass::NoAddress));
+    if existing(&prepared.setup).any(has_fewer) {
+        let failures = &mut Arc::make_mut(&mut prepared.setup).extensions_mut().initial_state.failures;
+        failures.values_mut().for_each(|own| own.retain(|failure| !lacks_address(failure)));
     }
 }
 

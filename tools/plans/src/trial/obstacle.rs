@@ -72,7 +72,7 @@ fn has_room(task: &Task, cluster: &Cluster) -> bool {
         .is_some_and(|all| all.nodes.iter().any(|node| node.verdicts.iter().all(|verdict| verdict.passes)))
 }
 
-/// Why the scheduler rejects each node for a task. Lack of resources comes first, then the largest groups.
+/// Why the scheduler rejects each node for a task. Lack of resources comes first and constraints last, and else the largest groups.
 fn rejected_nodes(task: &Task, cluster: &Cluster) -> Vec<NodeReason> {
     let mut reasons: Vec<NodeReason> = Vec::new();
     let Some(explanation) = cluster.simulation().view().explain_now(task.id, cluster.now()) else {
@@ -91,7 +91,9 @@ fn rejected_nodes(task: &Task, cluster: &Cluster) -> Vec<NodeReason> {
             None => reasons.push(NodeReason { names: vec![name], filter, detail }),
         }
     }
-    reasons.sort_by_key(|reason| (reason.filter != "resources", std::cmp::Reverse(reason.names.len())));
+    reasons.sort_by_key(|reason| {
+        (reason.filter != "resources", reason.filter == "constraints", std::cmp::Reverse(reason.names.len()))
+    });
     reasons
 }
 

@@ -15,6 +15,7 @@ use crate::doctor::case::{Case, DAY, wanted};
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Draft, Kind};
 use crate::doctor::group::{Group, Member, image, registry};
+use crate::findings::Level;
 use crate::words::list;
 
 /// A command that ends with code 0 and comes back less often is taken to do periodic work.
@@ -240,6 +241,18 @@ fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster
         );
     }
     let (services, first) = (group.services(), group.service());
+    // A scale-down leaves the failed tasks of a slot in the table.
+    if replica.condition == Condition::Ended
+        && case.pasted.is_some()
+        && wanted(first).is_none()
+        && first.tasks().any(TaskRecord::runs)
+    {
+        draft.row.level = Level::Warning;
+        draft.row.notes.push(
+            "If the service was scaled down since, that is only history: `docker service ls` shows it."
+                .to_owned(),
+        );
+    }
     if replica.keeps_failing()
         && !task.may_have_run()
         && let Some(node) =

@@ -32,8 +32,9 @@ fn old_image<'a>(service: &ServiceHistory<'a>) -> Option<&'a str> {
 pub(super) fn unreadable_version<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<&'a str> {
     let old = old_image(service)?.split('@').next()?;
     // An update that was complete long ago may have worked on migrated data.
-    let is_shown =
-        service.is_paused() || service.replicas.iter().any(|replica| replica.writers().next().is_some());
+    let is_shown = service.is_paused()
+        || service.has_failed_update()
+        || service.replicas.iter().any(|replica| replica.writers().next().is_some());
     (is_shown && refuses_data_of(case, service, old)?).then_some(old)
 }
 
@@ -80,7 +81,7 @@ fn obstacle<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<String>
 pub(super) fn offer<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, draft: &mut Draft) -> Option<()> {
     let (name, setup, status) =
         (service.name(), &case.copy.as_ref()?.setup, service.service.update_status.as_ref()?);
-    let is_unfinished = matches!(service.update?, UpdateState::Paused | UpdateState::Updating);
+    let is_unfinished = service.update? == UpdateState::Updating || service.has_failed_update();
     let is_recent =
         service.update == Some(UpdateState::Completed) && case.age(&status.completed_at) < Some(DAY / 24);
     let (create, old) = (case.create(name).filter(|_| is_unfinished || is_recent)?, old_image(service));

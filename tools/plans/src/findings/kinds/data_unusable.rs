@@ -34,6 +34,18 @@ pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
                 .about("version")
                 .at_level(Level::Warning)
         }
+        Some(((old, new), place)) if has_never_worked(service) => {
+            let text = format!("{name} cannot read its data if {} has ever worked on that.", shown(old));
+            let why = format!(
+                "The dump shows no such task. {} exits on files that it has written to {place}.",
+                shown(new)
+            );
+            service
+                .finding(&KIND, text, &[&why])
+                .at_keys(&["image"])
+                .about("version")
+                .at_level(Level::Warning)
+        }
         Some(((old, new), place)) => {
             let text = format!("{name} cannot read the data of its earlier version.");
             let why =
@@ -53,6 +65,12 @@ pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         finding.text.push_str(" The update is rolled back.");
     }
     Some(finding)
+}
+
+/// True if a dump has no task that has worked with the old image, which may then have refused the data of the one that comes back.
+fn has_never_worked(service: &Deployed<'_>) -> bool {
+    let history = service.prepared.data_nodes.get(&service.after.annotations.name);
+    history.is_some_and(|own| !own.has_writers()) && service.prepared.was.is_none() && service.is_downgraded()
 }
 
 /// The place whose data the new version gets and cannot read. A run only shows that if the task stays on its node.
