@@ -470,3 +470,34 @@ fn rabbitmq_finds_its_data_by_the_name_of_its_node() {
         assert_eq!(text.contains("no longer sees the data"), code == 1, "{text}");
     }
 }
+
+#[test]
+fn a_port_that_moves_to_another_service_may_be_refused() {
+    let change = Change::of("handover", ONE_NODE, WEB);
+    let with_other =
+        |text: String, other: &str| text.replace("\nvolumes:", &format!("\n  other: {{{other}}}\nvolumes:"));
+    let old = change.read("old.yml");
+    change.write("old.yml", &with_other(old.clone(), "image: other"));
+    change.write("new.yml", &with_other(old.replace("80:80", "81:80"), "image: other, ports: ['80:80']"));
+    let text = change.says("PLAN", 1, &["Docker may refuse", "whether app has given up port 80"]);
+    assert!(!text.contains("cannot be deployed") && !text.contains("without end"), "{text}");
+    change.says("PLAN --format json", 1, &["\"runs_by_outcome\": { \"refused\""]);
+}
+
+#[test]
+fn the_task_after_a_paused_update_is_waited_for() {
+    let service = "image: 'mysql:8.0.VERSION', environment: {MYSQL_ROOT_PASSWORD: x}, volumes: ['data:/var/lib/mysql'], deploy: {update_config: {order: start-first}}";
+    Change::of("next-lasts", ONE_NODE, service).says(
+        "PLAN",
+        1,
+        &["1 of 1 task replaced", "The update pauses"],
+    );
+}
+
+#[test]
+fn a_flag_moves_the_data_off_its_volume() {
+    let change = Change::of("dbpath", ONE_NODE, "image: 'mongo:7', volumes: ['data:/data/db']");
+    change
+        .write("new.yml", &change.read("old.yml").replace("image:", "command: --dbpath /srv/mongo, image:"));
+    change.says("PLAN", 1, &["PROBLEM app no longer sees the data", "/srv/mongo"]);
+}

@@ -93,7 +93,8 @@ impl Field {
 }
 
 /// The printable settings that are lists whose order means nothing, and what stands between their items.
-const LISTS: [&str; 5] = ["ports", "networks", "configs", "secrets", "deploy.placement.constraints"];
+const LISTS: [&str; 6] =
+    ["ports", "networks", "aliases", "configs", "secrets", "deploy.placement.constraints"];
 const SEPARATOR: &str = ", ";
 
 /// The text for a missing value.
@@ -293,6 +294,9 @@ impl Settings {
             self.set(key, value);
         }
         self.list("networks", task.networks.iter().map(|attachment| network(attachment.network)));
+        let aliases: BTreeSet<&String> =
+            task.networks.iter().flat_map(|attachment| &attachment.aliases).collect();
+        self.list("aliases", aliases.into_iter().cloned());
         self.resources(task);
         self.restart(restart_policy(task));
         if let Some(placement) = &task.placement {

@@ -18,9 +18,10 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::cluster::secs;
+use sim_core::internal::LOOP_LENGTH_MIN;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::StackDeploy;
-use sim_core::model::{Fact, HostId, ServiceSpec, Setup};
+use sim_core::model::{Fact, HostId, Service, ServiceSpec, Setup};
 use sim_core::record::Recording;
 
 pub(crate) use self::fork::{Base, in_parallel, start_cluster, through_nodes};
@@ -43,7 +44,7 @@ pub(crate) use self::traffic::Asked;
 use self::traffic::Senders;
 pub use self::what_if::WhatIf;
 use crate::inputs::{Prepared, assumed};
-use crate::specs::{starts_first, stop_grace_period};
+use crate::specs::{restart_delay, starts_first, stop_grace_period};
 use crate::words::belongs;
 
 /// How long a deployment may make no progress before it counts as stuck, besides the time that its tasks need.
@@ -100,13 +101,19 @@ impl Trial<'_> {
             cluster.run_for(secs(2));
             cluster.crash(node);
         }
-        let converged = self.converge(&mut cluster, &self.deploy);
+        let converged = self
+            .converge(&mut cluster, &self.deploy)
+            .map(|time| self.await_restarts(&mut cluster).unwrap_or(time));
         traffic::finish(&streams, &mut cluster, converged.unwrap_or(start), poll);
         let recording = quotations::concealed(cluster.recording(), self);
         let mut outcome =
             Deployed { trial: self, cluster: &cluster, recording: &recording, start, converged }
                 .outcome(before);
         requests::add_to(&mut outcome.services, &streams, &recording, start);
+        outcome
+            .services
+            .values_mut()
+            .for_each(|own| own.is_unreached = refusal.is_some() && own.before == own.after);
         outcome.refusal = refusal;
         if self.keeps_story {
             outcome.story = story(recording, first_fact, start);
@@ -121,6 +128,29 @@ impl Trial<'_> {
 
     fn deploy(&self, cluster: &mut Cluster, deploy: &StackDeploy) -> Result<(), Refusal> {
         deploy_stack(cluster, assumed::as_simulated(&self.setup, deploy))
+    }
+
+    /// Lets time pass if a paused update has left a replica without a task, and the next one will last. Returns the time then.
+    fn await_restarts(&self, cluster: &mut Cluster) -> Option<SimTime> {
+        let store = cluster.store().filter(|_| !self.is_bad_release)?;
+        let recovery = |service: &Arc<Service>| {
+            let delay = restart_delay(&service.spec);
+            if !Progress::of(service, store, cluster).is_short_in_pause() || delay > STALL_TIMEOUT {
+                return None;
+            }
+            let (round, mut later) = (delay + self.slowest_task_time(&self.deploy), cluster.fork());
+            later.run_for(round.times(LOOP_LENGTH_MIN as u64));
+            let store = later.store()?;
+            let is_whole = !Progress::of(store.service(service.id)?, store, &later).is_short_in_pause();
+            let mut further =
+                store.tasks_of_service(service.id).filter(|task| task.meta.created_at > cluster.now());
+            (is_whole && further.next().is_none()).then_some(round)
+        };
+        let own =
+            store.services().filter(|service| belongs(&service.spec.annotations.labels, &self.deploy.stack));
+        let time = own.filter_map(recovery).max()?;
+        cluster.run_for(time + self.time_to_listen());
+        Some(cluster.now())
     }
 
     /// Lets time pass until all services of the stack have their tasks, or the deployment stalls. Returns the time

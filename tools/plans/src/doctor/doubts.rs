@@ -19,6 +19,10 @@ pub(super) fn of(case: &Case<'_>, services: &[String], row: &mut Diagnosis) -> V
                 case.evidence(service, task)
             ));
             clauses.push(format!("the earlier failures of {name} are over"));
+        } else if let Some(image) = untried_image(case, service) {
+            // The client finds no digest for an image that the registry lacks.
+            row.hides_failure |= !service.service.spec.task_template.container_spec.image.contains('@');
+            clauses.push(format!("{image} works"));
         }
         let is_free = case.allowed.get(name).is_some_and(|hosts| hosts.len() > 1);
         if let Some(mount) = case
@@ -41,6 +45,18 @@ pub(super) fn waits(service: &ServiceHistory<'_>) -> bool {
         matches!(own.condition, Condition::Unschedulable | Condition::Stuck)
             && own.witness().state == TaskState::Pending
     })
+}
+
+/// The image of a service that waits for a node, if no task of the cluster has run with it.
+fn untried_image<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<&'a str> {
+    let wanted = service.service.spec.task_template.container_spec.image.split('@').next()?;
+    let has_run = || {
+        case.services
+            .iter()
+            .flat_map(ServiceHistory::tasks)
+            .any(|own| own.may_have_run() && image(own) == wanted)
+    };
+    (waits(service) && !has_run()).then_some(wanted)
 }
 
 /// The last task of a replica that waits for a node, if it has failed with the present image and none has run with that since.

@@ -66,7 +66,8 @@ pub(super) fn finish(
         if result.is_ok() {
             result = replace_dropped(case, &services, &mut candidate).map_or(result, Ok);
         }
-        doubts.iter().for_each(|clause| candidate.also_assume(clause));
+        let goes_back = candidate.commands.iter().any(|words| words[1] == "rollback");
+        doubts.iter().filter(|_| !goes_back).for_each(|clause| candidate.also_assume(clause));
         row.repairs.extend(result.ok().map(|tried| candidate.into_repair(tried)));
     }
     if row.repairs.is_empty() {

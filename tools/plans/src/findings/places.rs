@@ -11,12 +11,15 @@ use sim_core::model::{ContainerSpec, ServiceSpec, Storage};
 
 use super::commands::variable;
 use super::deployed::Deployed;
+use crate::dump::has_digest;
 use crate::specs::{names_node, replicas, starts_first};
 use crate::trial::quotations;
 use crate::words::plain;
 
 /// The endings of single files that hold data, and not settings.
 const DATA_FILES: [&str; 4] = [".db", ".sqlite", ".sqlite3", "/acme.json"];
+/// Those of MySQL and MariaDB, MongoDB, and Redis.
+const DATA_FLAGS: [&str; 3] = ["--datadir", "--dbpath", "--dir"];
 /// How the paths in `/dev` begin that can hold data: shared memory and disks.
 const STORAGE_DEVICES: [&str; 8] = ["shm", "disk", "mapper", "md", "nvme", "sd", "vd", "xvd"];
 
@@ -122,6 +125,13 @@ pub(super) fn is_external(mount: &Mount) -> bool {
 pub(super) fn is_same_volume(left: &Mount, right: &Mount) -> bool {
     [left, right].iter().all(|mount| mount.kind == MountKind::Volume && !mount.source.is_empty())
         && left.source == right.source
+}
+
+/// The absolute path that the command of a database gives as its data folder.
+fn data_flag(container: &ContainerSpec) -> Option<&str> {
+    let mut words = container.args.iter().flat_map(|word| word.splitn(2, '='));
+    words.find(|word| DATA_FLAGS.contains(word))?;
+    words.next().filter(|path| path.starts_with('/'))
 }
 
 /// The name of the node, which RabbitMQ gives to its data folder. Empty if that is new for each task.
@@ -241,7 +251,13 @@ impl<'a> Deployed<'a> {
             }
             Some(Kept { mount, place, is_declared: true })
         };
-        behaviour.paths_of(container).into_iter().map(|path| DataPath { kept: kept(&path), path }).collect()
+        let mut paths = behaviour.paths_of(container);
+        match (paths.first_mut(), data_flag(container).filter(|_| self.known_image().is_some())) {
+            (Some(_), Some(path)) if has_digest(path) => paths.clear(),
+            (Some(first), Some(path)) => path.clone_into(first),
+            _ => {}
+        }
+        paths.into_iter().map(|path| DataPath { kept: kept(&path), path }).collect()
     }
 
     /// The writable mounts whose files the next task is likely to need, those with declared data first.

@@ -170,6 +170,9 @@ impl Broken {
             );
         }
         let effect = match (self.is_repaired, topic) {
+            (Some(true), _) if self.is_assumed && self.diagnosis.hides_failure => {
+                "This deployment repairs it if the tasks work once they have a node. That was assumed, not checked."
+            }
             (Some(true), _) if self.is_assumed => {
                 "This deployment repairs it only if its change removes the cause. That was assumed, not checked."
             }

@@ -57,6 +57,8 @@ pub(crate) struct ServiceOutcome {
     /// Its spec before the last change that preceded the deployment.
     pub(crate) previous: Option<Arc<ServiceSpec>>,
     pub(crate) seed: u64,
+    /// True if docker has given up before it has changed the service. Requests to a port that it was to get then fail.
+    pub(crate) is_unreached: bool,
     /// True for a job that has run before, and runs again.
     pub(crate) runs_again: bool,
     /// The spec that the deployment has given it, also if that is rolled back. None if it was removed.

@@ -67,6 +67,11 @@ impl Progress {
         progress
     }
 
+    /// True if its update is paused, and a replica has no running task.
+    pub(super) fn is_short_in_pause(&self) -> bool {
+        self.is_paused && self.ready < self.desired
+    }
+
     pub(super) fn has_converged(&self) -> bool {
         self.is_paused || !self.is_busy && self.ready >= self.desired
     }

@@ -138,8 +138,18 @@ impl Runs<'_> {
     /// In how many runs a service has each end, by the name of that.
     pub(crate) fn ends(&self, service: &ServicePlan) -> BTreeMap<&'static str, usize> {
         let mut counts = BTreeMap::new();
-        self.of(&super::full_name(self, &service.name))
-            .for_each(|run| *counts.entry(run.end.name()).or_default() += 1);
+        let name = super::full_name(self, &service.name);
+        for outcome in &self.outcomes {
+            let Some(run) = outcome.services.get(&name) else { continue };
+            let is_refused = outcome.refusal.is_some() && run.end == End::Converged;
+            *counts
+                .entry(if is_refused {
+                    Ending::Refused { may_be_reached: true }.name()
+                } else {
+                    run.end.name()
+                })
+                .or_default() += 1;
+        }
         counts
     }
 

@@ -16,6 +16,7 @@ use crate::doctor::commands::words;
 use crate::doctor::draft::{Candidate, Draft, Kind};
 use crate::doctor::group::image;
 use crate::findings::Level;
+use crate::specs::starts_first;
 use crate::words::{distinct, grouped, list};
 
 pub(super) const KIND: Kind = Kind {
@@ -60,6 +61,7 @@ pub(super) fn find(case: &Case<'_>) -> Vec<Draft> {
             .find_map(|replica| moved(case, own, replica))
             .or_else(|| pushed_away(case, own))
             .or_else(|| not_kept(case, own, &cluster))
+            .or_else(|| has_overlapped(case, own))
     });
     two_writers(case, &cluster).into_iter().chain(lost).collect()
 }
@@ -99,6 +101,38 @@ fn two_writers(case: &Case<'_>, cluster: &Cluster) -> Vec<Draft> {
         drafts.push(draft);
     }
     drafts
+}
+
+/// A database whose update of the last day has started a task on the node and the volume of one that still ran.
+fn has_overlapped<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<Draft> {
+    let (name, [replica], mount) = (service.name(), &service.replicas[..], case.local_mount(service)?) else {
+        return None;
+    };
+    let began = case.age(&service.service.update_status.as_ref()?.started_at).filter(|age| *age < DAY)?;
+    let position = replica.tasks.iter().position(|own| !own.is_current)?;
+    let (old, new) = (&replica.tasks[position], &replica.tasks[position.checked_sub(1)?]);
+    let has_met = case.second_writer(name) == Some(SecondWriter::Damages)
+        && starts_first(case.spec(name)?)
+        && old.state == TaskState::Shutdown
+        && old.age <= began
+        && old.took > old.restart_delay() * 2
+        && new.may_have_run()
+        && (!new.runs() || new.age > old.age)
+        && old.task.node_id == new.task.node_id
+        && old.task.spec.container_spec.mounts.iter().any(|own| own.source == mount.source);
+    let mut draft = has_met.then(|| WRITERS.draft(&Vec::new()))?;
+    draft.row.text = format!(
+        "The last update of {name} has started a task beside the old one, which may have damaged its data."
+    );
+    draft.set_cause(format!(
+        "Its update order is start-first, and both had {} open.",
+        Secret::new(&*mount.source).address()
+    ));
+    "Check the data against a backup, and update the service with `--update-order stop-first`."
+        .clone_into(&mut draft.advice);
+    (draft.row.level, draft.row.services) = (Level::Warning, vec![name.to_owned()]);
+    draft.row.evidence = [new, old].map(|task| case.evidence(service, task)).into();
+    Some(draft)
 }
 
 /// A database whose task was replaced during the last day, and has got other storage.

@@ -29,7 +29,8 @@ pub(super) fn outage(
     if !is_meant_to_answer(service, seen) || seen.iter().any(is_unmeasured) {
         return None;
     }
-    let affected: Vec<&ServiceOutcome> = seen.iter().copied().filter(|run| !run.outage().is_zero()).collect();
+    let affected: Vec<&ServiceOutcome> =
+        seen.iter().copied().filter(|run| !run.outage().is_zero() && !run.is_unreached).collect();
     let worst = affected.iter().max_by_key(|run| run.outage())?;
     let shortest = affected.iter().map(|run| run.outage()).min()?;
     let name = &service.name;

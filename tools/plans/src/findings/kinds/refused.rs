@@ -4,11 +4,13 @@ use std::sync::Arc;
 
 use reports::counted;
 use sim_core::model::details::{self, ObjectChange};
-use sim_core::model::{FileSpec, ServiceSpec};
+use sim_core::model::{FileSpec, PublishMode, ServiceSpec};
 
 use crate::fields::{RENEWED, differences};
+use crate::findings::deployed::earlier_services;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};
 use crate::inputs::Prepared;
+use crate::inputs::users::published_ports;
 use crate::trial::{Action, Refusal, Runs, ServicePlan, full_name};
 use crate::words::{full_list, key, list, plain};
 
@@ -20,16 +22,23 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| refusal(evidence.runs).into_iter().collect(),
 };
 
+/// The subject of a refusal that depends on the order and the pace of the client.
+pub(crate) const BY_CHANCE: &str = "order";
+
 fn refusal(runs: &Runs<'_>) -> Option<ReportedFinding> {
     let refusals: Vec<&Refusal> =
         runs.outcomes.iter().filter_map(|outcome| outcome.refusal.as_ref()).collect();
     // Docker takes the services in a random order. The run in which it gets furthest leaves the most behind.
     let steps = |refusal: &Refusal| if let Refusal::Errors { done, .. } = refusal { done.len() } else { 0 };
     let first = refusals.iter().min_by_key(|refusal| std::cmp::Reverse(steps(refusal)))?;
-    let often = how_often(refusals.len(), runs.outcomes.len());
-    let text =
-        format!("Docker refuses the deployment{often}: {}.", plain(first.to_string().trim_end_matches('.')));
-    let mut finding = KIND.finding(None, text);
+    let (often, error) =
+        (how_often(refusals.len(), runs.outcomes.len()), plain(first.to_string().trim_end_matches('.')));
+    let mut finding = match handed_over(runs.prepared, first) {
+        Some((port, owner)) => KIND.finding(None, format!("Docker may refuse the deployment: {error}.")).about(BY_CHANCE).because([
+            format!("That depends on whether {owner} has given up port {port} by then. Deploy its change first, or deploy twice."),
+        ]),
+        None => KIND.finding(None, format!("Docker refuses the deployment{often}: {error}.")),
+    };
     let Prepared { gaps, unknown, .. } = runs.prepared;
     finding.is_new = !refusals.iter().any(|own| gaps.old_refusal == Some(unknown.show(&own.to_string())));
     if let Refusal::Errors { errors, done } = first {
@@ -54,6 +63,27 @@ fn refusal(runs: &Runs<'_>) -> Option<ReportedFinding> {
     }
     finding.reasons.extend(first.remedy().map(|remedy| format!("To avoid it, {remedy}.")));
     Some(finding)
+}
+
+/// A port that the refused service takes from another one of the files, and the name of that.
+fn handed_over(prepared: &Prepared, refusal: &Refusal) -> Option<(u16, String)> {
+    let Refusal::Errors { errors, .. } = refusal else { return None };
+    let name = &errors.iter().find_map(|error| error.attempt.as_ref())?.name;
+    let ports = |name: &String| {
+        let create = prepared.deploy.services.iter().find(|own| own.spec.annotations.name == *name)?;
+        Some(Vec::from_iter(published_ports(&create.spec).iter().map(|port| port.published)))
+    };
+    let wanted = ports(name)?;
+    earlier_services(prepared).map(|own| &own.spec).filter(|old| old.annotations.name != *name).find_map(
+        |old| {
+            let kept = ports(&old.annotations.name)?;
+            let in_mesh = published_ports(old).into_iter().filter(|port| port.mode == PublishMode::Ingress);
+            let port = in_mesh
+                .map(|port| port.published)
+                .find(|port| wanted.contains(port) && !kept.contains(port))?;
+            Some((port, plain(key(&prepared.deploy.stack, &old.annotations.name))))
+        },
+    )
 }
 
 /// The names of the configs and secrets that exist with another content.

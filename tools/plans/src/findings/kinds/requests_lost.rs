@@ -20,8 +20,9 @@ fn failed_requests(
     if !is_meant_to_answer(service, seen) || outage(runs, service, seen).is_some() {
         return None;
     }
-    let is_affected =
-        |run: &&ServiceOutcome| run.requests.as_ref().is_some_and(|requests| !requests.is_small());
+    let is_affected = |run: &&ServiceOutcome| {
+        !run.is_unreached && run.requests.as_ref().is_some_and(|requests| !requests.is_small())
+    };
     let affected: Vec<&ServiceOutcome> = seen.iter().copied().filter(is_affected).collect();
     let worst = affected.iter().max_by_key(|run| run.failed_requests())?;
     let requests = worst.requests.as_ref()?;

@@ -48,7 +48,17 @@ impl PlanReport {
         let stack = plain(&plan.stack);
         let number = |action| plan.services.iter().filter(|service| service.action == action).count() as u64;
         if self.is_refused() && (!plan.changes() || !self.intended.is_empty()) {
-            return format!("{stack} cannot be deployed");
+            let is_chance = |own: &ReportedFinding| {
+                own.topic() == Some(Topic::Refusal) && own.subject == kinds::refused::BY_CHANCE
+            };
+            return format!(
+                "{stack} {}",
+                if self.findings.iter().any(is_chance) {
+                    "may need two deployments"
+                } else {
+                    "cannot be deployed"
+                }
+            );
         }
         if plan.is_new {
             let tasks: u64 = plan.services.iter().map(|service| service.new).sum();
