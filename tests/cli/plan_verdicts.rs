@@ -501,3 +501,13 @@ fn a_flag_moves_the_data_off_its_volume() {
         .write("new.yml", &change.read("old.yml").replace("image:", "command: --dbpath /srv/mongo, image:"));
     change.says("PLAN", 1, &["PROBLEM app no longer sees the data", "/srv/mongo"]);
 }
+
+#[test]
+fn two_services_cannot_swap_their_ports() {
+    let change = Change::of("swap", ONE_NODE, WEB);
+    let old =
+        change.read("old.yml").replace("\nvolumes:", "\n  other: {image: other, ports: ['81:81']}\nvolumes:");
+    change.write("old.yml", &old);
+    change.write("new.yml", &old.replace("80:80", "81:80").replace("81:81", "80:81"));
+    change.says("PLAN", 1, &["cannot be deployed", "wait for each other's ports"]);
+}

@@ -50,10 +50,14 @@ fn imported(dump: &Dump) -> Cluster {
     started(&dump.to_scenario(Values::Keep).text).0
 }
 
-/// After five minutes, the same is wrong and the same tasks run.
+/// After five minutes, or four rounds of a loop, the same is wrong and the same tasks run.
 pub(super) fn stays_as_it_is(original: &Dump) {
     let mut cluster = imported(original);
-    cluster.run_for(secs(300));
+    let rounds = histories(original)
+        .into_iter()
+        .flat_map(|own| own.replicas)
+        .filter(|own| own.condition == Condition::Looping);
+    cluster.run_for(secs(rounds.map(|own| own.witness().took.as_secs() * 4).fold(300, u64::max)));
     let later = dump(&cluster).0;
     assert_eq!(present(&later), present(original));
     let working = |dump: &Dump, age_min: u64| {

@@ -137,6 +137,17 @@ impl<'a> Case<'a> {
             .second_writer
     }
 
+    /// True if a service mounts the data of a program that must have it to itself.
+    pub(super) fn has_one_writer(&self, service: &ServiceHistory<'_>) -> bool {
+        let has_data = |(spec, copy): (&ServiceSpec, &ClusterCopy)| {
+            let container = &spec.task.container;
+            let data = copy.setup.extensions().data_of(&container.image);
+            WritableMount::of(spec).is_some() && data.is_some_and(|data| !data.paths_of(container).is_empty())
+        };
+        self.second_writer(service.name()).is_some_and(|own| own != SecondWriter::Shares)
+            && self.spec(service.name()).zip(self.copy.as_ref()).is_some_and(has_data)
+    }
+
     /// The IDs of the nodes on which a service has last written local data, as far as its history shows.
     pub(super) fn data_nodes(&self, service: &ServiceHistory<'a>) -> BTreeSet<&'a str> {
         let writers = service.replicas.iter().filter_map(|replica| replica.writers().next());

@@ -2,6 +2,7 @@
 use scenarios::dump::internal::ServiceHistory;
 
 use super::case::Case;
+use crate::specs::starts_first;
 
 pub(super) fn words(words: &[&str]) -> Vec<String> {
     words.iter().map(|word| (*word).to_owned()).collect()
@@ -34,7 +35,7 @@ impl<'a> Case<'a> {
         })
     }
 
-    /// `service update` with these flags. It keeps a single replica on the node that has its data.
+    /// `service update` with these flags. It keeps a single replica on the node that has its data, and apart from its predecessor.
     pub(super) fn update(&self, service: &ServiceHistory<'a>, flags: &[&str]) -> Vec<String> {
         let mut command = words(&[&["service", "update"], flags].concat());
         command.extend(
@@ -42,6 +43,14 @@ impl<'a> Case<'a> {
                 .into_iter()
                 .flat_map(|node| ["--constraint-add".to_owned(), self.pin(node)]),
         );
+        // While an older task runs beside a restart loop, the next one meets it as soon as the cause is gone, before any command.
+        if self.has_one_writer(service)
+            && self.spec(service.name()).is_some_and(starts_first)
+            && service.tasks().all(|own| own.is_current || !own.runs())
+            && !flags.contains(&"--update-order")
+        {
+            command.extend(words(&["--update-order", "stop-first"]));
+        }
         command.push(service.name().to_owned());
         command
     }

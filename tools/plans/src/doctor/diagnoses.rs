@@ -31,6 +31,7 @@ use scenarios::dump::internal::ServiceHistory;
 use sim_core::internal::FailureScope;
 
 pub use self::kinds::page;
+pub(super) use self::nodes::successor;
 use super::Topic;
 use super::case::{Case, quoted};
 use super::draft::Draft;

@@ -1,9 +1,11 @@
 //! What a trial on the copy takes for granted, although the dump gives reason to doubt it.
 use scenarios::dump::internal::{Condition, ErrorClass, ServiceHistory, TaskRecord, time};
 use sim_core::model::TaskState;
+use sim_core::model::setup::SecondWriter;
 
 use super::Diagnosis;
 use super::case::Case;
+use super::diagnoses::successor;
 use super::group::image;
 
 /// Notes the doubts about the services of a row. Returns them as clauses that follow "assuming".
@@ -23,6 +25,12 @@ pub(super) fn of(case: &Case<'_>, services: &[String], row: &mut Diagnosis) -> V
             // The client finds no digest for an image that the registry lacks.
             row.hides_failure |= !service.service.spec.task_template.container_spec.image.contains('@');
             clauses.push(format!("{image} works"));
+        }
+        if let Some(node) = node_of_old_writer(case, service) {
+            row.notes.push(format!(
+                "If {node} is only cut off or frozen, the old container of {name} still runs, and a new one beside it would damage the data. Then scale {name} to 0 first, and up again once {node} is back and that has stopped."
+            ));
+            clauses.push(format!("the old container of {name} has stopped"));
         }
         let is_free = case.allowed.get(name).is_some_and(|hosts| hosts.len() > 1);
         if let Some(mount) = case
@@ -45,6 +53,18 @@ pub(super) fn waits(service: &ServiceHistory<'_>) -> bool {
         matches!(own.condition, Condition::Unschedulable | Condition::Stuck)
             && own.witness().state == TaskState::Pending
     })
+}
+
+/// The node that is Down, if a database that waits has last run there and does not notice a second writer.
+fn node_of_old_writer(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option<String> {
+    let damages =
+        case.has_one_writer(service) && case.second_writer(service.name()) == Some(SecondWriter::Damages);
+    let mut last = service.replicas.iter().filter_map(|own| own.writers().next());
+    let lost = last.find(|own| {
+        own.is_on_lost_node
+            && case.node(&own.task.node_id).is_some_and(|node| successor(case, node).is_none())
+    })?;
+    (damages && waits(service)).then(|| case.hostname(&lost.task.node_id))
 }
 
 /// The image of a service that waits for a node, if no task of the cluster has run with it.

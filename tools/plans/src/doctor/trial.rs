@@ -1,16 +1,15 @@
 //! Tries the candidates of a row on the copy of the cluster.
 use std::collections::BTreeSet;
 
-use reports::{WritableMount, plural};
+use reports::plural;
 use scenarios::Cluster;
 use scenarios::advice::internal::is_harm;
 use scenarios::cluster::secs;
-use scenarios::dump::internal::{ServiceHistory, node_names, with_node_reference};
+use scenarios::dump::internal::{Condition, ServiceHistory, TaskRecord, node_names, with_node_reference};
 use scenarios::shell::quote_for_terminal;
 
 use sim_core::kernel::SimDuration;
-use sim_core::model::setup::SecondWriter;
-use sim_core::model::{DataCertainty, NodeState, Setup, Storage, TaskState, UpdateOrder, UpdateState};
+use sim_core::model::{DataCertainty, NodeState, Setup, TaskState, UpdateOrder, UpdateState};
 
 use super::case::Case;
 use super::copy::{self, allowed_hosts};
@@ -18,7 +17,7 @@ use super::doubts::{self, may_be_dropped, waits};
 use super::draft::{Candidate, Draft};
 use super::{Diagnosis, Repair};
 use crate::inputs::users::Route;
-use crate::specs::{restart_delay, starts_first, stop_grace_period};
+use crate::specs::{restart_delay, stop_grace_period};
 use crate::trial::exits::{WAIT_MAX, time_to_fail_check};
 use crate::trial::settle::{Look, STABLE_PERIOD, settle};
 use crate::trial::{is_well, through_nodes, working};
@@ -123,14 +122,7 @@ fn replace_dropped(case: &Case<'_>, services: &[String], candidate: &mut Candida
     let (count, names) =
         (candidate.commands.len(), list(&left.iter().map(|own| own.name()).collect::<Vec<_>>()));
     left.first()?;
-    // A task that was not dropped runs by then, and the next one must not meet it.
-    let could_meet = |name: &str| {
-        case.spec(name).is_some_and(|spec| starts_first(spec) && WritableMount::of(spec).is_some())
-    };
-    let order: &[&str] = &["--force", "--update-order", "stop-first"];
-    candidate.commands.extend(
-        left.iter().map(|own| case.update(own, if could_meet(own.name()) { order } else { &order[..1] })),
-    );
+    candidate.commands.extend(left.iter().map(|own| case.update(own, &["--force"])));
     let tried = run_in_all_orders(case, services, candidate).ok();
     if tried.is_some() {
         candidate.repair.text += &format!(
@@ -264,7 +256,9 @@ fn run(
     let is_meant = |name: &str| candidate.moves_to_data && services.iter().any(|own| own == name);
     let mut histories =
         case.services.iter().filter(|own| (is_changed(own.name()) || waits(own)) && !is_meant(own.name()));
-    if let Some((own, why)) = histories.find_map(|own| Some((own, danger(case, own, &cluster)?))) {
+    if let Some((own, why)) =
+        histories.find_map(|own| Some((own, danger(case, own, &cluster, candidate.updates(own.name()))?)))
+    {
         return Some(Err(Rejection::Unsafe(own.name().to_owned(), why)));
     }
     if let Some(route) = &candidate.route {
@@ -292,7 +286,12 @@ fn answers(route: &Route, service: &str, mut cluster: Cluster) -> Option<String>
 }
 
 /// Says so if a service has come to harm in a trial, or only had the luck to start on the node with its data.
-fn danger<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, cluster: &Cluster) -> Option<String> {
+fn danger<'a>(
+    case: &Case<'a>,
+    service: &ServiceHistory<'a>,
+    cluster: &Cluster,
+    is_updated: bool,
+) -> Option<String> {
     let (name, copy) = (service.name(), case.copy.as_ref()?);
     let stored = copy::service(cluster, name)?;
     let mut notes = cluster
@@ -310,15 +309,16 @@ fn danger<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, cluster: &Cluster) 
     let is_rollback =
         stored.update_status.as_ref().is_some_and(|own| own.state == UpdateState::RollbackCompleted);
     let order = if is_rollback { stored.spec.rollback } else { stored.spec.update }.unwrap_or_default().order;
-    if has_new_task
+    if (has_new_task || is_updated && !is_rollback)
         && order == UpdateOrder::StartFirst
-        && service.replicas.iter().any(|own| own.working().is_some())
-        && cluster.volumes().replicas_of(name).any(|own| {
-            own.certainty == DataCertainty::Declared
-                && own.copy.storage != Storage::AnonymousVolume
-                && own.copy.storage != Storage::Container
+        && service.replicas.iter().any(|own| {
+            own.tasks.iter().any(TaskRecord::runs)
+                || own
+                    .ends
+                    .first()
+                    .is_some_and(|end| own.condition == Condition::Looping && end.may_have_run())
         })
-        && case.second_writer(name).is_some_and(|own| own != SecondWriter::Shares)
+        && case.has_one_writer(service)
     {
         return Some(format!(
             "With start-first, a new task of {name} would open its data beside the old one. Before you remove the cause, update it with `--update-order stop-first`."

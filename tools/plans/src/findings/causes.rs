@@ -8,7 +8,7 @@ use sim_core::model::{
 use crate::inputs::assumed::proxy_name;
 use crate::inputs::users::{Route, Way};
 use crate::trial::exits::UnseenKill;
-use crate::trial::{Action, Cause, End, Obstacle, Runs, ServiceOutcome, ServicePlan, WayOutcome};
+use crate::trial::{Action, Cause, End, NodeReason, Obstacle, Runs, ServiceOutcome, ServicePlan, WayOutcome};
 use crate::words::{key, list, memory, plain, span, variable_name};
 
 /// Why docker shows no error for tasks that fail their health check.
@@ -171,9 +171,17 @@ fn before_it_listens(runs: &Runs<'_>, seen: &ServiceOutcome, way: &WayOutcome) -
 pub(super) fn of_obstacle(obstacle: &Obstacle, seen: &ServiceOutcome) -> String {
     let order = seen.after.as_ref().map(|spec| spec.update.unwrap_or_default().order);
     let starts_first = seen.update == Some(UpdateState::Updating) && order == Some(UpdateOrder::StartFirst);
+    let reserves = seen
+        .before
+        .iter()
+        .filter_map(|spec| spec.task.resources.as_ref()?.reservations.as_ref())
+        .any(|own| *own != Default::default());
+    let is_held = |node: &NodeReason| {
+        ["host ports", "max replicas"].contains(&node.filter) || node.filter == "resources" && reserves
+    };
     let reason = match obstacle {
         Obstacle::TaskError(error) => return docker_says(error),
-        Obstacle::Unschedulable(_) if starts_first => {
+        Obstacle::Unschedulable(nodes) if starts_first && nodes.iter().any(is_held) => {
             "Each new task starts before an old one stops (start-first), and no node can take one more:"
         }
         Obstacle::Unschedulable(_) => "No node can take the next task:",

@@ -160,6 +160,8 @@ impl Cases {
                 }
             } else if finding.is_about_requests()
                 && !is_unmeasured(runs, &service)
+                // A new service has no update that settings could improve.
+                && runs.of(&service).all(|run| run.before.is_some())
                 && impact(runs, &service).failed_requests > 0
             {
                 cases.losing.push((index, service));

@@ -1,6 +1,6 @@
 //! Programs that exit, are unhealthy or are killed.
 use scenarios::cluster::secs;
-use scenarios::dump::internal::{Condition, ErrorClass, ServiceHistory};
+use scenarios::dump::internal::{Condition, ErrorClass, ServiceHistory, TaskRecord};
 use scenarios::known_images;
 use sim_core::internal::LOOP_LENGTH_MIN;
 use sim_core::model::TaskState;
@@ -268,4 +268,37 @@ pub(super) fn known_cause<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> 
         .images
         .ends_at_once(container)
         .then(|| format!("Without a command, {} has nothing to do.", container.image))
+}
+
+/// A replica that runs, and whose last tasks have all failed alike, each after too long a time for a crash loop.
+pub(super) fn slow_loop(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option<Draft> {
+    service.replicas.iter().filter(|own| own.condition == Condition::Running).find_map(|replica| {
+        let (now, earlier) = replica.tasks.split_first()?;
+        let last = earlier.first()?;
+        // Reboots give the code 255.
+        let code = NonZeroExit::of(last.error()).map(|exit| exit.code).filter(|code| *code != 255)?;
+        let is_alike = |own: &&TaskRecord<'_>| {
+            own.is_current && NonZeroExit::of(own.error()).is_some_and(|exit| exit.code == code)
+        };
+        let ends: Vec<_> = earlier.iter().take_while(is_alike).collect();
+        let longest = ends.iter().map(|own| own.lifetime()).max()?;
+        if ends.len() < LOOP_LENGTH_MIN
+            || replica.ends.len() >= LOOP_LENGTH_MIN
+            || now.age > longest
+            || ends.iter().any(|own| own.lifetime() * 4 < longest)
+        {
+            return None;
+        }
+        let (name, node) = (service.name(), case.hostname(&last.task.node_id));
+        let mut draft =
+            super::kinds::of_error(last.class()?).draft(&vec![("service", name.to_owned()), ("node", node)]);
+        draft.row.text = format!(
+            "Tasks of {name} run now, but the last {} have each failed, after up to {}.",
+            ends.len(),
+            age(longest)
+        );
+        (draft.row.level, draft.row.services) = (Level::Warning, vec![name.to_owned()]);
+        draft.row.evidence.push(case.evidence(service, last));
+        Some(draft)
+    })
 }

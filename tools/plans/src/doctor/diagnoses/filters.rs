@@ -5,7 +5,6 @@ use scenarios::Cluster;
 use scenarios::advice::keeps_data;
 use scenarios::dump::internal::{ErrorClass, ServiceHistory, TaskRecord, is_away};
 use sim_core::model::constraint::{Operator, label_name};
-use sim_core::model::setup::SecondWriter;
 use sim_core::model::{GenericResource, Resources, Task, TaskSpec};
 use sim_core::model::{PublishMode, TaskState};
 
@@ -310,8 +309,12 @@ pub(super) fn explain(
         candidates
             .push(group.updates("Run only as many replicas as fit.", &["--replicas", &working.to_string()]));
     }
-    let has_one_writer = case.second_writer(service.name()).is_some_and(|own| own != SecondWriter::Shares);
-    if has_one_writer && case.local_mount(service).is_some() && wanted(service) > Some(1) && !is_in_own_way {
+    if case.has_one_writer(service)
+        && ["host ports", "max replicas"].contains(&nearest.filter)
+        && working > 0
+        && case.data_nodes(service).len() <= working
+        && !is_in_own_way
+    {
         let name = service.name();
         draft.advice = format!(
             "Run only the replicas of {name} that work. A further one would open the same files as another, or start with an empty volume."

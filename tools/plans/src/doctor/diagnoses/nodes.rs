@@ -46,7 +46,7 @@ fn is_unreachable(node: &DumpedNode) -> bool {
 }
 
 /// The Ready node that has taken the place of one that is away.
-pub(super) fn successor<'a>(case: &Case<'a>, old: &DumpedNode) -> Option<&'a DumpedNode> {
+pub(crate) fn successor<'a>(case: &Case<'a>, old: &DumpedNode) -> Option<&'a DumpedNode> {
     let mut namesakes =
         case.dump.nodes.iter().filter(|node| {
             node.description.hostname == old.description.hostname && node.status.state == "ready"

@@ -63,6 +63,14 @@ pub(super) fn find<'c, 'a>(case: &'c Case<'a>) -> (Vec<Draft>, Vec<&'c ServiceHi
         drafts
             .extend(cluster.as_ref().and_then(|cluster| without_nodes(case, service, cluster, &mut waiting)));
     }
+    let is_told = |name: &str| drafts.iter().any(|own| own.row.services.iter().any(|own| own == name));
+    let slow: Vec<_> = case
+        .services
+        .iter()
+        .filter(|own| !is_told(own.name()))
+        .filter_map(|own| exits::slow_loop(case, own))
+        .collect();
+    drafts.extend(slow);
     waiting.dedup_by_key(|service| service.name());
     (drafts, waiting)
 }

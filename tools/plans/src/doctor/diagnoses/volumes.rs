@@ -116,6 +116,7 @@ fn has_overlapped<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<D
         && old.state == TaskState::Shutdown
         && old.age <= began
         && old.took > old.restart_delay() * 2
+        && old.task.status.container_status.as_ref().is_some_and(|own| !own.container_id.is_empty())
         && new.may_have_run()
         && (!new.runs() || new.age > old.age)
         && old.task.node_id == new.task.node_id
@@ -255,6 +256,12 @@ fn moved<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, replica: &ReplicaHis
         });
         "If data is missing, export what was written since, and restore the rest from the old host or a backup.".clone_into(&mut draft.advice);
         return Some(draft);
+    }
+    if service.replicas.len() > 1 {
+        "Stop the writers, and back up the volumes of all replicas. Do not pin the whole service, which would move the others: make each replica a service, pinned to the node with its data.".clone_into(&mut draft.advice);
+    }
+    if mount.source.contains("{{") {
+        draft.row.causes[0].check = Some(format!("ssh {} docker volume ls", quote_for_terminal(&left[0])));
     }
     if !is_volume {
         draft.row.causes[0].check = Some(format!(

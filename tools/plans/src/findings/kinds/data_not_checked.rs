@@ -3,7 +3,7 @@ use sim_core::model::setup::Reads;
 
 use super::data_unusable;
 use crate::findings::deployed::{self, Deployed};
-use crate::findings::places::{Kept, is_same_volume};
+use crate::findings::places::{Kept, contains, is_same_volume};
 use crate::findings::versions::{is_same_repository, shown};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 
@@ -21,7 +21,16 @@ pub(crate) const KIND: Kind = Kind {
 
 pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let (before, (old, new)) = (service.before?, service.images()?);
-    if !service.may_have_data() || data_unusable::find(service).is_some() {
+    // A tool of a database image, such as a backup, does not read what it has written.
+    let is_tool = service.behaviour(service.after).is_some_and(|data| {
+        !data.paths.is_empty()
+            && data.paths_of(service.container()).is_empty()
+            && service
+                .data_mounts(service.after)
+                .iter()
+                .all(|kept| data.paths.iter().all(|path| !contains(&kept.mount.target, path)))
+    });
+    if is_tool || !service.may_have_data() || data_unusable::find(service).is_some() {
         return None;
     }
     let mounts = service.data_mounts(service.after);

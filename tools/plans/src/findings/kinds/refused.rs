@@ -1,8 +1,9 @@
 //! Docker gives up.
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use reports::counted;
+use sim_core::model::command::ServiceCreate;
 use sim_core::model::details::{self, ObjectChange};
 use sim_core::model::{FileSpec, PublishMode, ServiceSpec};
 
@@ -33,11 +34,25 @@ fn refusal(runs: &Runs<'_>) -> Option<ReportedFinding> {
     let first = refusals.iter().min_by_key(|refusal| std::cmp::Reverse(steps(refusal)))?;
     let (often, error) =
         (how_often(refusals.len(), runs.outcomes.len()), plain(first.to_string().trim_end_matches('.')));
-    let mut finding = match handed_over(runs.prepared, first) {
-        Some((port, owner)) => KIND.finding(None, format!("Docker may refuse the deployment: {error}.")).about(BY_CHANCE).because([
-            format!("That depends on whether {owner} has given up port {port} by then. Deploy its change first, or deploy twice."),
+    let certain = KIND.finding(None, format!("Docker refuses the deployment{often}: {error}."));
+    let refused = if let Refusal::Errors { errors, .. } = first {
+        errors.iter().find_map(|own| own.attempt.as_ref())
+    } else {
+        None
+    };
+    let handover =
+        refused.and_then(|attempt| Some((&attempt.name, handovers(runs.prepared, &attempt.name).pop()?)));
+    let mut finding = match handover {
+        Some((name, _)) if waits_for_itself(runs.prepared, name) => certain.because([
+            "The services wait for each other's ports. First deploy one of them with a free port.",
         ]),
-        None => KIND.finding(None, format!("Docker refuses the deployment{often}: {error}.")),
+        Some((_, (port, owner))) => {
+            let owner = plain(key(&runs.prepared.deploy.stack, owner));
+            KIND.finding(None, format!("Docker may refuse the deployment: {error}.")).about(BY_CHANCE).because([format!(
+                "That depends on whether {owner} has given up port {port} by then. Deploy its change first."
+            )])
+        }
+        None => certain,
     };
     let Prepared { gaps, unknown, .. } = runs.prepared;
     finding.is_new = !refusals.iter().any(|own| gaps.old_refusal == Some(unknown.show(&own.to_string())));
@@ -65,25 +80,32 @@ fn refusal(runs: &Runs<'_>) -> Option<ReportedFinding> {
     Some(finding)
 }
 
-/// A port that the refused service takes from another one of the files, and the name of that.
-fn handed_over(prepared: &Prepared, refusal: &Refusal) -> Option<(u16, String)> {
-    let Refusal::Errors { errors, .. } = refusal else { return None };
-    let name = &errors.iter().find_map(|error| error.attempt.as_ref())?.name;
-    let ports = |name: &String| {
-        let create = prepared.deploy.services.iter().find(|own| own.spec.annotations.name == *name)?;
+/// The ports of the routing mesh that a service takes from others of the files, each with the full name of that.
+fn handovers<'a>(prepared: &'a Prepared, name: &str) -> Vec<(u16, &'a str)> {
+    let ports = |name: &str| {
+        let create = prepared.deploy.services.iter().find(|own| own.spec.annotations.name == name)?;
         Some(Vec::from_iter(published_ports(&create.spec).iter().map(|port| port.published)))
     };
-    let wanted = ports(name)?;
-    earlier_services(prepared).map(|own| &own.spec).filter(|old| old.annotations.name != *name).find_map(
-        |old| {
-            let kept = ports(&old.annotations.name)?;
-            let in_mesh = published_ports(old).into_iter().filter(|port| port.mode == PublishMode::Ingress);
-            let port = in_mesh
-                .map(|port| port.published)
-                .find(|port| wanted.contains(port) && !kept.contains(port))?;
-            Some((port, plain(key(&prepared.deploy.stack, &old.annotations.name))))
-        },
-    )
+    let wanted = ports(name).unwrap_or_default();
+    let given_up = |old: &'a ServiceCreate| {
+        let (owner, old) = (old.spec.annotations.name.as_str(), published_ports(&old.spec));
+        let kept = ports(owner)?;
+        let mut in_mesh =
+            old.iter().filter(|port| port.mode == PublishMode::Ingress).map(|port| port.published);
+        Some((in_mesh.find(|port| wanted.contains(port) && !kept.contains(port))?, owner))
+    };
+    earlier_services(prepared).filter_map(given_up).collect()
+}
+
+/// True if no order of the updates frees the ports that a service wants, as when two swap theirs.
+fn waits_for_itself(prepared: &Prepared, name: &str) -> bool {
+    let (mut open, mut seen) = (vec![name], BTreeSet::new());
+    while let Some(next) = open.pop() {
+        open.extend(
+            handovers(prepared, next).into_iter().map(|(_, owner)| owner).filter(|owner| seen.insert(*owner)),
+        );
+    }
+    seen.contains(name)
 }
 
 /// The names of the configs and secrets that exist with another content.
