@@ -314,7 +314,9 @@ impl Seen<'_> {
         let is_told = finding.is_some_and(|own| own["requests"]["lasting"] == true);
         if self.claims["converges"] == false || is_told {
             let lasts = seconds.iter().rev().take(60).any(|own| own.failed() > 0);
-            return (failed > 2 * RATE && finding.is_none() || is_certain && is_told && !lasts)
+            // Over minutes, a loop loses a few requests that a plan's shorter watch takes to be negligible.
+            return (failed > RATE * (END - DEPLOYED) / 50 && finding.is_none()
+                || is_certain && is_told && !lasts)
                 .then(|| format!("{failed} requests fail, also at the end: {lasts}"));
         }
         // Counts vary with the moments at which requests are sent, and with the nodes that they meet.

@@ -120,11 +120,21 @@ impl<'a> Case<'a> {
         Some(self.dump.taken_at?.duration_since(time(timestamp)?).unwrap_or_default())
     }
 
-    /// The first mount of a replicated service in which it writes to the disk of its node.
+    /// The first mount of a replicated service in which it writes to the disk of its node, or else reads a local volume that another
+    /// service writes.
     pub(super) fn local_mount(&self, service: &ServiceHistory<'_>) -> Option<&Mount> {
         let setup = &self.copy.as_ref().filter(|_| !service.is_per_node())?.setup;
-        let mut mounts = WritableMount::all(self.spec(service.name())?).map(WritableMount::mount);
-        mounts.find(|mount| matches!(mount.place(setup).0, Storage::NamedVolume | Storage::HostPath))
+        let spec = self.spec(service.name())?;
+        let mut mounts = WritableMount::all(spec).map(WritableMount::mount);
+        let is_written = |mount: &&Mount| {
+            let mut all = existing(setup).flat_map(|other| WritableMount::all(&other.spec));
+            mount.read_only
+                && mount.place(setup).0 == Storage::NamedVolume
+                && all.any(|own| own.mount().source == mount.source)
+        };
+        mounts
+            .find(|mount| matches!(mount.place(setup).0, Storage::NamedVolume | Storage::HostPath))
+            .or_else(|| spec.task.container.mounts.iter().find(is_written))
     }
 
     /// What the program of a service does if another one has its data open. None if that is not known.

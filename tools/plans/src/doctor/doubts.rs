@@ -62,6 +62,7 @@ fn node_of_old_writer(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option<S
     let mut last = service.replicas.iter().filter_map(|own| own.writers().next());
     let lost = last.find(|own| {
         own.is_on_lost_node
+            && matches!(own.state, TaskState::Running | TaskState::Orphaned)
             && case.node(&own.task.node_id).is_some_and(|node| successor(case, node).is_none())
     })?;
     (damages && waits(service)).then(|| case.hostname(&lost.task.node_id))

@@ -65,7 +65,8 @@ pub(super) fn finish(
         if result.is_ok() {
             result = replace_dropped(case, &services, &mut candidate).map_or(result, Ok);
         }
-        let goes_back = candidate.commands.iter().any(|words| words[1] == "rollback");
+        let goes_back =
+            candidate.commands.iter().flatten().any(|word| word == "rollback" || word == "--image");
         doubts.iter().filter(|_| !goes_back).for_each(|clause| candidate.also_assume(clause));
         row.repairs.extend(result.ok().map(|tried| candidate.into_repair(tried)));
     }
@@ -325,7 +326,7 @@ fn danger<'a>(
         ));
     }
     let may_move = has_new_task
-        && service.replicas.len() == 1
+        && (service.replicas.len() == 1 || case.local_mount(service).is_some_and(|own| own.read_only))
         && match nodes.is_empty() {
             true => {
                 allowed.len() > 1

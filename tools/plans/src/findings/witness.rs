@@ -1,5 +1,6 @@
 //! The run that shows a finding, and what to look at in it.
 use sim_core::internal::RestartLoop;
+use sim_core::model::setup::SecondWriter;
 use sim_core::model::{DataEvent, TrafficId};
 
 use super::{ReportedFinding, kinds};
@@ -51,7 +52,11 @@ pub(super) fn add_to_rule(finding: &mut ReportedFinding, runs: &Runs<'_>) {
             &kinds::data_not_kept::KIND,
             &kinds::volume_left_behind::KIND,
         ]) {
-            has(run, |event| event.left().is_some()).then_some(Proof::DataLost)
+            // Damage hides the loss from the expectations of a scenario.
+            let is_damaged = has(run, |event| {
+                matches!(event, DataEvent::SecondWriter { outcome: Some(SecondWriter::Damages), .. })
+            });
+            (has(run, |event| event.left().is_some()) && !is_damaged).then_some(Proof::DataLost)
         } else if is_among(&[&kinds::two_on_one_volume::KIND]) {
             has(run, |event| matches!(event, DataEvent::SecondWriter { .. })).then_some(Proof::TwoWriters)
         } else {

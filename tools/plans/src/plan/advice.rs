@@ -103,9 +103,14 @@ fn try_remedies(
             // The last reason introduces the table of nodes.
             let at = finding.reasons.len().saturating_sub(usize::from(!finding.nodes.is_empty()));
             if let Verdict::Harms(text) = verdict {
-                finding
-                    .reasons
-                    .insert(at, format!("Tried, and not advised: {}. {text}", in_words(&remedy.settings())));
+                let settings = in_words(&remedy.settings());
+                let tried = match goal {
+                    Goal::Convergence => format!("Tried: with {settings}, it finishes, at a price."),
+                    Goal::FewerFailures(_) | Goal::OneWriter | Goal::SurvivesBadRelease => {
+                        format!("Tried, and not advised: {settings}.")
+                    }
+                };
+                finding.reasons.insert(at, format!("{tried} {text}"));
             } else if verdict == Verdict::Helps
                 && let Some((mut advice, patch)) = helpful.next()
             {

@@ -47,7 +47,9 @@ fn no_room_is_made_for_a_second_task_beside_the_same_volume() {
     let reasons = found(&plan, "never-converges").reasons.join(" ");
     assert_eq!(settings, [""; 0]);
     assert!(
-        reasons.contains("Tried, and not advised: deploy.update_config.order: stop-first. db does not"),
+        reasons.contains(
+            "Tried: with deploy.update_config.order: stop-first, it finishes, at a price. db does not"
+        ),
         "{reasons}"
     );
     assert_eq!(advised("'data:/data:ro'", deploy).0, ["deploy.resources.reservations.memory: 3g"]);

@@ -55,7 +55,8 @@ const EXPENDABLE: [&str; 3] = ["/var/log", "/var/cache", "/tmp"];
 pub(super) fn find(case: &Case<'_>) -> Vec<Draft> {
     let Some(copy) = &case.copy else { return Vec::new() };
     let cluster = copy.base.fork();
-    let lost = case.services.iter().filter_map(|own| {
+    let is_writer = |own: &&ServiceHistory<'_>| case.local_mount(own).is_none_or(|mount| !mount.read_only);
+    let lost = case.services.iter().filter(is_writer).filter_map(|own| {
         own.replicas
             .iter()
             .find_map(|replica| moved(case, own, replica))

@@ -133,10 +133,14 @@ fn excluded(service: &Deployed<'_>, kept: &Kept<'_>, origin: &Origin<'_>) -> Opt
         .at_keys(&["deploy", "placement", "constraints"])
         .about("constraint")
         .at_level(if is_first_pin && !is_certain { Level::Note } else { KIND.level });
+    // Unless the constraint is a pin, the task may go to any of the known nodes, as if there were none.
+    let is_free = !added.iter().all(|own| is_assumed(own)) || service.seen[0].eligible > 1;
+    let is_at_stake = is_certain
+        || is_free && service.starts_anew() && origin.nodes.is_some() && service.allowed_nodes().is_some();
     let cause = added.iter().map(|own| wanted(own)).collect();
     Some((
         if origin.other.is_some() || origin.is_stopped() { finding } else { finding.caused_by(cause) },
-        is_certain,
+        is_at_stake,
     ))
 }
 
