@@ -120,6 +120,28 @@ pub(crate) fn of(services: &[&ServiceCreate]) -> Vec<Call> {
     calls
 }
 
+/// The same, and then the calls to addresses in commands, such as `db:5432`. They have no variable. A command may also only wait
+/// for a service once, so they say what a program needs and not where requests go.
+pub(crate) fn with_commands(services: &[&ServiceCreate]) -> Vec<Call> {
+    let (directory, mut calls) = (Directory::of(services), of(services));
+    for caller in services {
+        let container = &caller.spec.task.container;
+        for (host, port) in
+            container.command.iter().chain(&container.args).flat_map(|word| addresses("", word))
+        {
+            calls.extend(directory.find(caller, host).map(|(service, resolves)| Call {
+                caller: caller.spec.annotations.name.clone(),
+                variable: String::new(),
+                host: host.to_owned(),
+                port,
+                service: service.spec.annotations.name.clone(),
+                resolves,
+            }));
+        }
+    }
+    calls
+}
+
 /// What may be host names in the environment of a container, each after its variable and before its port.
 pub(crate) fn hosts(container: &ContainerSpec) -> Vec<(&str, &str, Option<u16>)> {
     let variables: BTreeMap<&str, &str> =

@@ -41,7 +41,7 @@ impl<'a> Case<'a> {
         case.copy = case.is_whole().then(|| ClusterCopy::of(dump)).flatten();
         if let Some(copy) = &case.copy {
             let cluster = copy.base.fork();
-            case.calls = calls::of(&existing(&copy.setup).collect::<Vec<_>>());
+            case.calls = calls::with_commands(&existing(&copy.setup).collect::<Vec<_>>());
             case.allowed =
                 case.services.iter().map(|own| (own.name(), allowed_hosts(&cluster, own.name()))).collect();
         }

@@ -94,7 +94,7 @@ fn free_addresses(prepared: &mut Prepared) {
 /// Each service with each of its networks and each name that it resolves. Of services with one name, the last counts.
 fn reach<'a>(services: impl Iterator<Item = &'a ServiceCreate>) -> BTreeSet<(String, String)> {
     let by_name: BTreeMap<_, _> = services.map(|own| (&own.spec.annotations.name, own)).collect();
-    let calls = calls::of(
+    let calls = calls::with_commands(
         &by_name.values().copied().filter(|own| replicas(&own.spec) != Some(0)).collect::<Vec<_>>(),
     );
     let networks = by_name
