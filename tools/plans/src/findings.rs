@@ -12,7 +12,7 @@ mod origin;
 mod places;
 pub(crate) mod reach;
 mod rollout;
-mod versions;
+pub(crate) mod versions;
 mod witness;
 
 use std::cmp::Reverse;

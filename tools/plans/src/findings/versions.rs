@@ -52,8 +52,14 @@ pub(super) fn is_same_repository(left: &str, right: &str) -> bool {
     name(left) == name(right)
 }
 
+/// True if the second reference is an older version of the first one.
+pub(crate) fn is_downgrade(old: &str, new: &str) -> bool {
+    let versions = Version::of(old).zip(Version::of(new)).filter(|_| is_same_repository(old, new));
+    versions.is_some_and(|(old, new)| new.compare(&old) == Some(Ordering::Less))
+}
+
 /// A reference without its digest.
-pub(super) fn shown(reference: &str) -> String {
+pub(crate) fn shown(reference: &str) -> String {
     plain(reference.split('@').next().unwrap_or_default())
 }
 
@@ -81,6 +87,6 @@ impl<'a> Deployed<'a> {
 
     /// True if it gets an older version of its image.
     pub(super) fn is_downgraded(&self) -> bool {
-        self.versions().is_some_and(|(old, new)| new.compare(&old) == Some(Ordering::Less))
+        self.images().is_some_and(|(old, new)| is_downgrade(old, new))
     }
 }

@@ -6,11 +6,13 @@ use scenarios::dump::Dump;
 use scenarios::dump::internal::ErrorClass;
 use sim_core::internal::{FailureEnd, FailureScope, TaskFailure, TaskFlag};
 use sim_core::model::command::ServiceCreate;
+use sim_core::model::setup::ExistingService;
 use sim_core::model::{ServiceSpec, TaskState};
 
 use crate::calls;
 use crate::doctor::{Checkup, Diagnosis, Topic};
 use crate::fields::differences;
+use crate::findings::versions::{is_downgrade, shown};
 use crate::findings::{Level, ReportedFinding, kinds};
 use crate::inputs::Prepared;
 use crate::specs::{existing, replicas};
@@ -41,6 +43,7 @@ pub(super) fn assume_callers_recover(prepared: &mut Prepared, diagnoses: &[Diagn
         return;
     }
     free_addresses(prepared);
+    doubt_writers(prepared);
     let before = reach(existing(&prepared.setup));
     let after = reach(existing(&prepared.setup).chain(&prepared.deploy.services));
     let mut callers: Vec<&String> = after.difference(&before).map(|(caller, _)| caller).collect();
@@ -71,6 +74,28 @@ pub(super) fn assume_callers_recover(prepared: &mut Prepared, diagnoses: &[Diagn
     let failures = &mut Arc::make_mut(&mut prepared.setup).extensions_mut().initial_state.failures;
     for (_, own) in failures.iter_mut().filter(|(name, _)| callers.contains(name)) {
         own.retain(|failure| failure.depends_on != FailureScope::Container);
+    }
+}
+
+/// An import takes the previous spec to have written the data if no task in the history has. If that has the image that fails now,
+/// and the files go back to an older version, it may just as well have refused the data too.
+fn doubt_writers(prepared: &mut Prepared) {
+    let goes_back = |service: &&ExistingService| {
+        let (name, image) =
+            (&service.create.spec.annotations.name, &service.create.spec.task.container.image);
+        let new = prepared.deploy.services.iter().find(|own| own.spec.annotations.name == *name);
+        let is_older = service
+            .previous
+            .as_ref()
+            .is_some_and(|own| shown(&own.spec.task.container.image) == shown(image))
+            && new.is_some_and(|new| is_downgrade(image, &new.spec.task.container.image));
+        prepared.data_nodes.get(name).is_some_and(|own| !own.has_writers()) && is_older
+    };
+    let services = prepared.setup.initial.existing.services.iter().filter(goes_back);
+    let names: Vec<String> = services.map(|own| own.create.spec.annotations.name.clone()).collect();
+    let tasks = &mut Arc::make_mut(&mut prepared.setup).extensions_mut().initial_state.tasks;
+    for (_, task) in tasks.iter_mut().filter(|((name, _), _)| names.contains(name)) {
+        task.flags.retain(|flag| *flag != TaskFlag::LastWriter);
     }
 }
 

@@ -310,7 +310,8 @@ pub(super) fn explain(
             .push(group.updates("Run only as many replicas as fit.", &["--replicas", &working.to_string()]));
     }
     if case.has_one_writer(service)
-        && ["host ports", "max replicas"].contains(&nearest.filter)
+        && ["host ports", "max replicas", "resources"].contains(&nearest.filter)
+        && wanted(service) > Some(working as u64)
         && working > 0
         && case.data_nodes(service).len() <= working
         && !is_in_own_way

@@ -283,13 +283,11 @@ fn moved<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, replica: &ReplicaHis
     if let Some(node) = case.node(&earlier.task.node_id).filter(|_| may_return && service.replicas.len() == 1)
     {
         let written_by = &previous.map_or(&earlier.task.spec, |own| &own.task_template).container_spec.image;
-        draft.candidates.push(way_back(
-            case,
-            service,
-            node,
-            written_by,
-            &list(&[&left[1..], &[here]].concat()),
-        ));
+        let mut candidate = way_back(case, service, node, written_by, &list(&[&left[1..], &[here]].concat()));
+        if !is_volume {
+            candidate.repair.text.insert_str(0, "Only if the nodes do not share the path: ");
+        }
+        draft.candidates.push(candidate);
     }
     Some(draft)
 }
