@@ -164,7 +164,7 @@ pub(super) fn judge(diagnoses: Vec<Diagnosis>, findings: &[ReportedFinding], run
         .then_some(runs_again);
         let is_assumed = (diagnosis.topic == Topic::FailingTasks || diagnosis.hides_failure)
             && is_repaired == Some(true)
-            && !seen.iter().all(|run| goes_back(run));
+            && (diagnosis.doubts_previous || !seen.iter().all(|run| goes_back(run)));
         let is_own = diagnosis.services.iter().any(|name| runs.of(name).next().is_some());
         (is_own || matches!(diagnosis.topic, Topic::Swarm | Topic::Nodes)).then_some(Broken {
             diagnosis,

@@ -98,7 +98,10 @@ pub(super) fn offer<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, draft: &m
             .count()
             > 1
     });
+    let obstacle = obstacle(case, service);
+    draft.row.doubts_previous = has_failed_too || obstacle.is_some();
     if has_failed_too {
+        draft.row.notes.push(format!("Tasks with the previous spec of {name} have failed too."));
         return None;
     }
     let changes_image =
@@ -114,7 +117,6 @@ pub(super) fn offer<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, draft: &m
         may_have_migrated && Databases::of(existing(setup), setup, &unknown).may_be_migrated_by(create);
     let unless = if has_database { ", unless the new version has migrated a database" } else { "" };
     let with_image = old.map(|old| case.update(service, &["--image", old]));
-    let obstacle = obstacle(case, service);
     // A rollback cannot add a constraint.
     let needs_image = obstacle.is_some()
         || old.is_some_and(|old| old != previous.image)
