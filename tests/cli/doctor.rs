@@ -190,3 +190,11 @@ fn scaling_back_ends_the_rejections_in_a_full_subnet() {
     let ran = run(Path::new("tests/testdata/doctor"), &arguments);
     assert!(ran.code == 0 && ran.stdout.contains("This deployment repairs it."), "{}", ran.stdout);
 }
+
+#[test]
+fn going_back_to_the_previous_spec_is_marked_as_assumed() {
+    let arguments = "plan -c upgrade-goes-on-back.yml --cluster upgrade-goes-on.json --format json";
+    let ran = run(Path::new("tests/testdata/doctor/dumps"), &arguments.split(' ').collect::<Vec<_>>());
+    let plan: Value = serde_json::from_str(&ran.stdout).expect("JSON");
+    assert!(plan["broken_now"][0]["repaired"] == true && plan["broken_now"][0]["assumed"] == true, "{plan}");
+}

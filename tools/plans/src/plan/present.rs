@@ -185,6 +185,11 @@ fn goes_back(run: &ServiceOutcome) -> bool {
 }
 
 impl Broken {
+    /// True if its text says that something is assumed, also that the previous spec still works.
+    pub(crate) fn has_assumption(&self) -> bool {
+        self.is_assumed || self.is_repaired == Some(true) && self.diagnosis.topic == Topic::FailingTasks
+    }
+
     /// In sentences.
     pub(crate) fn text(&self) -> String {
         let Diagnosis { text, topic, level, evidence, notes, callers, .. } = &self.diagnosis;
