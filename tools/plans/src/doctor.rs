@@ -63,8 +63,6 @@ pub struct Diagnosis {
     pub(crate) callers: Vec<String>,
     /// True if tasks that wait now had failed before. The copy does not repeat that.
     pub(crate) hides_failure: bool,
-    /// True if the previous spec is not the way back: it has failed too, or is not the one that has worked.
-    pub(crate) doubts_previous: bool,
 }
 
 /// What a diagnosis is about, the most urgent first.

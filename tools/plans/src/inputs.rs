@@ -11,6 +11,7 @@ mod placeholders;
 mod question;
 mod reader;
 pub(crate) mod refusal;
+pub(crate) mod releases;
 pub(crate) mod required;
 pub(crate) mod shareable;
 pub(crate) mod shown;

@@ -1,9 +1,12 @@
 //! Formats durations, sizes and lists.
 use std::collections::BTreeSet;
+use std::time::Duration;
 
+use reports::counted;
 pub(crate) use reports::on_one_line as plain;
 pub(crate) use reports::phrases::{joined, wrap};
 pub(crate) use scenarios::dump::internal::cpus;
+use scenarios::dump::internal::{HIDDEN, readable_error};
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::spec::Labels;
@@ -141,6 +144,27 @@ pub(crate) fn shortened(text: &str) -> String {
 /// True if labels say that an object belongs to a stack.
 pub(crate) fn belongs(labels: &Labels, stack: &str) -> bool {
     labels.get(STACK_LABEL).is_some_and(|own| own == stack)
+}
+
+/// `, "the readable part of an error"`, if it has one.
+pub(crate) fn quoted(error: &str) -> String {
+    let parts = readable_error(error)
+        .replace(&format!(": {HIDDEN}"), " …")
+        .replace(HIDDEN, "…")
+        .replace("…:", "…")
+        .replace("… /v2/ …", "…")
+        .replace("… exec …", "…");
+    if parts.contains(char::is_alphabetic) { format!(", \"{parts}\"") } else { String::new() }
+}
+
+/// `40 s`, `3 min`, `5 hours` or `2 days`.
+pub(crate) fn age(time: Duration) -> String {
+    match time.as_secs() {
+        seconds @ 0..120 => format!("{seconds} s"),
+        seconds @ 120..7_200 => format!("{} min", seconds / 60),
+        seconds @ 7_200..172_800 => counted(seconds / 3_600, "hour"),
+        seconds => counted(seconds / 86_400, "day"),
+    }
 }
 
 #[cfg(test)]

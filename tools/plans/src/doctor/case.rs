@@ -2,11 +2,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use reports::{WritableMount, counted};
+use reports::WritableMount;
 use scenarios::advice::internal::is_migration;
 use scenarios::dump::internal::{
-    Condition, HIDDEN, LocalEngine, Pasted, ReplicaHistory, ServiceHistory, TaskRecord, histories,
-    readable_error, time,
+    Condition, LocalEngine, Pasted, ReplicaHistory, ServiceHistory, TaskRecord, histories, time,
 };
 use scenarios::dump::{Dump, DumpedNode};
 use scenarios::known_images;
@@ -18,7 +17,7 @@ use sim_core::model::{HostId, RestartCondition, ServiceSpec, Storage, TaskState}
 use super::copy::{ClusterCopy, allowed_hosts};
 use crate::calls::{self, Call};
 use crate::specs::{existing, restart_policy};
-use crate::words::plain;
+use crate::words::{age, plain, quoted};
 
 pub(super) const DAY: Duration = Duration::from_secs(24 * 60 * 60);
 /// This long after a replica has moved, the copy of its data that is in use is taken to be the one that counts.
@@ -277,31 +276,10 @@ pub(super) fn wanted(service: &ServiceHistory<'_>) -> Option<u64> {
     service.service.spec.mode.replicated.as_ref()?.replicas
 }
 
-/// `, "the readable part of an error"`, if it has one.
-pub(super) fn quoted(error: &str) -> String {
-    let parts = readable_error(error)
-        .replace(&format!(": {HIDDEN}"), " …")
-        .replace(HIDDEN, "…")
-        .replace("…:", "…")
-        .replace("… /v2/ …", "…")
-        .replace("… exec …", "…");
-    if parts.contains(char::is_alphabetic) { format!(", \"{parts}\"") } else { String::new() }
-}
-
 pub(super) fn capitalized(text: &str) -> String {
     text.chars()
         .take(1)
         .flat_map(char::to_uppercase)
         .chain(text.chars().skip(1).flat_map(char::to_lowercase))
         .collect()
-}
-
-/// `40 s`, `3 min`, `5 hours` or `2 days`.
-pub(super) fn age(time: Duration) -> String {
-    match time.as_secs() {
-        seconds @ 0..120 => format!("{seconds} s"),
-        seconds @ 120..7_200 => format!("{} min", seconds / 60),
-        seconds @ 7_200..172_800 => counted(seconds / 3_600, "hour"),
-        seconds => counted(seconds / DAY.as_secs(), "day"),
-    }
 }

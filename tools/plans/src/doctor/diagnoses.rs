@@ -33,9 +33,10 @@ use sim_core::internal::FailureScope;
 pub use self::kinds::page;
 pub(super) use self::nodes::successor;
 use super::Topic;
-use super::case::{Case, quoted};
+use super::case::Case;
 use super::draft::Draft;
 use crate::findings::Level;
+use crate::words::quoted;
 
 /// The worst first.
 pub(super) fn all(case: &Case<'_>) -> Vec<Draft> {

@@ -74,7 +74,6 @@ impl Kind {
             topic: self.topic,
             callers: Vec::new(),
             hides_failure: false,
-            doubts_previous: false,
         };
         Draft { row, advice: fill(self.advice, values, str::to_owned), candidates: Vec::new() }
     }

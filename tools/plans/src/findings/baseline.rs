@@ -128,6 +128,7 @@ fn may_be_preexisting(finding: &ReportedFinding, evidence: &Evidence<'_>) -> boo
     };
     finding.topic() != Some(Topic::Refusal)
         && finding.code != kinds::image_may_have_moved::KIND.code
+        && finding.code != kinds::failed_before::KIND.code
         && finding.code != kinds::stale_address::KIND.code
         && !service_of(finding, evidence).is_some_and(is_always_new)
 }

@@ -10,6 +10,7 @@ pub(crate) mod data_damaged;
 pub(crate) mod data_not_checked;
 pub(crate) mod data_not_kept;
 pub(crate) mod data_unusable;
+pub(crate) mod failed_before;
 pub(crate) mod file_missing;
 pub(crate) mod image_may_have_moved;
 pub(crate) mod image_suspect;
@@ -90,6 +91,7 @@ pub(crate) const KINDS: &[&Kind] = &[
     &paused::KIND,
     &rolled_back::KIND,
     &scaled_to_zero::KIND,
+    &failed_before::KIND,
     &check_fails::KIND,
     &check_too_strict::KIND,
     &stops_at_once::KIND,

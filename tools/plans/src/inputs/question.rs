@@ -21,6 +21,7 @@ use crate::inputs::assumed::{self, NodeSize, is_same, provide_prerequisites};
 use crate::inputs::data_nodes::{self, DataNodes};
 use crate::inputs::nearby::NearbyFiles;
 use crate::inputs::own_data::OwnData;
+use crate::inputs::releases::{self, Releases};
 use crate::inputs::stated::{ClusterFlags, StatedCluster};
 use crate::inputs::users::Users;
 use crate::inputs::{self, Gaps, Inputs, Neighbour, Sides};
@@ -139,6 +140,8 @@ pub(crate) struct Prepared {
     pub(crate) recovering: BTreeMap<String, u64>,
     /// The nodes with the data of each service of the dump.
     pub(crate) data_nodes: BTreeMap<String, DataNodes>,
+    /// The specs that the tasks of the dump have had, for the services of which some have failed.
+    pub(crate) releases: BTreeMap<String, Releases>,
     /// The stacks that are planned together with it.
     pub(crate) neighbours: Arc<[Neighbour]>,
     pub(crate) stated: StatedCluster,
@@ -338,6 +341,7 @@ impl Question<'_> {
                 Target::Dump { dump, .. } => data_nodes::of(dump),
                 Target::Nodes { .. } => BTreeMap::new(),
             },
+            releases: dump.as_ref().map(releases::of).unwrap_or_default(),
             neighbours: Arc::clone(&inputs.neighbours),
             stack: Arc::new(stack),
             objects: Arc::new(objects),

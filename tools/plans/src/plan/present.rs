@@ -27,6 +27,8 @@ pub(crate) struct Broken {
     pub(crate) is_repaired: Option<bool>,
     /// True if the runs take it for granted that a change ends failures whose cause the dump does not show.
     pub(crate) is_assumed: bool,
+    /// True if its tasks get the spec from before the last change, which is not known to have failed.
+    goes_back: bool,
 }
 
 /// Routes are left out, because the findings have them.
@@ -142,9 +144,19 @@ fn seen<'a>(diagnosis: &'a Diagnosis, runs: &'a Runs<'_>) -> Vec<&'a ServiceOutc
 pub(super) fn judge(diagnoses: Vec<Diagnosis>, findings: &[ReportedFinding], runs: &Runs<'_>) -> Vec<Broken> {
     let broken = |diagnosis: Diagnosis| {
         let seen = seen(&diagnosis, runs);
+        let is_own = |own: &ReportedFinding| {
+            own.service.as_ref().is_some_and(|name| diagnosis.services.contains(&full_name(runs, name)))
+        };
+        let has_failed_before =
+            findings.iter().any(|own| own.code == kinds::failed_before::KIND.code && is_own(own));
         if diagnosis.level != Level::Problem {
-            let is_tried_again = seen.iter().any(|run| run.replaced > 0);
-            return is_tried_again.then_some(Broken { diagnosis, is_repaired: None, is_assumed: true });
+            let is_tried_again = !has_failed_before && seen.iter().any(|run| run.replaced > 0);
+            return is_tried_again.then_some(Broken {
+                diagnosis,
+                is_repaired: None,
+                is_assumed: true,
+                goes_back: false,
+            });
         }
         let is_stopped =
             |run: &&ServiceOutcome| run.after.as_deref().is_none_or(|spec| replicas(spec) == Some(0));
@@ -153,23 +165,21 @@ pub(super) fn judge(diagnoses: Vec<Diagnosis>, findings: &[ReportedFinding], run
         let loses_data = |own: &ReportedFinding| {
             [kinds::volume_left_behind::KIND.code, kinds::starts_without_data::KIND.code].contains(&own.code)
                 && own.level == Level::Problem
-                && own
-                    .service
-                    .as_ref()
-                    .is_some_and(|name| diagnosis.services.contains(&full_name(runs, name)))
+                && is_own(own)
         };
         let is_repaired = (!seen.iter().all(is_stopped)
             && diagnosis.topic != Topic::Data
             && !(runs_again && findings.iter().any(loses_data)))
         .then_some(runs_again);
-        let is_assumed = (diagnosis.topic == Topic::FailingTasks || diagnosis.hides_failure)
-            && is_repaired == Some(true)
-            && (diagnosis.doubts_previous || !seen.iter().all(|run| goes_back(run)));
-        let is_own = diagnosis.services.iter().any(|name| runs.of(name).next().is_some());
-        (is_own || matches!(diagnosis.topic, Topic::Swarm | Topic::Nodes)).then_some(Broken {
+        let fails = diagnosis.topic == Topic::FailingTasks || diagnosis.hides_failure;
+        let is_assumed = (fails || has_failed_before) && is_repaired == Some(true);
+        let goes_back = fails && !has_failed_before && seen.iter().all(|run| goes_back(run));
+        let is_of_stack = diagnosis.services.iter().any(|name| runs.of(name).next().is_some());
+        (is_of_stack || matches!(diagnosis.topic, Topic::Swarm | Topic::Nodes)).then_some(Broken {
             diagnosis,
             is_repaired,
             is_assumed,
+            goes_back,
         })
     };
     diagnoses.into_iter().filter_map(broken).collect()
@@ -185,11 +195,6 @@ fn goes_back(run: &ServiceOutcome) -> bool {
 }
 
 impl Broken {
-    /// True if its text says that something is assumed, also that the previous spec still works.
-    pub(crate) fn has_assumption(&self) -> bool {
-        self.is_assumed || self.is_repaired == Some(true) && self.diagnosis.topic == Topic::FailingTasks
-    }
-
     /// In sentences.
     pub(crate) fn text(&self) -> String {
         let Diagnosis { text, topic, level, evidence, notes, callers, .. } = &self.diagnosis;
@@ -200,14 +205,14 @@ impl Broken {
             );
         }
         let effect = match (self.is_repaired, topic) {
-            (Some(true), _) if self.is_assumed && self.diagnosis.hides_failure => {
+            (Some(true), _) if self.goes_back => {
+                "This deployment repairs it by going back to the previous spec, assuming that it works."
+            }
+            (Some(true), _) if self.is_assumed && *topic != Topic::FailingTasks => {
                 "This deployment repairs it if the tasks work once they have a node. That was assumed, not checked."
             }
             (Some(true), _) if self.is_assumed => {
                 "This deployment repairs it only if its change removes the cause. That was assumed, not checked."
-            }
-            (Some(true), Topic::FailingTasks) => {
-                "This deployment repairs it by going back to the previous spec, assuming that still works."
             }
             (Some(true), Topic::Swarm | Topic::Nodes) => "This deployment gets those of the stack going.",
             (Some(true), _) => "This deployment repairs it.",

@@ -3,8 +3,9 @@ use scenarios::dump::internal::ErrorClass;
 
 use super::certificates;
 use crate::doctor::Topic;
-use crate::doctor::case::{Case, quoted};
+use crate::doctor::case::Case;
 use crate::doctor::draft::{Draft, Kind};
+use crate::words::quoted;
 
 pub(super) const LOCKED: Kind = Kind {
     code: "locked",

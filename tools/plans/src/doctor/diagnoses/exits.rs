@@ -7,13 +7,13 @@ use sim_core::model::TaskState;
 use sim_core::model::task::NonZeroExit;
 
 use super::rollback;
-use crate::doctor::case::{Case, age, wanted};
+use crate::doctor::case::{Case, wanted};
 use crate::doctor::draft::{Draft, Kind};
 use crate::doctor::group::Group;
 use crate::doctor::{Cause, Topic};
 use crate::findings::Level;
 use crate::specs::memory_limit;
-use crate::words::{memory, stack_duration};
+use crate::words::{age, memory, stack_duration};
 
 pub(super) const EXIT: Kind = Kind {
     code: "program-exits",

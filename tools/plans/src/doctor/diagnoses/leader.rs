@@ -3,12 +3,12 @@ use scenarios::Cluster;
 use scenarios::cluster::secs;
 use scenarios::dump::internal::ErrorClass;
 
-use crate::doctor::case::{Case, quoted};
+use crate::doctor::case::Case;
 use crate::doctor::copy;
 use crate::doctor::draft::{Draft, Kind};
 use crate::doctor::{Cause, Repair, Topic};
 use crate::findings::Level;
-use crate::words::span;
+use crate::words::{quoted, span};
 
 pub(super) const KIND: Kind = Kind {
     code: "no-leader",

@@ -6,12 +6,12 @@ use scenarios::shell::quote_for_terminal;
 use sim_core::model::TaskState;
 
 use super::{leader, quorum};
-use crate::doctor::case::{Case, age, capitalized, quoted};
+use crate::doctor::case::{Case, capitalized};
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Candidate, Draft, Kind};
 use crate::doctor::{Cause, Topic};
 use crate::findings::Level;
-use crate::words::{grouped, list};
+use crate::words::{age, grouped, list, quoted};
 
 pub(super) const KIND: Kind = Kind {
     code: "node-down",

@@ -5,12 +5,13 @@ use scenarios::dump::internal::ErrorClass;
 use scenarios::shell::quote_for_terminal;
 use sim_core::model::{RestartCondition, TaskState};
 
-use crate::doctor::case::{Case, DAY, age};
+use crate::doctor::case::{Case, DAY};
 use crate::doctor::draft::{Draft, Kind};
 use crate::doctor::group::{Group, Member};
 use crate::doctor::{Cause, Topic};
 use crate::findings::Level;
 use crate::specs::restart_policy;
+use crate::words::age;
 
 pub(super) const KIND: Kind = Kind {
     code: "not-restarted",

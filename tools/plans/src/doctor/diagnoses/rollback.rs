@@ -1,14 +1,15 @@
 //! Going back from an update that has failed, if that cannot harm data.
 use scenarios::advice::keeps_data;
 use scenarios::dump::internal::{ReplicaHistory, ServiceHistory, TaskRecord};
+use sim_core::model::UpdateState;
 use sim_core::model::setup::image_name;
-use sim_core::model::{TaskState, UpdateState};
 use stacks::api::ContainerSpec;
 
 use crate::databases::Databases;
 use crate::doctor::case::{Case, DAY};
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Candidate, Draft};
+use crate::inputs::releases;
 use crate::specs::{existing, starts_first};
 use crate::unknown::Unknown;
 
@@ -86,21 +87,9 @@ pub(super) fn offer<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, draft: &m
         service.update == Some(UpdateState::Completed) && case.age(&status.completed_at) < Some(DAY / 24);
     let (create, old) = (case.create(name).filter(|_| is_unfinished || is_recent)?, old_image(service));
     let previous = &service.service.previous_spec.as_ref()?.task_template.container_spec;
-    let has_failed_too = service.replicas.iter().any(|own| {
-        own.tasks
-            .iter()
-            .filter(|task| !task.is_current)
-            .take(3)
-            .filter(|task| {
-                task.task.spec.container_spec == *previous
-                    && matches!(task.state, TaskState::Failed | TaskState::Rejected)
-            })
-            .count()
-            > 1
-    });
     let obstacle = obstacle(case, service);
-    draft.row.doubts_previous = has_failed_too || obstacle.is_some();
-    if has_failed_too {
+    let is_only_previous = |task: &TaskRecord<'_>| task.is_previous && !task.is_current;
+    if releases::failures(service).into_iter().any(is_only_previous) {
         draft.row.notes.push(format!("Tasks with the previous spec of {name} have failed too."));
         return None;
     }

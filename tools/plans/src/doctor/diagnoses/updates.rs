@@ -7,10 +7,11 @@ use sim_core::model::{TaskState, UpdateState};
 
 use super::rollback;
 use crate::doctor::Topic;
-use crate::doctor::case::{Case, age};
+use crate::doctor::case::Case;
 use crate::doctor::draft::{Candidate, Draft, Kind};
 use crate::doctor::group::image;
 use crate::findings::Level;
+use crate::words::age;
 
 pub(super) const PAUSED: Kind = Kind {
     code: "update-paused",

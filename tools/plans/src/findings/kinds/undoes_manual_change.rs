@@ -20,6 +20,11 @@ fn reverted_change(service: &Deployed<'_>) -> Option<ReportedFinding> {
     }
     let seen = service.seen[0];
     let (before, previous, after) = (service.before?, seen.previous.as_ref()?, seen.after.as_ref()?);
+    // A change to or from a spec that fails was a release, or its repair.
+    let releases = service.prepared.releases.get(&service.after.annotations.name);
+    if releases.is_some_and(|own| own.has_failed(before) || own.has_failed(previous)) {
+        return None;
+    }
     let back = crate::fields::differences(previous, after, &|id| id.index().to_string());
     let back: Vec<&str> = back.iter().map(|field| field.path.as_str()).collect();
     // An image that the stack has deployed itself was not changed by hand.

@@ -42,7 +42,7 @@ impl PlanReport {
         let start = (!self.known_images.is_empty()).then_some("start");
         let codes = self.assumptions.iter().map(|assumption| assumption.code);
         let assumed = distinct(assumed.into_iter().flatten().chain(codes).chain(start));
-        let broken = self.broken.iter().map(|own| json!({ "code": own.diagnosis.code, "services": own.diagnosis.services, "text": own.text(), "repaired": own.is_repaired, "assumed": own.has_assumption() }));
+        let broken = self.broken.iter().map(|own| json!({ "code": own.diagnosis.code, "services": own.diagnosis.services, "text": own.text(), "repaired": own.is_repaired, "assumed": own.is_assumed }));
         json!({
             "schema": "swarm-sim/plan/1",
             "stack": plan.stack,

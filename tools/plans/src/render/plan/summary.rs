@@ -15,7 +15,8 @@ pub(super) const ASSUMED_TIMES: &str = "(assumed pull and start times)";
 pub(super) const ASSUMED_NODES: &str = "(on the assumed nodes)";
 
 /// The kinds of warnings that new tasks may fail, for a reason that runs do not have.
-const NOT_SIMULATED: [&str; 8] = [
+const NOT_SIMULATED: [&str; 9] = [
+    kinds::failed_before::KIND.code,
     kinds::migration_repeats::KIND.code,
     kinds::volume_suspect::KIND.code,
     kinds::check_fails::KIND.code,

@@ -1,0 +1,152 @@
+//! Which specs of a service have worked and which have failed, as far as the tasks in a dump show it.
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use scenarios::api::convert;
+use scenarios::dump::Dump;
+use scenarios::dump::internal::{ErrorClass, ServiceHistory, TaskRecord, histories};
+use sim_core::internal::FailureScope;
+use sim_core::model::{ServiceSpec, TaskState};
+use stacks::api;
+
+use crate::fields::{Field, differences};
+use crate::words::{age, quoted};
+
+/// A task that has run for longer has worked, however it has ended.
+const LIFETIME_MAX: Duration = Duration::from_secs(60 * 60);
+/// What a task may spend on starting and stopping.
+const MARGIN: Duration = Duration::from_secs(20);
+
+/// The specs in the task history of a service.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Releases {
+    pub(crate) worked: Vec<ServiceSpec>,
+    /// The latest first.
+    pub(crate) failed: Vec<FailedRelease>,
+}
+
+/// A spec whose tasks have failed.
+#[derive(Clone, Debug)]
+pub(crate) struct FailedRelease {
+    pub(crate) spec: ServiceSpec,
+    /// The part of the spec that the error is about.
+    pub(crate) scope: FailureScope,
+    /// `rejected 3 min ago, "No such image"`
+    pub(crate) evidence: String,
+}
+
+impl Releases {
+    /// True if tasks have failed with this very spec.
+    pub(crate) fn has_failed(&self, spec: &ServiceSpec) -> bool {
+        self.failed.iter().any(|own| changes(&own.spec, spec).is_empty())
+    }
+}
+
+/// The differences that a container notices.
+pub(crate) fn changes(old: &ServiceSpec, new: &ServiceSpec) -> Vec<Field> {
+    let is_noticed = |path: &str| {
+        path.starts_with("deploy.resources.limits")
+            || !["deploy.", "ports", "networks", "aliases", "labels.", "stop_"]
+                .iter()
+                .any(|own| path.starts_with(own))
+    };
+    differences(old, new, &|_| String::new()).into_iter().filter(|field| is_noticed(&field.path)).collect()
+}
+
+/// The releases of each service that has had a failed one, by its full name.
+pub(crate) fn of(dump: &Dump) -> BTreeMap<String, Releases> {
+    let releases = |service: &ServiceHistory<'_>| {
+        let spec = |own: &TaskRecord<'_>| {
+            let task_template = own.task.spec.clone();
+            let spec = api::ServiceSpec { task_template, ..service.service.spec.clone() };
+            let mut create = convert::service(&spec.into()).ok()?;
+            convert::unpin(&mut create);
+            Some(create.spec)
+        };
+        let release = |own: &TaskRecord<'_>| {
+            let evidence =
+                format!("{} {} ago{}", own.state.name().to_lowercase(), age(own.age), quoted(own.error()));
+            Some(FailedRelease { spec: spec(own)?, scope: scope(own), evidence })
+        };
+        let failed: Vec<_> = failures(service).into_iter().filter_map(release).collect();
+        let worked = || {
+            let tasks = by_spec(service).into_iter().filter_map(|tasks| working(service, &tasks).next());
+            tasks.filter_map(spec).collect()
+        };
+        (!failed.is_empty()).then(|| (service.name().to_owned(), Releases { worked: worked(), failed }))
+    };
+    histories(dump).iter().filter_map(releases).collect()
+}
+
+/// For each spec, the last task that has failed with it, unless another has worked since. The latest first.
+pub(crate) fn failures<'h, 'a>(service: &'h ServiceHistory<'a>) -> Vec<&'h TaskRecord<'a>> {
+    let last = |tasks: Vec<&'h TaskRecord<'a>>| {
+        // What keeps a task from starting may be on one node only.
+        let is_over = |end: &TaskRecord<'_>| {
+            working(service, &tasks).any(|own| match end.may_have_run() {
+                true => own.runs() || own.age <= end.age,
+                false => own.task.node_id == end.task.node_id && (own.runs() || own.age <= end.age),
+            })
+        };
+        tasks
+            .iter()
+            .copied()
+            .filter(|own| has_failed(service, own) && !is_over(own))
+            .min_by_key(|own| own.age)
+    };
+    let mut failures: Vec<_> = by_spec(service).into_iter().filter_map(last).collect();
+    failures.sort_by_key(|own| own.age);
+    failures
+}
+
+/// The tasks of a service, grouped by what their containers get.
+fn by_spec<'h, 'a>(service: &'h ServiceHistory<'a>) -> Vec<Vec<&'h TaskRecord<'a>>> {
+    let mut groups: Vec<Vec<&TaskRecord<'_>>> = Vec::new();
+    for own in service.tasks() {
+        let is_same = |other: &api::TaskSpec| {
+            (&other.container_spec, &other.resources, &other.log_driver)
+                == (&own.task.spec.container_spec, &own.task.spec.resources, &own.task.spec.log_driver)
+        };
+        match groups.iter_mut().find(|group| is_same(&group[0].task.spec)) {
+            Some(group) => group.push(own),
+            None => groups.push(vec![own]),
+        }
+    }
+    groups
+}
+
+fn scope(task: &TaskRecord<'_>) -> FailureScope {
+    task.class().map_or(FailureScope::Container, ErrorClass::scope)
+}
+
+/// True if a task has soon ended by itself, for a reason that may lie in its spec. A task does not show its published ports.
+fn has_failed(service: &ServiceHistory<'_>, task: &TaskRecord<'_>) -> bool {
+    let is_failure = match task.state {
+        TaskState::Failed | TaskState::Rejected => true,
+        // The program of a service whose tasks last is not meant to end.
+        TaskState::Complete => {
+            !service.is_job()
+                && service.tasks().any(|own| own.runs() && own.age > task.lifetime() * 2 + MARGIN)
+                && !service.tasks().any(|own| own.is_current && own.state == TaskState::Complete)
+        }
+        _ => false,
+    };
+    is_failure
+        && (!task.may_have_run() || task.lifetime() <= LIFETIME_MAX)
+        && !matches!(task.class(), Some(ErrorClass::Evicted | ErrorClass::NoContainer))
+        && !matches!(scope(task), FailureScope::Node | FailureScope::Ports)
+}
+
+/// Those of the tasks of one spec that have lasted clearly longer than the ones that have failed. An update also stops the task
+/// that sits out its restart delay, or is the next to fail.
+fn working<'h, 'a>(
+    service: &ServiceHistory<'_>,
+    tasks: &[&'h TaskRecord<'a>],
+) -> impl Iterator<Item = &'h TaskRecord<'a>> {
+    let crashes = tasks.iter().filter(|own| has_failed(service, own) && own.may_have_run());
+    let least = crashes.min_by_key(|own| own.age).map_or(Duration::ZERO, |own| own.took * 2) + MARGIN;
+    tasks.iter().copied().filter(move |own| match own.runs() {
+        true => own.age > least || least == MARGIN,
+        false => own.may_have_run() && own.lifetime() > least,
+    })
+}
