@@ -25,7 +25,8 @@ use crate::common::{files, folder, run};
 use crate::serve::Served;
 
 /// The kinds that no run can show, and why.
-const WITHOUT_RUN: [(&str, &str); 12] = [
+const WITHOUT_RUN: [(&str, &str); 13] = [
+    ("failed-before", "only the history in a dump shows it, and the runs assume that the cause is gone"),
     ("data-not-checked", "it says that no rule tells whether the data is readable, so a run has none either"),
     ("old-files-invalid", "it is about the input of the plan, not about the deployment"),
     ("file-missing", "it is about the files in Git; docker deploys nothing without the file"),

@@ -93,6 +93,18 @@ impl<'a> TaskRecord<'a> {
         self.took.checked_sub(self.restart_delay()).unwrap_or(self.took)
     }
 
+    /// True if it has not run for long enough to count as working, however it has ended.
+    #[must_use]
+    pub fn is_short_lived(&self) -> bool {
+        self.lifetime() <= LIFETIME_MAX
+    }
+
+    /// True if it has ended as it does when its host restarts.
+    #[must_use]
+    pub fn may_have_rebooted(&self) -> bool {
+        NonZeroExit::of(self.error()).is_some_and(|exit| exit.code == 255) && self.lifetime() > STEP_MAX
+    }
+
     fn is_overdue(&self) -> bool {
         let check =
             self.task.spec.container_spec.healthcheck.as_ref().filter(|_| self.state == TaskState::Starting);
@@ -152,10 +164,7 @@ impl<'a> ReplicaHistory<'a> {
     /// True if it runs, and its earlier tasks have ended as they do when their host restarts.
     #[must_use]
     pub fn may_have_rebooted(&self) -> bool {
-        let fits = |end: &TaskRecord<'_>| {
-            NonZeroExit::of(end.error()).is_some_and(|exit| exit.code == 255) && end.lifetime() > STEP_MAX
-        };
-        self.tasks[0].runs() && !self.ends.is_empty() && self.ends.iter().all(fits)
+        self.tasks[0].runs() && !self.ends.is_empty() && self.ends.iter().all(TaskRecord::may_have_rebooted)
     }
 
     /// True if a further task would end like the last ones.
@@ -210,7 +219,7 @@ impl<'a> ReplicaHistory<'a> {
             task.is_current
                 && kind.is_some()
                 && RestartLoop::of_end(task.state) == kind
-                && task.lifetime() <= LIFETIME_MAX
+                && task.is_short_lived()
                 && !matches!(task.class(), Some(ErrorClass::Evicted | ErrorClass::NoContainer))
         };
         let ends: Vec<_> = ended.take_while(is_alike).copied().collect();

@@ -16,7 +16,7 @@ use stacks::api;
 use self::services::{Writer, platform};
 use super::Dump;
 use super::history::{Condition, ServiceHistory, histories, is_away};
-use super::objects::{DumpedNode, DumpedService, time};
+use super::objects::{DumpedNode, DumpedService};
 use super::secrets::proxies::Readers;
 use super::secrets::remove::{self, Values};
 
@@ -81,6 +81,7 @@ impl Dump {
             platforms,
             readers,
             stuck,
+            running: services.iter().flat_map(ServiceHistory::tasks).filter(|own| own.runs()).collect(),
         };
         let constraints =
             self.services.iter().flat_map(|service| &service.spec.task_template.placement.constraints);
@@ -124,7 +125,7 @@ impl Dump {
         cluster.retain(|_, value| value.as_array().is_none_or(|list| !list.is_empty()));
         let mut text = self.heading();
         text.push_str(&yaml::entry("cluster", &Value::Object(cluster)));
-        let images = self.pull_times();
+        let images = pull_times(services);
         if !images.is_empty() {
             text.push_str("# Nodes without a task of these images have to pull them first.\n");
             text.push_str(&yaml::entry("images", &Value::Object(images)));
@@ -179,28 +180,28 @@ impl Dump {
         [secrets, configs]
             .map(|all| all.into_iter().map(|(name, spec)| spec.unwrap_or(json!(name))).collect())
     }
+}
 
-    /// The shortest time in which containers of each image have started for the first time, which is mostly that of the
-    /// pull.
-    fn pull_times(&self) -> Map<String, Value> {
-        let mut times: BTreeMap<&str, u128> = BTreeMap::new();
-        for task in self.tasks.iter().filter(|task| task.is_running()) {
-            let (Some(created), Some(running)) = (time(&task.created_at), time(&task.status.timestamp))
-            else {
-                continue;
-            };
-            let Some(took) =
-                running.duration_since(created).ok().filter(|took| took.as_secs() <= PULL_SECONDS_MAX)
-            else {
-                continue;
-            };
-            let shortest = times.entry(image_name(&task.spec.container_spec.image)).or_insert(u128::MAX);
-            *shortest = (*shortest).min(took.as_millis());
+/// The shortest time in which containers of each image have started, which is mostly that of the pull. Restarts alone say nothing:
+/// they have sat out the restart delay, and maybe the absence of their node.
+fn pull_times(services: &[ServiceHistory<'_>]) -> Map<String, Value> {
+    let (mut times, mut pulled) = (BTreeMap::<&str, u128>::new(), BTreeSet::new());
+    for replica in services.iter().flat_map(|service| &service.replicas) {
+        for (place, own) in replica.tasks.iter().enumerate() {
+            let image = &own.task.spec.container_spec.image;
+            if own.task.is_running() && own.took.as_secs() <= PULL_SECONDS_MAX {
+                let shortest = times.entry(image_name(image)).or_insert(u128::MAX);
+                *shortest = (*shortest).min(own.took.as_millis());
+                let before = replica.tasks.get(place + 1);
+                let is_first = before.is_none_or(|before| before.task.spec.container_spec.image != *image);
+                pulled.extend(is_first.then(|| image_name(image)));
+            }
         }
-        let slow = times.into_iter().filter(|(_, took)| *took >= 2 * USUAL_START_MS);
-        let time = |took: u128| format!("{}.{}s", took / 1000, took % 1000 / 100);
-        slow.map(|(image, took)| (image.to_owned(), json!({ "pull": time(took - USUAL_START_MS) }))).collect()
     }
+    let slow =
+        times.into_iter().filter(|(image, took)| pulled.contains(image) && *took >= 2 * USUAL_START_MS);
+    let time = |took: u128| format!("{}.{}s", took / 1000, took % 1000 / 100);
+    slow.map(|(image, took)| (image.to_owned(), json!({ "pull": time(took - USUAL_START_MS) }))).collect()
 }
 
 fn is_ipv6(pool: &api::IpamPool) -> bool {

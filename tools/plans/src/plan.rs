@@ -11,7 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use scenarios::known_images::{self, ImagesFile};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::HostId;
 use sim_core::model::setup::{OnStop, Ties, image_name};
 
 pub use self::fix::{AppliedAdvice, FixedFiles, fix};
@@ -27,6 +28,7 @@ use crate::inputs::{Basis, Inputs, Prepared, Question, Target};
 use crate::trial::{
     Action, NodeMemory, Runs, ServiceOutcome, ServicePlan, Trial, WhatIf, full_name, what_if,
 };
+use crate::words::{distinct, list, plain, span};
 
 /// The largest number of runs.
 const RUNS_MAX: u64 = 20;
@@ -34,6 +36,8 @@ const RUNS_MAX: u64 = 20;
 const CHANGES_MAX: u64 = 80;
 /// Events and requests of all runs together: about half a second on an ordinary machine.
 const WORK_MAX: u64 = 250_000;
+/// A longer pull weighs on the times of a plan.
+const SLOW_PULL: SimDuration = SimDuration::from_secs(20);
 
 /// What a deployment will do.
 #[derive(Clone, Debug)]
@@ -255,6 +259,7 @@ pub fn plan_report(
         |image: &&String| plan.services.iter().any(|service| service.image == **image && !service.stays());
     let started = known_images.iter().filter(is_started);
     assumptions.extend(known_images::sentence(&prepared.setup, started, &prepared.specs()).map(start));
+    assumptions.extend(slow_pulls(&prepared, &plan.services, question, options));
     let names = |has: &dyn Fn(&ServicePlan) -> bool| -> BTreeSet<String> {
         plan.services.iter().filter(|service| has(service)).map(|service| service.name.clone()).collect()
     };
@@ -284,6 +289,34 @@ pub fn plan_report(
     };
     restore::restore(&mut report, &prepared.unknown);
     Ok(report)
+}
+
+/// Names the images that new tasks are slow to pull only because tasks of the dump were slow to start.
+fn slow_pulls(
+    prepared: &Prepared,
+    services: &[ServicePlan],
+    question: &Question<'_>,
+    options: &PlanOptions,
+) -> Option<Assumption> {
+    let written = options.images.as_ref().map(ImagesFile::entries).unwrap_or_default();
+    let is_given = |name: &str| {
+        written.contains_key(name)
+            || question.images.as_ref().is_some_and(|own| own.listed.contains_key(name))
+    };
+    let slow = |service: &ServicePlan| {
+        let name = image_name(&service.image);
+        let pull = prepared.setup.images.profile(&service.image, HostId(0)).pull;
+        let is_dumped =
+            prepared.described_images.contains(name) && !is_given(name) && !is_given(&service.image);
+        (is_dumped && pull > SLOW_PULL).then(|| format!("{} for {}", span(pull), plain(name)))
+    };
+    let started = services.iter().filter(|service| service.new + service.replaced > 0);
+    let subjects = distinct(started.filter_map(slow));
+    let text = format!(
+        "Assumed: a pull takes as long as tasks of the dump took to start, which includes any wait for a node: {}.",
+        list(&subjects)
+    );
+    (!subjects.is_empty()).then_some(Assumption { code: "slow-pulls", subjects, text })
 }
 
 /// True if new tasks of a service pull an image, and no file says how long that takes.

@@ -24,6 +24,8 @@ pub(super) struct Writer<'a> {
     pub(super) readers: Option<&'a Readers>,
     /// The replicas that wait although nothing that is simulated is in their way.
     pub(super) stuck: &'a BTreeSet<(String, Slot)>,
+    /// The tasks of all services that run.
+    pub(super) running: Vec<&'a TaskRecord<'a>>,
 }
 
 impl Writer<'_> {
@@ -220,7 +222,13 @@ impl Writer<'_> {
             .iter()
             .flat_map(ReplicaHistory::writers)
             .filter(|task| task.is_current && ends.iter().all(|end| !end.may_have_run()));
-        let working: BTreeSet<&str> = working.chain(earlier).map(|own| &*own.task.node_id).collect();
+        let others = self
+            .running
+            .iter()
+            .copied()
+            .filter(|other| !ends.is_empty() && ends.iter().all(|end| has_what_lacks(other, end)));
+        let working: BTreeSet<&str> =
+            working.chain(earlier).chain(others).map(|own| &*own.task.node_id).collect();
         let mut by_class: BTreeMap<_, (&TaskRecord<'_>, Vec<&String>)> = BTreeMap::new();
         for (id, name) in &self.nodes {
             if let Some(end) = ends
@@ -257,6 +265,19 @@ const START_MS: u128 = 400;
 
 pub(super) fn platform(given: &api::Platform) -> Platform {
     Platform { os: given.os.clone(), architecture: given.architecture.clone() }
+}
+
+/// True if a task that runs shows that its node has the image or the host paths for lack of which another was rejected.
+fn has_what_lacks(running: &TaskRecord<'_>, rejected: &TaskRecord<'_>) -> bool {
+    let (has, needs) = (&running.task.spec.container_spec, &rejected.task.spec.container_spec);
+    match rejected.class().map(ErrorClass::scope) {
+        Some(FailureScope::Image) => has.image == needs.image,
+        Some(FailureScope::Sources) => {
+            let mut paths = needs.mounts.iter().filter(|mount| mount.r#type == "bind");
+            paths.all(|path| has.mounts.iter().any(|own| own.source == path.source))
+        }
+        _ => false,
+    }
 }
 
 fn has_mounts(own: &TaskRecord<'_>) -> bool {

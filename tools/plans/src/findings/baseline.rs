@@ -227,6 +227,10 @@ fn findings_of(baseline: &Runs<'_>, released: &BTreeSet<String>) -> Vec<Reported
 fn covers(old: &ReportedFinding, new: &ReportedFinding, baseline: &Runs<'_>) -> bool {
     // Without a service or a subject, only its text says what a finding is about.
     let is_identified = new.service.is_some() || !new.subject.is_empty();
+    // After an update that has failed, both are changes from the last spec that has worked, and maybe different ones.
+    let has_failed = |name: &String| baseline.prepared.last_working(&full_name(baseline, name)).is_some();
+    let is_identified = is_identified
+        && !(new.topic() == Some(Topic::Settings) && new.service.as_ref().is_some_and(has_failed));
     (old.code, &old.service, &old.subject) == (new.code, &new.service, &new.subject)
         && (is_identified || old.text == new.text)
         && old.level >= new.level

@@ -2,8 +2,10 @@
 use std::cmp::Ordering;
 
 use scenarios::known_images::tag_of;
+use sim_core::model::Setup;
 use sim_core::model::command::ResolveImage;
 use sim_core::model::image::ImageReference;
+use sim_core::model::setup::image_name;
 
 use super::deployed::Deployed;
 use crate::words::plain;
@@ -89,4 +91,10 @@ impl<'a> Deployed<'a> {
     pub(super) fn is_downgraded(&self) -> bool {
         self.images().is_some_and(|(old, new)| is_downgrade(old, new))
     }
+}
+
+/// True if an image does not start on what another version of it has written. None if that is not known.
+pub(crate) fn refuses_data(setup: &Setup, image: &str, writer: &str) -> Option<bool> {
+    let data = setup.extensions().data_of(image).filter(|_| image_name(writer) == image_name(image))?;
+    Some(!data.reads.allows(data.version_of(image)?, data.version_of(writer.split('@').next()?)?))
 }

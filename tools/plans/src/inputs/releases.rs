@@ -12,8 +12,6 @@ use stacks::api;
 use crate::fields::{Field, differences};
 use crate::words::{age, quoted};
 
-/// A task that has run for longer has worked, however it has ended.
-const LIFETIME_MAX: Duration = Duration::from_secs(60 * 60);
 /// What a task may spend on starting and stopping.
 const MARGIN: Duration = Duration::from_secs(20);
 
@@ -121,30 +119,30 @@ fn scope(task: &TaskRecord<'_>) -> FailureScope {
 
 /// True if a task has soon ended by itself, for a reason that may lie in its spec. A task does not show its published ports.
 fn has_failed(service: &ServiceHistory<'_>, task: &TaskRecord<'_>) -> bool {
-    let is_failure = match task.state {
-        TaskState::Failed | TaskState::Rejected => true,
-        // The program of a service whose tasks last is not meant to end.
-        TaskState::Complete => {
-            !service.is_job()
-                && service.tasks().any(|own| own.runs() && own.age > task.lifetime() * 2 + MARGIN)
-                && !service.tasks().any(|own| own.is_current && own.state == TaskState::Complete)
-        }
-        _ => false,
+    // The program of a service whose tasks last is not meant to end.
+    let is_meant_to_last = || {
+        !service.is_job()
+            && service.tasks().any(|own| own.runs() && own.age > task.lifetime() * 2 + MARGIN)
+            && !service.tasks().any(|own| own.is_current && own.state == TaskState::Complete)
     };
-    is_failure
-        && (!task.may_have_run() || task.lifetime() <= LIFETIME_MAX)
+    (matches!(task.state, TaskState::Failed | TaskState::Rejected)
+        || task.state == TaskState::Complete && is_meant_to_last())
+        && (!task.may_have_run() || task.is_short_lived() && !task.may_have_rebooted())
         && !matches!(task.class(), Some(ErrorClass::Evicted | ErrorClass::NoContainer))
         && !matches!(scope(task), FailureScope::Node | FailureScope::Ports)
 }
 
-/// Those of the tasks of one spec that have lasted clearly longer than the ones that have failed. An update also stops the task
+/// Those of the tasks of one spec that have lasted clearly longer than those of a crash loop. An update also stops the task
 /// that sits out its restart delay, or is the next to fail.
 fn working<'h, 'a>(
     service: &ServiceHistory<'_>,
     tasks: &[&'h TaskRecord<'a>],
 ) -> impl Iterator<Item = &'h TaskRecord<'a>> {
     let crashes = tasks.iter().filter(|own| has_failed(service, own) && own.may_have_run());
-    let least = crashes.min_by_key(|own| own.age).map_or(Duration::ZERO, |own| own.took * 2) + MARGIN;
+    let is_loop = crashes.clone().count() > 1;
+    let least =
+        crashes.filter(|_| is_loop).min_by_key(|own| own.age).map_or(Duration::ZERO, |own| own.took * 2)
+            + MARGIN;
     tasks.iter().copied().filter(move |own| match own.runs() {
         true => own.age > least || least == MARGIN,
         false => own.may_have_run() && own.lifetime() > least,

@@ -7,25 +7,26 @@ use scenarios::dump::internal::ErrorClass;
 use sim_core::internal::{FailureEnd, FailureScope, TaskFailure, TaskFlag};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::ExistingService;
-use sim_core::model::{ServiceSpec, TaskState};
+use sim_core::model::{ObjectId, ServiceSpec, TaskState};
 
 use crate::calls;
 use crate::doctor::{Checkup, Diagnosis, Topic};
 use crate::fields::differences;
-use crate::findings::versions::{is_downgrade, shown};
+use crate::findings::versions::{is_downgrade, refuses_data};
 use crate::findings::{Level, ReportedFinding, kinds};
 use crate::inputs::Prepared;
+use crate::inputs::assumed::eligible;
 use crate::specs::{existing, replicas};
 use crate::trial::{Runs, ServiceOutcome, full_name};
 use crate::words::list;
 
-/// A problem of the stack or of the nodes, or an update of the stack that was rolled back.
+/// A problem of the stack or of the nodes.
 #[derive(Clone, Debug)]
 pub(crate) struct Broken {
     pub(crate) diagnosis: Diagnosis,
     /// True if its services of the stack are well after every run. None if the runs cannot show that.
     pub(crate) is_repaired: Option<bool>,
-    /// True if the runs take it for granted that a change ends failures whose cause the dump does not show.
+    /// True if the runs take it for granted that failures whose cause the dump does not show end, or that they go on.
     pub(crate) is_assumed: bool,
     /// True if its tasks get the spec from before the last change, which is not known to have failed.
     goes_back: bool,
@@ -33,9 +34,7 @@ pub(crate) struct Broken {
 
 /// Routes are left out, because the findings have them.
 pub(super) fn diagnoses(dump: &Dump) -> Vec<Diagnosis> {
-    let matters = |own: &Diagnosis| {
-        own.level == Level::Problem && own.topic != Topic::Routes || own.topic == Topic::Updates
-    };
+    let matters = |own: &Diagnosis| own.level == Level::Problem && own.topic != Topic::Routes;
     Checkup::untried(dump).diagnoses.into_iter().filter(matters).collect()
 }
 
@@ -46,6 +45,7 @@ pub(super) fn assume_callers_recover(prepared: &mut Prepared, diagnoses: &[Diagn
     }
     free_addresses(prepared);
     doubt_writers(prepared);
+    leave_failing_nodes(prepared);
     let before = reach(existing(&prepared.setup));
     let after = reach(existing(&prepared.setup).chain(&prepared.deploy.services));
     let mut callers: Vec<&String> = after.difference(&before).map(|(caller, _)| caller).collect();
@@ -79,18 +79,16 @@ pub(super) fn assume_callers_recover(prepared: &mut Prepared, diagnoses: &[Diagn
     }
 }
 
-/// An import takes the previous spec to have written the data if no task in the history has. If that has the image that fails now,
-/// and the files go back to an older version, it may just as well have refused the data too.
+/// An import takes the previous spec to have written the data if no task in the history has. If the files go back to a version
+/// that could not read that, the previous spec may just as well have refused the data too.
 fn doubt_writers(prepared: &mut Prepared) {
     let goes_back = |service: &&ExistingService| {
-        let (name, image) =
-            (&service.create.spec.annotations.name, &service.create.spec.task.container.image);
+        let name = &service.create.spec.annotations.name;
         let new = prepared.deploy.services.iter().find(|own| own.spec.annotations.name == *name);
-        let is_older = service
-            .previous
-            .as_ref()
-            .is_some_and(|own| shown(&own.spec.task.container.image) == shown(image))
-            && new.is_some_and(|new| is_downgrade(image, &new.spec.task.container.image));
+        let is_older = service.previous.as_ref().zip(new).is_some_and(|(old, new)| {
+            let (old, new) = (&old.spec.task.container.image, &new.spec.task.container.image);
+            is_downgrade(old, new) && refuses_data(&prepared.setup, new, old) == Some(true)
+        });
         prepared.data_nodes.get(name).is_some_and(|own| !own.has_writers()) && is_older
     };
     let services = prepared.setup.initial.existing.services.iter().filter(goes_back);
@@ -98,6 +96,32 @@ fn doubt_writers(prepared: &mut Prepared) {
     let tasks = &mut Arc::make_mut(&mut prepared.setup).extensions_mut().initial_state.tasks;
     for (_, task) in tasks.iter_mut().filter(|((name, _), _)| names.contains(name)) {
         task.flags.retain(|flag| *flag != TaskFlag::LastWriter);
+    }
+}
+
+/// Ends the failures that may lie in a node, if the files keep a service off all nodes on which its tasks have failed.
+fn leave_failing_nodes(prepared: &mut Prepared) {
+    let setup = &prepared.setup;
+    let leaves = |service: &&ExistingService| {
+        let old = &service.create.spec;
+        let new =
+            prepared.deploy.services.iter().find(|own| own.spec.annotations.name == old.annotations.name);
+        new.filter(|new| new.spec.task.constraints() != old.task.constraints()).is_some_and(|new| {
+            let allowed = eligible(setup, &new.spec);
+            let mut failed = service
+                .tasks
+                .iter()
+                .filter(|task| task.older.is_none() && !task.error.is_empty() && task.state.is_terminal());
+            failed.all(|task| !allowed.contains(&task.host.index()))
+        })
+    };
+    let services = setup.initial.existing.services.iter().filter(leaves);
+    let names: Vec<String> = services.map(|own| own.create.spec.annotations.name.clone()).collect();
+    let failures = &mut Arc::make_mut(&mut prepared.setup).extensions_mut().initial_state.failures;
+    for (_, own) in failures.iter_mut().filter(|(name, _)| names.contains(name)) {
+        own.retain(|failure| {
+            matches!(failure.depends_on, FailureScope::User | FailureScope::Program | FailureScope::Limits)
+        });
     }
 }
 
@@ -149,15 +173,6 @@ pub(super) fn judge(diagnoses: Vec<Diagnosis>, findings: &[ReportedFinding], run
         };
         let has_failed_before =
             findings.iter().any(|own| own.code == kinds::failed_before::KIND.code && is_own(own));
-        if diagnosis.level != Level::Problem {
-            let is_tried_again = !has_failed_before && seen.iter().any(|run| run.replaced > 0);
-            return is_tried_again.then_some(Broken {
-                diagnosis,
-                is_repaired: None,
-                is_assumed: true,
-                goes_back: false,
-            });
-        }
         let is_stopped =
             |run: &&ServiceOutcome| run.after.as_deref().is_none_or(|spec| replicas(spec) == Some(0));
         let runs_again = seen.iter().all(|run| run.is_well || is_stopped(run));
@@ -172,7 +187,11 @@ pub(super) fn judge(diagnoses: Vec<Diagnosis>, findings: &[ReportedFinding], run
             && !(runs_again && findings.iter().any(loses_data)))
         .then_some(runs_again);
         let fails = diagnosis.topic == Topic::FailingTasks || diagnosis.hides_failure;
-        let is_assumed = (fails || has_failed_before) && is_repaired == Some(true);
+        let is_assumed = match is_repaired {
+            Some(true) => fails || has_failed_before,
+            Some(false) => diagnosis.topic == Topic::FailingTasks,
+            None => false,
+        };
         let goes_back = fails && !has_failed_before && seen.iter().all(|run| goes_back(run));
         let is_of_stack = diagnosis.services.iter().any(|name| runs.of(name).next().is_some());
         (is_of_stack || matches!(diagnosis.topic, Topic::Swarm | Topic::Nodes)).then_some(Broken {
@@ -197,13 +216,7 @@ fn goes_back(run: &ServiceOutcome) -> bool {
 impl Broken {
     /// In sentences.
     pub(crate) fn text(&self) -> String {
-        let Diagnosis { text, topic, level, evidence, notes, callers, .. } = &self.diagnosis;
-        if *level != Level::Problem {
-            let failed = evidence.get(1).map(|task| format!(" {task}.")).unwrap_or_default();
-            return format!(
-                "{text}{failed} This one ends the same way unless the cause is gone, which the runs assume."
-            );
-        }
+        let Diagnosis { text, topic, notes, callers, .. } = &self.diagnosis;
         let effect = match (self.is_repaired, topic) {
             (Some(true), _) if self.goes_back => {
                 "This deployment repairs it by going back to the previous spec, assuming that it works."
@@ -217,7 +230,7 @@ impl Broken {
             (Some(true), Topic::Swarm | Topic::Nodes) => "This deployment gets those of the stack going.",
             (Some(true), _) => "This deployment repairs it.",
             (Some(false), Topic::FailingTasks) => {
-                "This deployment does not repair it, assuming that the cause is still there."
+                "This deployment does not repair it, assuming that the cause is still there, on untried nodes too."
             }
             (Some(false), _) => "This deployment does not repair it.",
             (None, _) => "`swarm-sim doctor` says more.",

@@ -1,17 +1,25 @@
 //! Going back from an update that has failed, if that cannot harm data.
 use scenarios::advice::keeps_data;
-use scenarios::dump::internal::{ReplicaHistory, ServiceHistory, TaskRecord};
+use scenarios::dump::internal::{ErrorClass, ReplicaHistory, ServiceHistory, TaskRecord};
 use sim_core::model::UpdateState;
-use sim_core::model::setup::image_name;
 use stacks::api::ContainerSpec;
 
 use crate::databases::Databases;
 use crate::doctor::case::{Case, DAY};
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Candidate, Draft};
+use crate::findings::versions::refuses_data;
 use crate::inputs::releases;
 use crate::specs::{existing, starts_first};
 use crate::unknown::Unknown;
+
+/// The errors that concern a whole registry, and so the old image too.
+const REGISTRY_ERRORS: [ErrorClass; 4] = [
+    ErrorClass::RateLimit,
+    ErrorClass::RegistryTls,
+    ErrorClass::RegistryUnreachable,
+    ErrorClass::Unauthorized,
+];
 
 /// The last image that has worked, if it is not the present one.
 fn old_image<'a>(service: &ServiceHistory<'a>) -> Option<&'a str> {
@@ -41,10 +49,7 @@ pub(super) fn unreadable_version<'a>(case: &Case<'a>, service: &ServiceHistory<'
 
 /// True if the image of a service does not start on what another version has written. None if that is not known.
 pub(super) fn refuses_data_of(case: &Case<'_>, service: &ServiceHistory<'_>, old: &str) -> Option<bool> {
-    let new = &case.spec(service.name())?.task.container.image;
-    let data =
-        case.copy.as_ref()?.setup.extensions().data_of(new).filter(|_| image_name(old) == image_name(new))?;
-    Some(!data.reads.allows(data.version_of(new)?, data.version_of(old.split('@').next()?)?))
+    refuses_data(&case.copy.as_ref()?.setup, &case.spec(service.name())?.task.container.image, old)
 }
 
 /// Why the previous spec is not the way back, in a sentence. A trial would not show it.
@@ -150,8 +155,16 @@ pub(super) fn offer<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, draft: &m
             "that works, though it has the same image"
         });
     }
+    let has_error = |classes: &[ErrorClass]| {
+        let mut ends = service.replicas.iter().filter_map(|own| own.ends.first()?.class());
+        ends.any(|class| classes.contains(&class))
+    };
+    let is_registry = has_error(&REGISTRY_ERRORS);
+    if is_registry || has_error(&[ErrorClass::Denied, ErrorClass::NoImage]) {
+        candidate.also_assume("the nodes have that image or can pull it");
+    }
     draft.candidates.insert(
-        usize::from(is_recent || starts_first(&create.spec) && !service.is_paused())
+        usize::from(is_recent || is_registry || starts_first(&create.spec) && !service.is_paused())
             .min(draft.candidates.len()),
         candidate,
     );

@@ -37,8 +37,9 @@ pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         Some(((old, new), place)) if has_never_worked(service) => {
             let text = format!("{name} cannot read its data if {} has ever worked on that.", shown(old));
             let why = format!(
-                "The dump shows no such task. {} exits on files that it has written to {place}.",
-                shown(new)
+                "The dump shows no such task. {} would exit on files that {} has written to {place}.",
+                shown(new),
+                shown(old)
             );
             service
                 .finding(&KIND, text, &[&why])

@@ -79,6 +79,7 @@ fn phrase(assumption: &Assumption, reports: &[&PlanReport], printed: &[&Reported
             let images = those(&|image| services().any(|own| own.image == *image && !own.stays()))?;
             Some(format!("the usual behaviour of {images}"))
         }
+        "slow-pulls" => Some(format!("pulls as slow as the starts in the dump ({})", list(subjects))),
         "calls" => {
             let called = those(&|name| about(Topic::Requests).any(|own| own.service.as_ref() == Some(name)))?;
             Some(format!("calls to {called}"))

@@ -143,7 +143,7 @@ impl PlanReport {
             self.standing().any(matters) || self.broken.iter().any(|own| own.is_repaired != Some(true)),
         ) {
             (true, _) => None,
-            _ if self.broken.iter().any(|own| own.is_assumed) => {
+            _ if self.broken.iter().any(|own| own.is_assumed && own.is_repaired == Some(true)) => {
                 Some("no new problem, if the new tasks work")
             }
             _ if self.news().any(|own| own.is_passing) => Some("no problem besides the pause"),

@@ -1,0 +1,1 @@
+{"version": "3.8", "services": {"other": {"image": "app:1", "deploy": {"replicas": 1, "placement": {"constraints": ["node.hostname==w1"]}}, "volumes": ["/srv/conf:/c:ro"]}, "web": {"image": "app:1", "deploy": {"replicas": 1, "placement": {"constraints": ["node.hostname==w1"]}}, "volumes": ["/srv/conf:/c:ro"]}}, "volumes": {"pg": {}}}
