@@ -173,6 +173,12 @@ impl Checkup {
             .collect();
         let size = case.is_whole().then_some((case.dump.nodes.len(), case.services.len()));
         let mut caveats = case.caveats();
+        let paused =
+            case.services.iter().filter(|own| !is_told(own.name()) && diagnoses::is_paused_at_end(own));
+        caveats.extend(paused.filter(|own| own.tasks().any(|task| task.runs())).map(|own| {
+            let name = crate::words::plain(own.name());
+            format!("The update of {name} is marked as paused, but all its tasks have the new spec. `docker service ps {name}` shows which have failed.")
+        }));
         let is_of_stack = |name: &String| {
             case.spec(name).is_some_and(|spec| spec.annotations.labels.contains_key(STACK_LABEL))
         };

@@ -239,6 +239,15 @@ impl Writer<'_> {
                 by_class.entry((end.state, end.class())).or_insert((end, Vec::new())).1.push(name);
             }
         }
+        // What has paused an update is still on its node, although the replica has found another one.
+        let moved = history.replicas.iter().filter(|replica| history.is_paused() && !replica.keeps_failing());
+        for end in moved.flat_map(|replica| &replica.ends).filter(|end| !end.may_have_run()) {
+            let id = &*end.task.node_id;
+            let is_open = |name: &&String| by_class.values().all(|(_, nodes)| !nodes.contains(name));
+            if let Some(name) = self.nodes.get(id).filter(is_open).filter(|_| !working.contains(id)) {
+                by_class.entry((end.state, end.class())).or_insert((end, Vec::new())).1.push(name);
+            }
+        }
         let has_run = failing().any(|replica| replica.tasks[0].runs());
         let table = |(end, nodes): (&TaskRecord<'_>, Vec<&String>)| {
             let mut table = json!({ "state": end.state.name().to_lowercase(), "error": end.error() });

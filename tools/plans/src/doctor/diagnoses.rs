@@ -32,6 +32,7 @@ use sim_core::internal::FailureScope;
 
 pub use self::kinds::page;
 pub(super) use self::nodes::successor;
+pub(super) use self::updates::is_paused_at_end;
 use super::Topic;
 use super::case::Case;
 use super::draft::Draft;

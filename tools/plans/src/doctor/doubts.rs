@@ -25,6 +25,8 @@ pub(super) fn of(case: &Case<'_>, services: &[String], row: &mut Diagnosis) -> V
             // The client finds no digest for an image that the registry lacks.
             row.hides_failure |= !service.service.spec.task_template.container_spec.image.contains('@');
             clauses.push(format!("{image} works"));
+        } else if has_untried_settings(service) {
+            clauses.push(format!("the other new settings of {name} work"));
         }
         if let Some(node) = node_of_old_writer(case, service) {
             row.notes.push(format!(
@@ -78,6 +80,16 @@ fn untried_image<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<&'
             .any(|own| own.may_have_run() && image(own) == wanted)
     };
     (waits(service) && !has_run()).then_some(wanted)
+}
+
+/// True if a service waits for a node with settings for its containers that none of its tasks has run with.
+fn has_untried_settings(service: &ServiceHistory<'_>) -> bool {
+    let Some(waiting) = service.tasks().find(|own| own.is_current).filter(|_| waits(service)) else {
+        return false;
+    };
+    let mut started = service.tasks().filter(|own| own.may_have_run()).peekable();
+    started.peek().is_some()
+        && started.all(|own| own.task.spec.container_spec != waiting.task.spec.container_spec)
 }
 
 /// The last task of a replica that waits for a node, if it has failed with the present image and none has run with that since.

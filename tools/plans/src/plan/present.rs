@@ -189,7 +189,15 @@ pub(super) fn judge(diagnoses: Vec<Diagnosis>, findings: &[ReportedFinding], run
         let fails = diagnosis.topic == Topic::FailingTasks || diagnosis.hides_failure;
         let is_assumed = match is_repaired {
             Some(true) => fails || has_failed_before,
-            Some(false) => diagnosis.topic == Topic::FailingTasks,
+            Some(false) => diagnosis.services.iter().any(|name| {
+                runs.prepared
+                    .setup
+                    .extensions()
+                    .initial_state
+                    .failures
+                    .get(name)
+                    .is_some_and(|own| !own.is_empty())
+            }),
             None => false,
         };
         let goes_back = fails && !has_failed_before && seen.iter().all(|run| goes_back(run));
@@ -229,7 +237,7 @@ impl Broken {
             }
             (Some(true), Topic::Swarm | Topic::Nodes) => "This deployment gets those of the stack going.",
             (Some(true), _) => "This deployment repairs it.",
-            (Some(false), Topic::FailingTasks) => {
+            (Some(false), _) if self.is_assumed => {
                 "This deployment does not repair it, assuming that the cause is still there, on untried nodes too."
             }
             (Some(false), _) => "This deployment does not repair it.",

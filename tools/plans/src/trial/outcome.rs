@@ -225,6 +225,10 @@ impl Snapshot {
         snapshots
     }
 
+    fn desired(&self) -> u64 {
+        self.running.len() as u64 + self.idle
+    }
+
     /// The outcome if the deployment has removed the service.
     fn into_removed(self) -> ServiceOutcome {
         ServiceOutcome {
@@ -352,11 +356,21 @@ impl Deployed<'_> {
         let has_slow_loop = restart_loop.is_some() && is_slow_loop(&self.trial.setup, &after);
         let tasks =
             if has_slow_loop { running_tasks(service.id, store, self.cluster, true) } else { running };
-        let kept = tasks.keys().filter(|id| old_tasks.contains_key(id)).count() as u64;
-        let (gone, added) = (old_tasks.len() as u64 - kept, tasks.len() as u64 - kept);
-        // A new task in the place of one that did not run replaces that one.
-        let replaced = (gone + before.map_or(0, |before| before.idle)).min(added);
         let is_stuck = matches!(end, End::Stuck(_));
+        let is_updated = service.update_status.as_ref().is_some_and(|own| own.started_at >= Some(self.start));
+        // Without an update, the tasks of a service that was failing before come and go by themselves.
+        let failing = before.filter(|before| {
+            !is_updated && !is_stuck && !service.spec.mode.is_job() && before.working < before.desired()
+        });
+        let (kept, gone, added, idle) = if let Some(before) = failing {
+            let (old, new) = (before.desired(), Progress::of(service, store, self.cluster).desired);
+            (old.min(new), old.saturating_sub(new), new.saturating_sub(old), 0)
+        } else {
+            let kept = tasks.keys().filter(|id| old_tasks.contains_key(id)).count() as u64;
+            (kept, old_tasks.len() as u64 - kept, tasks.len() as u64 - kept, before.map_or(0, |own| own.idle))
+        };
+        // A new task in the place of one that did not run replaces that one.
+        let replaced = (gone + idle).min(added);
         let eligible = || eligible_nodes(service, store, self.trial.seed);
         let (fewest, down) = counts.since(service.id, self.start, self.cluster.now());
         ServiceOutcome {
@@ -389,7 +403,7 @@ impl Deployed<'_> {
             took: time_to_converge(service, store, self.start),
             // The tasks of a crash loop are listed as running for a moment.
             fewest: before.map_or(fewest, |before| fewest.min(before.working)),
-            down: down.filter(|_| before.is_some() && !runs_once(&service.spec)),
+            down: down.filter(|_| before.is_some() && failing.is_none() && !runs_once(&service.spec)),
             ..ServiceOutcome::default()
         }
     }

@@ -283,6 +283,7 @@ fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster
             "{} would not start on the data of {old} either, so it has to go back to that.",
             image(task)
         ));
+        draft.advice = format!("Go back to {old}.");
         draft
             .candidates
             .iter_mut()

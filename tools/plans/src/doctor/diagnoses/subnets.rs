@@ -99,7 +99,7 @@ pub(super) fn relocation(group: &Group<'_, '_>, network: &DumpedNetwork) -> Opti
             .fold(format!("name={name}"), |all, alias| format!("{all},alias={alias}"));
         commands.push(case.update(service, &["--network-rm", &network.name, "--network-add", &attachment]));
     }
-    let text = "Move its services to a new network with a large subnet. Their tasks are replaced, and cannot all reach each other meanwhile.";
+    let text = "Move its services to a new network with a large subnet. Their tasks are replaced, and cannot all reach each other meanwhile. Let each command finish before the next.";
     let candidate = group.assumed(text, "nothing else uses that subnet or names the old network", &[]);
     Some(Candidate { commands, ..candidate })
 }

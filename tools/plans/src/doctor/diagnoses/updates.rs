@@ -5,7 +5,7 @@ use scenarios::dump::internal::{ErrorClass, ServiceHistory};
 use sim_core::internal::RestartLoop;
 use sim_core::model::{TaskState, UpdateState};
 
-use super::rollback;
+use super::{kinds, rollback};
 use crate::doctor::Topic;
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Candidate, Draft, Kind};
@@ -66,6 +66,13 @@ pub(super) fn evidence(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option<
     Some(format!("Update of {}: {}{began}", service.name(), service.update?.name()))
 }
 
+/// True if an update is paused, but nothing is left to do: all tasks have the new spec, or have done their work.
+pub(in crate::doctor) fn is_paused_at_end(service: &ServiceHistory<'_>) -> bool {
+    service.is_paused()
+        && !service.replicas.is_empty()
+        && service.tasks().all(|task| task.is_current || !task.is_live())
+}
+
 pub(super) fn find<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<Draft> {
     let status = service.service.update_status.as_ref()?;
     let began = case.age(&status.started_at).unwrap_or_default();
@@ -82,11 +89,7 @@ pub(super) fn find<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<
         | UpdateState::RollbackStarted
         | UpdateState::RollbackCompleted => return None,
     };
-    // Nothing is left to do once all tasks have the new spec, or have done their work.
-    if service.is_paused()
-        && !service.replicas.is_empty()
-        && service.tasks().all(|task| task.is_current || !task.is_live())
-    {
+    if is_paused_at_end(service) {
         return None;
     }
     let mut draft =
@@ -106,6 +109,20 @@ pub(super) fn find<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<
     }) {
         draft.row.causes[0].text += " One that is stopped as unhealthy and exits with code 0 is Complete.";
     }
+    // The error of a task that has not started says more than the pause.
+    let mut resume = "Go on with it.".to_owned();
+    if let Some((task, class)) =
+        failed.filter(|task| !task.may_have_run()).and_then(|task| Some((task, task.class()?)))
+    {
+        let own = kinds::of_error(class).draft(&vec![
+            ("service", service.name().to_owned()),
+            ("node", case.hostname(&task.task.node_id)),
+            ("image", image(task).to_owned()),
+            ("reference", task.task.spec.container_spec.image.clone()),
+        ]);
+        resume = format!("{} Then go on with the update.", own.advice);
+        draft.row.causes = own.row.causes;
+    }
     if service.update == Some(UpdateState::RollbackCompleted) {
         draft.row.level = Level::Warning;
     } else {
@@ -113,7 +130,10 @@ pub(super) fn find<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<
         let flags: &[&str] = if service.is_paused() { &[] } else { &["--force"] };
         // Going on would give all replicas a spec that has failed more than once.
         if service.tasks().filter(|task| task.is_current && task.state == TaskState::Failed).count() < 2 {
-            let resume = Candidate::new("Go on with it.", [case.update(service, flags)]);
+            let resume = Candidate::new(resume, [case.update(service, flags)]);
+            let name = service.name().to_owned();
+            let resume = resume
+                .changing(move |setup| drop(setup.extensions_mut().initial_state.failures.remove(&name)));
             draft.candidates.insert(0, resume.assuming("no further task fails"));
         }
     }

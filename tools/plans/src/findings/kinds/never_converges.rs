@@ -43,7 +43,7 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
                 .because(error.as_deref().map(causes::docker_says))
                 .because(is_unhealthy.then_some(causes::UNHEALTHY))
                 .because(restart_loop.and(first.after.as_deref()).and_then(end_of_loop))
-                .because(is_update.then_some(too_late))
+                .because((is_update && service.replaced + service.stopped > 0).then_some(too_late))
         }
         End::Stuck(obstacle) => {
             let text = match is_update

@@ -20,8 +20,11 @@ pub(super) fn line(report: &PlanReport) -> Option<String> {
         others.into_iter().partition(|finding| finding.topic() == Some(Topic::Data));
 
     let opening = if data.is_empty() { "As before" } else { "Also as before" };
+    let is_broken = report.broken.iter().any(|own| !own.diagnosis.services.is_empty());
+    let state = if is_broken { " in this state" } else { "" };
     let parts = [
-        (!passing.is_empty()).then(|| format!("As with any update: {}.", interruptions(report, &passing))),
+        (!passing.is_empty())
+            .then(|| format!("As with any update{state}: {}.", interruptions(report, &passing))),
         remedies(&passing),
         part("As before, data is at risk", &data),
         part(opening, &others),
