@@ -64,6 +64,17 @@ fn two_servers_on_one_volume_fail_the_gate_although_the_old_file_had_them() {
 }
 
 #[test]
+fn a_port_that_leaves_the_routing_mesh_closes_on_the_other_nodes() {
+    let web = "image: web, ports: ['80:80'], deploy: {placement: {constraints: [node.role==manager]}}";
+    let change = Change::of("mesh", "x-swarm-sim: {managers: 1, workers: 2}", web);
+    change.write(
+        "new.yml",
+        &change.read("old.yml").replace("'80:80'", "{target: 80, published: 80, mode: host}"),
+    );
+    assert!(!change.says("PLAN", 0, &["Port 80 of app closes on the nodes"]).contains("without end"));
+}
+
+#[test]
 fn redis_holds_data_with_an_append_only_file() {
     for (value, code) in [("yes", 1), ("no", 0)] {
         let service = format!(

@@ -60,6 +60,11 @@ impl<'a> Deployed<'a> {
         self.before.is_some_and(|before| replicas(before) == Some(0)) && replicas(self.after) != Some(0)
     }
 
+    /// Its spec in the cluster. That is not [`Deployed::before`] after an update that has failed.
+    pub(super) fn present(&self) -> Option<&'a ServiceSpec> {
+        self.seen[0].before.as_deref()
+    }
+
     pub(super) fn container(&self) -> &'a ContainerSpec {
         &self.after.task.container
     }

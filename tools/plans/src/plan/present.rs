@@ -13,7 +13,7 @@ use crate::calls;
 use crate::doctor::{Checkup, Diagnosis, Topic};
 use crate::fields::differences;
 use crate::findings::versions::{is_downgrade, refuses_data};
-use crate::findings::{Level, ReportedFinding, kinds};
+use crate::findings::{self, Level, ReportedFinding, kinds};
 use crate::inputs::Prepared;
 use crate::inputs::assumed::eligible;
 use crate::specs::{existing, replicas};
@@ -30,6 +30,8 @@ pub(crate) struct Broken {
     pub(crate) is_assumed: bool,
     /// True if its tasks get the spec from before the last change, which is not known to have failed.
     goes_back: bool,
+    /// True if findings about its settings compare the files with the spec from before its update.
+    compares_earlier: bool,
 }
 
 /// Routes are left out, because the findings have them.
@@ -201,12 +203,21 @@ pub(super) fn judge(diagnoses: Vec<Diagnosis>, findings: &[ReportedFinding], run
             None => false,
         };
         let goes_back = fails && !has_failed_before && seen.iter().all(|run| goes_back(run));
+        let compares_earlier =
+            diagnosis.services.iter().any(|name| runs.prepared.last_working(name).is_some())
+                && findings.iter().any(|own| {
+                    is_own(own)
+                        && own.level != Level::Note
+                        && own.topic() == Some(findings::Topic::Settings)
+                        && own.code != kinds::failed_before::KIND.code
+                });
         let is_of_stack = diagnosis.services.iter().any(|name| runs.of(name).next().is_some());
         (is_of_stack || matches!(diagnosis.topic, Topic::Swarm | Topic::Nodes)).then_some(Broken {
             diagnosis,
             is_repaired,
             is_assumed,
             goes_back,
+            compares_earlier,
         })
     };
     diagnoses.into_iter().filter_map(broken).collect()
@@ -246,6 +257,11 @@ impl Broken {
         let recovery =
             (!callers.is_empty()).then(|| format!("The recovery of {} is assumed.", list(callers)));
         let notes = recovery.iter().chain(notes).filter(|_| self.is_repaired == Some(true));
-        notes.fold(format!("Broken now: {text} {effect}"), |text, note| format!("{text} {note}"))
+        let comparison = self
+            .compares_earlier
+            .then(|| "Findings compare the files with the spec from before that update.".to_owned());
+        notes
+            .chain(&comparison)
+            .fold(format!("Broken now: {text} {effect}"), |text, note| format!("{text} {note}"))
     }
 }

@@ -59,6 +59,8 @@ pub(crate) struct WayOutcome {
     /// Which files ask for it. A way that only the new ones have fails until it opens.
     pub(crate) asked: Asked,
     pub(crate) loss: RequestLoss,
+    /// True if no request was answered in the last second.
+    pub(crate) ends_silent: bool,
     /// Why its requests failed, the most frequent cause first.
     pub(crate) causes: Vec<Cause>,
     /// Why a route or a call that worked before fails for good, although the service has all its tasks.
@@ -193,7 +195,8 @@ fn way(
     let is_complete = service.end == End::Converged && !service.is_down;
     let cut_off = lasting.filter(|_| loss.is_lasting).or(is_erratic);
     let cut_off = cut_off.filter(|_| is_complete && !matches!(source.way, Way::Port(_)));
-    Some(WayOutcome { source: source.clone(), traffic: stream.id, asked, loss, causes, cut_off })
+    let ends_silent = last_heard.answered == 0;
+    Some(WayOutcome { source: source.clone(), traffic: stream.id, asked, loss, ends_silent, causes, cut_off })
 }
 
 /// True if requests were answered before the deployment, and by the service that they are meant for.

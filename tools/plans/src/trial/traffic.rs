@@ -101,6 +101,12 @@ impl Senders {
                 if let (Way::Route(route), Some(new)) = (&mut way, successor.and_then(|new| new.route())) {
                     route.target = new.target;
                 }
+                // Those who ask other nodes than those of its tasks have to change, which is a finding of its own.
+                if let (Way::Port(port), Some(Source { way: Way::Port(new), .. })) = (&mut way, successor)
+                    && new.mode == PublishMode::Host
+                {
+                    port.mode = new.mode;
+                }
                 senders.push(Sender {
                     source: Source { service, way },
                     former: source.service.clone(),

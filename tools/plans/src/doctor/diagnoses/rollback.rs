@@ -150,7 +150,7 @@ pub(super) fn offer<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, draft: &m
     };
     if running.is_none() {
         candidate = candidate.assuming(if changes_image {
-            "that still works"
+            "that works"
         } else {
             "that works, though it has the same image"
         });

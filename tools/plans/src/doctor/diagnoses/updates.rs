@@ -99,6 +99,7 @@ pub(super) fn find<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<
     let failed = service
         .tasks()
         .filter(|task| task.age <= began && RestartLoop::of_end(task.state).is_some())
+        .filter(|task| task.is_current || service.update != Some(UpdateState::Paused))
         .max_by_key(|task| task.age);
     draft
         .row

@@ -18,7 +18,7 @@ pub(crate) const KIND: Kind = Kind {
 
 fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let releases = service.prepared.releases.get(&service.after.annotations.name)?;
-    let (present, new) = (service.seen[0].before.as_deref()?, service.after);
+    let (present, new) = (service.present()?, service.after);
     // The runs show what comes of the present spec.
     if !service.plan.converges
         || service.plan.new + service.plan.replaced == 0
@@ -26,20 +26,24 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     {
         return None;
     }
-    let has_worked = releases.worked.iter().any(|spec| changes(spec, new).is_empty());
     let repeated = |failed: &FailedRelease| {
-        let others = changes(&failed.spec, new);
-        let is_kept = |field: &Field| others.iter().all(|other| other.path != field.path);
         let suspects = |from: &ServiceSpec| -> Vec<Field> {
             let all = changes(from, &failed.spec);
             let blamed: Vec<Field> =
                 all.iter().filter(|own| is_about(failed.scope, &own.path)).cloned().collect();
             if blamed.is_empty() { all } else { blamed }
         };
-        let baselines = releases.worked.iter().chain(others.is_empty().then_some(present));
-        let mut all =
-            baselines.map(suspects).filter(|fields| !fields.is_empty() && fields.iter().all(is_kept));
-        all.next().filter(|_| others.is_empty() || !has_worked && !changes(present, &failed.spec).is_empty())
+        if changes(&failed.spec, new).is_empty() {
+            return Some(suspects(present));
+        }
+        let has = |spec: &ServiceSpec, fields: &[Field]| {
+            changes(&failed.spec, spec).iter().all(|other| fields.iter().all(|own| own.path != other.path))
+        };
+        // The files bring back what set it apart from a spec that has worked, and no other spec has worked with that.
+        let others = || releases.worked.iter().filter(|spec| !changes(&failed.spec, spec).is_empty());
+        others().map(suspects).find(|fields| {
+            has(new, fields) && !has(present, fields) && !others().any(|spec| has(spec, fields))
+        })
     };
     let (failed, fields) = releases.failed.iter().find_map(|failed| Some((failed, repeated(failed)?)))?;
     let setting = |field: &Field| match field.present_values() {

@@ -111,13 +111,20 @@ fn new_tag(service: &Deployed<'_>) -> Option<ReportedFinding> {
             format!("{name} goes from {from} to {to}, which nodes look for among Docker's official images.");
         return has_lost_owner.then(|| service.finding(&KIND, text, &[]));
     }
-    let was = Version::of(old)?;
+    let (was, present) = (Version::of(old)?, service.present()?);
+    let releases = service.prepared.releases.get(&service.after.annotations.name);
+    let has_failed =
+        present.task.container.image == old && releases.is_some_and(|own| own.has_failed(present));
     // A `v` that is added to the same number mostly repairs a tag.
     let is_respelled = |is: &Version| match (was.prefix, is.prefix) {
         ("", "v") => service.known_image().is_some() || is.compare(&was) != Some(Ordering::Equal),
         prefixes => prefixes == ("v", ""),
     };
     let (text, why) = match Version::of(new) {
+        // Going back from a release that has failed is no typo.
+        Some(_) if service.is_downgraded() && (present.task.container.image == new || has_failed) => {
+            return None;
+        }
         Some(_) if service.is_downgraded() => (
             format!("{name} goes back from {from} to the older {to}."),
             "Unless this undoes a release, it is a typo or a stale branch.",

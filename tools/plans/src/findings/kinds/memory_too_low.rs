@@ -35,8 +35,13 @@ fn cut(service: &Deployed<'_>, limit: i64) -> Option<ReportedFinding> {
     let mut unknown = service.prepared.unknown.old_settings.iter();
     let is_known = !unknown.any(|setting| setting.service == service.name && setting.path == SETTING);
     let old = memory_limit(service.before?).filter(|old| is_known && limit <= old / 2)?;
-    let text =
-        format!("The memory limit of {} falls from {} to {}.", service.name, memory(old), memory(limit));
+    let (name, from, to) = (service.name, memory(old), memory(limit));
+    let text = match memory_limit(service.present()?) == Some(old) {
+        true => format!("The memory limit of {name} falls from {from} to {to}."),
+        false => {
+            format!("The memory limit of {name} is {to}, and was {from} before the update that has failed.")
+        }
+    };
     let why = "At its limit, a program is killed. Check what it takes at its start and under load (`docker stats`).";
     Some(service.finding(&KIND, text, &[why]).about("cut"))
 }

@@ -51,6 +51,12 @@ pub(super) fn outage(
         _ if worst.has_slow_loop || runs_in_loop && worst.requests.is_none() => {
             format!("{what} between its restarts{often}.")
         }
+        true if worst.restart_loop.is_none() && worst.worst_way().is_some_and(|way| !way.ends_silent) => {
+            format!(
+                "{what} for {}{often}, and some requests fail without end.",
+                spans(shortest, worst.outage())
+            )
+        }
         true => format!("{what} from {} on, without end{often}.", span(from)),
         false => format!("{what} for {}{often}.", spans(shortest, worst.outage())),
     };

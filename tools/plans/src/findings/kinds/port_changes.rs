@@ -2,11 +2,11 @@
 use std::collections::BTreeSet;
 
 use reports::plural;
-use sim_core::model::{ServiceSpec, TransportProtocol};
+use sim_core::model::{PublishMode, ServiceSpec, TransportProtocol};
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::inputs::users::Way;
-use crate::trial::{Asked, Runs, ServiceOutcome, ServicePlan};
+use crate::trial::{Asked, End, Runs, ServiceOutcome, ServicePlan};
 use crate::words::{list, span};
 
 pub(crate) const KIND: Kind = Kind {
@@ -15,9 +15,10 @@ pub(crate) const KIND: Kind = Kind {
     topic: Topic::Reachability,
     meaning: &[
         "a published port closes, so its clients have to change",
+        "The same if it leaves the routing mesh, and so closes on the nodes without a task",
         "A note if no other port opens, unless it is 80 or 443",
     ],
-    find: |evidence| evidence.each_service(changed_ports),
+    find: |evidence| [evidence.each_service(changed_ports), evidence.each_service(leaves_mesh)].concat(),
 };
 
 fn changed_ports(
@@ -58,6 +59,31 @@ fn changed_ports(
         finding.level = Level::Note;
     }
     Some(finding)
+}
+
+fn leaves_mesh(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
+    let first = seen.first().filter(|run| run.end == End::Converged && !run.is_down)?;
+    let in_mode = |spec: &ServiceSpec, mode| -> BTreeSet<_> {
+        let all = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+        let own = all.filter(|port| port.published_port > 0 && port.publish_mode == mode);
+        own.map(|port| (port.published_port, port.protocol)).collect()
+    };
+    let (before, after) = (
+        in_mode(first.before.as_deref()?, PublishMode::Ingress),
+        in_mode(first.after.as_deref()?, PublishMode::Host),
+    );
+    let left: Vec<_> = before.intersection(&after).collect();
+    if left.is_empty() || first.nodes.len() >= runs.prepared.setup.hosts.values().count() {
+        return None;
+    }
+    let (noun, closes) = if left.len() == 1 { ("Port", "closes") } else { ("Ports", "close") };
+    let text = format!(
+        "{noun} {} of {} {closes} on the nodes that have none of its tasks.",
+        numbers(&left),
+        service.name
+    );
+    let why = "Host mode bypasses the routing mesh. Clients, DNS and load balancers must use the nodes of the tasks.";
+    Some(KIND.finding(Some(&service.name), text).because([why]).at_keys(&["ports"]).about("host mode"))
 }
 
 /// The ports that a service publishes under a number of its own choice.
