@@ -1,6 +1,7 @@
 //! The command-line arguments of `swarm-sim`.
 mod also;
 mod audit;
+mod cluster;
 mod dump;
 mod learn;
 mod many_runs;
@@ -22,6 +23,7 @@ use sim_core::kernel::random::seed_range;
 
 pub(crate) use self::also::AlsoArgument;
 pub(crate) use self::audit::{AuditArguments, AuditFailOn, AuditFormat};
+pub(crate) use self::cluster::ClusterArguments;
 pub(crate) use self::dump::{DoctorArguments, DoctorFormat, DumpArguments, EngineArguments};
 pub(crate) use self::learn::LearnArguments;
 pub(crate) use self::many_runs::{CompareArguments, SizeArguments, SurviveArguments, SweepArguments};
@@ -114,6 +116,8 @@ pub(crate) struct Selection {
     /// Read the file as a stack file, even if it is not recognized as one
     #[arg(long)]
     pub(crate) stack: bool,
+    #[command(flatten)]
+    pub(crate) nodes: ClusterArguments,
     /// How the images of a stack file behave: a file with the key `images` of a scenario
     #[arg(long, value_name = "FILE")]
     pub(crate) images: Option<PathBuf>,
@@ -262,18 +266,14 @@ pub(crate) struct PlanArguments {
     #[arg(short, long, value_name = "FILE", value_delimiter = ',', value_hint = ValueHint::FilePath)]
     pub(crate) compose_file: Vec<String>,
     /// File from `swarm-sim dump` or `docker inspect`, or - for standard input; may be repeated
-    #[arg(long, value_name = "DUMP", value_delimiter = ',', conflicts_with_all = ["managers", "workers", "was"])]
+    #[arg(long, value_name = "DUMP", value_delimiter = ',', conflicts_with_all = ["managers", "workers", "cpus", "memory", "was"])]
     #[arg(value_hint = ValueHint::FilePath)]
     pub(crate) cluster: Vec<String>,
     /// As for `docker stack deploy`: always, changed or never; overrides x-swarm-sim [default: always]
     #[arg(long, value_name = "WHEN", value_parser = plans::internal::resolve_image)]
     pub(crate) resolve_image: Option<sim_core::model::command::ResolveImage>,
-    /// Number of managers, if there is no dump; overrides x-swarm-sim [default: 3]
-    #[arg(long, value_name = "N", value_parser = whole_number(1, 99_u16))]
-    pub(crate) managers: Option<u16>,
-    /// Number of workers, if there is no dump; overrides x-swarm-sim [default: 5]
-    #[arg(long, value_name = "N", value_parser = whole_number(0, 10_000_u16))]
-    pub(crate) workers: Option<u16>,
+    #[command(flatten)]
+    pub(crate) nodes: ClusterArguments,
     /// What is deployed now, if there is no dump: git:REF, or the old stack file; may be repeated
     #[arg(long, value_name = "FILE", value_delimiter = ',', value_hint = ValueHint::FilePath)]
     pub(crate) was: Vec<String>,
@@ -379,19 +379,13 @@ pub(crate) struct NewArguments {
     #[arg(value_name = "STACK", group = "stack_files", value_hint = ValueHint::FilePath)]
     pub(crate) files: Vec<String>,
     /// Print this scenario of the library; `swarm-sim list` shows the names
-    #[arg(long, value_name = "NAME", conflicts_with_all = ["files", "stack", "managers", "workers"])]
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["files", "stack", "managers", "workers", "cpus", "memory"])]
     pub(crate) from: Option<String>,
     /// The same as STACK; may be repeated
     #[arg(long, value_name = "FILE", group = "stack_files", value_delimiter = ',', value_hint = ValueHint::FilePath)]
     pub(crate) stack: Vec<String>,
-    /// Number of managers for the stack; overrides x-swarm-sim [default: 3]
-    #[arg(long, value_name = "N", value_parser = whole_number(1, 99_u16))]
-    #[arg(requires = "stack_files")]
-    pub(crate) managers: Option<u16>,
-    /// Number of workers for the stack; overrides x-swarm-sim [default: 5]
-    #[arg(long, value_name = "N", value_parser = whole_number(0, 10_000_u16))]
-    #[arg(requires = "stack_files")]
-    pub(crate) workers: Option<u16>,
+    #[command(flatten)]
+    pub(crate) nodes: ClusterArguments,
     /// How the images of the stack behave: a file with the key `images` of a scenario
     #[arg(long, value_name = "FILE", requires = "stack_files")]
     pub(crate) images: Option<PathBuf>,

@@ -1,5 +1,6 @@
 //! The commands.
 pub(crate) mod audit;
+mod capacity;
 pub(crate) mod compare;
 pub(crate) mod completions;
 pub(crate) mod conform;
@@ -30,7 +31,7 @@ use scenarios::kubernetes::End;
 use scenarios::reporting::{describe, expectations};
 use scenarios::{Scenario, ScenarioOptions, limits};
 
-use crate::arguments::Selection;
+use crate::arguments::{ClusterArguments, Selection};
 use crate::failure::{CliError, catch_bug};
 use crate::source::{Input, ScenarioSource, StackOptions};
 
@@ -57,12 +58,25 @@ fn load(selection: &Selection) -> Result<(ScenarioSource, Scenario), CliError> {
 }
 
 fn resolve(input: &Input, selection: &Selection) -> Result<(ScenarioSource, Scenario), CliError> {
+    let (mut options, mut nodes) = (scenario_options(selection)?, selection.nodes);
+    // A sweep prints what it has varied with `--set`.
+    if input.is_stack {
+        nodes = with_values(nodes, &options.sets)?;
+        options.sets.retain(|(name, _)| !ClusterArguments::NAMES.contains(&name.as_str()));
+    }
     let source = input.to_scenario(&StackOptions {
         images: selection.images.as_deref(),
+        nodes,
         ..StackOptions::from_flag(selection.stack)
     })?;
-    let scenario = source.parse(&scenario_options(selection)?)?;
+    let scenario = source.parse(&options)?;
     Ok((source, scenario))
+}
+
+/// The flags for the cluster, with the values that `--set` or `--vary` gives for them.
+fn with_values(nodes: ClusterArguments, values: &[(String, String)]) -> Result<ClusterArguments, CliError> {
+    let help = "give each of managers, workers, cpus and memory once, such as workers=3 or memory=8g";
+    nodes.with(values).map_err(|problem| CliError::refused(problem, help))
 }
 
 /// What the flags change in a scenario.

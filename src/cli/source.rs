@@ -31,6 +31,8 @@ pub(crate) struct ScenarioSource {
     pub(crate) is_stack: bool,
     /// The line that names the known images of a stack file.
     known_images: Option<String>,
+    /// True if the nodes of a stack file were given the labels or names that its constraints ask for.
+    pub(crate) has_assumed_labels: bool,
     bytes: Vec<u8>,
 }
 
@@ -43,7 +45,14 @@ impl ScenarioSource {
     /// Hosts without a swarm.
     pub(crate) fn playground() -> Self {
         let (label, bytes) = (format!("{}.yaml", lab::PLAYGROUND_NAME), lab::PLAYGROUND.into());
-        ScenarioSource { label, file: None, is_stack: false, known_images: None, bytes }
+        ScenarioSource {
+            label,
+            file: None,
+            is_stack: false,
+            known_images: None,
+            has_assumed_labels: false,
+            bytes,
+        }
     }
 
     /// The scenario in a file, on standard input or, if there is no such file, in the library. For a stack file, it is
@@ -72,6 +81,12 @@ impl ScenarioSource {
     /// Says which known images a stack file uses, for commands that do not show `about`.
     pub(crate) fn remark_on_images(&self) {
         self.known_images.as_deref().into_iter().for_each(output::print_remark);
+    }
+
+    /// What is assumed about the nodes and images of a stack file, a line for each.
+    pub(crate) fn assumptions(&self, scenario: &Scenario) -> Vec<String> {
+        let all = sweeps::internal::assumption_lines(scenario, self.has_assumed_labels);
+        if self.is_stack { all } else { Vec::new() }
     }
 
     /// The text of the scenario.

@@ -1,4 +1,5 @@
 //! `swarm-sim sweep` and its relatives from outside.
+mod capacity;
 mod certainty;
 mod results;
 

@@ -3,19 +3,15 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum, ValueHint};
 
-use super::{job_count, whole_number};
+use super::{ClusterArguments, job_count};
 
 #[derive(Args, Debug)]
 pub(crate) struct AuditArguments {
     /// The files of a dump, or stack files as FILE or NAME=FILE,FILE; - for standard input
     #[arg(value_name = "DUMP|STACK", required = true, value_hint = ValueHint::FilePath)]
     pub(crate) files: Vec<String>,
-    /// Number of managers, for stack files; overrides x-swarm-sim [default: 3]
-    #[arg(long, value_name = "N", value_parser = whole_number(1, 99_u16))]
-    pub(crate) managers: Option<u16>,
-    /// Number of workers, for stack files; overrides x-swarm-sim [default: 5]
-    #[arg(long, value_name = "N", value_parser = whole_number(0, 10_000_u16))]
-    pub(crate) workers: Option<u16>,
+    #[command(flatten)]
+    pub(crate) nodes: ClusterArguments,
     /// File with variables for the stack files; may be repeated
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     pub(crate) env_file: Vec<String>,

@@ -3,11 +3,11 @@ use std::ops::Range;
 use std::path::PathBuf;
 
 use clap::{Args, ValueHint};
-use scenarios::units;
 use sim_core::kernel::random::seed_range;
 use sweeps::Varied;
+use sweeps::internal::Replicas;
 
-use super::{TiesArgument, job_count, limited_seeds, whole_number};
+use super::{ClusterArguments, Format, TiesArgument, job_count, limited_seeds, whole_number};
 
 #[derive(Args, Debug)]
 pub(crate) struct SweepArguments {
@@ -17,8 +17,10 @@ pub(crate) struct SweepArguments {
     /// Read the file as a stack file, even if it is not recognized as one
     #[arg(long)]
     pub(crate) stack: bool,
+    #[command(flatten)]
+    pub(crate) nodes: ClusterArguments,
     /// Run the storm of each seed instead of a scenario, as `swarm-sim storm` does
-    #[arg(long, conflicts_with_all = ["file", "stack", "vary", "ties", "shard", "merge"])]
+    #[arg(long, conflicts_with_all = ["file", "stack", "vary", "ties", "shard", "merge", "ClusterArguments"])]
     pub(crate) storms: bool,
     /// Virtual minutes of faults per storm
     #[arg(long, value_name = "N", default_value_t = 60, value_parser = whole_number(1, 10_000_u32))]
@@ -27,7 +29,7 @@ pub(crate) struct SweepArguments {
     /// Run each combination with these seeds; 0..100 means a hundred seeds, 0 to 99
     #[arg(long, value_name = "A..B", value_parser = seed_range, default_value = "0..100")]
     pub(crate) seeds: Range<u64>,
-    /// Values for a parameter or setting: NAME=1,2,4 or NAME=10s..60s/5s; may be repeated
+    /// Values for a parameter, a setting or a flag of the cluster: NAME=1,2,4 or NAME=10s..60s/5s; may be repeated
     #[arg(long, alias = "set", value_name = "NAME=VALUES", value_parser = Varied::parse)]
     pub(crate) vary: Vec<Varied>,
     /// Folder for the results; an interrupted sweep resumes there [default: sweep-NAME]
@@ -40,10 +42,10 @@ pub(crate) struct SweepArguments {
     #[arg(long, value_name = "N", default_value_t = 10, value_parser = whole_number(1, 9_999_u64), requires = "plan")]
     pub(crate) shards: u64,
     /// Run one shard that --plan has written
-    #[arg(long, value_name = "FILE", conflicts_with = "ties")]
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["ties", "ClusterArguments"])]
     pub(crate) shard: Option<PathBuf>,
     /// Merge the results of all shards in this folder
-    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", conflicts_with_all = ["shard", "ties"])]
+    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", conflicts_with_all = ["shard", "ties", "ClusterArguments"])]
     pub(crate) merge: Option<PathBuf>,
     #[command(flatten)]
     pub(crate) ties: TiesArgument,
@@ -86,12 +88,11 @@ pub(crate) struct SurviveArguments {
     /// Read the file as a stack file, even if it is not recognized as one
     #[arg(long)]
     pub(crate) stack: bool,
-    /// Number of managers, for a stack file; overrides x-swarm-sim [default: 3]
-    #[arg(long, value_name = "N", value_parser = whole_number(1, 99_u16))]
-    pub(crate) managers: Option<u16>,
-    /// Number of workers, for a stack file; overrides x-swarm-sim [default: 5]
-    #[arg(long, value_name = "N", value_parser = whole_number(0, 1_000_u16))]
-    pub(crate) workers: Option<u16>,
+    #[command(flatten)]
+    pub(crate) nodes: ClusterArguments,
+    /// How many replicas of each service must keep running: a number, or a share such as 50%
+    #[arg(long, value_name = "N|PERCENT", default_value = "1", value_parser = replicas)]
+    pub(crate) keep: Replicas,
     /// Lose whole zones instead of hosts
     #[arg(long)]
     pub(crate) zones: bool,
@@ -104,6 +105,12 @@ pub(crate) struct SurviveArguments {
     /// Write the worst case to this file, as a scenario
     #[arg(long, value_name = "FILE")]
     pub(crate) out: Option<PathBuf>,
+    /// Write the scenario that holds at the answer, and the one that fails one step beyond it, to this folder
+    #[arg(long, value_name = "DIR", value_hint = ValueHint::DirPath)]
+    pub(crate) scenarios: Option<PathBuf>,
+    /// Output format
+    #[arg(long, value_enum, default_value_t = Format::Text)]
+    pub(crate) format: Format,
     #[command(flatten)]
     pub(crate) ties: TiesArgument,
     /// Number of parallel runs [default: number of CPUs]
@@ -115,6 +122,9 @@ pub(crate) struct SurviveArguments {
 }
 
 #[derive(Args, Debug)]
+#[command(mut_arg("workers", |workers| workers.help("Try only this number of workers").conflicts_with("most")))]
+#[command(mut_arg("cpus", |cpus| cpus.help("CPUs of each node; overrides x-swarm-sim [default: 4, or the largest CPU limit of the stack]")))]
+#[command(mut_arg("memory", |memory| memory.help("Memory of each node; overrides x-swarm-sim [default: 8g]")))]
 pub(crate) struct SizeArguments {
     /// Stack file
     #[arg(value_name = "STACK", value_hint = ValueHint::FilePath)]
@@ -122,24 +132,20 @@ pub(crate) struct SizeArguments {
     /// Target availability: the share of the time that tasks must run, on average
     #[arg(long, value_name = "PERCENT", default_value = "99.9%", value_parser = percentage)]
     pub(crate) keep: f64,
-    /// Number of managers; overrides x-swarm-sim [default: 3]
-    #[arg(long, value_name = "N", value_parser = whole_number(1, 99_u16))]
-    pub(crate) managers: Option<u16>,
-    /// Try only this number of workers
-    #[arg(long, value_name = "N", conflicts_with = "most", value_parser = whole_number(0, 1_000_u16))]
-    pub(crate) workers: Option<u16>,
+    #[command(flatten)]
+    pub(crate) nodes: ClusterArguments,
     /// Where a service reserves no memory or CPU, reserve its limit
     #[arg(long)]
     pub(crate) count_limits: bool,
     /// Try at most this many workers
     #[arg(long, value_name = "N", default_value_t = 50, value_parser = whole_number(1, 1_000_u16))]
     pub(crate) most: u16,
-    /// CPUs of each host [default: 4, or the largest CPU limit of the stack]
-    #[arg(long, value_name = "N", value_parser = |text: &str| units::cpus(text).map_err(|error| error.to_string()))]
-    pub(crate) cpus: Option<i64>,
-    /// Memory of each host, such as 8g [default: 8g]
-    #[arg(long, value_name = "SIZE", value_parser = |text: &str| units::size(text).map_err(|error| error.to_string()))]
-    pub(crate) memory: Option<i64>,
+    /// Write the scenario that holds at the answer, and the one that fails one step beyond it, to this folder
+    #[arg(long, value_name = "DIR", value_hint = ValueHint::DirPath, conflicts_with = "count_limits")]
+    pub(crate) scenarios: Option<PathBuf>,
+    /// Output format
+    #[arg(long, value_enum, default_value_t = Format::Text)]
+    pub(crate) format: Format,
     /// Mean time between failures of a host, in days
     #[arg(long, value_name = "DAYS", default_value_t = 30.0, value_parser = days)]
     pub(crate) days: f64,
@@ -161,6 +167,14 @@ fn percentage(text: &str) -> Result<f64, String> {
     percent
         .map(|percent: f64| percent / 100.0)
         .ok_or_else(|| "expected a percentage below 100%, such as 99.9%".to_owned())
+}
+
+fn replicas(text: &str) -> Result<Replicas, String> {
+    let keep = match text.trim().strip_suffix('%') {
+        Some(percent) => whole_number(1, 100)(percent.trim_end()).map(Replicas::Percent),
+        None => whole_number(1, 1_000_000)(text).map(Replicas::Count),
+    };
+    keep.map_err(|_| "expected a number of replicas such as 4, or a share from 1% to 100%".to_owned())
 }
 
 fn days(text: &str) -> Result<f64, String> {

@@ -28,8 +28,7 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
     let stacks = names::stacks(&[], &arguments.files, None)?;
     let files = read(&stacks)?;
     let mut options = AuditOptions::default();
-    let AuditArguments { managers, workers, .. } = *arguments;
-    options.cluster = Some(plans::internal::ClusterFlags { managers, workers, resolve_image: None });
+    options.cluster = Some(arguments.nodes.flags());
     options.images = arguments.images.as_deref().map(read_images).transpose()?;
     arguments.scenarios.iter().try_for_each(|folder| files::check_folder(folder, "the scenarios"))?;
     let variables = EnvFiles::read(&arguments.env_file)?.variables()?;
@@ -103,9 +102,11 @@ fn dump(
         let problem = format!("{} is a dump, and {} is not", first.name, stack.name);
         return Err(CliError::refused(problem, "give a dump or stack files; `swarm-sim plan` takes both"));
     }
-    if arguments.managers.or(arguments.workers).is_some() || !arguments.env_file.is_empty() {
-        let problem =
-            format!("--managers, --workers and --env-file are for stack files, and {} is a dump", first.name);
+    if arguments.nodes.is_given() || !arguments.env_file.is_empty() {
+        let problem = format!(
+            "--managers, --workers, --cpus, --memory and --env-file are for stack files, and {} is a dump",
+            first.name
+        );
         return Err(CliError::refused(problem, "leave them out"));
     }
     let file = |file: &&StackFile| DumpFile { name: file.name.clone(), contents: file.contents.clone() };

@@ -11,7 +11,7 @@ use crate::{ExitStatus, output, ties};
 const TEMPLATE: &str = include_str!("new/template.yaml");
 
 pub(crate) fn run(arguments: &NewArguments) -> Result<ExitStatus, CliError> {
-    let NewArguments { files, from, stack, managers, workers, images } = arguments;
+    let NewArguments { files, from, stack, nodes, images } = arguments;
     let stack_files = if files.is_empty() { stack } else { files };
     if let Some(name) = files.iter().find(|name| is_only_in_library(name)) {
         let help = format!("to copy this scenario of the library, write `swarm-sim new --from {name}`");
@@ -19,11 +19,14 @@ pub(crate) fn run(arguments: &NewArguments) -> Result<ExitStatus, CliError> {
     }
     let text = match from {
         Some(name) => library::text(name).ok_or_else(|| not_in_library(name))?.to_owned(),
+        None if stack_files.is_empty() && nodes.is_given() => {
+            let problem = "--managers, --workers, --cpus and --memory are for stack files, but there is none";
+            return Err(CliError::refused(problem, "write `swarm-sim new STACK`"));
+        }
         None if stack_files.is_empty() => TEMPLATE.to_owned(),
         None => {
-            let nodes =
-                plans::internal::ClusterFlags { managers: *managers, workers: *workers, resolve_image: None };
-            let options = StackOptions { nodes, images: images.as_deref(), ..StackOptions::default() };
+            let options =
+                StackOptions { nodes: *nodes, images: images.as_deref(), ..StackOptions::default() };
             let text = deployment_of_files(stack_files, &options)?;
             ties::written_into(&text, "the scenario", Ties::Seeded)?
         }

@@ -64,8 +64,10 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     let mut options = PlanOptions::default();
     options.inputs = Inputs::tolerant();
     options.ties = arguments.ties.rule().unwrap_or(options.ties);
-    let PlanArguments { managers, workers, resolve_image, .. } = *arguments;
-    options.inputs.cluster = Some(plans::internal::ClusterFlags { managers, workers, resolve_image });
+    options.inputs.cluster = Some(plans::internal::ClusterFlags {
+        resolve_image: arguments.resolve_image,
+        ..arguments.nodes.flags()
+    });
     options.writes_scenarios = arguments.scenarios.is_some();
     options.accept.clone_from(&arguments.accept);
     options.images = arguments.images.as_deref().map(read_images).transpose()?;

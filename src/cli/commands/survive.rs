@@ -1,33 +1,43 @@
 //! `swarm-sim survive`: how many hosts or zones can be lost until a service no longer serves.
-use reports::counted;
 use scenarios::{ScenarioOptions, edit, limits};
 use sim_core::model::setup::Ties;
-use sweeps::{Survival, Unit, assumptions};
+use sweeps::{Survival, Unit};
 
+use super::capacity;
 use super::sweep::quoted;
-use crate::arguments::SurviveArguments;
+use crate::arguments::{Format, SurviveArguments};
 use crate::failure::CliError;
-use crate::files::{check_trace, is_in_same_folder, write};
+use crate::files::{check_folder, check_trace, is_in_same_folder, write};
 use crate::source::{ScenarioSource, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
 pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> {
-    let SurviveArguments { file, stack, managers, workers, zones, seeds, orders, out, jobs, force, ties } =
-        arguments;
+    let SurviveArguments {
+        file,
+        stack,
+        nodes,
+        keep,
+        zones,
+        seeds,
+        orders,
+        out,
+        scenarios,
+        format,
+        jobs,
+        force,
+        ties,
+    } = arguments;
     limits::SWEEP_RUNS.check((seeds.end - seeds.start).saturating_mul(*orders as u64))?;
     if let Some(out) = out {
         check_trace(out, file, *force)?;
     }
-    let has_absolute_path = out.as_deref().is_some_and(|out| !is_in_same_folder(out, file.as_ref()));
-    let nodes = plans::internal::ClusterFlags { managers: *managers, workers: *workers, resolve_image: None };
+    scenarios.iter().try_for_each(|folder| check_folder(folder, "the scenarios"))?;
+    let has_absolute_path =
+        scenarios.is_some() || out.as_deref().is_some_and(|out| !is_in_same_folder(out, file.as_ref()));
     let source = ScenarioSource::find_with(
         file,
-        &StackOptions { has_absolute_path, nodes, ..StackOptions::from_flag(*stack) },
+        &StackOptions { has_absolute_path, nodes: *nodes, ..StackOptions::from_flag(*stack) },
     )?;
-    if !source.is_stack && managers.or(*workers).is_some() {
-        let problem = format!("--managers and --workers are for stack files, but {file} is a scenario");
-        return Err(CliError::refused(problem, "change them under `cluster` in the scenario"));
-    }
     let text = source.text()?;
     // Each seed has another placement, unless the flag or the scenario says how ties are broken.
     let sets_ties = edit::value(&text).is_some_and(|file| !file["cluster"]["settings"]["ties"].is_null());
@@ -35,26 +45,27 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     let setting = ties.map(|ties| ("settings.ties".to_owned(), edit::ties_name(ties).to_owned()));
     let options = ScenarioOptions { sets: setting.into_iter().collect(), ..ScenarioOptions::default() };
     let scenario = source.parse(&options)?;
-    // The labels of the nodes of a stack file are made up.
-    if *zones && (source.is_stack || scenarios::zones::hosts(&scenario.setup).len() < 2) {
+    if *zones && (source.has_assumed_labels || scenarios::zones::hosts(&scenario.setup).len() < 2) {
         let problem = format!("all hosts of {file} are in one zone");
         return Err(CliError::refused(
             problem,
-            "give them a `zone` in the scenario or a node label `zone`, or leave out --zones",
+            "give them a `zone` in the scenario or a node label `zone`, also under x-swarm-sim, or leave out --zones",
         ));
     }
     let unit = if *zones { Unit::Zone } else { Unit::Host };
-    let work = || Survival::new(&scenario, unit, seeds.clone(), *orders);
+    let work = || Survival::keeping(*keep, &scenario, unit, seeds.clone(), *orders);
     let survival = parallel::run(*jobs, &progress::spinner("losing hosts"), work);
-    output::print_plain(&survival.text())?;
-    if source.is_stack {
-        let (all, managers) = (scenario.setup.hosts.values().count(), scenario.setup.managers().count());
-        let [managers, workers] = [(managers, "manager"), (all - managers, "worker")]
-            .map(|(count, noun)| counted(count as u64, noun));
-        output::print_plain(&format!("With {managers} and {workers} (--managers, --workers).\n"))?;
+    let assumptions = source.assumptions(&scenario);
+    match format {
+        Format::Text => {
+            let cluster = source.is_stack.then(|| capacity::sentence(&scenario.setup));
+            let lines: String = cluster.into_iter().chain(assumptions).map(|line| line + "\n").collect();
+            output::print_plain(&(survival.text() + &lines))?;
+        }
+        Format::Json => capacity::print_json(survival.to_json(), &scenario.setup, &assumptions)?,
     }
-    if let Some(assumption) = assumptions(&scenario).filter(|_| source.is_stack) {
-        output::print_plain(&format!("{assumption}\n"))?;
+    if let Some(folder) = scenarios {
+        capacity::write(folder, "survive", &survival.witnesses(&text, &scenario))?;
     }
     let fatal = survival.fatal_scenario(&text, &scenario)?;
     if let (Some(out), Some(fatal)) = (out, fatal) {

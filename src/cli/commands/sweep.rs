@@ -8,13 +8,14 @@ use std::ops::{ControlFlow, Range};
 use std::path::{Path, PathBuf};
 
 use reports::{counted, plural};
+use sweeps::internal::Variants;
 use sweeps::{Results, Runner, Sweep, SweepError, Varied};
 
 use self::folder::{Folder, Purpose, read_results};
-use crate::arguments::{SweepArguments, TiesArgument};
+use crate::arguments::{ClusterArguments, SweepArguments, TiesArgument};
 use crate::failure::CliError;
 use crate::files::{STANDARD, write};
-use crate::source::{ScenarioSource, StackOptions, missing_scenario};
+use crate::source::{Input, ScenarioSource, StackOptions, missing_scenario};
 use crate::{ExitStatus, output, parallel, progress};
 
 pub(crate) fn run(arguments: &SweepArguments) -> Result<ExitStatus, CliError> {
@@ -50,9 +51,21 @@ fn from_arguments(arguments: &SweepArguments) -> Result<Sweep, CliError> {
         return Ok(Sweep::of_storms(arguments.minutes, arguments.seeds.clone())?);
     }
     let file = arguments.file.as_ref().ok_or_else(|| missing_scenario("sweep"))?;
-    let source = ScenarioSource::find_with(file, &StackOptions::from_flag(arguments.stack))?;
-    let mut sweep =
-        new_sweep(&source, file, arguments.vary.clone(), arguments.ties, arguments.seeds.clone())?;
+    let input = Input::read(file, arguments.stack)?;
+    let on = |nodes| input.to_scenario(&StackOptions { nodes, ..StackOptions::from_flag(arguments.stack) });
+    let mut vary = arguments.vary.clone();
+    let is_of_cluster = |own: &Varied| input.is_stack && ClusterArguments::NAMES.contains(&own.name.as_str());
+    // The commands that a sweep prints name only what it varies.
+    let given = arguments.nodes.values().into_iter().filter(|_| input.is_stack);
+    vary.extend(given.map(|(name, value)| Varied { name: name.to_owned(), values: vec![value] }));
+    let of_cluster: Vec<Varied> = vary.iter().filter(|own| is_of_cluster(own)).cloned().collect();
+    let mut variants = Variants::default();
+    for values in Variants::cells(&of_cluster)? {
+        let text = on(super::with_values(ClusterArguments::default(), &values)?)?.text()?;
+        variants.insert(values, text);
+    }
+    let source = on(arguments.nodes)?;
+    let mut sweep = with_variants(&source, file, vary, arguments.ties, arguments.seeds.clone(), variants)?;
     if is_pipe(file) {
         STANDARD.clone_into(&mut sweep.label);
     }
@@ -79,9 +92,20 @@ fn default_folder(runner: &Runner) -> PathBuf {
 pub(super) fn new_sweep(
     source: &ScenarioSource,
     name: &str,
+    vary: Vec<Varied>,
+    ties: TiesArgument,
+    seeds: Range<u64>,
+) -> Result<Sweep, CliError> {
+    with_variants(source, name, vary, ties, seeds, Variants::default())
+}
+
+fn with_variants(
+    source: &ScenarioSource,
+    name: &str,
     mut vary: Vec<Varied>,
     ties: TiesArgument,
     seeds: Range<u64>,
+    variants: Variants,
 ) -> Result<Sweep, CliError> {
     if let Some((name, value)) = ties.setting() {
         if vary.iter().any(|varied| varied.name == name) {
@@ -93,7 +117,7 @@ pub(super) fn new_sweep(
         vary.push(Varied { name, values: vec![value] });
     }
     let text = source.text().map_err(SweepError::Scenario)?;
-    let mut sweep = Sweep::new(&text, name, &source.client(), vary, seeds)?;
+    let mut sweep = Sweep::with_variants(&text, name, &source.client(), (vary, variants), seeds)?;
     sweep.is_stack = source.is_stack;
     Ok(sweep)
 }

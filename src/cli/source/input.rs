@@ -72,11 +72,20 @@ impl Input {
             return stack::first_deployment(self, options);
         }
         let Input { label, file, bytes, is_stack, .. } = self.clone();
+        if options.nodes.is_given() {
+            let problem = format!(
+                "--managers, --workers, --cpus and --memory are for stack files, but {label} is not one"
+            );
+            return Err(CliError::refused(
+                problem,
+                "leave them out; a scenario has its nodes under `cluster`",
+            ));
+        }
         if options.images.is_some() {
             let problem = format!("--images is for stack files, but {label} is a scenario");
             return Err(CliError::refused(problem, "write the entries under `images` in the scenario"));
         }
-        Ok(ScenarioSource { label, file, is_stack, known_images: None, bytes })
+        Ok(ScenarioSource { label, file, is_stack, known_images: None, has_assumed_labels: false, bytes })
     }
 }
 

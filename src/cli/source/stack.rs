@@ -2,13 +2,14 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use plans::internal::{ClusterFlags, first_scenario_on};
+use plans::internal::first_scenario_on;
 use plans::{FirstScenario, PlanError, Question, Target, relative};
 use scenarios::known_images::ImagesFile;
 use scenarios::{ScenarioError, limits};
 use stacks::{Client, StackFile};
 
 use super::{Input, ScenarioSource};
+use crate::arguments::ClusterArguments;
 use crate::failure::CliError;
 use crate::files::{STANDARD, canonical, client_in, folder_of_standard_output, label, read_input};
 use crate::progress;
@@ -24,7 +25,7 @@ pub(crate) struct StackOptions<'a> {
     /// The name of the stack. By default it is named after the folder of its file.
     pub(crate) name: Option<&'a str>,
     /// The size of the cluster.
-    pub(crate) nodes: ClusterFlags,
+    pub(crate) nodes: ClusterArguments,
     /// The scenario may be saved in another folder, so it refers to the stack file by its absolute path.
     pub(crate) has_absolute_path: bool,
     /// The file that says how images behave: `--images`.
@@ -50,7 +51,7 @@ pub(super) fn first_deployment(
         }
         Some(file) => file.file_name().unwrap_or_default().into(),
     };
-    let FirstScenario { text, known_images, .. } =
+    let FirstScenario { text, known_images, has_assumed_labels, .. } =
         deployment(std::slice::from_ref(stack), &[path.to_string_lossy().into_owned()], options)?;
     // Paths in a stack file from a pipe are relative to the working directory.
     let file = Some(stack.compose_file().into());
@@ -59,6 +60,7 @@ pub(super) fn first_deployment(
         file,
         is_stack: true,
         known_images,
+        has_assumed_labels,
         bytes: text.into_bytes(),
     })
 }
@@ -127,7 +129,7 @@ fn deployment(
     };
     let paths: Vec<String> = paths.iter().map(|path| csv_field(path)).collect();
     progress::during("trying the deployment", || {
-        first_scenario_on(&question, &paths, images.as_ref(), Some(options.nodes))
+        first_scenario_on(&question, &paths, images.as_ref(), Some(options.nodes.flags()))
     })
     .map_err(refusal)
 }

@@ -47,4 +47,5 @@ pub mod internal {
     pub use crate::findings::ScenarioFile;
     pub use crate::inputs::stated::{ClusterFlags, resolve_image};
     pub use crate::scenario::first_scenario_on;
+    pub use crate::words::{cpus, memory};
 }

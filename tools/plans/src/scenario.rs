@@ -43,6 +43,9 @@ pub struct FirstScenario {
     pub text: String,
     /// The line that names the known images that it uses, if there are any. It is also a part of `about`.
     pub known_images: Option<String>,
+    /// True if its nodes were given labels or names so that they meet the constraints.
+    #[doc(hidden)]
+    pub has_assumed_labels: bool,
 }
 
 /// Like [`first_scenario`]. The entries of `images` are copied into the scenario, and replace known images.
@@ -87,8 +90,8 @@ pub fn first_scenario_on(
         .map(String::as_str)
         .collect();
     let known = if notes.is_empty() { String::new() } else { format!(". {}", notes.join(" ")) };
-    let is_labelled = prepared.assumptions.iter().any(|own| own.code == "node-labels")
-        && prepared.setup.hosts.values().any(|host| !host.labels.is_empty());
+    let has_assumed_labels = prepared.assumptions.iter().any(|own| own.code == "node-labels");
+    let is_labelled = has_assumed_labels && prepared.setup.hosts.values().any(|host| !host.labels.is_empty());
     let assumed = if is_labelled { " that is assumed to have the node labels which it asks for" } else { "" };
     let mut text = format!(
         "# The first deployment of a stack. Add commands, faults, requests and expectations to see what happens.\n\
@@ -171,7 +174,7 @@ pub fn first_scenario_on(
     for source in traffic.iter().filter(|source| source.url.is_some()) {
         let _ = writeln!(text, "  - {{at: {end}s, traffic: {}, ok: {{min: 1}}}}", scalar(&source.name));
     }
-    Ok(FirstScenario { text, known_images })
+    Ok(FirstScenario { text, known_images, has_assumed_labels })
 }
 
 /// How long a task of a service runs, if they start and then keep failing.

@@ -5,7 +5,7 @@ use std::time::Duration;
 use reports::counted;
 pub(crate) use reports::on_one_line as plain;
 pub(crate) use reports::phrases::{joined, wrap};
-pub(crate) use scenarios::dump::internal::cpus;
+pub use scenarios::dump::internal::cpus;
 use scenarios::dump::internal::{HIDDEN, readable_error};
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::STACK_LABEL;
@@ -61,7 +61,8 @@ pub(crate) fn stack_duration(span: SimDuration) -> String {
 }
 
 /// A number of bytes as stack files have it: `512m`.
-pub(crate) fn memory(bytes: i64) -> String {
+#[must_use]
+pub fn memory(bytes: i64) -> String {
     let units = [("g", 1_i64 << 30), ("m", 1 << 20), ("k", 1 << 10)];
     let unit = units.into_iter().find(|(_, size)| bytes != 0 && bytes % size == 0);
     unit.map_or_else(|| format!("{bytes}b"), |(unit, size)| format!("{}{unit}", bytes / size))

@@ -9,11 +9,17 @@ use crate::format::printable;
 /// What is assumed about the nodes and the images of a stack, a line for each. None if nothing is.
 #[must_use]
 pub fn assumptions(scenario: &Scenario) -> Option<String> {
+    let lines = assumption_lines(scenario, true);
+    (!lines.is_empty()).then(|| lines.join("\n"))
+}
+
+/// The same as a list. The labels of nodes are left out if the stack file has stated them.
+#[must_use]
+pub fn assumption_lines(scenario: &Scenario, has_assumed_labels: bool) -> Vec<String> {
     let setup = &scenario.setup;
     let images = known_images::sentence(setup, setup.images.listed.keys(), &known_images::services_of(setup));
-    let lines: Vec<String> =
-        assumed_labels(scenario).into_iter().chain(assumed_plugins(scenario)).chain(images).collect();
-    (!lines.is_empty()).then(|| lines.join("\n"))
+    let labels = assumed_labels(scenario).filter(|_| has_assumed_labels);
+    labels.into_iter().chain(assumed_plugins(scenario)).chain(images).collect()
 }
 
 /// A sentence with the plugins that the nodes were given. None if there are none.

@@ -2,7 +2,8 @@
 use std::collections::BTreeSet;
 
 use scenarios::cluster::SimDuration;
-use scenarios::{limits, units};
+use scenarios::limits::{self, Exceeded};
+use scenarios::units;
 use serde::{Deserialize, Serialize};
 
 /// A parameter and the values that it gets.
@@ -24,6 +25,39 @@ impl Varied {
         let (name, list) = text.split_once('=').ok_or(expected)?;
         let values = values(list).map_err(|problem| format!("{problem}; {expected}"))?;
         Ok(Varied { name: name.trim().to_owned(), values })
+    }
+}
+
+/// The scenarios for values that are no parameters, such as the number of workers for a stack file.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Variants(Vec<(Vec<(String, String)>, String)>);
+
+impl Variants {
+    /// The combinations of values that need a scenario each. None for no values.
+    ///
+    /// # Errors
+    /// If they are too many.
+    pub fn cells(vary: &[Varied]) -> Result<Vec<Vec<(String, String)>>, Exceeded> {
+        limits::COMBINATIONS
+            .check(vary.iter().fold(1, |all, own| own.values.len().saturating_mul(all)) as u64)?;
+        Ok(combinations(vary).into_iter().filter(|cell| !cell.is_empty()).collect())
+    }
+
+    /// Adds the text of the scenario for a combination.
+    pub fn insert(&mut self, values: Vec<(String, String)>, text: String) {
+        self.0.push((values, text));
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The text for a cell, which then keeps only the other values.
+    pub(crate) fn take(&self, cell: &mut Vec<(String, String)>) -> Option<&str> {
+        let (values, text) =
+            self.0.iter().find(|(values, _)| values.iter().all(|value| cell.contains(value)))?;
+        cell.retain(|value| !values.contains(value));
+        Some(text)
     }
 }
 

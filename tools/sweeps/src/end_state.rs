@@ -25,6 +25,11 @@ pub(crate) fn run_to_end(scenario: &Scenario, seed: u64) -> Cluster {
 
 /// The hosts on which a service has running tasks, whether a manager knows it or not.
 pub(crate) fn running_on(cluster: &Cluster, service: &str) -> BTreeSet<String> {
+    hosts_of_tasks(cluster, service).into_iter().collect()
+}
+
+/// The same with an entry for each task.
+pub(crate) fn hosts_of_tasks(cluster: &Cluster, service: &str) -> Vec<String> {
     let (objects, view) = (cluster.objects(), cluster.simulation().view());
     let mut services = objects.services();
     let service = services.find(|(_, entry)| !entry.removed && entry.name == service).map(|(id, _)| id);

@@ -26,6 +26,7 @@ mod summary;
 mod survive;
 mod sweep;
 mod trouble;
+mod witness;
 
 #[doc(hidden)]
 pub use {
@@ -49,3 +50,14 @@ pub use {
     survive::{Survival, Unit},
     sweep::{Sweep, SweepError},
 };
+
+/// What only the other crates of swarm-sim use. Nothing here is promised to programs.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::assumptions::assumption_lines;
+    pub use crate::cells::Variants;
+    pub use crate::serving::Replicas;
+    pub use crate::size::attempt::Attempt;
+    pub use crate::size::updates::UpdateEnd;
+    pub use crate::witness::{WITNESS_MARK, Witnesses};
+}

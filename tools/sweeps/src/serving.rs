@@ -11,7 +11,7 @@ use sim_core::proxy::requests_for;
 pub(crate) enum Harm {
     /// None of the proxies through which users reach it runs.
     ProxyDown,
-    /// None of its tasks runs.
+    /// None of its tasks runs, or fewer than it must keep.
     TasksDown,
     /// It runs, but all its replicas have left the data in their mounts behind.
     DataLeft,
@@ -28,10 +28,31 @@ impl Harm {
     }
 }
 
+/// How many replicas a service must keep.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Replicas {
+    /// So many, or all if it has fewer.
+    Count(u64),
+    /// This share of those that it should have, rounded up.
+    Percent(u64),
+}
+
+impl Replicas {
+    pub(crate) fn of(self, desired: u64) -> u64 {
+        match self {
+            Replicas::Count(count) => count.min(desired),
+            Replicas::Percent(percent) => (desired * percent).div_ceil(100),
+        }
+        .max(1)
+    }
+}
+
 /// What the services of a cluster need, as it is before any loss.
 pub(crate) struct Serving {
     /// The proxies of each service that users reach in no other way.
     proxies: BTreeMap<String, Vec<String>>,
+    /// How many tasks each service must keep. Without an entry, one.
+    least: BTreeMap<String, u64>,
     /// The number of notes about data so far.
     known_notes: usize,
 }
@@ -61,7 +82,20 @@ impl Serving {
                     .push(proxy.annotations.name.clone());
             }
         }
-        Serving { proxies, known_notes: cluster.volumes().notes().len() }
+        Serving { proxies, least: BTreeMap::new(), known_notes: cluster.volumes().notes().len() }
+    }
+
+    /// The same if services need more than one task.
+    pub(crate) fn keeping(self, replicas: Replicas, cluster: &Cluster) -> Self {
+        let statuses = cluster.service_statuses().into_iter();
+        Serving {
+            least: statuses.map(|(name, own)| (name.to_owned(), replicas.of(own.wanted()))).collect(),
+            ..self
+        }
+    }
+
+    pub(crate) fn least(&self, service: &str) -> u64 {
+        self.least.get(service).copied().unwrap_or(1)
     }
 
     /// The same as if no service needed a proxy.
@@ -79,13 +113,13 @@ impl Serving {
         let statuses = cluster.service_statuses();
         move |service| {
             let running = |service: &str| statuses.get(service).map_or(0, |status| status.running());
-            self.harm(cluster, service, |service| running(service) > 0).map_or(Ok(running(service)), Err)
+            self.harm(cluster, service, running).map_or(Ok(running(service)), Err)
         }
     }
 
-    fn harm(&self, cluster: &Cluster, service: &str, runs: impl Fn(&str) -> bool) -> Option<Harm> {
+    fn harm(&self, cluster: &Cluster, service: &str, running: impl Fn(&str) -> u64) -> Option<Harm> {
         let proxies = self.proxies_of(service);
-        if !runs(service) {
+        if running(service) < self.least(service) {
             return Some(Harm::TasksDown);
         }
         let is_mounted =
@@ -96,7 +130,7 @@ impl Serving {
         if !mounted.is_empty() && mounted.iter().all(|left| *left) {
             return Some(Harm::DataLeft);
         }
-        (!proxies.is_empty() && !proxies.iter().any(|proxy| runs(proxy))).then_some(Harm::ProxyDown)
+        (!proxies.is_empty() && !proxies.iter().any(|proxy| running(proxy) > 0)).then_some(Harm::ProxyDown)
     }
 
     /// True if any replica of a service has started without its data, wherever that was kept.

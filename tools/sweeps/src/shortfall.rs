@@ -28,6 +28,14 @@ pub fn shortfalls(scenario: &Scenario) -> Vec<Shortfall> {
 }
 
 impl Shortfall {
+    /// The same for programs.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn to_json(&self) -> serde_json::Value {
+        let Shortfall { service, running, desired, error } = self;
+        serde_json::json!({ "service": service, "running": running, "desired": desired, "error": error })
+    }
+
     pub(crate) fn all(cluster: &Cluster) -> impl Iterator<Item = Shortfall> {
         cluster.services().filter_map(|name| {
             let status = cluster.service(name);

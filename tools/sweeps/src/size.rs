@@ -1,4 +1,7 @@
 //! The availability of a cluster whose hosts fail one at a time.
+pub(crate) mod attempt;
+pub(crate) mod updates;
+
 use std::collections::BTreeSet;
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
@@ -39,8 +42,20 @@ pub struct Sizing {
 
 /// What the loss of a host costs a service.
 struct Cost {
+    host: String,
+    service: String,
+    is_global: bool,
+    /// The fewest of its tasks that have run, and those that run at the end.
+    fewest: u64,
+    last: u64,
     replica_seconds: f64,
     harms: BTreeSet<Harm>,
+}
+
+impl Cost {
+    fn running(&self, is_lasting: bool) -> u64 {
+        if is_lasting { self.last } else { self.fewest }
+    }
 }
 
 /// The availability of the services of a scenario if each host fails once in `days` days and is repaired after an hour.
@@ -53,6 +68,10 @@ pub fn availability(scenario: &Scenario, days: f64) -> Option<Availability> {
 /// Like [`availability`], with the services that suffer from lost data or a lost proxy.
 #[must_use]
 pub fn sizing(scenario: &Scenario, days: f64) -> Option<Sizing> {
+    with_costs(scenario, days).map(|(sizing, _)| sizing)
+}
+
+fn with_costs(scenario: &Scenario, days: f64) -> Option<(Sizing, Vec<Cost>)> {
     let cluster = run_to_end(scenario, scenario.seed);
     let services: Vec<String> = cluster.services().map(str::to_owned).collect();
     let statuses = cluster.service_statuses();
@@ -78,7 +97,7 @@ pub fn sizing(scenario: &Scenario, days: f64) -> Option<Sizing> {
         let suffers = |index: &usize| by_host.iter().any(|costs| costs[*index].harms.contains(&harm));
         (0..services.len()).filter(suffers).map(|index| services[index].clone()).collect()
     };
-    Some(Sizing {
+    let sizing = Sizing {
         availability: Availability {
             part: proportion(lost.iter().sum(), desired.iter().sum()),
             weakest,
@@ -86,7 +105,8 @@ pub fn sizing(scenario: &Scenario, days: f64) -> Option<Sizing> {
         },
         without_data: suffering(Harm::DataLeft),
         without_proxy: suffering(Harm::ProxyDown),
-    })
+    };
+    Some((sizing, by_host.into_iter().flatten().collect()))
 }
 
 /// The replica seconds that each service loses while a host is down. A task is missing as soon as
@@ -98,9 +118,11 @@ fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64])
     let mut running: Vec<(SimDuration, Vec<u64>)> = Vec::new();
     // A global service needs no task on the lost host, even if no manager is left to say so.
     let global = cluster.objects().services().filter(|(_, service)| service.mode == ServiceMode::Global);
-    let names = global.map(|(_, service)| &service.name);
+    let global: BTreeSet<String> = global.map(|(_, service)| service.name.clone()).collect();
+    let names = global.iter();
     let is_spared: BTreeSet<String> =
         names.filter(|name| running_on(&cluster, name).contains(host)).cloned().collect();
+    let (mut fewest, mut last) = (desired.to_vec(), desired.to_vec());
     let (crashed, mut seen) = (cluster.now(), None);
     cluster.crash(host);
     while cluster.now().since(crashed) < REPAIR_TIME {
@@ -109,6 +131,12 @@ fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64])
         if let Some((span, _)) = running.last_mut().filter(|_| seen == changes) {
             *span = *span + step;
         } else {
+            let statuses = cluster.service_statuses();
+            last = services
+                .iter()
+                .map(|name| statuses.get(name.as_str()).map_or(0, |own| own.alive()))
+                .collect();
+            fewest.iter_mut().zip(&last).for_each(|(fewest, now)| *fewest = (*fewest).min(*now));
             let look = serving.look(&cluster);
             let serve = |(name, harms): (&String, &mut BTreeSet<Harm>)| {
                 look(name).inspect_err(|harm| _ = harms.insert(*harm)).unwrap_or(0)
@@ -132,6 +160,15 @@ fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64])
         .enumerate()
         .map(lost)
         .zip(harms)
-        .map(|(replica_seconds, harms)| Cost { replica_seconds, harms })
+        .enumerate()
+        .map(|(index, (replica_seconds, harms))| Cost {
+            host: host.to_owned(),
+            service: services[index].clone(),
+            is_global: global.contains(&services[index]),
+            fewest: fewest[index],
+            last: last[index],
+            replica_seconds,
+            harms,
+        })
         .collect()
 }

@@ -1,22 +1,23 @@
 //! How many hosts or zones can be lost until a service no longer serves.
 mod orders;
+mod report;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
+use reports::counted;
 use reports::phrases::joined;
-use reports::{Table, counted, plural};
 use scenarios::cluster::Cluster;
 use scenarios::{Scenario, ScenarioErrors, edit};
 use serde_json::json;
 
-use self::orders::{nth_permutation, shuffle, splitmix64, worse_at_most};
-use crate::end_state::{run_to_end, running_on};
-use crate::format::COLUMN_GAP;
+use self::orders::{nth_permutation, shuffle, splitmix64};
+use crate::end_state::{hosts_of_tasks, run_to_end, running_on};
 use crate::loss::{Effect, RECOVERY_TIME, effects};
-use crate::serving::{Harm, Serving};
+use crate::serving::{Harm, Replicas, Serving};
 use crate::shortfall::Shortfall;
+use crate::witness::{Sequel, Witnesses, time};
 
 /// Up to this many failure domains, all permutations are tried. Above, they are sampled.
 const EXHAUSTIVE_MAX: usize = 5;
@@ -43,6 +44,8 @@ struct FatalLoss {
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Service {
     name: String,
+    /// The number of replicas that it must keep.
+    least: u64,
     /// The smallest fatal set of simultaneous losses.
     at_once: FatalLoss,
     /// The shortest fatal sequence of losses, with time to recover between them.
@@ -59,8 +62,9 @@ pub struct Survival {
     unit: Unit,
     domains: usize,
     services: Vec<Service>,
-    /// Services that have no running task to lose.
-    idle: BTreeMap<String, Shortfall>,
+    keep: Replicas,
+    /// The services that lack tasks before any loss, each with its worst seed if others are better.
+    shortfalls: BTreeMap<String, (Shortfall, Option<u64>)>,
     seeds: usize,
     orders: Orders,
     /// What its smallest fatal loss does to the weakest service.
@@ -98,11 +102,11 @@ struct InTurn {
 
 /// What one seed has shown.
 struct SeedResult {
+    seed: u64,
     at_once: FatalLosses,
     /// The shortest ones of all orders.
     in_turn: InTurn,
-    /// The services that should have tasks, but have none.
-    idle: Vec<Shortfall>,
+    shortfalls: Vec<Shortfall>,
     serving: Serving,
 }
 
@@ -120,133 +124,54 @@ impl Survival {
     /// there are more than five hosts or zones. Otherwise all orders are tried.
     #[must_use]
     pub fn new(scenario: &Scenario, unit: Unit, seeds: std::ops::Range<u64>, orders: usize) -> Self {
+        Self::keeping(Replicas::Count(1), scenario, unit, seeds, orders)
+    }
+
+    /// The same if a service needs more than one replica.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn keeping(
+        keep: Replicas,
+        scenario: &Scenario,
+        unit: Unit,
+        seeds: std::ops::Range<u64>,
+        orders: usize,
+    ) -> Self {
         let domains = failure_domains(scenario, unit).len();
         let orders = if domains <= EXHAUSTIVE_MAX { Orders::Exhaustive } else { Orders::Sampled(orders) };
-        let results: Vec<SeedResult> =
-            seeds.into_par_iter().map(|seed| Experiment::new(scenario, unit, seed).run(orders)).collect();
+        let results: Vec<SeedResult> = seeds
+            .into_par_iter()
+            .map(|seed| Experiment::new(scenario, unit, keep, seed).run(orders))
+            .collect();
         let names: BTreeSet<&String> = results.iter().flat_map(|result| result.at_once.keys()).collect();
         let services = names.iter().filter_map(|name| Service::worst_case(name, &results)).collect();
-        let idle =
-            results.iter().flat_map(|result| &result.idle).filter(|idle| !names.contains(&idle.service));
-        let idle = idle.map(|idle| (idle.service.clone(), idle.clone())).collect();
+        let all = results.iter().flat_map(|result| result.shortfalls.iter().map(|own| (own, result.seed)));
+        let mut all: Vec<(&Shortfall, u64)> = all.collect();
+        all.sort_by_key(|(own, seed)| Reverse((own.running, *seed)));
+        let worst = |(own, seed): (&Shortfall, u64)| {
+            let is_alike = |other: &Shortfall| (&other.service, other.running) == (&own.service, own.running);
+            let is_general = results.iter().all(|result| result.shortfalls.iter().any(is_alike));
+            (own.service.clone(), (own.clone(), (!is_general).then_some(seed)))
+        };
+        let shortfalls = all.into_iter().map(worst).collect();
         let mut survival = Survival {
             unit,
             domains,
             services,
-            idle,
+            keep,
+            shortfalls,
             seeds: results.len(),
             orders,
             effect: Effect::Unharmed,
         };
         if let Some(Service { name, at_once, .. }) = survival.weakest() {
-            let Experiment { cluster, serving, domains, .. } = Experiment::new(scenario, unit, at_once.seed);
+            let Experiment { cluster, serving, domains, .. } =
+                Experiment::new(scenario, unit, keep, at_once.seed);
             let hosts: Vec<&String> = at_once.domains.iter().flat_map(|domain| &domains[domain]).collect();
             survival.effect =
                 effects(&cluster, &serving, &hosts).get(name).copied().unwrap_or(Effect::Unharmed);
         }
         survival
-    }
-
-    /// The answer, and a table of all services.
-    #[must_use]
-    pub fn text(&self) -> String {
-        let domains = |count: usize| match self.unit {
-            Unit::Host => counted(count as u64, "host"),
-            Unit::Zone => counted(count as u64, "zone"),
-        };
-        let idle: String = self.idle.values().map(|shortfall| format!("{shortfall}\n")).collect();
-        let Some(weakest) = self.weakest() else {
-            return format!("No service has a running task at the end of the scenario.\n{idle}");
-        };
-        let mut text = self.headline(weakest, &domains(weakest.at_once.domains.len() - 1));
-        let mut table = Table::with_header([
-            "service",
-            "survives at once",
-            "one after the other",
-            "worst order tried",
-            "then",
-        ])
-        .gap(COLUMN_GAP);
-        for Service { name, at_once, in_turn, .. } in &self.services {
-            let (in_turn, order, then) = match in_turn {
-                Some(FatalLoss { domains: lost, seed, harm }) => {
-                    (domains(lost.len() - 1), format!("{} (seed {seed})", lost.join(", ")), harm.name())
-                }
-                None => (format!("all {}", domains(self.domains)), "-".to_owned(), "-"),
-            };
-            table.row([name.clone(), domains(at_once.domains.len() - 1), in_turn, order, then.to_owned()]);
-        }
-        for name in self.idle.keys() {
-            table.row([name.as_str(), "no task runs", "-", "-", "-"]);
-        }
-        text += &table.to_string();
-        text += &format!("\n{idle}{}", self.remarks());
-        let seeds = counted(self.seeds as u64, "seed");
-        text += &match self.orders {
-            Orders::Exhaustive => {
-                format!("All orders were tried with {seeds}. Other seeds may place tasks less favourably.")
-            }
-            Orders::Sampled(orders) => {
-                let samples = (orders * self.seeds) as u64;
-                format!(
-                    "The figures are upper bounds: other orders and seeds may be fatal sooner.\n{} {} tried with {seeds}, \
-                     and for each service one that takes the managers first and one that takes its tasks first.\nWith 95 % \
-                     confidence, at most {:.2} % of all orders are worse.",
-                    counted(samples, "random order"),
-                    plural(samples, "was", "were"),
-                    worse_at_most(orders * self.seeds)
-                )
-            }
-        };
-        text + "\nAt once: some task runs all the time. One after the other: the cluster has two minutes after each loss to \
-                replace the tasks,\nwhich takes a quorum of managers. A service also needs the data in its mounts, and its proxy.\n"
-    }
-
-    /// What the smallest fatal loss does to the weakest service. `fewer` is what that survives.
-    fn headline(&self, weakest: &Service, fewer: &str) -> String {
-        let FatalLoss { domains, seed, harm } = &weakest.at_once;
-        let (name, lost) = (&weakest.name, joined(domains, "and"));
-        let loses = if *harm == Harm::ProxyDown { "the proxy in front of it" } else { "all its tasks" };
-        let first = match domains.len() {
-            1 => format!("{name} loses {loses} if {lost} is lost (seed {seed})."),
-            _ => format!(
-                "{name} survives the loss of any {fewer} at once, but not that of {lost} (seed {seed})."
-            ),
-        };
-        let then = match self.effect {
-            Effect::Unharmed => String::new(),
-            Effect::Pause(seconds) => format!("\nIt is back after {seconds} s."),
-            Effect::Lasting(Harm::DataLeft) => "\nIt starts elsewhere without its data.".to_owned(),
-            Effect::Lasting(Harm::ProxyDown | Harm::TasksDown) => {
-                "\nIt is still down two minutes later.".to_owned()
-            }
-        };
-        format!("{first}{then}\n\n")
-    }
-
-    /// The services that run without their data, and those that depend on a proxy.
-    fn remarks(&self) -> String {
-        let data = |service: &Service| {
-            let FatalLoss { domains, seed, .. } = service.without_data.as_ref()?;
-            let (name, lost) = (&service.name, joined(domains, "and"));
-            Some(format!("{name} runs without its data after the loss of {lost} (seed {seed}).\n"))
-        };
-        let mut lines: String = self.services.iter().filter_map(data).collect();
-        if !lines.is_empty() {
-            lines += "A folder of a host is assumed not to be shared, unless the scenario lists it in `shared_folders`.\n";
-        }
-        let mut behind: BTreeMap<&[String], Vec<String>> = BTreeMap::new();
-        for service in self.services.iter().filter(|service| !service.proxies.is_empty()) {
-            behind.entry(&service.proxies).or_default().push(service.name.clone());
-        }
-        for (proxies, services) in behind {
-            lines += &format!(
-                "Users reach {} only through {}.\n",
-                joined(&services, "and"),
-                joined(proxies, "or")
-            );
-        }
-        if lines.is_empty() { lines } else { lines + "\n" }
     }
 
     /// The service that stops serving first. Of several, it is the one that suffers most.
@@ -268,9 +193,43 @@ impl Survival {
             weakest.at_once.domains.iter().flat_map(|domain| &domains[domain]).collect();
         let until = scenario.setup.until;
         let text = edit::with_end(text, "scenario", until + RECOVERY_TIME)?;
-        let at = until.to_string().replace(' ', "");
-        let text = edit::with_entry(&text, "scenario", &json!({ "at": at, "fault": { "crash": hosts } }))?;
+        let text =
+            edit::with_entry(&text, "scenario", &json!({ "at": time(until), "fault": { "crash": hosts } }))?;
         edit::with_seed(&text, "scenario", weakest.at_once.seed).map(Some)
+    }
+
+    /// The scenarios in which the weakest service survives as many losses at once as the answer says, and not one more.
+    /// `text` is that of the scenario.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn witnesses(&self, text: &str, scenario: &Scenario) -> Witnesses {
+        let Some(Service { name, least, at_once, proxies, .. }) = self.weakest() else {
+            return Witnesses::default();
+        };
+        let Experiment { cluster, domains, seed, .. } =
+            Experiment::new(scenario, self.unit, self.keep, at_once.seed);
+        let (start, fatal) = (scenario.setup.until, &at_once.domains[..]);
+        let end = start + RECOVERY_TIME;
+        let (last, survived) = fatal.split_last().expect("a fatal loss is not empty");
+        let is_last =
+            |proxy: &&String| domains[last].iter().any(|host| running_on(&cluster, proxy).contains(host));
+        let proxy = proxies.iter().find(is_last).filter(|_| at_once.harm == Harm::ProxyDown);
+        let (service, least) = proxy.map_or((name, *least), |proxy| (proxy, 1));
+        let write = |name, lost: &[String]| {
+            let hosts: Vec<&String> = lost.iter().flat_map(|domain| &domains[domain]).collect();
+            let events =
+                (!hosts.is_empty()).then(|| json!({ "fault": { "crash": hosts } })).into_iter().collect();
+            let expect = vec![
+                json!({ "always": [time(start), time(end)], "service": service, "alive": { "min": least } }),
+            ];
+            let about = format!(
+                "Does {service} keep {} without {}?",
+                counted(least, "replica"),
+                if lost.is_empty() { "any loss".to_owned() } else { joined(lost, "and") }
+            );
+            Sequel { text, scenario, seed, events, end, expect }.write(name, &about)
+        };
+        Witnesses { holds: write("holds", survived), fails: write("fails", fatal) }
     }
 }
 
@@ -287,14 +246,20 @@ impl Service {
         let without_data =
             smallest(results.iter().filter_map(|result| result.in_turn.without_data.get(name)));
         let proxies = results.first()?.serving.proxies_of(name).to_vec();
-        Some(Service { name: name.to_owned(), at_once, in_turn, without_data, proxies })
+        let least = results.first()?.serving.least(name);
+        Some(Service { name: name.to_owned(), least, at_once, in_turn, without_data, proxies })
     }
 }
 
 impl Experiment {
-    fn new(scenario: &Scenario, unit: Unit, seed: u64) -> Self {
+    fn new(scenario: &Scenario, unit: Unit, keep: Replicas, seed: u64) -> Self {
         let cluster = run_to_end(scenario, seed);
-        Experiment { serving: Serving::of(&cluster), cluster, seed, domains: failure_domains(scenario, unit) }
+        Experiment {
+            serving: Serving::of(&cluster).keeping(keep, &cluster),
+            cluster,
+            seed,
+            domains: failure_domains(scenario, unit),
+        }
     }
 
     fn run(self, orders: Orders) -> SeedResult {
@@ -324,9 +289,13 @@ impl Experiment {
                 }
             }
         }
-        let idle =
-            Shortfall::all(&self.cluster).filter(|idle| !at_once.contains_key(&idle.service)).collect();
-        SeedResult { at_once, in_turn, idle, serving: self.serving }
+        SeedResult {
+            seed: self.seed,
+            at_once,
+            in_turn,
+            shortfalls: Shortfall::all(&self.cluster).collect(),
+            serving: self.serving,
+        }
     }
 
     fn lose_in_order(&self, order: Vec<String>) -> InTurn {
@@ -334,19 +303,30 @@ impl Experiment {
         self.lose_in_turn(|_, _| order.next())
     }
 
-    /// What must be lost at once to stop all tasks of each service that has some, or of its proxies.
+    /// What must be lost at once to leave each service too few tasks, or none of its proxies.
     fn lose_at_once(&self) -> FatalLosses {
-        let loss_of = |services: &[String], harm| {
-            let hosts: BTreeSet<String> =
-                services.iter().flat_map(|name| running_on(&self.cluster, name)).collect();
-            let domains =
-                self.domains.iter().filter(|(_, members)| members.iter().any(|host| hosts.contains(host)));
-            let domains: Vec<String> = domains.map(|(name, _)| name.clone()).collect();
+        let loss_of = |services: &[String], least: u64, harm| {
+            let hosts: Vec<String> =
+                services.iter().flat_map(|name| hosts_of_tasks(&self.cluster, name)).collect();
+            let tasks =
+                |members: &[String]| hosts.iter().filter(|host| members.contains(host)).count() as u64;
+            let mut fullest: Vec<_> =
+                self.domains.iter().map(|(name, members)| (Reverse(tasks(members)), name)).collect();
+            fullest.sort_unstable();
+            let mut left = hosts.len() as u64;
+            let is_needed = |(Reverse(tasks), _): &(Reverse<u64>, &String)| {
+                let is_enough = left >= least;
+                left -= tasks;
+                is_enough
+            };
+            let mut domains: Vec<String> =
+                fullest.into_iter().take_while(is_needed).map(|(_, name)| name.clone()).collect();
+            domains.sort_unstable();
             (!domains.is_empty()).then_some(FatalLoss { domains, seed: self.seed, harm })
         };
         let fatal_loss = |service: &str| {
-            let own = loss_of(&[service.to_owned()], Harm::TasksDown)?;
-            let proxies = loss_of(self.serving.proxies_of(service), Harm::ProxyDown);
+            let own = loss_of(&[service.to_owned()], self.serving.least(service), Harm::TasksDown)?;
+            let proxies = loss_of(self.serving.proxies_of(service), 1, Harm::ProxyDown);
             Some((
                 service.to_owned(),
                 proxies.filter(|loss| loss.domains.len() < own.domains.len()).unwrap_or(own),
@@ -383,7 +363,9 @@ impl Experiment {
         let services: Vec<&str> = self
             .cluster
             .services()
-            .filter(|service| !running_on(&self.cluster, service).is_empty())
+            .filter(|service| {
+                hosts_of_tasks(&self.cluster, service).len() as u64 >= self.serving.least(service)
+            })
             .collect();
         let (mut cluster, mut gone, mut lost) = (self.cluster.fork(), BTreeMap::new(), Vec::new());
         let mut without_data = FatalLosses::new();

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use sim_core::model::setup::Ties;
 use stacks::{Client, FileError};
 
-use crate::cells::{Varied, combinations};
+use crate::cells::{Variants, Varied, combinations};
 use crate::format::printable;
 use crate::results::PROGRAM;
 
@@ -41,6 +41,9 @@ pub struct Sweep {
     pub is_stack: bool,
     /// The text of the scenario.
     scenario: String,
+    /// The texts that replace it in some cells.
+    #[serde(default, skip_serializing_if = "Variants::is_empty")]
+    variants: Variants,
     /// The folder of the scenario, and the files that it refers to, as Base64.
     folder: String,
     files: BTreeMap<String, String>,
@@ -102,6 +105,21 @@ impl Sweep {
         vary: Vec<Varied>,
         seeds: Range<u64>,
     ) -> Result<Self, SweepError> {
+        Self::with_variants(text, label, client, (vary, Variants::default()), seeds)
+    }
+
+    /// Like [`Sweep::new`], if some of the values choose another text.
+    ///
+    /// # Errors
+    /// As for that.
+    #[doc(hidden)]
+    pub fn with_variants(
+        text: &str,
+        label: &str,
+        client: &Client<'_>,
+        (vary, variants): (Vec<Varied>, Variants),
+        seeds: Range<u64>,
+    ) -> Result<Self, SweepError> {
         let read = RefCell::new(BTreeMap::new());
         let files = |path: &str| {
             let content = (client.files)(path)?;
@@ -114,6 +132,7 @@ impl Sweep {
             scenario: text.to_owned(),
             folder: client.folder.clone(),
             vary,
+            variants,
             ..Sweep::empty(label, seeds)
         };
         sweep.check_size()?;
@@ -140,6 +159,7 @@ impl Sweep {
             label: label.to_owned(),
             is_stack: false,
             scenario: String::new(),
+            variants: Variants::default(),
             folder: String::new(),
             files: BTreeMap::new(),
             variables: BTreeMap::new(),
@@ -323,6 +343,9 @@ impl Sweep {
         };
         add(self.scenario.as_bytes());
         add(serde_json::json!([self.vary, self.storm_minutes]).to_string().as_bytes());
+        if !self.variants.is_empty() {
+            add(serde_json::json!(self.variants).to_string().as_bytes());
+        }
         let scenarios =
             if self.storm_minutes.is_some() { Vec::new() } else { self.scenarios_with(&[], &mut add)? };
         for (name, value) in self.variables.iter().filter(|(name, _)| may_use_home || *name != "HOME") {
@@ -355,11 +378,10 @@ impl Sweep {
 
     fn parse(&self, client: &Client<'_>, settings: &[(String, String)]) -> Result<Vec<Scenario>, SweepError> {
         let scenario = |mut sets: Vec<(String, String)>| {
+            let text = self.variants.take(&mut sets).unwrap_or(&self.scenario);
             sets.extend_from_slice(settings);
             let options = ScenarioOptions { sets, ..ScenarioOptions::default() };
-            let with = |options: &ScenarioOptions| {
-                Scenario::parse_beside(&self.scenario, &self.label, options, client)
-            };
+            let with = |options: &ScenarioOptions| Scenario::parse_beside(text, &self.label, options, client);
             with(&options).map_err(|errors| {
                 let is_right_without = with(&ScenarioOptions::default()).is_ok();
                 let errors = if is_right_without { errors.caused_by(&options.sets) } else { errors };

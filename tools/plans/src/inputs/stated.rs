@@ -8,7 +8,7 @@ use stacks::Stack;
 
 use crate::assumption::Assumption;
 use crate::error::PlanError;
-use crate::words::plain;
+use crate::words::{cpus, memory, plain};
 
 /// The key at the top of a stack file.
 pub(crate) const KEY: &str = "x-swarm-sim";
@@ -31,6 +31,10 @@ pub struct ClusterFlags {
     pub managers: Option<u16>,
     /// `--workers`
     pub workers: Option<u16>,
+    /// `--cpus`, in billionths.
+    pub nano_cpus: Option<i64>,
+    /// `--memory`
+    pub memory_bytes: Option<i64>,
     /// `--resolve-image`
     pub resolve_image: Option<ResolveImage>,
 }
@@ -39,7 +43,7 @@ impl ClusterFlags {
     /// Both numbers of nodes.
     #[must_use]
     pub fn nodes(managers: u16, workers: u16) -> Self {
-        ClusterFlags { managers: Some(managers), workers: Some(workers), resolve_image: None }
+        ClusterFlags { managers: Some(managers), workers: Some(workers), ..ClusterFlags::default() }
     }
 }
 
@@ -142,8 +146,12 @@ impl StatedCluster {
                 Some(name) => json!({ "name": name }),
                 None => json!({ "name": format!("{prefix}-{}", index + 1) }),
             };
-            for key in ["cpus", "memory"] {
-                if let Some(size) = self.keys.get(key).filter(|_| node[key].is_null()) {
+            let flags =
+                [("cpus", self.flags.nano_cpus.map(cpus)), ("memory", self.flags.memory_bytes.map(memory))];
+            for (key, flag) in flags {
+                if let Some(size) = flag {
+                    node[key] = size.into();
+                } else if let Some(size) = self.keys.get(key).filter(|_| node[key].is_null()) {
                     node[key] = size.clone();
                 }
             }

@@ -1,0 +1,68 @@
+//! What `survive` and `size` both say about their cluster, and the scenarios that they write.
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use plans::internal::{cpus, memory};
+use reports::counted;
+use serde_json::{Value, json};
+use sim_core::model::Setup;
+use sim_core::model::setup::SwarmPart;
+use sweeps::internal::{WITNESS_MARK, Witnesses};
+
+use super::scenario_folder;
+use super::sweep::quoted;
+use crate::failure::CliError;
+use crate::output;
+
+/// `With 3 managers and 5 workers, each with 4 CPUs and 8g of memory (...).`
+pub(super) fn sentence(setup: &Setup) -> String {
+    let (all, managers) = (setup.hosts.values().count() as u64, setup.managers().count() as u64);
+    let range = |amounts: BTreeSet<i64>, text: fn(i64) -> String| {
+        let ends: Vec<String> = BTreeSet::from_iter(amounts.first().into_iter().chain(amounts.last()))
+            .into_iter()
+            .map(|end| text(*end))
+            .collect();
+        ends.join(" to ")
+    };
+    let resources = || setup.hosts.values().map(|host| &host.resources);
+    let cpus = range(resources().map(|own| own.nano_cpus).collect(), cpus);
+    let is_one = resources().all(|own| own.nano_cpus == 1_000_000_000);
+    format!(
+        "With {} and {}, each with {cpus} {} and {} of memory.",
+        counted(managers, "manager"),
+        counted(all - managers, "worker"),
+        if is_one { "CPU" } else { "CPUs" },
+        range(resources().map(|own| own.memory_bytes).collect(), memory),
+    )
+}
+
+/// Prints an answer with its hosts and assumptions.
+pub(super) fn print_json(mut answer: Value, setup: &Setup, assumptions: &[String]) -> Result<(), CliError> {
+    let hosts = setup.hosts.values().map(|host| {
+        let role = if host.part == SwarmPart::Manager { "manager" } else { "worker" };
+        let resources = &host.resources;
+        json!({ "name": host.name, "role": role, "nano_cpus": resources.nano_cpus, "memory_bytes": resources.memory_bytes })
+    });
+    answer["hosts"] = hosts.collect();
+    answer["assumptions"] = assumptions.into();
+    output::print_plain(&format!("{answer:#}\n"))
+}
+
+/// Writes the witnesses that there are, and says so.
+pub(super) fn write(folder: &Path, command: &str, witnesses: &Witnesses) -> Result<(), CliError> {
+    let all = [("1-holds.yaml", &witnesses.holds), ("2-fails.yaml", &witnesses.fails)];
+    let files: Vec<(&str, &str)> =
+        all.iter().filter_map(|(name, text)| Some((*name, text.as_deref()?))).collect();
+    scenario_folder::write(folder, (command, WITNESS_MARK), &files)?;
+    let [holds, fails] = all.map(|(name, _)| quoted(&folder.join(name)));
+    output::print_remark(&match (&witnesses.holds, &witnesses.fails) {
+        (None, _) => "no scenario was written, because there is no answer".to_owned(),
+        (Some(_), None) => {
+            format!("`swarm-sim run {holds}` shows the answer; no single run shows that fewer workers fail")
+        }
+        (Some(_), Some(_)) => {
+            format!("`swarm-sim run {holds}` shows the answer, and {fails} fails one step beyond it")
+        }
+    });
+    Ok(())
+}

@@ -1,0 +1,171 @@
+//! The answer of `swarm-sim size`, as text and as JSON.
+use reports::phrases::joined;
+use reports::{Table, counted, on_one_line, plural};
+use scenarios::known_images;
+use serde_json::{Value, json};
+use sim_core::model::ServiceSpec;
+use sim_core::model::constraint::Operator;
+use sweeps::internal::{Attempt, UpdateEnd};
+use sweeps::{Availability, Shortfall, Sizing};
+
+use super::{Search, capacity};
+
+impl Search<'_> {
+    /// `place` is that of the answer, or else of the last attempt.
+    pub(super) fn text(&self, place: usize, assumptions: &[String]) -> String {
+        let (shown, days) = (&self.attempts[place], self.arguments.days);
+        let has_updates = self.attempts[..=place].iter().any(|own| own.waiting().next().is_some());
+        let columns = ["workers", "availability", "updates"];
+        let mut table = Table::with_header(columns.into_iter().take(2 + usize::from(has_updates)))
+            .gap(3)
+            .align_right(0..1);
+        for attempt in &self.attempts[..=place] {
+            let waiting: Vec<String> = attempt.waiting().map(|(name, _)| on_one_line(name)).collect();
+            let updates = match waiting.is_empty() {
+                true if attempt.updates.is_empty() => String::new(),
+                true => "have room".to_owned(),
+                false => format!("no room for {}", joined(&waiting, "and")),
+            };
+            let availability =
+                attempt.availability().map_or_else(|| format!("not all tasks run{}", luck(attempt)), percent);
+            table.row(
+                [attempt.workers().to_string(), availability, updates]
+                    .into_iter()
+                    .take(2 + usize::from(has_updates)),
+            );
+        }
+        let often = if days <= 1.0 { "once a day".to_owned() } else { format!("once in {days} days") };
+        let assumptions: String = assumptions.iter().map(|line| format!("{line}\n")).collect();
+        format!(
+            "{}\n{}{}\n{table}\nAvailability is the share of the time for which tasks run, averaged over all tasks.\n\
+             {}\nEach host fails {often}, never two at once, and is back after an hour.\n{assumptions}",
+            self.headline(place),
+            self.updates(place),
+            remarks(shown, self.arguments.count_limits),
+            capacity::sentence(&shown.scenario.setup),
+        )
+    }
+
+    /// It names the services that lack tasks, or the weakest one if that misses the target.
+    fn headline(&self, place: usize) -> String {
+        let (shown, target) = (&self.attempts[place], self.arguments.keep);
+        let (count, workers) = (shown.workers(), counted(shown.workers(), "worker"));
+        let Some(Sizing { availability: Availability { weakest, weakest_part, .. }, .. }) = &shown.sizing
+        else {
+            let reasons: String =
+                shown.shortfalls.iter().map(|shortfall| format!("\n  {shortfall}")).collect();
+            return format!("Not even {workers} can run all tasks{}.{reasons}", luck(shown));
+        };
+        let weakest = format!("{weakest} has the lowest availability, only {}", percent(*weakest_part));
+        if self.is_enough(shown) {
+            let warning = if *weakest_part < target { format!(" But {weakest}.") } else { String::new() };
+            let except = if shown.waiting().next().is_some() { ", except for updates" } else { "" };
+            format!("{workers} {} enough{except}.{warning}", plural(count, "is", "are"))
+        } else if self.arguments.nodes.workers.is_none() && count < u64::from(self.arguments.most) {
+            format!("More workers do not help: {weakest}.")
+        } else {
+            format!("Not even {workers} can reach {}: {weakest}.", percent(target))
+        }
+    }
+
+    /// A line for each update that does not finish.
+    fn updates(&self, place: usize) -> String {
+        let most = self.attempts.last().filter(|_| self.attempts.len() > place + 1).map(Attempt::workers);
+        let more = most.map_or_else(
+            || " (more workers were not tried)".to_owned(),
+            |most| format!(", nor with up to {most} workers"),
+        );
+        let line = |(name, end): &(String, UpdateEnd)| {
+            let name = on_one_line(name);
+            match end {
+                UpdateEnd::Finishes(_) => None,
+                UpdateEnd::Waits(error) => {
+                    Some(format!("An update of {name} does not finish{more}: {error}.\n"))
+                }
+                UpdateEnd::Fails => Some(format!("An update of {name} fails. `swarm-sim plan` says why.\n")),
+            }
+        };
+        self.attempts[place].updates.iter().filter_map(line).collect()
+    }
+
+    /// `docs/sweeps.md` lists the keys.
+    pub(super) fn to_json(&self, place: usize) -> Value {
+        let update = |(service, end): &(String, UpdateEnd)| match end {
+            UpdateEnd::Finishes(_) => json!({ "service": service, "end": "finishes", "error": null }),
+            UpdateEnd::Waits(error) => json!({ "service": service, "end": "waits", "error": error }),
+            UpdateEnd::Fails => json!({ "service": service, "end": "fails", "error": null }),
+        };
+        let attempt = |own: &Attempt| {
+            let weakest = own.sizing.as_ref().map(|own| &own.availability);
+            json!({
+                "workers": own.workers(),
+                "availability": own.availability(),
+                "weakest": weakest.map(|own| json!({ "service": own.weakest, "availability": own.weakest_part })),
+                "incomplete": own.shortfalls.iter().map(Shortfall::to_json).collect::<Value>(),
+                "unlucky_seed": own.unlucky_seed,
+                "updates": own.updates.iter().map(update).collect::<Value>(),
+            })
+        };
+        let sizing = self.attempts[place].sizing.as_ref();
+        json!({
+            "schema": "swarm-sim/size/1",
+            "workers": self.answer().map(|place| self.attempts[place].workers()),
+            "target": self.arguments.keep,
+            "days": self.arguments.days,
+            "attempts": self.attempts.iter().map(attempt).collect::<Value>(),
+            "without_data": sizing.map_or(&[][..], |own| &own.without_data),
+            "without_proxy": sizing.map_or(&[][..], |own| &own.without_proxy),
+        })
+    }
+}
+
+/// A line for each thing that the number of workers does not show.
+fn remarks(last: &Attempt, counts_limits: bool) -> String {
+    let Some(Sizing { without_data, without_proxy, .. }) = &last.sizing else { return String::new() };
+    let mut text = String::new();
+    let mut add = |services: &[String], line: &dyn Fn(String) -> String| {
+        if !services.is_empty() {
+            text += &line(on_one_line(&services.join(", ")));
+            text.push('\n');
+        }
+    };
+    add(without_data, &|names| {
+        format!(
+            "Data is left behind if a host fails: {names}.\n  That counts as down for the hour, but the data does not \
+             come back by itself. `swarm-sim audit` tries what helps."
+        )
+    });
+    add(without_proxy, &|names| format!("Cut off whenever the host of the proxy fails: {names}."));
+    let specs = known_images::services_of(&last.scenario.setup);
+    let resources = |spec: &ServiceSpec| spec.task.resources.clone().unwrap_or_default();
+    let unreserved: Vec<&ServiceSpec> = specs
+        .iter()
+        .filter(|spec| {
+            resources(spec).reservations.is_none_or(|own| own.memory_bytes == 0 && own.nano_cpus == 0)
+        })
+        .collect();
+    let offer = match !counts_limits && unreserved.iter().any(|spec| resources(spec).limits.is_some()) {
+        true => "\n  --count-limits reserves their limits instead.",
+        false => "",
+    };
+    let names: Vec<String> = unreserved.iter().map(|spec| spec.annotations.name.clone()).collect();
+    add(&names, &|names| {
+        format!("Without reservations, these fit on any host, whatever they need: {names}.{offer}")
+    });
+    let is_assumed = |spec: &&ServiceSpec| {
+        let is_label = |key: &str| key.starts_with("node.labels.") || key == "node.hostname";
+        spec.task.constraints().iter().any(|rule| rule.operator() == Operator::Equal && is_label(rule.key()))
+    };
+    let names: Vec<String> =
+        specs.iter().filter(is_assumed).map(|spec| spec.annotations.name.clone()).collect();
+    add(&names, &|names| format!("Further workers are assumed not to meet the constraints of {names}."));
+    text
+}
+
+fn luck(attempt: &Attempt) -> String {
+    attempt.unlucky_seed.map(|seed| format!(" (with --ties seeded --seed {seed})")).unwrap_or_default()
+}
+
+fn percent(proportion: f64) -> String {
+    format!("{:.4} %", proportion * 100.0)
+}

@@ -1,0 +1,164 @@
+//! `survive` and `size`: one cluster for all commands, and answers that their scenarios bear out.
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
+
+use crate::common::{folder, run};
+
+/// Workers with the default memory have room for one of its replicas each.
+fn web(replicas: u64, memory: &str, update: &str) -> String {
+    format!(
+        "services: {{web: {{image: 'shop/web:1', deploy: {{replicas: {replicas}, update_config: {{{update}}},
+           resources: {{reservations: {{memory: {memory}}}}}, placement: {{constraints: [node.role == worker]}}}}}}}}"
+    )
+}
+
+fn with_stack(name: &str, stack: &str) -> PathBuf {
+    let folder = folder(name);
+    fs::write(folder.join("s.yml"), stack).expect("the folder is there");
+    folder
+}
+
+/// The output of a command with this exit code.
+#[track_caller]
+fn said(folder: &Path, line: &str, code: i32) -> String {
+    let ran = run(folder, &line.split(' ').collect::<Vec<_>>());
+    assert_eq!(ran.code, code, "{line}: {}{}", ran.stdout, ran.stderr);
+    ran.stdout + &ran.stderr
+}
+
+#[track_caller]
+fn json(folder: &Path, line: &str) -> Value {
+    let ran = run(folder, &format!("{line} --format json").split(' ').collect::<Vec<_>>());
+    serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{line}: {ran:?}"))
+}
+
+#[track_caller]
+fn assert_witnesses(folder: &Path) {
+    said(folder, "test w/1-holds.yaml", 0);
+    said(folder, "test w/2-fails.yaml", 1);
+}
+
+#[test]
+fn survive_says_first_that_the_stack_does_not_run_in_full() {
+    let folder = with_stack("too-large", &web(12, "5g", ""));
+    let text = said(&folder, "survive s.yml --seeds 0..1 --orders 1", 0);
+    let start =
+        "Not all tasks run, even before any loss:\n  too-large_web runs 5 of 12 tasks: no suitable node";
+    assert!(text.starts_with(start), "{text}");
+    let half = json(&folder, "survive s.yml --seeds 0..1 --orders 1 --keep 50%");
+    assert!(half["survives"].is_null() && half["incomplete"][0]["running"] == 5, "{half}");
+}
+
+#[test]
+fn survive_keeps_a_number_or_a_share_of_the_replicas() {
+    let folder = with_stack("keep", &web(5, "5g", ""));
+    for (keep, survives) in [("1", 4), ("4", 1), ("50%", 2), ("9", 0)] {
+        let answer = json(&folder, &format!("survive s.yml --seeds 0..1 --orders 1 --keep {keep}"));
+        assert_eq!(answer["survives"], survives, "{keep}");
+    }
+    assert!(said(&folder, "survive s.yml --keep 0%", 2).contains("from 1% to 100%"));
+}
+
+#[test]
+fn size_leaves_room_for_an_update() {
+    let folder = with_stack("update-room", &web(2, "5g", "order: start-first"));
+    let text = said(&folder, "size s.yml --keep 99.8% --scenarios w", 0);
+    assert!(
+        text.starts_with("3 workers are enough.\n") && text.contains("no room for update-room_web"),
+        "{text}"
+    );
+    assert!(text.contains("each with 4 CPUs and 8g of memory"), "{text}");
+    assert_witnesses(&folder);
+    let text = said(&folder, "size s.yml --keep 99.8% --workers 2", 0);
+    assert!(text.starts_with("2 workers are enough, except for updates.\nAn update of"), "{text}");
+}
+
+#[test]
+fn size_does_not_count_on_a_lucky_placement() {
+    let service = |name, replicas, memory| {
+        format!(
+            "  {name}: {{image: app, deploy: {{replicas: {replicas}, resources: {{reservations: {{memory: {memory}}}}}}}}}\n"
+        )
+    };
+    let stack =
+        ["services:\n".to_owned(), service("0big", 1, "7g"), service("a", 2, "3g"), service("b", 2, "3g")]
+            .concat();
+    let (folder, size) = (with_stack("lucky", &stack), "size s.yml --managers 1 --keep 99%");
+    assert_eq!(json(&folder, &format!("{size} --ties by-id"))["workers"], 2);
+    let workers = &json(&folder, &format!("{size} --scenarios w"))["workers"];
+    assert_witnesses(&folder);
+    let survive = |workers: &str| {
+        said(&folder, &format!("survive s.yml --managers 1 --workers {workers} --orders 1"), 0)
+    };
+    assert!(survive("2").contains("With seed ") && !survive(&workers.to_string()).contains("Not all"));
+}
+
+#[test]
+fn all_commands_take_the_same_cluster() {
+    let folder = with_stack("one-cluster", &web(3, "12g", ""));
+    let large = "--managers 1 --workers 3 --cpus 2 --memory 16g";
+    assert_eq!(json(&folder, "size s.yml --keep 99% --managers 1 --cpus 2 --memory 16g")["workers"], 3);
+    assert_eq!(json(&folder, &format!("survive s.yml --seeds 0..1 {large}"))["survives"], 2);
+    for command in ["run s.yml", "plan -c s.yml"] {
+        said(&folder, &format!("{command} {large}"), 0);
+        said(&folder, &format!("{command} {}", large.replace("16g", "8g")), 1);
+    }
+    let audit = |flags: &str| said(&folder, &format!("audit s.yml --fail-on never {flags}"), 0);
+    assert_ne!(audit(large), audit(&large.replace("16g", "8g")));
+    for (line, error) in [
+        ("run worker-failure --memory 8g", "are for stack files"),
+        ("sweep worker-failure --cpus 8", "are for stack files"),
+        ("sweep s.yml --workers 2 --vary workers=3,4", "workers is given twice"),
+        ("sweep s.yml --vary memory=much", "invalid value for memory"),
+    ] {
+        assert!(said(&folder, line, 2).contains(error), "{line}");
+    }
+}
+
+#[test]
+fn a_sweep_varies_the_cluster_and_prints_a_command_that_repeats_its_worst_run() {
+    let folder = with_stack("vary-cluster", &web(3, "12g", ""));
+    let ran = run(
+        &folder,
+        &"sweep s.yml --seeds 0..2 --memory 16g --vary workers=2,3".split(' ').collect::<Vec<_>>(),
+    );
+    assert!(ran.stdout.starts_with("1 of 2 combinations"), "{ran:?}");
+    let worst = ran.stdout.lines().find_map(|line| line.split_once("swarm-sim run ")).expect("a command").1;
+    said(&folder, &format!("run {worst}"), 1);
+    said(&folder, &format!("run {}", worst.replace("workers=2", "workers=3")), 0);
+}
+
+#[test]
+fn zones_can_be_stated_in_a_stack_file() {
+    let nodes = "x-swarm-sim: {workers: [{name: a, labels: {zone: a}}, {name: b, labels: {zone: b}}]}";
+    let folder = with_stack("stated-zones", &format!("{nodes}\n{}", web(2, "5g", "")));
+    let text = said(&folder, "survive s.yml --zones --seeds 0..1", 0);
+    assert!(text.contains("any 1 zone") && !text.contains("is assumed"), "{text}");
+}
+
+#[test]
+fn the_scenarios_of_an_answer_hold_at_it_and_fail_beyond_it() {
+    let updates = ["", "order: start-first", "order: start-first, parallelism: 2"];
+    let stacks = (2..=4)
+        .flat_map(|replicas| ["3g", "5g"].map(|memory| updates.map(|update| web(replicas, memory, update))));
+    let mut failing = 0;
+    for (number, stack) in effort::sample(stacks.flatten().enumerate()) {
+        let folder = with_stack(&format!("witness-{number}"), &stack);
+        let target = ["99.5%", "99.99%"][number % 2];
+        let workers = &json(&folder, &format!("size s.yml --keep {target} --scenarios w"))["workers"];
+        if *workers != 1 {
+            assert_witnesses(&folder);
+            failing += 1;
+        }
+        let keep = ["1", "2", "75%"][number % 3];
+        let answer = json(
+            &folder,
+            &format!("survive s.yml --workers {workers} --keep {keep} --seeds 0..2 --orders 1 --scenarios w"),
+        );
+        assert_eq!(answer["incomplete"], Value::Array(Vec::new()));
+        assert_witnesses(&folder);
+    }
+    assert!(failing > 0);
+}

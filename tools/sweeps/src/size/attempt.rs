@@ -1,0 +1,181 @@
+//! What a number of workers achieves, and the scenarios that show why one fewer is too few.
+use rayon::iter::{IntoParallelIterator, ParallelIterator};
+use scenarios::Scenario;
+use scenarios::cluster::SimDuration;
+use serde_json::{Value, json};
+use sim_core::model::setup::Ties;
+
+use super::updates::{self, UpdateEnd};
+use super::{Cost, REPAIR_TIME, Sizing, with_costs};
+use crate::end_state::run_to_end;
+use crate::shortfall::{Shortfall, shortfalls};
+use crate::witness::{Sequel, Witnesses, time};
+
+/// The number of first deployments with random ties. `survive` tries as many by default.
+const SEEDS: u64 = 10;
+/// How long an update that waits for ever is watched, at least.
+const PATIENCE: SimDuration = SimDuration::from_secs(600);
+
+/// A stack on a cluster of one size.
+pub struct Attempt {
+    /// The text of the scenario that deploys it.
+    pub text: String,
+    /// The same when it is read.
+    pub scenario: Scenario,
+    /// None if not all tasks run.
+    pub sizing: Option<Sizing>,
+    /// The services that lack tasks before any loss.
+    pub shortfalls: Vec<Shortfall>,
+    /// The seed with which they do, if that depends on ties.
+    pub unlucky_seed: Option<u64>,
+    /// The end of an update of each service. Empty unless the availability reaches the target.
+    pub updates: Vec<(String, UpdateEnd)>,
+    /// What the loss of each host costs each service.
+    costs: Vec<Cost>,
+}
+
+impl Attempt {
+    /// Each host fails once in `days` days. `target` is an availability from 0 to 1. With `varies_ties`, all tasks must
+    /// also run if the scheduler chooses among equal nodes at random; otherwise the attempt is the first run in which they do not.
+    #[must_use]
+    pub fn new(text: String, scenario: Scenario, days: f64, target: f64, varies_ties: bool) -> Self {
+        let seeded = |seed| {
+            let mut scenario = Scenario { seed, ..scenario.clone() };
+            scenario.setup.settings.ties = Ties::Seeded;
+            Some(scenario).filter(|own| !shortfalls(own).is_empty())
+        };
+        let seeds = if varies_ties && shortfalls(&scenario).is_empty() { SEEDS } else { 0 };
+        let unlucky = (0..seeds).into_par_iter().find_map_first(seeded);
+        let (unlucky_seed, scenario) = (unlucky.as_ref().map(|own| own.seed), unlucky.unwrap_or(scenario));
+        let (sizing, costs) = with_costs(&scenario, days).unzip();
+        let is_enough = sizing.as_ref().is_some_and(|own| own.availability.part >= target);
+        Attempt {
+            shortfalls: if sizing.is_none() { shortfalls(&scenario) } else { Vec::new() },
+            updates: if is_enough { updates::updates(&scenario) } else { Vec::new() },
+            costs: costs.unwrap_or_default(),
+            text,
+            scenario,
+            sizing,
+            unlucky_seed,
+        }
+    }
+
+    /// Its number of workers.
+    #[must_use]
+    pub fn workers(&self) -> u64 {
+        (self.scenario.setup.hosts.values().count() - self.scenario.setup.managers().count()) as u64
+    }
+
+    /// Its availability, from 0 to 1. None if not all tasks run.
+    #[must_use]
+    pub fn availability(&self) -> Option<f64> {
+        self.sizing.as_ref().map(|sizing| sizing.availability.part)
+    }
+
+    /// The services whose update waits for ever, each with the error of the scheduler.
+    pub fn waiting(&self) -> impl Iterator<Item = (&String, &String)> {
+        self.updates.iter().filter_map(|(name, end)| match end {
+            UpdateEnd::Waits(error) => Some((name, error)),
+            UpdateEnd::Finishes(_) | UpdateEnd::Fails => None,
+        })
+    }
+
+    /// The scenarios for this attempt as the answer. `fewer` has one worker fewer.
+    #[must_use]
+    pub fn witnesses(&self, fewer: Option<&Attempt>) -> Witnesses {
+        let check = fewer.and_then(|fewer| self.difference(fewer));
+        let write =
+            |attempt: &Attempt, name| attempt.witness(check.as_ref().unwrap_or(&self.all_run()), name);
+        Witnesses {
+            holds: write(self, "holds"),
+            fails: fewer.filter(|_| check.is_some()).and_then(|fewer| write(fewer, "fails")),
+        }
+    }
+
+    fn all_run(&self) -> Check {
+        let cluster = run_to_end(&self.scenario, self.scenario.seed);
+        let statuses = cluster.service_statuses().into_iter();
+        Check::AllRun(statuses.map(|(name, status)| (name.to_owned(), status.running())).collect())
+    }
+
+    /// What holds here, and not with a worker fewer.
+    fn difference(&self, fewer: &Attempt) -> Option<Check> {
+        if fewer.sizing.is_none() {
+            // A global service has a task fewer in any case.
+            let lacks = |own: &Shortfall| (own.service.clone(), own.desired);
+            return Some(Check::AllRun(fewer.shortfalls.iter().map(lacks).collect()));
+        }
+        let update = fewer.waiting().find_map(|(service, _)| {
+            self.updates.iter().find_map(|(name, end)| match end {
+                UpdateEnd::Finishes(time) if name == service => Some(Check::Update(name.clone(), *time)),
+                UpdateEnd::Finishes(_) | UpdateEnd::Waits(_) | UpdateEnd::Fails => None,
+            })
+        });
+        let loss = |is_lasting| {
+            let mut services = self.costs.iter().filter(|own| !own.is_global).map(|own| &own.service);
+            services.find_map(|service| {
+                let least = self.worst(service, is_lasting)?.running(is_lasting);
+                (fewer.worst(service, is_lasting)?.running(is_lasting) < least).then(|| Check::Loss {
+                    service: service.clone(),
+                    least,
+                    is_lasting,
+                })
+            })
+        };
+        update.or_else(|| loss(true)).or_else(|| loss(false))
+    }
+
+    /// The loss that leaves a service the fewest tasks, and of several the one that costs it most.
+    fn worst(&self, service: &str, is_lasting: bool) -> Option<&Cost> {
+        self.costs.iter().filter(|own| own.service == service).min_by(|one, other| {
+            one.running(is_lasting)
+                .cmp(&other.running(is_lasting))
+                .then(other.replica_seconds.total_cmp(&one.replica_seconds))
+        })
+    }
+
+    fn witness(&self, check: &Check, name: &str) -> Option<String> {
+        let start = self.scenario.setup.until;
+        let alive = |service: &str, least: u64| json!({ "service": service, "alive": { "min": least } });
+        let (question, events, end, conditions) = match check {
+            Check::AllRun(services) => {
+                let conditions = services.iter().map(|(service, least)| alive(service, *least)).collect();
+                ("Do all tasks run".to_owned(), Vec::new(), start, conditions)
+            }
+            Check::Update(service, took) => (
+                format!("Does an update of {service} finish"),
+                vec![json!({ "docker": updates::command(service) })],
+                start + PATIENCE.max(*took),
+                vec![json!({ "service": service, "update": "completed", "pending": 0 })],
+            ),
+            Check::Loss { service, least, is_lasting } => (
+                format!("Does {service} keep its tasks without the host that matters most to it,"),
+                vec![json!({ "fault": { "crash": self.worst(service, *is_lasting)?.host } })],
+                start + REPAIR_TIME,
+                vec![alive(service, *least)],
+            ),
+        };
+        let when = match check {
+            Check::Loss { is_lasting: false, .. } => ("always", json!([time(start), time(end)])),
+            Check::AllRun(_) | Check::Update(..) | Check::Loss { .. } => ("at", time(end).into()),
+        };
+        let timed = |mut condition: Value| {
+            condition[when.0] = when.1.clone();
+            condition
+        };
+        let (text, scenario, expect) =
+            (&*self.text, &self.scenario, conditions.into_iter().map(timed).collect());
+        let about = format!("{question} with {}?", reports::counted(self.workers(), "worker"));
+        Sequel { text, scenario, seed: scenario.seed, events, end, expect }.write(name, &about)
+    }
+}
+
+/// What the witnesses expect.
+enum Check {
+    /// At least so many tasks of each of these services run.
+    AllRun(Vec<(String, u64)>),
+    /// An update of a service is complete after this time.
+    Update(String, SimDuration),
+    /// A service has so many tasks while a host is down: at the end of that, or else all the time.
+    Loss { service: String, least: u64, is_lasting: bool },
+}

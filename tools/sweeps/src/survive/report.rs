@@ -1,0 +1,191 @@
+//! What the services survive, as text and as JSON.
+use std::collections::BTreeMap;
+
+use reports::phrases::joined;
+use reports::{Table, counted, plural};
+use serde_json::{Value, json};
+
+use super::orders::worse_at_most;
+use super::{FatalLoss, Orders, Service, Survival, Unit};
+use crate::format::COLUMN_GAP;
+use crate::loss::Effect;
+use crate::serving::{Harm, Replicas};
+use crate::shortfall::Shortfall;
+
+impl Survival {
+    /// The answer, and a table of all services.
+    #[must_use]
+    pub fn text(&self) -> String {
+        let domains = |count: usize| match self.unit {
+            Unit::Host => counted(count as u64, "host"),
+            Unit::Zone => counted(count as u64, "zone"),
+        };
+        let lacks = |(shortfall, seed): &(Shortfall, Option<u64>)| match seed {
+            Some(seed) => format!("  With seed {seed}, {shortfall}\n"),
+            None => format!("  {shortfall}\n"),
+        };
+        let lacking: String = self.shortfalls.values().map(lacks).collect();
+        let mut text = if lacking.is_empty() {
+            lacking
+        } else {
+            format!("Not all tasks run, even before any loss:\n{lacking}\n")
+        };
+        let Some(weakest) = self.weakest() else {
+            let what =
+                if self.keep == Replicas::Count(1) { "a running task" } else { "enough running tasks" };
+            return format!("{text}No service has {what} at the end of the scenario.\n");
+        };
+        text += &self.headline(weakest, &domains(weakest.at_once.domains.len() - 1));
+        let mut table = Table::with_header([
+            "service",
+            "survives at once",
+            "one after the other",
+            "worst order tried",
+            "then",
+        ])
+        .gap(COLUMN_GAP);
+        for Service { name, at_once, in_turn, least, .. } in &self.services {
+            let (in_turn, order, then) = match in_turn {
+                Some(FatalLoss { domains: lost, seed, harm }) => {
+                    let then =
+                        if *harm == Harm::TasksDown && *least > 1 { "too few tasks" } else { harm.name() };
+                    (domains(lost.len() - 1), format!("{} (seed {seed})", lost.join(", ")), then)
+                }
+                None => (format!("all {}", domains(self.domains)), "-".to_owned(), "-"),
+            };
+            table.row([name.clone(), domains(at_once.domains.len() - 1), in_turn, order, then.to_owned()]);
+        }
+        for (own, _) in self
+            .shortfalls
+            .values()
+            .filter(|(own, _)| self.services.iter().all(|other| other.name != own.service))
+        {
+            table.row([
+                &*own.service,
+                if own.running == 0 { "no task runs" } else { "too few run" },
+                "-",
+                "-",
+                "-",
+            ]);
+        }
+        text += &table.to_string();
+        text += &format!("\n{}", self.remarks());
+        let seeds = counted(self.seeds as u64, "seed");
+        text += &match self.orders {
+            Orders::Exhaustive => {
+                format!("All orders were tried with {seeds}. Other seeds may place tasks less favourably.")
+            }
+            Orders::Sampled(orders) => {
+                let samples = (orders * self.seeds) as u64;
+                format!(
+                    "The figures are upper bounds: other orders and seeds may be fatal sooner.\n{} {} tried with {seeds}, \
+                     and for each service one that takes the managers first and one that takes its tasks first.\nWith 95 % \
+                     confidence, at most {:.2} % of all orders are worse.",
+                    counted(samples, "random order"),
+                    plural(samples, "was", "were"),
+                    worse_at_most(orders * self.seeds)
+                )
+            }
+        };
+        let enough = match self.keep {
+            Replicas::Count(1) => "some task runs".to_owned(),
+            Replicas::Count(count) => format!("{count} replicas run (all, if there are fewer)"),
+            Replicas::Percent(percent) => format!("{percent} % of the replicas run"),
+        };
+        text + &format!(
+            "\nAt once: {enough} all the time. One after the other: the cluster has two minutes after each loss to \
+             replace the tasks,\nwhich takes a quorum of managers. A service also needs the data in its mounts, and its proxy.\n"
+        )
+    }
+
+    /// What the smallest fatal loss does to the weakest service. `fewer` is what that survives.
+    fn headline(&self, weakest: &Service, fewer: &str) -> String {
+        let FatalLoss { domains, seed, harm } = &weakest.at_once;
+        let (name, lost) = (&weakest.name, joined(domains, "and"));
+        let least = weakest.least;
+        let loses = match harm {
+            Harm::ProxyDown => "loses the proxy in front of it".to_owned(),
+            Harm::TasksDown | Harm::DataLeft if least > 1 => format!("falls below {least} replicas"),
+            Harm::TasksDown | Harm::DataLeft => "loses all its tasks".to_owned(),
+        };
+        let survives =
+            if least > 1 { format!("keeps {least} replicas through") } else { "survives".to_owned() };
+        let first = match domains.len() {
+            1 => format!("{name} {loses} if {lost} is lost (seed {seed})."),
+            _ => format!(
+                "{name} {survives} the loss of any {fewer} at once, but not that of {lost} (seed {seed})."
+            ),
+        };
+        let then = match self.effect {
+            Effect::Unharmed => String::new(),
+            Effect::Pause(seconds) => format!("\nIt is back after {seconds} s."),
+            Effect::Lasting(Harm::DataLeft) => "\nIt starts elsewhere without its data.".to_owned(),
+            Effect::Lasting(Harm::TasksDown) if least > 1 => {
+                "\nIt still has fewer two minutes later.".to_owned()
+            }
+            Effect::Lasting(Harm::ProxyDown | Harm::TasksDown) => {
+                "\nIt is still down two minutes later.".to_owned()
+            }
+        };
+        format!("{first}{then}\n\n")
+    }
+
+    /// The services that run without their data, and those that depend on a proxy.
+    fn remarks(&self) -> String {
+        let data = |service: &Service| {
+            let FatalLoss { domains, seed, .. } = service.without_data.as_ref()?;
+            let (name, lost) = (&service.name, joined(domains, "and"));
+            Some(format!("{name} runs without its data after the loss of {lost} (seed {seed}).\n"))
+        };
+        let mut lines: String = self.services.iter().filter_map(data).collect();
+        if !lines.is_empty() {
+            lines += "A folder of a host is assumed not to be shared, unless the scenario lists it in `shared_folders`.\n";
+        }
+        let mut behind: BTreeMap<&[String], Vec<String>> = BTreeMap::new();
+        for service in self.services.iter().filter(|service| !service.proxies.is_empty()) {
+            behind.entry(&service.proxies).or_default().push(service.name.clone());
+        }
+        for (proxies, services) in behind {
+            lines += &format!(
+                "Users reach {} only through {}.\n",
+                joined(&services, "and"),
+                joined(proxies, "or")
+            );
+        }
+        if lines.is_empty() { lines } else { lines + "\n" }
+    }
+
+    /// The same for programs. `docs/sweeps.md` lists the keys.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn to_json(&self) -> Value {
+        let loss = |loss: &FatalLoss| {
+            let then = match loss.harm {
+                Harm::ProxyDown => "no-proxy",
+                Harm::TasksDown => "too-few-tasks",
+                Harm::DataLeft => "no-data",
+            };
+            json!({ "survives": loss.domains.len() - 1, "fatal": loss.domains, "seed": loss.seed, "then": then })
+        };
+        let service = |own: &Service| {
+            json!({
+                "service": own.name,
+                "keeps": own.least,
+                "at_once": loss(&own.at_once),
+                "in_turn": own.in_turn.as_ref().map(loss),
+                "without_data": own.without_data.as_ref().map(loss),
+                "proxies": own.proxies,
+            })
+        };
+        json!({
+            "schema": "swarm-sim/survive/1",
+            "unit": if self.unit == Unit::Host { "host" } else { "zone" },
+            "incomplete": self.shortfalls.values().map(|(own, _)| own.to_json()).collect::<Value>(),
+            "weakest": self.weakest().map(|own| &own.name),
+            "survives": self.weakest().map(|own| own.at_once.domains.len() - 1),
+            "services": self.services.iter().map(service).collect::<Value>(),
+            "seeds": self.seeds,
+            "all_orders": matches!(self.orders, Orders::Exhaustive),
+        })
+    }
+}
