@@ -58,7 +58,9 @@ pub(super) fn write(folder: &Path, command: &str, witnesses: &Witnesses) -> Resu
     output::print_remark(&match (&witnesses.holds, &witnesses.fails) {
         (None, _) => "no scenario was written, because there is no answer".to_owned(),
         (Some(_), None) => {
-            format!("`swarm-sim run {holds}` shows the answer; no single run shows that fewer workers fail")
+            format!(
+                "`swarm-sim run {holds}` shows the answer; no run was found that fails with a worker fewer"
+            )
         }
         (Some(_), Some(_)) => {
             format!("`swarm-sim run {holds}` shows the answer, and {fails} fails one step beyond it")

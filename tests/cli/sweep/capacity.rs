@@ -96,6 +96,18 @@ fn size_does_not_count_on_a_lucky_placement() {
 }
 
 #[test]
+fn size_tells_a_race_for_a_node_from_a_lack_of_nodes() {
+    let stack = "services:
+  app: {image: app, deploy: {replicas: 3, resources: {reservations: {memory: 3g}}}}
+  db: {image: db, deploy: {resources: {reservations: {memory: 6g}}, placement: {constraints: [node.labels.db == true]}}}";
+    let text = said(&with_stack("race", stack), "size s.yml --managers 1 --most 3", 1);
+    assert!(
+        text.starts_with("Even with 3 workers, not all tasks run in ") && text.contains("placed first"),
+        "{text}"
+    );
+}
+
+#[test]
 fn all_commands_take_the_same_cluster() {
     let folder = with_stack("one-cluster", &web(3, "12g", ""));
     let large = "--managers 1 --workers 3 --cpus 2 --memory 16g";

@@ -52,10 +52,10 @@ impl Sequel<'_> {
         });
         let file = file.as_object_mut()?;
         file.extend(keys.as_object()?.clone());
-        Some(
-            file.iter()
-                .fold(format!("{WITNESS_MARK}\n"), |text, (key, value)| text + &yaml::entry(key, value)),
-        )
+        Some(file.iter().fold(
+            format!("{WITNESS_MARK} They replace or remove it: rename it to keep it.\n"),
+            |text, (key, value)| text + &yaml::entry(key, value),
+        ))
     }
 }
 

@@ -40,7 +40,7 @@ impl Search<'_> {
             "{}\n{}{}\n{table}\nAvailability is the share of the time for which tasks run, averaged over all tasks.\n\
              {}\nEach host fails {often}, never two at once, and is back after an hour.\n{assumptions}",
             self.headline(place),
-            self.updates(place),
+            self.race(place) + &self.updates(place),
             remarks(shown, self.arguments.count_limits),
             capacity::sentence(&shown.scenario.setup),
         )
@@ -54,7 +54,10 @@ impl Search<'_> {
         else {
             let reasons: String =
                 shown.shortfalls.iter().map(|shortfall| format!("\n  {shortfall}")).collect();
-            return format!("Not even {workers} can run all tasks{}.{reasons}", luck(shown));
+            return match shown.race {
+                Some(_) => format!("Even with {workers}, not all tasks run{}.{reasons}", luck(shown)),
+                None => format!("Not even {workers} can run all tasks.{reasons}"),
+            };
         };
         let weakest = format!("{weakest} has the lowest availability, only {}", percent(*weakest_part));
         if self.is_enough(shown) {
@@ -66,6 +69,19 @@ impl Search<'_> {
         } else {
             format!("Not even {workers} can reach {}: {weakest}.", percent(target))
         }
+    }
+
+    /// A line if the order of placement has decided whether all tasks run.
+    fn race(&self, place: usize) -> String {
+        let when = match self.attempts[..=place].iter().rposition(|own| own.race.is_some()) {
+            Some(last) if last == place => "Whether",
+            Some(_) => "With fewer workers, whether",
+            None => return String::new(),
+        };
+        format!(
+            "{when} all tasks fit depends on which are placed first. More workers may only make that rarer:\n  \
+             keep small tasks off the nodes that large ones need.\n"
+        )
     }
 
     /// A line for each update that does not finish.
@@ -102,7 +118,7 @@ impl Search<'_> {
                 "availability": own.availability(),
                 "weakest": weakest.map(|own| json!({ "service": own.weakest, "availability": own.weakest_part })),
                 "incomplete": own.shortfalls.iter().map(Shortfall::to_json).collect::<Value>(),
-                "unlucky_seed": own.unlucky_seed,
+                "race": own.race.map(|(failed, all)| json!({ "failed": failed, "deployments": all })),
                 "updates": own.updates.iter().map(update).collect::<Value>(),
             })
         };
@@ -110,7 +126,7 @@ impl Search<'_> {
         json!({
             "schema": "swarm-sim/size/1",
             "workers": self.answer().map(|place| self.attempts[place].workers()),
-            "target": self.arguments.keep,
+            "target": (self.arguments.keep * 1e12).round() / 1e12,
             "days": self.arguments.days,
             "attempts": self.attempts.iter().map(attempt).collect::<Value>(),
             "without_data": sizing.map_or(&[][..], |own| &own.without_data),
@@ -162,8 +178,13 @@ fn remarks(last: &Attempt, counts_limits: bool) -> String {
     text
 }
 
+/// How often not all tasks run, if that depends on ties.
 fn luck(attempt: &Attempt) -> String {
-    attempt.unlucky_seed.map(|seed| format!(" (with --ties seeded --seed {seed})")).unwrap_or_default()
+    match attempt.race {
+        Some((0, _)) => " if ties are broken by ID".to_owned(),
+        Some((failed, all)) => format!(" in {failed} of {all} deployments"),
+        None => String::new(),
+    }
 }
 
 fn percent(proportion: f64) -> String {

@@ -1,7 +1,7 @@
 //! What a number of workers achieves, and the scenarios that show why one fewer is too few.
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
-use scenarios::Scenario;
 use scenarios::cluster::SimDuration;
+use scenarios::{Scenario, known_images};
 use serde_json::{Value, json};
 use sim_core::model::setup::Ties;
 
@@ -11,8 +11,8 @@ use crate::end_state::run_to_end;
 use crate::shortfall::{Shortfall, shortfalls};
 use crate::witness::{Sequel, Witnesses, time};
 
-/// The number of first deployments with random ties. `survive` tries as many by default.
-const SEEDS: u64 = 10;
+/// The number of first deployments with random ties.
+const SEEDS: u64 = 30;
 /// How long an update that waits for ever is watched, at least.
 const PATIENCE: SimDuration = SimDuration::from_secs(600);
 
@@ -26,8 +26,8 @@ pub struct Attempt {
     pub sizing: Option<Sizing>,
     /// The services that lack tasks before any loss.
     pub shortfalls: Vec<Shortfall>,
-    /// The seed with which they do, if that depends on ties.
-    pub unlucky_seed: Option<u64>,
+    /// If that depends on ties: in how many deployments with random ones some do, and how many were tried.
+    pub race: Option<(u64, u64)>,
     /// The end of an update of each service. Empty unless the availability reaches the target.
     pub updates: Vec<(String, UpdateEnd)>,
     /// What the loss of each host costs each service.
@@ -44,9 +44,13 @@ impl Attempt {
             scenario.setup.settings.ties = Ties::Seeded;
             Some(scenario).filter(|own| !shortfalls(own).is_empty())
         };
-        let seeds = if varies_ties && shortfalls(&scenario).is_empty() { SEEDS } else { 0 };
-        let unlucky = (0..seeds).into_par_iter().find_map_first(seeded);
-        let (unlucky_seed, scenario) = (unlucky.as_ref().map(|own| own.seed), unlucky.unwrap_or(scenario));
+        // The tasks of a single service fit in any order or in none.
+        let seeds =
+            if varies_ties && known_images::services_of(&scenario.setup).len() > 1 { SEEDS } else { 0 };
+        let unlucky: Vec<Scenario> = (0..seeds).into_par_iter().filter_map(seeded).collect();
+        let (failed, fails) = (unlucky.len() as u64, seeds > 0 && !shortfalls(&scenario).is_empty());
+        let race = (if fails { failed < seeds } else { failed > 0 }).then_some((failed, seeds));
+        let scenario = unlucky.into_iter().next().filter(|_| !fails).unwrap_or(scenario);
         let (sizing, costs) = with_costs(&scenario, days).unzip();
         let is_enough = sizing.as_ref().is_some_and(|own| own.availability.part >= target);
         Attempt {
@@ -56,7 +60,7 @@ impl Attempt {
             text,
             scenario,
             sizing,
-            unlucky_seed,
+            race,
         }
     }
 
@@ -112,26 +116,18 @@ impl Attempt {
             })
         });
         let loss = |is_lasting| {
-            let mut services = self.costs.iter().filter(|own| !own.is_global).map(|own| &own.service);
-            services.find_map(|service| {
-                let least = self.worst(service, is_lasting)?.running(is_lasting);
-                (fewer.worst(service, is_lasting)?.running(is_lasting) < least).then(|| Check::Loss {
-                    service: service.clone(),
-                    least,
-                    is_lasting,
-                })
-            })
+            let gains = self.costs.iter().filter(|own| !own.is_global).filter_map(|own| {
+                let other = fewer
+                    .costs
+                    .iter()
+                    .find(|other| (&other.host, &other.service) == (&own.host, &own.service))?;
+                (other.running(is_lasting) < own.running(is_lasting)).then_some((own, other.replica_seconds))
+            });
+            let (own, _) = gains.min_by(|(_, one), (_, other)| other.total_cmp(one))?;
+            let (service, host) = (own.service.clone(), own.host.clone());
+            Some(Check::Loss { service, host, least: own.running(is_lasting), is_lasting })
         };
         update.or_else(|| loss(true)).or_else(|| loss(false))
-    }
-
-    /// The loss that leaves a service the fewest tasks, and of several the one that costs it most.
-    fn worst(&self, service: &str, is_lasting: bool) -> Option<&Cost> {
-        self.costs.iter().filter(|own| own.service == service).min_by(|one, other| {
-            one.running(is_lasting)
-                .cmp(&other.running(is_lasting))
-                .then(other.replica_seconds.total_cmp(&one.replica_seconds))
-        })
     }
 
     fn witness(&self, check: &Check, name: &str) -> Option<String> {
@@ -148,9 +144,9 @@ impl Attempt {
                 start + PATIENCE.max(*took),
                 vec![json!({ "service": service, "update": "completed", "pending": 0 })],
             ),
-            Check::Loss { service, least, is_lasting } => (
-                format!("Does {service} keep its tasks without the host that matters most to it,"),
-                vec![json!({ "fault": { "crash": self.worst(service, *is_lasting)?.host } })],
+            Check::Loss { service, host, least, .. } => (
+                format!("Does {service} keep {least} of its tasks without {host},"),
+                vec![json!({ "fault": { "crash": host } })],
                 start + REPAIR_TIME,
                 vec![alive(service, *least)],
             ),
@@ -177,5 +173,5 @@ enum Check {
     /// An update of a service is complete after this time.
     Update(String, SimDuration),
     /// A service has so many tasks while a host is down: at the end of that, or else all the time.
-    Loss { service: String, least: u64, is_lasting: bool },
+    Loss { service: String, host: String, least: u64, is_lasting: bool },
 }
