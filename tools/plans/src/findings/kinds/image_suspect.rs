@@ -121,7 +121,7 @@ fn new_tag(service: &Deployed<'_>) -> Option<ReportedFinding> {
         prefixes => prefixes == ("v", ""),
     };
     let (text, why) = match Version::of(new) {
-        // Going back from a release that has failed is no typo.
+        // A return from a failed release is intended.
         Some(_) if service.is_downgraded() && (present.task.container.image == new || has_failed) => {
             return None;
         }
