@@ -108,6 +108,13 @@ fn size_tells_a_race_for_a_node_from_a_lack_of_nodes() {
 }
 
 #[test]
+fn a_global_service_is_down_without_its_only_node() {
+    let stack = "services: {db: {image: db, deploy: {mode: global, placement: {constraints: [node.role == worker]}}}}";
+    let text = said(&with_stack("global", stack), "size s.yml --managers 1 --keep 99.99%", 0);
+    assert!(text.starts_with("2 workers are enough") && text.contains("1   99.8611 %"), "{text}");
+}
+
+#[test]
 fn all_commands_take_the_same_cluster() {
     let folder = with_stack("one-cluster", &web(3, "12g", ""));
     let large = "--managers 1 --workers 3 --cpus 2 --memory 16g";

@@ -116,7 +116,7 @@ fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64])
     let mut harms = vec![BTreeSet::new(); services.len()];
     let (second, minute) = (SimDuration::from_secs(1), SimDuration::from_secs(60));
     let mut running: Vec<(SimDuration, Vec<u64>)> = Vec::new();
-    // A global service needs no task on the lost host, even if no manager is left to say so.
+    // A global service needs no task on the lost host, even if no manager is left to say so, unless that is its only one.
     let global = cluster.objects().services().filter(|(_, service)| service.mode == ServiceMode::Global);
     let global: BTreeSet<String> = global.map(|(_, service)| service.name.clone()).collect();
     let names = global.iter();
@@ -146,8 +146,10 @@ fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64])
         seen = changes;
         cluster.run_for(step);
     }
-    let wanted =
-        services.iter().zip(desired).map(|(name, wanted)| wanted - u64::from(is_spared.contains(name)));
+    let wanted = services
+        .iter()
+        .zip(desired)
+        .map(|(name, wanted)| wanted - u64::from(*wanted > 1 && is_spared.contains(name)));
     let lost = |(index, wanted): (usize, u64)| {
         let missing = running.iter().map(|(step, running)| {
             #[expect(clippy::cast_precision_loss, reason = "an hour has few seconds")]
