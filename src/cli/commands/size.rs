@@ -46,6 +46,7 @@ pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
                 *days,
                 *keep,
                 arguments.ties.rule() != Some(Ties::ById),
+                workers == most,
             ));
             sources.push(source);
             bar.inc(1);

@@ -13,6 +13,8 @@ use crate::witness::{Sequel, Witnesses, time};
 
 /// The number of first deployments with random ties.
 const SEEDS: u64 = 30;
+/// The maximum of services times such deployments. A third of them are made in any case.
+const WORK_MAX: u64 = 600;
 /// How long an update that waits for ever is watched, at least.
 const PATIENCE: SimDuration = SimDuration::from_secs(600);
 
@@ -37,18 +39,29 @@ pub struct Attempt {
 impl Attempt {
     /// Each host fails once in `days` days. `target` is an availability from 0 to 1. With `varies_ties`, all tasks must
     /// also run if the scheduler chooses among equal nodes at random; otherwise the attempt is the first run in which they do not.
+    /// One that fails anyway is tried in that way only with `is_last`, when no larger cluster follows.
     #[must_use]
-    pub fn new(text: String, scenario: Scenario, days: f64, target: f64, varies_ties: bool) -> Self {
+    pub fn new(
+        text: String,
+        scenario: Scenario,
+        days: f64,
+        target: f64,
+        varies_ties: bool,
+        is_last: bool,
+    ) -> Self {
         let seeded = |seed| {
             let mut scenario = Scenario { seed, ..scenario.clone() };
             scenario.setup.settings.ties = Ties::Seeded;
             Some(scenario).filter(|own| !shortfalls(own).is_empty())
         };
         // The tasks of a single service fit in any order or in none.
+        let services = known_images::services_of(&scenario.setup).len() as u64;
+        let has_ties = varies_ties && services > 1;
+        let fails = has_ties && !shortfalls(&scenario).is_empty();
         let seeds =
-            if varies_ties && known_images::services_of(&scenario.setup).len() > 1 { SEEDS } else { 0 };
+            if has_ties && (is_last || !fails) { (WORK_MAX / services).clamp(SEEDS / 3, SEEDS) } else { 0 };
         let unlucky: Vec<Scenario> = (0..seeds).into_par_iter().filter_map(seeded).collect();
-        let (failed, fails) = (unlucky.len() as u64, seeds > 0 && !shortfalls(&scenario).is_empty());
+        let failed = unlucky.len() as u64;
         let race = (if fails { failed < seeds } else { failed > 0 }).then_some((failed, seeds));
         let scenario = unlucky.into_iter().next().filter(|_| !fails).unwrap_or(scenario);
         let (sizing, costs) = with_costs(&scenario, days).unzip();
