@@ -101,6 +101,7 @@ fn size_tells_a_race_for_a_node_from_a_lack_of_nodes() {
   app: {image: app, deploy: {replicas: 3, resources: {reservations: {memory: 3g}}}}
   db: {image: db, deploy: {resources: {reservations: {memory: 6g}}, placement: {constraints: [node.labels.db == true]}}}";
     let text = said(&with_stack("race", stack), "size s.yml --managers 1 --most 3", 1);
+    assert!(text.contains("2   not all tasks run in "), "{text}");
     assert!(
         text.starts_with("Even with 3 workers, not all tasks run in ") && text.contains("placed first"),
         "{text}"

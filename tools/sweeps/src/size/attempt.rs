@@ -39,7 +39,7 @@ pub struct Attempt {
 impl Attempt {
     /// Each host fails once in `days` days. `target` is an availability from 0 to 1. With `varies_ties`, all tasks must
     /// also run if the scheduler chooses among equal nodes at random; otherwise the attempt is the first run in which they do not.
-    /// One that fails anyway is tried in that way only with `is_last`, when no larger cluster follows.
+    /// A large stack that fails anyway is tried in that way only with `is_last`, when no larger cluster follows.
     #[must_use]
     pub fn new(
         text: String,
@@ -58,8 +58,12 @@ impl Attempt {
         let services = known_images::services_of(&scenario.setup).len() as u64;
         let has_ties = varies_ties && services > 1;
         let fails = has_ties && !shortfalls(&scenario).is_empty();
-        let seeds =
-            if has_ties && (is_last || !fails) { (WORK_MAX / services).clamp(SEEDS / 3, SEEDS) } else { 0 };
+        let is_small = services * SEEDS <= WORK_MAX;
+        let seeds = if has_ties && (is_small || is_last || !fails) {
+            (WORK_MAX / services).clamp(SEEDS / 3, SEEDS)
+        } else {
+            0
+        };
         let unlucky: Vec<Scenario> = (0..seeds).into_par_iter().filter_map(seeded).collect();
         let failed = unlucky.len() as u64;
         let race = (if fails { failed < seeds } else { failed > 0 }).then_some((failed, seeds));
