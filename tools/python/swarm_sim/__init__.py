@@ -8,9 +8,23 @@
 ...     print(swarm.why("web.5"))
 """
 
+from swarm_sim._answer import Answer, plan, size, survive
 from swarm_sim._cluster import Cluster
 from swarm_sim._program import Problem, SwarmSimError
-from swarm_sim._run import Run, run
+from swarm_sim._run import Options, Run, run
 from swarm_sim._sweep import Sweep, sweep
 
-__all__ = ["Cluster", "Problem", "Run", "SwarmSimError", "Sweep", "run", "sweep"]
+__all__ = [
+    "Answer",
+    "Cluster",
+    "Options",
+    "Problem",
+    "Run",
+    "SwarmSimError",
+    "Sweep",
+    "plan",
+    "run",
+    "size",
+    "survive",
+    "sweep",
+]

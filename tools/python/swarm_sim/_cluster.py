@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import http.client
 import json
+import os
+import re
+import shlex
 import socket
 import subprocess
 import tempfile
@@ -11,7 +14,18 @@ from pathlib import Path
 from types import TracebackType
 from typing import Any, cast
 
-from swarm_sim._program import SwarmSimError, find_program
+from swarm_sim._program import SwarmSimError, call, find_program
+
+_STACK_FILE = re.compile(
+    r"""(?P<before>.*?\bstack\s+)(?:deploy|up|config)\b.*?\s(?:-c|--compose-file)[\s=]*"""
+    r"""(?P<file>'[^']*'|"[^"]*"|[^\s'"]+)(?!\S)"""
+)
+_FILES_HELP = (
+    "note: the cluster gets one stack file, but no other files and no relative paths. Write `environment` instead of "
+    "`env_file`, and absolute paths in bind mounts. Create secrets and configs with "
+    '`docker("secret create NAME -", input=...)`, and mark them `external`. '
+    "Or begin with `Cluster(scenario=STACK_FILE)`, or use the real docker client with `docker_host`"
+)
 
 
 class _UnixConnection(http.client.HTTPConnection):
@@ -32,9 +46,19 @@ class Cluster:
     `docker_host` is the value of DOCKER_HOST with which other clients drive the same cluster.
     """
 
-    def __init__(self, managers: int = 3, workers: int = 5, *, scenario: str | Path | None = None) -> None:
+    def __init__(
+        self, managers: int = 3, workers: int = 5, *, scenario: str | Path | None = None, seed: int | None = None
+    ) -> None:
+        if scenario and seed is not None:
+            raise ValueError(f"a scenario has its own seed: write `seed: {seed}` in it, and leave out the argument")
         size = [str(scenario)] if scenario else ["--managers", str(managers), "--workers", str(workers)]
         self._folder = tempfile.TemporaryDirectory()
+        if seed is not None:
+            # `serve` takes a seed only from a scenario. This is the one that it would use for a new cluster.
+            file = Path(self._folder.name) / "session.yaml"
+            cluster = f"managers: {managers}, workers: {workers}, settings: {{ ties: seeded }}"
+            file.write_text(f"name: session\nseed: {seed}\ncluster: {{ {cluster} }}\n", encoding="utf-8")
+            size = [str(file)]
         sockets = str(Path(self._folder.name) / "s")
         command = [find_program(), "serve", *size, "--speed", "0", "--sockets", sockets]
         self._process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, encoding="utf-8")
@@ -47,9 +71,23 @@ class Cluster:
         self.docker_host = line.removeprefix("export DOCKER_HOST=")
 
     def docker(self, command: str, *, on: str | None = None, input: str | None = None) -> str:
-        """Runs a docker command, on the first manager or on another host, and returns its output."""
+        """Runs a docker command, on the first manager or on another host, and returns its output.
+
+        The word `docker` is optional. The file of `stack deploy -c FILE` is read here, and sent as the input.
+        """
         prefix = f"on {on} " if on else ""
-        return self._control(f"{prefix}docker {command}", input)
+        command = re.sub(r"^\s*docker\s+", "", command)
+        stack = _STACK_FILE.match(command)
+        file = stack["file"].strip("'\"") if stack else ""
+        try:
+            if stack and input is None and os.path.isfile(file):
+                input = _read_stack(file, stack["before"])
+                command = f"{command[: stack.start('file')]}-{command[stack.end('file') :]}"
+            return self._control(f"{prefix}docker {command}", input)
+        except SwarmSimError as error:
+            if not any(map(os.path.isfile, [file, *re.split(r"""[\s=,'"]""", command)])):
+                raise
+            raise SwarmSimError(f"{error}\n{_FILES_HELP}") from None
 
     def run(self, span: str) -> None:
         """Advances virtual time: `run("1m")`."""
@@ -72,7 +110,7 @@ class Cluster:
         return self._control(f"why {name}")
 
     def fork(self, name: str) -> None:
-        """Saves a snapshot of the cluster under a name."""
+        """Saves a snapshot of the cluster under a name, for `back`. It does not return a copy."""
         self._control(f"fork {name}")
 
     def back(self, moment: str) -> None:
@@ -114,3 +152,22 @@ class Cluster:
             is_json = response.headers.get_content_type() == "application/json"
             raise SwarmSimError(cast(str, json.loads(text)["message"]) if is_json else text.strip())
         return text
+
+
+def _read_stack(file: str, before: str) -> str:
+    """The text of a stack file, if it means the same to a server, which has neither its folder nor other files.
+
+    `before` is the command up to `deploy`, with its variables.
+    """
+    try:
+        text = Path(file).read_text(encoding="utf-8")
+    except (OSError, UnicodeError) as error:
+        raise SwarmSimError(f"{file} must be readable UTF-8 text: {error}") from None
+    with Cluster(managers=1, workers=0) as probe:
+        as_sent = probe.docker(f"{before}config -c -", input=text)
+    line = f"{before}config -c {shlex.quote(file)}".replace("$", "$$")
+    scenario = {"name": "probe", "cluster": {"managers": 1}, "timeline": [{"at": "0s", "docker": line}]}
+    result = json.loads(call(["run", "-", "--format", "json"], json.dumps(scenario, ensure_ascii=False)).stdout)
+    if result["commands"][0]["answer"]["stdout"] != as_sent:
+        raise SwarmSimError(f"{file} has paths that are relative to its folder")
+    return text

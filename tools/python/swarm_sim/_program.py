@@ -26,12 +26,13 @@ def find_program() -> str:
     return found
 
 
-def call(arguments: Sequence[str | Path]) -> str:
-    """Runs the program and returns its standard output. A failed expectation is a result, not an error."""
-    process = subprocess.run([find_program(), *map(str, arguments)], capture_output=True, encoding="utf-8", check=False)
+def call(arguments: Sequence[str | Path], input: str | None = None) -> subprocess.CompletedProcess[str]:
+    """Runs the program. A failed expectation is a result, not an error."""
+    command = [find_program(), *map(str, arguments)]
+    process = subprocess.run(command, input=input, capture_output=True, encoding="utf-8", check=False)
     if process.returncode not in (0, 1):
         raise SwarmSimError(process.stderr.strip())
-    return process.stdout
+    return process
 
 
 def set_flags(parameters: dict[str, object]) -> list[str]:

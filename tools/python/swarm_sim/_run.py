@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import html
 import json
+import os
 import tempfile
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
-from swarm_sim._program import call, set_flags
+from swarm_sim._program import SwarmSimError, call, set_flags
 
 
 @dataclass(frozen=True)
@@ -29,12 +30,33 @@ class Run:
         return f'<iframe srcdoc="{html.escape(self.page)}" width="100%" height="640" style="border:0"></iframe>'
 
 
-def run(scenario: str | Path, *, seed: int | None = None, **parameters: object) -> Run:
-    """Runs a scenario: a file, or a name in the library. Other arguments set its parameters."""
-    options = [scenario, *set_flags(parameters), *([] if seed is None else ["--seed", str(seed)])]
+@dataclass(frozen=True, kw_only=True)
+class Options:
+    """Options of `run`. They are not keywords of `run`, because a scenario may have parameters of the same names."""
+
+    until: str | None = None
+    """The time at which the run ends, such as `"90s"`."""
+    also: Literal["kubernetes"] | None = None
+    """A system that also runs the workload."""
+
+
+def run(scenario: str | Path, *options: Options, seed: int | None = None, **parameters: object) -> Run:
+    """Runs a scenario: a file, a name in the library, or YAML text with a line break.
+
+    Keywords other than `seed` set its parameters: `run("enough-managers", Options(until="90s"), managers=5)`.
+    """
+    text = scenario if isinstance(scenario, str) and "\n" in scenario and not os.path.exists(scenario) else None
+    arguments = ["-" if text else scenario, *set_flags(parameters), *([] if seed is None else ["--seed", str(seed)])]
+    arguments += [f"--{name}={value}" for one in options for name, value in asdict(one).items() if value is not None]
     with tempfile.TemporaryDirectory() as folder:
         report, result = Path(folder) / "report", Path(folder) / "run.json"
-        story = call(["run", *options, "--report", report, "--json", result])
+        try:
+            story = call(["run", *arguments, "--report", report, "--json", result], text).stdout
+        except SwarmSimError as error:
+            if parameters.keys().isdisjoint(asdict(Options())):
+                raise
+            hint = "keywords set parameters; pass options as `run(scenario, Options(until=..., also=...))`"
+            raise SwarmSimError(f"{error}\nhelp: {hint}") from None
         data = json.loads(result.read_text(encoding="utf-8"))
         page = (report / "report.html").read_text(encoding="utf-8")
     return Run(passed=data["passed"], story=story, data=data, page=page)

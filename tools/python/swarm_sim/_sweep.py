@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import tempfile
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -16,13 +17,16 @@ from swarm_sim._program import call
 if TYPE_CHECKING:
     import pandas
 
+_NOT_CONSECUTIVE = "seeds must be consecutive, such as [1, 2, 3] or range(1, 4); for others, call `run` with each seed"
+_NO_EXPECTATIONS = "The scenario has no expectations, so `passed` means nothing. Read the metrics, or add `expect`.\n\n"
+
 
 @dataclass(frozen=True)
 class Sweep:
     """The results of many runs. In a notebook, they are a chart and a table."""
 
     summary: str
-    """The statistics that `swarm-sim sweep` prints."""
+    """The statistics that `swarm-sim sweep` prints, after a warning if the scenario has no expectations."""
     table: pa.Table
     """A row for each run: seed, parameters, expectations and metrics."""
     charts: dict[str, str]
@@ -41,15 +45,20 @@ class Sweep:
 
 def sweep(
     scenario: str | Path,
-    seeds: range | int = 100,
+    seeds: Iterable[int] | int = 100,
     *,
     jobs: int | None = None,
     **vary: object | Iterable[object],
 ) -> Sweep:
     """Runs a scenario with all seeds. Other arguments are values for its parameters: `lost_at=["10s", "20s"]`."""
     seeds = range(seeds) if isinstance(seeds, int) else seeds
+    if not isinstance(seeds, range):
+        given = sorted(seeds)
+        seeds = range(given[0], given[-1] + 1) if given else range(0)
+        if not given or len(given) != len(seeds) or given != list(seeds):
+            raise ValueError(_NOT_CONSECUTIVE)
     if seeds.step != 1:
-        raise ValueError("seeds must be consecutive")
+        raise ValueError(_NOT_CONSECUTIVE)
     options = ["--seeds", f"{seeds.start}..{seeds.stop}", *([] if jobs is None else ["--jobs", str(jobs)])]
     for name, values in vary.items():
         several = isinstance(values, Iterable) and not isinstance(values, str)
@@ -59,7 +68,10 @@ def sweep(
                 raise ValueError(f"{name}: {value!r} is not one value; give several as a list, without commas or `..`")
         options += ["--vary", f"{name}={','.join(listed)}"]
     with tempfile.TemporaryDirectory() as folder:
-        summary = call(["sweep", scenario, *options, "--out", folder])
+        summary = call(["sweep", scenario, *options, "--out", folder]).stdout
+        with (Path(folder) / "runs.jsonl").open(encoding="utf-8") as rows:
+            if not json.loads(rows.readline())["expectations"]:
+                summary = _NO_EXPECTATIONS + summary
         # The table is memory-mapped: nothing is copied, and the mapping outlives the folder.
         table = pa.ipc.open_file(pa.memory_map(str(Path(folder) / "runs.arrow"))).read_all()
         charts = {file.stem: file.read_text(encoding="utf-8") for file in sorted(Path(folder).glob("*.svg"))}

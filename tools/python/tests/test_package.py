@@ -2,14 +2,22 @@
 
 import subprocess
 from pathlib import Path
+from typing import Any
 from unittest.mock import Mock
 
 import nbformat
 import pytest
 from nbclient import NotebookClient
-from swarm_sim import Cluster, Problem, SwarmSimError, run, sweep
+from swarm_sim import Cluster, Options, Problem, SwarmSimError, plan, run, size, survive, sweep
 
 NOTEBOOK = Path(__file__).parents[1] / "first-steps.ipynb"
+STACK = """services:
+  web:
+    image: nginx:${TAG:-1}
+    command: ./start "$$HOME"
+    deploy: { replicas: 4, resources: { reservations: { cpus: "2", memory: 1g } } }
+"""
+SCENARIO = "name: plain\ncluster: { managers: 1 }\nuntil: 20s\n"
 
 
 def test_a_cluster_heals() -> None:
@@ -58,3 +66,113 @@ def test_errors_can_be_caught_by_their_old_name() -> None:
 
 def test_the_notebook_runs() -> None:
     NotebookClient(nbformat.read(NOTEBOOK, as_version=4)).execute()
+
+
+@pytest.fixture
+def stack(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """The file `stack.yml` in the working directory, whose name has a space."""
+    folder = tmp_path / "my shop"
+    folder.mkdir()
+    monkeypatch.chdir(folder)
+    (folder / "stack.yml").write_text(STACK)
+    return folder / "stack.yml"
+
+
+def test_a_cluster_deploys_a_stack_file(stack: Path) -> None:
+    with Cluster() as swarm:
+        swarm.docker("stack deploy -c stack.yml shop")
+        assert "nginx:1" in swarm.docker("docker service ls")
+        swarm.docker(f"TAG=2 docker stack deploy --compose-file='{stack}' shop", on="manager-2")
+        assert "nginx:2" in swarm.docker("docker service ls", on="manager-2")
+        assert swarm.get("/services")[0]["Spec"]["TaskTemplate"]["ContainerSpec"]["Args"] == ["./start", "$HOME"]
+        swarm.docker("TAG=2 stack deploy -cstack.yml shop")
+        swarm.save("session.yaml")
+        with pytest.raises(SwarmSimError, match=r"nope\.yml: no such file or directory$"):
+            swarm.docker("stack deploy -c nope.yml shop")
+    stack.unlink()
+    assert run("session.yaml").data["commands"][0]["answer"]["exit"] == 0
+
+
+@pytest.mark.parametrize(
+    "rest",
+    [
+        "    env_file: [extra]",
+        "    volumes: ['./data:/data']",
+        "    secrets: [key]\nsecrets: { key: { file: extra } }",
+        "    configs: [key]\nconfigs: { key: { file: 'FOLDER/extra' } }",
+    ],
+)
+def test_a_stack_that_needs_its_folder_is_refused(stack: Path, rest: str) -> None:
+    Path("extra").write_text("A=1\n")
+    stack.write_text(STACK + rest.replace("FOLDER", str(stack.parent)))
+    with Cluster() as swarm:
+        with pytest.raises(SwarmSimError, match=r"Cluster\(scenario="):
+            swarm.docker("stack deploy -c stack.yml shop")
+        assert swarm.get("/services") == []
+
+
+@pytest.mark.parametrize("command", ["secret create key stack.yml", "stack deploy -c stack.yml -c stack.yml shop"])
+def test_other_files_are_refused(stack: Path, command: str) -> None:
+    with Cluster() as swarm, pytest.raises(SwarmSimError, match="input="):
+        swarm.docker(command)
+
+
+def test_a_seed_decides_the_course_of_a_cluster() -> None:
+    def tasks(seed: int | None) -> str:
+        with Cluster(1, 4, seed=seed) as swarm:
+            swarm.docker("service create --detach --name web --replicas 3 nginx")
+            swarm.run("10s")
+            return swarm.docker("service ps web --format '{{.ID}} {{.Node}}'")
+
+    assert tasks(None) == tasks(0) != tasks(7) == tasks(7)
+    with pytest.raises(ValueError, match="seed: 7"):
+        Cluster(scenario="worker-failure", seed=7)
+
+
+def test_a_run_takes_text_and_options() -> None:
+    assert run(SCENARIO).data["ended_ns"] == 20e9
+    data = run(SCENARIO, Options(until="5s", also="kubernetes")).data
+    assert data["ended_ns"] == 5e9 and "kubernetes" in data
+    with pytest.raises(SwarmSimError, match=r"Options\(until="):
+        run(SCENARIO, until="5s")
+
+
+@pytest.mark.parametrize("name", ["until", "also", "text", "options"])
+def test_keywords_of_a_run_set_parameters(name: str) -> None:
+    scenario = SCENARIO.replace("20s", f"'${{{name}}}'") + f"params: {{ {name}: 20s }}\n"
+    parameters: dict[str, Any] = {name: "7s"}
+    assert run(scenario, **parameters).data["ended_ns"] == 7e9
+
+
+def test_a_sweep_takes_a_list_of_consecutive_seeds() -> None:
+    assert sweep("worker-failure", seeds=[1, 2, 3]).table["seed"].to_pylist() == [1, 2, 3]
+    for seeds in ([], [1, 3], [1, 1, 3], [0, 10**12], range(0, 4, 2)):
+        with pytest.raises(ValueError, match="consecutive"):
+            sweep("worker-failure", seeds)
+
+
+def test_a_sweep_warns_if_nothing_is_expected(tmp_path: Path) -> None:
+    (tmp_path / "plain.yaml").write_text(SCENARIO)
+    assert sweep(tmp_path / "plain.yaml", 2).summary.startswith("The scenario has no expectations")
+    assert "no expectations" not in sweep("worker-failure", 2).summary
+
+
+def test_size(stack: Path) -> None:
+    small, large = size(stack, managers=1, cpus=2), size(stack, managers=1, cpus=8, memory="32g")
+    assert small.passed and small.data["workers"] > large.data["workers"]
+    assert large.data["hosts"][0]["memory_bytes"] == 32 << 30
+    assert not size(stack, managers=1, workers=1, cpus=2, count_limits=True).passed
+
+
+def test_survive(stack: Path) -> None:
+    data = survive(stack, managers=1, workers=2, seeds=range(2), zones=False, keep=None).data
+    assert (len(data["hosts"]), data["seeds"], data["unit"]) == (3, 2, "host")
+    with pytest.raises(SwarmSimError, match="--wrokers"):
+        survive(stack, wrokers=2)
+
+
+def test_plan(stack: Path) -> None:
+    same = plan(stack, was=[stack], stack="shop")
+    assert same.passed and (same.data["verdict"], same.data["stack"]) == ("unchanged", "shop")
+    assert not plan(stack, cpus=1, fail_on="warning").passed
+    assert plan(stack, cpus=8, fail_on="warning").passed
