@@ -1,4 +1,7 @@
 //! Scenarios under Kubernetes: how they are translated, and that the side of Swarm agrees with its own metrics.
+mod every_key;
+mod fairness;
+
 use expect_test::{Expect, expect};
 use scenarios::kubernetes::{self, Comparison, End, Measure, Value};
 use scenarios::runner::{self, NoRunObserver, RunOptions};
@@ -20,6 +23,7 @@ fn compare(keys: &str, timeline: &[&str]) -> Comparison {
     let entries: String = timeline.iter().map(|entry| format!("  - {{ {entry} }}\n")).collect();
     kubernetes::compare(&parse(&format!("name: test\n{keys}\ntimeline:\n{entries}")), End::WhenSettled)
         .with_trials()
+        .with_details(true)
 }
 
 /// The story of Kubernetes alone, the further runs, and the notes.
@@ -65,8 +69,9 @@ fn the_side_of_swarm_has_the_metrics_of_its_own_run() {
                     recording.measurement(key, id).and_then(|measurement| measurement.value).unwrap_or(0);
                 let beside =
                     &comparison.metric(measure, &service.name).expect("every service has metrics").swarm;
+                let never = Value::Time(SimDuration::ZERO);
                 assert_eq!(
-                    *beside,
+                    *if *beside == Value::NeverServed { &never } else { beside },
                     Value::Time(SimDuration::from_nanos(own)),
                     "{name}: {key} of {}",
                     service.name
@@ -82,7 +87,8 @@ fn the_side_of_swarm_has_the_metrics_of_its_own_run() {
 fn storms_are_translated_and_told_the_same_way_twice() {
     for seed in effort::sample(0..12) {
         let scenario = parse(&StormPlan::drawn(seed, 10).text());
-        let [one, other] = [(); 2].map(|()| kubernetes::compare(&scenario, End::WhenSettled).with_trials());
+        let [one, other] = [(); 2]
+            .map(|()| kubernetes::compare(&scenario, End::WhenSettled).with_trials().with_details(true));
         assert_eq!(one.json(), other.json(), "seed {seed}");
         assert!(one.text(100).to_string().lines().count() > 10 && one.text(40).to_string().contains("k8s"));
         for pod in one.json()["pods"].as_array().expect("a list").iter().take(20) {
@@ -112,11 +118,10 @@ fn a_rollback_by_swarm_is_not_passed_on_but_one_by_the_user_is() {
              20 s  web-5 and web-6 are in ImagePullBackOff: the image cannot be pulled
              60 s  web-10 and web-11 are in ImagePullBackOff: the image cannot be pulled
              90 s  web is updated: 4 at a time (maxSurge 2, maxUnavailable 2)
-             90 s  web has only new replicas
-            Assumed for Kubernetes: managers are control-plane nodes, whose taint keeps pods away; a Deployment with a
-              Service (web); a rollback is `rollout undo`, which returns to the previous pod template, while Swarm undoes
-              the last change of any kind (web); defaults for the rest. Its kubelet and kube-proxy follow the source code,
-              not recordings.
+             90 s  web has completed the rollback
+            Assumed for Kubernetes: pods avoid the managers, which are tainted; a Deployment with a Service (web); a
+              rollback is `rollout undo`, which restores only the pod template (web); defaults for the rest. Its kubelet
+              and kube-proxy follow the source code, not recordings.
             Not translated: the failure action of updates (web).
         "#]],
     );
@@ -159,25 +164,23 @@ fn placement_is_translated_and_what_has_no_counterpart_is_named() {
             "at: 0s, docker: service create -d --name train --replicas 2 --generic-resource gpu=1 app",
             "at: 0s, docker: service create -d --name big --limit-memory 9g --restart-max-attempts 3 app",
             "at: 0s, docker: service create -d --name sweep --mode global-job app true",
-            "at: 20s, fault: { block: [ m1, n1 ], port: 7946 }",
         ],
     );
     check(
         &comparison,
         &expect![[r#"
-          0 s  big-1 is Pending: 0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient memory
-          0 s  train-2 is Pending: 0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient gpu
-          0 s  solo-3 is Pending: 0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match pod anti-affinity rules
-          0 s  admin and db have all replicas serving
-        601 s  big, solo and train have made no progress for 600 s. Only a condition says so: nothing is rolled back
-        Not comparable: Kubernetes does not get all faults and repairs. See "Not translated" below.
-        Assumed for Kubernetes: managers are control-plane nodes, whose taint keeps pods away; pods that must run on a
-          manager tolerate its taint (admin); a Deployment with a Service (admin, big, db and 2 more); one replica per
-          node is a required anti-affinity (solo); a limit without a reservation is also the request (big); defaults
-          for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
-        Not translated: volumes, mounts and their data (db); restart delay and attempts (big); global jobs (sweep);
-          closed ports, because Kubernetes uses others.
-    "#]],
+              0 s  train-2 is Pending: 0/3 nodes are available: 3 Insufficient gpu
+              0 s  admin, big, db and solo have all replicas serving
+            602 s  train has made no progress for 600 s. Only a condition says so: nothing is rolled back
+            No figures for sweep: the model of Kubernetes lacks jobs that run on every node.
+            Assumed for Kubernetes: managers run pods too, as in any small cluster; a Deployment with a Service (admin,
+              big, db and 2 more); a single replica with data has the strategy `Recreate` (db); one replica per node is a
+              required anti-affinity (solo); stop-first is `maxSurge: 0` with `maxUnavailable: 1` (solo); a limit comes
+              with a request of 0, or pods would lack room (big); defaults for the rest. Its kubelet and kube-proxy follow
+              the source code, not recordings.
+            Not translated: volumes, mounts and their data (db); restart conditions and attempts (big); jobs that run on
+              every node (sweep).
+        "#]],
     );
     assert_eq!(under_kubernetes(&comparison, Measure::Completions, "sweep"), Value::NotSimulated);
 }
@@ -187,26 +190,29 @@ fn a_shorter_toleration_is_never_tried_beside_a_volume() {
     let comparison = compare(
         "cluster: { managers: [ m1 ], workers: [ n1, n2 ] }",
         &[
-            "at: 0s, docker: 'service create --name db --replicas 2 --mount type=volume,src=d,dst=/d app'",
+            "at: 0s, docker: 'service create --name db --constraint node.hostname==n2 --mount type=volume,src=d,dst=/d app'",
+            "at: 5s, docker: service create --name web --replicas 3 app",
             "at: 20s, fault: { crash: n1 }",
         ],
     );
     check(
         &comparison,
         &expect![[r#"
-          0 s  db: 2 of 2 serve, on n1 and n2
-         20 s  db-2 stops with its host
-         66 s  n1 is NotReady: no lease for 50 s
-         66 s  db-2 leaves the Service
-         66 s  n1 is tainted: pods tolerate 300 s
-        366 s  db-2 is evicted: its toleration of 300 s is over
-        366 s  db-3 is created
-        367 s  db: 2 of 2 serve, on n2
-        A shorter toleration was not tried. The pod of a node that is only cut off keeps running beside its replacement, and volumes are not simulated (db).
-        Assumed for Kubernetes: managers are control-plane nodes, whose taint keeps pods away; a Deployment with a
-          Service (db); defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
-        Not translated: volumes, mounts and their data (db).
-    "#]],
+              0 s  db: 1 of 1 serve, on n2
+              5 s  web: 3 of 3 serve, on m1, n1 and n2
+             20 s  web-2 stops with its host
+             66 s  n1 is NotReady: no lease for 50 s
+             66 s  web-2 leaves the Service
+             66 s  n1 is tainted: pods tolerate 300 s
+            366 s  web-2 is evicted: its toleration of 300 s is over
+            366 s  web-4 is created
+            367 s  web: 3 of 3 serve, on m1 and n2
+            A shorter toleration was not tried. If the node is only cut off, it can give db a second writer.
+            Assumed for Kubernetes: managers run pods too, as in any small cluster; a Deployment with a Service (db and
+              web); a single replica with data has the strategy `Recreate` (db); defaults for the rest. Its kubelet and
+              kube-proxy follow the source code, not recordings.
+            Not translated: volumes, mounts and their data (db).
+        "#]],
     );
 }
 
@@ -226,14 +232,14 @@ fn a_cluster_that_is_formed_by_commands_gets_its_nodes_as_they_join() {
     check(
         &comparison,
         &expect![[r#"
-             10 s  agent: 1 of 1 serve, on n1
-             30 s  agent-2 is created
-             30 s  agent: 2 of 2 serve, on n1 and n2
-             50 s  agent-1 stops with its host
-            130 s  agent-1 is deleted, about 50 s after the node
-            Assumed for Kubernetes: managers are control-plane nodes, whose taint keeps pods away; hosts join when they
-              have joined the swarm, and at once; a DaemonSet with a Service (agent); `swarm leave` is `kubeadm reset`;
-              defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
+             10 s  agent: 2 of 2 serve, on m1 and n1
+             30 s  agent-3 is created
+             30 s  agent: 3 of 3 serve, on m1, n1 and n2
+             50 s  agent-2 stops with its host
+            130 s  agent-2 is deleted, about 50 s after the node
+            Assumed for Kubernetes: managers run pods too, as in any small cluster; hosts join when they have joined the
+              swarm, and at once; a DaemonSet with a Service (agent); `swarm leave` is `kubeadm reset`, and neither drains
+              the node; defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
             Not translated: nothing.
         "#]],
     );
@@ -337,8 +343,8 @@ fn a_surge_beside_a_volume_gets_a_warning() {
         compare(THREE, &[&create, "at: 20s, docker: service update --image db:2 db"]).json()["warning"]
             .clone()
     };
-    assert!(warning("").as_str().is_some_and(|text| text.contains("two writers")));
-    assert!(warning("--update-order stop-first").is_null());
+    assert!(warning("--update-order start-first").as_str().is_some_and(|text| text.contains("two writers")));
+    assert!(warning("").is_null());
 }
 
 #[test]
@@ -354,15 +360,14 @@ fn what_has_not_ended_is_said_at_the_end() {
     check(
         &comparison,
         &expect![[r#"
-          0 s  web: 3 of 3 serve, on n1 to n3
-         20 s  web-2 is protected by the budget: kubectl tries again every 5 s
-         50 s  n1 is still not drained: kubectl goes on waiting
-        Assumed for Kubernetes: managers are control-plane nodes, whose taint keeps pods away; a Deployment with a
-          Service (web); constraints are a node affinity, which is `IgnoredDuringExecution`: running pods stay (web);
-          `budget: { max_unavailable: 0 }` for all workloads; defaults for the rest. Its kubelet and kube-proxy follow
-          the source code, not recordings.
-        Not translated: nothing.
-    "#]],
+              0 s  web: 3 of 3 serve, on n1 to n3
+             20 s  web-2 is protected by the budget: kubectl tries again every 5 s
+             50 s  n1 is still not drained: kubectl goes on waiting
+            Assumed for Kubernetes: pods avoid the managers, which are tainted; a Deployment with a Service (web); running
+              pods stay when a label changes, as a node affinity has it (web); `budget: { max_unavailable: 0 }` for all
+              workloads; defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
+            Not translated: nothing.
+        "#]],
     );
 }
 

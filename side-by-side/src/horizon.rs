@@ -1,17 +1,20 @@
 //! How long both systems run. Most scenarios are written for Swarm, and end before the timers of Kubernetes do.
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
+use kubernetes::Fact;
 use kubernetes::fact::{NodeEvent, PodEvent, Progress, WorkloadEvent};
-use kubernetes::{Fact, Outcome};
 use sim_core::Recording;
+use sim_core::internal::RunInput;
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::metrics::ServiceEntry;
+use sim_core::metrics::{ServiceEntry, keys};
 use sim_core::model::{self, Setup, UpdateState};
 
 use crate::translation::Translation;
 
 /// Enough for a toleration of 300 s, or a progress deadline of 600 s, after a change of leader.
 pub(crate) const EXTENSION_MAX: SimDuration = SimDuration::from_secs(900);
+const QUIET: SimDuration = SimDuration::from_secs(300);
 
 /// When a comparison ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,7 +22,7 @@ pub(crate) const EXTENSION_MAX: SimDuration = SimDuration::from_secs(900);
 pub enum End {
     /// With the scenario.
     AsPlanned,
-    /// Up to 15 minutes later, if Kubernetes is still reacting then, or Swarm is in an update.
+    /// Up to 15 minutes later, if Kubernetes is still reacting then, or Swarm is still updating or healing.
     WhenSettled,
 }
 
@@ -36,28 +39,47 @@ impl End {
         if self == End::AsPlanned {
             return recording.ended;
         }
-        let (translation, seed) = (Translation::new(setup, recording), recording.census.names().seed());
+        let translation = Translation::new(&RunInput::from(Arc::new(setup.clone())), recording);
         let limit = recording.ended + EXTENSION_MAX;
-        let mut last = last_reaction(&kubernetes::run(&translation.setup, seed, limit));
+        let mut last = last_reaction(translation.setup, recording.census.names().seed(), limit);
         let is_updating = |service: &ServiceEntry| {
             !service.removed
                 && matches!(service.update, Some(UpdateState::Updating | UpdateState::RollbackStarted))
         };
-        if recording.census.services().any(|(_, service)| is_updating(service)) {
+        let lacks_replicas = losses(recording).any(|(_, lost)| lost > 0);
+        if lacks_replicas || recording.census.services().any(|(_, service)| is_updating(service)) {
             let longer = record(limit);
-            let mut facts = longer.facts.iter();
-            last = facts
-                .rfind(|record| matches!(record.fact, model::Fact::ServiceUpdateStatus { .. }))
-                .map_or(last, |record| last.max(record.time));
+            let update = longer
+                .facts
+                .iter()
+                .rfind(|record| matches!(record.fact, model::Fact::ServiceUpdateStatus { .. }));
+            // A service that still changes near the limit is in a restart loop.
+            let healed = losses(&longer)
+                .filter(|(time, lost)| *lost == 0 && *time + QUIET < limit)
+                .map(|(time, _)| time);
+            last = healed.chain(update.map(|record| record.time)).fold(last, SimTime::max);
         }
-        let rounded = SimTime::from_secs((last.since(SimTime::ZERO).as_secs() + 15) / 10 * 10);
-        if last < recording.ended { recording.ended } else { rounded.min(limit) }
+        after(last, recording.ended)
     }
+}
+
+/// For each service that has lacked replicas, the last change of their number.
+fn losses(recording: &Recording) -> impl Iterator<Item = (SimTime, u64)> {
+    let all = recording.measurements.iter().filter(|own| own.kind().name == keys::REPLICAS_LOST);
+    all.filter_map(|own| own.history.last().copied())
+}
+
+/// The end of a run that was planned up to one time, and has its last reaction at another.
+pub(crate) fn after(last: SimTime, planned: SimTime) -> SimTime {
+    let rounded = SimTime::from_secs((last.since(SimTime::ZERO).as_secs() + 15) / 10 * 10);
+    if last < planned { planned } else { rounded.min(planned + EXTENSION_MAX) }
 }
 
 /// The time of the last fact that is more than another round of a crash loop.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other facts follow from these")]
-fn last_reaction(outcome: &Outcome) -> SimTime {
+pub(crate) fn last_reaction(mut setup: kubernetes::Setup, seed: u64, limit: SimTime) -> SimTime {
+    setup.traffic.clear();
+    let outcome = kubernetes::run(&setup, seed, limit);
     let (mut last, mut were_ready) = (SimTime::ZERO, BTreeSet::new());
     for record in &outcome.facts {
         let is_reaction = match &record.fact {

@@ -21,6 +21,7 @@ fn value(value: &Value) -> Json {
         Value::RolledBack => json!("rolled_back"),
         Value::NoUpdate => json!("no_update"),
         Value::NotSimulated => Json::Null,
+        Value::NeverServed => json!("never_served"),
     }
 }
 
@@ -84,11 +85,14 @@ impl Comparison {
             services.map(|(name, run)| (name, run.serving.0.iter().map(step).collect::<Json>())).collect()
         };
         let (pods, nodes) = self.histories();
+        let withheld = self.translation.gaps.sentences().into_iter();
         json!({
             "version": kubernetes::VERSION,
             "ended_ns": self.ended().as_nanos(),
             "trace_hash": format!("{:016x}", self.outcome.trace_hash),
-            "has_all_faults": !self.translation.misses_faults,
+            "verdict": self.verdict(),
+            "withheld": withheld.map(|(text, subjects)| json!({ "text": text, "subjects": subjects })).collect::<Json>(),
+            "has_all_faults": self.translation.gaps.spares_all_services(),
             "warning": self.second_writers(),
             "story": story.collect::<Json>(),
             "metrics": metrics.collect::<Json>(),

@@ -5,26 +5,33 @@
 //!         |                                                         |
 //!         +------------> sides: the same series and events <--------+
 //!                                      |
-//!                         story, metrics, trials, why --> text, json
+//!                         gaps, story, metrics, trials, verdict, why --> text, json
 //! ```
+mod gaps;
 mod horizon;
 mod json;
 mod metrics;
+mod requests;
 mod settings;
 mod sides;
 mod story;
 mod text;
 mod translation;
 mod trials;
+mod verdict;
 mod why;
 mod words;
+
+use std::sync::Arc;
 
 use kubernetes::Outcome;
 pub use kubernetes::setup::{Amount, Budget};
 use sim_core::Recording;
+use sim_core::internal::RunInput;
 use sim_core::kernel::SimTime;
 use sim_core::model::{HostId, ObjectId, Setup};
 
+use self::gaps::Search;
 pub use self::horizon::End;
 pub use self::metrics::{Measure, Metric, Value};
 pub use self::settings::Settings;
@@ -47,6 +54,7 @@ pub struct Comparison {
     kubernetes: Side,
     metrics: Vec<Metric>,
     trials: Vec<Trial>,
+    has_details: bool,
 }
 
 impl Comparison {
@@ -54,13 +62,29 @@ impl Comparison {
     /// the recording must have been kept. The [`Settings`] are those in the user data of the set-up.
     #[must_use]
     pub fn new(setup: &Setup, recording: &Recording, end: End) -> Self {
-        let (seed, translation) = (recording.census.names().seed(), Translation::new(setup, recording));
-        let outcome = kubernetes::run(&translation.setup, seed, recording.ended);
-        let (swarm, kubernetes) = (
-            Side::of_swarm(setup, recording, &translation.commands),
-            Side::of_kubernetes(&translation, &outcome),
-        );
-        let metrics = metrics::of(&swarm, &kubernetes);
+        let (seed, input) = (recording.census.names().seed(), &RunInput::from(Arc::new(setup.clone())));
+        let mut translation = Translation::new(input, recording);
+        let run = |translation: &Translation| {
+            let outcome = kubernetes::run(&translation.setup, seed, recording.ended);
+            (
+                Side::of_swarm(setup, recording, translation),
+                Side::of_kubernetes(translation, &outcome),
+                outcome,
+            )
+        };
+        let (mut swarm, mut kubernetes, mut outcome) = run(&translation);
+        if translation.align_requests([&swarm, &kubernetes]) {
+            (swarm, kubernetes, outcome) = run(&translation);
+        }
+        translation.gaps = Search {
+            input,
+            recording,
+            translation: &translation,
+            outcome: &outcome,
+            kubernetes: &kubernetes,
+        }
+        .gaps();
+        let metrics = metrics::of(&swarm, &kubernetes, &translation.gaps);
         let planned_end = setup.until;
         Comparison {
             seed,
@@ -72,7 +96,27 @@ impl Comparison {
             kubernetes,
             metrics,
             trials: Vec::new(),
+            has_details: false,
         }
+    }
+
+    /// Makes [`text`](Self::text) and [`notes`](Self::notes) show all metrics that differ, the whole story and all assumptions.
+    #[must_use]
+    pub fn with_details(self, has_details: bool) -> Self {
+        Comparison { has_details, ..self }
+    }
+
+    /// Makes [`why`](Self::why) answer for an earlier time of the same run.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn rewound(self, time: SimTime) -> Self {
+        Comparison { outcome: kubernetes::run(&self.translation.setup, self.seed, time), ..self }
+    }
+
+    /// A sentence for each reason for which something has no figures under Kubernetes.
+    #[must_use]
+    pub fn withheld(&self) -> Vec<String> {
+        self.translation.gaps.sentences().into_iter().map(|(sentence, _)| sentence).collect()
     }
 
     /// The metrics of each service, and then of each source of requests, both in order of their names.

@@ -4,11 +4,14 @@ use std::fmt;
 
 use sim_core::kernel::{SimDuration, SimTime};
 
+use crate::gaps::Gaps;
 use crate::sides::{ServiceRun, Side, Update};
 use crate::words::span;
 
 /// With more nodes, only the lowest and the highest count are printed.
 pub(crate) const NODES_LISTED_MAX: usize = 10;
+/// A smaller difference between two times can come from the phases of timers alone.
+const NOTICEABLE: SimDuration = SimDuration::from_secs(3);
 
 /// What is measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -82,8 +85,10 @@ pub enum Value {
     RolledBack,
     /// There was no update.
     NoUpdate,
-    /// The service or source could not be translated.
+    /// The model of Kubernetes lacks something that decides it.
     NotSimulated,
+    /// The service has never served, so it had nothing to lose.
+    NeverServed,
 }
 
 impl Value {
@@ -95,6 +100,27 @@ impl Value {
             counts.sort_unstable();
         }
         value
+    }
+
+    /// True if another value differs by more than timers and random choices of a backend can explain.
+    pub(crate) fn differs(&self, other: &Value) -> bool {
+        match (self, other) {
+            (Value::Time(one), Value::Time(other)) => {
+                let difference = one.max(other).saturating_sub(*one.min(other));
+                difference >= NOTICEABLE && difference.times(10) > *one.max(other)
+            }
+            (Value::Count(one), Value::Count(other)) => {
+                one.abs_diff(*other) * 5 > *one.max(other) || *one.min(other) < 20 && one != other
+            }
+            (Value::PerNode(_), Value::PerNode(_)) => self.spread() != other.spread(),
+            _ => self != other,
+        }
+    }
+
+    /// The containers on the nodes that have any, in ascending order.
+    fn spread(&self) -> Vec<u64> {
+        let Value::PerNode(counts) = self.regardless_of_order() else { return Vec::new() };
+        counts.into_iter().filter(|count| *count > 0).collect()
     }
 }
 
@@ -117,6 +143,7 @@ impl fmt::Display for Value {
             Value::RolledBack => f.write_str("rolled back"),
             Value::NoUpdate => f.write_str("no update"),
             Value::NotSimulated => f.write_str("not simulated"),
+            Value::NeverServed => f.write_str("never served"),
         }
     }
 }
@@ -144,14 +171,17 @@ pub(crate) fn hosts_of(sides: [&Side; 2], name: &str) -> BTreeSet<usize> {
         .collect()
 }
 
-pub(crate) fn of(swarm: &Side, kubernetes: &Side) -> Vec<Metric> {
+pub(crate) fn of(swarm: &Side, kubernetes: &Side, gaps: &Gaps) -> Vec<Metric> {
     use Measure::{
         Completions, Created, Downtime, FewestServing, MostAtOnce, PerNode, ReplicaTimeLost, RequestsLost,
         RequestsSent, ServingAtEnd, Starts, TimeToHeal, TimeToUpdate,
     };
     let (sides, empty, mut metrics) = ([swarm, kubernetes], ServiceRun::default(), Vec::new());
     let mut add = |measure, name: &String, value: &dyn Fn(&Side) -> Option<Value>| {
-        let [swarm, kubernetes] = sides.map(|side| value(side).unwrap_or(Value::NotSimulated));
+        let is_withheld =
+            if measure >= RequestsSent { gaps.has_source(name) } else { gaps.has_service(name) };
+        let values = [value(swarm), value(kubernetes).filter(|_| !is_withheld)];
+        let [swarm, kubernetes] = values.map(|value| value.unwrap_or(Value::NotSimulated));
         metrics.push(Metric { measure, subject: name.clone(), swarm, kubernetes });
     };
     for name in sides.iter().flat_map(|side| side.services.keys()).collect::<BTreeSet<_>>() {
@@ -196,7 +226,11 @@ impl ServiceRun {
         let sum = |spans: &mut dyn Iterator<Item = SimDuration>| {
             Value::Time(spans.fold(SimDuration::ZERO, |sum, span| sum + span))
         };
+        let has_never_served = self.serving.0.is_empty() && !self.desired.0.is_empty();
         Some(match measure {
+            Measure::TimeToHeal | Measure::Downtime | Measure::ReplicaTimeLost if has_never_served => {
+                Value::NeverServed
+            }
             Measure::TimeToHeal if self.lost.last() > 0 => Value::Unfinished,
             Measure::TimeToHeal => {
                 let steps: Vec<_> = lacking().collect();

@@ -16,6 +16,9 @@ pub struct Settings {
     pub budget: Option<Budget>,
     /// How long a `preStop` hook sleeps.
     pub pre_stop: Option<SimDuration>,
+    /// True if a crash hits the node that runs the same services under Kubernetes, whatever its name.
+    #[doc(hidden)]
+    pub loses_counterpart: bool,
 }
 
 /// The user data of a set-up whose scripts have changed the settings. It keeps the earlier ones, to play them again.

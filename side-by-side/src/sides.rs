@@ -3,13 +3,13 @@ mod kubernetes;
 mod sentences;
 mod swarm;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use reports::phrases;
 use sim_core::kernel::{SimDuration, SimTime};
 
 pub(crate) use self::sentences::Narrator;
-use crate::words::{HAS, IS, Sentence, Verb};
+use crate::words::{HAS, IS, Sentence, Verb, Weight};
 
 /// Losses that are further apart than this many seconds are told separately.
 const LOSS_GAP_SECONDS: u64 = 5;
@@ -78,6 +78,8 @@ pub(crate) struct ServiceRun {
     pub(crate) existing: Series,
     pub(crate) starts: u64,
     pub(crate) completions: u64,
+    /// True if it ends with containers that fail again and again.
+    pub(crate) keeps_failing: bool,
     /// The running containers on each host that has had one, by the index of the host.
     pub(crate) containers: BTreeMap<usize, u64>,
     /// Its latest update.
@@ -85,7 +87,7 @@ pub(crate) struct ServiceRun {
     /// The host of each container that has started or ended, for sentences about the past.
     changes: Vec<(SimTime, usize, bool)>,
     /// The spans of all updates.
-    updates: Vec<(SimTime, SimTime)>,
+    pub(crate) updates: Vec<(SimTime, SimTime)>,
 }
 
 /// How an update went.
@@ -101,6 +103,8 @@ pub(crate) enum Update {
 /// The requests of a source.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SourceRun {
+    /// The service that its requests are meant for.
+    pub(crate) service: String,
     pub(crate) sent: u64,
     /// The lost ones, by the second in which they were sent.
     pub(crate) lost: BTreeMap<u64, u64>,
@@ -152,6 +156,51 @@ impl ServiceRun {
         })
     }
 
+    /// The most containers that each host has run at once.
+    pub(crate) fn peaks(&self) -> BTreeMap<usize, u64> {
+        let mut counts = BTreeMap::<usize, (u64, u64)>::new();
+        for (_, host, runs) in &self.changes {
+            let (count, peak) = counts.entry(*host).or_default();
+            *count = if *runs { *count + 1 } else { count.saturating_sub(1) };
+            *peak = (*peak).max(*count);
+        }
+        counts.into_iter().map(|(host, (_, peak))| (host, peak)).collect()
+    }
+
+    /// The hosts that run a container just before a time.
+    pub(crate) fn hosts_at(&self, time: SimTime) -> BTreeSet<usize> {
+        let mut counts = BTreeMap::<usize, i64>::new();
+        for (_, host, runs) in self.changes.iter().take_while(|(at, ..)| *at < time) {
+            *counts.entry(*host).or_default() += if *runs { 1 } else { -1 };
+        }
+        counts.into_iter().filter(|(_, count)| *count > 0).map(|(host, _)| host).collect()
+    }
+
+    /// True if one of these hosts ran a container just before its time. They are in order of time.
+    pub(crate) fn is_hit(&self, mut hits: impl Iterator<Item = (SimTime, usize)>) -> bool {
+        let (mut changes, mut counts) = (self.changes.iter().peekable(), BTreeMap::<usize, i64>::new());
+        hits.any(|(time, host)| {
+            while let Some((_, own, runs)) = changes.next_if(|(at, ..)| *at < time) {
+                *counts.entry(*own).or_default() += if *runs { 1 } else { -1 };
+            }
+            counts.get(&host).is_some_and(|count| *count > 0)
+        })
+    }
+
+    /// When all replicas have first served.
+    pub(crate) fn first_complete(&self) -> Option<SimTime> {
+        self.serving
+            .0
+            .iter()
+            .find(|(time, serving)| *serving >= self.desired.at(*time).max(1))
+            .map(|(time, _)| *time)
+    }
+
+    /// True if it has never served, or has later been without any replica.
+    pub(crate) fn was_down(&self) -> bool {
+        !self.is_job && (self.serving.0.is_empty() || self.serving.0.iter().any(|(_, serving)| *serving == 0))
+    }
+
     fn update_began(&self) -> Option<SimTime> {
         self.updates.last().filter(|(_, ended)| *ended == SimTime::FAR_FUTURE).map(|(began, _)| *began)
     }
@@ -175,7 +224,8 @@ impl ServiceRun {
                     count if count > NODES_NAMED_MAX => format!("{count} nodes"),
                     _ => phrases::list(used.into_iter().map(host_name)),
                 };
-                let sentence = Sentence::new(name, HAS, " all replicas serving");
+                let weight = if events.is_empty() { Weight::Minor } else { Weight::Main };
+                let sentence = Sentence::new(name, HAS, " all replicas serving").weighing(weight);
                 events.push((
                     time,
                     sentence.or_alone(format!("{name}: {serving} of {serving} serve, on {place}")),
@@ -192,6 +242,13 @@ impl Side {
             self.services.insert(name.to_owned(), ServiceRun::default());
         }
         self.services.get_mut(name).expect("it was just added")
+    }
+
+    /// The service that a subject such as `web`, `web.2` or `web-2` belongs to.
+    pub(crate) fn service_of<'a>(&self, subject: &'a str) -> Option<&'a str> {
+        let prefixes = subject.rmatch_indices('.').chain(subject.rmatch_indices('-').take(1));
+        let mut names = [subject].into_iter().chain(prefixes.map(|(end, _)| &subject[..end]));
+        names.find(|name| self.services.contains_key(*name))
     }
 
     /// Adds the events that follow from the numbers, and puts all in order.
@@ -212,7 +269,8 @@ impl Side {
                 let (end, lost) =
                     (if is_over { "" } else { ", to its end" }, reports::counted(lost, "request"));
                 let reason = source.main_reason(from, to);
-                let sentence = Sentence::new(name, Verb("loses", "lose"), format!(" requests{reason}"));
+                let sentence = Sentence::new(name, Verb("loses", "lose"), format!(" requests{reason}"))
+                    .weighing(Weight::Helpful);
                 let alone = format!("traffic {name} loses {lost} in {seconds} s{end}{reason}");
                 // Requests that were sent just before a fault are lost to it too.
                 self.events.push((SimTime::from_secs(from + 1).min(self.ended), sentence.or_alone(alone)));

@@ -1,25 +1,24 @@
-//! The comparison for a terminal: the story in two columns, the metrics, the trials, and what was assumed.
+//! The comparison for a terminal: the verdict, the metrics, the story in two columns, the trials, and what was assumed.
+mod story;
+
 use reports::phrases::wrap;
-use reports::{Table, Text, Tone, on_one_line, width};
+use reports::{Table, Text, Tone, on_one_line};
 use sim_core::kernel::{SimDuration, SimTime};
 
 use crate::trials::Trial;
-use crate::words::{Line, System, rounded, span, time};
+use crate::words::{span, time};
 use crate::{Comparison, Measure, Metric, Value, metrics};
 
-/// A narrower terminal gets one column.
-const TWO_COLUMNS_MIN: usize = 90;
 /// Longer lines are hard to read.
 const WIDTH_MAX: usize = 140;
 const WIDTH_MIN: usize = 40;
 const GAP: usize = 3;
-const STORY_LINES_MAX: usize = 60;
 const METRICS_MAX: usize = 16;
 const NAMES_IN_LABEL_MAX: usize = 24;
 const EFFECTS_MAX: usize = 4;
 const CHART_STEPS: u64 = 18;
-const NOT_COMPARABLE: &str =
-    "Not comparable: Kubernetes does not get all faults and repairs. See \"Not translated\" below.";
+/// The most rows of the table without `--details`.
+const BRIEF_METRICS_MAX: usize = 6;
 const FROM_SOURCE: &str = "Its kubelet and kube-proxy follow the source code, not recordings.";
 
 fn paragraph(text: &mut Text, tone: Tone, words: &str, columns: usize) {
@@ -29,66 +28,56 @@ fn paragraph(text: &mut Text, tone: Tone, words: &str, columns: usize) {
     }
 }
 
-/// How containers are spread, whichever nodes have them.
-fn spread(value: &Value) -> Vec<u64> {
-    let Value::PerNode(counts) = value.regardless_of_order() else { return Vec::new() };
-    counts.into_iter().filter(|count| *count > 0).collect()
-}
-
-/// Inputs keep their tenths of a second.
-fn shown_at(line: &Line) -> SimTime {
-    if line.system == System::Both { line.at } else { rounded(line.at) }
-}
-
-/// A line that has at most so many columns.
-fn cut(line: &str, columns: usize) -> String {
-    if line.chars().count() <= columns {
-        line.to_owned()
-    } else {
-        line.chars().take(columns - 3).chain("...".chars()).collect()
-    }
-}
-
 impl Comparison {
-    /// The comparison for a terminal with this many columns. With fewer than 90, both stories share one column.
+    /// The comparison for a terminal with this many columns: the verdict, the main metrics and the story in brief. With fewer than 90, both stories share one column.
     #[must_use]
     pub fn text(&self, columns: usize) -> Text {
         let (mut text, columns) = (Text::new(), columns.clamp(WIDTH_MIN, WIDTH_MAX));
-        if self.ended() > self.planned_end {
+        text.end_line();
+        if !self.translation.gaps.is_total() {
+            paragraph(&mut text, Tone::Heading, &self.verdict(), columns);
+        }
+        if let Some(luck) = self.luck().filter(|_| !self.differences().is_empty()) {
+            paragraph(&mut text, Tone::Plain, &luck, columns);
+        }
+        self.write_warnings(&mut text, columns);
+        if self.has_figures() {
+            text.end_line();
+            self.write_metrics(&mut text);
+        }
+        if self.has_details {
+            self.write_chart(&mut text, columns);
+        }
+        if self.has_figures() || self.has_details {
+            text.end_line();
+            self.write_story(&mut text, columns);
+        }
+        text.end_line();
+        for trial in &self.trials {
+            paragraph(&mut text, Tone::Plain, &on_one_line(&self.trial_words(trial)), columns);
+        }
+        if self.has_details && self.ended() > self.planned_end {
             let (planned, ended) = (time(self.planned_end), time(self.ended()));
             let words = format!("Both run on after {planned}, until they have settled at {ended}.");
             paragraph(&mut text, Tone::Faint, &words, columns);
         }
-        if self.translation.misses_faults {
-            paragraph(&mut text, Tone::Bad, NOT_COMPARABLE, columns);
-        }
-        text.end_line();
-        self.write_story(&mut text, columns);
-        self.write_chart(&mut text, columns);
-        text.end_line();
-        self.write_metrics(&mut text);
-        if !self.trials.is_empty() {
-            text.section("Further runs under Kubernetes");
-        }
-        for row in
-            self.trials.iter().flat_map(|trial| hanging(&on_one_line(&self.trial_words(trial)), columns - 2))
-        {
-            text.plain(format!("  {row}\n"));
-        }
-        text.end_line();
-        self.write_notes(&mut text, columns);
+        text.append(self.assumptions(columns));
         text
     }
 
-    /// What was assumed and what was not translated, for a terminal with this many columns.
+    /// What has no figures, what was assumed and what was not translated, for a terminal with this many columns.
     #[must_use]
     pub fn notes(&self, columns: usize) -> Text {
-        let (mut text, columns) = (Text::new(), columns.clamp(WIDTH_MIN, WIDTH_MAX));
-        if self.translation.misses_faults {
-            paragraph(&mut text, Tone::Bad, NOT_COMPARABLE, columns);
-        }
-        self.write_notes(&mut text, columns);
+        let mut text = Text::new();
+        self.write_warnings(&mut text, columns.clamp(WIDTH_MIN, WIDTH_MAX));
+        text.append(self.assumptions(columns));
         text
+    }
+
+    fn write_warnings(&self, text: &mut Text, columns: usize) {
+        for warning in self.withheld().into_iter().chain(self.second_writers()) {
+            paragraph(text, Tone::Bad, &warning, columns);
+        }
     }
 
     /// A warning if Kubernetes owes its figures to surplus containers of a service with data.
@@ -105,62 +94,25 @@ impl Comparison {
         )))
     }
 
-    fn write_notes(&self, text: &mut Text, columns: usize) {
-        if let Some(warning) = self.second_writers() {
-            paragraph(text, Tone::Bad, &warning, columns);
+    /// The notes without their warnings.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn assumptions(&self, columns: usize) -> Text {
+        let (mut text, columns) = (Text::new(), columns.clamp(WIDTH_MIN, WIDTH_MAX));
+        let [assumed, left_out] = [&self.translation.assumed, &self.translation.left_out]
+            .map(|notes| notes.phrases(self.has_details).join("; "));
+        if self.has_details {
+            let words = format!("Assumed for Kubernetes: {assumed}; defaults for the rest. {FROM_SOURCE}");
+            paragraph(&mut text, Tone::Faint, &words, columns);
+            let left_out = if left_out.is_empty() { "nothing" } else { &left_out };
+            paragraph(&mut text, Tone::Faint, &format!("Not translated: {left_out}."), columns);
+            return text;
         }
-        let assumed = self.translation.assumed.phrases().join("; ");
-        let words = format!("Assumed for Kubernetes: {assumed}; defaults for the rest. {FROM_SOURCE}");
-        paragraph(text, Tone::Faint, &words, columns);
-        let left_out = self.translation.left_out.phrases();
-        let (tone, list) = if left_out.is_empty() {
-            (Tone::Faint, "nothing".to_owned())
-        } else {
-            (Tone::Plain, left_out.join("; "))
-        };
-        paragraph(text, tone, &format!("Not translated: {list}."), columns);
-    }
-
-    fn write_story(&self, text: &mut Text, columns: usize) {
-        let lines = self.story();
-        let shown = &lines[..lines.len().min(STORY_LINES_MAX)];
-        let indent = shown.iter().map(|line| time(shown_at(line)).len()).max().unwrap_or(0) + 2;
-        let room = columns - indent - 2;
-        let column = (columns >= TWO_COLUMNS_MIN).then_some((room - GAP) / 2);
-        if let Some(column) = column {
-            let before = indent + 2;
-            text.push(
-                Tone::Heading,
-                format!("{:before$}{:column$}{:GAP$}Kubernetes {}", "", "Swarm", "", kubernetes::VERSION),
-            );
-            text.end_line();
-        }
-        let is_alike = |one: &Line, next: &Line| {
-            shown_at(one) == shown_at(next) && one.system != System::Both && next.system != System::Both
-        };
-        let mut latest = None;
-        for moment in shown.chunk_by(is_alike) {
-            let rows: Vec<String> = match column {
-                _ if moment[0].system == System::Both => vec![cut(&moment[0].text, room)],
-                Some(column) => two_columns(moment, column),
-                None => moment.iter().flat_map(|line| one_column(line, room)).collect(),
-            };
-            for row in rows {
-                let at = Some(shown_at(&moment[0])).filter(|at| latest < Some(*at));
-                latest = latest.max(at);
-                let at = at.map(time).unwrap_or_default();
-                text.push(Tone::Faint, format!("{at:>indent$}  "));
-                text.push(moment[0].tone, row);
-                text.end_line();
-            }
-        }
-        if let Some(last) = lines.last().filter(|_| lines.len() > shown.len()) {
-            let (more, until) = (lines.len() - shown.len(), time(last.at));
-            text.push(
-                Tone::Faint,
-                format!("{:indent$}  and {more} more lines until {until}, which --format json has\n", ""),
-            );
-        }
+        let lists = [("Assumed for Kubernetes", assumed), ("Not translated", left_out)];
+        let lists = lists.iter().filter(|(_, list)| !list.is_empty() && self.has_figures());
+        let lists: String = lists.map(|(title, list)| format!("{title}: {list}. ")).collect();
+        paragraph(&mut text, Tone::Faint, &format!("{lists}`--details` has the rest."), columns);
+        text
     }
 
     /// How many replicas serve over time, for the service that loses the most.
@@ -214,14 +166,11 @@ impl Comparison {
             };
             let differs = metric.swarm.to_string() != metric.kubernetes.to_string();
             match metric.measure {
+                _ if metric.kubernetes == Value::NotSimulated => false,
                 Measure::RequestsLost | Measure::Completions | Measure::TimeToUpdate => true,
                 Measure::ServingAtEnd | Measure::PerNode if is_single => true,
                 Measure::RequestsSent | Measure::ReplicaTimeLost => false,
-                Measure::PerNode => {
-                    spread(&metric.swarm) != spread(&metric.kubernetes)
-                        && metric.kubernetes != Value::NotSimulated
-                }
-                _ if metric.kubernetes == Value::NotSimulated => false,
+                Measure::PerNode => metric.swarm.differs(&metric.kubernetes),
                 Measure::Starts => differs && !same_as(Measure::Created),
                 Measure::Downtime => differs && !same_as(Measure::TimeToHeal),
                 Measure::FewestServing => differs && !same_as(Measure::ServingAtEnd),
@@ -230,24 +179,73 @@ impl Comparison {
                 }
             }
         };
-        let mut shown: Vec<&Metric> = self.metrics.iter().filter(is_shown).collect();
+        let mut shown: Vec<&Metric> = if self.has_details {
+            self.metrics.iter().filter(is_shown).collect()
+        } else {
+            self.main_metrics()
+        };
         // Where replicas run matters least.
         shown.sort_by_key(|metric| !is_single && metric.measure == Measure::PerNode);
+        let most = if self.has_details { METRICS_MAX } else { BRIEF_METRICS_MAX };
         let mut table = Table::new().indent(2).gap(GAP).align_right(2..4);
         table.toned_row(["", "", "Swarm", "Kubernetes"].map(|cell| (Tone::Heading, cell.to_owned())).into());
-        for metric in shown.iter().take(METRICS_MAX) {
+        for metric in shown.iter().take(most) {
             let (label, legend) = self.label(metric);
             table.row([label, on_one_line(&metric.subject), self.cell(metric, 0), self.cell(metric, 1)]);
             legend.into_iter().for_each(|legend| table.line(legend));
         }
-        if shown.len() > METRICS_MAX {
-            table
-                .line(format!("and {} more that differ, which --format json has", shown.len() - METRICS_MAX));
+        if shown.len() > most {
+            let place = if self.has_details { ", which --format json has" } else { "" };
+            table.line(format!("and {} more{place}", shown.len() - most));
         }
         if shown.is_empty() {
             return text.plain("No metric differs.\n");
         }
         text.append(table.to_text());
+    }
+
+    /// Those of the verdict, and then the others that users of a service would notice. If none differs, how the services end.
+    fn main_metrics(&self) -> Vec<&Metric> {
+        let mut main = self.differences();
+        let is_noticed = |metric: &&Metric| {
+            let healing =
+                self.metric(Measure::TimeToHeal, &metric.subject).map(|own| (&own.swarm, &own.kubernetes));
+            match metric.measure {
+                Measure::RequestsLost => metric.kubernetes != Value::NotSimulated,
+                Measure::Downtime => {
+                    healing != Some((&metric.swarm, &metric.kubernetes)) && self.is_telling(metric)
+                }
+                Measure::Created
+                | Measure::PerNode
+                | Measure::Starts
+                | Measure::ReplicaTimeLost
+                | Measure::MostAtOnce
+                | Measure::RequestsSent => false,
+                Measure::FewestServing => self.swarm.services.len() == 1 && self.is_telling(metric),
+                // A long outage is news even if both systems have it.
+                Measure::TimeToHeal => {
+                    let is_long = [&metric.swarm, &metric.kubernetes]
+                        .map(|own| own.differs(&Value::Time(SimDuration::ZERO)));
+                    self.is_telling(metric)
+                        || is_long == [true; 2]
+                            && metric.kubernetes != Value::NotSimulated
+                            && !self.keeps_failing(&metric.subject)
+                }
+                Measure::TimeToUpdate | Measure::Completions | Measure::ServingAtEnd => {
+                    self.is_telling(metric)
+                }
+            }
+        };
+        let others: Vec<&Metric> =
+            self.metrics.iter().filter(is_noticed).filter(|own| !main.contains(own)).collect();
+        if main.is_empty() && self.luck().is_none() {
+            let is_end = |own: &&Metric| matches!(own.measure, Measure::ServingAtEnd | Measure::Completions);
+            main.extend(
+                self.metrics.iter().filter(is_end).filter(|own| own.kubernetes != Value::NotSimulated),
+            );
+        }
+        main.extend(others);
+        main
     }
 
     /// The label of a row, and the legend that it needs.
@@ -264,6 +262,11 @@ impl Comparison {
     /// The value of a metric under the first or the second system.
     fn cell(&self, metric: &Metric, system: usize) -> String {
         let (side, value) = [(&self.swarm, &metric.swarm), (&self.kubernetes, &metric.kubernetes)][system];
+        let is_unhurt = matches!(metric.measure, Measure::TimeToHeal | Measure::Downtime)
+            && *value == Value::Time(SimDuration::ZERO);
+        if is_unhurt && self.spared(&metric.subject) == Some(system) {
+            return "not hit".to_owned();
+        }
         let all = if metric.measure == Measure::RequestsLost {
             side.sources.get(&metric.subject).map(|source| source.sent)
         } else {
@@ -289,25 +292,6 @@ impl Comparison {
         let effects = if effects.is_empty() { String::new() } else { format!(": {}", effects.join("; ")) };
         format!("{}{effects}. {}", trial.change, trial.remark).trim_end().to_owned()
     }
-}
-
-fn two_columns(moment: &[Line], column: usize) -> Vec<String> {
-    let [left, right] = [System::Swarm, System::Kubernetes].map(|system| {
-        let lines = moment.iter().filter(|line| line.system == system);
-        lines.flat_map(|line| hanging(&line.text, column)).collect::<Vec<String>>()
-    });
-    let row = |number: usize| {
-        let (left, right) =
-            (left.get(number).map_or("", String::as_str), right.get(number).map_or("", String::as_str));
-        format!("{left}{}{right}", " ".repeat(column.saturating_sub(width(left)) + GAP)).trim_end().to_owned()
-    };
-    (0..left.len().max(right.len())).map(row).collect()
-}
-
-fn one_column(line: &Line, room: usize) -> Vec<String> {
-    let system = if line.system == System::Swarm { "swarm" } else { "k8s" };
-    let rows = hanging(&line.text, room - 7).into_iter().enumerate();
-    rows.map(|(number, row)| format!("{:7}{row}", if number == 0 { system } else { "" })).collect()
 }
 
 /// A sentence in a column. All its lines but the first are indented.

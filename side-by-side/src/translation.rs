@@ -4,6 +4,7 @@
 //! whose commands wait for each other. What Swarm did by itself, such as a rollback, is never passed on.
 mod commands;
 mod faults;
+mod leeway;
 mod nodes;
 mod notes;
 mod template;
@@ -11,22 +12,28 @@ mod traffic;
 mod workload;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 use kubernetes::setup::{Action, NodeSpec};
 use reports::{Tone, on_one_line, phrases};
 use sim_core::Recording;
 use sim_core::internal::{Faults, RunInput};
-use sim_core::kernel::SimTime;
-use sim_core::model::setup::Stimulus;
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::setup::{Start, Stimulus};
 use sim_core::model::{Availability, CommandId, Fact, HostId, NodeId, NodeRole, Setup};
 
+use self::leeway::Leeway;
 pub(crate) use self::notes::Notes;
 use self::workload::Service;
+pub(crate) use self::workload::may_give_up;
 use crate::Settings;
-use crate::words::{Line, System};
+use crate::gaps::Gaps;
+use crate::words::{Line, System, Weight};
 
 const NETWORKS: &str = "overlay networks, because all pods share one network";
+/// Neither system notices a link or a disk that is faster than this.
+const DELAY_MAX: SimDuration = SimDuration::from_millis(50);
 
 /// The set-up for Kubernetes, with what a reader has to know about it.
 #[derive(Clone, Debug, Default)]
@@ -42,10 +49,20 @@ pub(crate) struct Translation {
     pub(crate) commands: BTreeSet<CommandId>,
     pub(crate) assumed: Notes,
     pub(crate) left_out: Notes,
+    /// What gets no figures.
+    pub(crate) gaps: Gaps,
     /// The services that write to a volume or to a folder of their host.
     pub(crate) writers: BTreeSet<String>,
-    /// True if a fault or a repair is left out, so that the two systems do not face the same.
-    pub(crate) misses_faults: bool,
+    /// The Deployments whose data cannot simply follow a pod to another node.
+    pub(crate) bound: BTreeSet<String>,
+    /// The services that run once, and have become Jobs.
+    pub(crate) run_once: BTreeSet<String>,
+    /// Each host that fails or is drained: when, and its index under Swarm and under Kubernetes.
+    pub(crate) hits: Vec<(SimTime, [usize; 2])>,
+    /// The hosts on which the program of a service fails, unlike on the others.
+    pub(crate) bad_hosts: BTreeMap<String, BTreeSet<usize>>,
+    /// The second from which the requests of a source count, if that is after its start.
+    pub(crate) counted_from: BTreeMap<String, u64>,
 }
 
 struct Translator<'a> {
@@ -57,21 +74,34 @@ struct Translator<'a> {
     reason: Arc<str>,
     /// Each host as it is now.
     nodes: Vec<NodeSpec>,
-    has_workers: bool,
+    leeway: Leeway,
+    /// True if control-plane nodes have their taint.
+    has_taints: bool,
     joiners: BTreeMap<NodeId, (NodeRole, Availability)>,
     /// The hosts that have had more than one node.
     rejoined: BTreeSet<HostId>,
     /// The hosts whose engine does not run.
     down: BTreeSet<HostId>,
+    /// Those of them that were Down from the start, and the addresses that hosts have taken.
+    never_up: BTreeSet<HostId>,
+    addresses: BTreeMap<HostId, Ipv4Addr>,
     /// The hosts that have left the swarm.
     left: BTreeSet<HostId>,
+    /// True once a swarm exists, and once it locks the managers that restart.
+    has_swarm: bool,
+    locks: bool,
     services: BTreeMap<String, Service>,
+    /// The services with data on the disk of their node.
+    has_local_data: BTreeSet<String>,
     done: Translation,
 }
 
 impl Translation {
-    pub(crate) fn new(swarm: &Setup, recording: &Recording) -> Self {
-        let swarm = &RunInput::from(Arc::new(swarm.clone()));
+    pub(crate) fn new(swarm: &RunInput, recording: &Recording) -> Self {
+        Leeway::choose(recording, |leeway| Translation::with(swarm, recording, leeway))
+    }
+
+    fn with(swarm: &RunInput, recording: &Recording, leeway: Leeway) -> Self {
         let mut translator = Translator {
             swarm,
             recording,
@@ -79,12 +109,18 @@ impl Translation {
             now: SimTime::ZERO,
             reason: "the cluster has it from the start".into(),
             nodes: Vec::new(),
-            has_workers: false,
+            leeway,
+            has_taints: false,
             joiners: nodes::joiners(recording),
             rejoined: BTreeSet::new(),
             down: BTreeSet::new(),
+            never_up: BTreeSet::new(),
+            addresses: BTreeMap::new(),
             left: BTreeSet::new(),
+            has_swarm: swarm.start != Start::Empty,
+            locks: swarm.settings.cluster.auto_lock,
             services: BTreeMap::new(),
+            has_local_data: BTreeSet::new(),
             done: Translation::default(),
         };
         translator.begin_nodes();
@@ -92,6 +128,7 @@ impl Translation {
         translator.begin_services();
         translator.follow();
         translator.name_the_rest();
+        translator.stress_taints();
         translator.done.inputs.sort_by_key(|input| input.at);
         translator.done
     }
@@ -104,7 +141,8 @@ impl Translator<'_> {
     }
 
     fn input(&mut self, at: SimTime, tone: Tone, text: &str) {
-        self.done.inputs.push(Line { at, system: System::Both, tone, text: on_one_line(text) });
+        let text = on_one_line(text);
+        self.done.inputs.push(Line { at, system: System::Both, tone, text, weight: Weight::Main });
     }
 
     fn follow(&mut self) {
@@ -126,6 +164,14 @@ impl Translator<'_> {
         }
     }
 
+    /// The longest way from one host to another.
+    fn latency(&self) -> SimDuration {
+        let (links, settings) = (self.swarm.links.iter(), &self.swarm.settings);
+        links
+            .map(|link| link.latency + link.jitter)
+            .fold(settings.latency_same_zone.max(settings.latency_between_zones), SimDuration::max)
+    }
+
     /// Names what the recording has no fact for.
     fn name_the_rest(&mut self) {
         let swarm: &Setup = self.swarm;
@@ -134,17 +180,25 @@ impl Translator<'_> {
         });
         let sent = self.recording.facts.iter().filter(|record| matches!(record.fact, Fact::Command { .. }));
         if listed.sum::<usize>() > sent.count() {
-            self.done.left_out.add("commands that Swarm's client never got to", "");
+            self.done.left_out.stress("commands that Swarm's client never got to", "");
         }
         let (settings, standard) = (&swarm.settings, sim_core::model::setup::Settings::default());
         if settings.cluster != standard.cluster || settings.scheduler != standard.scheduler {
-            self.done.left_out.add("the settings of the swarm, such as its heartbeat", "");
+            self.done.left_out.stress("the settings of the swarm, such as its heartbeat", "");
         }
-        if !swarm.links.is_empty() {
-            self.done.left_out.add("the latency and loss of links", "");
+        if self.latency() > DELAY_MAX || swarm.links.iter().any(|link| link.loss != Default::default()) {
+            self.no_fault("slow and lossy links");
+        } else if self.latency() > standard.latency_between_zones || !swarm.links.is_empty() {
+            self.done.left_out.add("the latency of links", "");
+        }
+        if settings.ties != standard.ties {
+            self.done.left_out.add("how Swarm chooses among equal nodes", "");
+        }
+        if settings.persist_max > DELAY_MAX {
+            self.no_fault("slow disks");
         }
         for key in self.settings.keys() {
-            self.done.assumed.add(&format!("`{key}` for all workloads"), "");
+            self.done.assumed.stress(&format!("`{key}` for all workloads"), "");
         }
     }
 }

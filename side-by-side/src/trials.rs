@@ -8,8 +8,8 @@ use kubernetes::traffic::Loss;
 use reports::phrases;
 use sim_core::kernel::SimDuration;
 
-use crate::horizon::EXTENSION_MAX;
-use crate::sides::Side;
+use crate::horizon::{self, EXTENSION_MAX};
+use crate::sides::{Narrator, Side};
 use crate::{Comparison, End, Measure, Metric, Settings, Value, metrics};
 
 /// The metrics that a trial reports, if they change.
@@ -20,8 +20,6 @@ const REPORTED: [Measure; 5] = [
     Measure::ServingAtEnd,
     Measure::RequestsLost,
 ];
-/// A smaller change of a time can come from the phases of timers alone.
-const NOTICEABLE: SimDuration = SimDuration::from_secs(3);
 
 /// A further run under Kubernetes.
 #[derive(Clone, Debug)]
@@ -34,23 +32,13 @@ pub(crate) struct Trial {
     pub(crate) remark: String,
 }
 
-fn differs(one: &Value, other: &Value) -> bool {
-    match (one, other) {
-        (Value::Time(one), Value::Time(other)) => {
-            one.max(other).saturating_sub(*one.min(other)) >= NOTICEABLE
-        }
-        // Requests choose their pod at random.
-        (Value::Count(one), Value::Count(other)) => {
-            one.abs_diff(*other) * 10 > *one.max(other) || *one.min(other) < 20 && one != other
-        }
-        _ => one != other,
-    }
-}
-
 impl Comparison {
     /// Tries the usual remedies for what has happened under Kubernetes. That takes up to six further runs of it.
     #[must_use]
     pub fn with_trials(mut self) -> Self {
+        if self.metrics.iter().all(|metric| metric.kubernetes == Value::NotSimulated) {
+            return self;
+        }
         let remedies = [self.toleration(), self.min_ready(), self.budget(), self.pre_stop(), self.room()];
         self.trials = [self.without_repair()].into_iter().chain(remedies).flatten().collect();
         self
@@ -64,18 +52,35 @@ impl Comparison {
         self.outcome.store.workloads().map(|(_, workload)| &*workload.spec)
     }
 
-    /// The metrics that differ in a run with another set-up, which lasts this much longer.
-    fn effects(&self, setup: kubernetes::Setup, longer: SimDuration) -> Vec<(Metric, Value)> {
-        let outcome = kubernetes::run(&setup, self.seed, self.ended() + longer);
+    /// The metrics that differ in a run with another set-up, and a sentence if something does not finish in that run.
+    fn effects(&self, setup: kubernetes::Setup) -> (Vec<(Metric, Value)>, Option<&'static str>) {
+        let limit = self.ended() + EXTENSION_MAX;
+        let end = match self.end {
+            End::AsPlanned => self.ended(),
+            End::WhenSettled => {
+                horizon::after(horizon::last_reaction(setup.clone(), self.seed, limit), self.ended())
+            }
+        };
+        let outcome = kubernetes::run(&setup, self.seed, end);
         let mut translation = self.translation.clone();
         translation.setup = setup;
-        let tried = metrics::of(&self.swarm, &Side::of_kubernetes(&translation, &outcome));
+        let tried = metrics::of(&self.swarm, &Side::of_kubernetes(&translation, &outcome), &translation.gaps);
+        let is_stuck = |metric: &Metric| {
+            metric.measure == Measure::TimeToUpdate && metric.kubernetes == Value::Unfinished
+        };
+        let unfinished = match Narrator::new(&translation, &outcome).unfinished_drains().next() {
+            Some(_) => Some("But the drain does not finish."),
+            None => tried.iter().any(is_stuck).then_some("The update does not finish."),
+        };
         let effect = |metric: Metric| {
             let before = &self.metric(metric.measure, &metric.subject)?.kubernetes;
-            (REPORTED.contains(&metric.measure) && differs(before, &metric.kubernetes))
+            // Whether a container that keeps failing runs at the last moment is chance.
+            let is_chance = matches!(metric.measure, Measure::ServingAtEnd | Measure::TimeToHeal)
+                && self.keeps_failing(&metric.subject);
+            (REPORTED.contains(&metric.measure) && !is_chance && before.differs(&metric.kubernetes))
                 .then(|| (metric, before.clone()))
         };
-        tried.into_iter().filter_map(effect).collect()
+        (tried.into_iter().filter_map(effect).collect(), unfinished)
     }
 
     /// Changes all workloads. `None` if that changes nothing.
@@ -86,8 +91,12 @@ impl Comparison {
                 apply(Arc::make_mut(workload));
             }
         }
-        let effects = self.effects(setup, SimDuration::ZERO);
-        (!effects.is_empty()).then(|| Trial { change, effects, remark: remark.to_owned() })
+        let (effects, unfinished) = self.effects(setup);
+        (!effects.is_empty()).then(|| Trial {
+            change,
+            effects,
+            remark: unfinished.unwrap_or(remark).to_owned(),
+        })
     }
 
     fn try_setting(&self, remark: &str, set: impl FnOnce(&mut Settings)) -> Option<Trial> {
@@ -110,10 +119,12 @@ impl Comparison {
         let mut setup = self.translation.setup.clone();
         setup.steps.retain(|(_, action)| !matches!(action, Action::Start(_) | Action::Thaw(_)));
         setup.traffic.clear();
-        let mut effects = self.effects(setup, EXTENSION_MAX);
-        effects.retain(|(metric, _)| metric.measure == Measure::TimeToHeal);
+        let (mut effects, _) = self.effects(setup);
+        effects.retain(|(metric, _)| {
+            metric.measure == Measure::TimeToHeal && matches!(metric.kubernetes, Value::Time(_))
+        });
         (!effects.is_empty()).then(|| Trial {
-            change: "If no host came back".to_owned(),
+            change: "Under Kubernetes, if no host came back".to_owned(),
             effects,
             remark: String::new(),
         })
@@ -127,9 +138,7 @@ impl Comparison {
         }
         if !self.translation.writers.is_empty() {
             let writers = phrases::list(self.translation.writers.iter().cloned());
-            let remark = format!(
-                "The pod of a node that is only cut off keeps running beside its replacement, and volumes are not simulated ({writers})."
-            );
+            let remark = format!("If the node is only cut off, it can give {writers} a second writer.");
             return Some(Trial {
                 change: "A shorter toleration was not tried".to_owned(),
                 effects: Vec::new(),

@@ -37,6 +37,19 @@ pub(crate) const STOPS_WITH_HOST: Verb = Verb("stops with its host", "stop with 
 pub(crate) const EXITS: Verb = Verb("exits", "exit");
 pub(crate) const PULLS: Verb = Verb("waits for its image", "wait for their image");
 
+/// Why requests are lost at their first node. It also covers a load balancer that has left out all nodes.
+pub(crate) const NO_ENTRY: &str = ": they find no node that accepts them";
+
+/// How much a story needs a sentence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Weight {
+    /// A reader can infer it, so only the whole story has it.
+    Minor,
+    /// The brief story has it if there is room.
+    Helpful,
+    Main,
+}
+
 /// A sentence. Those with the same verb and rest can be joined.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Sentence {
@@ -46,11 +59,16 @@ pub(crate) struct Sentence {
     pub(crate) rest: String,
     /// The whole sentence, if it says more about one subject than about several.
     pub(crate) alone: Option<String>,
+    pub(crate) weight: Weight,
 }
 
 impl Sentence {
     pub(crate) fn new(subject: impl Into<String>, verb: Verb, rest: impl Into<String>) -> Self {
-        Sentence { subject: subject.into(), verb, rest: rest.into(), alone: None }
+        Sentence { subject: subject.into(), verb, rest: rest.into(), alone: None, weight: Weight::Main }
+    }
+
+    pub(crate) fn weighing(self, weight: Weight) -> Self {
+        Sentence { weight, ..self }
     }
 
     pub(crate) fn or_alone(self, alone: String) -> Self {
@@ -83,4 +101,5 @@ pub(crate) struct Line {
     pub(crate) system: System,
     pub(crate) tone: Tone,
     pub(crate) text: String,
+    pub(crate) weight: Weight,
 }

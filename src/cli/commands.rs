@@ -27,9 +27,10 @@ pub(crate) mod sweep;
 pub(crate) mod test;
 pub(crate) mod why;
 
-use scenarios::kubernetes::End;
+use scenarios::kubernetes::{self, End};
 use scenarios::reporting::{describe, expectations};
 use scenarios::{Scenario, ScenarioOptions, limits};
+use sim_core::kernel::SimTime;
 
 use crate::arguments::{ClusterArguments, Selection};
 use crate::failure::{CliError, catch_bug};
@@ -50,6 +51,20 @@ fn check_duration(scenario: &Scenario) -> Result<(), CliError> {
 /// When a comparison with Kubernetes ends: `--until` has the last word.
 fn end_of_comparison(selection: &Selection) -> End {
     if selection.until.is_some() { End::AsPlanned } else { End::WhenSettled }
+}
+
+/// What both systems get instead of the first deployment of a stack: also an update, and the loss of a node.
+fn stack_for_both(
+    source: &ScenarioSource,
+    scenario: &Scenario,
+    until: Option<SimTime>,
+) -> Result<Option<Scenario>, CliError> {
+    let extend = || {
+        let mut extended = kubernetes::with_update_and_loss(scenario);
+        extended.setup.until = until.unwrap_or(extended.setup.until);
+        extended
+    };
+    source.is_stack.then(|| simulate(scenario, &source.label, extend)).transpose()
 }
 
 /// Reads and resolves a scenario.

@@ -66,21 +66,55 @@ fn until_ends_both_runs() {
 }
 
 #[test]
-fn a_stack_file_is_deployed_to_both() {
-    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/blog/deployed.yml");
-    let ran =
-        run(&folder("also-stack"), &["run", file, "--stack", "--also", "kubernetes", "--ties", "by-id"]);
-    let (_, notes) = ran.stdout.split_once("Assumed for").unwrap_or_else(|| panic!("{}", ran.stderr));
+fn a_stack_is_updated_and_loses_a_node_in_both() {
+    let (folder, file) =
+        (folder("also-stack"), concat!(env!("CARGO_MANIFEST_DIR"), "/examples/blog/deployed.yml"));
+    let said = |first: &[&str]| run(&folder, &[first, &ALSO].concat()).stdout;
+    let story = said(&["run", file, "--no-tie-check"]);
     expect![[r#"
-         Kubernetes: managers are control-plane nodes, whose taint keeps pods away; the health
-          check is a startup, readiness and liveness probe (blog_app); a Deployment with a Service (blog_app
-          and blog_db); pods that must run on a manager tolerate its taint (blog_proxy); a Deployment with a
-          NodePort Service (blog_proxy); defaults for the rest. Its kubelet and kube-proxy follow the source
-          code, not recordings.
-        Not translated: overlay networks, because all pods share one network; volumes, mounts and their data
-          (blog_db and blog_proxy); the routes of a proxy (blog_proxy); requests through a proxy
-          (users-of-blog.example)."#]]
-    .assert_eq(notes.split("\nSwarm:").next().expect("a first part"));
+        Both systems then update every service, and lose a node. Expectations cover only the deployment.
+
+        Swarm updates blog_db in 8.8 s and heals blog_app in 22.6 s; Kubernetes updates blog_db in 5.5 s and
+          heals blog_app in 350.7 s.
+        No figures for blog_proxy: the model of Kubernetes lacks proxies and their routes.
+
+                                       Swarm   Kubernetes
+          time to update   blog_db     8.8 s        5.5 s
+          time to heal     blog_app   22.6 s      350.7 s
+          time to heal     blog_db     5.4 s        5.6 s
+
+           76 s  docker service update --detach --force blog_app (and 2 more)
+           82 s  k8s    blog_app and blog_db have only new replicas (the last at 96 s)
+           85 s  swarm  blog_app and blog_db have only new replicas (the last at 94 s)
+          106 s  fault: crash of manager-2
+          117 s  swarm  manager-2 is Down: three heartbeats missed
+          129 s  swarm  blog_app: 2 of 2 serve, on manager-1 and worker-2
+          152 s  k8s    worker-5 is NotReady: no lease for 50 s
+                 k8s    worker-5 is tainted: pods tolerate 300 s
+          457 s  k8s    blog_app: 2 of 2 serve, on worker-2 and worker-4
+
+        A shorter toleration was not tried. If the node is only cut off, it can give blog_db a second
+          writer.
+        Assumed for Kubernetes: pods avoid the managers, which are tainted; it loses worker-5 instead, which
+          runs the same services or the most of them. `--details` has the rest.
+    "#]]
+    .assert_eq(
+        story.split_once("seed 0\n").and_then(|(_, rest)| rest.split("Swarm: ").next()).expect(&story),
+    );
+    assert!(said(&["why", file, "blog_app"]).contains("is evicted: its toleration of 300 s is over"));
+    let medians = said(&["compare", file, "--seeds", "0..2"]);
+    assert!(
+        medians.starts_with("No figures for blog_proxy") && medians.contains("time to update"),
+        "{medians}"
+    );
+}
+
+#[test]
+fn details_have_the_whole_story_and_all_assumptions() {
+    let folder = folder("also-details");
+    let ran = run(&folder, &[&["run", "worker-failure", "--details"], &ALSO[..]].concat());
+    expect_file!["../testdata/kubernetes/details.txt"].assert_eq(&ran.stdout);
+    assert_eq!(run(&folder, &["run", "worker-failure", "--details"]).code, 2);
 }
 
 #[test]

@@ -98,7 +98,8 @@ impl Comparison {
         json!({
             "version": kubernetes::VERSION,
             "planned": micros(self.planned_end),
-            "hasAllFaults": !self.translation.misses_faults,
+            "verdict": (!self.translation.gaps.is_total()).then(|| self.verdict()),
+            "withheld": self.withheld(),
             "warning": self.second_writers(),
             "story": lines.map(|line| json!([micros(line.at), system(line.system), line.text])).collect::<Json>(),
             "untold": story.len().saturating_sub(STORY_MAX),

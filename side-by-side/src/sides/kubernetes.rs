@@ -11,7 +11,7 @@ use sim_core::kernel::SimTime;
 use super::sentences::reason_of;
 use super::{Narrator, ServiceRun, Side, SourceRun, Update};
 use crate::translation::Translation;
-use crate::words::{HAS, Sentence};
+use crate::words::{HAS, Sentence, Weight};
 
 /// What is counted for a workload while its facts are read.
 #[derive(Clone, Debug, Default)]
@@ -21,9 +21,12 @@ struct Counts {
     /// How many of the desired replicas have served.
     reached: u64,
     current: Option<SetId>,
+    /// True if its latest update is a `rollout undo`.
+    is_undone: bool,
 }
 
 struct Reader<'a> {
+    translation: &'a Translation,
     outcome: &'a Outcome,
     side: Side,
     workloads: BTreeMap<WorkloadId, Counts>,
@@ -43,6 +46,7 @@ struct Reader<'a> {
 impl Side {
     pub(crate) fn of_kubernetes(translation: &Translation, outcome: &Outcome) -> Self {
         let mut reader = Reader {
+            translation,
             outcome,
             side: Side { ended: outcome.ended, ..Side::default() },
             workloads: BTreeMap::new(),
@@ -69,7 +73,10 @@ impl Side {
                 {
                     sentence.rest = " again, on the same node".to_owned();
                 }
-                reader.side.events.extend(sentence.map(|sentence| (record.time, sentence)));
+                reader
+                    .side
+                    .events
+                    .extend(sentence.map(|own| (record.time, own.weighing(weight(&record.fact)))));
             }
             reader.count(record);
         }
@@ -77,8 +84,13 @@ impl Side {
         for ((name, traffic), tally) in
             translation.sources.iter().zip(&translation.setup.traffic).zip(&outcome.tallies)
         {
-            let mut run =
-                SourceRun { sent: tally.sent, ends: traffic.begins + traffic.lasts, ..SourceRun::default() };
+            let service = traffic.service.clone();
+            let mut run = SourceRun {
+                service,
+                sent: tally.sent,
+                ends: traffic.begins + traffic.lasts,
+                ..SourceRun::default()
+            };
             for ((second, loss), lost) in &tally.lost {
                 *run.lost.entry(*second).or_default() += lost;
                 *run.reasons.entry((*second, reason_of(*loss))).or_default() += lost;
@@ -86,6 +98,22 @@ impl Side {
             reader.side.sources.insert(name.clone(), run);
         }
         reader.side.finish(&|node| outcome.store[NodeId(node)].spec.name.clone())
+    }
+}
+
+#[expect(clippy::wildcard_enum_match_arm, reason = "a story needs its other facts")]
+fn weight(fact: &Fact) -> Weight {
+    match fact {
+        Fact::Container(_, ContainerEvent::Signalled | ContainerEvent::Lost | ContainerEvent::Pulling)
+        | Fact::Pod(_, PodEvent::Created | PodEvent::Endpoint(_) | PodEvent::Deleting(Deletion::Taint))
+        | Fact::Node(_, NodeEvent::Ready(true)) => Weight::Minor,
+        Fact::Container(_, ContainerEvent::Started)
+        | Fact::Node(_, NodeEvent::Drained)
+        | Fact::Set(..)
+        | Fact::LeaderLost
+        | Fact::Majority(true)
+        | Fact::Elected(_) => Weight::Helpful,
+        _ => Weight::Main,
     }
 }
 
@@ -155,7 +183,15 @@ impl Reader<'_> {
             _ = if is_ready { self.lost_nodes.remove(&node) } else { self.lost_nodes.insert(node) };
         } else if let Fact::Set(set, SetEvent::Revision(revision)) = record.fact {
             let id = store[set].workload;
-            self.workloads.entry(id).or_default().current = Some(set);
+            let steps = &self.translation.setup.steps;
+            let step = self
+                .outcome
+                .chain(record.id)
+                .find_map(|cause| if let Fact::Step(step) = cause.fact { Some(step) } else { None });
+            let counts = self.workloads.entry(id).or_default();
+            counts.current = Some(set);
+            counts.is_undone =
+                step.is_some_and(|step| matches!(steps[step].1, Action::Kubectl(Command::Undo(_))));
             if revision > 1 {
                 self.run(id).begin_update(time);
                 self.sample(id, time);
@@ -197,6 +233,11 @@ impl Reader<'_> {
         } else if matches!(event, ContainerEvent::Exited(_) | ContainerEvent::Stopped | ContainerEvent::Lost)
         {
             self.run(id).count_container(time, node, false);
+        } else if let ContainerEvent::BackOff(_) = event {
+            let template = store.template(pod);
+            let program = template.program_on.get(&NodeId(node)).unwrap_or(&template.program);
+            self.run(id).keeps_failing |=
+                store[pod].is_active() && (program.exit.is_some() || program.unhealthy_from.is_some());
         } else if let ContainerEvent::Serves(serves) = event {
             let of_set = self.serving_by_set.entry(store[pod].set).or_default();
             for count in [of_set, &mut self.workloads.entry(id).or_default().serving] {
@@ -219,7 +260,7 @@ impl Reader<'_> {
         };
         let serving = counts.serving.min(wanted);
         counts.reached = counts.reached.max(serving).min(wanted);
-        let Counts { desired, reached, current, .. } = *counts;
+        let Counts { desired, reached, current, is_undone, .. } = *counts;
         let are_all_new =
             current.and_then(|set| self.serving_by_set.get(&set)).copied().unwrap_or(0) >= desired;
         let run = self.run(id);
@@ -227,9 +268,19 @@ impl Reader<'_> {
         run.serving.set(time, serving);
         run.lost.set(time, reached - serving);
         if let Some(began) = run.update_began().filter(|_| are_all_new && desired > 0) {
-            run.end_update(time, Update::Took(time.since(began)));
+            run.end_update(
+                time,
+                if is_undone { Update::RolledBack } else { Update::Took(time.since(began)) },
+            );
             let name = &self.outcome.store[id].spec.name;
-            self.side.events.push((time, Sentence::new(name, HAS, " only new replicas")));
+            self.side.events.push((
+                time,
+                Sentence::new(
+                    name,
+                    HAS,
+                    if is_undone { " completed the rollback" } else { " only new replicas" },
+                ),
+            ));
         }
     }
 }

@@ -12,12 +12,12 @@ use kubernetes::{Fact, FactRecord, NodeId, Outcome, PodId, SetId, WorkloadId};
 use sim_core::kernel::SimTime;
 
 use crate::translation::Translation;
-use crate::words::{EXITS, HAS, IS, PULLS, STOPS_WITH_HOST, Sentence, Verb, span};
+use crate::words::{EXITS, HAS, IS, NO_ENTRY, PULLS, STOPS_WITH_HOST, Sentence, Verb, span};
 
 /// What follows a sentence about lost requests.
 pub(super) fn reason_of(loss: Loss) -> &'static str {
     match loss {
-        Loss::EntryLost => ": they are sent to a host that is down",
+        Loss::EntryLost => NO_ENTRY,
         Loss::NoEndpoint => ": the node has no ready pod for the port",
         Loss::Terminating => ": pods stop before kube-proxy drops them",
         Loss::NotListening => ": their pod does not listen",
@@ -86,7 +86,11 @@ impl<'a> Narrator<'a> {
                 && let (_, Action::Kubectl(Command::Drain(node))) = self.translation.setup.steps[step]
             {
                 nodes.insert(node);
-            } else if let Fact::Node(node, NodeEvent::Drained | NodeEvent::Cordoned(false)) = record.fact {
+            } else if let Fact::Node(
+                node,
+                NodeEvent::Drained | NodeEvent::Cordoned(false) | NodeEvent::Deleted,
+            ) = record.fact
+            {
                 nodes.remove(&node);
             }
         }
@@ -154,6 +158,9 @@ impl<'a> Narrator<'a> {
         let spec = self.applied(store[set].workload, time);
         match event {
             SetEvent::Revision(1) => None,
+            SetEvent::Revision(_) if spec.recreates => {
+                Some(Sentence::new(&spec.name, IS, " updated: the old pod ends first (Recreate)"))
+            }
             SetEvent::Revision(_) if spec.kind == Kind::DaemonSet => {
                 let (surge, unavailable) = (
                     spec.max_surge.unwrap_or(Amount::Pods(0)),

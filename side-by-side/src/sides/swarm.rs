@@ -2,19 +2,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::internal::{Events, FaultKind};
-use sim_core::kernel::SimTime;
+use sim_core::internal::{Events, FaultKind, Faults};
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::{Label, keys};
 use sim_core::model::details::ErrorKind;
+use sim_core::model::setup::{Start, SwarmPart};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{
-    BackendEvent, CommandId, ContainerEvent, Fact, FactRecord, FailureCause, HostId, NodeState, ServiceId,
-    ServiceSpec, Setup, TaskId, TaskState, UpdateState,
+    BackendEvent, ContainerEvent, Fact, FactRecord, FailureCause, HostId, NodeState, ServiceId, ServiceSpec,
+    Setup, TaskId, TaskState, UpdateState,
 };
 use sim_core::record::Existence;
 
 use super::{ServiceRun, Side, SourceRun, Update};
-use crate::words::{EXITS, IS, PULLS, STOPS_WITH_HOST, Sentence, Verb, span};
+use crate::translation::Translation;
+use crate::words::{EXITS, IS, NO_ENTRY, PULLS, STOPS_WITH_HOST, Sentence, Verb, Weight, span};
 
 /// What follows a sentence about lost requests.
 fn reason_of(cause: FailureCause) -> &'static str {
@@ -24,15 +26,43 @@ fn reason_of(cause: FailureCause) -> &'static str {
         FailureCause::Refused => ": they are refused",
         FailureCause::Reset => ": their task ends before its answer",
         FailureCause::Timeout => ": their task does not answer",
-        FailureCause::EntryDown => ": they are sent to a host that is down",
+        FailureCause::EntryDown => NO_ENTRY,
         FailureCause::Unresolved => ": the name does not resolve",
     }
+}
+
+/// The times from which the swarm has no leader for longer than an election takes.
+fn without_leader(setup: &Setup, recording: &Recording) -> Vec<SimTime> {
+    const ELECTION_MAX: SimDuration = SimDuration::from_secs(30);
+    let first = setup.hosts.iter().find(|(_, host)| host.part == SwarmPart::Manager).map(|(id, _)| id);
+    let (mut leader, mut lost, mut times) =
+        (first.filter(|_| setup.start == Start::Settled), None, Vec::new());
+    for record in &recording.facts {
+        let ends = recording.census.fault(record).is_some_and(|fault| {
+            let stops = matches!(
+                fault,
+                FaultKind::Crash { .. }
+                    | FaultKind::LoseDisk { .. }
+                    | FaultKind::Kill { .. }
+                    | FaultKind::Stop { .. }
+            );
+            stops && leader.is_some_and(|host| fault.hosts().contains(&host))
+        });
+        if let Fact::Leadership { host, active: true } = record.fact {
+            leader = Some(host);
+            times.extend(lost.take().filter(|since| record.time.since(*since) > ELECTION_MAX));
+        } else if ends || matches!(record.fact, Fact::Leadership { host, .. } if leader == Some(host)) {
+            (leader, lost) = (None, Some(record.time));
+        }
+    }
+    times.extend(lost.filter(|since| recording.ended.since(*since) > ELECTION_MAX));
+    times
 }
 
 struct Reader<'a> {
     setup: &'a Setup,
     recording: &'a Recording,
-    commands: &'a BTreeSet<CommandId>,
+    translation: &'a Translation,
     side: Side,
     /// The tasks whose container runs, each with whether it has been signalled.
     running: BTreeMap<TaskId, bool>,
@@ -45,18 +75,17 @@ struct Reader<'a> {
 }
 
 impl Side {
-    /// `commands` are those that both systems have got.
-    pub(crate) fn of_swarm(setup: &Setup, recording: &Recording, commands: &BTreeSet<CommandId>) -> Self {
+    pub(crate) fn of_swarm(setup: &Setup, recording: &Recording, translation: &Translation) -> Self {
         let mut reader = Reader {
             setup,
             recording,
-            commands,
+            translation,
             side: Side { ended: recording.ended, ..Side::default() },
             running: BTreeMap::new(),
             ended: BTreeSet::new(),
             lost: BTreeSet::new(),
             last_running: BTreeMap::new(),
-            has_led: setup.start != sim_core::model::setup::Start::Empty,
+            has_led: setup.start != Start::Empty,
         };
         reader.read_series();
         reader.adopt(setup);
@@ -65,12 +94,16 @@ impl Side {
                 && let Some((source, tally)) =
                     setup.traffic.get(traffic.0 as usize).zip(recording.tallies.get(traffic.0 as usize))
             {
+                let first =
+                    SimTime::from_secs(translation.counted_from.get(&source.name).copied().unwrap_or(0));
+                let seconds = || tally.seconds().filter(|(time, _)| *time >= first);
                 let mut run = SourceRun {
-                    sent: tally.total().sent,
+                    service: source.service.clone(),
+                    sent: seconds().map(|(_, counts)| counts.sent).sum(),
                     ends: record.time + source.lasts,
                     ..SourceRun::default()
                 };
-                for (time, counts) in tally.seconds().filter(|(_, counts)| counts.failed() > 0) {
+                for (time, counts) in seconds().filter(|(_, counts)| counts.failed() > 0) {
                     let second = time.since(SimTime::ZERO).as_secs();
                     run.lost.insert(second, counts.failed());
                     run.reasons.extend(
@@ -82,6 +115,9 @@ impl Side {
                 reader.side.events.push((record.time, sentence));
             }
         }
+        let times = without_leader(setup, recording).into_iter();
+        let sentence = Sentence::new("the swarm", super::HAS, " no leader, and nothing is reconciled");
+        reader.side.events.extend(times.map(|time| (time, sentence.clone())));
         reader.side.finish(&|host| recording.census.names().host(HostId(host as u32)).to_owned())
     }
 }
@@ -92,7 +128,7 @@ impl<'a> Reader<'a> {
             let [Label::Service(id)] = measurement.labels[..] else { continue };
             let Some(service) = self.recording.census.service(id) else { continue };
             let run = self.side.service(&service.name);
-            run.is_job = service.mode.is_job();
+            run.is_job = service.mode.is_job() || self.translation.run_once.contains(&service.name);
             let series = match measurement.kind().name {
                 keys::TASKS_DESIRED => &mut run.desired,
                 keys::REPLICAS_SERVING => &mut run.serving,
@@ -166,11 +202,9 @@ impl<'a> Reader<'a> {
                 let origin =
                     self.recording.origins.nearest(record.id).and_then(|origin| self.recording.fact(origin));
                 let is_left = origin.is_some_and(|origin| matches!(origin.fact, Fact::Command { .. }));
-                Some(Sentence::new(
-                    census.node_name(*node),
-                    IS,
-                    if is_left && *to == NodeState::Down { " Down" } else { rest },
-                ))
+                let rest = if is_left && *to == NodeState::Down { " Down" } else { rest };
+                let weight = if *to == NodeState::Ready { Weight::Minor } else { Weight::Main };
+                Some(Sentence::new(census.node_name(*node), IS, rest).weighing(weight))
             }
             Fact::Leadership { host, active: true }
                 if std::mem::replace(&mut self.has_led, true) && time > SimTime::ZERO =>
@@ -181,14 +215,17 @@ impl<'a> Reader<'a> {
                     Some(FaultKind::Crash { .. } | FaultKind::Kill { .. } | FaultKind::Cut { .. })
                 );
                 let rule = if is_loss { ": managers wait 10 to 20 s for a leader" } else { "" };
-                Some(Sentence::new(census.names().host(*host), IS, format!(" elected{rule}")))
+                Some(
+                    Sentence::new(census.names().host(*host), IS, format!(" elected{rule}"))
+                        .weighing(Weight::Helpful),
+                )
             }
             Fact::Backends { event: BackendEvent::Removed | BackendEvent::Disabled, tasks, .. } => {
                 let task = tasks.iter().find(|task| self.lost.remove(task))?;
                 let host = census.node_name(census.task(*task)?.node?);
-                Some(Sentence::new(host, IS, " dropped from the mesh by gossip"))
+                Some(Sentence::new(host, IS, " dropped from the mesh by gossip").weighing(Weight::Helpful))
             }
-            Fact::Answer { command, .. } if self.commands.contains(command) => {
+            Fact::Answer { command, .. } if self.translation.commands.contains(command) => {
                 let mut errors = self.recording.command_details(*command).errors.iter();
                 let error = errors.find(|error| {
                     matches!(error.kind, ErrorKind::Unavailable | ErrorKind::TimedOut | ErrorKind::Other)
@@ -211,6 +248,7 @@ impl<'a> Reader<'a> {
     ) -> Option<Sentence> {
         let census = &self.recording.census;
         let say = |verb, rest: &str| Some(Sentence::new(census.task_name(task), verb, rest));
+        let minor = |sentence: Sentence| sentence.weighing(Weight::Minor);
         match event {
             ContainerEvent::Started => {
                 let service = census.task(task)?.service?;
@@ -226,7 +264,7 @@ impl<'a> Reader<'a> {
             }
             ContainerEvent::StopSignal => {
                 let was_signalled = std::mem::replace(self.running.get_mut(&task)?, true);
-                say(IS, " stopped").filter(|_| !was_signalled)
+                say(IS, " stopped").filter(|_| !was_signalled).map(minor)
             }
             ContainerEvent::Unhealthy => {
                 *self.running.get_mut(&task)? = true;
@@ -243,9 +281,9 @@ impl<'a> Reader<'a> {
                 self.running.remove(&task)?;
                 self.run_of(task)?.count_container(time, host.0 as usize, false);
                 self.lost.insert(task);
-                say(STOPS_WITH_HOST, "")
+                say(STOPS_WITH_HOST, "").map(minor)
             }
-            ContainerEvent::Pulling => say(PULLS, ""),
+            ContainerEvent::Pulling => say(PULLS, "").map(minor),
             ContainerEvent::Pulled
             | ContainerEvent::Created
             | ContainerEvent::Healthy
@@ -269,7 +307,7 @@ impl<'a> Reader<'a> {
         }
         let name = self.recording.census.task_name(task);
         if desired != TaskState::Ready {
-            return Some(Sentence::new(name, IS, " created"));
+            return Some(Sentence::new(name, IS, " created").weighing(Weight::Minor));
         }
         let policy = self.spec(service, time)?.task.restart;
         let delay = policy.and_then(|policy| policy.delay).unwrap_or(DEFAULT_RESTART_DELAY);
@@ -277,7 +315,7 @@ impl<'a> Reader<'a> {
         let cause = self.recording.fact(record.cause).map(|cause| &cause.fact);
         let waits = !delay.is_zero() && !matches!(cause, Some(Fact::NodeAvailability { .. }));
         let wait = if waits { format!(": restart delay of {}", span(delay)) } else { String::new() };
-        Some(Sentence::new(name, IS, format!(" replaced{wait}")))
+        Some(Sentence::new(name, IS, format!(" replaced{wait}")).weighing(Weight::Helpful))
     }
 
     fn task_state(&mut self, time: SimTime, task: TaskId, state: TaskState, error: &str) -> Option<Sentence> {
@@ -292,7 +330,11 @@ impl<'a> Reader<'a> {
             .into_iter()
             .find(|(own, _)| *own == state)?
             .1;
-        (!error.is_empty()).then(|| Sentence::new(census.task_name(task), IS, format!(" {word}: {error}")))
+        // A successor often waits until its predecessor has made room.
+        let is_passing = state == TaskState::Pending && census.task(task)?.has_run;
+        let weight = if is_passing { Weight::Helpful } else { Weight::Main };
+        (!error.is_empty())
+            .then(|| Sentence::new(census.task_name(task), IS, format!(" {word}: {error}")).weighing(weight))
     }
 
     fn serves_from(&mut self, service: ServiceId, time: SimTime) {
@@ -337,6 +379,7 @@ impl<'a> Reader<'a> {
                 (super::HAS, " completed the rollback".to_owned())
             }
         };
-        Some(Sentence::new(name, verb, rest))
+        let weight = if state == UpdateState::Updating { Weight::Helpful } else { Weight::Main };
+        Some(Sentence::new(name, verb, rest).weighing(weight))
     }
 }

@@ -11,8 +11,6 @@ use sim_core::model::{CommandId, DockerCommand, HostId, NodeRole, UpdateConfig};
 use super::Translator;
 use super::nodes::node_of;
 
-const READS: &str = "commands that only print";
-
 /// A command that a client has sent.
 struct Sent<'a> {
     host: HostId,
@@ -58,6 +56,7 @@ impl Translator<'_> {
         let (sent, steps) =
             (Sent { host, line, details, is_rejected, is_from_manager }, self.done.setup.steps.len());
         self.reason = phrases::typed(line).into();
+        self.addresses.extend(swarm.extensions().adopted_addresses.get(&id).map(|address| (host, *address)));
         let is_shown = match (swarm.command(id).extended.as_deref(), command) {
             (Some(ExtendedCommand::UpdateNode { node, spec }), _) if !is_rejected => {
                 let Some(host) = self.host_of(node, host) else { return };
@@ -82,15 +81,16 @@ impl Translator<'_> {
             (_, DockerCommand::Network(_)) => self.no_command("`docker network`"),
             (_, DockerCommand::File(_)) => self.no_command("`docker secret` and `docker config`"),
             (_, DockerCommand::Info | DockerCommand::FormattedInfo(_) | DockerCommand::Version(_))
-            | (_, DockerCommand::ContainerList { .. }) => self.no_command(READS),
+            | (_, DockerCommand::ContainerList { .. }) => false,
         };
         self.done.commands.extend((self.done.setup.steps.len() > steps).then_some(id));
         if is_shown {
             self.input(self.now, Tone::Command, &phrases::typed(line));
             if is_rejected && steps == self.done.setup.steps.len() {
-                self.done
-                    .left_out
-                    .add("commands that Swarm has rejected", &format!("at {}", crate::words::time(self.now)));
+                self.done.left_out.stress(
+                    "commands that Swarm has rejected",
+                    &format!("at {}", crate::words::time(self.now)),
+                );
             }
         }
     }
@@ -146,9 +146,7 @@ impl Translator<'_> {
                     if matches!(change, SpecChange::Networks { .. }) {
                         has_networks = true;
                     } else if change.apply(&mut spec, &|_| None).is_err() {
-                        self.done
-                            .left_out
-                            .add("a change that only fits what Swarm has made of a service", &name);
+                        self.lacks("a change that only fits what Swarm has made of a service", &name);
                     }
                 }
                 self.deploy(spec, has_strategy, has_networks);
@@ -174,7 +172,7 @@ impl Translator<'_> {
             ServiceCommand::List(_)
             | ServiceCommand::Tasks { .. }
             | ServiceCommand::Inspect { .. }
-            | ServiceCommand::Logs { .. } => return self.no_command(READS),
+            | ServiceCommand::Logs { .. } => return false,
         }
         true
     }
@@ -219,7 +217,7 @@ impl Translator<'_> {
             StackCommand::List(_)
             | StackCommand::Services { .. }
             | StackCommand::Tasks { .. }
-            | StackCommand::Config { .. } => return self.no_command(READS),
+            | StackCommand::Config { .. } => return false,
         }
         true
     }
@@ -232,7 +230,7 @@ impl Translator<'_> {
             NodeCommand::Demote { nodes } => (&nodes[..], role(NodeRole::Worker)),
             NodeCommand::Remove { nodes, .. } => (&nodes[..], None),
             NodeCommand::List(_) | NodeCommand::Tasks { .. } | NodeCommand::Inspect { .. } => {
-                return self.no_command(READS);
+                return false;
             }
         };
         let changed = |host: HostId| {
@@ -252,12 +250,26 @@ impl Translator<'_> {
     }
 
     fn swarm_command(&mut self, command: &SwarmCommand, sent: &Sent<'_>) -> bool {
+        if let SwarmCommand::Init { change, .. } | SwarmCommand::Update(change) = command
+            && sent.details.errors.is_empty()
+        {
+            self.locks = change.auto_lock.unwrap_or(self.locks);
+        }
+        if let SwarmCommand::Init { advertise: Some(own), .. }
+        | SwarmCommand::Join { advertise: Some(own), .. } = command
+            && sent.details.errors.is_empty()
+            && !self.leads_to(&own.text, sent.host)
+        {
+            self.no_fault("nodes that advertise a wrong address");
+        }
         match command {
             SwarmCommand::Leave { .. } if sent.details.errors.is_empty() => self.leave(sent.host),
             SwarmCommand::Leave { .. } => {}
-            SwarmCommand::Init { force_new_cluster: true, .. } => {
-                self.done.misses_faults = true;
-                self.no_command("`--force-new-cluster`");
+            SwarmCommand::Init { force_new_cluster: true, .. } => self.no_fault("`--force-new-cluster`"),
+            SwarmCommand::Init { .. }
+                if sent.details.errors.is_empty() && std::mem::replace(&mut self.has_swarm, true) =>
+            {
+                self.no_fault("a second swarm");
             }
             // The node follows from its fact.
             SwarmCommand::Init { .. } | SwarmCommand::Join { .. } => return false,
@@ -272,15 +284,25 @@ impl Translator<'_> {
         true
     }
 
+    /// False for an IP address, perhaps with a port, that a host does not have.
+    fn leads_to(&self, text: &str, host: HostId) -> bool {
+        let address = text.split(':').next().and_then(|address| address.parse().ok());
+        address.zip(self.swarm.hosts.get(host)).is_none_or(|(address, own)| {
+            *self.addresses.get(&host).unwrap_or(&own.address) == address
+                || own.other_addresses.contains(&address)
+        })
+    }
+
     fn container_command(&mut self, command: &ContainerCommand, sent: &Sent<'_>) -> bool {
         match command {
-            ContainerCommand::Latest { .. } | ContainerCommand::Logs { .. } => return self.no_command(READS),
+            ContainerCommand::Latest { .. } | ContainerCommand::Logs { .. } => return false,
             ContainerCommand::Remove { force: false, .. } => return self.no_command("`docker rm`"),
             _ if !sent.details.errors.is_empty() => {}
             ContainerCommand::Kill { containers }
             | ContainerCommand::Act { containers, .. }
             | ContainerCommand::Remove { containers, .. } => {
-                containers.iter().for_each(|container| self.kill_container(container));
+                let is_gentle = matches!(command, ContainerCommand::Act { .. });
+                containers.iter().for_each(|container| self.kill_container(container, is_gentle));
             }
         }
         true

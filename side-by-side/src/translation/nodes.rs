@@ -7,13 +7,16 @@ use kubernetes::setup::{Action, Command, NodeSpec, Resources, ZONE};
 use sim_core::Recording;
 use sim_core::model::command::{NodeChange, NodeReference};
 use sim_core::model::setup::{HostSetup, Start, SwarmPart};
-use sim_core::model::{self, Availability, Fact, GenericResource, HostId, NodeRole};
+use sim_core::model::{self, Availability, Fact, FactRecord, GenericResource, HostId, NodeRole};
 
 use super::Translator;
 
+const TAINTS: &str = "pods avoid the managers, which are tainted";
 const ROLE: &str = "node.role";
 /// The label that stands for the zone if the scenario has no zones.
 const ZONE_LABEL: &str = "node.labels.zone";
+/// A cluster with fewer workers, or with fewer than it has managers, runs pods on its control plane.
+const WORKERS_MIN: usize = 3;
 
 pub(super) fn node_of(host: HostId) -> NodeId {
     NodeId(host.0 as usize)
@@ -61,8 +64,18 @@ pub(super) fn joiners(recording: &Recording) -> BTreeMap<model::NodeId, (NodeRol
 impl Translator<'_> {
     pub(super) fn begin_nodes(&mut self) {
         let is_formed = self.swarm.start != Start::Empty;
-        let had_workers = is_formed && self.swarm.hosts.values().any(|host| host.part == SwarmPart::Worker);
-        self.has_workers = had_workers || self.joiners.values().any(|(role, _)| *role == NodeRole::Worker);
+        let first = self.swarm.hosts.values().filter(|host| is_formed && host.part != SwarmPart::None);
+        let first = first.map(|host| (host.part == SwarmPart::Manager, host.availability));
+        let later = self
+            .joiners
+            .iter()
+            .filter(|(node, _)| self.recording.census.node(**node).is_some_and(|node| node.number == 1));
+        let later = later.map(|(_, (role, availability))| (*role == NodeRole::Manager, *availability));
+        let (managers, workers): (Vec<_>, Vec<_>) =
+            first.chain(later).partition(|(is_manager, _)| *is_manager);
+        let has_tasks = managers.iter().any(|(_, availability)| *availability == Availability::Active);
+        let is_small = workers.is_empty() || has_tasks && workers.len() < WORKERS_MIN.max(managers.len());
+        self.has_taints = !is_small && !self.leeway.lifts_taints;
         for (id, host) in self.swarm.hosts.iter() {
             let mut spec = self.node(host, host.part == SwarmPart::Manager, host.availability);
             spec.joins_later = !is_formed || host.part == SwarmPart::None;
@@ -71,17 +84,31 @@ impl Translator<'_> {
             self.nodes.push(spec);
         }
         self.done.setup.nodes.clone_from(&self.nodes);
-        self.done.assumed.add(
-            match self.has_workers {
-                true => "managers are control-plane nodes, whose taint keeps pods away",
-                false => "managers are control-plane nodes, without a taint because there are no workers",
-            },
-            "",
-        );
+        match self.has_taints {
+            true => self.done.assumed.add(TAINTS, ""),
+            false if is_small => self.done.assumed.add("managers run pods too, as in any small cluster", ""),
+            false => self.done.assumed.stress("managers run pods too, because the workers lack room", ""),
+        }
         let zones: BTreeSet<&String> = self.nodes.iter().filter_map(|node| node.labels.get(ZONE)).collect();
         if zones.len() > 1 {
             let source = if self.swarm.zones.len() > 1 { "zones are" } else { "the label `zone` is" };
             self.done.assumed.add(&format!("{source} `{ZONE}`"), "");
+        }
+    }
+
+    /// The taint matters if Swarm has used a manager for a service whose pods do not tolerate it.
+    pub(super) fn stress_taints(&mut self) {
+        let census = &self.recording.census;
+        let is_kept_off = |record: &FactRecord| {
+            let Fact::Container { task, host, .. } = record.fact else { return None };
+            let name = &census.service(census.task(task)?.service?)?.name;
+            Some(
+                self.nodes[node_of(host).0].is_tainted
+                    && !self.services.get(name)?.template.tolerates_control_plane,
+            )
+        };
+        if self.recording.facts.iter().any(|record| is_kept_off(record) == Some(true)) {
+            self.done.assumed.stress(TAINTS, "");
         }
     }
 
@@ -104,7 +131,7 @@ impl Translator<'_> {
     }
 
     fn set_role_and_zone(&self, spec: &mut NodeSpec, is_manager: bool) {
-        (spec.is_control_plane, spec.is_tainted) = (is_manager, is_manager && self.has_workers);
+        (spec.is_control_plane, spec.is_tainted) = (is_manager, is_manager && self.has_taints);
         spec.labels.insert(ROLE.to_owned(), if is_manager { "manager" } else { "worker" }.to_owned());
         let of_scenario =
             self.swarm.zones.get(model::ZoneId(spec.site)).filter(|_| self.swarm.zones.len() > 1);
@@ -137,8 +164,9 @@ impl Translator<'_> {
     /// Leaving ends the containers and the kubelet. The node stays until it is removed.
     pub(super) fn leave(&mut self, host: HostId) {
         self.left.insert(host);
+        self.done.hits.push((self.now, [node_of(host).0; 2]));
         self.step(Action::PowerOff(node_of(host)));
-        self.done.assumed.add("`swarm leave` is `kubeadm reset`", "");
+        self.done.assumed.stress("`swarm leave` is `kubeadm reset`, and neither drains the node", "");
     }
 
     /// The host of a node that a command names.
@@ -182,11 +210,16 @@ impl Translator<'_> {
                     && service.template.selects(before)
                     && !service.template.selects(&spec.labels)
                 {
-                    self.done.assumed.add("constraints are a node affinity, which is `IgnoredDuringExecution`: running pods stay", name);
+                    self.done
+                        .assumed
+                        .stress("running pods stay when a label changes, as a node affinity has it", name);
                 }
             }
             self.nodes[id.0] = spec.clone();
             self.step(Action::Kubectl(Command::ChangeNode(id, Arc::new(spec))));
+        }
+        if change.availability == Some(Availability::Drain) {
+            self.done.hits.push((self.now, [id.0; 2]));
         }
         let command = change.availability.map(|availability| match availability {
             Availability::Active => Command::Uncordon(id),

@@ -1,32 +1,60 @@
-//! Lists of what was assumed, and of what was left out.
+//! Lists of what was assumed, what was left out, and what gets no figures.
 use std::collections::BTreeSet;
 
 use reports::{on_one_line, phrases};
 
-/// Remarks in the order in which they first came up, each with the names of what it is about.
+/// A remark, with the names of what it is about.
+#[derive(Clone, Debug)]
+struct Note {
+    remark: String,
+    names: BTreeSet<String>,
+    /// True if it can decide a figure of this run. The others are details.
+    is_stressed: bool,
+}
+
+/// Remarks in the order in which they first came up.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Notes(Vec<(String, BTreeSet<String>)>);
+pub(crate) struct Notes(Vec<Note>);
 
 impl Notes {
-    /// Adds a remark. The name is empty if it is about the whole run.
+    /// Adds a detail. The name is empty if it is about the whole run.
     pub(crate) fn add(&mut self, remark: &str, name: &str) {
-        let place = self.0.iter().position(|(known, _)| known == remark).unwrap_or_else(|| {
-            self.0.push((remark.to_owned(), BTreeSet::new()));
+        self.note(remark, name);
+    }
+
+    /// Adds a remark that every reader has to see.
+    pub(crate) fn stress(&mut self, remark: &str, name: &str) {
+        self.note(remark, name).is_stressed = true;
+    }
+
+    fn note(&mut self, remark: &str, name: &str) -> &mut Note {
+        let place = self.0.iter().position(|known| known.remark == remark).unwrap_or_else(|| {
+            self.0.push(Note { remark: remark.to_owned(), names: BTreeSet::new(), is_stressed: false });
             self.0.len() - 1
         });
-        self.0[place].1.extend(Some(name.to_owned()).filter(|name| !name.is_empty()));
+        self.0[place].names.extend(Some(name.to_owned()).filter(|name| !name.is_empty()));
+        &mut self.0[place]
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// True if a remark is about this name.
+    pub(crate) fn names(&self, name: &str) -> bool {
+        self.0.iter().any(|note| note.names.contains(name))
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&str, &BTreeSet<String>)> {
-        self.0.iter().map(|(remark, names)| (remark.as_str(), names))
+        self.0.iter().map(|note| (note.remark.as_str(), &note.names))
     }
 
     /// Each remark with its names: `volumes (db and cache)`.
-    pub(crate) fn phrases(&self) -> Vec<String> {
-        let phrase = |(remark, names): (&str, &BTreeSet<String>)| match names.is_empty() {
+    pub(crate) fn phrases(&self, with_details: bool) -> Vec<String> {
+        let phrase = |Note { remark, names, .. }: &Note| match names.is_empty() {
             true => on_one_line(remark),
             false => on_one_line(&format!("{remark} ({})", phrases::list(names.iter().cloned()))),
         };
-        self.iter().map(phrase).collect()
+        self.0.iter().filter(|note| with_details || note.is_stressed).map(phrase).collect()
     }
 }

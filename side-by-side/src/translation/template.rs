@@ -3,9 +3,11 @@ use kubernetes::setup::{Exit, OnSignal, Probes, Program, Requirement, Template};
 use sim_core::kernel::{Digest, SimDuration};
 use sim_core::model::constraint::Operator;
 use sim_core::model::image::ImageReference;
-use sim_core::model::setup::{ImageProfile, OnStop};
-use sim_core::model::spec::{ContainerSpec, HealthConfig, MountKind};
-use sim_core::model::{HostId, PublishMode, ServiceSpec, TaskSpec, TransportProtocol};
+use sim_core::model::setup::{HealthBehaviour, HostSetup, ImageProfile, OnStop};
+use sim_core::model::spec::{HealthConfig, MountKind};
+use sim_core::model::{
+    HostId, LOCAL_DRIVER, PublishMode, ServiceMode, ServiceSpec, Storage, TaskSpec, TransportProtocol,
+};
 
 use super::Translator;
 use super::nodes::{label_of, node_of, resources};
@@ -15,14 +17,34 @@ use super::workload::ports;
 const START_ERROR: u8 = 128;
 const OUT_OF_MEMORY: u8 = 137;
 
-/// Probes that ask what a health check asks. The startup probe also covers the start period.
-fn probes(check: &HealthConfig) -> Probes {
-    let mut probes = Probes::default();
-    probes.period = check.interval.unwrap_or(probes.period);
-    probes.failures = if check.retries > 0 { check.retries.into() } else { probes.failures };
-    probes.startup_period = check.start_period.and(check.start_interval).unwrap_or(probes.period);
-    let (grace, counted) = (check.start_period.unwrap_or_default(), probes.period.times(probes.failures));
-    probes.startup_failures = (grace + counted).as_nanos().div_ceil(probes.startup_period.as_nanos());
+/// Docker's defaults for a health check.
+const INTERVAL: SimDuration = SimDuration::from_secs(30);
+const TIMEOUT: SimDuration = SimDuration::from_secs(30);
+const START_INTERVAL: SimDuration = SimDuration::from_secs(5);
+const RETRIES: u32 = 3;
+/// The default of `timeoutSeconds`.
+const PROBE_TIMEOUT: SimDuration = SimDuration::from_secs(1);
+
+/// Probes that ask what a health check asks. The startup probe allows a program as much time as Swarm does.
+fn probes(check: &HealthConfig, health: &HealthBehaviour) -> Probes {
+    let (mut probes, retries) = (Probes::default(), if check.retries > 0 { check.retries } else { RETRIES });
+    (probes.period, probes.failures) = (check.interval.unwrap_or(probes.period), retries.into());
+    let (interval, early) =
+        (check.interval.unwrap_or(INTERVAL), check.start_interval.unwrap_or(START_INTERVAL));
+    probes.startup_period = check.start_period.map_or(probes.period, |_| early);
+    if health.hangs {
+        // The next probe begins only when this one has timed out.
+        probes.period = probes.period.max(check.timeout.unwrap_or(PROBE_TIMEOUT));
+    }
+    let first =
+        check.start_period.map_or(interval, |span| early.times(span.as_nanos().div_ceil(early.as_nanos())));
+    let failure = if health.hangs { check.timeout.unwrap_or(TIMEOUT) } else { SimDuration::ZERO };
+    let last = first + (interval + failure).times(probes.failures - 1);
+    // Probes do not count from the start of the container. The rounding keeps their phase from deciding who starts.
+    let (allowed, period) = (last.as_nanos(), probes.startup_period.as_nanos());
+    let is_in_time = health.healthy_after <= last && !check.always_fails();
+    probes.startup_failures =
+        if is_in_time { allowed.div_ceil(period) + 1 } else { (allowed / period).max(1) };
     probes
 }
 
@@ -37,30 +59,45 @@ impl Translator<'_> {
         let usual = self.profile(&container.image);
         let check = HealthConfig::merged(container.health.as_ref(), usual.health.check.as_ref());
         let mut template = Template::new(&container.image, self.program(task, usual, check.as_ref()));
+        template.probes = check.as_ref().map(|check| probes(check, &usual.health));
         for host in self.swarm.images.listed.values().flat_map(|image| image.on.keys().copied()) {
             let profile = self.swarm.images.profile(&container.image, host);
             if !std::ptr::eq(profile, usual) {
                 template.program_on.insert(node_of(host), self.program(task, profile, check.as_ref()));
             }
         }
+        let mut hosts = self.swarm.images.listed.values().flat_map(|image| image.on.keys());
+        if hosts
+            .any(|host| self.swarm.images.profile(&container.image, *host).health.check != usual.health.check)
+        {
+            self.lacks("health checks that differ between hosts", name);
+        }
+        let fails =
+            |own: &Program| (own.exit, own.healthy_from.is_none(), own.unhealthy_from, own.hangs_from);
+        for (node, _) in template.program_on.iter().filter(|(_, own)| fails(own) != fails(&template.program))
+        {
+            self.done.bad_hosts.entry(name.clone()).or_default().insert(node.0);
+        }
         let mut rest = Digest::new();
         rest.debug(&(container, &task.resources, task.force_update));
         template.rest = rest.finish();
         template.host_ports = ports(spec, PublishMode::Host);
         template.grace_period = container.stop_grace_period.unwrap_or(template.grace_period);
-        template.probes = check.as_ref().map(probes);
         if check.is_some() {
             let remark = match container.health.as_ref().is_none_or(|own| own.test.is_empty()) {
                 true => {
-                    "the image's health check, which Kubernetes would ignore, is a startup, readiness and liveness probe"
+                    "the image's health check, which Kubernetes would ignore, is a readiness and liveness probe, and a startup probe with Swarm's allowance"
                 }
-                false => "the health check is a startup, readiness and liveness probe",
+                false => {
+                    "the health check is a readiness and liveness probe, and a startup probe with Swarm's allowance"
+                }
             };
             self.done.assumed.add(remark, name);
         }
         self.set_requests(&mut template, task, name);
         self.set_placement(&mut template, task, name);
-        self.name_what_is_not_simulated(container, name);
+        self.set_toleration(&mut template, spec);
+        self.name_what_is_not_simulated(spec);
         template
     }
 
@@ -74,7 +111,8 @@ impl Translator<'_> {
         program.cannot_be_pulled = is_refused && (!profile.cached || is_always_pulled);
         program.healthy_from =
             (!check.is_some_and(HealthConfig::always_fails)).then_some(profile.health.healthy_after);
-        program.unhealthy_from = profile.health.unhealthy_after;
+        let timeout = check.filter(|_| profile.health.hangs).map(|own| own.timeout.unwrap_or(PROBE_TIMEOUT));
+        program.unhealthy_from = profile.health.unhealthy_after.map(|age| age + timeout.unwrap_or_default());
         let server = &profile.server;
         (program.listens_from, program.hangs_from, program.takes) =
             (server.listens_after, server.hangs_after, server.takes);
@@ -112,7 +150,9 @@ impl Translator<'_> {
         for (request, limit) in
             [(&mut reserved.nano_cpus, limits.nano_cpus), (&mut reserved.memory_bytes, limits.memory_bytes)]
         {
-            if *request == 0 && limit > 0 {
+            if *request == 0 && limit > 0 && self.leeway.requests_nothing {
+                self.done.assumed.stress("a limit comes with a request of 0, or pods would lack room", name);
+            } else if *request == 0 && limit > 0 {
                 *request = limit;
                 self.done.assumed.add("a limit without a reservation is also the request", name);
             }
@@ -121,32 +161,24 @@ impl Translator<'_> {
     }
 
     fn set_placement(&mut self, template: &mut Template, task: &TaskSpec, name: &str) {
-        let Some(placement) = &task.placement else { return };
+        let placement = task.placement.clone().unwrap_or_default();
         for constraint in task.constraints() {
             let (is_in, value) =
                 (constraint.operator() == Operator::Equal, constraint.value().to_lowercase());
             match label_of(constraint.key()) {
                 Some(label) => template.affinity.push(Requirement::new(&label, is_in, vec![value])),
-                None => self.done.left_out.add(&format!("the constraint on `{}`", constraint.key()), name),
+                None => self.lacks(&format!("constraints on `{}`", constraint.key()), name),
             }
         }
-        // The toleration stays as long as the constraints do, or a change of a node would begin a rollout.
-        let known = self
-            .services
-            .get(name)
-            .map(|known| &known.template)
-            .filter(|known| known.affinity == template.affinity);
-        let selected =
-            || self.nodes.iter().filter(|node| !node.joins_later && template.selects(&node.labels));
-        let is_needed = || {
-            !template.affinity.is_empty()
-                && selected().all(|node| node.is_tainted)
-                && selected().next().is_some()
-        };
-        template.tolerates_control_plane =
-            known.map_or_else(is_needed, |known| known.tolerates_control_plane);
-        if template.tolerates_control_plane {
-            self.done.assumed.add("pods that must run on a manager tolerate its taint", name);
+        let platforms = [self.swarm.images.platforms(&task.container.image), &placement.platforms];
+        let platforms = platforms.into_iter().find(|all| !all.is_empty());
+        let is_unfit =
+            |host: &&HostSetup| platforms.is_some_and(|all| !all.iter().any(|own| host.platform.runs(own)));
+        let unfit: Vec<String> =
+            self.swarm.hosts.values().filter(is_unfit).map(|host| host.hostname().to_lowercase()).collect();
+        if !unfit.is_empty() {
+            template.affinity.push(Requirement::new("node.hostname", false, unfit));
+            self.done.assumed.stress("a node affinity selects the platforms of the image", name);
         }
         template.spreads_over = placement.preferences.iter().filter_map(|key| label_of(key)).collect();
         if !template.spreads_over.is_empty() {
@@ -160,24 +192,72 @@ impl Translator<'_> {
         }
     }
 
-    fn name_what_is_not_simulated(&mut self, container: &ContainerSpec, name: &str) {
+    /// Pods tolerate the taint of the control plane if they must run there: for a constraint, or as a global service does.
+    fn set_toleration(&mut self, template: &mut Template, spec: &ServiceSpec) {
+        // The toleration stays as long as the constraints do, or a change of a node would begin a rollout.
+        let known = self.services.get(&spec.annotations.name).map(|known| &known.template);
+        let known = known.filter(|known| known.affinity == template.affinity);
+        let selected =
+            || self.nodes.iter().filter(|node| !node.joins_later && template.selects(&node.labels));
+        let is_needed = || {
+            spec.mode == ServiceMode::Global && selected().any(|node| node.is_tainted && !node.is_cordoned)
+                || !template.affinity.is_empty()
+                    && selected().all(|node| node.is_tainted)
+                    && selected().next().is_some()
+        };
+        template.tolerates_control_plane =
+            known.map_or_else(is_needed, |known| known.tolerates_control_plane);
+        if template.tolerates_control_plane {
+            self.done
+                .assumed
+                .add("pods that must run on a manager tolerate its taint", &spec.annotations.name);
+        }
+    }
+
+    fn name_what_is_not_simulated(&mut self, spec: &ServiceSpec) {
+        let (name, container) = (&spec.annotations.name, &spec.task.container);
         let behaviour = self.swarm.program(&container.image);
-        let profile = self.profile(&container.image);
         let mounts = || container.mounts.iter().filter(|mount| mount.kind != MountKind::Tmpfs);
-        let has_data = mounts().any(|mount| !mount.read_only) || behaviour.data.is_some();
+        let is_declared = behaviour.data.as_ref().is_some_and(|data| !data.paths_of(container).is_empty());
         let texts =
             container.env.iter().chain([&container.hostname]).chain(mounts().map(|mount| &mount.source));
         let missing = [
-            (mounts().next().is_some() || has_data, "volumes, mounts and their data"),
+            (mounts().next().is_some() || is_declared, "volumes, mounts and their data"),
             (texts.into_iter().any(|text| text.contains("{{")), "templates such as `{{.Task.Slot}}`"),
             (!behaviour.needs.is_empty(), "what a program needs from other services"),
             (!behaviour.memory.is_none(), "nodes that run out of memory"),
-            (behaviour.proxy.is_some(), "the routes of a proxy"),
-            (!profile.platforms.is_empty(), "the platforms of an image"),
         ];
         for (_, what) in missing.into_iter().filter(|(is_set, _)| *is_set) {
             self.done.left_out.add(what, name);
         }
-        self.done.writers.extend(has_data.then(|| name.to_owned()));
+        if behaviour.proxy.is_some() {
+            self.lacks("proxies and their routes", name);
+        }
+        if mounts().any(|mount| mount.kind == MountKind::Cluster) {
+            self.lacks("cluster volumes", name);
+        }
+        let drivers =
+            mounts().map(|mount| &mount.driver).chain(spec.task.log_driver.iter().map(|own| &own.name));
+        let has = |host: &HostSetup, driver: &str| {
+            let built_in =
+                HostSetup::BUILT_IN_PLUGINS.iter().map(|(_, name)| *name).chain(["", "none", LOCAL_DRIVER]);
+            let mut all = built_in.chain(host.plugins.iter().map(|(_, name)| name.as_str()));
+            all.any(|own| own.trim_end_matches(":latest") == driver.trim_end_matches(":latest"))
+        };
+        if drivers.into_iter().any(|driver| self.swarm.hosts.values().any(|host| !has(host, driver))) {
+            self.lacks("plugins, which not all hosts have", name);
+        }
+        for mount in mounts() {
+            let (storage, source) = mount.place(self.swarm);
+            if mount.seems_to_hold_data(storage, &source) && !mount.changes_on_purpose() {
+                let is_local = storage == Storage::NamedVolume || storage == Storage::HostPath && is_declared;
+                let can_move = matches!(spec.mode, ServiceMode::Replicated { .. });
+                self.done.writers.insert(name.clone());
+                self.done
+                    .bound
+                    .extend(((is_local || storage == Storage::Plugin) && can_move).then(|| name.clone()));
+                self.has_local_data.extend(is_local.then(|| name.clone()));
+            }
+        }
     }
 }

@@ -1,12 +1,19 @@
 //! Sources of requests. One whose outcome depends on something that the model lacks gets no figure, rather than a wrong one.
+use std::collections::BTreeSet;
+
 use kubernetes::traffic::{Origin, Traffic};
 use reports::Tone;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::{self, Load, ServerBehaviour};
 use sim_core::model::{EndpointMode, TrafficId};
 
 use super::Translator;
 use super::nodes::node_of;
+
+/// A request that takes this long can be lost when its container stops.
+const SLOW: SimDuration = SimDuration::from_millis(200);
+/// How often a connection and its request pass a link: two round trips, of two hops each.
+const PASSES: u64 = 8;
 
 impl Translator<'_> {
     pub(super) fn traffic(&mut self, id: TrafficId) {
@@ -30,7 +37,10 @@ impl Translator<'_> {
             setup::Origin::Tasks { service } => Origin::Pods(service.clone()),
             setup::Origin::Calls { .. } => return,
         };
-        if let Some(obstacle) = self.obstacle(source) {
+        if let Some(obstacle) = self.obstacle(source, id) {
+            self.done
+                .gaps
+                .withhold_requests(&source.name, &format!("the model of Kubernetes lacks {obstacle}"));
             return self.done.left_out.add(obstacle, &source.name);
         }
         let specs = || self.recording.specs.until(&source.service, SimTime::FAR_FUTURE);
@@ -39,21 +49,8 @@ impl Translator<'_> {
         if matches!(origin, Origin::Pods(_)) && (is_headless || source.address.starts_with("tasks.")) {
             self.done.assumed.add("DNS follows the endpoints as fast as kube-proxy does", &source.name);
         }
-        match &origin {
-            Origin::Outside(nodes, _) => {
-                let has_host_port = |port: &kubernetes::setup::Port| port.outside == source.port;
-                let template = self.services.get(&source.service).map(|service| &service.template);
-                let avoids_managers = template.is_some_and(|own| {
-                    !own.tolerates_control_plane && own.host_ports.iter().any(has_host_port)
-                });
-                if avoids_managers && nodes.iter().any(|node| self.nodes[node.0].is_tainted) {
-                    self.done.assumed.add(
-                        "requests are also sent to managers, where no pod has the `hostPort`",
-                        &source.name,
-                    );
-                }
-            }
-            Origin::Pods(_) | _ => self.done.left_out.add(super::NETWORKS, ""),
+        if matches!(origin, Origin::Pods(_)) {
+            self.done.left_out.add(super::NETWORKS, "");
         }
         let span = self.now..self.now + source.lasts;
         let mut traffic = Traffic::new(&source.service, source.port, origin, source.load.clone(), span);
@@ -78,22 +75,53 @@ impl Translator<'_> {
         let peak =
             || Some(all.fold(0, u64::saturating_add)).map(|mean| mean.saturating_add(4 * (mean.isqrt() + 1)));
         server.at_once.is_some_and(|at_once| peak() > Some(at_once.into()))
-            || (slowdown > 1 && server.takes.longest().times(slowdown) >= source.client.timeout)
+            || (slowdown > 1 && server.takes.longest().times(slowdown) >= source.client.timeout.min(SLOW))
     }
 
-    fn obstacle(&self, source: &setup::Traffic) -> Option<&'static str> {
+    /// True if the tasks that send the requests do not always share a network with those that answer them.
+    fn is_isolated(&self, source: &setup::Traffic) -> bool {
+        let setup::Origin::Tasks { service: sender } = &source.origin else { return false };
+        let networks = |name| {
+            let specs = self.recording.specs.until(name, SimTime::FAR_FUTURE);
+            specs
+                .map(|spec| spec.task.networks.iter().map(|own| own.network).collect())
+                .collect::<BTreeSet<BTreeSet<_>>>()
+        };
+        let others = networks(&source.service);
+        networks(sender).iter().any(|own| others.iter().any(|other| own.is_disjoint(other)))
+    }
+
+    fn obstacle(&self, source: &setup::Traffic, id: TrafficId) -> Option<&'static str> {
         let specs = || self.recording.specs.until(&source.service, SimTime::FAR_FUTURE);
         let images = || specs().map(|spec| &spec.task.container.image);
-        let servers = || images().map(|image| &self.profile(image).server);
+        let hosts = || self.swarm.images.listed.values().flat_map(|image| image.on.keys().copied());
+        let profiles = |image| {
+            hosts().map(move |host| self.swarm.images.profile(image, host)).chain([self.profile(image)])
+        };
+        let servers = || images().flat_map(|image| profiles(image.as_str())).map(|profile| &profile.server);
+        let patience = source.client.timeout.min(source.client.connect_timeout);
         let is_inside = matches!(source.origin, setup::Origin::Tasks { .. });
         let mut ports = specs().flat_map(|spec| &spec.endpoint).flat_map(|endpoint| &endpoint.ports);
+        let clients = self.swarm.client_networks.get(&source.name).copied().unwrap_or_default();
+        let has_losses =
+            self.recording.tallies.get(id.0 as usize).is_some_and(|own| own.total().failed() > 0);
         let obstacles = [
+            (self.is_isolated(source), "isolation by overlay networks"),
+            (
+                has_losses && (clients.address.is_some() || clients.addresses.is_some()),
+                "the addresses and ports of clients",
+            ),
             (source.sends_datagrams(), "requests over UDP"),
             (images().any(|image| self.swarm.program(image).proxy.is_some()), "requests through a proxy"),
             (servers().any(|server| !server.calls.is_empty()), "requests that cause further calls"),
             (
                 servers().any(|server| self.can_overload(source, server)),
                 "requests to a program that can be overloaded",
+            ),
+            (is_inside && source.client.kept_connections > 0, "connections that containers keep open"),
+            (
+                has_losses && self.latency().times(PASSES) >= patience,
+                "the latency of links, which exceeds the timeout",
             ),
             (source.client.keeps_addresses, "requests of clients that cache addresses"),
             (

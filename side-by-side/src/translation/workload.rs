@@ -1,11 +1,11 @@
 //! A service becomes a Deployment, a DaemonSet or a Job. What its user left unset gets the default of Kubernetes.
 use std::sync::Arc;
 
-use kubernetes::setup::{Action, Amount, Command, JobSpec, Kind, Port, Template, Workload};
+use kubernetes::setup::{Action, Amount, Command, JobSpec, Kind, Port, Requirement, Template, Workload};
 use sim_core::model::spec::{DEFAULT_MONITOR, DEFAULT_RESTART_DELAY};
 use sim_core::model::{
     EndpointMode, FailureAction, PublishMode, RestartCondition, ServiceMode, ServiceSpec, TaskSpec,
-    TransportProtocol, UpdateOrder,
+    TaskState, TransportProtocol, UpdateOrder, UpdateState,
 };
 
 use super::Translator;
@@ -20,6 +20,8 @@ pub(super) struct Service {
     pub(super) template: Arc<Template>,
     /// The template before this one, and what it was made from.
     previous: Option<(Arc<TaskSpec>, Arc<Template>)>,
+    /// The term of its node affinity that stands for a local volume.
+    pin: Option<Requirement>,
 }
 
 /// The TCP ports that a service publishes in one mode.
@@ -30,9 +32,49 @@ pub(super) fn ports(spec: &ServiceSpec, mode: PublishMode) -> Vec<Port> {
     fixed.map(|port| Port::new(port.published_port, port.target_port)).collect()
 }
 
+/// True if Swarm does not replace every task of a service that ends.
+pub(crate) fn may_give_up(spec: &ServiceSpec) -> bool {
+    spec.task
+        .restart
+        .is_some_and(|policy| policy.condition < RestartCondition::Any || policy.max_attempts > 0)
+}
+
+/// True for a service whose program ends by itself, and is then left alone.
+fn runs_once(spec: &ServiceSpec, template: &Template) -> bool {
+    let (Some(policy), Some(exit)) = (spec.task.restart, template.program.exit) else { return false };
+    !spec.mode.is_job()
+        && (policy.condition == RestartCondition::None
+            || policy.condition == RestartCondition::OnFailure && exit.code == 0)
+}
+
+/// Swarm counts the attempts of each task that runs at a time, and `backoffLimit` the failures of all of them.
+fn job(spec: &ServiceSpec, completions: u64, parallelism: u64) -> JobSpec {
+    let mut job = JobSpec::new(completions, parallelism);
+    let retries = spec.task.restart.and_then(|policy| match policy.condition {
+        RestartCondition::None => Some(0),
+        RestartCondition::OnFailure | RestartCondition::Any => {
+            Some(policy.max_attempts).filter(|most| *most > 0)
+        }
+    });
+    if let Some(retries) = retries {
+        job.backoff_limit =
+            retries.saturating_add(1).saturating_mul(parallelism.min(completions)).saturating_sub(1);
+    }
+    job
+}
+
 impl Translator<'_> {
     pub(super) fn begin_services(&mut self) {
         let initial = &self.swarm.initial;
+        for service in &initial.existing.services {
+            let is_updating =
+                matches!(service.update, Some(UpdateState::Updating | UpdateState::RollbackStarted));
+            if is_updating
+                || service.tasks.iter().any(|task| task.older.is_some() && task.state == TaskState::Running)
+            {
+                self.lacks("updates that began before the run", &service.create.spec.annotations.name);
+            }
+        }
         let existing = initial
             .existing
             .services
@@ -44,23 +86,46 @@ impl Translator<'_> {
             self.deploy(spec.clone(), spec.update.is_some(), has_networks);
             self.done
                 .assumed
-                .add("services that Swarm has from the start are created at 0 s, and placed anew", "");
+                .stress("services that Swarm has from the start are created at 0 s, and placed anew", "");
         }
     }
 
     /// Creates or changes the workload of a service.
     pub(super) fn deploy(&mut self, spec: ServiceSpec, has_strategy: bool, has_networks: bool) {
         let name = spec.annotations.name.clone();
+        let mut template = self.template(&spec);
+        let pin = self.pin(&spec);
+        template.affinity.extend(pin.clone());
+        let template = Arc::new(template);
+        let runs_once = runs_once(&spec, &template);
         let kind = match spec.mode {
+            ServiceMode::Replicated { replicas } if runs_once => Kind::Job(job(&spec, replicas, replicas)),
             ServiceMode::Replicated { replicas } => Kind::Deployment(replicas),
-            ServiceMode::Global => Kind::DaemonSet,
+            ServiceMode::Global if !runs_once => Kind::DaemonSet,
             ServiceMode::ReplicatedJob { max_concurrent, total_completions } => {
-                Kind::Job(JobSpec::new(total_completions, max_concurrent))
+                Kind::Job(job(&spec, total_completions, max_concurrent))
             }
-            ServiceMode::GlobalJob => return self.done.left_out.add("global jobs", &name),
+            ServiceMode::Global | ServiceMode::GlobalJob => {
+                return self.lacks("jobs that run on every node", &name);
+            }
         };
-        let mut workload = Workload::new(&name, kind, Arc::new(self.template(&spec)));
-        workload.has_service = !spec.mode.is_job() || spec.publishes_ingress_port();
+        if let Some(known) = self.services.get(&name)
+            && (runs_once || self.done.run_once.contains(&name))
+        {
+            // Kubernetes would run the whole Job again, and Swarm only what has changed.
+            if known.spec.mode == spec.mode && known.spec.task == spec.task {
+                return;
+            }
+            self.done
+                .gaps
+                .withhold(&name, "a service that runs once is a Job, and a Job cannot be updated or scaled");
+        }
+        if runs_once {
+            self.done.run_once.insert(name.clone());
+            self.done.assumed.stress("what runs once is a Job", &name);
+        }
+        let mut workload = Workload::new(&name, kind, template);
+        workload.has_service = !matches!(kind, Kind::Job(_)) || spec.publishes_ingress_port();
         workload.node_ports = ports(&spec, PublishMode::Ingress);
         let is_headless =
             spec.endpoint.as_ref().is_some_and(|endpoint| endpoint.mode == EndpointMode::DnsRoundRobin);
@@ -73,7 +138,7 @@ impl Translator<'_> {
         };
         self.done.assumed.add(&format!("a {}{service}", kind.name()), &name);
         self.set_strategy(&mut workload, &spec, has_strategy);
-        self.name_what_is_missing(&spec);
+        self.name_what_is_missing(&spec, kind);
         if has_networks {
             self.done.left_out.add(super::NETWORKS, "");
         }
@@ -83,8 +148,28 @@ impl Translator<'_> {
             true => known.previous,
             false => Some((known.spec.task, known.template)),
         });
-        self.services.insert(name, Service { spec, has_strategy, template, previous });
+        self.services.insert(name, Service { spec, has_strategy, template, previous, pin });
         self.step(Action::Kubectl(Command::Apply(Arc::new(workload))));
+    }
+
+    /// A volume on a node would keep the successor of a single pod there. A term that is added earlier would begin a rollout.
+    fn pin(&mut self, spec: &ServiceSpec) -> Option<Requirement> {
+        let name = &spec.annotations.name;
+        let is_single =
+            spec.mode == ServiceMode::Replicated { replicas: 1 } && self.has_local_data.contains(name);
+        let known = self.services.get(name)?;
+        if known.spec.task == spec.task {
+            return known.pin.clone();
+        } else if !is_single || known.spec.task.placement != spec.task.placement {
+            return None;
+        }
+        let store = kubernetes::run(&self.done.setup, self.recording.census.names().seed(), self.now).store;
+        let node = store
+            .pods_of(store.find(name)?)
+            .find_map(|pod| store[pod].node.filter(|_| store[pod].is_active()))?;
+        self.done.assumed.add("from its first update on, a local volume keeps its pod on its node", name);
+        let hostname = self.nodes[node.0].labels.get("node.hostname")?;
+        Some(Requirement::new("node.hostname", true, vec![hostname.clone()]))
     }
 
     /// `rollout undo` returns to the previous template, and to nothing else.
@@ -94,14 +179,28 @@ impl Translator<'_> {
         {
             std::mem::swap(&mut spec.task, task);
             std::mem::swap(template, earlier);
+        } else if self
+            .swarm
+            .initial
+            .existing
+            .services
+            .iter()
+            .any(|own| own.create.spec.annotations.name == name && own.previous.is_some())
+        {
+            self.lacks("revisions from before the run", name);
         }
-        self.done.assumed.add("a rollback is `rollout undo`, which returns to the previous pod template, while Swarm undoes the last change of any kind", name);
+        self.done.assumed.stress("a rollback is `rollout undo`, which restores only the pod template", name);
         self.step(Action::Kubectl(Command::Undo(name.to_owned())));
     }
 
     fn set_strategy(&mut self, workload: &mut Workload, spec: &ServiceSpec, has_strategy: bool) {
-        let Some(update) = spec.update else { return };
-        if has_strategy {
+        let (update, template) = (spec.update.unwrap_or_default(), &workload.template);
+        let is_writer = self.done.writers.contains(&workload.name);
+        let is_exclusive = is_writer || template.is_one_per_node || !template.host_ports.is_empty();
+        if is_writer && workload.kind == Kind::Deployment(1) && update.order == UpdateOrder::StopFirst {
+            workload.recreates = true;
+            self.done.assumed.add("a single replica with data has the strategy `Recreate`", &workload.name);
+        } else if has_strategy || is_exclusive && matches!(workload.kind, Kind::Deployment(_)) {
             let at_once =
                 if update.parallelism == 0 { Amount::Percent(100) } else { Amount::Pods(update.parallelism) };
             let (surge, unavailable) = match update.order {
@@ -125,12 +224,10 @@ impl Translator<'_> {
     }
 
     /// Names the settings of updates and restarts that differ from docker's defaults, and have no counterpart.
-    fn name_what_is_missing(&mut self, spec: &ServiceSpec) {
+    fn name_what_is_missing(&mut self, spec: &ServiceSpec, kind: Kind) {
         let (update, restart) = (spec.update.unwrap_or_default(), spec.task.restart);
-        let usual = if spec.mode.is_job() { RestartCondition::OnFailure } else { RestartCondition::Any };
-        let has_limits = restart.is_some_and(|policy| {
-            policy.delay.is_some_and(|delay| delay != DEFAULT_RESTART_DELAY) || policy.max_attempts > 0
-        });
+        let has_delay =
+            restart.and_then(|policy| policy.delay).is_some_and(|delay| delay != DEFAULT_RESTART_DELAY);
         let all_ports = || spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
         let missing = [
             (update.failure_action != FailureAction::Pause, "the failure action of updates"),
@@ -140,11 +237,8 @@ impl Translator<'_> {
             ),
             (update.max_failure_ratio_ppb > 0, "the failure ratio of updates"),
             (spec.rollback.is_some(), "the settings of rollbacks"),
-            (has_limits, "restart delay and attempts"),
-            (
-                restart.is_some_and(|policy| policy.condition < usual),
-                "the restart condition, because Kubernetes always tries again",
-            ),
+            (has_delay, "the restart delay"),
+            (may_give_up(spec) && !matches!(kind, Kind::Job(_)), "restart conditions and attempts"),
             (all_ports().any(|port| port.published_port == 0), "published ports that Swarm chooses"),
         ];
         for (_, what) in missing.into_iter().filter(|(is_set, _)| *is_set) {

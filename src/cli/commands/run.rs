@@ -20,11 +20,12 @@ use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ExtendedRecord, FactRecord};
 use sim_core::record::Keep;
 
-use super::{check_duration, describe, end_of_comparison, expectations, load, simulate};
+use super::{check_duration, describe, end_of_comparison, expectations, load, simulate, stack_for_both};
 use crate::arguments::{Format, RunArguments};
 use crate::failure::CliError;
 use crate::files::{NewFile, check_distinct, check_report, check_trace, is_standard_output, write};
 use crate::progress::{self, RunBar};
+use crate::source::ScenarioSource;
 use crate::{ExitStatus, advice, output, ties};
 
 /// The story has the others.
@@ -69,9 +70,9 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     advice::check_causes(&scenario, &mut outcome);
     let simulation = &outcome.simulation;
     let raft = raft.map(|raft| raft.finish(simulation.now(), simulation.view()));
-    let comparison =
-        arguments.also.has_kubernetes().then(|| compare(arguments, &scenario, &source.label, &outcome));
-    let comparison = comparison.transpose()?;
+    let compared = arguments.also.has_kubernetes().then(|| compare(arguments, &scenario, &source, &outcome));
+    let (comparison, extended) =
+        compared.transpose()?.map_or((None, None), |(one, other)| (Some(one), other));
     // Beside Kubernetes, the terminal has no room for the advice about Swarm.
     let is_read = comparison.is_none()
         || shows_whole_report(arguments, &outcome)
@@ -85,7 +86,13 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     } else {
         ties::effects(&scenario, &outcome, Scope::Run)
     };
-    publish(arguments, &scenario, &info, &outcome, &Findings { raft, page, remedies, ties, comparison })?;
+    publish(
+        arguments,
+        &scenario,
+        &info,
+        &outcome,
+        &Findings { raft, page, remedies, ties, comparison, extended },
+    )?;
     if arguments.format == Format::Text {
         for error in outcome.command_errors.iter().take(COMMAND_ERRORS_MAX) {
             output::print_remark(&format!("a docker command failed: {error}"));
@@ -97,19 +104,25 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     Ok(status)
 }
 
-/// The same scenario under Kubernetes.
+/// The same scenario under Kubernetes and, for a stack file, the longer scenario that both systems get.
 fn compare(
     arguments: &RunArguments,
     scenario: &Scenario,
-    label: &str,
+    source: &ScenarioSource,
     outcome: &RunOutcome,
-) -> Result<Comparison, CliError> {
-    let compare = || {
-        let comparison =
-            kubernetes::compare_run(scenario, &outcome.recording, end_of_comparison(&arguments.selection));
-        if arguments.no_advice { comparison } else { comparison.with_trials() }
-    };
-    progress::during("running it under Kubernetes", || simulate(scenario, label, compare))
+) -> Result<(Comparison, Option<Scenario>), CliError> {
+    progress::during("running it under Kubernetes", || {
+        let extended = stack_for_both(source, scenario, arguments.selection.until)?;
+        let end = end_of_comparison(&arguments.selection);
+        let comparison = simulate(scenario, &source.label, || {
+            let comparison = match &extended {
+                Some(extended) => kubernetes::compare(extended, end),
+                None => kubernetes::compare_run(scenario, &outcome.recording, end),
+            };
+            if arguments.no_advice { comparison } else { comparison.with_trials() }
+        })?;
+        Ok((comparison.with_details(arguments.also.details), extended))
+    })
 }
 
 /// True if Swarm's own report is printed even beside Kubernetes, because only that has what was asked for.
@@ -136,6 +149,8 @@ struct Findings {
     remedies: Vec<Remedy>,
     ties: TieEffects,
     comparison: Option<Comparison>,
+    /// The scenario of the comparison, if it has more steps than that of the run.
+    extended: Option<Scenario>,
 }
 
 /// Prints the result and writes the report.
@@ -146,7 +161,7 @@ fn publish(
     outcome: &RunOutcome,
     findings: &Findings,
 ) -> Result<(), CliError> {
-    let Findings { raft, page, remedies, ties, comparison } = findings;
+    let Findings { raft, page, remedies, ties, comparison, extended } = findings;
     let expectations = expectations(outcome);
     let run = Run {
         placement: arguments
@@ -191,6 +206,9 @@ fn publish(
                 true => (report_in(&run, remedies, caveat, arguments.lang), reports::Text::new()),
                 false => (phrases::heading(&run), phrases::ending(&run, caveat)),
             };
+            if extended.is_some() {
+                text.plain("Both systems then update every service, and lose a node. Expectations cover only the deployment.\n");
+            }
             text.append(comparison.text(output::width()));
             text.append(ending);
             text

@@ -1,6 +1,6 @@
 //! `swarm-sim why`: explains the state of a task, node, service, command or traffic source, or of a pod.
 use reports::{PlacementExplanation, Run, Text, Tone, UnknownSubject, on_one_line, task_name, why_in};
-use scenarios::kubernetes::{self, Comparison, End};
+use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::finished_run;
 use scenarios::runner::{self, RunOptions};
 use scenarios::ties::{Scope, TieEffects};
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
 use sim_core::record::Keep;
 
-use super::{describe, doctor, end_of_comparison, resolve, simulate};
+use super::{describe, doctor, end_of_comparison, resolve, simulate, stack_for_both};
 use crate::arguments::{Format, WhyArguments};
 use crate::failure::CliError;
 use crate::progress::{self, RunBar};
@@ -27,15 +27,18 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
         scenario.setup.until = SimTime::ZERO;
     }
     source.remark_on_images();
-    let compare = |scenario: &Scenario, end| {
-        let compare = || simulate(scenario, &source.label, || kubernetes::compare(scenario, end));
-        arguments
-            .also
-            .has_kubernetes()
-            .then(|| progress::during("running it under Kubernetes", compare))
-            .transpose()
-    };
-    let mut comparison = compare(&scenario, end_of_comparison(&arguments.selection))?;
+    let mut comparison = None;
+    if arguments.also.has_kubernetes() {
+        progress::during("running it under Kubernetes", || {
+            if let Some(extended) = stack_for_both(&source, &scenario, arguments.selection.until)? {
+                scenario = extended;
+            }
+            let compare = || kubernetes::compare(&scenario, end_of_comparison(&arguments.selection));
+            comparison =
+                Some(simulate(&scenario, &source.label, compare)?.with_details(arguments.also.details));
+            Ok::<_, CliError>(())
+        })?;
+    }
     let until = comparison.as_ref().map_or(scenario.setup.until, Comparison::ended);
     let at = arguments.at.unwrap_or(until);
     if at > until {
@@ -44,7 +47,7 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
     }
     scenario.setup.until = at;
     if at < until {
-        comparison = compare(&scenario, End::AsPlanned)?;
+        comparison = comparison.map(|whole| whole.rewound(at));
     }
     let swarm = under_swarm(arguments, &scenario, &source.label)?;
     let (mut text, mut object, explanation) =

@@ -3,6 +3,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use serde_json::Value;
+use sim_core::kernel::Stream;
 
 use crate::common::{folder, run};
 
@@ -158,27 +159,63 @@ fn zones_can_be_stated_in_a_stack_file() {
     assert!(text.contains("any 1 zone") && !text.contains("is assumed"), "{text}");
 }
 
+/// A stack of one to three services with random replicas, reservations, placement and updates.
+fn generated(rng: &mut Stream) -> String {
+    let mut stack = "services:\n".to_owned();
+    for name in ["a", "b", "c"].into_iter().take(1 + rng.below(3) as usize) {
+        let mut pick = |choices: &[&'static str]| choices[rng.below(choices.len() as u64) as usize];
+        let mode = pick(&["replicas: 1", "replicas: 2", "replicas: 3", "replicas: 4", "mode: global"]);
+        let memory = if mode.starts_with("mode") { "500m" } else { pick(&["1g", "3g", "5g"]) };
+        let placement =
+            pick(&["", "constraints: [node.role == worker]", "constraints: [node.role == worker]"]);
+        let update = pick(&["", "order: start-first", "order: start-first, parallelism: 2"]);
+        stack += &format!(
+            "  {name}: {{image: app, deploy: {{{mode}, update_config: {{{update}}}, placement: {{{placement}}},
+                resources: {{reservations: {{memory: {memory}}}}}}}}}\n"
+        );
+    }
+    stack
+}
+
 #[test]
 fn the_scenarios_of_an_answer_hold_at_it_and_fail_beyond_it() {
-    let updates = ["", "order: start-first", "order: start-first, parallelism: 2"];
-    let stacks = (2..=4)
-        .flat_map(|replicas| ["3g", "5g"].map(|memory| updates.map(|update| web(replicas, memory, update))));
     let mut failing = 0;
-    for (number, stack) in effort::sample(stacks.flatten().enumerate()) {
-        let folder = with_stack(&format!("witness-{number}"), &stack);
-        let target = ["99.5%", "99.99%"][number % 2];
+    for seed in effort::sample(0..16) {
+        let rng = &mut Stream::named(seed, "stack");
+        let folder = with_stack(&format!("witness-{seed}"), &generated(rng));
+        let target = ["99.5%", "99.9%"][rng.below(2) as usize];
         let workers = &json(&folder, &format!("size s.yml --keep {target} --scenarios w"))["workers"];
-        if *workers != 1 {
+        said(&folder, "test w/1-holds.yaml", 0);
+        if folder.join("w/2-fails.yaml").exists() {
             assert_witnesses(&folder);
             failing += 1;
         }
-        let keep = ["1", "2", "75%"][number % 3];
+        let keep = ["1", "2", "75%"][rng.below(3) as usize];
         let answer = json(
             &folder,
             &format!("survive s.yml --workers {workers} --keep {keep} --seeds 0..2 --orders 1 --scenarios w"),
         );
-        assert_eq!(answer["incomplete"], Value::Array(Vec::new()));
-        assert_witnesses(&folder);
+        assert_eq!(answer["incomplete"], Value::Array(Vec::new()), "seed {seed}");
+        if !answer["survives"].is_null() {
+            assert_witnesses(&folder);
+        }
     }
     assert!(failing > 0);
+}
+
+#[test]
+fn size_reports_the_worst_placement_and_the_data_that_any_leaves_behind() {
+    let stack = "services:
+  db: {image: 'postgres:16', environment: {POSTGRES_PASSWORD: x}, volumes: ['data:/var/lib/postgresql/data']}
+  web: {image: app}
+volumes: {data: {}}";
+    let (folder, size) =
+        (with_stack("worst-placement", stack), "size s.yml --managers 1 --workers 2 --keep 99%");
+    let [lucky, worst] = [" --ties by-id", ""].map(|ties| json(&folder, &format!("{size}{ties}")));
+    assert_eq!(
+        [&lucky, &worst].map(|answer| answer["without_data"].as_array().map(Vec::len)),
+        [Some(0), Some(1)]
+    );
+    let availability = |answer: &Value| answer["attempts"][0]["availability"].as_f64();
+    assert!(availability(&worst) < availability(&lucky), "{worst} {lucky}");
 }

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import tempfile
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -18,7 +17,6 @@ if TYPE_CHECKING:
     import pandas
 
 _NOT_CONSECUTIVE = "seeds must be consecutive, such as [1, 2, 3] or range(1, 4); for others, call `run` with each seed"
-_NO_EXPECTATIONS = "The scenario has no expectations, so `passed` means nothing. Read the metrics, or add `expect`.\n\n"
 
 
 @dataclass(frozen=True)
@@ -26,7 +24,7 @@ class Sweep:
     """The results of many runs. In a notebook, they are a chart and a table."""
 
     summary: str
-    """The statistics that `swarm-sim sweep` prints, after a warning if the scenario has no expectations."""
+    """The statistics that `swarm-sim sweep` prints."""
     table: pa.Table
     """A row for each run: seed, parameters, expectations and metrics."""
     charts: dict[str, str]
@@ -69,9 +67,6 @@ def sweep(
         options += ["--vary", f"{name}={','.join(listed)}"]
     with tempfile.TemporaryDirectory() as folder:
         summary = call(["sweep", scenario, *options, "--out", folder]).stdout
-        with (Path(folder) / "runs.jsonl").open(encoding="utf-8") as rows:
-            if not json.loads(rows.readline())["expectations"]:
-                summary = _NO_EXPECTATIONS + summary
         # The table is memory-mapped: nothing is copied, and the mapping outlives the folder.
         table = pa.ipc.open_file(pa.memory_map(str(Path(folder) / "runs.arrow"))).read_all()
         charts = {file.stem: file.read_text(encoding="utf-8") for file in sorted(Path(folder).glob("*.svg"))}

@@ -151,10 +151,10 @@ def test_a_sweep_takes_a_list_of_consecutive_seeds() -> None:
             sweep("worker-failure", seeds)
 
 
-def test_a_sweep_warns_if_nothing_is_expected(tmp_path: Path) -> None:
+def test_a_sweep_shows_no_pass_rate_if_nothing_is_expected(tmp_path: Path) -> None:
     (tmp_path / "plain.yaml").write_text(SCENARIO)
-    assert sweep(tmp_path / "plain.yaml", 2).summary.startswith("The scenario has no expectations")
-    assert "no expectations" not in sweep("worker-failure", 2).summary
+    assert "passed" not in sweep(tmp_path / "plain.yaml", 2).summary
+    assert "passed" in sweep("worker-failure", 2).summary
 
 
 def test_size(stack: Path) -> None:

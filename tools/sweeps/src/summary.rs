@@ -129,12 +129,19 @@ impl Summary {
         let Answer { text, counts_others, .. } = self.answer_with_ties();
         let mut text = text + "\n\n";
         let columns = self.impact_columns();
-        text += &self.table(&columns).to_string();
-        text += "\n`passed` is shown with its 95 % confidence interval";
-        if !columns.is_empty() {
-            text += ", the other columns with their median and the middle 90 % of the runs";
+        const MEDIANS: &str = "with their median and the middle 90 % of the runs";
+        let legend = match (self.has_pass_rate(), columns.is_empty()) {
+            (true, true) => "`passed` is shown with its 95 % confidence interval.".to_owned(),
+            (true, false) => {
+                format!("`passed` is shown with its 95 % confidence interval, the other columns {MEDIANS}.")
+            }
+            (false, true) => "The scenario has no expectations, and no metric of harm varies.".to_owned(),
+            (false, false) => format!("The scenario has no expectations. Metrics are shown {MEDIANS}."),
+        };
+        if self.has_pass_rate() || !columns.is_empty() {
+            text += &format!("{}\n", self.table(&columns));
         }
-        text += ".\n";
+        text += &format!("{legend}\n");
         if counts_others {
             text += "Combinations that do not differ significantly are counted together.\n";
         }
@@ -159,19 +166,25 @@ impl Summary {
         text
     }
 
+    /// False without expectations: every run would pass, whatever happens in it.
+    fn has_pass_rate(&self) -> bool {
+        self.cells.iter().any(|cell| !cell.expectations.is_empty() || cell.passed.part < 1.0)
+    }
+
     /// A row for each cell, with its pass rate and the metrics of these keys.
     fn table(&self, columns: &[String]) -> Table {
         let parameters =
             self.cells.iter().take(1).flat_map(|cell| &cell.values).map(|(name, _)| printable(name));
         let random = self.random_ties.as_ref().filter(|random| random.effect.changes_pass_rate);
-        let rates = [Some("passed"), random.map(|_| "passed with random ties")];
+        let rates = [self.has_pass_rate().then_some("passed"), random.map(|_| "passed with random ties")];
         let titles = columns.iter().map(|key| printable(&Metric::from_key(key).title()));
         let header = parameters.chain(rates.into_iter().flatten().map(str::to_owned)).chain(titles);
         let mut table = Table::with_header(header).gap(COLUMN_GAP);
         for (index, cell) in self.cells.iter().enumerate() {
             let values = cell.values.iter().map(|(_, value)| printable(value));
             let seeded = random.and_then(|random| random.summary.cells.get(index));
-            let rates = [Some(cell), seeded].into_iter().flatten().map(Cell::pass_rate);
+            let rates =
+                [self.has_pass_rate().then_some(cell), seeded].into_iter().flatten().map(Cell::pass_rate);
             table.row(values.chain(rates).chain(columns.iter().map(|key| cell.distribution(key))));
         }
         table

@@ -7,7 +7,7 @@ use scenarios::kubernetes::{self, End, Measure, Metric, Value};
 use scenarios::{Scenario, ScenarioOptions};
 use sweeps::Spread;
 
-use super::super::simulate;
+use super::super::{simulate, stack_for_both};
 use crate::arguments::CompareArguments;
 use crate::failure::CliError;
 use crate::source::{ScenarioSource, StackOptions};
@@ -28,28 +28,48 @@ pub(super) fn run(arguments: &CompareArguments, changes: Vec<(String, String)>) 
     let scenario = source.parse(&options)?;
     let compare = |seed| {
         let scenario = Scenario { seed, ..scenario.clone() };
+        let scenario = stack_for_both(&source, &scenario, None)?.unwrap_or(scenario);
         simulate(&scenario, &source.label, || kubernetes::compare(&scenario, End::WhenSettled))
     };
     let bar = progress::bar(count, "{bar:40} {pos} of {len} seeds under both systems");
-    let metrics =
-        |seed| compare(seed).map(|comparison| comparison.metrics().to_vec()).inspect(|_| bar.inc(1));
+    let metrics = |seed| {
+        compare(seed)
+            .map(|comparison| (comparison.metrics().to_vec(), comparison.withheld()))
+            .inspect(|_| bar.inc(1))
+    };
     let sample = || {
-        let mut samples = Samples::new();
+        let (mut samples, mut withheld) = (Samples::new(), BTreeMap::<String, u64>::new());
         for first in seeds.clone().step_by(BATCH as usize) {
             let batch = (first..seeds.end.min(first.saturating_add(BATCH))).into_par_iter();
-            let runs: Vec<Vec<Metric>> = batch.map(metrics).collect::<Result<_, _>>()?;
+            let (runs, reasons): (Vec<Vec<Metric>>, Vec<Vec<String>>) =
+                batch.map(metrics).collect::<Result<_, _>>()?;
+            reasons.into_iter().flatten().for_each(|reason| *withheld.entry(reason).or_default() += 1);
             for Metric { measure, subject, swarm, kubernetes, .. } in runs.into_iter().flatten() {
-                let [one, other] =
-                    samples.entry((measure >= Measure::RequestsSent, subject, measure)).or_default();
-                one.add(&swarm);
-                other.add(&kubernetes);
+                if kubernetes != Value::NotSimulated {
+                    let [one, other] =
+                        samples.entry((measure >= Measure::RequestsSent, subject, measure)).or_default();
+                    one.add(&swarm);
+                    other.add(&kubernetes);
+                }
             }
         }
-        Ok::<_, CliError>(samples)
+        Ok::<_, CliError>((samples, withheld))
     };
-    let mut text = table(parallel::run(*jobs, &bar, sample)?, count);
-    text.end_line();
-    text.append(compare(seeds.start)?.notes(output::width()));
+    let ((samples, withheld), mut text) = (parallel::run(*jobs, &bar, sample)?, Text::new());
+    for (reason, runs) in withheld {
+        let share =
+            if runs < count { format!(" That leaves out {runs} of {count} runs.") } else { String::new() };
+        for line in reports::phrases::wrap(&(reason + &share), output::width()) {
+            text.push(Tone::Bad, line);
+            text.end_line();
+        }
+    }
+    if !samples.is_empty() {
+        text.append(table(samples, count));
+        text.end_line();
+    }
+    let first = compare(seeds.start)?.with_details(arguments.also.details);
+    text.append(first.assumptions(output::width()));
     output::print(&text)
 }
 

@@ -73,6 +73,7 @@ pub(super) fn page_data(
     else {
         return Ok(data(run, view, &findings.remedies));
     };
+    let scenario = findings.extended.as_ref().unwrap_or(scenario);
     let (longer, view) = simulate(scenario, &run.scenario.file, || continued(scenario, end, locale))?;
     // What a remedy saves was counted in the planned run.
     let mut tallies = longer.recording.tallies.iter().zip(&run.recording.tallies);

@@ -36,9 +36,15 @@ impl Search<'_> {
         }
         let often = if days <= 1.0 { "once a day".to_owned() } else { format!("once in {days} days") };
         let assumptions: String = assumptions.iter().map(|line| format!("{line}\n")).collect();
+        let placements = match shown.placements {
+            1 => String::new(),
+            count => format!(
+                "The last figure is the lowest of {count} deployments, which place tasks differently.\n"
+            ),
+        };
         format!(
             "{}\n{}{}\n{table}\nAvailability is the share of the time for which tasks run, averaged over all tasks.\n\
-             {}\nEach host fails {often}, never two at once, and is back after an hour.\n{assumptions}",
+             {placements}{}\nEach host fails {often}, never two at once, and is back after an hour.\n{assumptions}",
             self.headline(place),
             self.race(place) + &self.updates(place),
             remarks(shown, self.arguments.count_limits),

@@ -15,6 +15,9 @@ use crate::witness::{Sequel, Witnesses, time};
 const SEEDS: u64 = 30;
 /// The maximum of services times such deployments. A third of them are made in any case.
 const WORK_MAX: u64 = 600;
+/// The most deployments with random ties whose availability is computed, and the maximum of services times these.
+const PLACEMENTS: u64 = 12;
+const PLACEMENT_WORK_MAX: u64 = 100;
 /// How long an update that waits for ever is watched, at least.
 const PATIENCE: SimDuration = SimDuration::from_secs(600);
 
@@ -30,6 +33,8 @@ pub struct Attempt {
     pub shortfalls: Vec<Shortfall>,
     /// If that depends on ties: in how many deployments with random ones some do, and how many were tried.
     pub race: Option<(u64, u64)>,
+    /// The number of deployments of which it has the lowest availability. More than one only if the first reaches the target.
+    pub placements: u64,
     /// The end of an update of each service. Empty unless the availability reaches the target.
     pub updates: Vec<(String, UpdateEnd)>,
     /// What the loss of each host costs each service.
@@ -49,11 +54,7 @@ impl Attempt {
         varies_ties: bool,
         is_last: bool,
     ) -> Self {
-        let seeded = |seed| {
-            let mut scenario = Scenario { seed, ..scenario.clone() };
-            scenario.setup.settings.ties = Ties::Seeded;
-            Some(scenario).filter(|own| !shortfalls(own).is_empty())
-        };
+        let seeded = |seed| Some(with_random_ties(&scenario, seed)).filter(|own| !shortfalls(own).is_empty());
         // The tasks of a single service fit in any order or in none.
         let services = known_images::services_of(&scenario.setup).len() as u64;
         let has_ties = varies_ties && services > 1;
@@ -68,8 +69,20 @@ impl Attempt {
         let failed = unlucky.len() as u64;
         let race = (if fails { failed < seeds } else { failed > 0 }).then_some((failed, seeds));
         let scenario = unlucky.into_iter().next().filter(|_| !fails).unwrap_or(scenario);
-        let (sizing, costs) = with_costs(&scenario, days).unzip();
-        let is_enough = sizing.as_ref().is_some_and(|own| own.availability.part >= target);
+        let mut judged = with_costs(&scenario, days);
+        let reaches = |judged: &Option<(Sizing, _)>| {
+            judged.as_ref().is_some_and(|(own, _)| own.availability.part >= target)
+        };
+        let (mut scenario, mut placements) = (scenario, 1);
+        if varies_ties
+            && (reaches(&judged) || is_last)
+            && let Some(worst) = &mut judged
+        {
+            let others = (PLACEMENT_WORK_MAX / services.max(1)).clamp(1, PLACEMENTS);
+            placements += others;
+            scenario = lower(worst, scenario, others, days);
+        }
+        let (is_enough, (sizing, costs)) = (reaches(&judged), judged.unzip());
         Attempt {
             shortfalls: if sizing.is_none() { shortfalls(&scenario) } else { Vec::new() },
             updates: if is_enough { updates::updates(&scenario) } else { Vec::new() },
@@ -78,6 +91,7 @@ impl Attempt {
             scenario,
             sizing,
             race,
+            placements,
         }
     }
 
@@ -181,6 +195,33 @@ impl Attempt {
         let about = format!("{question} with {}?", reports::counted(self.workers(), "worker"));
         Sequel { text, scenario, seed: scenario.seed, events, end, expect }.write(name, &about)
     }
+}
+
+fn with_random_ties(scenario: &Scenario, seed: u64) -> Scenario {
+    let mut scenario = Scenario { seed, ..scenario.clone() };
+    scenario.setup.settings.ties = Ties::Seeded;
+    scenario
+}
+
+/// Lowers the availability of a scenario to the lowest of some deployments with random ties, and returns the scenario of that
+/// one. The services that suffer are those of all of them.
+fn lower(worst: &mut (Sizing, Vec<Cost>), mut scenario: Scenario, seeds: u64, days: f64) -> Scenario {
+    let others: Vec<Scenario> = (0..seeds).map(|seed| with_random_ties(&scenario, seed)).collect();
+    for other in others {
+        let Some((sizing, costs)) = with_costs(&other, days) else { continue };
+        let Sizing { availability, without_data, without_proxy } = sizing;
+        for (all, more) in
+            [(&mut worst.0.without_data, without_data), (&mut worst.0.without_proxy, without_proxy)]
+        {
+            all.extend(more);
+            all.sort();
+            all.dedup();
+        }
+        if availability.part < worst.0.availability.part {
+            (worst.0.availability, worst.1, scenario) = (availability, costs, other);
+        }
+    }
+    scenario
 }
 
 /// What the witnesses expect.

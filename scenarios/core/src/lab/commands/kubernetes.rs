@@ -7,9 +7,9 @@ use super::super::job::{Job, Outcome};
 use crate::{resolve, suggest};
 
 /// What can follow `kubernetes`.
-pub(in crate::lab) const WORDS: [&str; 6] =
-    ["why", "reset", "toleration:", "min_ready:", "budget:", "pre_stop:"];
-const USAGE: &str = "kubernetes [why NAME | reset | toleration: 30s | min_ready: 10s | pre_stop: 5s | budget: { max_unavailable: 1 }]";
+pub(in crate::lab) const WORDS: [&str; 7] =
+    ["--details", "why", "reset", "toleration:", "min_ready:", "budget:", "pre_stop:"];
+const USAGE: &str = "kubernetes [--details | why NAME | reset | toleration: 30s | min_ready: 10s | pre_stop: 5s | budget: { max_unavailable: 1 }]";
 /// A transcript is the same in every terminal. This is wide enough for two columns.
 const COLUMNS: usize = 100;
 
@@ -20,8 +20,8 @@ pub(super) fn kubernetes(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outc
         return Ok(code);
     }
     match arguments {
-        [] => {
-            let text = compare(job).text(COLUMNS).to_string();
+        [] | ["--details"] => {
+            let text = compare(job).with_details(!arguments.is_empty()).text(COLUMNS).to_string();
             job.print(text.trim_start_matches('\n'));
         }
         ["why", name] => return Ok(why(job, name)),
@@ -62,7 +62,7 @@ fn compare(job: &Job<'_>) -> Comparison {
 }
 
 fn why(job: &mut Job<'_>, name: &str) -> u8 {
-    let comparison = compare(job);
+    let comparison = compare(job).with_details(true);
     match comparison.why(name) {
         Ok(explanation) => {
             job.print(&format!("{}\n{}", explanation.text(COLUMNS), comparison.notes(COLUMNS)));

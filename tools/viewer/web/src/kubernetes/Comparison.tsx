@@ -67,7 +67,12 @@ export function Comparison({ run }: { run: Run }) {
   if (!data) return null;
   return (
     <section class="comparison" tabIndex={0} aria-label={SYSTEMS.kubernetes}>
-      {!data.hasAllFaults && <p class="harm">{t('page-also-misses-faults')}</p>}
+      {data.verdict && <p lang="en">{data.verdict}</p>}
+      {data.withheld.map((text) => (
+        <p key={text} class="harm" lang="en">
+          {text}
+        </p>
+      ))}
       {data.warning && <p class="harm">{data.warning}</p>}
       <Metrics data={data} />
       <div>

@@ -27,7 +27,10 @@ export interface KubernetesData {
   version: string;
   /** When the scenario ends. Both runs may go on beyond it. */
   planned: number;
-  hasAllFaults: boolean;
+  /** The result in one sentence. Null if nothing is comparable. */
+  verdict: string | null;
+  /** Why services or requests have no figures under Kubernetes. */
+  withheld: string[];
   /** Says that Kubernetes ran surplus containers of a service with data. */
   warning: string | null;
   story: [number, keyof typeof SYSTEMS, string][];

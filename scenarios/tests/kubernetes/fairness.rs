@@ -1,0 +1,242 @@
+//! Neither system wins by what the model lacks, or loses by a translation that nobody would write.
+use expect_test::expect;
+use scenarios::kubernetes::{self, Comparison, End, Measure, Value};
+use scenarios::library;
+
+use super::{THREE, compare, parse, under_kubernetes};
+
+/// The verdict, and why figures are withheld.
+fn first_lines(comparison: &Comparison) -> String {
+    [comparison.verdict()].into_iter().chain(comparison.withheld()).map(|line| line + "\n").collect()
+}
+
+fn of_library(name: &str) -> Comparison {
+    kubernetes::compare(&parse(library::text(name).expect("it is in the library")), End::WhenSettled)
+        .with_trials()
+}
+
+#[test]
+fn what_has_acted_only_under_swarm_withholds_the_figures() {
+    let names = [
+        "database-major-upgrade",
+        "data-left-behind",
+        "health-checks-need-each-other",
+        "host-out-of-memory",
+        "traefik-update",
+        "subnet-full",
+        "disk-full",
+    ];
+    let all = names.map(|name| {
+        let comparison = of_library(name);
+        let json = comparison.json();
+        assert_eq!(json["has_all_faults"], false, "{name}");
+        for subject in json["withheld"][0]["subjects"].as_array().expect("a list") {
+            let mut own = comparison.metrics().iter().filter(|metric| *subject == metric.subject);
+            assert!(own.all(|metric| metric.kubernetes == Value::NotSimulated), "{name}: {subject}");
+        }
+        first_lines(&comparison)
+    });
+    expect![[r#"
+        Not comparable: no service has figures under Kubernetes.
+        No figures for db: a task could not read its data under Swarm, and the model of Kubernetes has no volumes.
+        Swarm creates 2 tasks for pinned; Kubernetes creates 1 pod for it.
+        No figures for db: a task started without its data under Swarm, and the model of Kubernetes has no volumes.
+        Of what can be compared, no figure differs much.
+        No figures for shop_api and shop_web: a task missed a service that it needs under Swarm, and the model of Kubernetes has no dependencies.
+        Not comparable: no service has figures under Kubernetes.
+        No figures for app and db: a task was killed for lack of memory under Swarm, and the model of Kubernetes has no nodes that run out of memory.
+        Of what can be compared, no figure differs much.
+        No figures for traefik: the model of Kubernetes lacks proxies and their routes.
+        Not comparable: no service has figures under Kubernetes.
+        No figures for t: a task waited for an address under Swarm, and the model of Kubernetes has no subnets.
+        Not comparable: no service has figures under Kubernetes.
+        Not comparable: the model of Kubernetes lacks full disks.
+    "#]].assert_eq(&all.concat());
+}
+
+#[test]
+fn a_need_counts_if_its_service_is_down_only_under_kubernetes() {
+    let withheld = |event: &str| {
+        let keys = format!("{THREE}\nimages: {{ api: {{ needs: [ 'db:5432' ] }}, 'db:2': {{ start: 1s }} }}");
+        let timeline = [
+            "at: 0s, docker: [ network create -d overlay back, service create --name db --network back db:1 ]",
+            "at: 20s, docker: service create --name api --network back api",
+            &format!("at: 40s, {event}"),
+        ];
+        compare(&keys, &timeline).withheld()
+    };
+    assert_eq!(withheld("docker: service scale api=2"), [""; 0]);
+    expect!["No figures for api: a service that it needs may be down under Kubernetes, and the model of Kubernetes has no dependencies."].assert_eq(&withheld("fault: { kill_task: db.1 }").concat());
+}
+
+#[test]
+fn a_startup_probe_allows_as_much_time_as_swarm() {
+    for (seconds, flags, serving) in [
+        (45, "", 2),
+        (89, "", 2),
+        (91, "", 0),
+        (119, "--health-start-period 60s", 2),
+        (121, "--health-start-period 60s", 0),
+        (20, "--health-interval 7s", 2),
+        (22, "--health-interval 7s", 0),
+    ] {
+        let keys = format!(
+            "{THREE}\nimages: {{ java: {{ server: {{ listens_after: {seconds}s }} }} }}\nuntil: 200s"
+        );
+        let create = format!(
+            "at: 0s, docker: service create -d --name web --replicas 2 --health-cmd check {flags} java"
+        );
+        let comparison = compare(&keys, &[&create]);
+        let metric = comparison.metric(Measure::ServingAtEnd, "web").expect("the service exists");
+        assert_eq!([&metric.swarm, &metric.kubernetes], [&Value::Count(serving); 2], "{seconds} s {flags}");
+        let healing = if serving == 0 { Value::NeverServed } else { Value::Time(Default::default()) };
+        assert_eq!(under_kubernetes(&comparison, Measure::TimeToHeal, "web"), healing);
+    }
+}
+
+#[test]
+fn what_runs_once_is_a_job_with_as_many_attempts() {
+    let keys = format!(
+        "{THREE}\nimages: {{ good: {{ exit: {{ code: 0, after: 5s }} }}, bad: {{ exit: {{ code: 1, after: 2s }} }} }}\nuntil: 120s"
+    );
+    for (flags, completions, created) in [
+        ("--restart-condition none good", 1, 1),
+        ("--restart-condition on-failure --replicas 3 good", 3, 3),
+        ("--restart-condition none --replicas 2 bad", 0, 2),
+        ("--mode replicated-job --restart-max-attempts 2 bad", 0, 3),
+    ] {
+        let comparison = compare(&keys, &[&format!("at: 0s, docker: service create -d --name once {flags}")]);
+        let values: Vec<_> =
+            comparison.metrics().iter().map(|own| [own.swarm.clone(), own.kubernetes.clone()]).collect();
+        assert_eq!(
+            values,
+            [completions, created].map(|count| [Value::Count(count), Value::Count(count)]),
+            "{flags}"
+        );
+    }
+}
+
+#[test]
+fn pods_run_on_the_control_plane_if_the_cluster_is_small_or_lacks_room() {
+    let on_managers = |workers: u32, flags: &str| {
+        let create = format!("at: 0s, docker: service create -d --name web {flags} app");
+        let comparison = compare(&format!("cluster: {{ managers: 1, workers: {workers} }}"), &[&create]);
+        comparison.containers_on(sim_core::model::HostId(0))
+    };
+    assert_eq!(on_managers(2, "--replicas 3"), 1);
+    assert_eq!(on_managers(3, "--replicas 4"), 0);
+    assert_eq!(on_managers(3, "--replicas 4 --reserve-memory 5g"), 1);
+    assert_eq!(on_managers(3, "--replicas 4 --limit-memory 5g"), 0);
+    assert_eq!(on_managers(3, "--mode global"), 1);
+}
+
+#[test]
+fn requests_go_to_host_ports_and_begin_when_both_are_ready() {
+    let lost = |keys: &str, flags: &str, through: &str| {
+        let create = format!("at: 0s, docker: 'service create -d --name web {flags} app'");
+        let traffic = format!(
+            "at: 6s, traffic: {{ name: users, to: 'web:80', through: {through}, rate: 10/s, for: 20s }}"
+        );
+        let comparison = compare(&format!("{THREE}\n{keys}"), &[&create, &traffic]);
+        let [lost, sent] = [Measure::RequestsLost, Measure::RequestsSent]
+            .map(|own| comparison.metric(own, "users").expect("it exists"));
+        format!("{} of {}, {} of {}\n", lost.swarm, sent.swarm, lost.kubernetes, sent.kubernetes)
+    };
+    let host = "--publish mode=host,published=80,target=80";
+    let lines = [
+        lost("", &format!("--mode global {host}"), "all"),
+        lost("", host, "m1"),
+        lost(
+            "images: { app: { health: { after: 1s, start_period: 5s, start_interval: 1s } } }",
+            "--publish 80:80",
+            "n1",
+        ),
+        lost("images: { app: { cached: [ m1 ], pull: 12s } }", "--publish 80:80", "n1"),
+    ];
+    expect![[r#"
+        0 of 200, 0 of 200
+        0 of 200, 0 of 200
+        0 of 200, 0 of 200
+        0 of 110, 0 of 110
+    "#]]
+    .assert_eq(&lines.concat());
+}
+
+#[test]
+fn a_further_run_that_does_not_finish_says_so() {
+    let comparison = compare(
+        "cluster: { managers: [ { name: m1, availability: drain } ], workers: [ n1 ] }",
+        &[
+            "at: 0s, docker: service create --name web --replicas 3 app",
+            "at: 20s, docker: node update --availability drain n1",
+        ],
+    );
+    expect!["With `kubernetes: { budget: { max_unavailable: 1 } }`: fewest serving 2 instead of 0; serving at the end 2 instead of 0. But the drain does not finish."].assert_eq(comparison.json()["trials"][0]["text"].as_str().expect("a further run"));
+}
+
+#[test]
+fn the_verdict_names_the_largest_differences_and_owns_up_to_luck() {
+    let names = [
+        "kubernetes-node-dies",
+        "kubernetes-crashing-update",
+        "kubernetes-most-nodes-die",
+        "kubernetes-unlike-nodes",
+        "crash-loop",
+        "quorum-lost",
+        "leader-crash",
+        "one-node-swarm",
+    ];
+    expect![[r#"
+        Swarm heals web in 16 s and loses 83 requests; Kubernetes heals it in 352.2 s and loses 1712 requests.
+        Swarm pauses the update of web and keeps at least 4 replicas; Kubernetes does not finish the update of web and keeps at least 1 replica.
+        Swarm ends with 8 of 8 replicas of web; Kubernetes ends with 4 of 8 replicas.
+        Swarm spreads web over the nodes as 4/4/4; Kubernetes spreads it over the nodes as 3/4/5.
+        Swarm starts 32 failing containers of a; Kubernetes starts 6 failing containers.
+        Swarm heals web in 194.1 s; Kubernetes heals it in 1.5 s.
+        Placement decides, not healing: on the affected hosts, only Swarm had replicas of web.
+        No figure differs much between Swarm and Kubernetes.
+    "#]].assert_eq(&names.map(|name| of_library(name).verdict() + "\n").concat());
+}
+
+#[test]
+fn both_stories_tell_of_a_lost_quorum() {
+    let timeline = [
+        "at: 0s, docker: service create -d --name web --replicas 2 --constraint node.role==worker app",
+        "at: 20s, fault: { crash: [ manager-1, manager-2 ] }",
+        "at: 50s, fault: { kill_task: web.1 }",
+    ];
+    let comparison =
+        compare("cluster: { managers: 3, workers: 2 }\nuntil: 120s", &timeline).with_details(false);
+    expect![[r#"
+
+        Swarm ends with 1 of 2 replicas of web; Kubernetes ends with 2 of 2 replicas.
+
+                                              Swarm   Kubernetes
+          serving at the end   web           1 of 2       2 of 2
+          time to heal         web   not by the end        0.9 s
+
+                Swarm                                          Kubernetes 1.34
+          20 s  fault: crash of manager-1 and manager-2
+                the swarm has no leader, and nothing is        the control plane has no leader: the lease
+                  reconciled                                     lasts 15 s
+                                                               the control plane has lost its majority, and
+                                                                 nothing is reconciled
+          50 s  fault: SIGKILL to the container of web.1
+                web.1 exits with code 137                      web-1 exits with code 137
+          51 s                                                 web-1 starts again, on the same node
+                                                               web: 2 of 2 serve, on worker-1 and worker-2
+
+        `--details` has the rest.
+    "#]]
+    .assert_eq(&comparison.text(100).to_string());
+}
+
+/// The program adds two lines above, and two below.
+#[test]
+fn most_comparisons_of_the_library_fit_on_one_screen() {
+    let names = effort::sample(library::names().filter(|name| !name.starts_with("hundred")));
+    let mut heights: Vec<usize> =
+        names.map(|name| of_library(name).text(100).to_string().lines().count() + 4).collect();
+    heights.sort_unstable();
+    assert!(heights[heights.len() / 2] <= 28, "{heights:?}");
+}

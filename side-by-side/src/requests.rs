@@ -1,0 +1,85 @@
+//! Gives both systems the same chance to answer. A scenario sends its requests when and where Swarm has replicas.
+use std::collections::BTreeSet;
+
+use kubernetes::NodeId;
+use kubernetes::setup::{Action, Command};
+use kubernetes::traffic::{Origin, Traffic};
+use sim_core::kernel::{SimDuration, SimTime};
+
+use crate::sides::{ServiceRun, Side};
+use crate::translation::Translation;
+
+/// The kubelet needs up to a second to report a pod, and kube-proxy another to apply it.
+const SPREADING: SimDuration = SimDuration::from_secs(2);
+
+impl Translation {
+    /// Adapts the sources to the runs of this translation. Requests do not change what a cluster does. True if any has changed.
+    pub(crate) fn align_requests(&mut self, sides: [&Side; 2]) -> bool {
+        let (mut all, mut has_changed) = (std::mem::take(&mut self.setup.traffic), false);
+        for (traffic, name) in all.iter_mut().zip(self.sources.clone()) {
+            if let [Some(swarm), Some(kubernetes)] = sides.map(|side| side.services.get(&traffic.service)) {
+                has_changed |= self.wait_for_both(traffic, &name, [swarm, kubernetes]);
+                has_changed |= self.follow_host_port(traffic, &name, [swarm, kubernetes]);
+            }
+        }
+        self.setup.traffic = all;
+        has_changed
+    }
+
+    /// Requests count from when the service has first served in full under both. They never skip a fault or a change.
+    fn wait_for_both(&mut self, traffic: &mut Traffic, name: &str, runs: [&ServiceRun; 2]) -> bool {
+        let [Some(swarm), Some(kubernetes)] = runs.map(ServiceRun::first_complete) else { return false };
+        let mut created = BTreeSet::new();
+        let change = self.setup.steps.iter().find(|(at, action)| {
+            let is_creation =
+                matches!(action, Action::Kubectl(Command::Apply(own)) if created.insert(&own.name));
+            *at >= traffic.begins && !is_creation
+        });
+        let second = (swarm.max(kubernetes) + SPREADING).as_nanos().div_ceil(1_000_000_000);
+        let second = change.map_or(second, |(at, _)| second.min(at.since(SimTime::ZERO).as_secs()));
+        let (ready, ends) = (SimTime::from_secs(second), traffic.begins + traffic.lasts);
+        if ready <= traffic.begins {
+            return false;
+        } else if ready >= ends {
+            self.gaps.withhold_requests(name, "it ends before both systems are ready");
+            return false;
+        }
+        (traffic.begins, traffic.lasts) = (ready, ends.since(ready));
+        self.counted_from.insert(name.to_owned(), second);
+        self.assumed.stress(&format!("requests count from {second} s, when both systems are ready"), name);
+        true
+    }
+
+    /// Only a node with a replica has its host port.
+    fn follow_host_port(&mut self, traffic: &mut Traffic, name: &str, runs: [&ServiceRun; 2]) -> bool {
+        let has_port = |(_, action): &(SimTime, Action)| {
+            matches!(action, Action::Kubectl(Command::Apply(own))
+                if own.name == traffic.service && own.template.host_ports.iter().any(|port| port.outside == traffic.port))
+        };
+        let Origin::Outside(entries, _) = &traffic.origin else { return false };
+        if !self.setup.steps.iter().any(has_port) {
+            return false;
+        }
+        let [swarm, kubernetes] = runs.map(|run| run.hosts_at(traffic.begins));
+        let [here, there] =
+            [&swarm, &kubernetes].map(|hosts| entries.iter().filter(|own| hosts.contains(&own.0)).count());
+        if here == there || kubernetes.is_empty() {
+            return false;
+        }
+        if here < entries.len() {
+            self.gaps.withhold_requests(
+                name,
+                "it goes to hosts without a replica, so placement alone decides what its host port loses",
+            );
+            return false;
+        }
+        let (kept, spare): (Vec<_>, Vec<_>) =
+            kubernetes.into_iter().map(NodeId).partition(|own| entries.contains(own));
+        let nodes = kept.into_iter().chain(spare).take(entries.len()).collect();
+        if let Origin::Outside(entries, _) = &mut traffic.origin {
+            *entries = nodes;
+        }
+        self.assumed.stress("requests go to the nodes whose pods have the `hostPort`", name);
+        true
+    }
+}

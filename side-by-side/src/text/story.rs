@@ -1,0 +1,132 @@
+//! Both stories on a terminal: in two columns, or in one with the system in front of each line.
+use reports::{Text, Tone, counted, width};
+use sim_core::kernel::SimTime;
+
+use super::{GAP, hanging};
+use crate::Comparison;
+use crate::words::{Line, System, Weight, rounded, time};
+
+/// A narrower terminal gets one column.
+const TWO_COLUMNS_MIN: usize = 90;
+/// The most lines of the whole story, and the most rows of the brief one.
+const LINES_MAX: usize = 60;
+const BRIEF_ROWS_MAX: usize = 12;
+
+/// The rows of each moment of a story.
+struct Layout<'a> {
+    /// The width of the times, and that of each column if there are two.
+    indent: usize,
+    column: Option<usize>,
+    moments: Vec<(&'a [Line], Vec<String>)>,
+}
+
+impl<'a> Layout<'a> {
+    fn new(lines: &'a [Line], columns: usize, has_two: bool) -> Self {
+        let shown = &lines[..lines.len().min(LINES_MAX)];
+        let indent = shown.iter().map(|line| time(shown_at(line)).len()).max().unwrap_or(0) + 2;
+        let room = columns - indent - 2;
+        let column = (has_two && columns >= TWO_COLUMNS_MIN).then_some((room - GAP) / 2);
+        let is_alike = |one: &Line, next: &Line| {
+            shown_at(one) == shown_at(next) && one.system != System::Both && next.system != System::Both
+        };
+        let rows = |moment: &[Line]| match column {
+            _ if moment[0].system == System::Both => vec![cut(&moment[0].text, room)],
+            Some(column) => two_columns(moment, column),
+            None => moment.iter().flat_map(|line| one_column(line, room)).collect(),
+        };
+        Layout {
+            indent,
+            column,
+            moments: shown.chunk_by(is_alike).map(|moment| (moment, rows(moment))).collect(),
+        }
+    }
+
+    fn height(&self) -> usize {
+        self.moments.iter().map(|(_, rows)| rows.len()).sum()
+    }
+
+    fn write(&self, text: &mut Text) {
+        let (indent, mut latest) = (self.indent, None);
+        if let Some(column) = self.column {
+            let (before, version) = (indent + 2, kubernetes::VERSION);
+            text.push(
+                Tone::Heading,
+                format!("{:before$}{:column$}{:GAP$}Kubernetes {version}", "", "Swarm", ""),
+            );
+            text.end_line();
+        }
+        for (moment, rows) in &self.moments {
+            for row in rows {
+                let at = Some(shown_at(&moment[0])).filter(|at| latest < Some(*at));
+                latest = latest.max(at);
+                text.push(Tone::Faint, format!("{:>indent$}  ", at.map(time).unwrap_or_default()));
+                text.push(moment[0].tone, row);
+                text.end_line();
+            }
+        }
+    }
+}
+
+impl Comparison {
+    /// The brief story is about the services of the verdict. Until it fits, it gives up its second column, then its helpful
+    /// lines, and then its end.
+    pub(super) fn write_story(&self, text: &mut Text, columns: usize) {
+        let services = self.differences().into_iter().map(|metric| self.service_of(metric)).collect();
+        let stories = match self.has_details {
+            true => vec![self.story()],
+            false => [Weight::Helpful, Weight::Main].map(|least| self.brief_story(&services, least)).into(),
+        };
+        let mut layouts = stories
+            .iter()
+            .flat_map(|lines| [true, false].map(|has_two| (lines, Layout::new(lines, columns, has_two))));
+        let fitting = layouts.find(|(_, layout)| self.has_details || layout.height() <= BRIEF_ROWS_MAX);
+        let (lines, layout) = fitting.unwrap_or_else(|| {
+            let lines = &stories[stories.len() - 1];
+            let mut layout = Layout::new(lines, columns, false);
+            while layout.height() > BRIEF_ROWS_MAX && layout.moments.len() > 2 {
+                layout.moments.pop();
+            }
+            (lines, layout)
+        });
+        layout.write(text);
+        let untold = lines.len() - layout.moments.iter().map(|(moment, _)| moment.len()).sum::<usize>();
+        if let Some(last) = lines.last().filter(|_| untold > 0) {
+            let (more, until) = (counted(untold as u64, "more line"), time(shown_at(last)));
+            let place = if self.has_details { ", which --format json has" } else { "" };
+            text.push(Tone::Faint, format!("{:1$}  and {more} until {until}{place}\n", "", layout.indent));
+        }
+    }
+}
+
+/// Inputs keep their tenths of a second.
+fn shown_at(line: &Line) -> SimTime {
+    if line.system == System::Both { line.at } else { rounded(line.at) }
+}
+
+/// A line that has at most so many columns.
+fn cut(line: &str, columns: usize) -> String {
+    if line.chars().count() <= columns {
+        line.to_owned()
+    } else {
+        line.chars().take(columns - 3).chain("...".chars()).collect()
+    }
+}
+
+fn two_columns(moment: &[Line], column: usize) -> Vec<String> {
+    let [left, right] = [System::Swarm, System::Kubernetes].map(|system| {
+        let lines = moment.iter().filter(|line| line.system == system);
+        lines.flat_map(|line| hanging(&line.text, column)).collect::<Vec<String>>()
+    });
+    let row = |number: usize| {
+        let (left, right) =
+            (left.get(number).map_or("", String::as_str), right.get(number).map_or("", String::as_str));
+        format!("{left}{}{right}", " ".repeat(column.saturating_sub(width(left)) + GAP)).trim_end().to_owned()
+    };
+    (0..left.len().max(right.len())).map(row).collect()
+}
+
+fn one_column(line: &Line, room: usize) -> Vec<String> {
+    let system = if line.system == System::Swarm { "swarm" } else { "k8s" };
+    let rows = hanging(&line.text, room - 7).into_iter().enumerate();
+    rows.map(|(number, row)| format!("{:7}{row}", if number == 0 { system } else { "" })).collect()
+}

@@ -1,0 +1,52 @@
+//! The choices that a scenario leaves open. Nobody keeps a default of Kubernetes that leaves pods Pending on idle hosts.
+use kubernetes::Fact;
+use kubernetes::fact::PodEvent;
+use sim_core::Recording;
+
+use super::Translation;
+use crate::horizon::EXTENSION_MAX;
+
+/// The defaults that are given up.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Leeway {
+    /// Control-plane nodes have no taint.
+    pub(super) lifts_taints: bool,
+    /// A limit without a reservation comes with a request of zero.
+    pub(super) requests_nothing: bool,
+}
+
+impl Leeway {
+    /// The translation that leaves the fewest pods without a node, and among those the one with the most defaults.
+    pub(super) fn choose(recording: &Recording, translate: impl Fn(Leeway) -> Translation) -> Translation {
+        let judge = |(lifts_taints, requests_nothing)| {
+            let translation = translate(Leeway { lifts_taints, requests_nothing });
+            (pods_without_room(&translation, recording), translation)
+        };
+        let mut best = judge((false, false));
+        for leeway in [(false, true), (true, false), (true, true)] {
+            if best.0 > 0 {
+                best = std::cmp::min_by_key(best, judge(leeway), |(pods, _)| *pods);
+            }
+        }
+        best.1
+    }
+}
+
+/// How many pods wait for a node for longer than an old pod needs to make room.
+fn pods_without_room(translation: &Translation, recording: &Recording) -> usize {
+    let mut setup = translation.setup.clone();
+    setup.traffic.clear();
+    let end = setup.steps.last().map_or(recording.ended, |(last, _)| *last + EXTENSION_MAX);
+    let outcome = kubernetes::run(&setup, recording.census.names().seed(), end);
+    let (mut waiting, mut late) = (std::collections::BTreeMap::new(), 0);
+    for record in &outcome.facts {
+        if let Fact::Pod(pod, PodEvent::Unschedulable(_)) = record.fact {
+            waiting.entry(pod).or_insert(record.time);
+        } else if let Fact::Pod(pod, PodEvent::Bound(_) | PodEvent::Gone) = record.fact
+            && let Some(since) = waiting.remove(&pod)
+        {
+            late += usize::from(record.time.since(since) > outcome.store.template(pod).grace_period);
+        }
+    }
+    waiting.len() + late
+}

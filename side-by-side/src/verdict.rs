@@ -1,0 +1,223 @@
+//! The result in one sentence: the largest differences, in the order in which an operator would ask about them.
+use std::collections::BTreeSet;
+
+use reports::{counted, on_one_line, phrases};
+use sim_core::kernel::SimTime;
+
+use crate::sides::{ServiceRun, Side};
+use crate::{Comparison, Measure, Metric, Value};
+
+/// What users of a service notice.
+const MAIN: [Measure; 5] = [
+    Measure::ServingAtEnd,
+    Measure::TimeToUpdate,
+    Measure::TimeToHeal,
+    Measure::Completions,
+    Measure::RequestsLost,
+];
+/// What is said if none of those differs.
+const LESSER: [Measure; 4] = [Measure::FewestServing, Measure::Starts, Measure::Created, Measure::PerNode];
+const DIFFERENCES_MAX: usize = 3;
+/// Fewer requests are lost or saved by the random choice of a backend.
+const REQUESTS_MIN: u64 = 5;
+
+impl Comparison {
+    /// The result in one sentence. It says nothing about what has no figures: see [`Comparison::withheld`].
+    #[must_use]
+    pub fn verdict(&self) -> String {
+        let differences = self.differences();
+        let services =
+            || differences.iter().filter(|own| own.measure != Measure::RequestsLost).map(|own| &own.subject);
+        let is_single = services().all(|name| Some(name) == services().next());
+        let [swarm, kubernetes] = [0, 1].map(|system| {
+            let clause = |(place, metric): (usize, &&Metric)| {
+                let is_repeated =
+                    is_single && system == 1 || place > 0 && differences[place - 1].subject == metric.subject;
+                self.predicate(metric, system, if is_repeated { "it" } else { &metric.subject })
+            };
+            phrases::joined(&differences.iter().enumerate().map(clause).collect::<Vec<_>>(), "and")
+        });
+        match self.luck() {
+            _ if !differences.is_empty() => on_one_line(&format!("Swarm {swarm}; Kubernetes {kubernetes}.")),
+            Some(luck) => luck,
+            None if self.metrics.is_empty() => "There is no service to compare.".to_owned(),
+            None if !self.has_figures() => {
+                "Not comparable: no service has figures under Kubernetes.".to_owned()
+            }
+            None if self.withheld().is_empty() => {
+                "No figure differs much between Swarm and Kubernetes.".to_owned()
+            }
+            None => "Of what can be compared, no figure differs much.".to_owned(),
+        }
+    }
+
+    /// A sentence about the services whose figures differ because a fault has met their replicas in only one system.
+    pub(crate) fn luck(&self) -> Option<String> {
+        let noticed =
+            self.metrics.iter().filter(|metric| is_placement(metric.measure) && self.is_telling(metric));
+        let services: BTreeSet<&str> = noticed.map(|metric| self.service_of(metric)).collect();
+        let parts = [(1, "Swarm"), (0, "Kubernetes")].map(|(spared, system)| {
+            let names: Vec<String> = services
+                .iter()
+                .filter(|name| self.spared(name) == Some(spared))
+                .map(|name| (*name).to_owned())
+                .collect();
+            (!names.is_empty()).then(|| format!("only {system} had replicas of {}", phrases::list(names)))
+        });
+        let parts = parts.into_iter().flatten().reduce(|one, other| format!("{one}, and {other}"))?;
+        Some(on_one_line(&format!("Placement decides, not healing: on the affected hosts, {parts}.")))
+    }
+
+    pub(crate) fn has_figures(&self) -> bool {
+        self.metrics.iter().any(|metric| metric.kubernetes != Value::NotSimulated)
+    }
+
+    /// The metrics that the verdict is about.
+    pub(crate) fn differences(&self) -> Vec<&Metric> {
+        let largest = |measure: &Measure, chosen: &[&Metric]| {
+            let all =
+                self.metrics.iter().filter(|metric| metric.measure == *measure && self.is_telling(metric));
+            // A service that ends with too few replicas has not healed.
+            let is_new = |metric: &&Metric| {
+                metric.measure != Measure::TimeToHeal
+                    || !chosen
+                        .iter()
+                        .any(|own| own.measure == Measure::ServingAtEnd && own.subject == metric.subject)
+            };
+            let is_fair = |metric: &&Metric| {
+                !is_placement(metric.measure) || self.spared(self.service_of(metric)).is_none()
+            };
+            all.filter(is_new).filter(is_fair).rev().max_by_key(|metric| distance(metric))
+        };
+        let mut chosen: Vec<&Metric> = Vec::new();
+        for measure in &MAIN {
+            chosen.extend(largest(measure, &chosen));
+        }
+        let has_said = !chosen.is_empty() || self.luck().is_some();
+        if !has_said || chosen.last().is_some_and(|metric| self.keeps_failing(&metric.subject)) {
+            chosen.extend(LESSER.iter().find_map(|measure| largest(measure, &[])));
+        }
+        chosen.truncate(DIFFERENCES_MAX);
+        chosen
+    }
+
+    /// True if a metric differs, and not merely by chance or because another one does.
+    pub(crate) fn is_telling(&self, metric: &Metric) -> bool {
+        let Metric { measure, subject, swarm, kubernetes } = metric;
+        let lacking = |side: &Side| {
+            side.services.get(subject).map_or(0, |run| run.desired.last().saturating_sub(run.serving.last()))
+        };
+        let (keeps_failing, is_job) =
+            (self.keeps_failing(subject), self.metric(Measure::Completions, subject).is_some());
+        *kubernetes != Value::NotSimulated
+            && match measure {
+                Measure::ServingAtEnd => {
+                    !keeps_failing && lacking(&self.swarm) != lacking(&self.kubernetes) && swarm != kubernetes
+                }
+                Measure::TimeToHeal => !keeps_failing && swarm.differs(kubernetes),
+                Measure::RequestsLost => swarm.differs(kubernetes) && distance(metric) >= REQUESTS_MIN,
+                Measure::Starts => keeps_failing && swarm.differs(kubernetes),
+                Measure::Created => (is_job || !keeps_failing) && swarm.differs(kubernetes),
+                Measure::PerNode => !keeps_failing && swarm.differs(kubernetes),
+                // It also falls when a service is scaled.
+                Measure::FewestServing => {
+                    self.metric(Measure::TimeToUpdate, subject).is_some() && swarm.differs(kubernetes)
+                }
+                Measure::TimeToUpdate | Measure::Downtime | Measure::Completions => swarm.differs(kubernetes),
+                Measure::ReplicaTimeLost | Measure::MostAtOnce | Measure::RequestsSent => false,
+            }
+    }
+
+    pub(crate) fn keeps_failing(&self, service: &str) -> bool {
+        self.kubernetes.services.get(service).is_some_and(|run| run.keeps_failing)
+    }
+
+    pub(crate) fn service_of<'a>(&'a self, metric: &'a Metric) -> &'a str {
+        let source =
+            self.swarm.sources.get(&metric.subject).filter(|_| metric.measure >= Measure::RequestsSent);
+        source.map_or(&metric.subject, |source| &source.service)
+    }
+
+    /// The system that had no replica of a service on the hosts that failed or were drained, if the other one had.
+    pub(crate) fn spared(&self, service: &str) -> Option<usize> {
+        let is_hit = [(0, &self.swarm), (1, &self.kubernetes)].map(|(system, side)| {
+            let hits = self.translation.hits.iter().map(|(time, hosts)| (*time, hosts[system]));
+            side.services.get(service).filter(|run| run.starts > 0).map(|run| self.is_hit(service, run, hits))
+        });
+        let [Some(swarm), Some(kubernetes)] = is_hit else { return None };
+        (swarm != kubernetes).then_some(usize::from(swarm))
+    }
+
+    fn is_hit(&self, service: &str, run: &ServiceRun, hits: impl Iterator<Item = (SimTime, usize)>) -> bool {
+        let mut bad_hosts = self.translation.bad_hosts.get(service).into_iter().flatten();
+        run.is_hit(hits) || bad_hosts.any(|host| run.containers.contains_key(host))
+    }
+
+    /// What the first or the second system does, in the words of a metric.
+    fn predicate(&self, metric: &Metric, system: usize, name: &str) -> String {
+        let (side, value) = [(&self.swarm, &metric.swarm), (&self.kubernetes, &metric.kubernetes)][system];
+        let desired = side.services.get(&metric.subject).map_or(0, |run| run.desired.last());
+        let updates = side.services.get(&metric.subject).map_or(0, |run| run.updates.len());
+        let of = if name == "it" { String::new() } else { format!(" of {name}") };
+        let unit = ["task", "pod"][system];
+        match (metric.measure, value) {
+            (_, Value::NeverServed) => format!("never gets {name} to serve"),
+            (Measure::TimeToHeal, Value::Time(time)) if time.is_zero() => {
+                format!("loses no replica{of}")
+            }
+            (Measure::TimeToHeal, Value::Time(_)) if updates > 0 && self.translation.hits.is_empty() => {
+                format!("lacks a replica{of} for {value}")
+            }
+            (Measure::TimeToHeal, Value::Time(_)) => format!("heals {name} in {value}"),
+            (Measure::TimeToHeal, _) => format!("has not healed {name} by the end"),
+            (Measure::TimeToUpdate, Value::Time(_)) if self.keeps_failing(&metric.subject) => {
+                format!("rolls out a failing version{of} in {value}")
+            }
+            (Measure::TimeToUpdate, Value::Time(_)) if updates > 1 => {
+                format!("takes {value} for the last update of {}", metric.subject)
+            }
+            (Measure::TimeToUpdate, Value::Time(_)) => format!("updates {name} in {value}"),
+            (Measure::TimeToUpdate, Value::Paused) => format!("pauses the update of {}", metric.subject),
+            (Measure::TimeToUpdate, Value::RolledBack) => format!("rolls {name} back"),
+            (Measure::TimeToUpdate, Value::NoUpdate) => format!("replaces no {unit}{of}"),
+            (Measure::TimeToUpdate, _) => format!("does not finish the update of {}", metric.subject),
+            (Measure::ServingAtEnd, _) => {
+                format!("ends with {value} of {}{of}", counted(desired, "replica"))
+            }
+            (Measure::FewestServing, Value::Count(0)) => {
+                format!("has a moment without any replica{of}")
+            }
+            (Measure::FewestServing, Value::Count(count)) => {
+                format!("keeps at least {}{of}", counted(*count, "replica"))
+            }
+            (Measure::RequestsLost, Value::Count(count)) if self.swarm.sources.len() > 1 => {
+                format!("loses {} from {}", counted(*count, "request"), metric.subject)
+            }
+            (Measure::RequestsLost, Value::Count(count)) => format!("loses {}", counted(*count, "request")),
+            (Measure::Completions, Value::Count(count)) => {
+                format!("completes {}{of}", counted(*count, unit))
+            }
+            (Measure::Starts, Value::Count(count)) => {
+                format!("starts {}{of}", counted(*count, "failing container"))
+            }
+            (Measure::Created, Value::Count(count)) => {
+                format!("creates {} for {name}", counted(*count, unit))
+            }
+            _ => format!("spreads {name} over the nodes as {value}"),
+        }
+    }
+}
+
+/// True if a measure depends on whether a fault meets a replica.
+fn is_placement(measure: Measure) -> bool {
+    !matches!(measure, Measure::TimeToUpdate | Measure::PerNode)
+}
+
+/// How far the two values are apart, in their own unit. A value that is no number is the furthest from any.
+fn distance(metric: &Metric) -> u64 {
+    match (&metric.swarm, &metric.kubernetes) {
+        (Value::Time(one), Value::Time(other)) => one.as_nanos().abs_diff(other.as_nanos()),
+        (Value::Count(one), Value::Count(other)) => one.abs_diff(*other),
+        _ => u64::MAX,
+    }
+}
