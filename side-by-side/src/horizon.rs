@@ -10,10 +10,9 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::{ServiceEntry, keys};
 use sim_core::model::{self, Setup, UpdateState};
 
-use crate::translation::Translation;
+use crate::translation::{EXTENSION_MAX, Translation};
 
-/// Enough for a toleration of 300 s, or a progress deadline of 600 s, after a change of leader.
-pub(crate) const EXTENSION_MAX: SimDuration = SimDuration::from_secs(900);
+/// A service that has not changed for this long is in no restart loop.
 const QUIET: SimDuration = SimDuration::from_secs(300);
 
 /// When a comparison ends.
@@ -53,7 +52,6 @@ impl End {
                 .facts
                 .iter()
                 .rfind(|record| matches!(record.fact, model::Fact::ServiceUpdateStatus { .. }));
-            // A service that still changes near the limit is in a restart loop.
             let healed = losses(&longer)
                 .filter(|(time, lost)| *lost == 0 && *time + QUIET < limit)
                 .map(|(time, _)| time);

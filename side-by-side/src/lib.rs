@@ -5,9 +5,9 @@
 //!         |                                                         |
 //!         +------------> sides: the same series and events <--------+
 //!                                      |
-//!                         gaps, story, metrics, trials, verdict, why --> text, json
+//!                         acted, story, metrics, trials, verdict, why --> text, json
 //! ```
-mod gaps;
+mod acted;
 mod horizon;
 mod json;
 mod metrics;
@@ -31,7 +31,7 @@ use sim_core::internal::RunInput;
 use sim_core::kernel::SimTime;
 use sim_core::model::{HostId, ObjectId, Setup};
 
-use self::gaps::Search;
+use self::acted::Search;
 pub use self::horizon::End;
 pub use self::metrics::{Measure, Metric, Value};
 pub use self::settings::Settings;

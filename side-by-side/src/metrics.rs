@@ -4,8 +4,8 @@ use std::fmt;
 
 use sim_core::kernel::{SimDuration, SimTime};
 
-use crate::gaps::Gaps;
 use crate::sides::{ServiceRun, Side, Update};
+use crate::translation::Gaps;
 use crate::words::span;
 
 /// With more nodes, only the lowest and the highest count are printed.

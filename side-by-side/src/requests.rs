@@ -61,16 +61,14 @@ impl Translation {
             return false;
         }
         let [swarm, kubernetes] = runs.map(|run| run.hosts_at(traffic.begins));
-        let [here, there] =
-            [&swarm, &kubernetes].map(|hosts| entries.iter().filter(|own| hosts.contains(&own.0)).count());
-        if here == there || kubernetes.is_empty() {
-            return false;
-        }
-        if here < entries.len() {
+        if !entries.iter().all(|own| swarm.contains(&own.0)) {
             self.gaps.withhold_requests(
                 name,
                 "it goes to hosts without a replica, so placement alone decides what its host port loses",
             );
+            return false;
+        }
+        if kubernetes.is_empty() || entries.iter().all(|own| kubernetes.contains(&own.0)) {
             return false;
         }
         let (kept, spare): (Vec<_>, Vec<_>) =

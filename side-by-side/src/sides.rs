@@ -221,15 +221,15 @@ impl ServiceRun {
                 let used: Vec<usize> =
                     hosts.iter().filter(|(_, count)| **count > 0).map(|(host, _)| *host).collect();
                 let place = match used.len() {
-                    count if count > NODES_NAMED_MAX => format!("{count} nodes"),
-                    _ => phrases::list(used.into_iter().map(host_name)),
+                    // Some containers are stopping, or do not serve yet.
+                    _ if hosts.values().sum::<u64>() > serving => String::new(),
+                    count if count > NODES_NAMED_MAX => format!(", on {count} nodes"),
+                    _ => format!(", on {}", phrases::list(used.into_iter().map(host_name))),
                 };
                 let weight = if events.is_empty() { Weight::Minor } else { Weight::Main };
                 let sentence = Sentence::new(name, HAS, " all replicas serving").weighing(weight);
-                events.push((
-                    time,
-                    sentence.or_alone(format!("{name}: {serving} of {serving} serve, on {place}")),
-                ));
+                events
+                    .push((time, sentence.or_alone(format!("{name}: {serving} of {serving} serve{place}"))));
             }
         }
         events

@@ -4,6 +4,7 @@
 //! whose commands wait for each other. What Swarm did by itself, such as a rollback, is never passed on.
 mod commands;
 mod faults;
+mod gaps;
 mod leeway;
 mod nodes;
 mod notes;
@@ -23,12 +24,13 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::{Start, Stimulus};
 use sim_core::model::{Availability, CommandId, Fact, HostId, NodeId, NodeRole, Setup};
 
+pub(crate) use self::gaps::Gaps;
+pub(crate) use self::leeway::EXTENSION_MAX;
 use self::leeway::Leeway;
 pub(crate) use self::notes::Notes;
 use self::workload::Service;
 pub(crate) use self::workload::may_give_up;
 use crate::Settings;
-use crate::gaps::Gaps;
 use crate::words::{Line, System, Weight};
 
 const NETWORKS: &str = "overlay networks, because all pods share one network";

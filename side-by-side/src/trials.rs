@@ -8,8 +8,9 @@ use kubernetes::traffic::Loss;
 use reports::phrases;
 use sim_core::kernel::SimDuration;
 
-use crate::horizon::{self, EXTENSION_MAX};
+use crate::horizon;
 use crate::sides::{Narrator, Side};
+use crate::translation::EXTENSION_MAX;
 use crate::{Comparison, End, Measure, Metric, Settings, Value, metrics};
 
 /// The metrics that a trial reports, if they change.

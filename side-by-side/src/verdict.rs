@@ -198,7 +198,7 @@ impl Comparison {
                 format!("completes {}{of}", counted(*count, unit))
             }
             (Measure::Starts, Value::Count(count)) => {
-                format!("starts {}{of}", counted(*count, "failing container"))
+                format!("starts {}{of}", counted(*count, "container"))
             }
             (Measure::Created, Value::Count(count)) => {
                 format!("creates {} for {name}", counted(*count, unit))
@@ -213,7 +213,7 @@ fn is_placement(measure: Measure) -> bool {
     !matches!(measure, Measure::TimeToUpdate | Measure::PerNode)
 }
 
-/// How far the two values are apart, in their own unit. A value that is no number is the furthest from any.
+/// How far the two values are apart, in their own unit. If one is not a number, that is the maximum.
 fn distance(metric: &Metric) -> u64 {
     match (&metric.swarm, &metric.kubernetes) {
         (Value::Time(one), Value::Time(other)) => one.as_nanos().abs_diff(other.as_nanos()),

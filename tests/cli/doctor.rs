@@ -137,8 +137,11 @@ fn a_comparison_says_what_becomes_of_the_faults_of_a_dump() {
     for (dump, expected) in
         [("closed-port.json", "Down from the start"), ("crash-loop.json", "tasks that fail or wait")]
     {
-        let said =
-            run(Path::new("tests/testdata/doctor/dumps"), &["run", dump, "--also", "kubernetes"]).stdout;
+        let said = run(
+            Path::new("tests/testdata/doctor/dumps"),
+            &["run", dump, "--also", "kubernetes", "--details"],
+        )
+        .stdout;
         assert!(said.split_whitespace().collect::<Vec<_>>().join(" ").contains(expected), "{said}");
     }
 }

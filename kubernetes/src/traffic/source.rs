@@ -72,7 +72,7 @@ impl<'a> Source<'a> {
         if let Origin::Outside(nodes, check) = &traffic.origin {
             entries.extend(nodes.iter().map(|node| Entry { node: *node, is_used: true, doubts: 0 }));
             if let Some(check) = check {
-                queue.push(traffic.begins, Event::CheckEntries(*check));
+                queue.push(traffic.begins + check.every, Event::CheckEntries(*check));
             }
         }
         Source {

@@ -117,6 +117,29 @@ fn what_runs_once_is_a_job_with_as_many_attempts() {
 }
 
 #[test]
+fn a_periodic_program_is_no_crash_loop() {
+    let keys = format!("{THREE}\nimages: {{ backup: {{ exit: {{ code: 0, after: 10s }} }} }}");
+    let comparison =
+        compare(&keys, &["at: 0s, docker: service create -d --name backup --restart-delay 1h backup"]);
+    expect![[r#"
+        Not comparable: no service has figures under Kubernetes.
+        No figures for backup: the model of Kubernetes lacks CronJobs, for programs that succeed and are started again.
+    "#]].assert_eq(&first_lines(&comparison));
+}
+
+#[test]
+fn a_load_balancer_notices_a_dead_node_as_late_in_both() {
+    let timeline = [
+        "at: 0s, docker: service create --name web --constraint node.hostname==n1 --publish 80:80 app",
+        "at: 5s, fault: { crash: n3 }",
+        "at: 20s, traffic: { name: users, to: 'web:80', through: [ n1, n3 ], check: { every: 10s }, rate: 10/s, for: 60s }",
+    ];
+    let comparison = compare(THREE, &timeline);
+    let lost = comparison.metric(Measure::RequestsLost, "users").expect("the source exists");
+    expect!["150 and 150"].assert_eq(&format!("{} and {}", lost.swarm, lost.kubernetes));
+}
+
+#[test]
 fn pods_run_on_the_control_plane_if_the_cluster_is_small_or_lacks_room() {
     let on_managers = |workers: u32, flags: &str| {
         let create = format!("at: 0s, docker: service create -d --name web {flags} app");
@@ -191,7 +214,7 @@ fn the_verdict_names_the_largest_differences_and_owns_up_to_luck() {
         Swarm pauses the update of web and keeps at least 4 replicas; Kubernetes does not finish the update of web and keeps at least 1 replica.
         Swarm ends with 8 of 8 replicas of web; Kubernetes ends with 4 of 8 replicas.
         Swarm spreads web over the nodes as 4/4/4; Kubernetes spreads it over the nodes as 3/4/5.
-        Swarm starts 32 failing containers of a; Kubernetes starts 6 failing containers.
+        Swarm starts 32 containers of a; Kubernetes starts 6 containers.
         Swarm heals web in 194.1 s; Kubernetes heals it in 1.5 s.
         Placement decides, not healing: on the affected hosts, only Swarm had replicas of web.
         No figure differs much between Swarm and Kubernetes.

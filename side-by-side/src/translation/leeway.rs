@@ -2,9 +2,12 @@
 use kubernetes::Fact;
 use kubernetes::fact::PodEvent;
 use sim_core::Recording;
+use sim_core::kernel::SimDuration;
 
 use super::Translation;
-use crate::horizon::EXTENSION_MAX;
+
+/// Enough for a toleration of 300 s, or a progress deadline of 600 s, after a change of leader.
+pub(crate) const EXTENSION_MAX: SimDuration = SimDuration::from_secs(900);
 
 /// The defaults that are given up.
 #[derive(Clone, Copy, Debug, Default)]

@@ -139,6 +139,7 @@ impl Translator<'_> {
         self.done.assumed.add(&format!("a {}{service}", kind.name()), &name);
         self.set_strategy(&mut workload, &spec, has_strategy);
         self.name_what_is_missing(&spec, kind);
+        self.name_restarts(&spec, &workload);
         if has_networks {
             self.done.left_out.add(super::NETWORKS, "");
         }
@@ -223,11 +224,32 @@ impl Translator<'_> {
         }
     }
 
+    /// Swarm has no periodic or one-off services. People make them with the restart policy.
+    fn name_restarts(&mut self, spec: &ServiceSpec, workload: &Workload) {
+        let (name, container, exit) = (&workload.name, &spec.task.container, workload.template.program.exit);
+        let delay =
+            spec.task.restart.and_then(|policy| policy.delay).filter(|delay| *delay != DEFAULT_RESTART_DELAY);
+        let is_job = matches!(workload.kind, Kind::Job(_));
+        if !is_job && exit.is_some_and(|exit| exit.code == 0 && (delay.is_some() || exit.after.as_secs() > 0))
+        {
+            self.lacks("CronJobs, for programs that succeed and are started again", name);
+        } else if delay.is_some() {
+            self.done.left_out.stress("the restart delay", name);
+        }
+        let has_command = !container.command.is_empty() || !container.args.is_empty();
+        let condition = spec.task.restart.map_or(RestartCondition::Any, |policy| policy.condition);
+        if !is_job
+            && exit.is_none()
+            && (condition == RestartCondition::None
+                || condition == RestartCondition::OnFailure && has_command)
+        {
+            self.done.assumed.stress("what may be meant to run once keeps running in both systems", name);
+        }
+    }
+
     /// Names the settings of updates and restarts that differ from docker's defaults, and have no counterpart.
     fn name_what_is_missing(&mut self, spec: &ServiceSpec, kind: Kind) {
-        let (update, restart) = (spec.update.unwrap_or_default(), spec.task.restart);
-        let has_delay =
-            restart.and_then(|policy| policy.delay).is_some_and(|delay| delay != DEFAULT_RESTART_DELAY);
+        let update = spec.update.unwrap_or_default();
         let all_ports = || spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
         let missing = [
             (update.failure_action != FailureAction::Pause, "the failure action of updates"),
@@ -237,7 +259,6 @@ impl Translator<'_> {
             ),
             (update.max_failure_ratio_ppb > 0, "the failure ratio of updates"),
             (spec.rollback.is_some(), "the settings of rollbacks"),
-            (has_delay, "the restart delay"),
             (may_give_up(spec) && !matches!(kind, Kind::Job(_)), "restart conditions and attempts"),
             (all_ports().any(|port| port.published_port == 0), "published ports that Swarm chooses"),
         ];

@@ -219,3 +219,12 @@ volumes: {data: {}}";
     let availability = |answer: &Value| answer["attempts"][0]["availability"].as_f64();
     assert!(availability(&worst) < availability(&lucky), "{worst} {lucky}");
 }
+
+#[test]
+fn size_and_survive_both_name_data_in_an_anonymous_volume() {
+    let folder = with_stack("anonymous-data", "services: {cache: {image: 'redis:7'}}");
+    assert_eq!(json(&folder, "size s.yml")["without_data"][0], "anonymous-data_cache");
+    assert!(
+        json(&folder, "survive s.yml --workers 1 --seeds 0..1")["services"][0]["without_data"].is_object()
+    );
+}

@@ -34,7 +34,8 @@ pub struct Availability {
 pub struct Sizing {
     /// The expected availability.
     pub availability: Availability,
-    /// The services that start without their data after the loss of some host. They count as down until it is back.
+    /// The services of which a replica starts without its data after the loss of some host. If all replicas lack the data in
+    /// their mounts, the service counts as down until the host is back.
     pub without_data: Vec<String>,
     /// The services that lose the proxy in front of them with some host. They count as down until a proxy runs.
     pub without_proxy: Vec<String>,
@@ -139,6 +140,7 @@ fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64])
             fewest.iter_mut().zip(&last).for_each(|(fewest, now)| *fewest = (*fewest).min(*now));
             let look = serving.look(&cluster);
             let serve = |(name, harms): (&String, &mut BTreeSet<Harm>)| {
+                harms.extend(serving.has_left_any_data(&cluster, name).then_some(Harm::DataLeft));
                 look(name).inspect_err(|harm| _ = harms.insert(*harm)).unwrap_or(0)
             };
             running.push((step, services.iter().zip(&mut harms).map(serve).collect()));

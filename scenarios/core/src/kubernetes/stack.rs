@@ -12,8 +12,8 @@ use super::compare;
 use crate::shell::quote;
 use crate::{Cluster, Scenario, known_images};
 
-/// How long requests go on after the loss. Both systems have stopped sending them to the lost node by then.
-const AFTER_LOSS: SimDuration = SimDuration::from_secs(90);
+/// How long requests go on after the loss. Kubernetes has replaced its pods by then.
+const AFTER_LOSS: SimDuration = SimDuration::from_secs(380);
 /// How many other ways to break ties are tried.
 const OTHER_TIES: u64 = 4;
 /// A load balancer in front of the nodes. Without one, both systems would lose the share of the dead node for ever.

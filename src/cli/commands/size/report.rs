@@ -153,8 +153,8 @@ fn remarks(last: &Attempt, counts_limits: bool) -> String {
     };
     add(without_data, &|names| {
         format!(
-            "Data is left behind if a host fails: {names}.\n  That counts as down for the hour, but the data does not \
-             come back by itself. `swarm-sim audit` tries what helps."
+            "Data is left behind if a host fails: {names}.\n  It does not come back by itself. A service without the data in its \
+             mounts counts as down for the hour.\n  `swarm-sim audit` tries what helps."
         )
     });
     add(without_proxy, &|names| format!("Cut off whenever the host of the proxy fails: {names}."));

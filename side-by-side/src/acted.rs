@@ -1,11 +1,9 @@
-//! What gets no figures under Kubernetes. If the model lacks something that has acted under Swarm, its absence would look like
-//! a merit of Kubernetes.
+//! Finds what has acted in a run although the model of Kubernetes lacks it. Its absence would look like a merit of Kubernetes.
 use std::collections::{BTreeMap, BTreeSet};
 
 use kubernetes::Outcome;
 use kubernetes::fact::{ContainerEvent, Deletion, PodEvent};
 use kubernetes::setup::{Action, Command};
-use reports::{on_one_line, phrases};
 use sim_core::Recording;
 use sim_core::internal::{Event, Events, RunInput};
 use sim_core::kernel::{SimDuration, SimTime};
@@ -15,83 +13,12 @@ use sim_core::model::{
 };
 
 use crate::sides::Side;
-use crate::translation::{Notes, Translation, may_give_up};
+use crate::translation::{Gaps, Translation, may_give_up};
 
 /// A task that is New for longer waits for an address or a port.
 const ALLOCATION_MAX: SimDuration = SimDuration::from_secs(10);
 /// Swarm creates the successor of a task within this time, or not at all.
 const REPLACEMENT_MAX: SimDuration = SimDuration::from_secs(1);
-
-/// The reasons for which figures are withheld. Each service and each source has only its first one.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Gaps {
-    /// What the model lacks for the whole run.
-    all: Notes,
-    services: Notes,
-    sources: Notes,
-    /// The sources from or to a service without figures. They need no sentence.
-    dependent: BTreeSet<String>,
-}
-
-impl Gaps {
-    pub(crate) fn withhold_all(&mut self, lacking: &str) {
-        self.all.add(lacking, "");
-    }
-
-    pub(crate) fn withhold(&mut self, service: &str, reason: &str) {
-        if !self.services.names(service) {
-            self.services.add(reason, service);
-        }
-    }
-
-    pub(crate) fn withhold_requests(&mut self, source: &str, reason: &str) {
-        if !self.sources.names(source) {
-            self.sources.add(reason, source);
-        }
-    }
-
-    /// True if no service has figures, whatever it does.
-    pub(crate) fn is_total(&self) -> bool {
-        !self.all.is_empty()
-    }
-
-    /// True if all services have figures.
-    pub(crate) fn spares_all_services(&self) -> bool {
-        self.all.is_empty() && self.services.is_empty()
-    }
-
-    /// True if a service has a reason of its own.
-    pub(crate) fn names(&self, service: &str) -> bool {
-        self.services.names(service)
-    }
-
-    pub(crate) fn has_service(&self, name: &str) -> bool {
-        self.is_total() || self.services.names(name)
-    }
-
-    pub(crate) fn has_source(&self, name: &str) -> bool {
-        self.is_total() || self.sources.names(name) || self.dependent.contains(name)
-    }
-
-    /// A sentence for each reason, with the services or sources that it is about.
-    pub(crate) fn sentences(&self) -> Vec<(String, BTreeSet<String>)> {
-        if self.is_total() {
-            let lacking = phrases::joined(&self.all.phrases(true), "and");
-            return vec![(
-                format!("Not comparable: the model of Kubernetes lacks {lacking}."),
-                BTreeSet::new(),
-            )];
-        }
-        let services = self.services.iter().map(|note| ("", note));
-        let sources = self.sources.iter().filter(|(_, names)| !names.is_subset(&self.dependent));
-        let all = services.chain(sources.map(|note| ("traffic ", note)));
-        let sentence = |(kind, (reason, names)): (&str, (&str, &BTreeSet<String>))| {
-            let list = phrases::list(names.iter().cloned());
-            (on_one_line(&format!("No figures for {kind}{list}: {reason}.")), names.clone())
-        };
-        all.map(sentence).collect()
-    }
-}
 
 /// Both runs, in which it looks for what has acted.
 pub(crate) struct Search<'a> {
@@ -114,7 +41,7 @@ impl<'a> Search<'a> {
         for source in &self.input.traffic {
             let is_sender = matches!(&source.origin, Origin::Tasks { service } if gaps.names(service));
             if is_sender || gaps.names(&source.service) {
-                gaps.dependent.insert(source.name.clone());
+                gaps.withhold_dependent(&source.name);
             }
         }
         gaps
