@@ -118,7 +118,9 @@ impl Comparison {
     /// How many replicas serve over time, for the service that loses the most.
     fn write_chart(&self, text: &mut Text, columns: usize) {
         let lost = |value: &Value| if let Value::Time(time) = value { *time } else { SimDuration::ZERO };
-        let metrics = self.metrics.iter().filter(|metric| metric.measure == Measure::ReplicaTimeLost);
+        let metrics = self.metrics.iter().filter(|metric| {
+            metric.measure == Measure::ReplicaTimeLost && metric.kubernetes != Value::NotSimulated
+        });
         let worst =
             metrics.map(|metric| (lost(&metric.swarm).max(lost(&metric.kubernetes)), &metric.subject)).max();
         let Some((_, name)) = worst.filter(|(lost, _)| lost.as_secs() > 0) else { return };

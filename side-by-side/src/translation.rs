@@ -95,6 +95,8 @@ struct Translator<'a> {
     services: BTreeMap<String, Service>,
     /// The services with data on the disk of their node.
     has_local_data: BTreeSet<String>,
+    /// Where the steps up to a time have put the pods.
+    placement: Option<(SimTime, kubernetes::Store)>,
     done: Translation,
 }
 
@@ -123,6 +125,7 @@ impl Translation {
             locks: swarm.settings.cluster.auto_lock,
             services: BTreeMap::new(),
             has_local_data: BTreeSet::new(),
+            placement: None,
             done: Translation::default(),
         };
         translator.begin_nodes();

@@ -140,6 +140,33 @@ fn a_load_balancer_notices_a_dead_node_as_late_in_both() {
 }
 
 #[test]
+fn scaling_during_an_update_neither_restarts_nor_stops_its_clock() {
+    let times = [30, 45, 50, 55, 60].map(|second| {
+        let timeline = [
+            "at: 0s, docker: service create --name web --replicas 3 app:1",
+            "at: 20s, docker: service update -d --image app:2 web",
+            &format!("at: {second}s, docker: service scale -d web=4"),
+        ];
+        let comparison = compare(&format!("{THREE}\nimages: {{ app: {{ start: 10s }} }}"), &timeline);
+        comparison.metric(Measure::TimeToUpdate, "web").expect("there is an update").swarm.to_string()
+    });
+    expect!["33.1 s, 35.4 s, 40.4 s, 45.4 s, 34.8 s"].assert_eq(&times.join(", "));
+}
+
+#[test]
+fn a_global_service_lacks_nothing_on_a_drained_node() {
+    let timeline = [
+        "at: 0s, docker: service create --name agent --mode global app",
+        "at: 20s, docker: node update --availability drain n1",
+        "at: 30s, fault: { crash: n1, for: 180s }",
+        "at: 240s, docker: node update --availability active n1",
+    ];
+    let comparison = compare(THREE, &timeline);
+    let metric = comparison.metric(Measure::TimeToHeal, "agent").expect("the service exists");
+    assert_eq!(format!("{} and {}", metric.swarm, metric.kubernetes), "0 s and 0 s");
+}
+
+#[test]
 fn pods_run_on_the_control_plane_if_the_cluster_is_small_or_lacks_room() {
     let on_managers = |workers: u32, flags: &str| {
         let create = format!("at: 0s, docker: service create -d --name web {flags} app");

@@ -40,6 +40,8 @@ struct Reader<'a> {
     /// The pods of DaemonSets on each node.
     daemons: BTreeMap<NodeId, BTreeSet<PodId>>,
     lost_nodes: BTreeSet<NodeId>,
+    drained_nodes: BTreeSet<NodeId>,
+    serving: BTreeSet<PodId>,
     has_lost_leader: bool,
 }
 
@@ -57,6 +59,8 @@ impl Side {
             movable: BTreeMap::new(),
             daemons: BTreeMap::new(),
             lost_nodes: BTreeSet::new(),
+            drained_nodes: BTreeSet::new(),
+            serving: BTreeSet::new(),
             has_lost_leader: false,
         };
         for (_, action) in &translation.setup.steps {
@@ -179,6 +183,14 @@ impl Reader<'_> {
                 self.workloads.entry(id).or_default().desired = desired;
                 self.sample(id, time);
             }
+        } else if let Fact::Node(node, event @ (NodeEvent::Drained | NodeEvent::Cordoned(false))) =
+            record.fact
+        {
+            _ = if event == NodeEvent::Drained {
+                self.drained_nodes.insert(node)
+            } else {
+                self.drained_nodes.remove(&node)
+            };
         } else if let Fact::Node(node, NodeEvent::Ready(is_ready)) = record.fact {
             _ = if is_ready { self.lost_nodes.remove(&node) } else { self.lost_nodes.insert(node) };
         } else if let Fact::Set(set, SetEvent::Revision(revision)) = record.fact {
@@ -239,6 +251,7 @@ impl Reader<'_> {
             self.run(id).keeps_failing |=
                 store[pod].is_active() && (program.exit.is_some() || program.unhealthy_from.is_some());
         } else if let ContainerEvent::Serves(serves) = event {
+            _ = if serves { self.serving.insert(pod) } else { self.serving.remove(&pod) };
             let of_set = self.serving_by_set.entry(store[pod].set).or_default();
             for count in [of_set, &mut self.workloads.entry(id).or_default().serving] {
                 *count = if serves { *count + 1 } else { *count - 1 };
@@ -250,11 +263,21 @@ impl Reader<'_> {
     /// Pods have no slots, so a replica is lost if fewer serve than have served before. Surplus pods do not count.
     fn sample(&mut self, id: WorkloadId, time: SimTime) {
         // A DaemonSet gives up a lost node. As with a global service, its replica counts as lacking all the same.
-        let on_lost_nodes = self.lost_nodes.iter().filter_map(|node| self.daemons.get(node)).flatten();
-        let stranded = on_lost_nodes.filter(|pod| self.outcome.store.owner(**pod) == id).count() as u64;
+        // On a drained node it does not, because a global service wants none there.
+        let idle = |nodes: &mut dyn Iterator<Item = &NodeId>| {
+            let pods = nodes.filter_map(|node| self.daemons.get(node)).flatten();
+            pods.filter(|pod| {
+                self.outcome.store.owner(**pod) == id
+                    && (!self.serving.contains(pod)
+                        || self.outcome.store[**pod].node.is_some_and(|node| self.lost_nodes.contains(&node)))
+            })
+            .count() as u64
+        };
+        let stranded = idle(&mut self.lost_nodes.difference(&self.drained_nodes));
+        let excused = idle(&mut self.drained_nodes.difference(&self.lost_nodes));
         let counts = self.workloads.entry(id).or_default();
         let wanted = if counts.desired > 0 || !self.outcome.store[id].is_deleted {
-            counts.desired + stranded
+            (counts.desired + stranded).saturating_sub(excused)
         } else {
             0
         };

@@ -10,7 +10,7 @@ use sim_core::model::setup::{Start, SwarmPart};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{
     BackendEvent, ContainerEvent, Fact, FactRecord, FailureCause, HostId, NodeState, ServiceId, ServiceSpec,
-    Setup, TaskId, TaskState, UpdateState,
+    Setup, TaskId, TaskSpec, TaskState, UpdateState,
 };
 use sim_core::record::Existence;
 
@@ -71,6 +71,9 @@ struct Reader<'a> {
     lost: BTreeSet<TaskId>,
     /// When the latest task of each service has become Running and listens.
     last_running: BTreeMap<ServiceId, SimTime>,
+    /// For the latest update of each service: what its tasks are made from, and the last task before it.
+    updates: BTreeMap<ServiceId, (&'a TaskSpec, Option<TaskId>)>,
+    last_created: Option<TaskId>,
     has_led: bool,
 }
 
@@ -85,6 +88,8 @@ impl Side {
             ended: BTreeSet::new(),
             lost: BTreeSet::new(),
             last_running: BTreeMap::new(),
+            updates: BTreeMap::new(),
+            last_created: None,
             has_led: setup.start != Start::Empty,
         };
         reader.read_series();
@@ -115,6 +120,7 @@ impl Side {
                 reader.side.events.push((record.time, sentence));
             }
         }
+        reader.complete_cleared_updates();
         let times = without_leader(setup, recording).into_iter();
         let sentence = Sentence::new("the swarm", super::HAS, " no leader, and nothing is reconciled");
         reader.side.events.extend(times.map(|time| (time, sentence.clone())));
@@ -159,6 +165,7 @@ impl<'a> Reader<'a> {
         let old =
             self.recording.census.tasks().take_while(|(id, _)| first_new.is_none_or(|first| *id < first));
         for (id, task) in old {
+            self.last_created = Some(id);
             match task.state.is_terminal() && task.ended.is_none() {
                 true => self.ended.insert(id),
                 false => self.running.insert(id, false).is_none(),
@@ -186,6 +193,7 @@ impl<'a> Reader<'a> {
         match &record.fact {
             Fact::Container { task, host, event } => self.container(time, *task, *host, *event),
             Fact::TaskCreated { task, service, desired, .. } => {
+                self.last_created = Some(*task);
                 self.created(record, *task, (*service)?, *desired)
             }
             Fact::TaskState { task, to, err, .. } => self.task_state(time, *task, *to, err),
@@ -337,6 +345,21 @@ impl<'a> Reader<'a> {
             .then(|| Sentence::new(census.task_name(task), IS, format!(" {word}: {error}")).weighing(weight))
     }
 
+    /// A change during the last step of an update clears its status. It is complete all the same if no old task is left.
+    fn complete_cleared_updates(&mut self) {
+        let census = &self.recording.census;
+        let mut oldest = BTreeMap::new();
+        for task in self.running.keys() {
+            oldest.entry(census.task(*task).and_then(|own| own.service)).or_insert(*task);
+        }
+        for (service, (_, last_old)) in std::mem::take(&mut self.updates) {
+            let is_cleared = census.service(service).is_some_and(|own| own.update.is_none());
+            if is_cleared && oldest.get(&Some(service)).is_some_and(|task| Some(*task) > last_old) {
+                self.update(self.recording.ended, service, UpdateState::Completed);
+            }
+        }
+    }
+
     fn serves_from(&mut self, service: ServiceId, time: SimTime) {
         let latest = self.last_running.entry(service).or_default();
         *latest = time.max(*latest);
@@ -348,6 +371,13 @@ impl<'a> Reader<'a> {
         let run = self.side.service(name);
         let (verb, rest) = match state {
             UpdateState::Updating => {
+                // Any change of a service, such as its scale, makes Swarm begin again. That is still the same update.
+                if run.update_began().is_some()
+                    && self.updates.get(&service).is_some_and(|(task, _)| **task == *spec.task)
+                {
+                    return None;
+                }
+                self.updates.insert(service, (&spec.task, self.last_created));
                 run.begin_update(time);
                 let at_once =
                     if update.parallelism == 0 { "all".to_owned() } else { update.parallelism.to_string() };
@@ -371,6 +401,7 @@ impl<'a> Reader<'a> {
                 (Verb("pauses", "pause"), ": a new task has failed".to_owned())
             }
             UpdateState::RollbackStarted => {
+                self.updates.remove(&service);
                 run.begin_update(time);
                 (IS, " rolled back".to_owned())
             }

@@ -2,6 +2,7 @@
 use std::sync::Arc;
 
 use kubernetes::setup::{Action, Amount, Command, JobSpec, Kind, Port, Requirement, Template, Workload};
+use sim_core::kernel::SimDuration;
 use sim_core::model::spec::{DEFAULT_MONITOR, DEFAULT_RESTART_DELAY};
 use sim_core::model::{
     EndpointMode, FailureAction, PublishMode, RestartCondition, ServiceMode, ServiceSpec, TaskSpec,
@@ -164,7 +165,12 @@ impl Translator<'_> {
         } else if !is_single || known.spec.task.placement != spec.task.placement {
             return None;
         }
-        let store = kubernetes::run(&self.done.setup, self.recording.census.names().seed(), self.now).store;
+        // One run serves a whole list of commands.
+        self.placement.take_if(|(time, _)| self.now.since(*time) > SimDuration::from_secs(5));
+        let seed = self.recording.census.names().seed();
+        let (_, store) = &*self
+            .placement
+            .get_or_insert_with(|| (self.now, kubernetes::run(&self.done.setup, seed, self.now).store));
         let node = store
             .pods_of(store.find(name)?)
             .find_map(|pod| store[pod].node.filter(|_| store[pod].is_active()))?;

@@ -4,6 +4,7 @@ use std::path::Path;
 
 use plans::internal::{cpus, memory};
 use reports::counted;
+use scenarios::Scenario;
 use serde_json::{Value, json};
 use sim_core::model::Setup;
 use sim_core::model::setup::SwarmPart;
@@ -12,6 +13,7 @@ use sweeps::internal::{WITNESS_MARK, Witnesses};
 use super::scenario_folder;
 use super::sweep::quoted;
 use crate::failure::CliError;
+use crate::files::client_in;
 use crate::output;
 
 /// `With 3 managers and 5 workers, each with 4 CPUs and 8g of memory (...).`
@@ -66,5 +68,12 @@ pub(super) fn write(folder: &Path, command: &str, witnesses: &Witnesses) -> Resu
             format!("`swarm-sim run {holds}` shows the answer, and {fails} fails one step beyond it")
         }
     });
+    let lacks_variables =
+        |text: &String| Scenario::parse_beside(text, "", &Default::default(), &client_in(folder)).is_err();
+    if witnesses.holds.as_ref().is_some_and(lacks_variables) {
+        output::print_remark(
+            "scenarios do not see your environment variables: first write `NAME=VALUE docker` before `stack deploy` in them",
+        );
+    }
     Ok(())
 }

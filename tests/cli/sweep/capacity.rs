@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 use sim_core::kernel::Stream;
 
-use crate::common::{folder, run};
+use crate::common::{command, finish, folder, run};
 
 /// Workers with the default memory have room for one of its replicas each.
 fn web(replicas: u64, memory: &str, update: &str) -> String {
@@ -221,8 +221,20 @@ volumes: {data: {}}";
 }
 
 #[test]
+fn a_scenario_that_needs_a_variable_comes_with_a_hint() {
+    let hint = |image: &str| {
+        let folder = with_stack("needs-variable", &format!("services: {{web: {{image: '{image}'}}}}"));
+        let mut size = command(&folder, &["size", "s.yml", "--scenarios", "w"]);
+        size.env("TAG", "1");
+        finish(size).stderr.contains("NAME=VALUE")
+    };
+    assert!(hint("app:${TAG?}") && !hint("app:1"));
+}
+
+#[test]
 fn size_and_survive_both_name_data_in_an_anonymous_volume() {
     let folder = with_stack("anonymous-data", "services: {cache: {image: 'redis:7'}}");
+    assert!(said(&folder, "size s.yml", 0).contains("still count as up: anonymous-data_cache"));
     assert_eq!(json(&folder, "size s.yml")["without_data"][0], "anonymous-data_cache");
     assert!(
         json(&folder, "survive s.yml --workers 1 --seeds 0..1")["services"][0]["without_data"].is_object()

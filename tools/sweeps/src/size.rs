@@ -34,9 +34,11 @@ pub struct Availability {
 pub struct Sizing {
     /// The expected availability.
     pub availability: Availability,
-    /// The services of which a replica starts without its data after the loss of some host. If all replicas lack the data in
-    /// their mounts, the service counts as down until the host is back.
+    /// The services that start without their data after the loss of some host. They count as down until it is back.
     pub without_data: Vec<String>,
+    /// These, and the services that count as up although a replica starts without its data: that was in an anonymous volume,
+    /// or other replicas have theirs.
+    pub without_some_data: Vec<String>,
     /// The services that lose the proxy in front of them with some host. They count as down until a proxy runs.
     pub without_proxy: Vec<String>,
 }
@@ -51,6 +53,8 @@ struct Cost {
     last: u64,
     replica_seconds: f64,
     harms: BTreeSet<Harm>,
+    /// True if any replica starts without its data, even if the service still serves.
+    leaves_data: bool,
 }
 
 impl Cost {
@@ -94,8 +98,8 @@ fn with_costs(scenario: &Scenario, days: f64) -> Option<(Sizing, Vec<Cost>)> {
     let weakest =
         services.iter().cloned().zip(by_service).min_by(|(_, left), (_, right)| left.total_cmp(right));
     let (weakest, weakest_part) = weakest.unwrap_or((String::new(), 1.0));
-    let suffering = |harm| {
-        let suffers = |index: &usize| by_host.iter().any(|costs| costs[*index].harms.contains(&harm));
+    let suffering = |is_hurt: &dyn Fn(&Cost) -> bool| {
+        let suffers = |index: &usize| by_host.iter().any(|costs| is_hurt(&costs[*index]));
         (0..services.len()).filter(suffers).map(|index| services[index].clone()).collect()
     };
     let sizing = Sizing {
@@ -104,8 +108,9 @@ fn with_costs(scenario: &Scenario, days: f64) -> Option<(Sizing, Vec<Cost>)> {
             weakest,
             weakest_part,
         },
-        without_data: suffering(Harm::DataLeft),
-        without_proxy: suffering(Harm::ProxyDown),
+        without_data: suffering(&|cost| cost.harms.contains(&Harm::DataLeft)),
+        without_some_data: suffering(&|cost| cost.leaves_data),
+        without_proxy: suffering(&|cost| cost.harms.contains(&Harm::ProxyDown)),
     };
     Some((sizing, by_host.into_iter().flatten().collect()))
 }
@@ -115,6 +120,7 @@ fn with_costs(scenario: &Scenario, days: f64) -> Option<(Sizing, Vec<Cost>)> {
 fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64]) -> Vec<Cost> {
     let serving = Serving::of(&cluster);
     let mut harms = vec![BTreeSet::new(); services.len()];
+    let mut leaves_data = vec![false; services.len()];
     let (second, minute) = (SimDuration::from_secs(1), SimDuration::from_secs(60));
     let mut running: Vec<(SimDuration, Vec<u64>)> = Vec::new();
     // A global service needs no task on the lost host, even if no manager is left to say so, unless that is its only one.
@@ -138,9 +144,12 @@ fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64])
                 .map(|name| statuses.get(name.as_str()).map_or(0, |own| own.alive()))
                 .collect();
             fewest.iter_mut().zip(&last).for_each(|(fewest, now)| *fewest = (*fewest).min(*now));
+            leaves_data
+                .iter_mut()
+                .zip(services)
+                .for_each(|(left, name)| *left |= serving.has_left_any_data(&cluster, name));
             let look = serving.look(&cluster);
             let serve = |(name, harms): (&String, &mut BTreeSet<Harm>)| {
-                harms.extend(serving.has_left_any_data(&cluster, name).then_some(Harm::DataLeft));
                 look(name).inspect_err(|harm| _ = harms.insert(*harm)).unwrap_or(0)
             };
             running.push((step, services.iter().zip(&mut harms).map(serve).collect()));
@@ -173,6 +182,7 @@ fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64])
             last: last[index],
             replica_seconds,
             harms,
+            leaves_data: leaves_data[index],
         })
         .collect()
 }

@@ -135,7 +135,7 @@ impl Search<'_> {
             "target": (self.arguments.keep * 1e12).round() / 1e12,
             "days": self.arguments.days,
             "attempts": self.attempts.iter().map(attempt).collect::<Value>(),
-            "without_data": sizing.map_or(&[][..], |own| &own.without_data),
+            "without_data": sizing.map_or(&[][..], |own| &own.without_some_data),
             "without_proxy": sizing.map_or(&[][..], |own| &own.without_proxy),
         })
     }
@@ -143,7 +143,9 @@ impl Search<'_> {
 
 /// A line for each thing that the number of workers does not show.
 fn remarks(last: &Attempt, counts_limits: bool) -> String {
-    let Some(Sizing { without_data, without_proxy, .. }) = &last.sizing else { return String::new() };
+    let Some(Sizing { without_data, without_some_data, without_proxy, .. }) = &last.sizing else {
+        return String::new();
+    };
     let mut text = String::new();
     let mut add = |services: &[String], line: &dyn Fn(String) -> String| {
         if !services.is_empty() {
@@ -153,8 +155,15 @@ fn remarks(last: &Attempt, counts_limits: bool) -> String {
     };
     add(without_data, &|names| {
         format!(
-            "Data is left behind if a host fails: {names}.\n  It does not come back by itself. A service without the data in its \
-             mounts counts as down for the hour.\n  `swarm-sim audit` tries what helps."
+            "Data is left behind if a host fails: {names}.\n  That counts as down for the hour, but the data does not \
+             come back by itself. `swarm-sim audit` tries what helps."
+        )
+    });
+    let others: Vec<String> =
+        without_some_data.iter().filter(|name| !without_data.contains(name)).cloned().collect();
+    add(&others, &|names| {
+        format!(
+            "A replica can start without its data, and still count as up: {names}.\n  That data is in no mount of the service, or other replicas keep theirs."
         )
     });
     add(without_proxy, &|names| format!("Cut off whenever the host of the proxy fails: {names}."));

@@ -209,10 +209,12 @@ fn lower(worst: &mut (Sizing, Vec<Cost>), mut scenario: Scenario, seeds: u64, da
     let others: Vec<Scenario> = (0..seeds).map(|seed| with_random_ties(&scenario, seed)).collect();
     for other in others {
         let Some((sizing, costs)) = with_costs(&other, days) else { continue };
-        let Sizing { availability, without_data, without_proxy } = sizing;
-        for (all, more) in
-            [(&mut worst.0.without_data, without_data), (&mut worst.0.without_proxy, without_proxy)]
-        {
+        let Sizing { availability, without_data, without_some_data, without_proxy } = sizing;
+        for (all, more) in [
+            (&mut worst.0.without_data, without_data),
+            (&mut worst.0.without_some_data, without_some_data),
+            (&mut worst.0.without_proxy, without_proxy),
+        ] {
             all.extend(more);
             all.sort();
             all.dedup();

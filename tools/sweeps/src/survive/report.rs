@@ -94,7 +94,7 @@ impl Survival {
         };
         text + &format!(
             "\nAt once: {enough} all the time. One after the other: the cluster has two minutes after each loss to \
-             replace the tasks,\nwhich takes a quorum of managers. A service also needs the data in its mounts, and its proxy.\n"
+             replace the tasks,\nwhich takes a quorum of managers. A service also needs its proxy, and the data in its mounts; anonymous\nvolumes do not count.\n"
         )
     }
 
