@@ -75,7 +75,7 @@ impl<'a> Search<'a> {
                     "started without its data"
                 }
                 DataEvent::SecondWriter {
-                    outcome: Some(SecondWriter::Fails | SecondWriter::Damages),
+                    outcome: None | Some(SecondWriter::Fails | SecondWriter::Damages),
                     ..
                 }
                 | DataEvent::LockFileLost => "met a second writer",

@@ -221,6 +221,14 @@ pub(crate) fn of(swarm: &Side, kubernetes: &Side, gaps: &Gaps) -> Vec<Metric> {
 }
 
 impl ServiceRun {
+    /// The beginning and the end of the longest time in which a replica was lacking.
+    pub(crate) fn longest_lack(&self, end: SimTime) -> Option<(SimTime, SimTime)> {
+        let steps: Vec<_> = self.lost.steps(end).filter(|(.., lost)| *lost > 0).collect();
+        let stretches =
+            steps.chunk_by(|one, next| one.1 == next.0).map(|steps| (steps[0].0, steps[steps.len() - 1].1));
+        stretches.max_by_key(|(from, to)| to.since(*from))
+    }
+
     fn measure(&self, measure: Measure, end: SimTime, hosts: &BTreeSet<usize>) -> Option<Value> {
         let lacking = || self.lost.steps(end).filter(|(.., lost)| *lost > 0);
         let sum = |spans: &mut dyn Iterator<Item = SimDuration>| {
@@ -233,14 +241,7 @@ impl ServiceRun {
             }
             Measure::TimeToHeal if self.lost.last() > 0 => Value::Unfinished,
             Measure::TimeToHeal => {
-                let steps: Vec<_> = lacking().collect();
-                let stretches = steps.chunk_by(|one, next| one.1 == next.0);
-                Value::Time(
-                    stretches
-                        .map(|steps| steps[steps.len() - 1].1.since(steps[0].0))
-                        .max()
-                        .unwrap_or_default(),
-                )
+                Value::Time(self.longest_lack(end).map(|(from, to)| to.since(from)).unwrap_or_default())
             }
             Measure::FewestServing => {
                 let most = self.serving.0.iter().map(|(_, serving)| *serving).max().unwrap_or(0);

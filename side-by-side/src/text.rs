@@ -210,13 +210,8 @@ impl Comparison {
     fn main_metrics(&self) -> Vec<&Metric> {
         let mut main = self.differences();
         let is_noticed = |metric: &&Metric| {
-            let healing =
-                self.metric(Measure::TimeToHeal, &metric.subject).map(|own| (&own.swarm, &own.kubernetes));
             match metric.measure {
                 Measure::RequestsLost => metric.kubernetes != Value::NotSimulated,
-                Measure::Downtime => {
-                    healing != Some((&metric.swarm, &metric.kubernetes)) && self.is_telling(metric)
-                }
                 Measure::Created
                 | Measure::PerNode
                 | Measure::Starts
@@ -233,7 +228,7 @@ impl Comparison {
                             && metric.kubernetes != Value::NotSimulated
                             && !self.keeps_failing(&metric.subject)
                 }
-                Measure::TimeToUpdate | Measure::Completions | Measure::ServingAtEnd => {
+                Measure::TimeToUpdate | Measure::Downtime | Measure::Completions | Measure::ServingAtEnd => {
                     self.is_telling(metric)
                 }
             }

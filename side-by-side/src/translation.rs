@@ -61,6 +61,8 @@ pub(crate) struct Translation {
     pub(crate) run_once: BTreeSet<String>,
     /// Each host that fails or is drained: when, and its index under Swarm and under Kubernetes.
     pub(crate) hits: Vec<(SimTime, [usize; 2])>,
+    /// True if each step has waited until both systems had settled, as for a stack file.
+    pub(crate) is_paced: bool,
     /// The hosts on which the program of a service fails, unlike on the others.
     pub(crate) bad_hosts: BTreeMap<String, BTreeSet<usize>>,
     /// The second from which the requests of a source count, if that is after its start.
@@ -128,6 +130,7 @@ impl Translation {
             placement: None,
             done: Translation::default(),
         };
+        translator.done.is_paced = translator.settings.loses_counterpart;
         translator.begin_nodes();
         translator.begin_faults();
         translator.begin_services();

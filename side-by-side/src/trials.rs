@@ -1,15 +1,16 @@
 //! Settings that would change the outcome under Kubernetes. Each is reported only if a further run confirms it.
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kubernetes::Fact;
 use kubernetes::fact::{ContainerEvent, Deletion, NodeEvent, PodEvent};
-use kubernetes::setup::{Action, Amount, Budget, Command, Workload};
+use kubernetes::setup::{Action, Amount, Budget, Command, Kind, Workload};
 use kubernetes::traffic::Loss;
 use reports::phrases;
 use sim_core::kernel::SimDuration;
 
 use crate::horizon;
-use crate::sides::{Narrator, Side};
+use crate::sides::{Narrator, ServiceRun, Side};
 use crate::translation::EXTENSION_MAX;
 use crate::{Comparison, End, Measure, Metric, Settings, Value, metrics};
 
@@ -65,9 +66,23 @@ impl Comparison {
         let outcome = kubernetes::run(&setup, self.seed, end);
         let mut translation = self.translation.clone();
         translation.setup = setup;
-        let tried = metrics::of(&self.swarm, &Side::of_kubernetes(&translation, &outcome), &translation.gaps);
+        let side = Side::of_kubernetes(&translation, &outcome);
+        // Nothing is offered that has two containers write to the same data.
+        if translation.writers.iter().any(|name| side.services.get(name).is_some_and(ServiceRun::had_surplus))
+        {
+            return (Vec::new(), None);
+        }
+        // The loss of a node has waited for the updates of the first run. It says nothing about one that now takes longer.
+        let is_overtaken = |metric: &Metric| {
+            let update = side.services.get(self.service_of(metric)).and_then(|run| run.updates.last());
+            translation.is_paced
+                && update.is_some_and(|(_, ended)| translation.hits.iter().any(|(at, _)| at < ended))
+        };
+        let tried = metrics::of(&self.swarm, &side, &translation.gaps);
         let is_stuck = |metric: &Metric| {
-            metric.measure == Measure::TimeToUpdate && metric.kubernetes == Value::Unfinished
+            metric.measure == Measure::TimeToUpdate
+                && metric.kubernetes == Value::Unfinished
+                && !is_overtaken(metric)
         };
         let unfinished = match Narrator::new(&translation, &outcome).unfinished_drains().next() {
             Some(_) => Some("But the drain does not finish."),
@@ -81,7 +96,7 @@ impl Comparison {
             (REPORTED.contains(&metric.measure) && !is_chance && before.differs(&metric.kubernetes))
                 .then(|| (metric, before.clone()))
         };
-        (tried.into_iter().filter_map(effect).collect(), unfinished)
+        (tried.into_iter().filter(|metric| !is_overtaken(metric)).filter_map(effect).collect(), unfinished)
     }
 
     /// Changes all workloads. `None` if that changes nothing.
@@ -137,8 +152,13 @@ impl Comparison {
         if !is_longer || !self.has(|fact| matches!(fact, Fact::Node(_, NodeEvent::Tainted(true)))) {
             return None;
         }
-        if !self.translation.writers.is_empty() {
-            let writers = phrases::list(self.translation.writers.iter().cloned());
+        // The pod of a DaemonSet is never evicted.
+        let evicted =
+            self.workloads().filter(|workload| workload.kind != Kind::DaemonSet).map(|own| own.name.clone());
+        let writers: BTreeSet<String> =
+            evicted.filter(|name| self.translation.writers.contains(name)).collect();
+        if !writers.is_empty() {
+            let writers = phrases::list(writers);
             let remark = format!("If the node is only cut off, it can give {writers} a second writer.");
             return Some(Trial {
                 change: "A shorter toleration was not tried".to_owned(),

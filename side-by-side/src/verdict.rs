@@ -8,10 +8,11 @@ use crate::sides::{ServiceRun, Side};
 use crate::{Comparison, Measure, Metric, Value};
 
 /// What users of a service notice.
-const MAIN: [Measure; 5] = [
+const MAIN: [Measure; 6] = [
     Measure::ServingAtEnd,
     Measure::TimeToUpdate,
     Measure::TimeToHeal,
+    Measure::Downtime,
     Measure::Completions,
     Measure::RequestsLost,
 ];
@@ -77,9 +78,9 @@ impl Comparison {
         let largest = |measure: &Measure, chosen: &[&Metric]| {
             let all =
                 self.metrics.iter().filter(|metric| metric.measure == *measure && self.is_telling(metric));
-            // A service that ends with too few replicas has not healed.
+            // A service that ends with too few replicas has not healed, and a single replica is down until it has.
             let is_new = |metric: &&Metric| {
-                metric.measure != Measure::TimeToHeal
+                !matches!(metric.measure, Measure::TimeToHeal | Measure::Downtime)
                     || !chosen
                         .iter()
                         .any(|own| own.measure == Measure::ServingAtEnd && own.subject == metric.subject)
@@ -123,7 +124,13 @@ impl Comparison {
                 Measure::FewestServing => {
                     self.metric(Measure::TimeToUpdate, subject).is_some() && swarm.differs(kubernetes)
                 }
-                Measure::TimeToUpdate | Measure::Downtime | Measure::Completions => swarm.differs(kubernetes),
+                Measure::Downtime => {
+                    let is_healing = |own: &Metric| (&own.swarm, &own.kubernetes) == (swarm, kubernetes);
+                    !keeps_failing
+                        && swarm.differs(kubernetes)
+                        && !self.metric(Measure::TimeToHeal, subject).is_some_and(is_healing)
+                }
+                Measure::TimeToUpdate | Measure::Completions => swarm.differs(kubernetes),
                 Measure::ReplicaTimeLost | Measure::MostAtOnce | Measure::RequestsSent => false,
             }
     }
@@ -156,8 +163,14 @@ impl Comparison {
     /// What the first or the second system does, in the words of a metric.
     fn predicate(&self, metric: &Metric, system: usize, name: &str) -> String {
         let (side, value) = [(&self.swarm, &metric.swarm), (&self.kubernetes, &metric.kubernetes)][system];
-        let desired = side.services.get(&metric.subject).map_or(0, |run| run.desired.last());
-        let updates = side.services.get(&metric.subject).map_or(0, |run| run.updates.len());
+        let run = side.services.get(&metric.subject);
+        let (desired, updates) = run.map_or((0, 0), |run| (run.desired.last(), run.updates.len()));
+        let is_in_update = |run: &ServiceRun| {
+            let lack = run.longest_lack(side.ended);
+            lack.is_some_and(|(from, _)| {
+                run.updates.iter().any(|(began, ended)| (*began..*ended).contains(&from))
+            })
+        };
         let of = if name == "it" { String::new() } else { format!(" of {name}") };
         let unit = ["task", "pod"][system];
         match (metric.measure, value) {
@@ -165,7 +178,7 @@ impl Comparison {
             (Measure::TimeToHeal, Value::Time(time)) if time.is_zero() => {
                 format!("loses no replica{of}")
             }
-            (Measure::TimeToHeal, Value::Time(_)) if updates > 0 && self.translation.hits.is_empty() => {
+            (Measure::TimeToHeal, Value::Time(_)) if run.is_some_and(is_in_update) => {
                 format!("lacks a replica{of} for {value}")
             }
             (Measure::TimeToHeal, Value::Time(_)) => format!("heals {name} in {value}"),
@@ -181,6 +194,7 @@ impl Comparison {
             (Measure::TimeToUpdate, Value::RolledBack) => format!("rolls {name} back"),
             (Measure::TimeToUpdate, Value::NoUpdate) => format!("replaces no {unit}{of}"),
             (Measure::TimeToUpdate, _) => format!("does not finish the update of {}", metric.subject),
+            (Measure::Downtime, _) => format!("has {name} down for {value}"),
             (Measure::ServingAtEnd, _) => {
                 format!("ends with {value} of {}{of}", counted(desired, "replica"))
             }

@@ -167,6 +167,28 @@ fn a_global_service_lacks_nothing_on_a_drained_node() {
 }
 
 #[test]
+fn no_further_run_gives_data_a_second_writer() {
+    let trials = |mount: &str| {
+        let timeline = [
+            &format!(
+                "at: 0s, docker: 'service create --name web --replicas 3 --update-order stop-first {mount} -p 80:80 app:1'"
+            ),
+            "at: 10s, traffic: { name: users, to: 'web:80', through: n1, rate: 200/s, for: 40s }",
+            "at: 20s, docker: service update -d --image app:2 web",
+        ];
+        let keys = format!("{THREE}\nimages: {{ app: {{ on_stop: die }} }}");
+        compare(&keys, &timeline).json()["trials"].to_string()
+    };
+    assert!(trials("").contains("pre_stop"));
+    assert_eq!(
+        trials(
+            "--mount type=volume,src=d,dst=/d,volume-opt=type=nfs,volume-opt=o=addr=10.1.1.1,volume-opt=device=:/d"
+        ),
+        "[]"
+    );
+}
+
+#[test]
 fn pods_run_on_the_control_plane_if_the_cluster_is_small_or_lacks_room() {
     let on_managers = |workers: u32, flags: &str| {
         let create = format!("at: 0s, docker: service create -d --name web {flags} app");
