@@ -105,7 +105,6 @@ fn a_rollback_by_swarm_is_not_passed_on_but_one_by_the_user_is() {
         &[
             "at: 0s, docker: service create --name web --replicas 4 --update-failure-action rollback web:1",
             "at: 20s, docker: service update --detach --image web:2 web",
-            "at: 60s, docker: service scale web=8",
             "at: 90s, docker: service rollback web",
         ],
     );
@@ -116,12 +115,11 @@ fn a_rollback_by_swarm_is_not_passed_on_but_one_by_the_user_is() {
              20 s  web is updated: 2 at a time (maxSurge 1, maxUnavailable 1)
              20 s  web-4 is stopped
              20 s  web-5 and web-6 are in ImagePullBackOff: the image cannot be pulled
-             60 s  web-10 and web-11 are in ImagePullBackOff: the image cannot be pulled
-             90 s  web is updated: 4 at a time (maxSurge 2, maxUnavailable 2)
+             90 s  web is updated: 2 at a time (maxSurge 1, maxUnavailable 1)
              90 s  web has completed the rollback
-            Assumed for Kubernetes: pods avoid the managers, which are tainted; a Deployment with a Service (web); a
-              rollback is `rollout undo`, which restores only the pod template (web); defaults for the rest. Its kubelet
-              and kube-proxy follow the source code, not recordings.
+            Assumed for Kubernetes: pods avoid the managers, which are tainted; a Deployment with a Service (web); the
+              rollback of a template is `rollout undo` (web); defaults for the rest. Its kubelet and kube-proxy follow the
+              source code, not recordings.
             Not translated: the failure action of updates (web).
         "#]],
     );

@@ -13,6 +13,8 @@ use crate::words::{HAS, IS, Sentence, Verb, Weight};
 
 /// Losses that are further apart than this many seconds are told separately.
 const LOSS_GAP_SECONDS: u64 = 5;
+/// Old containers can still stop for this long after an update has ended.
+const LAST_STOP: SimDuration = SimDuration::from_secs(1);
 /// A sentence names at most this many nodes.
 const NODES_NAMED_MAX: usize = 4;
 
@@ -199,6 +201,11 @@ impl ServiceRun {
     /// True if it has never served, or has later been without any replica.
     pub(crate) fn was_down(&self) -> bool {
         !self.is_job && (self.serving.0.is_empty() || self.serving.0.iter().any(|(_, serving)| *serving == 0))
+    }
+
+    pub(crate) fn is_updated_at(&self, time: SimTime) -> bool {
+        let begun = &self.updates[..self.updates.partition_point(|(began, _)| *began <= time)];
+        begun.last().is_some_and(|(_, ended)| time <= *ended + LAST_STOP)
     }
 
     fn update_began(&self) -> Option<SimTime> {

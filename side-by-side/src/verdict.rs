@@ -145,14 +145,21 @@ impl Comparison {
         source.map_or(&metric.subject, |source| &source.service)
     }
 
-    /// The system that had no replica of a service on the hosts that failed or were drained, if the other one had.
+    /// The system that had no replica of a service on the hosts that failed or were drained, if the other one had. It has
+    /// lacked none, except in updates.
     pub(crate) fn spared(&self, service: &str) -> Option<usize> {
         let is_hit = [(0, &self.swarm), (1, &self.kubernetes)].map(|(system, side)| {
             let hits = self.translation.hits.iter().map(|(time, hosts)| (*time, hosts[system]));
             side.services.get(service).filter(|run| run.starts > 0).map(|run| self.is_hit(service, run, hits))
         });
         let [Some(swarm), Some(kubernetes)] = is_hit else { return None };
-        (swarm != kubernetes).then_some(usize::from(swarm))
+        let (system, sides) = (usize::from(swarm), [&self.swarm, &self.kubernetes]);
+        let [run, other] = [system, 1 - system].map(|system| &sides[system].services[service]);
+        let longest = |run: &ServiceRun| run.longest_lack(self.swarm.ended).map(|(from, to)| to.since(from));
+        // A container that is killed, or fails by itself, has tested both.
+        let mut losses = run.lost.0.iter().filter(|(_, lost)| *lost > 0);
+        let is_unhurt = losses.all(|(time, _)| run.is_updated_at(*time)) && longest(run) <= longest(other);
+        (swarm != kubernetes && is_unhurt).then_some(system)
     }
 
     fn is_hit(&self, service: &str, run: &ServiceRun, hits: impl Iterator<Item = (SimTime, usize)>) -> bool {
@@ -165,12 +172,8 @@ impl Comparison {
         let (side, value) = [(&self.swarm, &metric.swarm), (&self.kubernetes, &metric.kubernetes)][system];
         let run = side.services.get(&metric.subject);
         let (desired, updates) = run.map_or((0, 0), |run| (run.desired.last(), run.updates.len()));
-        let is_in_update = |run: &ServiceRun| {
-            let lack = run.longest_lack(side.ended);
-            lack.is_some_and(|(from, _)| {
-                run.updates.iter().any(|(began, ended)| (*began..*ended).contains(&from))
-            })
-        };
+        let is_in_update =
+            |run: &ServiceRun| run.longest_lack(side.ended).is_some_and(|(from, _)| run.is_updated_at(from));
         let of = if name == "it" { String::new() } else { format!(" of {name}") };
         let unit = ["task", "pod"][system];
         match (metric.measure, value) {

@@ -86,7 +86,7 @@ fn a_stack_is_updated_and_loses_a_node_in_both() {
            76 s  docker service update --detach --force blog_app (and 2 more)
            82 s  k8s    blog_app and blog_db have only new replicas (the last at 96 s)
            85 s  swarm  blog_app and blog_db have only new replicas (the last at 94 s)
-          106 s  fault: crash of manager-2
+          106 s  fault: crash of manager-2; under Kubernetes worker-5, whose services are the most alike
           117 s  swarm  manager-2 is Down: three heartbeats missed
           129 s  swarm  blog_app: 2 of 2 serve, on manager-1 and worker-2
           152 s  k8s    worker-5 is NotReady: no lease for 50 s
@@ -95,8 +95,7 @@ fn a_stack_is_updated_and_loses_a_node_in_both() {
 
         A shorter toleration was not tried. If the node is only cut off, it can give blog_db a second
           writer.
-        Assumed for Kubernetes: pods avoid the managers, which are tainted; it loses worker-5 instead, which
-          runs the same services or the most of them. `--details` has the rest.
+        Assumed for Kubernetes: pods avoid the managers, which are tainted. `--details` has the rest.
     "#]]
     .assert_eq(
         story.split_once("seed 0\n").and_then(|(_, rest)| rest.split("Swarm: ").next()).expect(&story),

@@ -189,6 +189,47 @@ fn no_further_run_gives_data_a_second_writer() {
 }
 
 #[test]
+fn a_rollback_reverses_the_last_change_of_any_kind() {
+    for (change, pods) in [
+        ("service scale web=6", 3 + 3 + 3),
+        ("service update --replicas 6 --image app:3 web", 3 + 3 + 3 + 6 + 3),
+    ] {
+        let timeline = [
+            "at: 0s, docker: service create --name web --replicas 3 app:1",
+            "at: 20s, docker: service update --image app:2 web",
+            &format!("at: 60s, docker: {change}"),
+            "at: 120s, docker: service rollback web",
+        ];
+        let comparison = compare(THREE, &timeline);
+        let (json, update) =
+            (comparison.json(), comparison.metric(Measure::TimeToUpdate, "web").expect("there is an update"));
+        assert_eq!(
+            [&update.swarm, &update.kubernetes].map(|own| *own == Value::RolledBack),
+            [change.contains("image"); 2]
+        );
+        let all = json["pods"].as_array().expect("a list");
+        let serves = |pod: &&serde_json::Value| pod["deleted_ns"].is_null();
+        assert_eq!(
+            all.iter().filter(serves).map(|pod| &pod["image"]).collect::<Vec<_>>(),
+            ["app:2"; 3],
+            "{change}"
+        );
+        assert!(all.len() <= pods, "{change}: {}", all.len());
+    }
+}
+
+#[test]
+fn placement_is_not_blamed_if_another_fault_has_hit_both() {
+    let timeline = [
+        "at: 0s, docker: service create --name web --replicas 6 app",
+        "at: 20s, fault: { crash: [ manager-1, manager-2 ], for: 100s }",
+        "at: 40s, fault: { kill_task: web.5 }",
+    ];
+    expect!["Swarm heals web in 128.5 s; Kubernetes heals it in 0.8 s."]
+        .assert_eq(&compare("cluster: { managers: 3, workers: 3 }", &timeline).verdict());
+}
+
+#[test]
 fn pods_run_on_the_control_plane_if_the_cluster_is_small_or_lacks_room() {
     let on_managers = |workers: u32, flags: &str| {
         let create = format!("at: 0s, docker: service create -d --name web {flags} app");

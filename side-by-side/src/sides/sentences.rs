@@ -127,6 +127,9 @@ impl<'a> Narrator<'a> {
             NodeEvent::Tainted(false) => " no longer tainted".to_owned(),
             NodeEvent::Cordoned(true) => " cordoned".to_owned(),
             NodeEvent::Cordoned(false) => " uncordoned".to_owned(),
+            NodeEvent::Drained if store.workloads().any(|(_, own)| own.spec.kind == Kind::DaemonSet) => {
+                " drained: pods of DaemonSets stay".to_owned()
+            }
             NodeEvent::Drained => " drained".to_owned(),
             NodeEvent::Deleted => " deleted".to_owned(),
             NodeEvent::Joined | NodeEvent::Changed | _ => return None,

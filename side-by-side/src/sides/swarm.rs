@@ -401,11 +401,17 @@ impl<'a> Reader<'a> {
                 (Verb("pauses", "pause"), ": a new task has failed".to_owned())
             }
             UpdateState::RollbackStarted => {
+                // The rollback of a scale is no update.
+                let before = self.recording.specs.until(name, time).rev().find(|own| *own != spec);
+                if before.is_some_and(|own| own.task == spec.task && own.mode != spec.mode) {
+                    return None;
+                }
                 self.updates.remove(&service);
                 run.begin_update(time);
                 (IS, " rolled back".to_owned())
             }
             UpdateState::RollbackCompleted => {
+                run.update_began()?;
                 run.end_update(time, Update::RolledBack);
                 (super::HAS, " completed the rollback".to_owned())
             }

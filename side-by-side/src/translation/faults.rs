@@ -2,6 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kubernetes::setup::{Action, Command, Place, Victim};
+use reports::{Tone, on_one_line};
 use sim_core::internal::{FaultKind, Faults};
 use sim_core::model::{self, ContainerEvent, Fact, HostId};
 
@@ -152,10 +153,12 @@ impl Translator<'_> {
         if node != node_of(host) {
             let name = &self.nodes[node.0].name;
             self.reason = format!("crash of {name}").into();
-            self.done.assumed.stress(
-                &format!("it loses {name} instead, which runs the same services or the most of them"),
-                "",
-            );
+            for line in
+                self.done.inputs.iter_mut().filter(|line| line.at == self.now && line.tone == Tone::Fault)
+            {
+                line.text +=
+                    &on_one_line(&format!("; under Kubernetes {name}, whose services are the most alike"));
+            }
         }
         self.done.hits.push((self.now, [node_of(host).0, node.0]));
         self.step(Action::PowerOff(node));

@@ -21,6 +21,8 @@ pub(super) struct Service {
     pub(super) template: Arc<Template>,
     /// The template before this one, and what it was made from.
     previous: Option<(Arc<TaskSpec>, Arc<Template>)>,
+    /// Its spec before the latest command, to which Swarm rolls back.
+    before: Option<ServiceSpec>,
     /// The term of its node affinity that stands for a local volume.
     pin: Option<Requirement>,
 }
@@ -146,11 +148,12 @@ impl Translator<'_> {
         }
         self.settings.apply(&mut workload);
         let template = Arc::clone(&workload.template);
+        let before = self.services.get(&name).map(|known| known.spec.clone());
         let previous = self.services.remove(&name).and_then(|known| match known.template == template {
             true => known.previous,
             false => Some((known.spec.task, known.template)),
         });
-        self.services.insert(name, Service { spec, has_strategy, template, previous, pin });
+        self.services.insert(name, Service { spec, has_strategy, template, previous, before, pin });
         self.step(Action::Kubectl(Command::Apply(Arc::new(workload))));
     }
 
@@ -179,8 +182,22 @@ impl Translator<'_> {
         Some(Requirement::new("node.hostname", true, vec![hostname.clone()]))
     }
 
-    /// `rollout undo` returns to the previous template, and to nothing else.
+    /// Swarm undoes the last change of any kind. `rollout undo` only does that for a change of the template.
     pub(super) fn undo(&mut self, name: &str) {
+        let Some(service) = self.services.get_mut(name) else { return };
+        let (before, has_strategy) = (service.before.replace(service.spec.clone()), service.has_strategy);
+        match before {
+            Some(before) if before.task == service.spec.task => {
+                return self.deploy(before, has_strategy, false);
+            }
+            Some(ServiceSpec { mode: mode @ ServiceMode::Replicated { replicas }, .. })
+                if mode != service.spec.mode =>
+            {
+                service.spec.mode = mode;
+                self.step(Action::Kubectl(Command::Scale(name.to_owned(), replicas)));
+            }
+            Some(_) | None => {}
+        }
         if let Some(Service { spec, template, previous: Some((task, earlier)), .. }) =
             self.services.get_mut(name)
         {
@@ -196,7 +213,7 @@ impl Translator<'_> {
         {
             self.lacks("revisions from before the run", name);
         }
-        self.done.assumed.stress("a rollback is `rollout undo`, which restores only the pod template", name);
+        self.done.assumed.add("the rollback of a template is `rollout undo`", name);
         self.step(Action::Kubectl(Command::Undo(name.to_owned())));
     }
 
