@@ -52,7 +52,7 @@ impl Comparison {
         }
     }
 
-    /// A sentence about the services whose figures differ because a fault has met their replicas in only one system.
+    /// A sentence about the services whose figures differ because only one system had replicas where a fault struck, or had to pull.
     pub(crate) fn luck(&self) -> Option<String> {
         let noticed =
             self.metrics.iter().filter(|metric| is_placement(metric.measure) && self.is_telling(metric));
@@ -65,8 +65,41 @@ impl Comparison {
                 .collect();
             (!names.is_empty()).then(|| format!("only {system} had replicas of {}", phrases::list(names)))
         });
-        let parts = parts.into_iter().flatten().reduce(|one, other| format!("{one}, and {other}"))?;
-        Some(on_one_line(&format!("Placement decides, not healing: on the affected hosts, {parts}.")))
+        let parts = parts.into_iter().flatten().reduce(|one, other| format!("{one}, and {other}"));
+        let hits =
+            parts.map(|parts| format!("Placement decides, not healing: on the affected hosts, {parts}."));
+        let pulls = [(0, "Swarm"), (1, "Kubernetes")].map(|(own, system)| {
+            let slowed = self
+                .metrics
+                .iter()
+                .filter(|metric| self.is_telling(metric) && self.pulls_alone(metric) == Some(own));
+            let names: BTreeSet<String> = slowed.map(|metric| metric.subject.clone()).collect();
+            names.first()?;
+            Some(format!(
+                "Only {system} has moved {} to a node that had to pull the image.",
+                phrases::list(names)
+            ))
+        });
+        let sentences: Vec<String> = hits.into_iter().chain(pulls.into_iter().flatten()).collect();
+        (!sentences.is_empty()).then(|| on_one_line(&sentences.join(" ")))
+    }
+
+    /// The slower system, if only that has pulled an image after the first deployment, and the pull explains the difference.
+    fn pulls_alone(&self, metric: &Metric) -> Option<usize> {
+        let (Value::Time(swarm), Value::Time(kubernetes)) = (&metric.swarm, &metric.kubernetes) else {
+            return None;
+        };
+        let pulls = [&self.swarm, &self.kubernetes].map(|side| {
+            side.services.get(&metric.subject).is_some_and(|run| run.last_pull > run.first_complete())
+        });
+        let (slower, store) = (usize::from(kubernetes > swarm), &self.outcome.store);
+        if !pulls[slower] || pulls[1 - slower] {
+            return None;
+        }
+        let pull = store[store.find(&metric.subject)?].spec.template.program.pull?;
+        let rest = Value::Time(swarm.max(kubernetes).saturating_sub(pull));
+        (!rest.differs(&Value::Time(*swarm.min(kubernetes))) || distance(metric) < pull.as_nanos())
+            .then_some(slower)
     }
 
     pub(crate) fn has_figures(&self) -> bool {
@@ -86,7 +119,8 @@ impl Comparison {
                         .any(|own| own.measure == Measure::ServingAtEnd && own.subject == metric.subject)
             };
             let is_fair = |metric: &&Metric| {
-                !is_placement(metric.measure) || self.spared(self.service_of(metric)).is_none()
+                (!is_placement(metric.measure) || self.spared(self.service_of(metric)).is_none())
+                    && self.pulls_alone(metric).is_none()
             };
             all.filter(is_new).filter(is_fair).rev().max_by_key(|metric| distance(metric))
         };
@@ -172,8 +206,12 @@ impl Comparison {
         let (side, value) = [(&self.swarm, &metric.swarm), (&self.kubernetes, &metric.kubernetes)][system];
         let run = side.services.get(&metric.subject);
         let (desired, updates) = run.map_or((0, 0), |run| (run.desired.last(), run.updates.len()));
-        let is_in_update =
-            |run: &ServiceRun| run.longest_lack(side.ended).is_some_and(|(from, _)| run.is_updated_at(from));
+        let is_in_update = |side: &&Side| {
+            let run = side.services.get(&metric.subject);
+            run.is_some_and(|run| {
+                run.longest_lack(side.ended).is_some_and(|(from, _)| run.is_updated_at(from))
+            })
+        };
         let of = if name == "it" { String::new() } else { format!(" of {name}") };
         let unit = ["task", "pod"][system];
         match (metric.measure, value) {
@@ -181,7 +219,9 @@ impl Comparison {
             (Measure::TimeToHeal, Value::Time(time)) if time.is_zero() => {
                 format!("loses no replica{of}")
             }
-            (Measure::TimeToHeal, Value::Time(_)) if run.is_some_and(is_in_update) => {
+            (Measure::TimeToHeal, Value::Time(_))
+                if [&self.swarm, &self.kubernetes].iter().any(is_in_update) =>
+            {
                 format!("lacks a replica{of} for {value}")
             }
             (Measure::TimeToHeal, Value::Time(_)) => format!("heals {name} in {value}"),
@@ -211,6 +251,13 @@ impl Comparison {
                 format!("loses {} from {}", counted(*count, "request"), metric.subject)
             }
             (Measure::RequestsLost, Value::Count(count)) => format!("loses {}", counted(*count, "request")),
+            (Measure::Completions, Value::Count(count))
+                if [&metric.swarm, &metric.kubernetes]
+                    .iter()
+                    .any(|other| matches!(other, Value::Count(more) if more > count)) =>
+            {
+                format!("has completed only {}{of} by the end", counted(*count, unit))
+            }
             (Measure::Completions, Value::Count(count)) => {
                 format!("completes {}{of}", counted(*count, unit))
             }

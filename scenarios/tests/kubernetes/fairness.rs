@@ -230,6 +230,16 @@ fn placement_is_not_blamed_if_another_fault_has_hit_both() {
 }
 
 #[test]
+fn a_pull_that_only_one_system_needs_is_not_a_verdict() {
+    let timeline =
+        ["at: 0s, docker: service create --name web app", "at: 30s, docker: service update --force web"];
+    let comparison =
+        compare(&format!("{THREE}\nimages: {{ app: {{ cached: none, pull: 20s }} }}"), &timeline);
+    expect!["Only Kubernetes has moved web to a node that had to pull the image."]
+        .assert_eq(&comparison.verdict());
+}
+
+#[test]
 fn pods_run_on_the_control_plane_if_the_cluster_is_small_or_lacks_room() {
     let on_managers = |workers: u32, flags: &str| {
         let create = format!("at: 0s, docker: service create -d --name web {flags} app");

@@ -245,6 +245,8 @@ impl Reader<'_> {
         } else if matches!(event, ContainerEvent::Exited(_) | ContainerEvent::Stopped | ContainerEvent::Lost)
         {
             self.run(id).count_container(time, node, false);
+        } else if event == ContainerEvent::Pulling {
+            self.run(id).last_pull = Some(time);
         } else if let ContainerEvent::BackOff(_) = event {
             let template = store.template(pod);
             let program = template.program_on.get(&NodeId(node)).unwrap_or(&template.program);

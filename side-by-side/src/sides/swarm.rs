@@ -291,7 +291,10 @@ impl<'a> Reader<'a> {
                 self.lost.insert(task);
                 say(STOPS_WITH_HOST, "").map(minor)
             }
-            ContainerEvent::Pulling => say(PULLS, "").map(minor),
+            ContainerEvent::Pulling => {
+                self.run_of(task)?.last_pull = Some(time);
+                say(PULLS, "").map(minor)
+            }
             ContainerEvent::Pulled
             | ContainerEvent::Created
             | ContainerEvent::Healthy
@@ -401,7 +404,7 @@ impl<'a> Reader<'a> {
                 (Verb("pauses", "pause"), ": a new task has failed".to_owned())
             }
             UpdateState::RollbackStarted => {
-                // The rollback of a scale is no update.
+                // The rollback of a scale does not update any task.
                 let before = self.recording.specs.until(name, time).rev().find(|own| *own != spec);
                 if before.is_some_and(|own| own.task == spec.task && own.mode != spec.mode) {
                     return None;
