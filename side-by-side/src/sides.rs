@@ -180,15 +180,16 @@ impl ServiceRun {
         counts.into_iter().filter(|(_, count)| *count > 0).map(|(host, _)| host).collect()
     }
 
-    /// True if one of these hosts ran a container just before its time. They are in order of time.
-    pub(crate) fn is_hit(&self, mut hits: impl Iterator<Item = (SimTime, usize)>) -> bool {
+    /// The times at which one of these hosts ran a container. They are in order of time.
+    pub(crate) fn hits(&self, hits: impl Iterator<Item = (SimTime, usize)>) -> BTreeSet<SimTime> {
         let (mut changes, mut counts) = (self.changes.iter().peekable(), BTreeMap::<usize, i64>::new());
-        hits.any(|(time, host)| {
-            while let Some((_, own, runs)) = changes.next_if(|(at, ..)| *at < time) {
+        let is_met = |(time, host): &(SimTime, usize)| {
+            while let Some((_, own, runs)) = changes.next_if(|(at, ..)| at < time) {
                 *counts.entry(*own).or_default() += if *runs { 1 } else { -1 };
             }
-            counts.get(&host).is_some_and(|count| *count > 0)
-        })
+            counts.get(host).is_some_and(|count| *count > 0)
+        };
+        hits.filter(is_met).map(|(time, _)| time).collect()
     }
 
     /// When all replicas have first served.

@@ -225,6 +225,7 @@ impl Comparison {
                         .map(|own| own.differs(&Value::Time(SimDuration::ZERO)));
                     self.is_telling(metric)
                         || is_long == [true; 2]
+                            && !self.is_blurred(metric)
                             && metric.kubernetes != Value::NotSimulated
                             && !self.keeps_failing(&metric.subject)
                 }

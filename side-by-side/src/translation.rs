@@ -63,6 +63,8 @@ pub(crate) struct Translation {
     pub(crate) hits: Vec<(SimTime, [usize; 2])>,
     /// True if each step has waited until both systems had settled, as for a stack file.
     pub(crate) is_paced: bool,
+    /// The services whose program closes its port at the stop signal, each with how long it then lives on.
+    pub(crate) slow_stops: BTreeMap<String, SimDuration>,
     /// The hosts on which the program of a service fails, unlike on the others.
     pub(crate) bad_hosts: BTreeMap<String, BTreeSet<usize>>,
     /// The second from which the requests of a source count, if that is after its start.

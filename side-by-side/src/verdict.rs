@@ -68,6 +68,19 @@ impl Comparison {
         let parts = parts.into_iter().flatten().reduce(|one, other| format!("{one}, and {other}"));
         let hits =
             parts.map(|parts| format!("Placement decides, not healing: on the affected hosts, {parts}."));
+        let shares = [(0, "Swarm"), (1, "Kubernetes")].map(|(own, system)| {
+            let is_met_alone = |name: &&&str| {
+                self.spared(name).is_none()
+                    && self.hits(name).is_some_and(|times| !times[own].is_subset(&times[1 - own]))
+            };
+            let names: Vec<String> =
+                services.iter().filter(is_met_alone).map(|name| (*name).to_owned()).collect();
+            names.first()?;
+            Some(format!(
+                "Placement plays a part: a fault or a drain met {} only under {system}.",
+                phrases::list(names)
+            ))
+        });
         let pulls = [(0, "Swarm"), (1, "Kubernetes")].map(|(own, system)| {
             let slowed = self
                 .metrics
@@ -80,7 +93,8 @@ impl Comparison {
                 phrases::list(names)
             ))
         });
-        let sentences: Vec<String> = hits.into_iter().chain(pulls.into_iter().flatten()).collect();
+        let sentences: Vec<String> =
+            hits.into_iter().chain(shares.into_iter().chain(pulls).flatten()).collect();
         (!sentences.is_empty()).then(|| on_one_line(&sentences.join(" ")))
     }
 
@@ -145,6 +159,7 @@ impl Comparison {
         let (keeps_failing, is_job) =
             (self.keeps_failing(subject), self.metric(Measure::Completions, subject).is_some());
         *kubernetes != Value::NotSimulated
+            && !self.is_blurred(metric)
             && match measure {
                 Measure::ServingAtEnd => {
                     !keeps_failing && lacking(&self.swarm) != lacking(&self.kubernetes) && swarm != kubernetes
@@ -182,11 +197,7 @@ impl Comparison {
     /// The system that had no replica of a service on the hosts that failed or were drained, if the other one had. It has
     /// lacked none, except in updates.
     pub(crate) fn spared(&self, service: &str) -> Option<usize> {
-        let is_hit = [(0, &self.swarm), (1, &self.kubernetes)].map(|(system, side)| {
-            let hits = self.translation.hits.iter().map(|(time, hosts)| (*time, hosts[system]));
-            side.services.get(service).filter(|run| run.starts > 0).map(|run| self.is_hit(service, run, hits))
-        });
-        let [Some(swarm), Some(kubernetes)] = is_hit else { return None };
+        let [swarm, kubernetes] = self.hits(service)?.map(|times| !times.is_empty());
         let (system, sides) = (usize::from(swarm), [&self.swarm, &self.kubernetes]);
         let [run, other] = [system, 1 - system].map(|system| &sides[system].services[service]);
         let longest = |run: &ServiceRun| run.longest_lack(self.swarm.ended).map(|(from, to)| to.since(from));
@@ -196,9 +207,26 @@ impl Comparison {
         (swarm != kubernetes && is_unhurt).then_some(system)
     }
 
-    fn is_hit(&self, service: &str, run: &ServiceRun, hits: impl Iterator<Item = (SimTime, usize)>) -> bool {
-        let mut bad_hosts = self.translation.bad_hosts.get(service).into_iter().flatten();
-        run.is_hit(hits) || bad_hosts.any(|host| run.containers.contains_key(host))
+    /// For each system, the times at which a fault or a drain has met a service. A host on which it fails counts from the start.
+    fn hits(&self, service: &str) -> Option<[BTreeSet<SimTime>; 2]> {
+        let [swarm, kubernetes] = [(0, &self.swarm), (1, &self.kubernetes)].map(|(system, side)| {
+            let run = side.services.get(service).filter(|run| run.starts > 0)?;
+            let mut times =
+                run.hits(self.translation.hits.iter().map(|(time, hosts)| (*time, hosts[system])));
+            let mut bad_hosts = self.translation.bad_hosts.get(service).into_iter().flatten();
+            times.extend(bad_hosts.any(|host| run.containers.contains_key(host)).then_some(SimTime::ZERO));
+            Some(times)
+        });
+        Some([swarm?, kubernetes?])
+    }
+
+    /// True if containers that have closed their port, and still count as serving, can explain a difference.
+    pub(crate) fn is_blurred(&self, metric: &Metric) -> bool {
+        self.translation.slow_stops.get(&metric.subject).is_some_and(|stop| {
+            metric.measure == Measure::FewestServing
+                || matches!(metric.measure, Measure::TimeToHeal | Measure::Downtime)
+                    && distance(metric) <= stop.as_nanos()
+        })
     }
 
     /// What the first or the second system does, in the words of a metric.

@@ -219,14 +219,17 @@ fn a_rollback_reverses_the_last_change_of_any_kind() {
 }
 
 #[test]
-fn placement_is_not_blamed_if_another_fault_has_hit_both() {
+fn placement_has_only_a_part_if_another_fault_has_hit_both() {
     let timeline = [
         "at: 0s, docker: service create --name web --replicas 6 app",
         "at: 20s, fault: { crash: [ manager-1, manager-2 ], for: 100s }",
         "at: 40s, fault: { kill_task: web.5 }",
     ];
-    expect!["Swarm heals web in 128.5 s; Kubernetes heals it in 0.8 s."]
-        .assert_eq(&compare("cluster: { managers: 3, workers: 3 }", &timeline).verdict());
+    let text = compare("cluster: { managers: 3, workers: 3 }", &timeline).text(100).to_string();
+    expect![[r#"
+        Swarm heals web in 128.5 s; Kubernetes heals it in 0.8 s.
+        Placement plays a part: a fault or a drain met web only under Swarm."#]]
+    .assert_eq(text.trim_start().split("\n\n").next().expect("the first lines"));
 }
 
 #[test]
@@ -237,6 +240,17 @@ fn a_pull_that_only_one_system_needs_is_not_a_verdict() {
         compare(&format!("{THREE}\nimages: {{ app: {{ cached: none, pull: 20s }} }}"), &timeline);
     expect!["Only Kubernetes has moved web to a node that had to pull the image."]
         .assert_eq(&comparison.verdict());
+}
+
+#[test]
+fn a_container_that_has_closed_its_port_is_not_praised_for_serving() {
+    let timeline = [
+        "at: 0s, docker: service create --name web --update-order stop-first --stop-grace-period 30s app:1",
+        "at: 30s, docker: service update --image app:2 web",
+    ];
+    let keys = format!("{THREE}\nimages: {{ app: {{ on_stop: finish, stop: 20s, start: 10s }} }}");
+    expect!["Swarm updates web in 31.4 s; Kubernetes updates it in 10.3 s."]
+        .assert_eq(&compare(&keys, &timeline).verdict());
 }
 
 #[test]

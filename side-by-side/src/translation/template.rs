@@ -22,6 +22,8 @@ const INTERVAL: SimDuration = SimDuration::from_secs(30);
 const TIMEOUT: SimDuration = SimDuration::from_secs(30);
 const START_INTERVAL: SimDuration = SimDuration::from_secs(5);
 const RETRIES: u32 = 3;
+/// A shorter stop changes no figure noticeably.
+const SLOW_STOP_SECONDS: u64 = 2;
 /// The default of `timeoutSeconds`.
 const PROBE_TIMEOUT: SimDuration = SimDuration::from_secs(1);
 
@@ -83,6 +85,14 @@ impl Translator<'_> {
         template.rest = rest.finish();
         template.host_ports = ports(spec, PublishMode::Host);
         template.grace_period = container.stop_grace_period.unwrap_or(template.grace_period);
+        let stop = template.program.stop.unwrap_or(template.grace_period);
+        if template.program.on_signal != OnSignal::KeepsServing && stop.as_secs() >= SLOW_STOP_SECONDS {
+            self.done.slow_stops.insert(name.clone(), stop);
+            self.done.assumed.stress(
+                "in both systems, a stopping container counts as serving although its port is closed",
+                name,
+            );
+        }
         if check.is_some() {
             let remark = match container.health.as_ref().is_none_or(|own| own.test.is_empty()) {
                 true => {
