@@ -41,7 +41,11 @@ impl Comparison {
         if self.metrics.iter().all(|metric| metric.kubernetes == Value::NotSimulated) {
             return self;
         }
-        let remedies = [self.toleration(), self.min_ready(), self.budget(), self.pre_stop(), self.room()];
+        // Any change of timing would alter how far a failing version gets. Only one setting is a remedy for that.
+        let remedies = match self.failing_updates().next() {
+            Some(_) => vec![self.min_ready()],
+            None => vec![self.toleration(), self.min_ready(), self.budget(), self.pre_stop(), self.room()],
+        };
         self.trials = [self.without_repair()].into_iter().chain(remedies).flatten().collect();
         self
     }

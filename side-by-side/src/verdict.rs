@@ -77,7 +77,7 @@ impl Comparison {
                 services.iter().filter(is_met_alone).map(|name| (*name).to_owned()).collect();
             names.first()?;
             Some(format!(
-                "Placement plays a part: a fault or a drain met {} only under {system}.",
+                "Placement plays a part: one of the faults or drains met {} only under {system}.",
                 phrases::list(names)
             ))
         });
@@ -93,8 +93,12 @@ impl Comparison {
                 phrases::list(names)
             ))
         });
+        let race = self.failing_updates().next().map(|_| {
+            let names = phrases::list(self.failing_updates().cloned());
+            format!("Timing decides how far Kubernetes gets with the failing version of {names}: `compare` tries many seeds.")
+        });
         let sentences: Vec<String> =
-            hits.into_iter().chain(shares.into_iter().chain(pulls).flatten()).collect();
+            hits.into_iter().chain(shares.into_iter().chain(pulls).flatten()).chain(race).collect();
         (!sentences.is_empty()).then(|| on_one_line(&sentences.join(" ")))
     }
 
@@ -182,6 +186,13 @@ impl Comparison {
                 Measure::TimeToUpdate | Measure::Completions => swarm.differs(kubernetes),
                 Measure::ReplicaTimeLost | Measure::MostAtOnce | Measure::RequestsSent => false,
             }
+    }
+
+    /// The services that Kubernetes has updated to a version which keeps failing.
+    pub(crate) fn failing_updates(&self) -> impl Iterator<Item = &String> {
+        let failing =
+            self.kubernetes.services.iter().filter(|(_, run)| run.keeps_failing && run.update.is_some());
+        failing.map(|(name, _)| name).filter(|name| !self.translation.gaps.has_service(name))
     }
 
     pub(crate) fn keeps_failing(&self, service: &str) -> bool {

@@ -74,24 +74,25 @@ fn a_stack_is_updated_and_loses_a_node_in_both() {
     expect![[r#"
         Both systems then update every service, and lose a node. Expectations cover only the deployment.
 
-        Swarm updates blog_db in 8.8 s and heals blog_app in 22.6 s; Kubernetes updates blog_db in 5.5 s and
-          heals blog_app in 350.7 s.
+        Swarm heals blog_app in 22.6 s; Kubernetes heals it in 350.7 s.
         No figures for blog_proxy: the model of Kubernetes lacks proxies and their routes.
 
-                                       Swarm   Kubernetes
-          time to update   blog_db     8.8 s        5.5 s
-          time to heal     blog_app   22.6 s      350.7 s
-          time to heal     blog_db     5.4 s        5.6 s
+                                     Swarm   Kubernetes
+          time to heal   blog_app   22.6 s      350.7 s
+          time to heal   blog_db     5.4 s        5.6 s
 
+                 Swarm                                          Kubernetes 1.34
            76 s  docker service update --detach --force blog_app (and 2 more)
-           82 s  k8s    blog_app and blog_db have only new replicas (the last at 96 s)
-           85 s  swarm  blog_app and blog_db have only new replicas (the last at 94 s)
+           94 s  blog_app has only new replicas
+           96 s                                                 blog_app has only new replicas
           106 s  fault: crash of manager-2; under Kubernetes worker-5, whose services are the most alike
-          117 s  swarm  manager-2 is Down: three heartbeats missed
-          129 s  swarm  blog_app: 2 of 2 serve, on manager-1 and worker-2
-          152 s  k8s    worker-5 is NotReady: no lease for 50 s
-                 k8s    worker-5 is tainted: pods tolerate 300 s
-          457 s  k8s    blog_app: 2 of 2 serve, on worker-2 and worker-4
+          117 s  manager-2 is Down: three heartbeats missed
+          129 s  blog_app: 2 of 2 serve, on manager-1 and
+                   worker-2
+          152 s                                                 worker-5 is NotReady: no lease for 50 s
+                                                                worker-5 is tainted: pods tolerate 300 s
+          457 s                                                 blog_app: 2 of 2 serve, on worker-2 and
+                                                                  worker-4
 
         A shorter toleration was not tried. If the node is only cut off, it can give blog_db a second
           writer.

@@ -228,7 +228,7 @@ fn placement_has_only_a_part_if_another_fault_has_hit_both() {
     let text = compare("cluster: { managers: 3, workers: 3 }", &timeline).text(100).to_string();
     expect![[r#"
         Swarm heals web in 128.5 s; Kubernetes heals it in 0.8 s.
-        Placement plays a part: a fault or a drain met web only under Swarm."#]]
+        Placement plays a part: one of the faults or drains met web only under Swarm."#]]
     .assert_eq(text.trim_start().split("\n\n").next().expect("the first lines"));
 }
 
@@ -251,6 +251,27 @@ fn a_container_that_has_closed_its_port_is_not_praised_for_serving() {
     let keys = format!("{THREE}\nimages: {{ app: {{ on_stop: finish, stop: 20s, start: 10s }} }}");
     expect!["Swarm updates web in 31.4 s; Kubernetes updates it in 10.3 s."]
         .assert_eq(&compare(&keys, &timeline).verdict());
+}
+
+#[test]
+fn an_update_with_recreate_includes_the_end_of_the_old_pod() {
+    let timeline = [
+        "at: 0s, docker: 'service create --name db --stop-grace-period 30s --mount src=d,dst=/d db:1'",
+        "at: 30s, docker: service update --image db:2 db",
+    ];
+    let comparison = compare("cluster: { managers: 1 }\nimages: { db: { stop: 25s } }", &timeline);
+    let metric = comparison.metric(Measure::TimeToUpdate, "db").expect("there is an update");
+    expect!["26.6 s and 26.5 s"].assert_eq(&format!("{} and {}", metric.swarm, metric.kubernetes));
+}
+
+#[test]
+fn a_race_with_a_failing_version_is_named_and_gets_only_its_remedy() {
+    let comparison = of_library("kubernetes-crashing-update");
+    assert!(comparison.text(140).to_string().contains("Timing decides how far Kubernetes gets"));
+    let json = comparison.json();
+    let changes: Vec<_> =
+        json["trials"].as_array().expect("a list").iter().map(|trial| &trial["change"]).collect();
+    assert_eq!(changes, ["With `kubernetes: { min_ready: 5s }`"]);
 }
 
 #[test]

@@ -23,6 +23,8 @@ struct Counts {
     current: Option<SetId>,
     /// True if its latest update is a `rollout undo`.
     is_undone: bool,
+    /// When it was last changed.
+    applied: SimTime,
 }
 
 struct Reader<'a> {
@@ -71,16 +73,13 @@ impl Side {
         let narrator = Narrator::new(translation, outcome);
         for record in &outcome.facts {
             if reader.is_in_story(record) {
-                let mut sentence = narrator.sentence(record);
+                let (time, mut sentence) = (reader.beginning(record), narrator.sentence(record));
                 if let (Some(sentence), Fact::Container(_, ContainerEvent::Started)) =
                     (&mut sentence, &record.fact)
                 {
                     sentence.rest = " again, on the same node".to_owned();
                 }
-                reader
-                    .side
-                    .events
-                    .extend(sentence.map(|own| (record.time, own.weighing(weight(&record.fact)))));
+                reader.side.events.extend(sentence.map(|own| (time, own.weighing(weight(&record.fact)))));
             }
             reader.count(record);
         }
@@ -124,6 +123,14 @@ fn weight(fact: &Fact) -> Weight {
 impl Reader<'_> {
     fn run(&mut self, workload: WorkloadId) -> &mut ServiceRun {
         self.side.service(&self.outcome.store[workload].spec.name)
+    }
+
+    /// When what a fact tells began. With `Recreate`, a new revision appears only after the old pods have ended.
+    fn beginning(&self, record: &FactRecord) -> SimTime {
+        let Fact::Set(set, SetEvent::Revision(_)) = record.fact else { return record.time };
+        let id = self.outcome.store[set].workload;
+        let counts = self.workloads.get(&id).filter(|_| self.outcome.store[id].spec.recreates);
+        counts.map_or(record.time, |counts| counts.applied)
     }
 
     /// True for the facts that have a line in the story. The others are steps that `why` shows.
@@ -179,7 +186,9 @@ impl Reader<'_> {
         let (store, time) = (&self.outcome.store, record.time);
         if let Fact::Workload(id, event) = record.fact {
             self.run(id).is_job = matches!(store[id].spec.kind, Kind::Job(_));
-            if let WorkloadEvent::Desired(desired) = event {
+            if event == WorkloadEvent::Applied {
+                self.workloads.entry(id).or_default().applied = time;
+            } else if let WorkloadEvent::Desired(desired) = event {
                 self.workloads.entry(id).or_default().desired = desired;
                 self.sample(id, time);
             }
@@ -205,7 +214,8 @@ impl Reader<'_> {
             counts.is_undone =
                 step.is_some_and(|step| matches!(steps[step].1, Action::Kubectl(Command::Undo(_))));
             if revision > 1 {
-                self.run(id).begin_update(time);
+                let began = self.beginning(record);
+                self.run(id).begin_update(began);
                 self.sample(id, time);
             }
         } else if let Fact::Pod(pod, event) = &record.fact {
