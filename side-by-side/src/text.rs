@@ -219,6 +219,9 @@ impl Comparison {
                 | Measure::MostAtOnce
                 | Measure::RequestsSent => false,
                 Measure::FewestServing => self.swarm.services.len() == 1 && self.is_telling(metric),
+                Measure::TimeToUpdate if [&metric.swarm, &metric.kubernetes] == [&Value::Unfinished; 2] => {
+                    true
+                }
                 // A long outage is news even if both systems have it.
                 Measure::TimeToHeal => {
                     let is_long = [&metric.swarm, &metric.kubernetes]

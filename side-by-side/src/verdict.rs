@@ -1,6 +1,7 @@
 //! The result in one sentence: the largest differences, in the order in which an operator would ask about them.
 use std::collections::BTreeSet;
 
+use kubernetes::setup::Kind;
 use reports::{counted, on_one_line, phrases};
 use sim_core::kernel::SimTime;
 
@@ -220,6 +221,11 @@ impl Comparison {
 
     /// For each system, the times at which a fault or a drain has met a service. A host on which it fails counts from the start.
     fn hits(&self, service: &str) -> Option<[BTreeSet<SimTime>; 2]> {
+        // Nothing chooses the nodes of a global service.
+        let store = &self.outcome.store;
+        if store.find(service).is_some_and(|id| store[id].spec.kind == Kind::DaemonSet) {
+            return None;
+        }
         let [swarm, kubernetes] = [(0, &self.swarm), (1, &self.kubernetes)].map(|(system, side)| {
             let run = side.services.get(service).filter(|run| run.starts > 0)?;
             let mut times =

@@ -164,6 +164,19 @@ fn a_global_service_lacks_nothing_on_a_drained_node() {
     let comparison = compare(THREE, &timeline);
     let metric = comparison.metric(Measure::TimeToHeal, "agent").expect("the service exists");
     assert_eq!(format!("{} and {}", metric.swarm, metric.kubernetes), "0 s and 0 s");
+    assert!(!comparison.text(100).to_string().contains("Placement"));
+}
+
+#[test]
+fn a_pod_that_sleeps_before_it_stops_does_not_hide_a_slow_start() {
+    let timeline = [
+        "at: 0s, docker: service create --name web --replicas 4 app:1",
+        "at: 60s, docker: service update --image app:2 web",
+    ];
+    let keys = format!(
+        "{THREE}\nimages: {{ app: {{ server: {{ listens_after: 20s }} }} }}\nkubernetes: {{ pre_stop: 25s }}"
+    );
+    assert_eq!(under_kubernetes(&compare(&keys, &timeline), Measure::FewestServing, "web"), Value::Count(0));
 }
 
 #[test]

@@ -44,6 +44,8 @@ struct Reader<'a> {
     lost_nodes: BTreeSet<NodeId>,
     drained_nodes: BTreeSet<NodeId>,
     serving: BTreeSet<PodId>,
+    /// The pods that terminate with a `preStop` sleep. They run on, but have left their Service.
+    sleeping: BTreeSet<PodId>,
     has_lost_leader: bool,
 }
 
@@ -63,6 +65,7 @@ impl Side {
             lost_nodes: BTreeSet::new(),
             drained_nodes: BTreeSet::new(),
             serving: BTreeSet::new(),
+            sleeping: BTreeSet::new(),
             has_lost_leader: false,
         };
         for (_, action) in &translation.setup.steps {
@@ -219,6 +222,10 @@ impl Reader<'_> {
                 self.sample(id, time);
             }
         } else if let Fact::Pod(pod, event) = &record.fact {
+            if matches!(event, PodEvent::Deleting(_)) && !store.template(*pod).pre_stop.is_zero() {
+                self.sleeping.insert(*pod);
+                self.container(time, *pod, ContainerEvent::Serves(false));
+            }
             let has_ended =
                 matches!(event, PodEvent::Gone | PodEvent::Finished(_)) && self.ended.insert(*pod);
             let (owner, is_bound) = (store.owner(*pod), matches!(event, PodEvent::Bound(_)));
@@ -263,10 +270,13 @@ impl Reader<'_> {
             self.run(id).keeps_failing |=
                 store[pod].is_active() && (program.exit.is_some() || program.unhealthy_from.is_some());
         } else if let ContainerEvent::Serves(serves) = event {
-            _ = if serves { self.serving.insert(pod) } else { self.serving.remove(&pod) };
+            let is_wanted = serves && !self.sleeping.contains(&pod);
+            if !(if is_wanted { self.serving.insert(pod) } else { self.serving.remove(&pod) }) {
+                return;
+            }
             let of_set = self.serving_by_set.entry(store[pod].set).or_default();
             for count in [of_set, &mut self.workloads.entry(id).or_default().serving] {
-                *count = if serves { *count + 1 } else { *count - 1 };
+                *count = if is_wanted { *count + 1 } else { *count - 1 };
             }
             self.sample(id, time);
         }
