@@ -63,7 +63,7 @@ pub(crate) struct Translation {
     pub(crate) hits: Vec<(SimTime, [usize; 2])>,
     /// True if each step has waited until both systems had settled, as for a stack file.
     pub(crate) is_paced: bool,
-    /// The services whose program closes its port at the stop signal, each with how long it then lives on.
+    /// The services whose program is slow to stop, each with how long it lives on without new requests.
     pub(crate) slow_stops: BTreeMap<String, SimDuration>,
     /// The hosts on which the program of a service fails, unlike on the others.
     pub(crate) bad_hosts: BTreeMap<String, BTreeSet<usize>>,

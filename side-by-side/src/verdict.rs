@@ -237,7 +237,7 @@ impl Comparison {
         Some([swarm?, kubernetes?])
     }
 
-    /// True if containers that have closed their port, and still count as serving, can explain a difference.
+    /// True if containers that are stopping, and still count as serving, can explain a difference.
     pub(crate) fn is_blurred(&self, metric: &Metric) -> bool {
         self.translation.slow_stops.get(&metric.subject).is_some_and(|stop| {
             metric.measure == Measure::FewestServing
@@ -257,12 +257,20 @@ impl Comparison {
                 run.longest_lack(side.ended).is_some_and(|(from, _)| run.is_updated_at(from))
             })
         };
+        let is_scaled_down = |run: &ServiceRun| {
+            run.longest_lack(side.ended).is_some_and(|(from, to)| {
+                run.desired.at(to) < run.desired.at(from) && run.serving.at(to) <= run.serving.at(from)
+            })
+        };
         let of = if name == "it" { String::new() } else { format!(" of {name}") };
         let unit = ["task", "pod"][system];
         match (metric.measure, value) {
             (_, Value::NeverServed) => format!("never gets {name} to serve"),
             (Measure::TimeToHeal, Value::Time(time)) if time.is_zero() => {
                 format!("loses no replica{of}")
+            }
+            (Measure::TimeToHeal, Value::Time(_)) if run.is_some_and(is_scaled_down) => {
+                format!("lacks a replica{of} for {value}, until fewer are wanted")
             }
             (Measure::TimeToHeal, Value::Time(_))
                 if [&self.swarm, &self.kubernetes].iter().any(is_in_update) =>

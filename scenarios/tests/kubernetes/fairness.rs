@@ -256,7 +256,7 @@ fn a_pull_that_only_one_system_needs_is_not_a_verdict() {
 }
 
 #[test]
-fn a_container_that_has_closed_its_port_is_not_praised_for_serving() {
+fn a_container_that_is_stopping_is_not_praised_for_serving() {
     let timeline = [
         "at: 0s, docker: service create --name web --update-order stop-first --stop-grace-period 30s app:1",
         "at: 30s, docker: service update --image app:2 web",
@@ -285,6 +285,17 @@ fn a_race_with_a_failing_version_is_named_and_gets_only_its_remedy() {
     let changes: Vec<_> =
         json["trials"].as_array().expect("a list").iter().map(|trial| &trial["change"]).collect();
     assert_eq!(changes, ["With `kubernetes: { min_ready: 5s }`"]);
+}
+
+#[test]
+fn a_service_that_is_scaled_down_has_not_healed() {
+    let timeline = [
+        "at: 0s, docker: service create --name web --replicas 9 --constraint node.role==worker app",
+        "at: 20s, fault: { crash: n1 }",
+        "at: 80s, docker: service scale -d web=2",
+    ];
+    expect!["Swarm heals web in 19.8 s; Kubernetes lacks a replica for 60 s, until fewer are wanted."]
+        .assert_eq(&compare(THREE, &timeline).verdict());
 }
 
 #[test]

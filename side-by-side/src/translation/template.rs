@@ -86,10 +86,10 @@ impl Translator<'_> {
         template.host_ports = ports(spec, PublishMode::Host);
         template.grace_period = container.stop_grace_period.unwrap_or(template.grace_period);
         let stop = template.program.stop.unwrap_or(template.grace_period);
-        if template.program.on_signal != OnSignal::KeepsServing && stop.as_secs() >= SLOW_STOP_SECONDS {
+        if stop.as_secs() >= SLOW_STOP_SECONDS {
             self.done.slow_stops.insert(name.clone(), stop);
             self.done.assumed.stress(
-                "in both systems, a stopping container counts as serving although its port is closed",
+                "in both systems, a stopping container counts as serving although it gets no new requests",
                 name,
             );
         }

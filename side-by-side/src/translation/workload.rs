@@ -188,6 +188,8 @@ impl Translator<'_> {
         let (before, has_strategy) = (service.before.replace(service.spec.clone()), service.has_strategy);
         match before {
             Some(before) if before.task == service.spec.task => {
+                let remark = "the rollback reverses the last change as in Swarm, where `rollout undo` would restore an earlier pod template";
+                service.previous.iter().for_each(|_| self.done.assumed.stress(remark, name));
                 return self.deploy(before, has_strategy, false);
             }
             Some(ServiceSpec { mode: mode @ ServiceMode::Replicated { replicas }, .. })
