@@ -118,8 +118,9 @@ fn a_rollback_by_swarm_is_not_passed_on_but_one_by_the_user_is() {
              90 s  web is updated: 2 at a time (maxSurge 1, maxUnavailable 1)
              90 s  web has completed the rollback
             Assumed for Kubernetes: pods avoid the managers, which are tainted; a Deployment with a Service (web); the
-              rollback of a template is `rollout undo` (web); defaults for the rest. Its kubelet and kube-proxy follow the
-              source code, not recordings.
+              rollback of a template is `rollout undo` (web); a task that Swarm stops counts as serving until it has
+              ended, about 3 s later; defaults for the rest. Its kubelet and kube-proxy follow the source code, not
+              recordings.
             Not translated: the failure action of updates (web).
         "#]],
     );
@@ -174,8 +175,9 @@ fn placement_is_translated_and_what_has_no_counterpart_is_named() {
             Assumed for Kubernetes: managers run pods too, as in any small cluster; a Deployment with a Service (admin,
               big, db and 2 more); a single replica with data has the strategy `Recreate` (db); one replica per node is a
               required anti-affinity (solo); stop-first is `maxSurge: 0` with `maxUnavailable: 1` (solo); a limit comes
-              with a request of 0, or pods would lack room (big); defaults for the rest. Its kubelet and kube-proxy follow
-              the source code, not recordings.
+              with a request of 0, or pods would lack room (big); a task that Swarm stops counts as serving until it has
+              ended, about 3 s later; defaults for the rest. Its kubelet and kube-proxy follow the source code, not
+              recordings.
             Not translated: volumes, mounts and their data (db); restart conditions and attempts (big); jobs that run on
               every node (sweep).
         "#]],
@@ -207,8 +209,9 @@ fn a_shorter_toleration_is_never_tried_beside_a_volume() {
             367 s  web: 3 of 3 serve, on m1 and n2
             A shorter toleration was not tried. If the node is only cut off, it can give db a second writer.
             Assumed for Kubernetes: managers run pods too, as in any small cluster; a Deployment with a Service (db and
-              web); a single replica with data has the strategy `Recreate` (db); defaults for the rest. Its kubelet and
-              kube-proxy follow the source code, not recordings.
+              web); a single replica with data has the strategy `Recreate` (db); a task that Swarm stops counts as serving
+              until it has ended, about 3 s later; defaults for the rest. Its kubelet and kube-proxy follow the source
+              code, not recordings.
             Not translated: volumes, mounts and their data (db).
         "#]],
     );
@@ -237,7 +240,8 @@ fn a_cluster_that_is_formed_by_commands_gets_its_nodes_as_they_join() {
             130 s  agent-2 is deleted, about 50 s after the node
             Assumed for Kubernetes: managers run pods too, as in any small cluster; hosts join when they have joined the
               swarm, and at once; a DaemonSet with a Service (agent); `swarm leave` is `kubeadm reset`, and neither drains
-              the node; defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
+              the node; a task that Swarm stops counts as serving until it has ended, about 3 s later; defaults for the
+              rest. Its kubelet and kube-proxy follow the source code, not recordings.
             Not translated: nothing.
         "#]],
     );
@@ -362,8 +366,9 @@ fn what_has_not_ended_is_said_at_the_end() {
              20 s  web-2 is protected by the budget: kubectl tries again every 5 s
              50 s  n1 is still not drained: kubectl goes on waiting
             Assumed for Kubernetes: pods avoid the managers, which are tainted; a Deployment with a Service (web); running
-              pods stay when a label changes, as a node affinity has it (web); `budget: { max_unavailable: 0 }` for all
-              workloads; defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
+              pods stay when a label changes, as a node affinity has it (web); a task that Swarm stops counts as serving
+              until it has ended, about 3 s later; `budget: { max_unavailable: 0 }` for all workloads; defaults for the
+              rest. Its kubelet and kube-proxy follow the source code, not recordings.
             Not translated: nothing.
         "#]],
     );

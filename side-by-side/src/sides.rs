@@ -80,6 +80,8 @@ pub(crate) struct ServiceRun {
     pub(crate) existing: Series,
     pub(crate) starts: u64,
     pub(crate) completions: u64,
+    /// True if Swarm has stopped one of its tasks.
+    pub(crate) has_stops: bool,
     /// When a container last had to wait for its image.
     pub(crate) last_pull: Option<SimTime>,
     /// True if it ends with containers that fail again and again.

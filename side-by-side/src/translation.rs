@@ -207,6 +207,9 @@ impl Translator<'_> {
         if settings.persist_max > DELAY_MAX {
             self.no_fault("slow disks");
         }
+        self.done
+            .assumed
+            .add("a task that Swarm stops counts as serving until it has ended, about 3 s later", "");
         for key in self.settings.keys() {
             self.done.assumed.stress(&format!("`{key}` for all workloads"), "");
         }

@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 
 use kubernetes::setup::Kind;
 use reports::{counted, on_one_line, phrases};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimDuration, SimTime};
 
 use crate::sides::{ServiceRun, Side};
 use crate::{Comparison, Measure, Metric, Value};
@@ -20,6 +20,8 @@ const MAIN: [Measure; 6] = [
 /// What is said if none of those differs.
 const LESSER: [Measure; 4] = [Measure::FewestServing, Measure::Starts, Measure::Created, Measure::PerNode];
 const DIFFERENCES_MAX: usize = 3;
+/// For about this long a task that Swarm stops still counts as serving: it leaves the mesh, and gets its signal later.
+const BEFORE_SIGNAL: SimDuration = SimDuration::from_secs(3);
 /// Fewer requests are lost or saved by the random choice of a backend.
 const REQUESTS_MIN: u64 = 5;
 
@@ -77,11 +79,10 @@ impl Comparison {
             let names: Vec<String> =
                 services.iter().filter(is_met_alone).map(|name| (*name).to_owned()).collect();
             names.first()?;
-            Some(format!(
-                "Placement plays a part: one of the faults or drains met {} only under {system}.",
-                phrases::list(names)
-            ))
+            Some(format!("one of the faults or drains met {} only under {system}", phrases::list(names)))
         });
+        let shares = shares.into_iter().flatten().reduce(|one, other| format!("{one}, and {other}"));
+        let shares = shares.map(|parts| format!("Placement plays a part: {parts}."));
         let pulls = [(0, "Swarm"), (1, "Kubernetes")].map(|(own, system)| {
             let slowed = self
                 .metrics
@@ -99,7 +100,7 @@ impl Comparison {
             format!("Timing decides how far Kubernetes gets with the failing version of {names}: `compare` tries many seeds.")
         });
         let sentences: Vec<String> =
-            hits.into_iter().chain(shares.into_iter().chain(pulls).flatten()).chain(race).collect();
+            hits.into_iter().chain(shares).chain(pulls.into_iter().flatten()).chain(race).collect();
         (!sentences.is_empty()).then(|| on_one_line(&sentences.join(" ")))
     }
 
@@ -239,11 +240,18 @@ impl Comparison {
 
     /// True if containers that are stopping, and still count as serving, can explain a difference.
     pub(crate) fn is_blurred(&self, metric: &Metric) -> bool {
-        self.translation.slow_stops.get(&metric.subject).is_some_and(|stop| {
-            metric.measure == Measure::FewestServing
-                || matches!(metric.measure, Measure::TimeToHeal | Measure::Downtime)
-                    && distance(metric) <= stop.as_nanos()
-        })
+        let stop = self.translation.slow_stops.get(&metric.subject);
+        let (Measure::TimeToHeal | Measure::Downtime, Value::Time(swarm), Value::Time(kubernetes)) =
+            (metric.measure, &metric.swarm, &metric.kubernetes)
+        else {
+            return metric.measure == Measure::FewestServing && stop.is_some();
+        };
+        let has_stops = self.swarm.services.get(&metric.subject).is_some_and(|run| run.has_stops);
+        let is_flattered = has_stops
+            && kubernetes > swarm
+            && !Value::Time(*swarm + BEFORE_SIGNAL).differs(&metric.kubernetes);
+        metric.swarm.differs(&metric.kubernetes) && is_flattered
+            || stop.is_some_and(|stop| distance(metric) <= stop.as_nanos())
     }
 
     /// What the first or the second system does, in the words of a metric.

@@ -299,6 +299,23 @@ fn a_service_that_is_scaled_down_has_not_healed() {
 }
 
 #[test]
+fn the_wait_of_swarm_before_a_stop_signal_is_not_a_faster_repair() {
+    let timeline = [
+        "at: 0s, docker: service create --name web --replicas 3 --constraint node.role==worker --health-cmd check --health-interval 5s -p 80:80 app",
+        "at: 40s, docker: node update --availability drain n1",
+    ];
+    let comparison =
+        compare(&format!("{THREE}\nimages: {{ app: {{ health: {{ after: 4.8s }} }} }}"), &timeline);
+    let metric = comparison.metric(Measure::TimeToHeal, "web").expect("the service exists");
+    expect!["5.5 s and 9.8 s: No figure differs much between Swarm and Kubernetes."].assert_eq(&format!(
+        "{} and {}: {}",
+        metric.swarm,
+        metric.kubernetes,
+        comparison.verdict()
+    ));
+}
+
+#[test]
 fn pods_run_on_the_control_plane_if_the_cluster_is_small_or_lacks_room() {
     let on_managers = |workers: u32, flags: &str| {
         let create = format!("at: 0s, docker: service create -d --name web {flags} app");

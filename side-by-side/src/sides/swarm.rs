@@ -271,6 +271,7 @@ impl<'a> Reader<'a> {
                 None
             }
             ContainerEvent::StopSignal => {
+                self.run_of(task)?.has_stops = true;
                 let was_signalled = std::mem::replace(self.running.get_mut(&task)?, true);
                 say(IS, " stopped").filter(|_| !was_signalled).map(minor)
             }
