@@ -49,9 +49,9 @@ impl Comparison {
                 "Not comparable: no service has figures under Kubernetes.".to_owned()
             }
             None if self.withheld().is_empty() => {
-                "No figure differs much between Swarm and Kubernetes.".to_owned()
+                "None of the main figures differs much between Swarm and Kubernetes.".to_owned()
             }
-            None => "Of what can be compared, no figure differs much.".to_owned(),
+            None => "Of what can be compared, none of the main figures differs much.".to_owned(),
         }
     }
 
@@ -83,43 +83,63 @@ impl Comparison {
         });
         let shares = shares.into_iter().flatten().reduce(|one, other| format!("{one}, and {other}"));
         let shares = shares.map(|parts| format!("Placement plays a part: {parts}."));
+        let race = self.failing_updates().next().map(|_| {
+            let names = phrases::list(self.failing_updates().cloned());
+            format!("Timing decides how far Kubernetes gets with the failing version of {names}: `compare` tries many seeds.")
+        });
+        let sentences: Vec<String> =
+            hits.into_iter().chain(shares).chain(self.lone_pulls()).chain(race).collect();
+        (!sentences.is_empty()).then(|| on_one_line(&sentences.join(" ")))
+    }
+
+    /// A sentence for each system that does worse because only it had to pull an image.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lone_pulls(&self) -> Vec<String> {
         let pulls = [(0, "Swarm"), (1, "Kubernetes")].map(|(own, system)| {
             let slowed = self
                 .metrics
                 .iter()
                 .filter(|metric| self.is_telling(metric) && self.pulls_alone(metric) == Some(own));
-            let names: BTreeSet<String> = slowed.map(|metric| metric.subject.clone()).collect();
+            let names: BTreeSet<String> = slowed.map(|metric| self.service_of(metric).to_owned()).collect();
             names.first()?;
             Some(format!(
                 "Only {system} has moved {} to a node that had to pull the image.",
                 phrases::list(names)
             ))
         });
-        let race = self.failing_updates().next().map(|_| {
-            let names = phrases::list(self.failing_updates().cloned());
-            format!("Timing decides how far Kubernetes gets with the failing version of {names}: `compare` tries many seeds.")
-        });
-        let sentences: Vec<String> =
-            hits.into_iter().chain(shares).chain(pulls.into_iter().flatten()).chain(race).collect();
-        (!sentences.is_empty()).then(|| on_one_line(&sentences.join(" ")))
+        pulls.into_iter().flatten().map(|sentence| on_one_line(&sentence)).collect()
     }
 
-    /// The slower system, if only that has pulled an image after the first deployment, and the pull explains the difference.
+    /// The system that does worse, if only that has pulled an image after the first deployment, and the pull can explain it.
     fn pulls_alone(&self, metric: &Metric) -> Option<usize> {
-        let (Value::Time(swarm), Value::Time(kubernetes)) = (&metric.swarm, &metric.kubernetes) else {
-            return None;
-        };
-        let pulls = [&self.swarm, &self.kubernetes].map(|side| {
-            side.services.get(&metric.subject).is_some_and(|run| run.last_pull > run.first_complete())
-        });
-        let (slower, store) = (usize::from(kubernetes > swarm), &self.outcome.store);
-        if !pulls[slower] || pulls[1 - slower] {
+        let (service, store) = (self.service_of(metric), &self.outcome.store);
+        let pulls = [&self.swarm, &self.kubernetes]
+            .map(|side| side.services.get(service).is_some_and(|run| run.last_pull > run.first_complete()));
+        if pulls[0] == pulls[1] {
             return None;
         }
-        let pull = store[store.find(&metric.subject)?].spec.template.program.pull?;
-        let rest = Value::Time(swarm.max(kubernetes).saturating_sub(pull));
-        (!rest.differs(&Value::Time(*swarm.min(kubernetes))) || distance(metric) < pull.as_nanos())
-            .then_some(slower)
+        let (system, pull) = (usize::from(pulls[1]), store[store.find(service)?].spec.template.program.pull?);
+        let values = [&metric.swarm, &metric.kubernetes];
+        let explains = match (values[system], values[1 - system]) {
+            (Value::Time(own), other @ Value::Time(less)) => {
+                own > less && (*own < *less + pull || !Value::Time(own.saturating_sub(pull)).differs(other))
+            }
+            // While other replicas serve, a pull costs no request.
+            (Value::Count(own), Value::Count(less)) if metric.measure == Measure::RequestsLost => {
+                own > less && [&self.swarm, &self.kubernetes][system].services[service].was_down()
+            }
+            _ => false,
+        };
+        explains.then_some(system)
+    }
+
+    /// The service of a metric, if a fault has met it in only one system, so that placement decides the metric.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn hit_in_one<'a>(&'a self, metric: &'a Metric) -> Option<&'a str> {
+        Some(self.service_of(metric))
+            .filter(|service| is_placement(metric.measure) && self.spared(service).is_some())
     }
 
     pub(crate) fn has_figures(&self) -> bool {
@@ -139,8 +159,9 @@ impl Comparison {
                         .any(|own| own.measure == Measure::ServingAtEnd && own.subject == metric.subject)
             };
             let is_fair = |metric: &&Metric| {
-                (!is_placement(metric.measure) || self.spared(self.service_of(metric)).is_none())
-                    && self.pulls_alone(metric).is_none()
+                // A pull may explain only a part of the lost requests.
+                self.hit_in_one(metric).is_none()
+                    && (metric.measure == Measure::RequestsLost || self.pulls_alone(metric).is_none())
             };
             all.filter(is_new).filter(is_fair).rev().max_by_key(|metric| distance(metric))
         };
@@ -177,7 +198,12 @@ impl Comparison {
                 Measure::PerNode => !keeps_failing && swarm.differs(kubernetes),
                 // It also falls when a service is scaled.
                 Measure::FewestServing => {
-                    self.metric(Measure::TimeToUpdate, subject).is_some() && swarm.differs(kubernetes)
+                    let most_lost = |side: &Side| {
+                        side.services
+                            .get(subject)
+                            .and_then(|run| run.lost.0.iter().map(|(_, lost)| *lost).max())
+                    };
+                    most_lost(&self.swarm) != most_lost(&self.kubernetes) && swarm.differs(kubernetes)
                 }
                 Measure::Downtime => {
                     let is_healing = |own: &Metric| (&own.swarm, &own.kubernetes) == (swarm, kubernetes);

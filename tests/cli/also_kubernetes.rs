@@ -110,6 +110,16 @@ fn a_stack_is_updated_and_loses_a_node_in_both() {
 }
 
 #[test]
+fn many_seeds_leave_out_the_runs_in_which_only_one_system_was_hit() {
+    let ran =
+        run(&folder("also-luck"), &[&["compare", "leader-crash", "--seeds", "0..3"], &ALSO[..]].concat());
+    assert!(
+        ran.stdout.starts_with("No figures of outages for web") && !ran.stdout.contains("time to heal"),
+        "{ran:?}"
+    );
+}
+
+#[test]
 fn details_have_the_whole_story_and_all_assumptions() {
     let folder = folder("also-details");
     let ran = run(&folder, &[&["run", "worker-failure", "--details"], &ALSO[..]].concat());

@@ -41,11 +41,11 @@ fn what_has_acted_only_under_swarm_withholds_the_figures() {
         No figures for db: a task could not read its data under Swarm, and the model of Kubernetes has no volumes.
         Swarm creates 2 tasks for pinned; Kubernetes creates 1 pod for it.
         No figures for db: a task started without its data under Swarm, and the model of Kubernetes has no volumes.
-        Of what can be compared, no figure differs much.
+        Of what can be compared, none of the main figures differs much.
         No figures for shop_api and shop_web: a task missed a service that it needs under Swarm, and the model of Kubernetes has no dependencies.
         Not comparable: no service has figures under Kubernetes.
         No figures for app and db: a task was killed for lack of memory under Swarm, and the model of Kubernetes has no nodes that run out of memory.
-        Of what can be compared, no figure differs much.
+        Of what can be compared, none of the main figures differs much.
         No figures for traefik: the model of Kubernetes lacks proxies and their routes.
         Not comparable: no service has figures under Kubernetes.
         No figures for t: a task waited for an address under Swarm, and the model of Kubernetes has no subnets.
@@ -307,12 +307,34 @@ fn the_wait_of_swarm_before_a_stop_signal_is_not_a_faster_repair() {
     let comparison =
         compare(&format!("{THREE}\nimages: {{ app: {{ health: {{ after: 4.8s }} }} }}"), &timeline);
     let metric = comparison.metric(Measure::TimeToHeal, "web").expect("the service exists");
-    expect!["5.5 s and 9.8 s: No figure differs much between Swarm and Kubernetes."].assert_eq(&format!(
-        "{} and {}: {}",
-        metric.swarm,
-        metric.kubernetes,
-        comparison.verdict()
-    ));
+    expect!["5.5 s and 9.8 s: None of the main figures differs much between Swarm and Kubernetes."]
+        .assert_eq(&format!("{} and {}: {}", metric.swarm, metric.kubernetes, comparison.verdict()));
+}
+
+#[test]
+fn a_budget_that_keeps_replicas_is_a_difference() {
+    let timeline = [
+        "at: 0s, docker: service create --name web --replicas 12 --constraint node.role==worker app",
+        "at: 20s, docker: node update --availability drain n1",
+    ];
+    let keys = format!(
+        "{THREE}\nkubernetes: {{ budget: {{ max_unavailable: 1 }} }}\nimages: {{ app: {{ stop: 0s, start: 0s, prepare: 50ms }} }}"
+    );
+    expect!["Swarm keeps at least 8 replicas of web; Kubernetes keeps at least 11 replicas."]
+        .assert_eq(&compare(&keys, &timeline).verdict());
+}
+
+#[test]
+fn a_pull_that_costs_requests_in_only_one_system_is_named() {
+    let timeline = [
+        "at: 0s, docker: service create --name web --update-order stop-first -p 80:80 app",
+        "at: 20s, traffic: { name: users, to: 'web:80', through: n1, rate: 10/s, for: 60s }",
+        "at: 30s, docker: service update --force web",
+    ];
+    let comparison =
+        compare(&format!("{THREE}\nimages: {{ app: {{ cached: none, pull: 10s }} }}"), &timeline);
+    let text = comparison.text(140).to_string();
+    assert!(text.contains("requests.\nOnly Kubernetes has moved web to a node that had to pull"), "{text}");
 }
 
 #[test]
@@ -393,7 +415,7 @@ fn the_verdict_names_the_largest_differences_and_owns_up_to_luck() {
         Swarm starts 32 containers of a; Kubernetes starts 6 containers.
         Swarm heals web in 194.1 s; Kubernetes heals it in 1.5 s.
         Placement decides, not healing: on the affected hosts, only Swarm had replicas of web.
-        No figure differs much between Swarm and Kubernetes.
+        None of the main figures differs much between Swarm and Kubernetes.
     "#]].assert_eq(&names.map(|name| of_library(name).verdict() + "\n").concat());
 }
 

@@ -1,9 +1,9 @@
 //! `swarm-sim compare --also kubernetes`: one scenario under both systems, over many seeds.
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use rayon::prelude::*;
 use reports::{Table, Text, Tone, counted, on_one_line, plural};
-use scenarios::kubernetes::{self, End, Measure, Metric, Value};
+use scenarios::kubernetes::{self, Comparison, End, Measure, Metric, Value};
 use scenarios::{Scenario, ScenarioOptions};
 use sweeps::Spread;
 
@@ -32,11 +32,7 @@ pub(super) fn run(arguments: &CompareArguments, changes: Vec<(String, String)>) 
         simulate(&scenario, &source.label, || kubernetes::compare(&scenario, End::WhenSettled))
     };
     let bar = progress::bar(count, "{bar:40} {pos} of {len} seeds under both systems");
-    let metrics = |seed| {
-        compare(seed)
-            .map(|comparison| (comparison.metrics().to_vec(), comparison.withheld()))
-            .inspect(|_| bar.inc(1))
-    };
+    let metrics = |seed| compare(seed).map(|comparison| comparable(&comparison)).inspect(|_| bar.inc(1));
     let sample = || {
         let (mut samples, mut withheld) = (Samples::new(), BTreeMap::<String, u64>::new());
         for first in seeds.clone().step_by(BATCH as usize) {
@@ -45,12 +41,10 @@ pub(super) fn run(arguments: &CompareArguments, changes: Vec<(String, String)>) 
                 batch.map(metrics).collect::<Result<_, _>>()?;
             reasons.into_iter().flatten().for_each(|reason| *withheld.entry(reason).or_default() += 1);
             for Metric { measure, subject, swarm, kubernetes, .. } in runs.into_iter().flatten() {
-                if kubernetes != Value::NotSimulated {
-                    let [one, other] =
-                        samples.entry((measure >= Measure::RequestsSent, subject, measure)).or_default();
-                    one.add(&swarm);
-                    other.add(&kubernetes);
-                }
+                let [one, other] =
+                    samples.entry((measure >= Measure::RequestsSent, subject, measure)).or_default();
+                one.add(&swarm);
+                other.add(&kubernetes);
             }
         }
         Ok::<_, CliError>((samples, withheld))
@@ -58,7 +52,7 @@ pub(super) fn run(arguments: &CompareArguments, changes: Vec<(String, String)>) 
     let ((samples, withheld), mut text) = (parallel::run(*jobs, &bar, sample)?, Text::new());
     for (reason, runs) in withheld {
         let share =
-            if runs < count { format!(" That leaves out {runs} of {count} runs.") } else { String::new() };
+            if runs < count { format!(" That is so in {runs} of {count} runs.") } else { String::new() };
         for line in reports::phrases::wrap(&(reason + &share), output::width()) {
             text.push(Tone::Bad, line);
             text.end_line();
@@ -71,6 +65,29 @@ pub(super) fn run(arguments: &CompareArguments, changes: Vec<(String, String)>) 
     let first = compare(seeds.start)?.with_details(arguments.also.details);
     text.append(first.assumptions(output::width()));
     output::print(&text)
+}
+
+/// The metrics of a run that compare the systems, and sentences about those that are left out or that chance decides.
+fn comparable(comparison: &Comparison) -> (Vec<Metric>, Vec<String>) {
+    let all = comparison.metrics().iter().filter(|metric| metric.kubernetes != Value::NotSimulated);
+    let (lucky, fair): (Vec<&Metric>, Vec<&Metric>) =
+        all.partition(|metric| comparison.hit_in_one(metric).is_some());
+    let services: BTreeSet<&str> =
+        lucky.into_iter().filter_map(|metric| comparison.hit_in_one(metric)).collect();
+    let reason = |service| {
+        on_one_line(&format!(
+            "No figures of outages for {service} where a fault has met it in only one system."
+        ))
+    };
+    (
+        fair.into_iter().cloned().collect(),
+        comparison
+            .withheld()
+            .into_iter()
+            .chain(services.into_iter().map(reason))
+            .chain(comparison.lone_pulls())
+            .collect(),
+    )
 }
 
 /// The metrics that differ between the systems.
