@@ -21,7 +21,7 @@ const QUIET: SimDuration = SimDuration::from_secs(300);
 pub enum End {
     /// With the scenario.
     AsPlanned,
-    /// Up to 15 minutes later, if Kubernetes is still reacting then, or Swarm is still updating or healing.
+    /// Up to 15 minutes later, if Kubernetes is still reacting then, or Swarm is still updating, healing or running a job.
     WhenSettled,
 }
 
@@ -46,7 +46,16 @@ impl End {
                 && matches!(service.update, Some(UpdateState::Updating | UpdateState::RollbackStarted))
         };
         let lacks_replicas = losses(recording).any(|(_, lost)| lost > 0);
-        if lacks_replicas || recording.census.services().any(|(_, service)| is_updating(service)) {
+        let is_job = |recording: &Recording, task| {
+            let service = recording.census.task(task).and_then(|own| recording.census.service(own.service?));
+            service.is_some_and(|own| own.mode.is_job() || translation.run_once.contains(&own.name))
+        };
+        let is_working =
+            recording.census.tasks().any(|(id, task)| !task.state.is_terminal() && is_job(recording, id));
+        if lacks_replicas
+            || is_working
+            || recording.census.services().any(|(_, service)| is_updating(service))
+        {
             let longer = record(limit);
             let update = longer
                 .facts
@@ -55,7 +64,12 @@ impl End {
             let healed = losses(&longer)
                 .filter(|(time, lost)| *lost == 0 && *time + QUIET < limit)
                 .map(|(time, _)| time);
-            last = healed.chain(update.map(|record| record.time)).fold(last, SimTime::max);
+            let completion = longer.facts.iter().rfind(|record| {
+                matches!(record.fact, model::Fact::Container { task, event: model::ContainerEvent::Exited { code: 0 }, .. } if is_job(&longer, task))
+            });
+            last = healed
+                .chain(update.into_iter().chain(completion).map(|record| record.time))
+                .fold(last, SimTime::max);
         }
         after(last, recording.ended)
     }

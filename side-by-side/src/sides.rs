@@ -80,6 +80,8 @@ pub(crate) struct ServiceRun {
     pub(crate) existing: Series,
     pub(crate) starts: u64,
     pub(crate) completions: u64,
+    /// True if its disruption budget has held up a drain.
+    pub(crate) was_protected: bool,
     /// True if Swarm has stopped one of its tasks.
     pub(crate) has_stops: bool,
     /// When a container last had to wait for its image.

@@ -248,9 +248,11 @@ impl Comparison {
 
     /// For each system, the times at which a fault or a drain has met a service. A host on which it fails counts from the start.
     fn hits(&self, service: &str) -> Option<[BTreeSet<SimTime>; 2]> {
-        // Nothing chooses the nodes of a global service.
+        // Nothing chooses the nodes of a global service, and a pod that a budget keeps on its node is not there by chance.
         let store = &self.outcome.store;
-        if store.find(service).is_some_and(|id| store[id].spec.kind == Kind::DaemonSet) {
+        if store.find(service).is_some_and(|id| store[id].spec.kind == Kind::DaemonSet)
+            || self.kubernetes.services.get(service)?.was_protected
+        {
             return None;
         }
         let [swarm, kubernetes] = [(0, &self.swarm), (1, &self.kubernetes)].map(|(system, side)| {
@@ -343,7 +345,7 @@ impl Comparison {
                     .iter()
                     .any(|other| matches!(other, Value::Count(more) if more > count)) =>
             {
-                format!("has completed only {}{of} by the end", counted(*count, unit))
+                format!("has completed {}{of} by the end", counted(*count, unit))
             }
             (Measure::Completions, Value::Count(count)) => {
                 format!("completes {}{of}", counted(*count, unit))

@@ -338,6 +338,31 @@ fn a_pull_that_costs_requests_in_only_one_system_is_named() {
 }
 
 #[test]
+fn the_run_waits_for_the_job_of_either_system() {
+    let timeline = [
+        "at: 0s, docker: service create -d --name once --restart-condition on-failure --restart-delay 30s batch",
+        "at: 20s, fault: { kill_task: once.1 }",
+    ];
+    let keys = format!("{THREE}\nimages: {{ batch: {{ exit: {{ code: 0, after: 60s }} }} }}\nuntil: 60s");
+    let comparison = compare(&keys, &timeline);
+    let metric = comparison.metric(Measure::Completions, "once").expect("it is a job");
+    assert_eq!([&metric.swarm, &metric.kubernetes], [&Value::Count(1); 2]);
+}
+
+#[test]
+fn a_pod_that_a_budget_keeps_on_its_node_is_not_there_by_chance() {
+    let timeline = [
+        "at: 0s, docker: service create --name web --replicas 3 --constraint node.role==worker app",
+        "at: 20s, docker: node update --availability drain n1",
+        "at: 60s, fault: { crash: n1, for: 60s }",
+    ];
+    let text = compare(&format!("{THREE}\nkubernetes: {{ budget: {{ min_available: 3 }} }}"), &timeline)
+        .text(100)
+        .to_string();
+    assert!(text.contains("protected by the budget") && !text.contains("Placement"), "{text}");
+}
+
+#[test]
 fn pods_run_on_the_control_plane_if_the_cluster_is_small_or_lacks_room() {
     let on_managers = |workers: u32, flags: &str| {
         let create = format!("at: 0s, docker: service create -d --name web {flags} app");

@@ -242,6 +242,7 @@ impl Reader<'_> {
                 Some(_) | None => {}
             }
             let run = self.run(store.owner(*pod));
+            run.was_protected |= *event == PodEvent::EvictionRefused;
             run.created += u64::from(*event == PodEvent::Created);
             run.completions += u64::from(*event == PodEvent::Finished(true));
             if has_ended || *event == PodEvent::Created {

@@ -147,7 +147,8 @@ impl<'a> Narrator<'a> {
                     span(spec.deadline)
                 ),
             ),
-            (WorkloadEvent::Complete, _) => (IS, " complete".to_owned()),
+            // The condition `Complete` can come later, because it waits for terminating pods.
+            (WorkloadEvent::Complete, _) => (HAS, " all its completions".to_owned()),
             (WorkloadEvent::Failed, Kind::Job(job)) => {
                 (HAS, format!(" failed: its backoffLimit of {} is exceeded", job.backoff_limit))
             }
