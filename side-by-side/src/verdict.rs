@@ -194,7 +194,8 @@ impl Comparison {
                 Measure::TimeToHeal => !keeps_failing && swarm.differs(kubernetes),
                 Measure::RequestsLost => swarm.differs(kubernetes) && distance(metric) >= REQUESTS_MIN,
                 Measure::Starts => keeps_failing && swarm.differs(kubernetes),
-                Measure::Created => (is_job || !keeps_failing) && swarm.differs(kubernetes),
+                // For other services it follows from where their replicas happened to be.
+                Measure::Created => is_job && swarm.differs(kubernetes),
                 Measure::PerNode => !keeps_failing && swarm.differs(kubernetes),
                 // It also falls when a service is scaled.
                 Measure::FewestServing => {

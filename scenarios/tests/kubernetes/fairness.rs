@@ -39,7 +39,7 @@ fn what_has_acted_only_under_swarm_withholds_the_figures() {
     expect![[r#"
         Not comparable: no service has figures under Kubernetes.
         No figures for db: a task could not read its data under Swarm, and the model of Kubernetes has no volumes.
-        Swarm creates 2 tasks for pinned; Kubernetes creates 1 pod for it.
+        Of what can be compared, none of the main figures differs much.
         No figures for db: a task started without its data under Swarm, and the model of Kubernetes has no volumes.
         Of what can be compared, none of the main figures differs much.
         No figures for shop_api and shop_web: a task missed a service that it needs under Swarm, and the model of Kubernetes has no dependencies.
@@ -360,6 +360,20 @@ fn a_pod_that_a_budget_keeps_on_its_node_is_not_there_by_chance() {
         .text(100)
         .to_string();
     assert!(text.contains("protected by the budget") && !text.contains("Placement"), "{text}");
+}
+
+#[test]
+fn a_control_plane_that_starts_at_once_is_named_if_its_majority_waited_for_it() {
+    let is_named = |managers: u32| {
+        let timeline = [
+            "at: 0s, docker: service create --name web app",
+            "at: 20s, fault: { crash: manager-1, for: 45s }",
+        ];
+        let comparison =
+            compare(&format!("cluster: {{ managers: {managers} }}"), &timeline).with_details(false);
+        comparison.notes(140).to_string().contains("the control plane needs to start")
+    };
+    assert!(is_named(1) && !is_named(3));
 }
 
 #[test]

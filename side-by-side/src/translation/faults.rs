@@ -42,6 +42,17 @@ impl Translator<'_> {
                     .stress("the end of an engine is that of a kubelet and its part of the control plane, while pods run on", "");
             }
             FaultKind::Restart { hosts } => {
+                let is_member = |host: &HostId| self.nodes[node_of(*host).0].is_control_plane;
+                let members =
+                    self.nodes.iter().filter(|node| node.is_control_plane && !node.joins_later).count();
+                if hosts.iter().any(is_member)
+                    && 2 * self.down.iter().filter(|host| is_member(host)).count() >= members
+                {
+                    self.done.left_out.stress(
+                        "the time that the control plane needs to start, which favours Kubernetes",
+                        "",
+                    );
+                }
                 for host in hosts {
                     if self.locks && self.nodes[node_of(*host).0].is_control_plane {
                         self.no_fault("managers that are locked after a restart");

@@ -89,7 +89,7 @@ impl Translator<'_> {
         if stop.as_secs() >= SLOW_STOP_SECONDS {
             self.done.slow_stops.insert(name.clone(), stop);
             self.done.assumed.stress(
-                "in both systems, a stopping container counts as serving although it gets no new requests",
+                "in both systems, a stopping container counts as serving, whether or not it gets requests",
                 name,
             );
         }
