@@ -317,7 +317,7 @@ fn an_update_lasts_until_the_new_programs_listen_and_the_run_waits_for_it() {
         ],
     );
     let metric = comparison.metric(Measure::TimeToUpdate, "web").expect("there is an update");
-    expect!["105.6 s and 102.6 s"].assert_eq(&format!("{} and {}", metric.swarm, metric.kubernetes));
+    expect!["105.6 s and 123 s"].assert_eq(&format!("{} and {}", metric.swarm, metric.kubernetes));
 }
 
 #[test]

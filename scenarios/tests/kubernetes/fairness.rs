@@ -377,6 +377,16 @@ fn a_control_plane_that_starts_at_once_is_named_if_its_majority_waited_for_it() 
 }
 
 #[test]
+fn an_update_is_not_over_while_old_pods_wait_for_the_new_ones() {
+    let timeline = [
+        "at: 0s, docker: service create --name web --update-delay 10s app:1",
+        "at: 20s, docker: service update -d --image app:2 web",
+    ];
+    let time = under_kubernetes(&compare(THREE, &timeline), Measure::TimeToUpdate, "web");
+    assert!(matches!(time, Value::Time(time) if time.as_secs() >= 10), "{time}");
+}
+
+#[test]
 fn pods_run_on_the_control_plane_if_the_cluster_is_small_or_lacks_room() {
     let on_managers = |workers: u32, flags: &str| {
         let create = format!("at: 0s, docker: service create -d --name web {flags} app");

@@ -33,6 +33,8 @@ struct Reader<'a> {
     side: Side,
     workloads: BTreeMap<WorkloadId, Counts>,
     serving_by_set: BTreeMap<SetId, u64>,
+    /// The pods of each set that are neither terminating nor gone.
+    active_by_set: BTreeMap<SetId, BTreeSet<PodId>>,
     started: BTreeSet<PodId>,
     ended: BTreeSet<PodId>,
     /// The pods that have been in `CrashLoopBackOff`. Their exits tell the rest.
@@ -57,6 +59,7 @@ impl Side {
             side: Side { ended: outcome.ended, ..Side::default() },
             workloads: BTreeMap::new(),
             serving_by_set: BTreeMap::new(),
+            active_by_set: BTreeMap::new(),
             started: BTreeSet::new(),
             ended: BTreeSet::new(),
             looping: BTreeSet::new(),
@@ -226,6 +229,15 @@ impl Reader<'_> {
                 self.sleeping.insert(*pod);
                 self.container(time, *pod, ContainerEvent::Serves(false));
             }
+            let active = self.active_by_set.entry(store[*pod].set).or_default();
+            if *event == PodEvent::Created {
+                active.insert(*pod);
+            } else if matches!(event, PodEvent::Deleting(_) | PodEvent::Finished(_) | PodEvent::Gone)
+                && active.remove(pod)
+                && active.is_empty()
+            {
+                self.sample(store.owner(*pod), time);
+            }
             let has_ended =
                 matches!(event, PodEvent::Gone | PodEvent::Finished(_)) && self.ended.insert(*pod);
             let (owner, is_bound) = (store.owner(*pod), matches!(event, PodEvent::Bound(_)));
@@ -307,8 +319,11 @@ impl Reader<'_> {
         let serving = counts.serving.min(wanted);
         counts.reached = counts.reached.max(serving).min(wanted);
         let Counts { desired, reached, current, is_undone, .. } = *counts;
-        let are_all_new =
-            current.and_then(|set| self.serving_by_set.get(&set)).copied().unwrap_or(0) >= desired;
+        // Old pods stay until the new ones have been ready for `minReadySeconds`.
+        let mut old = self.outcome.store[id].sets.iter().filter(|set| Some(**set) != current);
+        let are_all_new = current.and_then(|set| self.serving_by_set.get(&set)).copied().unwrap_or(0)
+            >= desired
+            && old.all(|set| self.active_by_set.get(set).is_none_or(BTreeSet::is_empty));
         let run = self.run(id);
         run.desired.set(time, desired);
         run.serving.set(time, serving);
