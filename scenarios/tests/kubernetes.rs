@@ -59,8 +59,10 @@ fn the_side_of_swarm_has_the_metrics_of_its_own_run() {
             (&run.recording, kubernetes::compare_run(&scenario, &run.recording, End::AsPlanned));
         let is_unique =
             |name: &str| recording.census.services().filter(|(_, other)| other.name == name).count() == 1;
+        // What runs once is measured as a job too.
+        let is_job = |name: &str| comparison.metric(Measure::Completions, name).is_some();
         for (id, service) in
-            recording.census.services().filter(|(_, own)| !own.mode.is_job() && is_unique(&own.name))
+            recording.census.services().filter(|(_, own)| !is_job(&own.name) && is_unique(&own.name))
         {
             for (key, measure) in
                 [(keys::REPLICA_TIME_LOST, Measure::ReplicaTimeLost), (keys::DOWNTIME, Measure::Downtime)]
