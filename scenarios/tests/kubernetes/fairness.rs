@@ -387,6 +387,19 @@ fn an_update_is_not_over_while_old_pods_wait_for_the_new_ones() {
 }
 
 #[test]
+fn the_update_of_a_global_service_ends_without_its_lost_node() {
+    let timeline = [
+        "at: 0s, docker: service create --name agent --mode global --update-delay 10s app:1",
+        "at: 30s, docker: service update -d --image app:2 agent",
+        "at: 35s, fault: { crash: n3 }",
+    ];
+    let comparison = compare(THREE, &timeline).with_details(false);
+    let time = &comparison.metric(Measure::TimeToUpdate, "agent").expect("there is an update").swarm;
+    assert!(matches!(time, Value::Time(_)), "{time}");
+    assert!(comparison.notes(140).to_string().contains("minReadySeconds"));
+}
+
+#[test]
 fn pods_run_on_the_control_plane_if_the_cluster_is_small_or_lacks_room() {
     let on_managers = |workers: u32, flags: &str| {
         let create = format!("at: 0s, docker: service create -d --name web {flags} app");

@@ -391,8 +391,14 @@ impl<'a> Reader<'a> {
                 let began = run.update_began()?;
                 // Swarm calls an update complete whether its programs serve or not.
                 let listens = served.unwrap_or(began).max(began);
-                let mut later = run.lost.0.iter().filter(|(since, lost)| *since > listens && *lost == 0);
-                let served = if run.lost.at(listens) == 0 { listens } else { later.next()?.0 };
+                // A global service does not wait for the replica of a lost node.
+                let is_whole = |time: &SimTime| {
+                    run.lost.at(*time) == 0 || run.serving.at(*time) >= run.desired.at(*time)
+                };
+                let changes =
+                    [&run.lost, &run.serving, &run.desired].into_iter().flat_map(|series| &series.0);
+                let later = changes.map(|(since, _)| *since).filter(|since| *since > listens);
+                let served = later.chain([listens]).filter(is_whole).min()?;
                 if served > self.recording.ended {
                     return None;
                 }

@@ -242,8 +242,8 @@ impl Translator<'_> {
         }
         if !update.delay.is_zero() && self.settings.min_ready.is_none() {
             workload.min_ready = update.delay;
-            self.done.assumed.add(
-                &format!("the update delay is `minReadySeconds` of {}", span(update.delay)),
+            self.done.assumed.stress(
+&format!("the update delay is `minReadySeconds` of {}, which old pods also wait for after the last step", span(update.delay)),
                 &workload.name,
             );
         }
