@@ -134,7 +134,7 @@ impl<'a> Cluster<'a> {
                 controllers.work(store, agenda, hosts, work)
             }
             Work::Controller(work) => controllers.put_off(store.cause, work),
-            Work::Scheduler if election.scheduler_acts() => self.scheduler.run(store, agenda),
+            Work::Scheduler if election.scheduler_acts() => self.scheduler.run(self.setup, store, agenda),
             Work::Scheduler => {}
             Work::Election => {
                 if election.elect(store, hosts) {

@@ -12,6 +12,7 @@ use self::filters::Filters;
 use self::scores::Scores;
 use crate::agenda::{Agenda, Work};
 use crate::fact::{Fact, PodEvent};
+use crate::setup::Setup;
 use crate::store::{NodeId, PodId, SetId, Store};
 
 /// Reactions that take this long come between any two bindings.
@@ -54,6 +55,18 @@ pub fn best_nodes(store: &Store, pod: PodId) -> Result<Vec<NodeId>, Arc<str>> {
     Cycle::new(store, store[pod].set).best(store, pod)
 }
 
+/// Of equal nodes, keeps those that lack the most pods by the tie breaker of the set-up.
+fn keep_preferred(nodes: &mut Vec<NodeId>, setup: &Setup, store: &Store, set: SetId) {
+    let Some(goals) = setup.tie_breaker.get(&store[store[set].workload].spec.name) else { return };
+    let lacking = |node: &NodeId| {
+        let steps = goals.get(node).map_or(&[][..], Vec::as_slice);
+        let goal = steps[..steps.partition_point(|(since, _)| *since <= store.now)].last();
+        goal.map_or(0, |(_, pods)| *pods).saturating_sub(store[set].crowds.get(node).copied().unwrap_or(0))
+    };
+    let most = nodes.iter().map(lacking).max();
+    nodes.retain(|node| Some(lacking(node)) == most);
+}
+
 impl Scheduler {
     pub(crate) fn new(seed: u64) -> Self {
         let rng = Stream::named(seed, "kubernetes/scheduler");
@@ -72,7 +85,7 @@ impl Scheduler {
         !self.unschedulable.is_empty()
     }
 
-    pub(crate) fn run(&mut self, store: &mut Store, agenda: &mut Agenda) {
+    pub(crate) fn run(&mut self, setup: &Setup, store: &mut Store, agenda: &mut Agenda) {
         if !std::mem::replace(&mut self.hope.1, true) {
             self.unschedulable.drain(..).rev().for_each(|pod| self.queue.push_front(pod));
         }
@@ -94,7 +107,8 @@ impl Scheduler {
             // A pod that has waited is bound because of what made room for it.
             let cause = if store[pod].unschedulable.is_some() { self.hope.0 } else { store[pod].creation };
             match best {
-                Ok(nodes) => {
+                Ok(mut nodes) => {
+                    keep_preferred(&mut nodes, setup, store, set);
                     let node = nodes[self.rng.below(nodes.len() as u64) as usize];
                     store.because(cause, |store| store.bind(pod, node));
                     cycle.iter_mut().for_each(|cycle| cycle.scores.add(node, 1));

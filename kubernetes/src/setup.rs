@@ -38,7 +38,13 @@ pub struct Setup {
     pub slowest_reaction: SimDuration,
     /// A time at which the leading controller manager renews its lease. Default: a random one.
     pub leader_renews_at: Option<SimTime>,
+    /// Decides among the nodes with the highest score, before chance does. Default: empty.
+    #[doc(hidden)]
+    pub tie_breaker: Arc<TieBreaker>,
 }
+
+/// For each workload and node, how many pods it should have there from each of these times on. The times ascend.
+type TieBreaker = BTreeMap<String, BTreeMap<NodeId, Vec<(SimTime, u32)>>>;
 
 impl Default for Setup {
     fn default() -> Self {
@@ -50,6 +56,7 @@ impl Default for Setup {
             has_prompt_kubelets: false,
             slowest_reaction: SimDuration::from_millis(20),
             leader_renews_at: None,
+            tie_breaker: Arc::default(),
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Scenarios under Kubernetes: how they are translated, and that the side of Swarm agrees with its own metrics.
 mod every_key;
 mod fairness;
+mod serving;
 
 use expect_test::{Expect, expect};
 use scenarios::kubernetes::{self, Comparison, End, Measure, Value};
@@ -8,8 +9,8 @@ use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::storm::StormPlan;
 use scenarios::{Scenario, ScenarioOptions, library};
 use sim_core::Keep;
-use sim_core::kernel::SimDuration;
 use sim_core::metrics::keys;
+use sim_core::model::{ContainerEvent, Fact};
 
 const THREE: &str = "cluster: { managers: [ m1 ], workers: [ n1, n2, n3 ] }";
 
@@ -59,6 +60,12 @@ fn the_side_of_swarm_has_the_metrics_of_its_own_run() {
             (&run.recording, kubernetes::compare_run(&scenario, &run.recording, End::AsPlanned));
         let is_unique =
             |name: &str| recording.census.services().filter(|(_, other)| other.name == name).count() == 1;
+        let has_stops = |id| {
+            recording.facts.iter().any(|record| {
+                matches!(record.fact, Fact::Container { task, event: ContainerEvent::StopSignal, .. }
+                    if recording.census.task(task).is_some_and(|own| own.service == Some(id)))
+            })
+        };
         // What runs once is measured as a job too.
         let is_job = |name: &str| comparison.metric(Measure::Completions, name).is_some();
         for (id, service) in
@@ -71,13 +78,10 @@ fn the_side_of_swarm_has_the_metrics_of_its_own_run() {
                     recording.measurement(key, id).and_then(|measurement| measurement.value).unwrap_or(0);
                 let beside =
                     &comparison.metric(measure, &service.name).expect("every service has metrics").swarm;
-                let never = Value::Time(SimDuration::ZERO);
-                assert_eq!(
-                    *if *beside == Value::NeverServed { &never } else { beside },
-                    Value::Time(SimDuration::from_nanos(own)),
-                    "{name}: {key} of {}",
-                    service.name
-                );
+                let beside = if let Value::Time(time) = beside { time.as_nanos() } else { 0 };
+                // The metrics of a run also count a task that is stopping.
+                let is_right = if has_stops(id) { beside >= own } else { beside == own };
+                assert!(is_right, "{name}: {key} of {} is {own}, not {beside}", service.name);
                 compared += usize::from(own > 0);
             }
         }
@@ -119,10 +123,9 @@ fn a_rollback_by_swarm_is_not_passed_on_but_one_by_the_user_is() {
              20 s  web-5 and web-6 are in ImagePullBackOff: the image cannot be pulled
              90 s  web is updated: 2 at a time (maxSurge 1, maxUnavailable 1)
              90 s  web has completed the rollback
-            Assumed for Kubernetes: pods avoid the managers, which are tainted; a Deployment with a Service (web); the
-              rollback of a template is `rollout undo` (web); a task that Swarm stops counts as serving until it has
-              ended, about 3 s later; defaults for the rest. Its kubelet and kube-proxy follow the source code, not
-              recordings.
+            Assumed for Kubernetes: among equal nodes, a pod goes where Swarm has a replica; pods avoid the managers,
+              which are tainted; a Deployment with a Service (web); the rollback of a template is `rollout undo` (web);
+              defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
             Not translated: the failure action of updates (web).
         "#]],
     );
@@ -174,12 +177,11 @@ fn placement_is_translated_and_what_has_no_counterpart_is_named() {
               0 s  admin, big, db and solo have all replicas serving
             602 s  train has made no progress for 600 s. Only a condition says so: nothing is rolled back
             No figures for sweep: the model of Kubernetes lacks jobs that run on every node.
-            Assumed for Kubernetes: managers run pods too, as in any small cluster; a Deployment with a Service (admin,
-              big, db and 2 more); a single replica with data has the strategy `Recreate` (db); one replica per node is a
-              required anti-affinity (solo); stop-first is `maxSurge: 0` with `maxUnavailable: 1` (solo); a limit comes
-              with a request of 0, or pods would lack room (big); a task that Swarm stops counts as serving until it has
-              ended, about 3 s later; defaults for the rest. Its kubelet and kube-proxy follow the source code, not
-              recordings.
+            Assumed for Kubernetes: among equal nodes, a pod goes where Swarm has a replica; managers run pods too, as in
+              any small cluster; a Deployment with a Service (admin, big, db and 2 more); a single replica with data has
+              the strategy `Recreate` (db); one replica per node is a required anti-affinity (solo); stop-first is
+              `maxSurge: 0` with `maxUnavailable: 1` (solo); a limit comes with a request of 0, or pods would lack room
+              (big); defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
             Not translated: volumes, mounts and their data (db); restart conditions and attempts (big); jobs that run on
               every node (sweep).
         "#]],
@@ -210,10 +212,9 @@ fn a_shorter_toleration_is_never_tried_beside_a_volume() {
             366 s  web-4 is created
             367 s  web: 3 of 3 serve, on m1 and n2
             A shorter toleration was not tried. If the node is only cut off, it can give db a second writer.
-            Assumed for Kubernetes: managers run pods too, as in any small cluster; a Deployment with a Service (db and
-              web); a single replica with data has the strategy `Recreate` (db); a task that Swarm stops counts as serving
-              until it has ended, about 3 s later; defaults for the rest. Its kubelet and kube-proxy follow the source
-              code, not recordings.
+            Assumed for Kubernetes: among equal nodes, a pod goes where Swarm has a replica; managers run pods too, as in
+              any small cluster; a Deployment with a Service (db and web); a single replica with data has the strategy
+              `Recreate` (db); defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
             Not translated: volumes, mounts and their data (db).
         "#]],
     );
@@ -240,10 +241,10 @@ fn a_cluster_that_is_formed_by_commands_gets_its_nodes_as_they_join() {
              30 s  agent: 3 of 3 serve, on m1, n1 and n2
              50 s  agent-2 stops with its host
             130 s  agent-2 is deleted, about 50 s after the node
-            Assumed for Kubernetes: managers run pods too, as in any small cluster; hosts join when they have joined the
-              swarm, and at once; a DaemonSet with a Service (agent); `swarm leave` is `kubeadm reset`, and neither drains
-              the node; a task that Swarm stops counts as serving until it has ended, about 3 s later; defaults for the
-              rest. Its kubelet and kube-proxy follow the source code, not recordings.
+            Assumed for Kubernetes: among equal nodes, a pod goes where Swarm has a replica; managers run pods too, as in
+              any small cluster; hosts join when they have joined the swarm, and at once; a DaemonSet with a Service
+              (agent); `swarm leave` is `kubeadm reset`, and neither drains the node; defaults for the rest. Its kubelet
+              and kube-proxy follow the source code, not recordings.
             Not translated: nothing.
         "#]],
     );
@@ -367,10 +368,10 @@ fn what_has_not_ended_is_said_at_the_end() {
               0 s  web: 3 of 3 serve, on n1 to n3
              20 s  web-2 is protected by the budget: kubectl tries again every 5 s
              50 s  n1 is still not drained: kubectl goes on waiting
-            Assumed for Kubernetes: pods avoid the managers, which are tainted; a Deployment with a Service (web); running
-              pods stay when a label changes, as a node affinity has it (web); a task that Swarm stops counts as serving
-              until it has ended, about 3 s later; `budget: { max_unavailable: 0 }` for all workloads; defaults for the
-              rest. Its kubelet and kube-proxy follow the source code, not recordings.
+            Assumed for Kubernetes: among equal nodes, a pod goes where Swarm has a replica; pods avoid the managers,
+              which are tainted; a Deployment with a Service (web); running pods stay when a label changes, as a node
+              affinity has it (web); `budget: { max_unavailable: 0 }` for all workloads; defaults for the rest. Its
+              kubelet and kube-proxy follow the source code, not recordings.
             Not translated: nothing.
         "#]],
     );

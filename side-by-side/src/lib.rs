@@ -5,9 +5,10 @@
 //!         |                                                         |
 //!         +------------> sides: the same series and events <--------+
 //!                                      |
-//!                         acted, story, metrics, trials, verdict, why --> text, json
+//!                         acted, story, metrics, trials, chance, verdict, why --> text, json
 //! ```
 mod acted;
+mod chance;
 mod horizon;
 mod json;
 mod metrics;
@@ -67,7 +68,7 @@ impl Comparison {
         let run = |translation: &Translation| {
             let outcome = kubernetes::run(&translation.setup, seed, recording.ended);
             (
-                Side::of_swarm(setup, recording, translation),
+                Side::of_swarm(input, recording, translation),
                 Side::of_kubernetes(translation, &outcome),
                 outcome,
             )

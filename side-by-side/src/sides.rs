@@ -82,12 +82,12 @@ pub(crate) struct ServiceRun {
     pub(crate) completions: u64,
     /// True if its disruption budget has held up a drain.
     pub(crate) was_protected: bool,
-    /// True if Swarm has stopped one of its tasks.
-    pub(crate) has_stops: bool,
     /// When a container last had to wait for its image.
     pub(crate) last_pull: Option<SimTime>,
     /// True if it ends with containers that fail again and again.
     pub(crate) keeps_failing: bool,
+    /// True if a container has ended by itself, or for its probe, while an update went on.
+    pub(crate) fails_in_update: bool,
     /// The running containers on each host that has had one, by the index of the host.
     pub(crate) containers: BTreeMap<usize, u64>,
     /// Its latest update.

@@ -56,7 +56,7 @@ impl Comparison {
         for trial in &self.trials {
             paragraph(&mut text, Tone::Plain, &on_one_line(&self.trial_words(trial)), columns);
         }
-        if self.has_details && self.ended() > self.planned_end {
+        if self.ended() > self.planned_end && (self.has_details || self.has_figures()) {
             let (planned, ended) = (time(self.planned_end), time(self.ended()));
             let words = format!("Both run on after {planned}, until they have settled at {ended}.");
             paragraph(&mut text, Tone::Faint, &words, columns);
@@ -228,7 +228,6 @@ impl Comparison {
                         .map(|own| own.differs(&Value::Time(SimDuration::ZERO)));
                     self.is_telling(metric)
                         || is_long == [true; 2]
-                            && !self.is_blurred(metric)
                             && metric.kubernetes != Value::NotSimulated
                             && !self.keeps_failing(&metric.subject)
                 }

@@ -9,6 +9,7 @@ mod leeway;
 mod nodes;
 mod notes;
 mod template;
+mod ties;
 mod traffic;
 mod workload;
 
@@ -29,7 +30,7 @@ pub(crate) use self::leeway::EXTENSION_MAX;
 use self::leeway::Leeway;
 pub(crate) use self::notes::Notes;
 use self::workload::Service;
-pub(crate) use self::workload::may_give_up;
+pub(crate) use self::workload::{may_give_up, ports};
 use crate::Settings;
 use crate::words::{Line, System, Weight};
 
@@ -63,8 +64,6 @@ pub(crate) struct Translation {
     pub(crate) hits: Vec<(SimTime, [usize; 2])>,
     /// True if each step has waited until both systems had settled, as for a stack file.
     pub(crate) is_paced: bool,
-    /// The services whose program is slow to stop, each with how long it lives on without new requests.
-    pub(crate) slow_stops: BTreeMap<String, SimDuration>,
     /// The hosts on which the program of a service fails, unlike on the others.
     pub(crate) bad_hosts: BTreeMap<String, BTreeSet<usize>>,
     /// The second from which the requests of a source count, if that is after its start.
@@ -133,6 +132,7 @@ impl Translation {
             done: Translation::default(),
         };
         translator.done.is_paced = translator.settings.loses_counterpart;
+        translator.break_ties_like_swarm();
         translator.begin_nodes();
         translator.begin_faults();
         translator.begin_services();
@@ -207,9 +207,6 @@ impl Translator<'_> {
         if settings.persist_max > DELAY_MAX {
             self.no_fault("slow disks");
         }
-        self.done
-            .assumed
-            .add("a task that Swarm stops counts as serving until it has ended, about 3 s later", "");
         for key in self.settings.keys() {
             self.done.assumed.stress(&format!("`{key}` for all workloads"), "");
         }

@@ -27,7 +27,7 @@ pub(crate) mod sweep;
 pub(crate) mod test;
 pub(crate) mod why;
 
-use scenarios::kubernetes::{self, End};
+use scenarios::kubernetes::End;
 use scenarios::reporting::{describe, expectations};
 use scenarios::{Scenario, ScenarioOptions, limits};
 use sim_core::kernel::SimTime;
@@ -60,7 +60,7 @@ fn stack_for_both(
     until: Option<SimTime>,
 ) -> Result<Option<Scenario>, CliError> {
     let extend = || {
-        let mut extended = kubernetes::with_update_and_loss(scenario);
+        let mut extended = scenarios::internal::with_update_and_loss(scenario);
         extended.setup.until = until.unwrap_or(extended.setup.until);
         extended
     };

@@ -79,7 +79,7 @@ fn a_stack_is_updated_and_loses_a_node_in_both() {
 
                                      Swarm   Kubernetes
           time to heal   blog_app   22.6 s      350.7 s
-          time to heal   blog_db     5.4 s        5.6 s
+          time to heal   blog_db     7.6 s        5.6 s
 
                  Swarm                                          Kubernetes 1.34
            76 s  docker service update --detach --force blog_app (and 2 more)

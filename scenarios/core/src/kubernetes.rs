@@ -14,14 +14,12 @@
 //! let comparison = kubernetes::compare(&scenario, kubernetes::End::WhenSettled);
 //! assert!(comparison.text(100).to_string().contains("toleration"));
 //! ```
-mod stack;
+pub(crate) mod stack;
 
 pub use side_by_side::{Comparison, End, Explanation, Measure, Metric, Settings, UnknownSubject, Value};
 use sim_core::kernel::SimTime;
 use sim_core::{Keep, Recording};
 
-#[doc(hidden)]
-pub use self::stack::with_update_and_loss;
 use crate::Scenario;
 use crate::runner::{NoRunObserver, RunOptions, run_for_story};
 

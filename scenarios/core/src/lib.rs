@@ -68,6 +68,7 @@ pub mod internal {
     pub use crate::expect::extended_key;
     pub use crate::file::shapes::*;
     pub use crate::file::{BoundsFile, NameList, NumberOrBounds};
+    pub use crate::kubernetes::stack::with_update_and_loss;
     pub use crate::load::parse_without;
     pub use crate::parse::{any_size, shape_errors, tree};
     pub use crate::runner::further::Purpose;

@@ -262,7 +262,7 @@ fn a_container_that_is_stopping_is_not_praised_for_serving() {
         "at: 30s, docker: service update --image app:2 web",
     ];
     let keys = format!("{THREE}\nimages: {{ app: {{ on_stop: finish, stop: 20s, start: 10s }} }}");
-    expect!["Swarm updates web in 31.4 s; Kubernetes updates it in 10.3 s."]
+    expect!["Swarm updates web in 31.4 s and lacks a replica for 30.1 s; Kubernetes updates it in 10.3 s and lacks a replica for 10.2 s."]
         .assert_eq(&compare(&keys, &timeline).verdict());
 }
 
@@ -307,7 +307,7 @@ fn the_wait_of_swarm_before_a_stop_signal_is_not_a_faster_repair() {
     let comparison =
         compare(&format!("{THREE}\nimages: {{ app: {{ health: {{ after: 4.8s }} }} }}"), &timeline);
     let metric = comparison.metric(Measure::TimeToHeal, "web").expect("the service exists");
-    expect!["5.5 s and 9.8 s: None of the main figures differs much between Swarm and Kubernetes."]
+    expect!["7.7 s and 10 s: None of the main figures differs much between Swarm and Kubernetes."]
         .assert_eq(&format!("{} and {}: {}", metric.swarm, metric.kubernetes, comparison.verdict()));
 }
 

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use kubernetes::fact::{
     ContainerEvent, Deletion, Endpoint, NodeEvent, PodEvent, Progress, SetEvent, WorkloadEvent,
 };
-use kubernetes::setup::{Action, Command, Kind};
-use kubernetes::{Fact, FactRecord, NodeId, Outcome, PodId, SetId, WorkloadId};
+use kubernetes::setup::{Action, Command, Kind, OnSignal, Program};
+use kubernetes::{Fact, FactRecord, NodeId, Outcome, PodId, SetId, Store, WorkloadId};
 use sim_core::kernel::SimTime;
 
 use super::sentences::reason_of;
@@ -18,6 +18,11 @@ use crate::words::{HAS, Sentence, Weight};
 struct Counts {
     desired: u64,
     serving: u64,
+    /// The pods that are stopping and still accept connections, and those that get the requests of the Service.
+    draining: BTreeSet<PodId>,
+    ready: BTreeSet<PodId>,
+    /// The lost nodes on which a DaemonSet had a pod, until it counts them again.
+    stranded: BTreeSet<NodeId>,
     /// How many of the desired replicas have served.
     reached: u64,
     current: Option<SetId>,
@@ -36,6 +41,7 @@ struct Reader<'a> {
     /// The pods of each set that are neither terminating nor gone.
     active_by_set: BTreeMap<SetId, BTreeSet<PodId>>,
     started: BTreeSet<PodId>,
+    deleted: BTreeSet<PodId>,
     ended: BTreeSet<PodId>,
     /// The pods that have been in `CrashLoopBackOff`. Their exits tell the rest.
     looping: BTreeSet<PodId>,
@@ -46,8 +52,8 @@ struct Reader<'a> {
     lost_nodes: BTreeSet<NodeId>,
     drained_nodes: BTreeSet<NodeId>,
     serving: BTreeSet<PodId>,
-    /// The pods that terminate with a `preStop` sleep. They run on, but have left their Service.
-    sleeping: BTreeSet<PodId>,
+    /// The pods whose container was told to stop, or sleeps in its `preStop` hook.
+    stopping: BTreeSet<PodId>,
     has_lost_leader: bool,
 }
 
@@ -61,6 +67,7 @@ impl Side {
             serving_by_set: BTreeMap::new(),
             active_by_set: BTreeMap::new(),
             started: BTreeSet::new(),
+            deleted: BTreeSet::new(),
             ended: BTreeSet::new(),
             looping: BTreeSet::new(),
             movable: BTreeMap::new(),
@@ -68,7 +75,7 @@ impl Side {
             lost_nodes: BTreeSet::new(),
             drained_nodes: BTreeSet::new(),
             serving: BTreeSet::new(),
-            sleeping: BTreeSet::new(),
+            stopping: BTreeSet::new(),
             has_lost_leader: false,
         };
         for (_, action) in &translation.setup.steps {
@@ -124,6 +131,11 @@ fn weight(fact: &Fact) -> Weight {
         | Fact::Elected(_) => Weight::Helpful,
         _ => Weight::Main,
     }
+}
+
+fn program_of(store: &Store, pod: PodId) -> &Program {
+    let template = store.template(pod);
+    store[pod].node.and_then(|node| template.program_on.get(&node)).unwrap_or(&template.program)
 }
 
 impl Reader<'_> {
@@ -195,7 +207,9 @@ impl Reader<'_> {
             if event == WorkloadEvent::Applied {
                 self.workloads.entry(id).or_default().applied = time;
             } else if let WorkloadEvent::Desired(desired) = event {
-                self.workloads.entry(id).or_default().desired = desired;
+                let counts = self.workloads.entry(id).or_default();
+                counts.desired = desired;
+                counts.stranded.retain(|node| self.lost_nodes.contains(node));
                 self.sample(id, time);
             }
         } else if let Fact::Node(node, event @ (NodeEvent::Drained | NodeEvent::Cordoned(false))) =
@@ -208,6 +222,16 @@ impl Reader<'_> {
             };
         } else if let Fact::Node(node, NodeEvent::Ready(is_ready)) = record.fact {
             _ = if is_ready { self.lost_nodes.remove(&node) } else { self.lost_nodes.insert(node) };
+            for pod in self.daemons.get(&node).into_iter().flatten().filter(|_| !is_ready) {
+                self.workloads.entry(store.owner(*pod)).or_default().stranded.insert(node);
+            }
+        } else if let Fact::Node(node, NodeEvent::Deleted) = record.fact {
+            self.lost_nodes.remove(&node);
+            let freed = self
+                .workloads
+                .iter_mut()
+                .filter_map(|(id, counts)| counts.stranded.remove(&node).then_some(*id));
+            freed.collect::<Vec<_>>().into_iter().for_each(|id| self.sample(id, time));
         } else if let Fact::Set(set, SetEvent::Revision(revision)) = record.fact {
             let id = store[set].workload;
             let steps = &self.translation.setup.steps;
@@ -225,9 +249,21 @@ impl Reader<'_> {
                 self.sample(id, time);
             }
         } else if let Fact::Pod(pod, event) = &record.fact {
-            if matches!(event, PodEvent::Deleting(_)) && !store.template(*pod).pre_stop.is_zero() {
-                self.sleeping.insert(*pod);
-                self.container(time, *pod, ContainerEvent::Serves(false));
+            if matches!(event, PodEvent::Deleting(_))
+                && self.deleted.insert(*pod)
+                && !store.template(*pod).pre_stop.is_zero()
+            {
+                self.begin_stop(time, *pod, true);
+            } else if let PodEvent::Endpoint(state) = event {
+                let counts = self.workloads.entry(store.owner(*pod)).or_default();
+                _ = if *state == Some(Endpoint::Ready) {
+                    counts.ready.insert(*pod)
+                } else {
+                    counts.ready.remove(pod)
+                };
+                if !counts.draining.is_empty() {
+                    self.sample(store.owner(*pod), time);
+                }
             }
             let active = self.active_by_set.entry(store[*pod].set).or_default();
             if *event == PodEvent::Created {
@@ -270,53 +306,78 @@ impl Reader<'_> {
         let (id, node) = (store.owner(pod), store[pod].node.map_or(0, |node| node.0));
         if event == ContainerEvent::Started {
             self.started.insert(pod);
+            self.stopping.remove(&pod);
             self.run(id).starts += 1;
             self.run(id).count_container(time, node, true);
         } else if matches!(event, ContainerEvent::Exited(_) | ContainerEvent::Stopped | ContainerEvent::Lost)
         {
-            self.run(id).count_container(time, node, false);
+            let (has_failed, run) =
+                (!self.deleted.contains(&pod) && event != ContainerEvent::Lost, self.run(id));
+            run.count_container(time, node, false);
+            run.fails_in_update |= has_failed && run.update_began().is_some();
+        } else if event == ContainerEvent::Signalled {
+            let answers_on = program_of(store, pod).on_signal == OnSignal::KeepsServing;
+            self.begin_stop(time, pod, answers_on);
         } else if event == ContainerEvent::Pulling {
             self.run(id).last_pull = Some(time);
         } else if let ContainerEvent::BackOff(_) = event {
-            let template = store.template(pod);
-            let program = template.program_on.get(&NodeId(node)).unwrap_or(&template.program);
+            let program = program_of(store, pod);
             self.run(id).keeps_failing |=
                 store[pod].is_active() && (program.exit.is_some() || program.unhealthy_from.is_some());
         } else if let ContainerEvent::Serves(serves) = event {
-            let is_wanted = serves && !self.sleeping.contains(&pod);
-            if !(if is_wanted { self.serving.insert(pod) } else { self.serving.remove(&pod) }) {
-                return;
+            if !serves {
+                self.workloads.entry(id).or_default().draining.remove(&pod);
             }
-            let of_set = self.serving_by_set.entry(store[pod].set).or_default();
-            for count in [of_set, &mut self.workloads.entry(id).or_default().serving] {
-                *count = if is_wanted { *count + 1 } else { *count - 1 };
-            }
-            self.sample(id, time);
+            self.set_serving(time, pod, serves && !self.stopping.contains(&pod));
         }
+    }
+
+    /// A pod leaves its Service. If it goes on answering, it still has its host port, and gets requests while no other is ready.
+    fn begin_stop(&mut self, time: SimTime, pod: PodId, answers_on: bool) {
+        let store = &self.outcome.store;
+        if answers_on && !store.template(pod).host_ports.is_empty() {
+            return;
+        }
+        let Counts { draining, ready, .. } = self.workloads.entry(store.owner(pod)).or_default();
+        ready.remove(&pod);
+        if !answers_on {
+            draining.remove(&pod);
+        } else if self.serving.contains(&pod) && self.deleted.contains(&pod) {
+            draining.insert(pod);
+        }
+        self.stopping.insert(pod);
+        self.set_serving(time, pod, false);
+    }
+
+    fn set_serving(&mut self, time: SimTime, pod: PodId, serves: bool) {
+        let store = &self.outcome.store;
+        if if serves { self.serving.insert(pod) } else { self.serving.remove(&pod) } {
+            let of_set = self.serving_by_set.entry(store[pod].set).or_default();
+            for count in [of_set, &mut self.workloads.entry(store.owner(pod)).or_default().serving] {
+                *count = if serves { *count + 1 } else { *count - 1 };
+            }
+        }
+        self.sample(store.owner(pod), time);
     }
 
     /// Pods have no slots, so a replica is lost if fewer serve than have served before. Surplus pods do not count.
     fn sample(&mut self, id: WorkloadId, time: SimTime) {
         // A DaemonSet gives up a lost node. As with a global service, its replica counts as lacking all the same.
         // On a drained node it does not, because a global service wants none there.
-        let idle = |nodes: &mut dyn Iterator<Item = &NodeId>| {
-            let pods = nodes.filter_map(|node| self.daemons.get(node)).flatten();
-            pods.filter(|pod| {
-                self.outcome.store.owner(**pod) == id
-                    && (!self.serving.contains(pod)
-                        || self.outcome.store[**pod].node.is_some_and(|node| self.lost_nodes.contains(&node)))
-            })
-            .count() as u64
-        };
-        let stranded = idle(&mut self.lost_nodes.difference(&self.drained_nodes));
-        let excused = idle(&mut self.drained_nodes.difference(&self.lost_nodes));
+        let drained = self.drained_nodes.difference(&self.lost_nodes);
+        let pods = drained.filter_map(|node| self.daemons.get(node)).flatten();
+        let excused = pods
+            .filter(|pod| self.outcome.store.owner(**pod) == id && !self.serving.contains(pod))
+            .count() as u64;
         let counts = self.workloads.entry(id).or_default();
+        let stranded = counts.stranded.difference(&self.drained_nodes).count() as u64;
         let wanted = if counts.desired > 0 || !self.outcome.store[id].is_deleted {
             (counts.desired + stranded).saturating_sub(excused)
         } else {
             0
         };
-        let serving = counts.serving.min(wanted);
+        let draining = if counts.ready.is_empty() { counts.draining.len() as u64 } else { 0 };
+        let serving = (counts.serving + draining).min(wanted);
         counts.reached = counts.reached.max(serving).min(wanted);
         let Counts { desired, reached, current, is_undone, .. } = *counts;
         // Old pods stay until the new ones have been ready for `minReadySeconds`.

@@ -1,16 +1,18 @@
 //! The side of Swarm, from its recording.
+mod stopping;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::internal::{Events, FaultKind, Faults};
+use sim_core::internal::{Events, FaultKind, Faults, RunInput};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::{Label, keys};
 use sim_core::model::details::ErrorKind;
 use sim_core::model::setup::{Start, SwarmPart};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{
-    BackendEvent, ContainerEvent, Fact, FactRecord, FailureCause, HostId, NodeState, ServiceId, ServiceSpec,
-    Setup, TaskId, TaskSpec, TaskState, UpdateState,
+    BackendEvent, ContainerEvent, Fact, FactRecord, FailureCause, HostId, NodeId, NodeState, ServiceId,
+    ServiceMode, ServiceSpec, Setup, TaskId, TaskSpec, TaskState, UpdateState,
 };
 use sim_core::record::Existence;
 
@@ -69,6 +71,8 @@ struct Reader<'a> {
     ended: BTreeSet<TaskId>,
     /// The tasks whose container was lost with its host, and to which requests may still be sent.
     lost: BTreeSet<TaskId>,
+    /// The tasks of replicated jobs among them that the managers still count on.
+    lost_jobs: BTreeMap<HostId, BTreeSet<TaskId>>,
     /// When the latest task of each service has become Running and listens.
     last_running: BTreeMap<ServiceId, SimTime>,
     /// For the latest update of each service: what its tasks are made from, and the last task before it.
@@ -78,7 +82,7 @@ struct Reader<'a> {
 }
 
 impl Side {
-    pub(crate) fn of_swarm(setup: &Setup, recording: &Recording, translation: &Translation) -> Self {
+    pub(crate) fn of_swarm(setup: &RunInput, recording: &Recording, translation: &Translation) -> Self {
         let mut reader = Reader {
             setup,
             recording,
@@ -87,12 +91,14 @@ impl Side {
             running: BTreeMap::new(),
             ended: BTreeSet::new(),
             lost: BTreeSet::new(),
+            lost_jobs: BTreeMap::new(),
             last_running: BTreeMap::new(),
             updates: BTreeMap::new(),
             last_created: None,
             has_led: setup.start != Start::Empty,
         };
         reader.read_series();
+        stopping::discount(&mut reader.side, setup, recording);
         reader.adopt(setup);
         for record in &recording.facts {
             if let Fact::Traffic { traffic } = record.fact
@@ -212,7 +218,13 @@ impl<'a> Reader<'a> {
                 let is_left = origin.is_some_and(|origin| matches!(origin.fact, Fact::Command { .. }));
                 let rest = if is_left && *to == NodeState::Down { " Down" } else { rest };
                 let weight = if *to == NodeState::Ready { Weight::Minor } else { Weight::Main };
-                Some(Sentence::new(census.node_name(*node), IS, rest).weighing(weight))
+                self.side
+                    .events
+                    .push((time, Sentence::new(census.node_name(*node), IS, rest).weighing(weight)));
+                if *to == NodeState::Down {
+                    self.tell_of_waiting_jobs(time, *node);
+                }
+                None
             }
             Fact::Leadership { host, active: true }
                 if std::mem::replace(&mut self.has_led, true) && time > SimTime::ZERO =>
@@ -247,6 +259,15 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Swarm replaces the task of a job only when that has ended, and on a lost node it cannot end.
+    fn tell_of_waiting_jobs(&mut self, time: SimTime, node: NodeId) {
+        let (census, rest) =
+            (&self.recording.census, " not replaced: a job waits up to 24 h for a Down node");
+        let tasks =
+            census.node(node).and_then(|node| self.lost_jobs.remove(&node.host)).into_iter().flatten();
+        self.side.events.extend(tasks.map(|task| (time, Sentence::new(census.task_name(task), IS, rest))));
+    }
+
     fn container(
         &mut self,
         time: SimTime,
@@ -271,7 +292,6 @@ impl<'a> Reader<'a> {
                 None
             }
             ContainerEvent::StopSignal => {
-                self.run_of(task)?.has_stops = true;
                 let was_signalled = std::mem::replace(self.running.get_mut(&task)?, true);
                 say(IS, " stopped").filter(|_| !was_signalled).map(minor)
             }
@@ -290,6 +310,12 @@ impl<'a> Reader<'a> {
                 self.running.remove(&task)?;
                 self.run_of(task)?.count_container(time, host.0 as usize, false);
                 self.lost.insert(task);
+                if matches!(
+                    census.service(census.task(task)?.service?)?.mode,
+                    ServiceMode::ReplicatedJob { .. }
+                ) {
+                    self.lost_jobs.entry(host).or_default().insert(task);
+                }
                 say(STOPS_WITH_HOST, "").map(minor)
             }
             ContainerEvent::Pulling => {
@@ -333,6 +359,7 @@ impl<'a> Reader<'a> {
     fn task_state(&mut self, time: SimTime, task: TaskId, state: TaskState, error: &str) -> Option<Sentence> {
         let census = &self.recording.census;
         if state.is_terminal() && self.ended.insert(task) {
+            self.lost_jobs.values_mut().for_each(|tasks| _ = tasks.remove(&task));
             self.run_of(task)?.count_existing(time, false);
         }
         if state == TaskState::Running {

@@ -86,10 +86,9 @@ impl Translator<'_> {
         template.host_ports = ports(spec, PublishMode::Host);
         template.grace_period = container.stop_grace_period.unwrap_or(template.grace_period);
         let stop = template.program.stop.unwrap_or(template.grace_period);
-        if stop.as_secs() >= SLOW_STOP_SECONDS {
-            self.done.slow_stops.insert(name.clone(), stop);
+        if stop.as_secs() >= SLOW_STOP_SECONDS && template.program.on_signal == OnSignal::KeepsServing {
             self.done.assumed.stress(
-                "in both systems, a stopping container counts as serving, whether or not it gets requests",
+                "the program answers while it stops, so a terminating pod serves as long as no other is ready",
                 name,
             );
         }
@@ -103,6 +102,9 @@ impl Translator<'_> {
                 }
             };
             self.done.assumed.add(remark, name);
+        }
+        if check.is_some_and(|own| own.interval.is_none()) {
+            self.done.assumed.add("an unset interval is 10 s for probes, and 30 s under Swarm", name);
         }
         self.set_requests(&mut template, task, name);
         self.set_placement(&mut template, task, name);

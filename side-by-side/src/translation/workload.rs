@@ -28,7 +28,7 @@ pub(super) struct Service {
 }
 
 /// The TCP ports that a service publishes in one mode.
-pub(super) fn ports(spec: &ServiceSpec, mode: PublishMode) -> Vec<Port> {
+pub(crate) fn ports(spec: &ServiceSpec, mode: PublishMode) -> Vec<Port> {
     let all = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
     let tcp = all.filter(|port| port.protocol == TransportProtocol::Tcp || mode == PublishMode::Host);
     let fixed = tcp.filter(|port| port.publish_mode == mode && port.published_port != 0);

@@ -6,7 +6,7 @@ pub(crate) struct AlsoArgument {
     /// Also run the same workload under this system, and show both side by side, in English
     #[arg(long, value_enum, value_name = "SYSTEM")]
     also: Option<System>,
-    /// With --also: show all assumptions and, for one run, all metrics and the whole story
+    /// With --also: show all assumptions and, for one run, all metrics that differ and the whole story
     #[arg(long, requires = "also")]
     pub(crate) details: bool,
 }
