@@ -49,7 +49,16 @@ pub fn states_move_forward(plan: &LifePlan) -> Result<(), TestCaseError> {
         for task in life.store().tasks() {
             let (state, desired) = life.seen(task.id).unwrap_or_default();
             let goes_on = state <= task.status.state && desired <= task.desired_state;
-            prop_assert!(goes_on, "{:?} was {}/{}", task, state, desired);
+            prop_assert!(
+                goes_on,
+                "task {} in slot {} went back from {} (desired: {}) to {} (desired: {})",
+                task.id.0,
+                task.slot.0,
+                state,
+                desired,
+                task.status.state,
+                task.desired_state
+            );
         }
         Ok(())
     })
@@ -77,7 +86,14 @@ pub fn surplus_is_bounded(plan: &LifePlan) -> Result<(), TestCaseError> {
                 let count = changes.entry((service.id, slot)).or_default();
                 *count = if is_whole(&tasks) { 0 } else { *count + life.changes_now(service.id) };
                 let surplus = if ever_start_first[&service.id] { 1 + *count } else { 0 };
-                prop_assert!(running <= 1 + surplus, "slot {slot:?}: {running} run, surplus {surplus}");
+                prop_assert!(
+                    running <= 1 + surplus,
+                    "{} runs {} tasks for the replica {:?}, where {} are allowed",
+                    service.name(),
+                    running,
+                    slot,
+                    1 + surplus
+                );
             }
         }
         Ok(())
@@ -124,7 +140,14 @@ pub fn history_is_bounded(plan: &LifePlan) -> Result<(), TestCaseError> {
                     let kept = tasks.iter().filter(|task| !is_deletable(task)).count() as u64;
                     // The reaper does not check a task again that was live at the last check and has ended since.
                     let most = limit.max(kept).max(1);
-                    prop_assert!(tasks.len() as u64 <= most, "slot {slot:?}: {} of {most}", tasks.len());
+                    prop_assert!(
+                        tasks.len() as u64 <= most,
+                        "{} keeps {} tasks of the replica {:?}, where {} are allowed",
+                        service.name(),
+                        tasks.len(),
+                        slot,
+                        most
+                    );
                 }
             }
         }
@@ -203,13 +226,26 @@ fn recovers(mut life: Life<'_>) -> Result<(), TestCaseError> {
             ServiceMode::Global => life.store().nodes().count(),
             ServiceMode::ReplicatedJob { .. } | ServiceMode::GlobalJob => continue,
         };
-        prop_assert_eq!(running, wanted, "{} after {}", service.name(), bound);
+        prop_assert!(
+            running == wanted,
+            "{} runs {} of {} tasks {} after the repair",
+            service.name(),
+            running,
+            wanted,
+            bound
+        );
         let alive = tasks.iter().filter(|task| task.desired_state <= TaskState::Running).count();
-        prop_assert_eq!(alive, wanted, "{} has surplus tasks", service.name());
+        prop_assert!(
+            alive == wanted,
+            "{} has {} tasks that should run, instead of {}",
+            service.name(),
+            alive,
+            wanted
+        );
         let state = service.update_status.as_ref().map(|status| status.state);
         // An update that failed before the repair may have ended with the previous spec.
         let is_over = matches!(state, None | Some(UpdateState::Completed | UpdateState::RollbackCompleted));
-        prop_assert!(is_over, "{}: {state:?}", service.name());
+        prop_assert!(is_over, "the update of {} is not over: {:?}", service.name(), state);
         prop_assert!(life.update_waits(service.id).is_none());
     }
     Ok(())

@@ -21,6 +21,7 @@ mod reference;
 mod scene;
 mod spread;
 mod under_test;
+mod words;
 
 use proptest::prelude::*;
 

@@ -114,6 +114,13 @@ impl SimDuration {
     }
 }
 
+/// A span of more than 584 years becomes the longest one.
+impl From<core::time::Duration> for SimDuration {
+    fn from(span: core::time::Duration) -> Self {
+        SimDuration(span.as_nanos().try_into().unwrap_or(u64::MAX))
+    }
+}
+
 impl Add<SimDuration> for SimTime {
     type Output = SimTime;
     fn add(self, span: SimDuration) -> SimTime {

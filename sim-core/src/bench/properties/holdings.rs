@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use proptest::prelude::*;
 
+use super::words::{self, ensure};
 use crate::bench::Store;
 use crate::model::{GenericResource, Node, PublishMode, Resources, Task, TaskState};
 
@@ -26,28 +27,38 @@ pub fn nothing_is_spent_twice(store: &Store) -> Result<(), TestCaseError> {
             spent.memory_bytes += reserved.map_or(0, |reserved| reserved.memory_bytes);
             generic.extend_from_slice(&task.assigned_generic);
         }
-        prop_assert!(
-            spent.nano_cpus <= described.nano_cpus,
-            "CPU of {:?}: {} spent",
-            node.id,
-            spent.nano_cpus
-        );
-        prop_assert!(spent.memory_bytes <= described.memory_bytes, "memory of {:?}: {:?}", node.id, spent);
-        generic_is_there(&described.generic, &generic)?;
+        let too_much = |reserved: String, capacity: String| {
+            format!("tasks on {} reserve {reserved}, but it has {capacity}", words::node(store, node.id))
+        };
+        ensure(spent.nano_cpus <= described.nano_cpus, || {
+            too_much(words::cpus(spent.nano_cpus), words::cpus(described.nano_cpus))
+        })?;
+        ensure(spent.memory_bytes <= described.memory_bytes, || {
+            too_much(words::memory(spent.memory_bytes) + " of memory", words::memory(described.memory_bytes))
+        })?;
+        generic_is_there(&described.generic, &generic, too_much)?;
     }
     Ok(())
 }
 
 /// Checks that discrete resources do not exceed what the node has, and that no named resource is given away twice.
-fn generic_is_there(described: &[GenericResource], spent: &[GenericResource]) -> Result<(), TestCaseError> {
+fn generic_is_there(
+    described: &[GenericResource],
+    spent: &[GenericResource],
+    too_much: impl Fn(String, String) -> String,
+) -> Result<(), TestCaseError> {
     let mut amounts: BTreeMap<&str, i64> = BTreeMap::new();
     let mut named = BTreeSet::new();
     for resource in spent {
         match resource {
             GenericResource::Discrete { kind, value } => *amounts.entry(kind).or_default() += value,
-            GenericResource::Named { .. } => {
-                prop_assert!(named.insert(format!("{resource:?}")), "{:?} is given twice", resource);
-                prop_assert!(described.contains(resource), "{:?} is not there", resource);
+            GenericResource::Named { kind, value } => {
+                ensure(named.insert((kind, value)), || {
+                    too_much(format!("{kind}={value} twice"), "one".to_owned())
+                })?;
+                ensure(described.contains(resource), || {
+                    too_much(format!("{kind}={value}"), "none".to_owned())
+                })?;
             }
         }
     }
@@ -56,7 +67,9 @@ fn generic_is_there(described: &[GenericResource], spent: &[GenericResource]) ->
             GenericResource::Discrete { kind: of, value } if of == kind => Some(*value),
             GenericResource::Discrete { .. } | GenericResource::Named { .. } => None,
         });
-        prop_assert!(there.is_some_and(|there| amount <= there), "{} {} of {:?}", amount, kind, there);
+        ensure(there.is_some_and(|there| amount <= there), || {
+            too_much(format!("{amount} of `{kind}`"), there.unwrap_or(0).to_string())
+        })?;
     }
     Ok(())
 }
@@ -74,7 +87,10 @@ pub fn host_ports_are_unique(store: &Store) -> Result<(), TestCaseError> {
                 ports.filter(|port| port.publish_mode == PublishMode::Host && port.published_port != 0);
             for port in direct {
                 let is_new = used.insert((port.protocol, port.published_port));
-                prop_assert!(is_new, "{:?} of {:?} is used twice", port, node.id);
+                ensure(is_new, || {
+                    let (protocol, host) = (port.protocol.name(), words::node(store, node.id));
+                    format!("two tasks on {host} use the host port {}/{protocol}", port.published_port)
+                })?;
             }
         }
     }
@@ -91,13 +107,10 @@ pub fn limits_of_replicas_are_kept(store: &Store) -> Result<(), TestCaseError> {
         for task in &active {
             let limit = task.spec.placement.as_ref().map_or(0, |placement| placement.max_replicas);
             let replicas = active.iter().filter(|other| other.service == task.service).count() as u64;
-            prop_assert!(
-                limit == 0 || replicas <= limit,
-                "{} of {:?} on {:?}",
-                replicas,
-                task.service,
-                node.id
-            );
+            ensure(limit == 0 || replicas <= limit, || {
+                let (host, service) = (words::node(store, node.id), words::service(store, task.service));
+                format!("{host} has {replicas} replicas of {service}, which allows {limit} per node")
+            })?;
         }
     }
     Ok(())

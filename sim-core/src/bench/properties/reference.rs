@@ -70,7 +70,7 @@ struct Group {
 
 impl Reference {
     /// Tasks that hold resources on a node.
-    fn on(&self, node: NodeId) -> impl Iterator<Item = &ReferenceTask> {
+    pub(super) fn on(&self, node: NodeId) -> impl Iterator<Item = &ReferenceTask> {
         self.tasks.iter().filter(move |task| task.node == Some(node) && !task.unconfirmed)
     }
 

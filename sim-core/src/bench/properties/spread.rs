@@ -32,7 +32,13 @@ pub(super) fn is_bounded(before: &Reference, after: &Reference, service: usize) 
     };
     if wants.levels == 0 {
         let (first, last) = (difference(&counts(before)), difference(&counts(after)));
-        prop_assert!(last <= first + 1, "{:?} became {:?}", counts(before), counts(after));
+        prop_assert!(
+            last <= first + 1,
+            "the tasks of services[{}] on its usable nodes were {:?}, and are now {:?}",
+            service,
+            counts(before),
+            counts(after)
+        );
     }
     let was_empty = before.nodes.keys().all(|node| before.active_of(*node, service) == 0);
     if wants.levels == 1 && was_empty {
@@ -45,7 +51,7 @@ pub(super) fn is_bounded(before: &Reference, after: &Reference, service: usize) 
             *tasks = Some(tasks.unwrap_or(0) + after.active_of(*node, service));
         }
         let Some(tasks) = branches.into_values().collect::<Option<Vec<usize>>>() else { return Ok(()) };
-        prop_assert!(difference(&tasks) <= 1, "tasks of the branches: {:?}", tasks);
+        prop_assert!(difference(&tasks) <= 1, "the zones have {:?} tasks of services[{}]", tasks, service);
     }
     Ok(())
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use proptest::prelude::*;
 
 use super::player::{Player, play};
+use super::words::{self, FILTERS, ensure, scene_node};
 use super::{Scene, spread};
 use crate::bench::{LoopSettings, Store};
 use crate::model::{NodeId, TaskId};
@@ -72,9 +73,20 @@ impl SchedulerUnderTest {
         play(scene, self, |reference, _, passes| {
             for write in passes.iter().flatten() {
                 let task = reference.task(write.task).clone();
-                if let Ok(node) = write.result {
-                    let failed = reference.fails(node, task.service);
-                    prop_assert_eq!(failed, None, "{:?} goes to {:?}, which fails a filter", task, node);
+                if let Ok(node) = write.result
+                    && let Some(filter) = reference.fails(node, task.service)
+                {
+                    let (service, wants) = (task.service, reference.services[task.service]);
+                    return Err(TestCaseError::fail(format!(
+                        "a task of services[{service}] goes to {}, which fails the filter \"{}\"
+\
+                         the node has {} tasks, and is {:?}
+the service is {wants:?}",
+                        scene_node(node),
+                        FILTERS[filter],
+                        reference.on(node).count(),
+                        reference.nodes[&node],
+                    )));
                 }
                 reference.apply(write);
             }
@@ -95,7 +107,10 @@ impl SchedulerUnderTest {
                     let is_allowed = |node: &&NodeId| task.node.is_none_or(|own| own == **node);
                     let mut allowed = reference.nodes.keys().filter(is_allowed);
                     if let Some(node) = allowed.find(|node| reference.fails(**node, task.service).is_none()) {
-                        prop_assert!(false, "{:?} waits although {:?} has room: {}", task.id, node, error);
+                        let (service, node) = (task.service, scene_node(*node));
+                        return Err(TestCaseError::fail(format!(
+                            "a task of services[{service}] waits although {node} has room: {error}"
+                        )));
                     }
                 }
                 reference.apply(write);
@@ -113,7 +128,11 @@ impl SchedulerUnderTest {
         self.always(scene, |store| {
             for task in store.tasks() {
                 let first = nodes.get(&task.id).copied();
-                prop_assert!(first.is_none() || task.node == first, "{:?} moved from {:?}", task, first);
+                ensure(first.is_none() || task.node == first, || {
+                    let [from, to] =
+                        [first, task.node].map(|node| node.map_or("no node".to_owned(), scene_node));
+                    format!("a task of {} has moved from {from} to {to}", words::service(store, task.service))
+                })?;
                 nodes.extend(task.node.map(|node| (task.id, node)));
             }
             Ok(())

@@ -30,17 +30,17 @@ impl Rank {
         Rank::default()
     }
 
-    /// Adds a key for which the lowest value wins.
+    /// Adds a key for which the lowest value wins. It can be any integer; one that `i64` cannot hold counts as `i64::MAX`.
     #[must_use]
-    pub fn lowest(mut self, name: &'static str, value: impl Into<i64>) -> Self {
-        self.keys.push(RankKey { name, value: value.into(), prefers_highest: false });
+    pub fn lowest(mut self, name: &'static str, value: impl TryInto<i64>) -> Self {
+        self.keys.push(RankKey { name, value: value.try_into().unwrap_or(i64::MAX), prefers_highest: false });
         self
     }
 
     /// Adds a key for which the highest value wins.
     #[must_use]
-    pub fn highest(mut self, name: &'static str, value: impl Into<i64>) -> Self {
-        self.keys.push(RankKey { name, value: value.into(), prefers_highest: true });
+    pub fn highest(mut self, name: &'static str, value: impl TryInto<i64>) -> Self {
+        self.keys.push(RankKey { name, value: value.try_into().unwrap_or(i64::MAX), prefers_highest: true });
         self
     }
 
