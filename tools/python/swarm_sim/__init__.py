@@ -8,7 +8,7 @@
 ...     print(swarm.why("web.5"))
 """
 
-from swarm_sim._answer import Answer, plan, size, survive
+from swarm_sim._answer import Answer, Checkup, Finding, Plan, Size, Survival, doctor, plan, size, survive
 from swarm_sim._cluster import Cluster
 from swarm_sim._program import Problem, SwarmSimError
 from swarm_sim._run import Options, Run, run
@@ -16,12 +16,18 @@ from swarm_sim._sweep import Sweep, sweep
 
 __all__ = [
     "Answer",
+    "Checkup",
     "Cluster",
+    "Finding",
     "Options",
+    "Plan",
     "Problem",
     "Run",
+    "Size",
+    "Survival",
     "SwarmSimError",
     "Sweep",
+    "doctor",
     "plan",
     "run",
     "size",

@@ -1,41 +1,116 @@
-"""Questions about a stack: `size`, `survive` and `plan`."""
+"""Questions about a stack or a cluster: `size`, `survive`, `plan` and `doctor`."""
 
 from __future__ import annotations
 
 import json
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 from swarm_sim._program import call
 
 
 @dataclass(frozen=True)
 class Answer:
-    """The result of `size`, `survive` or `plan`."""
+    """What the results of all questions have."""
 
     passed: bool
-    """False if the command exits with code 1: no cluster is large enough, or the plan has a problem."""
-    data: dict[str, Any]
+    """False if the command exits with code 1: no cluster is large enough, or the plan or the cluster has a problem."""
+    data: dict[str, Any] = field(repr=False)
     """Everything as the command prints it with `--format json`."""
 
 
-def size(stack: str | Path, **flags: object) -> Answer:
+@dataclass(frozen=True)
+class Size(Answer):
+    """The result of `size`."""
+
+    workers: int | None
+    """The fewest workers that are enough. None if no number is."""
+    availability: dict[int, float | None]
+    """For each number of workers that was tried, between 0 and 1. None if not all tasks run there."""
+    assumptions: list[str]
+
+
+@dataclass(frozen=True)
+class Survival(Answer):
+    """The result of `survive`."""
+
+    survives: int | None
+    """How many hosts or zones the weakest service can lose at once. None if no service has enough tasks."""
+    weakest: str | None
+    services: dict[str, int]
+    """The same number for each service."""
+    incomplete: list[str]
+    """The services that lack tasks before any loss."""
+    assumptions: list[str]
+
+
+@dataclass(frozen=True)
+class Finding:
+    """A finding of `plan`, or a diagnosis of `doctor`."""
+
+    code: str
+    level: str
+    text: str
+    services: list[str]
+    data: dict[str, Any] = field(repr=False)
+    """All its keys, such as `advice` or `repairs`."""
+
+
+@dataclass(frozen=True)
+class Plan(Answer):
+    """The result of `plan`."""
+
+    verdict: Literal["unchanged", "fine", "warning", "problem"]
+    changed: bool
+    findings: list[Finding]
+
+
+@dataclass(frozen=True)
+class Checkup(Answer):
+    """The result of `doctor`."""
+
+    verdict: Literal["fine", "warning", "problem"]
+    diagnoses: list[Finding]
+
+
+def size(stack: str | Path, **flags: object) -> Size:
     """Finds how many workers a stack needs. Keywords are flags of `swarm-sim size`: `cpus=8, memory="32g"`."""
-    return _ask("size", stack, flags)
+    passed, data = _ask("size", [stack], flags)
+    availability = {attempt["workers"]: attempt["availability"] for attempt in data["attempts"]}
+    return Size(passed, data, data["workers"], availability, data["assumptions"])
 
 
-def survive(scenario: str | Path, **flags: object) -> Answer:
+def survive(scenario: str | Path, **flags: object) -> Survival:
     """Finds how many hosts a service can lose. Keywords are flags of `swarm-sim survive`: `managers=5, workers=3`."""
-    return _ask("survive", scenario, flags)
+    passed, data = _ask("survive", [scenario], flags)
+    services = {own["service"]: own["at_once"]["survives"] for own in data["services"]}
+    incomplete = [own["service"] for own in data["incomplete"]]
+    return Survival(passed, data, data["survives"], data["weakest"], services, incomplete, data["assumptions"])
 
 
-def plan(file: str | Path, **flags: object) -> Answer:
+def plan(file: str | Path, **flags: object) -> Plan:
     """Shows what deploying a stack file will do. Keywords are flags of `swarm-sim plan`: `was="old.yml", workers=3`."""
-    return _ask("plan", file, flags)
+    passed, data = _ask("plan", [file], flags)
+    findings = [_finding(own, [own["service"], *own["other_services"]]) for own in data["findings"]]
+    return Plan(passed, data, data["verdict"], data["changed"], findings)
 
 
-def _ask(command: str, file: str | Path, flags: dict[str, object]) -> Answer:
+def doctor(*dump: str | Path, **flags: object) -> Checkup:
+    """Finds what is wrong with the cluster in the files of a dump or, without any, with that of docker.
+
+    Keywords are flags of `swarm-sim doctor`: `host=swarm.docker_host`.
+    """
+    passed, data = _ask("doctor", dump, flags)
+    return Checkup(passed, data, data["verdict"], [_finding(own, own["services"]) for own in data["diagnoses"]])
+
+
+def _finding(data: dict[str, Any], services: list[str | None]) -> Finding:
+    return Finding(data["code"], data["level"], data["text"], [name for name in services if name], data)
+
+
+def _ask(command: str, files: Sequence[str | Path], flags: dict[str, object]) -> tuple[bool, dict[str, Any]]:
     words = []
     for name, values in flags.items():
         flag = f"--{name.replace('_', '-')}"
@@ -44,5 +119,5 @@ def _ask(command: str, file: str | Path, flags: dict[str, object]) -> Answer:
                 words.append(f"{flag}={value.start}..{value.stop}")
             elif value is not None and value is not False:
                 words.append(flag if value is True else f"{flag}={value}")
-    process = call([command, *words, "--format", "json", "--", file])
-    return Answer(passed=process.returncode == 0, data=json.loads(process.stdout))
+    process = call([command, *words, "--format", "json", "--", *files])
+    return process.returncode == 0, json.loads(process.stdout)

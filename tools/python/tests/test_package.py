@@ -8,7 +8,7 @@ from unittest.mock import Mock
 import nbformat
 import pytest
 from nbclient import NotebookClient
-from swarm_sim import Cluster, Options, Problem, SwarmSimError, plan, run, size, survive, sweep
+from swarm_sim import Cluster, Options, Problem, SwarmSimError, doctor, plan, run, size, survive, sweep
 
 NOTEBOOK = Path(__file__).parents[1] / "first-steps.ipynb"
 STACK = """services:
@@ -159,7 +159,8 @@ def test_a_sweep_shows_no_pass_rate_if_nothing_is_expected(tmp_path: Path) -> No
 
 def test_size(stack: Path) -> None:
     small, large = size(stack, managers=1, cpus=2), size(stack, managers=1, cpus=8, memory="32g")
-    assert small.passed and small.data["workers"] > large.data["workers"]
+    assert small.passed and small.workers and large.workers and small.workers > large.workers
+    assert small.availability[1] is None and (small.availability[small.workers] or 0) >= 0.999
     assert large.data["hosts"][0]["memory_bytes"] == 32 << 30
     assert not size(stack, managers=1, workers=1, cpus=2, count_limits=True).passed
 
@@ -176,3 +177,20 @@ def test_plan(stack: Path) -> None:
     assert same.passed and (same.data["verdict"], same.data["stack"]) == ("unchanged", "shop")
     assert not plan(stack, cpus=1, fail_on="warning").passed
     assert plan(stack, cpus=8, fail_on="warning").passed
+
+
+def test_results_have_typed_fields(stack: Path) -> None:
+    survival = survive(stack, managers=1, workers=2, seeds=range(2))
+    assert survival.weakest and survival.services == {survival.weakest: survival.survives} and not survival.incomplete
+    crowded = plan(stack, cpus=1)
+    assert crowded.changed and crowded.verdict != "fine"
+    assert crowded.findings[0].services == ["web"] and crowded.findings[0].code == "never-converges"
+    assert "data" not in repr(crowded)
+
+
+def test_doctor() -> None:
+    checkup = doctor(Path(__file__).parents[3] / "tests/testdata/doctor/dumps/bind-source.json")
+    assert (checkup.passed, checkup.verdict) == (False, "problem")
+    assert checkup.diagnoses[0].services and checkup.diagnoses[0].data["repairs"]
+    with pytest.raises(SwarmSimError, match=r"missing\.json"):
+        doctor("missing.json")
