@@ -1,14 +1,17 @@
-//! A proptest strategy for whole clusters with commands and faults.
+//! Generated cases: whole clusters with commands and faults, or faults around a scenario or stack of your own.
 //!
-//! [`ClusterCases`] generates [`ClusterCase`]s. A failing case shrinks to fewer steps, services, hosts and replicas and to
-//! shorter times, and proptest prints it as a scenario file. Run a case with a [`Harness`](crate::Harness), which carries
-//! your policy and invariants: `harness.run(&case.scenario())?`.
+//! [`ClusterCases::check`] runs them with a [`Harness`], which carries your policy, controllers and claims. A failing
+//! case shrinks to fewer steps, services, hosts and replicas and to shorter times, and is printed as a scenario file.
 //!
-//! Shrinking takes one run per attempt, and proptest stops after four attempts per configured case. With fewer than 100
-//! cases, raise `max_shrink_iters`.
+//! They are also proptest strategies: `harness.run(&case.scenario())?`. Shrinking takes one run per attempt, and proptest stops
+//! after four attempts per configured case. With fewer than 100 cases, raise `max_shrink_iters`.
+mod around;
 mod case;
+mod check;
 mod generate;
+mod greedy;
 mod shrink;
+mod text;
 
 use std::ops::RangeInclusive;
 
@@ -16,39 +19,15 @@ use proptest::prelude::any;
 use proptest::strategy::{NewTree, Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 
+#[doc(inline)]
+pub use scenarios::storm::internal::{CommandKind, FaultKind};
+
+pub use self::around::{CaseAround, CaseAroundTree, CasesAround};
 pub use self::case::ClusterCase;
+use self::check::Check;
+pub use self::check::{CheckFailure, Coverage};
 pub use self::shrink::ClusterCaseTree;
-use crate::{SimDuration, secs};
-
-/// A kind of fault. All but `KillTask` are repaired after 1 to 60 s.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum FaultKind {
-    /// A host loses power.
-    Crash,
-    /// The engine of a host shuts down gracefully.
-    Stop,
-    /// The engine of a host is killed.
-    Kill,
-    /// A host is paused.
-    Freeze,
-    /// A host is cut off from all others.
-    Partition,
-    /// A container gets SIGKILL.
-    KillTask,
-}
-
-/// A kind of docker command.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum CommandKind {
-    /// `docker service scale`.
-    Scale,
-    /// `docker service update --force`: a rolling update.
-    Update,
-    /// `docker node update --availability drain`, and `active` again after 1 to 60 s.
-    Drain,
-}
+use crate::{Harness, SimDuration, secs};
 
 /// An option that some services get.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,6 +41,62 @@ pub enum ServiceOption {
     StartFirst,
     /// `--placement-pref spread=node.labels.zone`.
     SpreadOverZones,
+    /// `--reserve-cpu` of 1 to 3. Hosts then have 2 or 4 CPUs.
+    ReserveCpu,
+    /// `--generic-resource gpu=1`. Hosts then have up to two.
+    ReserveGpu,
+    /// One or two constraints on the role, the hostname, the zone, or the label `disk=ssd`, which some hosts then have.
+    Constraint,
+    /// An image for `linux/amd64` only. Some hosts are then `linux/arm64`.
+    Platform,
+    /// A log driver that only some hosts have.
+    Plugin,
+    /// `--mode global`.
+    Global,
+    /// `--mode replicated-job`, with a program that ends after 10 s.
+    Job,
+    /// The same with `--mode global-job`.
+    GlobalJob,
+    /// A port of its own in the routing mesh: 8001 for `app-1`.
+    IngressPort,
+    /// Port 80 or 81 in `host` mode.
+    HostPort,
+    /// A health check every 5 or 10 s.
+    HealthCheck,
+    /// `--update-parallelism` of 2, 3 or 0.
+    UpdateParallelism,
+    /// `--update-delay` of 5 or 10 s.
+    UpdateDelay,
+    /// `--update-failure-action` `rollback` or `continue`.
+    FailureAction,
+    /// Another delay, limit or condition for restarts.
+    RestartPolicy,
+}
+
+impl ServiceOption {
+    const ALL: [ServiceOption; 19] = [
+        Self::ReserveMemory,
+        Self::MaxPerNode,
+        Self::StartFirst,
+        Self::SpreadOverZones,
+        Self::ReserveCpu,
+        Self::ReserveGpu,
+        Self::Constraint,
+        Self::Platform,
+        Self::Plugin,
+        Self::Global,
+        Self::Job,
+        Self::GlobalJob,
+        Self::IngressPort,
+        Self::HostPort,
+        Self::HealthCheck,
+        Self::UpdateParallelism,
+        Self::UpdateDelay,
+        Self::FailureAction,
+        Self::RestartPolicy,
+    ];
+    /// Those of [`ClusterCases::new`].
+    const BASIC: &[ServiceOption] = Self::ALL.split_at(4).0;
 }
 
 /// The strategy for [`ClusterCase`]s. Cases shrink towards the lower ends of its ranges.
@@ -79,13 +114,14 @@ pub struct ClusterCases {
     commands: Vec<CommandKind>,
     service_options: Vec<ServiceOption>,
     spares_managers: bool,
+    has_lasting_faults: bool,
+    runs: u64,
     settle_time: SimDuration,
 }
 
 impl Default for ClusterCases {
     fn default() -> Self {
         use FaultKind::{Crash, Freeze, Kill, KillTask, Partition, Stop};
-        use ServiceOption::{MaxPerNode, ReserveMemory, SpreadOverZones, StartFirst};
         ClusterCases {
             managers: 1..=3,
             workers: 0..=5,
@@ -95,18 +131,31 @@ impl Default for ClusterCases {
             steps: 0..=8,
             faults: vec![Crash, Stop, Kill, Freeze, Partition, KillTask],
             commands: vec![CommandKind::Scale, CommandKind::Update, CommandKind::Drain],
-            service_options: vec![ReserveMemory, MaxPerNode, StartFirst, SpreadOverZones],
+            service_options: ServiceOption::BASIC.to_vec(),
             spares_managers: false,
+            has_lasting_faults: false,
+            runs: check::RUNS,
             settle_time: secs(120),
         }
     }
 }
 
 impl ClusterCases {
-    /// Small clusters with all kinds of commands, faults and service options.
+    /// Small clusters with replicated services and four of their options, which are scaled, updated and drained. Each fault is
+    /// repaired within 60 s. Its cases never change from one version to the next.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
+    }
+
+    /// The same with all service options and all kinds of commands, and with faults that last. Not every task finds a node.
+    #[must_use]
+    pub fn wide() -> Self {
+        use CommandKind::{
+            Drain, NewImage, Pause, Relabel, RemoveNode, RemoveService, Rollback, Scale, Update,
+        };
+        let commands = [Scale, Update, Drain, Pause, NewImage, Rollback, RemoveService, Relabel, RemoveNode];
+        Self::new().service_options(&ServiceOption::ALL).commands(&commands).repaired(false)
     }
 
     /// The number of managers, at least one. Default `1..=3`.
@@ -152,13 +201,14 @@ impl ClusterCases {
         ClusterCases { faults: kinds.to_vec(), ..self }
     }
 
-    /// The kinds of commands. Default: all.
+    /// The kinds of commands. With `Pause`, some workers are also paused or drained from the start. Default: `Scale`, `Update`
+    /// and `Drain`.
     #[must_use]
     pub fn commands(self, kinds: &[CommandKind]) -> Self {
         ClusterCases { commands: kinds.to_vec(), ..self }
     }
 
-    /// The options that a service may get. Default: all.
+    /// The options that a service may get. Default: the first four.
     #[must_use]
     pub fn service_options(self, options: &[ServiceOption]) -> Self {
         ClusterCases { service_options: options.to_vec(), ..self }
@@ -169,6 +219,22 @@ impl ClusterCases {
     #[must_use]
     pub fn spare_managers(self) -> Self {
         ClusterCases { spares_managers: true, ..self }
+    }
+
+    /// With `false`, one in four faults, drains and pauses is never repaired. Default `true`.
+    #[must_use]
+    pub fn repaired(self, are_repaired: bool) -> Self {
+        ClusterCases { has_lasting_faults: !are_repaired, ..self }
+    }
+
+    /// How many cases [`check`](Self::check) runs. Default 256.
+    ///
+    /// # Panics
+    /// If it is zero.
+    #[must_use]
+    pub fn runs(self, count: u32) -> Self {
+        assert!(count > 0, "the number of runs must be at least 1");
+        ClusterCases { runs: count.into(), ..self }
     }
 
     /// How long a case goes on after its last step or repair. It does not shrink, so that claims about the end stay fair.
@@ -182,6 +248,22 @@ impl ClusterCases {
     #[must_use]
     pub fn case(&self, seed: u64) -> ClusterCase {
         generate::case(self, seed)
+    }
+
+    /// Runs the cases of the seeds from 0 on, and shrinks the first one that fails.
+    ///
+    /// # Errors
+    /// That failure with its scenario file, or else a claim that should hold sometimes and did in no case.
+    pub fn check(&self, harness: &Harness) -> Result<Coverage, CheckFailure> {
+        let mut check = Check::new(harness, false)?;
+        for case in (0..self.runs).map(|seed| self.case(seed)) {
+            if let Err(failed) = check.run(&case.scenario(), &mut |_| ()) {
+                let simpler = |case: &ClusterCase| shrink::simplifications(case, self);
+                let (case, failed) = check.shrink((case, failed), simpler, ClusterCase::scenario);
+                return Err(failed.in_file(&case.to_string()));
+            }
+        }
+        check.finish(format!("{} generated cases", self.runs))
     }
 }
 

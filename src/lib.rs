@@ -9,6 +9,7 @@
 //! | feature | adds |
 //! |---|---|
 //! | `cli` (default) | the program `swarm-sim`, with its HTTP server and file formats. The library needs none of it |
+//! | `stack-files` | [`scenario::read`] and `cases` take stack files too. It is a part of `cli` |
 //! | `proptest` | the modules `cases` and `bench`: strategies and checks for property tests |
 //!
 //! # A cluster as a value
@@ -71,33 +72,39 @@
 //! |---|---|
 //! | describe machines, services and traffic | [`Machine`], [`Service`], [`Requests`] |
 //! | ask why something is as it is, or why a task got its node | [`Cluster::try_why`], [`Cluster::explain`] |
-//! | read scenario files, and judge their expectations | [`Scenario`], [`Harness`], [`scenario`] |
+//! | read scenario and stack files, and judge their expectations | [`scenario::read`], [`Scenario`], [`Harness`] |
 //! | place tasks by your own rules | [`policy`] |
-//! | check a claim after every event | [`Cluster::add_invariant`], [`Cluster::try_run`] |
+//! | claim that something always, eventually or sometimes holds | [`Harness`], [`Cluster::add_invariant`] |
+//! | run your own autoscaler or rebalancer | [`Harness::controller`] |
 //! | read nodes, services, tasks and facts | [`Cluster::store`], [`Cluster::facts`], [`model`] |
 //! | read metrics, hashes and the state of Raft | [`Cluster::metrics`], [`Cluster::simulation`], [`engine`] |
-//! | generate whole clusters with commands and faults | `cases` |
+//! | search generated clusters, or faults around your own stack | `cases` |
 //! | test the scheduler or the orchestrators alone, which is much faster | `bench` |
 //!
 //! `docs/property-tests.md` is the guide to property tests, and `examples/own-policy` a crate to copy.
 
 #[cfg(feature = "proptest")]
 pub mod cases;
+mod file;
 
 pub use reports::{Text, Tone};
 pub use scenarios::cluster::{
-    Cluster, ClusterBuilder, CommandFailure, CommandOutput, Harness, InvariantFailure, Machine, NodeStatus,
-    NotReached, QueryError, Requests, RunFailure, Service, ServiceStatus, Snapshot, TaskStatus, millis, secs,
+    Claim, Cluster, ClusterBuilder, CommandFailure, CommandOutput, Harness, InvariantFailure, Machine,
+    NodeDetails, NodeStatus, NotConverged, NotReached, QueryError, Requests, RunFailure, Service,
+    ServiceStatus, Snapshot, TaskDetails, TaskStatus, millis, secs,
 };
 pub use scenarios::kubernetes;
 pub use scenarios::{ManagerCondition, Scenario, ScenarioErrors, ScenarioOptions};
 pub use sim_core::kernel::{SimDuration, SimTime};
-pub use sim_core::model::{Availability, NodeRole, NodeState, TaskState};
+pub use sim_core::model::{Availability, NodeRole, NodeState, TaskState, UpdateState};
 #[doc(inline)]
 pub use sim_core::{model, policy};
 
 /// The parts of a [`Scenario`], its errors, the built-in library, and the runner behind `swarm-sim run`.
 pub mod scenario {
+    pub use reports::ScenarioInfo;
+    pub use reports::locale::Locale;
+    pub use scenarios::internal::ParsedCommand;
     pub use scenarios::runner::{
         Judgement, NoRunObserver, RunObserver, RunOptions, RunOutcome, Verdict, run,
     };
@@ -109,6 +116,9 @@ pub mod scenario {
     };
     /// The files and environment variables that `docker stack deploy` sees, for [`Scenario::parse_beside`](crate::Scenario::parse_beside).
     pub use stacks::Client;
+    pub use stacks::FileError;
+
+    pub use crate::file::{ReadError, read};
 }
 
 /// What is behind a [`Cluster`]: the event loop, the managers' store, and what a run records.

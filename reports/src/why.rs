@@ -194,6 +194,13 @@ impl<'a> Answer<'a> {
         self.subject
     }
 
+    /// Its conclusions, which the text has under "In short".
+    #[doc(hidden)]
+    #[must_use]
+    pub fn conclusions(&self) -> &[String] {
+        &self.summary
+    }
+
     /// True if the text lists lost requests.
     #[must_use]
     pub fn lists_losses(&self) -> bool {

@@ -4,8 +4,9 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 fn main() {
-    let library =
-        Path::new(&env::var_os("CARGO_MANIFEST_DIR").expect("cargo names the crate")).join("../library");
+    let folder = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("cargo names the crate"));
+    // `cargo package` follows the symbolic link `library`. A clone on Windows may have a plain file in its place.
+    let library = folder.join(if folder.join("library").is_dir() { "library" } else { "../library" });
     println!("cargo::rerun-if-changed={}", library.display());
     let entries = fs::read_dir(&library).expect("the library is a folder");
     let mut files: Vec<PathBuf> =

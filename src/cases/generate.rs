@@ -1,14 +1,16 @@
-//! Draws a case from a seed.
+//! Draws a case from a seed. What `ClusterCases::new` lacks takes no random number there, so that its cases never change.
 use std::ops::RangeInclusive;
 
 use sim_core::kernel::Stream;
 
 use super::case::{Action, ClusterCase, Host, Service, Step};
+use super::text::{VERSIONS, flags};
 use super::{ClusterCases, CommandKind, FaultKind, ServiceOption};
+use crate::Availability;
 
 const PAUSE_SECS: RangeInclusive<u32> = 0..=30;
 const LASTS_SECS: RangeInclusive<u32> = 1..=60;
-const MEMORY_GIB: [u32; 3] = [2, 4, Host::MEMORY_GIB];
+const MEMORY_GIB: [u32; 3] = [2, 4, Host::PLAIN.memory_gib];
 /// Small seeds are easier to read and to type.
 const SEEDS: u64 = 10_000;
 
@@ -19,6 +21,7 @@ pub(super) fn case(limits: &ClusterCases, seed: u64) -> ClusterCase {
         is_manager: index < managers,
         zone: within(&(1..=limits.zones), random),
         memory_gib: MEMORY_GIB[index_below(MEMORY_GIB.len(), random)],
+        ..equipment(limits, index < managers, random)
     };
     let hosts = (0..managers + workers).map(host).collect();
     let services = (0..within(&limits.services, random)).map(|_| service(limits, random)).collect();
@@ -40,20 +43,51 @@ pub(super) fn case(limits: &ClusterCases, seed: u64) -> ClusterCase {
     case
 }
 
-/// A service gets each of the allowed options with a probability of one third.
+/// What a host has for the options and commands that can ask for it.
+fn equipment(limits: &ClusterCases, is_manager: bool, random: &mut Stream) -> Host {
+    let mut draw =
+        |option, count| if limits.service_options.contains(&option) { random.below(count) as u32 } else { 0 };
+    let mut host = Host {
+        cpus: Host::PLAIN.cpus - 2 * draw(ServiceOption::ReserveCpu, 2),
+        gpus: draw(ServiceOption::ReserveGpu, 3),
+        is_arm: draw(ServiceOption::Platform, 4) == 1,
+        has_ssd: draw(ServiceOption::Constraint, 2) == 1,
+        has_plugin: draw(ServiceOption::Plugin, 3) > 0,
+        ..Host::PLAIN
+    };
+    if !is_manager && limits.commands.contains(&CommandKind::Pause) {
+        let unusual = [Availability::Pause, Availability::Drain].get(index_below(12, random));
+        host.availability = unusual.copied().unwrap_or(Availability::Active);
+    }
+    host
+}
+
+/// A service gets each of the basic options with a probability of one third. If there are others, it gets three on average.
 fn service(limits: &ClusterCases, random: &mut Stream) -> Service {
-    let mut options = Vec::new();
-    for option in &limits.service_options {
-        let most = match option {
-            ServiceOption::ReserveMemory => 3,
-            ServiceOption::MaxPerNode => 2,
-            ServiceOption::StartFirst | ServiceOption::SpreadOverZones => 1,
-        };
-        if random.below(3) == 0 {
-            options.push((*option, within(&(1..=most), random)));
+    use ServiceOption::{
+        FailureAction, Global, GlobalJob, Job, MaxPerNode, Platform, StartFirst, UpdateDelay,
+        UpdateParallelism,
+    };
+    let all = &limits.service_options;
+    let odds = if all.iter().all(|own| ServiceOption::BASIC.contains(own)) {
+        3
+    } else {
+        (all.len() as u64 / 3).max(3)
+    };
+    let mut service = Service { replicas: 0, options: Vec::new() };
+    for option in all {
+        let has_mode = service.is_job() || service.is_global();
+        if random.below(odds) == 0 && !(has_mode && [Global, Job, GlobalJob].contains(option)) {
+            service.options.push((*option, within(&(1..=flags(*option).len() as u32), random)));
         }
     }
-    Service { replicas: within(&limits.replicas, random), options }
+    // Docker refuses these, and the image of a job has no platform.
+    let (is_job, is_global) = (service.is_job(), service.is_global());
+    service.options.retain(|(option, _)| {
+        !(is_job && [StartFirst, UpdateParallelism, UpdateDelay, FailureAction, Platform].contains(option)
+            || is_global && *option == MaxPerNode)
+    });
+    Service { replicas: within(&limits.replicas, random), ..service }
 }
 
 /// One action of each kind that is allowed and has a target.
@@ -64,17 +98,39 @@ fn actions(case: &ClusterCase, limits: &ClusterCases, random: &mut Stream) -> Ve
     let service = index_below(case.services.len(), random);
     let slot = within(&(1..=case.services[service].replicas.max(1)), random);
     let (lasts_secs, replicas) = (within(&LASTS_SECS, random), within(&limits.replicas, random));
+    let lasts_secs = Some(lasts_secs).filter(|_| !limits.has_lasting_faults || random.below(4) > 0);
+    let version = if limits.commands.contains(&CommandKind::NewImage) {
+        index_below(VERSIONS.len(), random) as u32
+    } else {
+        0
+    };
     let faults = limits.faults.iter().filter_map(|&kind| match kind {
         FaultKind::KillTask => Some(Action::KillTask { service, slot }),
         FaultKind::Partition if case.hosts.len() == 1 => None,
-        FaultKind::Crash | FaultKind::Stop | FaultKind::Kill | FaultKind::Freeze | FaultKind::Partition => {
-            host.map(|host| Action::HostFault { kind, host, lasts_secs })
-        }
+        FaultKind::Crash
+        | FaultKind::Stop
+        | FaultKind::Kill
+        | FaultKind::Freeze
+        | FaultKind::Partition
+        | _ => host.map(|host| Action::HostFault { kind, host, lasts_secs }),
     });
-    let commands = limits.commands.iter().filter_map(|kind| match kind {
-        CommandKind::Scale => Some(Action::Scale { service, replicas }),
-        CommandKind::Update => Some(Action::Update { service }),
-        CommandKind::Drain => host.map(|host| Action::Drain { host, lasts_secs }),
+    let commands = limits.commands.iter().filter_map(|&kind| match kind {
+        CommandKind::Scale => (!case.services[service].is_global()).then_some(Action::ServiceCommand {
+            kind,
+            service,
+            amount: replicas,
+        }),
+        CommandKind::NewImage => Some(Action::ServiceCommand { kind, service, amount: version }),
+        CommandKind::Drain | CommandKind::Pause => {
+            host.map(|host| Action::NodeCommand { kind, host, lasts_secs })
+        }
+        CommandKind::Relabel | CommandKind::RemoveNode => {
+            let host = host.filter(|host| kind == CommandKind::Relabel || !case.hosts[*host].is_manager)?;
+            Some(Action::NodeCommand { kind, host, lasts_secs: None })
+        }
+        CommandKind::Update | CommandKind::Rollback | CommandKind::RemoveService | _ => {
+            Some(Action::ServiceCommand { kind, service, amount: 0 })
+        }
     });
     faults.chain(commands).collect()
 }

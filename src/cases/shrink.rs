@@ -1,26 +1,21 @@
-//! Shrinks a failing case greedily, until no single simplification makes it fail.
-//!
-//! proptest's own combinators shrink each field once, in order, and cannot remove a host together with its steps.
+//! The simplifications of a generated case.
 use proptest::strategy::ValueTree;
 
 use super::case::{Action, ClusterCase, Host, Step};
-use super::{ClusterCases, FaultKind};
+use super::greedy::Greedy;
+use super::{ClusterCases, CommandKind, FaultKind};
+use crate::Availability;
 
 /// The shrinking state of a [`ClusterCase`].
 #[derive(Clone, Debug)]
 pub struct ClusterCaseTree {
     limits: ClusterCases,
-    /// The simplest case that is known to fail.
-    failing: ClusterCase,
-    /// The simplification that is being tried.
-    trial: Option<ClusterCase>,
-    /// The other simplifications of `failing`, with the next one last.
-    untried: Vec<ClusterCase>,
+    cases: Greedy<ClusterCase>,
 }
 
 impl ClusterCaseTree {
     pub(super) fn new(case: ClusterCase, limits: ClusterCases) -> Self {
-        ClusterCaseTree { limits, failing: case, trial: None, untried: Vec::new() }
+        ClusterCaseTree { limits, cases: Greedy::new(case) }
     }
 }
 
@@ -28,28 +23,20 @@ impl ValueTree for ClusterCaseTree {
     type Value = ClusterCase;
 
     fn current(&self) -> ClusterCase {
-        self.trial.as_ref().unwrap_or(&self.failing).clone()
+        self.cases.current()
     }
 
-    /// The current case has failed.
     fn simplify(&mut self) -> bool {
-        if let Some(trial) = self.trial.take() {
-            self.failing = trial;
-        }
-        self.untried = simplifications(&self.failing, &self.limits);
-        self.untried.reverse();
-        self.complicate()
+        self.cases.simplify(|case| simplifications(case, &self.limits))
     }
 
-    /// The current case has passed.
     fn complicate(&mut self) -> bool {
-        self.trial = self.untried.pop();
-        self.trial.is_some()
+        self.cases.complicate()
     }
 }
 
 /// All cases that are simpler by one change and within the limits, the biggest changes first.
-fn simplifications(case: &ClusterCase, limits: &ClusterCases) -> Vec<ClusterCase> {
+pub(super) fn simplifications(case: &ClusterCase, limits: &ClusterCases) -> Vec<ClusterCase> {
     let mut found = Vec::new();
     let mut add = |change: &dyn Fn(&mut ClusterCase)| {
         let mut simpler = case.clone();
@@ -83,7 +70,13 @@ fn simplifications(case: &ClusterCase, limits: &ClusterCases) -> Vec<ClusterCase
         }
     }
     for (index, host) in case.hosts.iter().enumerate() {
-        add(&|case| case.hosts[index].memory_gib = Host::MEMORY_GIB);
+        add(&|case| case.hosts[index].memory_gib = Host::PLAIN.memory_gib);
+        add(&|case| case.hosts[index].cpus = Host::PLAIN.cpus);
+        add(&|case| case.hosts[index].gpus = 0);
+        add(&|case| case.hosts[index].is_arm = false);
+        add(&|case| case.hosts[index].has_ssd = false);
+        add(&|case| case.hosts[index].has_plugin = false);
+        add(&|case| case.hosts[index].availability = Availability::Active);
         for zone in 1..host.zone {
             add(&|case| case.hosts[index].zone = zone);
         }
@@ -119,20 +112,21 @@ fn lower(value: u32, lowest: u32) -> impl Iterator<Item = u32> {
 }
 
 fn simpler_actions(action: Action, fewest_replicas: u32) -> Vec<Action> {
+    let shorter = |lasts: Option<u32>| lasts.into_iter().flat_map(|lasts| lower(lasts, 1)).map(Some);
     match action {
         Action::HostFault { kind, host, lasts_secs } => {
-            lower(lasts_secs, 1).map(|lasts_secs| Action::HostFault { kind, host, lasts_secs }).collect()
+            shorter(lasts_secs).map(|lasts_secs| Action::HostFault { kind, host, lasts_secs }).collect()
         }
-        Action::Drain { host, lasts_secs } => {
-            lower(lasts_secs, 1).map(|lasts_secs| Action::Drain { host, lasts_secs }).collect()
+        Action::NodeCommand { kind, host, lasts_secs } => {
+            shorter(lasts_secs).map(|lasts_secs| Action::NodeCommand { kind, host, lasts_secs }).collect()
         }
         Action::KillTask { service, slot } => {
             lower(slot, 1).map(|slot| Action::KillTask { service, slot }).collect()
         }
-        Action::Scale { service, replicas } => {
-            lower(replicas, fewest_replicas).map(|replicas| Action::Scale { service, replicas }).collect()
+        Action::ServiceCommand { kind, service, amount } => {
+            let lowest = if kind == CommandKind::Scale { fewest_replicas } else { 0 };
+            lower(amount, lowest).map(|amount| Action::ServiceCommand { kind, service, amount }).collect()
         }
-        Action::Update { .. } => Vec::new(),
     }
 }
 
@@ -146,18 +140,16 @@ fn remove_step_keeping_times(case: &mut ClusterCase, index: usize) {
 fn remove_host(case: &mut ClusterCase, index: usize) {
     case.hosts.remove(index);
     case.steps.retain_mut(|step| match &mut step.action {
-        Action::HostFault { host, .. } | Action::Drain { host, .. } => renumber(host, index),
-        Action::KillTask { .. } | Action::Scale { .. } | Action::Update { .. } => true,
+        Action::HostFault { host, .. } | Action::NodeCommand { host, .. } => renumber(host, index),
+        Action::KillTask { .. } | Action::ServiceCommand { .. } => true,
     });
 }
 
 fn remove_service(case: &mut ClusterCase, index: usize) {
     case.services.remove(index);
     case.steps.retain_mut(|step| match &mut step.action {
-        Action::KillTask { service, .. } | Action::Scale { service, .. } | Action::Update { service } => {
-            renumber(service, index)
-        }
-        Action::HostFault { .. } | Action::Drain { .. } => true,
+        Action::KillTask { service, .. } | Action::ServiceCommand { service, .. } => renumber(service, index),
+        Action::HostFault { .. } | Action::NodeCommand { .. } => true,
     });
 }
 

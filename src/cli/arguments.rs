@@ -8,6 +8,7 @@ mod many_runs;
 mod serving;
 mod setup;
 mod shell;
+mod storm;
 mod ties;
 
 use std::ffi::OsString;
@@ -30,6 +31,7 @@ pub(crate) use self::many_runs::{CompareArguments, SizeArguments, SurviveArgumen
 pub(crate) use self::serving::{ControlArguments, ServeArguments, TlsArguments};
 pub(crate) use self::setup::{CompletionsArguments, ManArguments};
 pub(crate) use self::shell::ShellArguments;
+pub(crate) use self::storm::{AroundArguments, StormArguments, StormKind};
 pub(crate) use self::ties::TiesArgument;
 
 /// A deterministic simulator of Docker Swarm clusters
@@ -98,9 +100,11 @@ pub(crate) enum CliCommand {
                             if a scenario begins with this line:\n\n\
                             # yaml-language-server: $schema=scenario.schema.json")]
     Schema,
-    /// Search the simulator for defects with random clusters and faults
-    #[command(long_about = "Search the simulator for defects with random clusters and faults\n\n\
-                            To test your own cluster, use `survive` or `sweep`.")]
+    /// Find the fewest faults that break a stack or scenario
+    #[command(long_about = "Find the fewest faults that break a stack or scenario\n\n\
+                            It tries single faults, then pairs, then triples, and writes each failure as a scenario.\n\
+                            A scenario must meet its expectations. Without any, as for a stack file, every service must\n\
+                            keep a replica and its data, and recover.")]
     Storm(StormArguments),
     /// Compare the simulation with recordings of the real system
     #[command(disable_help_flag = true)]
@@ -236,25 +240,6 @@ pub(crate) struct TestArguments {
     /// Check all invariants of the simulator after every event
     #[arg(long)]
     pub(crate) check: bool,
-}
-
-#[derive(Args, Debug)]
-pub(crate) struct StormArguments {
-    /// Seeds of the storms; 0..50 means fifty storms, 0 to 49
-    #[arg(long, value_name = "A..B", value_parser = limited_seeds)]
-    pub(crate) seeds: Range<u64>,
-    /// Virtual minutes of faults per storm
-    #[arg(long, value_name = "N", default_value_t = 60, value_parser = whole_number(1, 10_000_u32))]
-    pub(crate) minutes: u32,
-    /// Leave out the stack, jobs, secrets, networks and registry faults, as version 0.1.0 did
-    #[arg(long)]
-    pub(crate) basic: bool,
-    /// Number of parallel storms [default: number of CPUs]
-    #[arg(long, value_name = "N", value_parser = job_count)]
-    pub(crate) jobs: Option<u16>,
-    /// Folder for the scenario files of failed storms
-    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", default_value = "storms")]
-    pub(crate) out: PathBuf,
 }
 
 #[derive(Args, Debug)]

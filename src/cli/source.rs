@@ -9,12 +9,13 @@ mod stack;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+pub(crate) use plans::internal::STATED_NODES;
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, lab, library, suggest};
 use sim_core::model::setup::Ties;
 use stacks::Client;
 
 pub(crate) use self::input::{Input, check_not_pasted, import, parse_dump, parse_with_engine};
-pub(crate) use self::stack::{STATED_NODES, StackOptions, client, deployment_of_files, read_images, refusal};
+pub(crate) use self::stack::{StackOptions, client, deployment_of_files, read_images, refusal};
 use crate::failure::CliError;
 use crate::files::STANDARD_LABEL;
 use crate::{files, output, ties};
@@ -31,6 +32,8 @@ pub(crate) struct ScenarioSource {
     pub(crate) is_stack: bool,
     /// The line that names the known images of a stack file.
     known_images: Option<String>,
+    /// The line that names the variables which a stack file lacks.
+    unset_variables: Option<String>,
     /// True if the nodes of a stack file were given the labels or names that its constraints ask for.
     pub(crate) has_assumed_labels: bool,
     bytes: Vec<u8>,
@@ -50,6 +53,7 @@ impl ScenarioSource {
             file: None,
             is_stack: false,
             known_images: None,
+            unset_variables: None,
             has_assumed_labels: false,
             bytes,
         }
@@ -83,9 +87,10 @@ impl ScenarioSource {
         self.known_images.as_deref().into_iter().for_each(output::print_remark);
     }
 
-    /// What is assumed about the nodes and images of a stack file, a line for each.
+    /// What is assumed about the nodes, images and variables of a stack file, a line for each.
     pub(crate) fn assumptions(&self, scenario: &Scenario) -> Vec<String> {
-        let all = sweeps::internal::assumption_lines(scenario, self.has_assumed_labels);
+        let mut all = sweeps::internal::assumption_lines(scenario, self.has_assumed_labels);
+        all.extend(self.unset_variables.clone());
         if self.is_stack { all } else { Vec::new() }
     }
 

@@ -31,6 +31,11 @@ fn the_manual_of_the_comparison_with_kubernetes_shows_real_output() {
 }
 
 #[test]
+fn the_manual_of_storms_shows_real_output() {
+    assert_eq!(follow("docs/storm.md"), 1);
+}
+
+#[test]
 fn the_reference_has_every_command() {
     let reference = read("docs/commands.md");
     let (table, _) = reference.split_once("\n## ").expect("sections follow the table");

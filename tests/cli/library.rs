@@ -1,7 +1,11 @@
 //! The library as its users see it: the guide to property tests, and generated cases beside the program.
 #![cfg(feature = "proptest")]
+mod around;
 mod cases;
 mod guide;
+mod harness;
+mod planted;
+mod wide;
 
 /// A text without indentation and empty lines.
 fn unindented(text: &str) -> String {

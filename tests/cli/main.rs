@@ -48,6 +48,7 @@ mod serve_shell;
 mod shell;
 mod stack_files;
 mod storm;
+mod storm_file;
 mod story;
 mod sweep;
 #[cfg(unix)]

@@ -1,4 +1,6 @@
 //! A placement policy that keeps the replicas of each service evenly spread over zones, with and without a bug.
+pub mod rebalancer;
+
 use std::collections::BTreeMap;
 
 use swarm_sim::policy::{NodeView, PlacementPolicy, Rank, TaskView};

@@ -1,12 +1,11 @@
-//! Finds the bug of the first attempt, shows that the repair has none, and compares it with SwarmKit's scheduler.
+//! Finds the bugs of the first attempts, shows that the repairs have none, and compares the policy with SwarmKit's scheduler.
 use std::collections::BTreeMap;
 
-use own_policy::{FirstAttempt, ZoneSpread};
+use own_policy::{FirstAttempt, ZoneSpread, rebalancer};
 use proptest::prelude::*;
-use proptest::test_runner::{RngSeed, TestError, TestRunner};
 use swarm_sim::bench::placement::{SchedulerUnderTest, scenes};
-use swarm_sim::cases::{ClusterCase, ClusterCases};
-use swarm_sim::{Cluster, Harness, TaskState};
+use swarm_sim::cases::{CheckFailure, ClusterCases, Coverage};
+use swarm_sim::{Cluster, Harness, TaskState, secs};
 
 /// Clusters in which every task can run somewhere: services ask for nothing, and a manager is always available.
 fn roomy_clusters() -> ClusterCases {
@@ -21,40 +20,45 @@ fn every_task_finds_a_node(swarm: &Cluster) -> Result<(), String> {
     }
 }
 
-/// Runs the property test, and returns the failure and the shrunk case. `proptest!` would panic with both.
-fn search(harness: Harness) -> Option<(String, ClusterCase)> {
-    let harness = harness.invariant("every task finds a node", every_task_finds_a_node);
-    let config = ProptestConfig {
-        cases: 64,
-        max_shrink_iters: 2_000,
-        rng_seed: RngSeed::Fixed(1),
-        failure_persistence: None,
-        ..ProptestConfig::default()
-    };
-    let outcome = TestRunner::new(config).run(&roomy_clusters(), |case| {
-        harness.run(&case.scenario())?;
-        Ok(())
-    });
-    match outcome {
-        Ok(()) => None,
-        Err(TestError::Fail(reason, case)) => Some((reason.to_string(), case)),
-        Err(TestError::Abort(reason)) => panic!("{reason}"),
-    }
+fn search(harness: Harness) -> Result<Coverage, CheckFailure> {
+    roomy_clusters().runs(64).check(&harness.always("every task finds a node", every_task_finds_a_node))
+}
+
+/// Prints a failure, which the README must show.
+fn show(found: &CheckFailure) {
+    println!("{found}");
+    let (readme, file) =
+        (include_str!("../README.md"), found.scenario.as_deref().expect("a case is to blame"));
+    assert!(readme.contains(&found.failure.to_string()) && readme.contains(file), "the README shows both");
 }
 
 #[test]
 fn the_search_finds_the_bug_and_shrinks_it() {
-    let (failure, case) = search(Harness::new().policy(FirstAttempt)).expect("the policy has a bug");
-    println!("{failure}\n{case}");
-    assert!(failure.contains("another zone has fewer replicas"));
-    assert_eq!((case.host_count(), case.step_count()), (2, 1));
-    let readme = include_str!("../README.md");
-    assert!(readme.contains(&failure) && readme.contains(&case.to_string()), "the README shows both");
+    show(&search(Harness::new().policy(FirstAttempt)).expect_err("the policy has a bug"));
 }
 
 #[test]
-fn the_search_finds_nothing_in_the_repair() {
-    assert_eq!(search(Harness::new().policy(ZoneSpread)), None);
+fn the_search_finds_nothing_in_the_repair() -> Result<(), CheckFailure> {
+    search(Harness::new().policy(ZoneSpread)).map(drop)
+}
+
+fn search_with(controller: fn(&Cluster) -> Vec<String>) -> Result<Coverage, CheckFailure> {
+    let is_even = |swarm: &Cluster| !rebalancer::is_uneven(swarm, "app-1");
+    let harness = Harness::new()
+        .controller(secs(3), controller)
+        .eventually("replicas are even", secs(60), is_even)
+        .sometimes("they are uneven", move |swarm| !is_even(swarm));
+    roomy_clusters().services(1..=1).runs(64).check(&harness)
+}
+
+#[test]
+fn the_search_finds_the_bug_of_the_controller() {
+    show(&search_with(rebalancer::first_attempt).expect_err("the controller has a bug"));
+}
+
+#[test]
+fn the_search_finds_nothing_in_the_patient_controller() -> Result<(), CheckFailure> {
+    search_with(rebalancer::patient).map(|coverage| println!("{coverage}"))
 }
 
 proptest! {

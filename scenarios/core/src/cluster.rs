@@ -13,6 +13,9 @@
 mod builder;
 mod command;
 mod console;
+mod controller;
+mod converge;
+mod details;
 mod fault;
 mod harness;
 mod invariant;
@@ -21,8 +24,9 @@ mod requests;
 mod service;
 mod status;
 
+use std::collections::BTreeSet;
 use std::fmt;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use sim_core::metrics::{Measurement, ObjectIndex};
 use sim_core::model::setup::{Stimulus, TimelineEntry, Traffic};
@@ -37,9 +41,14 @@ pub use sim_core::model::{Availability, Fact, NodeRole, NodeState, TaskState};
 pub use self::builder::{ClusterBuilder, Machine};
 pub(crate) use self::command::ANSWER_TIMEOUT;
 pub use self::command::{CommandFailure, CommandOutput};
+use self::controller::Controllers;
+pub use self::converge::NotConverged;
+pub use self::details::{NodeDetails, TaskDetails};
+#[doc(hidden)]
+pub use self::harness::{GENERATED, Trial};
 pub use self::harness::{Harness, RunFailure};
-pub use self::invariant::InvariantFailure;
 use self::invariant::Invariants;
+pub use self::invariant::{Claim, InvariantFailure};
 pub use self::query::QueryError;
 pub use self::requests::Requests;
 pub use self::service::Service;
@@ -68,6 +77,13 @@ pub struct Cluster {
     /// True if a violation of a built-in invariant panics.
     is_checked: bool,
     invariants: Invariants,
+    controllers: Controllers,
+    /// In the run of a harness: the services that were asked for while they did not exist.
+    missed: Option<Arc<Mutex<BTreeSet<String>>>>,
+    /// The sources of [`Cluster::send`] whose requests come from a service.
+    senders: Vec<(TrafficId, String)>,
+    /// When [`Cluster::converge`] has last returned.
+    converged: SimTime,
 }
 
 /// A cluster at one moment, from which any number of clusters can be forked.
@@ -75,7 +91,7 @@ pub struct Cluster {
 pub struct Snapshot(Cluster);
 
 /// A condition that did not come true in time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub struct NotReached {
     /// The time allowed.
     pub limit: SimDuration,
@@ -86,6 +102,13 @@ pub struct NotReached {
 impl fmt::Display for NotReached {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "the condition did not hold within {} (now {})", self.limit, self.now)
+    }
+}
+
+/// Like `Display`, because `unwrap` and tests that return an error print this.
+impl fmt::Debug for NotReached {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Display::fmt(self, f)
     }
 }
 
@@ -161,21 +184,34 @@ impl Cluster {
         let commands = commands_of(&simulation.view().setup().timeline).count();
         let commands = u32::try_from(commands).expect("fewer than four billion commands");
         let recorder = Arc::new(Recorder::new(&simulation, keep));
-        Cluster { simulation, recorder, commands, is_checked: false, invariants: Invariants::default() }
+        Cluster {
+            simulation,
+            recorder,
+            commands,
+            is_checked: false,
+            invariants: Invariants::default(),
+            controllers: Controllers::default(),
+            missed: None,
+            senders: Vec::new(),
+            converged: SimTime::ZERO,
+        }
     }
 
     /// Saves memory in large clusters with published services: see [`Recorder::omit_learned_backends`].
+    #[doc(hidden)]
     pub fn omit_learned_backends(&mut self) {
         Arc::make_mut(&mut self.recorder).omit_learned_backends();
     }
 
     /// Saves memory in a long crash loop: see [`Recorder::omit_repetitions`].
+    #[doc(hidden)]
     pub fn omit_repetitions(&mut self) {
         let now = self.now();
         Arc::make_mut(&mut self.recorder).omit_repetitions(now);
     }
 
     /// Saves memory in a long run: see [`Recorder::forget_before`]. Metrics and reports then lack what was forgotten.
+    #[doc(hidden)]
     pub fn forget_before(&mut self, horizon: SimTime) {
         Arc::make_mut(&mut self.recorder).forget_before(horizon);
     }
@@ -245,9 +281,12 @@ impl Cluster {
     /// The requests of a source so far, by second, cause, task and node.
     ///
     /// # Panics
-    /// If this cluster has no such source.
+    /// If this cluster has no such source, or if its requests should come [from](Requests::from) a service that has never existed.
     #[must_use]
     pub fn requests(&self, traffic: TrafficId) -> &Tally {
+        for (_, service) in self.senders.iter().filter(|(id, _)| *id == traffic) {
+            self.find_past_service(service).unwrap_or_else(|error| panic!("no request was sent: {error}"));
+        }
         let mut all = self.simulation.view().tallies();
         all.find(|(id, _)| *id == traffic).expect("the source belongs to this cluster").1
     }
@@ -290,11 +329,13 @@ impl Cluster {
     }
 
     /// From now on, keeps what the engines report as `docker events`. The run does not change.
+    #[doc(hidden)]
     pub fn keep_engine_events(&mut self) {
         self.simulation.keep_engine_events();
     }
 
     /// Captures what the page shows beside the facts. Call this before time passes. The run does not change.
+    #[doc(hidden)]
     pub fn start_capture(&mut self) {
         self.simulation.start_capture();
     }
@@ -365,12 +406,21 @@ impl Cluster {
 
     /// Handles all events up to and including `pause`. No stimulus may be added before `end`.
     pub(crate) fn run_towards(&mut self, end: SimTime, pause: SimTime, watcher: &mut dyn Watcher) {
+        const NANOSECOND: SimDuration = SimDuration::from_nanos(1);
+        self.control_before(pause + NANOSECOND, watcher);
+        let end = self.controllers.due().map_or(end, |due| end.min(due - NANOSECOND));
         self.single_step(watcher, |simulation, observer| simulation.step_towards(end, pause, observer));
         self.watched(watcher, |simulation, observer| simulation.run_towards(end, pause, observer));
     }
 
     /// Handles all events before `end`.
     pub(crate) fn run_up_to(&mut self, end: SimTime, watcher: &mut dyn Watcher) {
+        self.control_before(end, watcher);
+        self.advance(end, watcher);
+    }
+
+    /// The same up to the next look of a controller.
+    fn advance(&mut self, end: SimTime, watcher: &mut dyn Watcher) {
         self.single_step(watcher, |simulation, observer| simulation.step_before(end, observer));
         self.watched(watcher, |simulation, observer| simulation.run_before(end, observer));
     }

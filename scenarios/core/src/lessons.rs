@@ -43,8 +43,8 @@ pub struct Lesson {
 #[must_use]
 pub fn all(language: Language) -> Vec<Lesson> {
     let text = match language {
-        Language::English => include_str!("../../lessons/en.md"),
-        Language::Korean => include_str!("../../lessons/ko.md"),
+        Language::English => include_str!("../lessons/en.md"),
+        Language::Korean => include_str!("../lessons/ko.md"),
     };
     let text = text.trim_start_matches("# ");
     text.split("\n# ")

@@ -64,6 +64,8 @@ pub use stacks::limits;
 /// What only the crates of this workspace use. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::cluster::{GENERATED, Trial};
+    pub use crate::docker::ParsedCommand;
     pub use crate::entries::WrittenEntry;
     pub use crate::expect::extended_key;
     pub use crate::file::shapes::*;

@@ -25,7 +25,7 @@ use sim_core::{Simulation, View};
 
 pub use self::alike::{Alike, families};
 use self::progress::{ScenarioRun, run_on};
-use crate::cluster::{Cluster, Harness, RunFailure};
+use crate::cluster::{Cluster, Harness, RunFailure, Trial};
 pub use crate::compat::runner::*;
 pub use crate::scenario::{Judgement, Verdict};
 use crate::{Scenario, load};
@@ -126,19 +126,32 @@ impl Harness {
     /// Runs a scenario to its end, and returns the cluster as it is then.
     ///
     /// # Errors
-    /// The first broken invariant, or else the expectations of the scenario that failed.
+    /// The first claim that has failed, or else the expectations of the scenario that did. A mistake in the test itself is an
+    /// error too: see [`RunFailure`].
     pub fn run(&self, scenario: &Scenario) -> Result<Cluster, RunFailure> {
-        let mut cluster = self.start(scenario);
-        let judgements = cluster.try_run(|cluster| run_on(cluster, scenario));
-        let mut failed = judgements.map_err(RunFailure::Invariant)?;
-        failed.retain(|judgement| judgement.verdict == Verdict::Failed);
-        if failed.is_empty() { Ok(cluster) } else { Err(RunFailure::Expectations(failed)) }
+        let Trial { cluster, failure, reached, .. } = self.trial(scenario);
+        let unreached = reached.into_iter().find(|(_, has_held)| !has_held);
+        failure.or(unreached.map(|(name, _)| RunFailure::NeverReached(name))).map_or(Ok(cluster), Err)
+    }
+
+    /// The same for one of many runs.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn trial(&self, scenario: &Scenario) -> Trial {
+        let run = || Trial::of(self.start(scenario), &scenario.name, |cluster| run_on(cluster, scenario));
+        let mut trial = run();
+        if let Some(time) = self.runs_twice.then(run).and_then(|second| trial.parting(&second)) {
+            (trial.failure, trial.entries) = (Some(RunFailure::NotDeterministic(time)), Vec::new());
+        }
+        trial
     }
 
     /// The cluster of a scenario at time zero. Its timeline happens as you let time pass; its expectations are not checked.
     #[must_use]
     pub fn start(&self, scenario: &Scenario) -> Cluster {
         let setup = load::played_with(Arc::new(scenario.setup.clone()), scenario.seed);
-        self.start_setup(setup, scenario.seed, Keep::Facts)
+        let mut cluster = self.start_setup(setup, scenario.seed, Keep::Facts);
+        cluster.adopt_replayed_commands(&scenario.command_names);
+        cluster
     }
 }

@@ -6,6 +6,7 @@
 //! A storm that fails is shrunk by delta debugging to the few steps that make it fail. Its result is a
 //! normal scenario file, which the caller writes.
 mod application;
+mod around;
 mod compat;
 mod draw;
 mod excuse;
@@ -35,6 +36,12 @@ use self::plan::Expected;
 pub use self::plan::{CONVERGENCE_BOUND, StormPlan};
 use self::storm_observer::{StormObserver, no_node_accepts_tasks};
 pub use self::waiver::Waiver;
+
+/// The search around a scenario of the user. Only the crates of this workspace use it, and it may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::around::*;
+}
 
 /// A problem found by a storm.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,7 +4,6 @@ use std::path::Path;
 
 use plans::internal::{cpus, memory};
 use reports::counted;
-use scenarios::Scenario;
 use serde_json::{Value, json};
 use sim_core::model::Setup;
 use sim_core::model::setup::SwarmPart;
@@ -13,8 +12,8 @@ use sweeps::internal::{WITNESS_MARK, Witnesses};
 use super::scenario_folder;
 use super::sweep::quoted;
 use crate::failure::CliError;
-use crate::files::client_in;
 use crate::output;
+use crate::source::ScenarioSource;
 
 /// `With 3 managers and 5 workers, each with 4 CPUs and 8g of memory (...).`
 pub(super) fn sentence(setup: &Setup) -> String {
@@ -51,7 +50,12 @@ pub(super) fn print_json(mut answer: Value, setup: &Setup, assumptions: &[String
 }
 
 /// Writes the witnesses that there are, and says so.
-pub(super) fn write(folder: &Path, command: &str, witnesses: &Witnesses) -> Result<(), CliError> {
+pub(super) fn write(
+    folder: &Path,
+    command: &str,
+    witnesses: &Witnesses,
+    source: &ScenarioSource,
+) -> Result<(), CliError> {
     let all = [("1-holds.yaml", &witnesses.holds), ("2-fails.yaml", &witnesses.fails)];
     let files: Vec<(&str, &str)> =
         all.iter().filter_map(|(name, text)| Some((*name, text.as_deref()?))).collect();
@@ -68,12 +72,6 @@ pub(super) fn write(folder: &Path, command: &str, witnesses: &Witnesses) -> Resu
             format!("`swarm-sim run {holds}` shows the answer, and {fails} fails one step beyond it")
         }
     });
-    let lacks_variables =
-        |text: &String| Scenario::parse_beside(text, "", &Default::default(), &client_in(folder)).is_err();
-    if witnesses.holds.as_ref().is_some_and(lacks_variables) {
-        output::print_remark(
-            "scenarios do not see your environment variables: first write `NAME=VALUE docker` before `stack deploy` in them",
-        );
-    }
+    witnesses.holds.iter().for_each(|text| scenario_folder::remark_on_what_it_lacks(folder, text, source));
     Ok(())
 }

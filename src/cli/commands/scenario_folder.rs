@@ -1,11 +1,15 @@
-//! The folder of `--scenarios`, for `plan` and `audit`.
+//! The folder of `--scenarios`, and that of `storm`.
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::failure::CliError;
-use crate::files;
+use scenarios::Scenario;
+use stacks::Client;
 
-/// Replaces the scenarios that a command has written earlier, which begin with its mark. Other files stay as they are.
+use crate::failure::CliError;
+use crate::source::ScenarioSource;
+use crate::{files, output};
+
+/// Replaces the scenarios that a command has written earlier, which begin with its mark. Inputs and other files stay as they are.
 /// `scenarios` are names and texts.
 pub(super) fn write(
     folder: &Path,
@@ -17,6 +21,10 @@ pub(super) fn write(
     if let Some(foreign) = paths.iter().find(|path| path.symlink_metadata().is_ok() && !is_own(path)) {
         let problem = format!("{} exists, and no {command} has written it", foreign.display());
         return Err(CliError::refused(problem, "move it, or choose another folder"));
+    }
+    if let Some(input) = paths.iter().find(|path| files::is_input(path)) {
+        let problem = format!("{} is an input of this command", input.display());
+        return Err(CliError::refused(problem, "choose another folder for the scenarios"));
     }
     fs::create_dir_all(folder).map_err(|error| CliError::file(folder, "write", error))?;
     for (path, (_, text)) in paths.iter().zip(scenarios) {
@@ -30,9 +38,26 @@ pub(super) fn write(
         })
     };
     for path in files::entries(folder)? {
-        if !paths.contains(&path) && is_own(&path) && has_own_name(&path) {
+        if !paths.contains(&path) && is_own(&path) && has_own_name(&path) && !files::is_input(&path) {
             files::remove(&path)?;
         }
     }
     Ok(())
+}
+
+/// Says what to do if a scenario that was made from a source cannot be read in its folder.
+pub(super) fn remark_on_what_it_lacks(folder: &Path, text: &str, source: &ScenarioSource) {
+    let (here, own) = (files::client_in(&std::path::absolute(folder).unwrap_or_default()), source.client());
+    let lacks = |client: &Client<'_>| Scenario::parse_beside(text, "", &Default::default(), client).is_err();
+    if lacks(&Client { variables: here.variables.clone(), ..own.clone() }) {
+        output::print_remark(
+            "scenarios do not see your environment variables: first write `NAME=VALUE docker` before `stack deploy` in them",
+        );
+    }
+    if lacks(&Client { variables: own.variables.clone(), ..here }) {
+        output::print_remark(&format!(
+            "the scenarios refer to other files: first move them to {}",
+            own.folder
+        ));
+    }
 }

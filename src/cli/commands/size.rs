@@ -66,7 +66,12 @@ pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
     if let Some(folder) = scenarios {
         let witnesses =
             |place: usize| shown.witnesses(place.checked_sub(1).map(|fewer| &search.attempts[fewer]));
-        capacity::write(folder, "size", &search.answer().map_or_else(Witnesses::default, witnesses))?;
+        capacity::write(
+            folder,
+            "size",
+            &search.answer().map_or_else(Witnesses::default, witnesses),
+            &sources[place],
+        )?;
     }
     Ok(if search.answer().is_some() { ExitStatus::Passed } else { ExitStatus::Failed })
 }

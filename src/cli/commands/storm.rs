@@ -1,4 +1,8 @@
-//! `swarm-sim storm`: runs random clusters under random faults, and writes each failed storm as a scenario file.
+//! `swarm-sim storm`: runs random clusters under random faults, and writes each failed storm as a scenario file. With a
+//! file, it searches around that instead.
+mod around;
+mod report;
+
 use std::path::{Path, PathBuf};
 
 use indicatif::ProgressBar;
@@ -15,7 +19,10 @@ use crate::files::write;
 use crate::{ExitStatus, output, parallel, progress};
 
 pub(crate) fn run(arguments: &StormArguments) -> Result<ExitStatus, CliError> {
-    let StormArguments { seeds, minutes, basic, jobs, out } = arguments;
+    let StormArguments { file, around, seeds, minutes, basic, jobs, out } = arguments;
+    let Some(seeds) = seeds else {
+        return around::run(file.as_deref().unwrap_or_default(), around, *jobs, out);
+    };
     let bar = progress::bar(seeds.end - seeds.start, "{bar:40} {pos} of {len} storms, {eta} left");
     let run = |seed| {
         let plan = if *basic { StormPlan::drawn } else { StormPlan::with_application };

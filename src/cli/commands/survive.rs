@@ -65,7 +65,7 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
         Format::Json => capacity::print_json(survival.to_json(), &scenario.setup, &assumptions)?,
     }
     if let Some(folder) = scenarios {
-        capacity::write(folder, "survive", &survival.witnesses(&text, &scenario))?;
+        capacity::write(folder, "survive", &survival.witnesses(&text, &scenario), &source)?;
     }
     let fatal = survival.fatal_scenario(&text, &scenario)?;
     if let (Some(out), Some(fatal)) = (out, fatal) {

@@ -19,7 +19,7 @@ fn remember(path: &str) {
 }
 
 /// True if the command has read this file as one of its inputs, under any name.
-pub(super) fn is_input(path: &Path) -> bool {
+pub(crate) fn is_input(path: &Path) -> bool {
     let inputs = INPUTS.lock().unwrap_or_else(PoisonError::into_inner);
     path.is_file() && inputs.iter().any(|input| is_same_file(input, path))
 }

@@ -40,13 +40,13 @@ pub(crate) const FIRST_EXAMPLES: &[Example] = &[
 pub(crate) const GROUPS: &[Group] = &[
     Group { title: "Learn", commands: &[LEARN, SHELL, LIST, OPEN] },
     Group { title: "Simulate", commands: &[NEW, RUN, WHY, TEST] },
-    Group { title: "Measure over many runs", commands: &[SWEEP, COMPARE, SURVIVE, SIZE] },
+    Group { title: "Measure over many runs", commands: &[SWEEP, COMPARE, SURVIVE, SIZE, STORM] },
     Group {
         title: "Use your stack, cluster and tools",
         commands: &[DOCTOR, PLAN, AUDIT, DUMP, IMPORT, SERVE, CTL],
     },
     Group { title: "Set up your shell and editor", commands: &[COMPLETIONS, MAN, SCHEMA] },
-    Group { title: "Develop the simulator", commands: &[STORM, CONFORM] },
+    Group { title: "Develop the simulator", commands: &[CONFORM] },
 ];
 
 const LEARN: Page = page(
@@ -266,8 +266,9 @@ const SCHEMA: Page =
 const STORM: Page = page(
     "storm",
     &[
-        ("Run fifty storms", "swarm-sim storm --seeds 0..50"),
-        ("Run one short storm", "swarm-sim storm --seeds 7..8 --minutes 5"),
+        ("Find what breaks your stack", "swarm-sim storm docker-stack.yml"),
+        ("Try only lost hosts, one at a time", "swarm-sim storm shop --faults crash --at-once 1"),
+        ("Test the simulator itself with fifty random clusters", "swarm-sim storm --seeds 0..50"),
     ],
 );
 

@@ -85,7 +85,15 @@ impl Input {
             let problem = format!("--images is for stack files, but {label} is a scenario");
             return Err(CliError::refused(problem, "write the entries under `images` in the scenario"));
         }
-        Ok(ScenarioSource { label, file, is_stack, known_images: None, has_assumed_labels: false, bytes })
+        Ok(ScenarioSource {
+            label,
+            file,
+            is_stack,
+            known_images: None,
+            unset_variables: None,
+            has_assumed_labels: false,
+            bytes,
+        })
     }
 }
 

@@ -1,9 +1,7 @@
 //! Turns stack files into the scenario of their first deployment.
-use std::collections::BTreeMap;
 use std::path::Path;
 
-use plans::internal::first_scenario_on;
-use plans::{FirstScenario, PlanError, Question, Target, relative};
+use plans::{FirstScenario, PlanError, relative};
 use scenarios::known_images::ImagesFile;
 use scenarios::{ScenarioError, limits};
 use stacks::{Client, StackFile};
@@ -13,9 +11,6 @@ use crate::arguments::ClusterArguments;
 use crate::failure::CliError;
 use crate::files::{STANDARD, canonical, client_in, folder_of_standard_output, label, read_input};
 use crate::progress;
-
-/// A cluster without a dump. Flags and files replace its numbers.
-pub(crate) const STATED_NODES: Target<'_> = Target::Nodes { managers: 3, workers: 5 };
 
 /// How a stack file becomes a scenario.
 #[derive(Clone, Copy, Debug, Default)]
@@ -51,7 +46,7 @@ pub(super) fn first_deployment(
         }
         Some(file) => file.file_name().unwrap_or_default().into(),
     };
-    let FirstScenario { text, known_images, has_assumed_labels, .. } =
+    let FirstScenario { text, known_images, has_assumed_labels, unset_variables, .. } =
         deployment(std::slice::from_ref(stack), &[path.to_string_lossy().into_owned()], options)?;
     // Paths in a stack file from a pipe are relative to the working directory.
     let file = Some(stack.compose_file().into());
@@ -60,6 +55,7 @@ pub(super) fn first_deployment(
         file,
         is_stack: true,
         known_images,
+        unset_variables,
         has_assumed_labels,
         bytes: text.into_bytes(),
     })
@@ -115,32 +111,21 @@ fn deployment(
 ) -> Result<FirstScenario, CliError> {
     let images = options.images.map(read_images).transpose()?;
     let stack_file = |file: &Input| StackFile { name: file.label.clone(), contents: file.bytes.clone() };
-
-    let question = Question {
-        files: &files.iter().map(stack_file).collect::<Vec<_>>(),
-        client: &client(files.first().map_or(STANDARD, Input::compose_file)),
-        stack: options.name,
-        cluster: STATED_NODES,
-        was: &[],
-        images: None,
-        load: BTreeMap::new(),
-        prune: false,
-        now: None,
-    };
-    let paths: Vec<String> = paths.iter().map(|path| csv_field(path)).collect();
+    let (stack_files, client) = (
+        files.iter().map(stack_file).collect::<Vec<_>>(),
+        client(files.first().map_or(STANDARD, Input::compose_file)),
+    );
     progress::during("trying the deployment", || {
-        first_scenario_on(&question, &paths, images.as_ref(), Some(options.nodes.flags()))
+        plans::internal::first_deployment(
+            &stack_files,
+            paths,
+            &client,
+            options.name,
+            images.as_ref(),
+            options.nodes.flags(),
+        )
     })
     .map_err(refusal)
-}
-
-/// A path as a value of docker's `--compose-file`, which is a line of CSV.
-fn csv_field(path: &str) -> String {
-    if path.contains([',', '"', '\n']) {
-        format!("\"{}\"", path.replace('"', "\"\""))
-    } else {
-        path.to_owned()
-    }
 }
 
 /// Why there is no plan, as an error of the command.

@@ -8,10 +8,52 @@ use swarm_sim::policy::{NodeView, PlacementPolicy, Rank, TaskView};
 use swarm_sim::{Cluster, Harness, secs};
 
 #[test]
+fn the_first_property_fails_as_the_page_shows() {
+    let harness =
+        Harness::new().eventually("app-1 heals", secs(15), |swarm| swarm.service("app-1").is_complete());
+    let outcome = ClusterCases::new()
+        .workers(1..=3)
+        .faults(&[FaultKind::Crash])
+        .service_options(&[])
+        .spare_managers()
+        .check(&harness);
+
+    let found = outcome.expect_err("Swarm needs longer to notice a crash").to_string();
+    assert!(include_str!("../../../docs/property-tests.md").contains(&found), "{found}");
+}
+
+#[test]
+fn faults_around_a_scenario() -> Result<(), Box<dyn Error>> {
+    let harness = Harness::new()
+        .after(secs(40))
+        .always("the shop has an application", |swarm| swarm.service("shop_app").alive() > 0);
+    let cases = ClusterCases::around("shop")?.without_expectations().faults(&[FaultKind::Crash]);
+    let found = cases.check(&harness).expect_err("one host can take it down");
+
+    assert!(found.to_string().contains("the shop has an application"), "{found}");
+    Ok(())
+}
+
+#[test]
+fn a_controller_goes_too_far() {
+    let autoscaler = |swarm: &Cluster| {
+        let app = swarm.service("app-1");
+        (app.running() < app.wanted()).then(|| format!("service scale --detach app-1={}", app.wanted() + 1))
+    };
+    let harness = Harness::new()
+        .controller(secs(10), autoscaler)
+        .always("at most 12", |swarm| swarm.service("app-1").wanted() <= 12);
+    let found =
+        ClusterCases::new().check(&harness.run_twice()).expect_err("it makes up for tasks that have no room");
+
+    assert!(found.scenario.is_some_and(|file| file.contains("app-1=13")));
+}
+
+#[test]
 fn a_cluster_as_a_value() -> Result<(), Box<dyn Error>> {
     let mut swarm = Cluster::builder().managers(3).workers(3).seed(7).start();
     swarm.docker("service create --name web --replicas 6 --publish 8080:80 nginx")?;
-    swarm.run_for(secs(30));
+    swarm.converge(secs(30))?;
     swarm.crash("worker-2");
     swarm.run_until(|swarm| swarm.service("web").running() == 6, secs(60))?;
     assert!(swarm.try_why("web.5")?.to_string().contains("worker-2"));
@@ -61,7 +103,7 @@ proptest! {
     fn no_node_is_overcommitted(case in ClusterCases::new().faults(&[FaultKind::Crash, FaultKind::Partition])) {
         let harness = Harness::new()
             .policy(MostFreeMemory)
-            .invariant("reservations fit", |swarm| swarm.store().map_or(Ok(()), nothing_is_spent_twice));
+            .always("reservations fit", |swarm| swarm.store().map_or(Ok(()), nothing_is_spent_twice));
         harness.run(&case.scenario())?;
     }
 }

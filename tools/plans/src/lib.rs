@@ -46,6 +46,6 @@ pub mod internal {
     pub use crate::dump::conceal_with_engine;
     pub use crate::findings::ScenarioFile;
     pub use crate::inputs::stated::{ClusterFlags, resolve_image};
-    pub use crate::scenario::first_scenario_on;
+    pub use crate::scenario::{STATED_NODES, first_deployment};
     pub use crate::words::{cpus, memory};
 }

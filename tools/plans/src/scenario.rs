@@ -11,14 +11,16 @@ use sim_core::model::command::ResolveImage;
 use sim_core::model::setup::{HostSetup, RequestUrl, SwarmPart, image_name};
 use sim_core::model::spec::ServiceMode;
 use sim_core::model::{GenericResource, Labels, Setup};
+use stacks::{Client, StackFile};
 
 use crate::error::PlanError;
 use crate::inputs::assumed::NodeSize;
 use crate::inputs::stated::ClusterFlags;
 use crate::inputs::users::{Route, Source, Users, label_proxy, published_ports};
-use crate::inputs::{Inputs, Prepared, Question, required};
+use crate::inputs::{Inputs, Prepared, Question, Target, required};
 use crate::trial::exits::{WAIT_MAX, lifetime};
 use crate::trial::{End, Runs, ServiceOutcome, TaskEnd};
+use crate::unknown::Missing;
 use crate::words::{cpus, key, memory};
 
 /// How long users send requests after the deployment.
@@ -46,6 +48,9 @@ pub struct FirstScenario {
     /// True if its nodes were given labels or names so that they meet the constraints.
     #[doc(hidden)]
     pub has_assumed_labels: bool,
+    /// The sentence about the variables that its files use and the client lacks, if there are any.
+    #[doc(hidden)]
+    pub unset_variables: Option<String>,
 }
 
 /// Like [`first_scenario`]. The entries of `images` are copied into the scenario, and replace known images.
@@ -60,11 +65,46 @@ pub fn first_scenario_with(
     first_scenario_on(question, paths, images, None)
 }
 
-/// Like [`first_scenario_with`]. With flags, they and the files say how many nodes there are.
+/// A cluster without a dump. Flags and files replace its numbers.
+pub const STATED_NODES: Target<'_> = Target::Nodes { managers: 3, workers: 5 };
+
+/// Like [`first_scenario_with`], on the nodes that the flags and the files state.
 ///
 /// # Errors
 /// As for [`first_scenario`].
-pub fn first_scenario_on(
+pub fn first_deployment(
+    files: &[StackFile],
+    paths: &[String],
+    client: &Client<'_>,
+    stack: Option<&str>,
+    images: Option<&ImagesFile>,
+    cluster: ClusterFlags,
+) -> Result<FirstScenario, PlanError> {
+    let question = Question {
+        files,
+        client,
+        stack,
+        cluster: STATED_NODES,
+        was: &[],
+        images: None,
+        load: BTreeMap::new(),
+        prune: false,
+        now: None,
+    };
+    let paths: Vec<String> = paths.iter().map(|path| csv_field(path)).collect();
+    first_scenario_on(&question, &paths, images, Some(cluster))
+}
+
+/// A path as a value of docker's `--compose-file`, which is a line of CSV.
+fn csv_field(path: &str) -> String {
+    if path.contains([',', '"', '\n']) {
+        format!("\"{}\"", path.replace('"', "\"\""))
+    } else {
+        path.to_owned()
+    }
+}
+
+fn first_scenario_on(
     question: &Question<'_>,
     paths: &[String],
     images: Option<&ImagesFile>,
@@ -83,8 +123,21 @@ pub fn first_scenario_on(
     }
     let users = Users::of(stack, &prepared.deploy.services.iter().collect::<Vec<_>>(), &prepared.setup);
     let (traffic, caveats) = traffic(&users, &prepared);
+    let name = |missing: &Missing| match missing {
+        Missing::Variable(name) => Some(name.clone()),
+        Missing::Unnamed(_) => Some("a variable in a value that may be secret".to_owned()),
+        Missing::Placeholder(_) | Missing::Concealed(_) | Missing::File(_) => None,
+    };
+    let unset: BTreeSet<String> = prepared.unknown.all().into_iter().filter_map(name).collect();
+    let unset_variables = (!unset.is_empty()).then(|| {
+        format!(
+            "Not set, and so empty: {}. Programs are assumed to start all the same.",
+            reports::phrases::list(unset)
+        )
+    });
     let notes: Vec<&str> = known_images
         .iter()
+        .chain(&unset_variables)
         .chain(&caveats)
         .chain(prepared.stated.ignored.iter().map(|own| &own.text))
         .map(String::as_str)
@@ -174,7 +227,7 @@ pub fn first_scenario_on(
     for source in traffic.iter().filter(|source| source.url.is_some()) {
         let _ = writeln!(text, "  - {{at: {end}s, traffic: {}, ok: {{min: 1}}}}", scalar(&source.name));
     }
-    Ok(FirstScenario { text, known_images, has_assumed_labels })
+    Ok(FirstScenario { text, known_images, has_assumed_labels, unset_variables })
 }
 
 /// How long a task of a service runs, if they start and then keep failing.

@@ -50,11 +50,10 @@ impl Sequel<'_> {
             "until": time(self.end),
             "expect": self.expect,
         });
-        let file = file.as_object_mut()?;
-        file.extend(keys.as_object()?.clone());
-        Some(file.iter().fold(
-            format!("{WITNESS_MARK} They replace or remove it: rename it to keep it.\n"),
-            |text, (key, value)| text + &yaml::entry(key, value),
+        file.as_object_mut()?.extend(keys.as_object()?.clone());
+        Some(format!(
+            "{WITNESS_MARK} They replace or remove it: rename it to keep it.\n{}",
+            yaml::file(&file)
         ))
     }
 }

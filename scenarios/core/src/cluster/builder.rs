@@ -4,14 +4,17 @@ use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 use sim_core::kernel::SimTime;
+use sim_core::model::command::{DockerCommand, StackCommand};
 use sim_core::model::setup::{
     HostSetup, ImageProfile, ImageSetup, MemoryUse, Needs, Settings, Setup, Start, SwarmPart,
 };
-use sim_core::model::{HostId, IdMap, ObjectId, ZoneId};
+use sim_core::model::{HostId, IdMap, ObjectId, ServiceSpec, ZoneId};
 use sim_core::policy::SharedPolicy;
 use sim_core::record::Keep;
 
-use super::{Cluster, Harness};
+use super::command::local_client;
+use super::{Cluster, CommandFailure, Harness};
+use crate::known_images;
 
 /// The zone of machines that name none.
 const ZONE: &str = "default";
@@ -24,6 +27,8 @@ pub struct ClusterBuilder {
     workers: Vec<Machine>,
     setup: Setup,
     drops_facts: bool,
+    /// The services whose known images the cluster gets.
+    known: Vec<ServiceSpec>,
     harness: Harness,
 }
 
@@ -120,6 +125,23 @@ impl ClusterBuilder {
         self
     }
 
+    /// Lets the images of a stack behave as the program `swarm-sim` knows them: PostgreSQL keeps data, Traefik is a proxy, and so on.
+    /// Call it with the text of each version that you will deploy. [`ClusterBuilder::image`] takes precedence.
+    ///
+    /// # Errors
+    /// If docker refuses the text.
+    pub fn known_images(mut self, stack: &str) -> Result<Self, CommandFailure> {
+        let command = Cluster::builder().start().parse_command_beside(
+            "stack deploy -c - stack",
+            Some(stack),
+            &local_client(),
+        )?;
+        if let DockerCommand::Stack(StackCommand::Deploy(deploy)) = command {
+            self.known.extend(deploy.services.iter().map(|create| create.spec.clone()));
+        }
+        Ok(self)
+    }
+
     /// Says what the program of an image needs from other services.
     #[must_use]
     pub fn needs(mut self, image: &str, needs: Needs) -> Self {
@@ -189,7 +211,7 @@ impl ClusterBuilder {
     /// If two machines have the same name.
     #[must_use]
     pub fn start(self) -> Cluster {
-        let ClusterBuilder { seed, mut managers, workers, mut setup, drops_facts, harness } = self;
+        let ClusterBuilder { seed, mut managers, workers, mut setup, drops_facts, known, harness } = self;
         if managers.is_empty() {
             managers.push(Machine::new("manager-1"));
         }
@@ -212,6 +234,8 @@ impl ClusterBuilder {
             }
             setup.hosts.insert(HostId::from_index(index), host);
         }
+        let described: Vec<String> = setup.images.listed.keys().cloned().collect();
+        known_images::describe(&mut setup, &known, &|image| described.iter().any(|own| own == image));
         setup.until = SimTime::FAR_FUTURE;
         let keep = if drops_facts { Keep::Nothing } else { Keep::Facts };
         harness.start_setup(Arc::new(setup), seed, keep)

@@ -20,7 +20,7 @@ pub(crate) const ANSWER_TIMEOUT: SimDuration = secs(120);
 type Parse = fn(&str, &Surroundings<'_>) -> Result<ParsedCommand, CommandError>;
 
 /// A docker client with the files of the working directory.
-fn local_client() -> Client<'static> {
+pub(super) fn local_client() -> Client<'static> {
     Client::on_disk(&std::env::current_dir().unwrap_or_default().to_string_lossy())
 }
 
@@ -172,6 +172,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the line is not understood.
+    #[doc(hidden)]
     pub fn parse_command_beside(
         &self,
         line: &str,
@@ -186,6 +187,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the line is not understood.
+    #[doc(hidden)]
     pub fn parse_extended_beside(
         &self,
         line: &str,
@@ -225,6 +227,7 @@ impl Cluster {
     }
 
     /// The same for the result of [`Cluster::parse_extended_beside`].
+    #[doc(hidden)]
     pub fn send_parsed(&mut self, host: Option<HostId>, line: &str, parsed: ParsedCommand) -> CommandId {
         if let Some(extended) = parsed.extended {
             self.simulation.extend_command(CommandId(self.commands), extended);
@@ -233,7 +236,7 @@ impl Cluster {
     }
 
     /// Gives a command its id, and the flags of its line for which it has no fields.
-    fn next_command(&mut self, line: &str, command: DockerCommand) -> ClientCommand {
+    pub(super) fn next_command(&mut self, line: &str, command: DockerCommand) -> ClientCommand {
         let id = CommandId(self.commands);
         self.commands += 1;
         if let Some(flags) = docker::init_networking(line, &command) {

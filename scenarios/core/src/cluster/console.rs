@@ -12,6 +12,7 @@ use crate::{ScenarioErrors, resolve};
 
 impl Cluster {
     /// The host that has an address now.
+    #[doc(hidden)]
     #[must_use]
     pub fn host_at(&self, address: IpAddr) -> Option<HostId> {
         let is_other = |other: &Ipv4Addr| IpAddr::V4(*other) == address;
@@ -24,6 +25,7 @@ impl Cluster {
 
     /// Lets the host of the next docker command take an address instead of its own. The command must name its host, and
     /// that must be in no swarm.
+    #[doc(hidden)]
     pub fn adopt_address(&mut self, address: Ipv4Addr) {
         self.simulation.adopt_address(CommandId(self.commands), address);
     }

@@ -65,22 +65,36 @@ impl Cluster {
         self.stimulate(stimulus);
     }
 
-    /// Partitions two hosts: no messages pass between them until [`Cluster::heal`].
+    /// Partitions two hosts: no messages pass between them until [`Cluster::heal`]. The second can be `all`, for all others.
     pub fn cut(&mut self, one: &str, other: &str) {
-        let (from, to) = (Place::Host(self.host(one)), Place::Host(self.host(other)));
-        self.inject(Fault::Cut { from, to, one_way: false });
+        for (from, to) in self.links(one, other) {
+            self.inject(Fault::Cut { from, to, one_way: false });
+        }
     }
 
-    /// The link between two hosts works as usual again.
+    /// The link between two hosts works as usual again. The second can be `all`.
     pub fn heal(&mut self, one: &str, other: &str) {
-        let (from, to) = (Place::Host(self.host(one)), Place::Host(self.host(other)));
-        self.inject(Fault::Heal { from, to, one_way: false });
+        for (from, to) in self.links(one, other) {
+            self.inject(Fault::Heal { from, to, one_way: false });
+        }
     }
 
-    /// The process of a task's container gets SIGKILL: `web.2`. An unknown name has no effect, and is an error with
-    /// [`Cluster::try_kill_task`].
+    fn links(&self, one: &str, other: &str) -> Vec<(Place, Place)> {
+        let (from, hosts) = (self.host(one), &self.simulation.view().setup().hosts);
+        let others = if other == "all" {
+            hosts.ids().filter(|id| *id != from).collect()
+        } else {
+            vec![self.host(other)]
+        };
+        others.into_iter().map(|to| (Place::Host(from), Place::Host(to))).collect()
+    }
+
+    /// The process of a task's container gets SIGKILL: `web.2`.
+    ///
+    /// # Panics
+    /// If no task has had this name: see [`Cluster::try_kill_task`].
     pub fn kill_task(&mut self, task: &str) {
-        self.inject(Fault::KillTask { task: task.to_owned() });
+        self.try_kill_task(task).unwrap_or_else(|error| panic!("{error}"));
     }
 
     /// Any fault or repair, as `fault` in a scenario file has it: `cut: [worker-1, all], for: 30s`.

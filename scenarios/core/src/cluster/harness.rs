@@ -1,25 +1,49 @@
-//! Your own placement policy and invariants, for any number of clusters.
+//! Your own placement policy, controllers and claims, for any number of clusters.
+use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 
+use serde_json::Value;
 use sim_core::Simulation;
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::Setup;
 use sim_core::policy::SharedPolicy;
 use sim_core::record::Keep;
 
-use super::invariant::Invariant;
-use super::{Cluster, InvariantFailure};
-use crate::scenario::Judgement;
+use super::controller::{Controller, SentCommands};
+use super::invariant::{Invariant, Tense};
+use super::{Claim, Cluster, InvariantFailure, QueryError};
+use crate::scenario::{Judgement, Verdict};
 
-/// What a test adds to scenarios: a placement policy, invariants and checks. One harness can run any number of them.
+/// The name of generated scenarios. They differ in their number of services, so a test may ask for one that some lack.
+pub const GENERATED: &str = "generated-case";
+
+/// What a test adds to scenarios: a placement policy, controllers, and claims. One harness can run any number of them.
 ///
-/// Without a policy, a run has the same trace hash as with `swarm-sim run`.
+/// Without a policy or a controller, a run has the same trace hash as with `swarm-sim run`.
 #[derive(Clone, Debug, Default)]
 pub struct Harness {
     policy: Option<SharedPolicy>,
     invariants: Vec<Invariant>,
+    controllers: Vec<Controller>,
+    begin: SimTime,
     is_checked: bool,
     is_explained: bool,
+    pub(crate) runs_twice: bool,
+}
+
+/// The run of a scenario, with what only several runs can judge.
+pub struct Trial {
+    /// The cluster at the end.
+    pub cluster: Cluster,
+    /// What is wrong in this run alone.
+    pub failure: Option<RunFailure>,
+    /// The claims that must hold sometimes, each with whether it has.
+    pub reached: Vec<(String, bool)>,
+    /// The services that a generated case lacks although the test has asked for them.
+    pub absent: Vec<(String, QueryError)>,
+    /// What controllers have sent, as entries of a timeline.
+    pub entries: Vec<Value>,
 }
 
 /// Why the run of a scenario failed.
@@ -30,6 +54,16 @@ pub enum RunFailure {
     Invariant(InvariantFailure),
     /// These expectations of the scenario failed.
     Expectations(Vec<Judgement>),
+    /// A claim or a controller has asked for a service that never existed.
+    UnknownName(QueryError),
+    /// The claim with this name, which must hold [sometimes](Harness::sometimes), never did.
+    NeverReached(String),
+    /// Two runs of the same scenario differ from this time on: see [`Harness::run_twice`].
+    NotDeterministic(SimTime),
+    /// In a search, the test's own code has panicked with this message.
+    Panic(String),
+    /// The test could not have failed, for this reason.
+    NothingToCheck(String),
 }
 
 impl Harness {
@@ -54,8 +88,81 @@ impl Harness {
         name: &str,
         check: impl FnMut(&Cluster) -> Result<(), E> + Clone + Send + Sync + 'static,
     ) -> Self {
-        self.invariants.push(Invariant::new(name, check));
+        self.invariants.push(Invariant::new(name, Tense::Always, check));
         self
+    }
+
+    /// Claims that something holds after every event. It is [`Harness::invariant`] for closures that may return a `bool`.
+    #[must_use]
+    pub fn always<C: Claim>(
+        mut self,
+        name: &str,
+        claim: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
+    ) -> Self {
+        self.invariants.push(Invariant::new(name, Tense::Always, claim));
+        self
+    }
+
+    /// Claims that whenever something does not hold, it holds again within a time. Each command, fault or repair of the scenario
+    /// starts that time anew; the commands of controllers do not. If the scenario ends before, a copy of the cluster runs on.
+    #[must_use]
+    pub fn eventually<C: Claim>(
+        mut self,
+        name: &str,
+        within: SimDuration,
+        claim: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
+    ) -> Self {
+        self.invariants.push(Invariant::new(name, Tense::Eventually(within, None), claim));
+        self
+    }
+
+    /// Claims that something holds at least once, which shows that the test is not empty. [`Harness::run`] demands that of its one
+    /// run, and the `check` of generated cases of any one of them.
+    #[must_use]
+    pub fn sometimes<C: Claim>(
+        mut self,
+        name: &str,
+        claim: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
+    ) -> Self {
+        self.invariants.push(Invariant::new(name, Tense::Sometimes(false), claim));
+        self
+    }
+
+    /// Checks none of its claims, be they added before or after this call, until this much time has passed, so that services can start first.
+    #[must_use]
+    pub fn after(self, span: SimDuration) -> Self {
+        Harness { begin: SimTime::ZERO + span, ..self }
+    }
+
+    /// Adds a controller: a function that sees the cluster at this interval, and returns docker commands, as an `Option` or a `Vec`.
+    /// A client on a manager runs them in order. Each run gets a fresh clone of the closure, which may keep state.
+    ///
+    /// Docker may refuse a command, as it does without a quorum. One that is not understood, or names something that has never
+    /// existed, fails the run.
+    ///
+    /// # Panics
+    /// If the interval is shorter than 1 ms.
+    #[must_use]
+    pub fn controller<L: IntoIterator<Item: Into<String>>>(
+        mut self,
+        every: SimDuration,
+        decide: impl FnMut(&Cluster) -> L + Clone + Send + Sync + 'static,
+    ) -> Self {
+        self.controllers.push(Controller::new(every, decide));
+        self
+    }
+
+    /// Runs each scenario twice, and fails if the runs differ: then a policy or a controller is not deterministic.
+    #[must_use]
+    pub fn run_twice(self) -> Self {
+        Harness { runs_twice: true, ..self }
+    }
+
+    /// True if a run can fail without an expectation.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn checks_anything(&self) -> bool {
+        !self.invariants.is_empty() || self.is_checked || self.runs_twice
     }
 
     /// Also checks the built-in invariants of Raft and Swarm, which takes time. A violation panics.
@@ -84,7 +191,69 @@ impl Harness {
         let mut cluster = Cluster::around(simulation, keep);
         cluster.is_checked = self.is_checked;
         cluster.invariants.list.clone_from(&self.invariants);
+        cluster.invariants.begin = self.begin;
+        cluster.controllers.list.clone_from(&self.controllers);
         cluster
+    }
+}
+
+impl Trial {
+    /// Lets a function run a cluster that has not started, and judge the expectations of its scenario.
+    pub(crate) fn of(
+        mut cluster: Cluster,
+        name: &str,
+        run: impl FnOnce(&mut Cluster) -> Vec<Judgement>,
+    ) -> Self {
+        cluster.missed = Some(Arc::default());
+        let mut sent = Vec::new();
+        let judgements = cluster.try_run(|cluster| {
+            let judgements = run(cluster);
+            cluster.check_names();
+            let mut later = cluster.fork();
+            later.await_deadlines();
+            sent = later.controllers.sent;
+            judgements
+        });
+        let missed: BTreeSet<String> =
+            cluster.missed.take().and_then(|own| Some(own.lock().ok()?.clone())).unwrap_or_default();
+        let unknown = missed
+            .into_iter()
+            .filter_map(|name| cluster.find_past_service(&name).err().map(|error| (name, error)));
+        let could_exist = |service: &str| {
+            name == GENERATED
+                && service.strip_prefix("app-").is_some_and(|number| number.parse::<u32>().is_ok())
+        };
+        let (absent, unknown): (Vec<_>, Vec<_>) = unknown.partition(|(service, _)| could_exist(service));
+        let idle = |what| {
+            Some(RunFailure::NothingToCheck(format!("the run ends at {}, before {what}", cluster.now())))
+        };
+        let failure = match (unknown.into_iter().next(), judgements) {
+            (Some((_, error)), _) => Some(RunFailure::UnknownName(error)),
+            (None, Err(mut broken)) => {
+                for (service, _) in &absent {
+                    broken.causes += &format!("This case has no service {service}.\n");
+                }
+                Some(RunFailure::Invariant(broken))
+            }
+            _ if cluster.invariants.begin > cluster.now() => idle("the claims begin"),
+            _ if cluster.controllers.has_idle_one() => idle("a controller first looks"),
+            (None, Ok(mut judgements)) => {
+                judgements.retain(|judgement| judgement.verdict == Verdict::Failed);
+                (!judgements.is_empty()).then_some(RunFailure::Expectations(judgements))
+            }
+        };
+        let (reached, entries) =
+            (cluster.invariants.reached().collect(), sent.iter().map(SentCommands::entry).collect());
+        Trial { cluster, failure, reached, absent, entries }
+    }
+
+    /// When another run of the same scenario has begun to differ.
+    pub(crate) fn parting(&self, other: &Trial) -> Option<SimTime> {
+        let [own, other] = [self, other].map(|trial| &trial.cluster);
+        (own.simulation.trace_hash() != other.simulation.trace_hash()).then(|| {
+            let first = own.facts().iter().zip(other.facts()).find(|(one, other)| one != other);
+            first.map_or(own.now(), |(one, other)| one.time.min(other.time))
+        })
     }
 }
 
@@ -94,8 +263,21 @@ impl fmt::Display for RunFailure {
             RunFailure::Invariant(failure) => write!(f, "{failure}"),
             RunFailure::Expectations(failed) => failed.iter().try_for_each(|judgement| {
                 let Judgement { at, expected, seen, .. } = judgement;
-                writeln!(f, "{}:{}: expected {expected}; saw {seen}", at.file, at.line)
+                writeln!(f, "{}:{}: {expected}: {seen}", at.file, at.line)
             }),
+            RunFailure::UnknownName(error) => {
+                write!(f, "the test asks for a service that never existed: {error}")
+            }
+            RunFailure::NeverReached(name) => {
+                write!(f, "`{name}` should hold sometimes, but never did, so the test does not cover it")
+            }
+            RunFailure::NotDeterministic(time) => write!(
+                f,
+                "two runs of the same scenario differ from {time} on: a policy or a controller depends on something else, such as the \
+                 order of a `HashMap`, a clock, or state that outlasts a run"
+            ),
+            RunFailure::Panic(message) => write!(f, "the test has panicked: {message}"),
+            RunFailure::NothingToCheck(reason) => write!(f, "nothing is checked: {reason}"),
         }
     }
 }

@@ -1,16 +1,19 @@
-//! User-defined invariants, checked after every event.
+//! The claims of a test, checked after every event: that something always, eventually or sometimes holds.
 //!
 //! They only read the cluster, so a run has the same hashes with and without them. A failure panics in the call that
 //! lets time pass, unless [`Cluster::try_run`] is waiting for it: there is no way to miss one.
 use std::collections::BTreeSet;
 use std::fmt;
+use std::ops::Range;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::sync::{Arc, OnceLock, Weak};
 
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::setup::Stimulus;
 use sim_core::model::{FactId, FactRecord};
 
 use super::Cluster;
+use super::controller::SentCommands;
 
 /// A failure shows at most this many chains of causes.
 const CHAINS_MAX: usize = 4;
@@ -23,18 +26,28 @@ pub struct InvariantFailure {
     pub invariant: String,
     /// The error that it returned.
     pub message: String,
-    /// The virtual time of the first event after which it did not hold.
+    /// The virtual time of the first event after which it did not hold, or of the deadline that it has missed.
     pub time: SimTime,
     /// The seed of the run.
     pub seed: u64,
-    /// The facts of that event and their causes, as lines of text.
+    /// The facts of that event and their causes, as lines of text. After a deadline, those of the event that made it false, if it has ever held.
     pub causes: String,
+    /// The entries of a timeline that stand for what controllers have sent until then, one on each line.
+    pub controller_commands: String,
 }
 
 impl fmt::Display for InvariantFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let InvariantFailure { invariant, message, time, seed, causes } = self;
-        write!(f, "invariant `{invariant}` does not hold at {time} (seed {seed}): {message}\n{causes}")
+        let InvariantFailure { invariant, message, time, seed, causes, controller_commands } = self;
+        let colon = if message.is_empty() { "" } else { ": " };
+        write!(f, "invariant `{invariant}` does not hold at {time} (seed {seed}){colon}{message}\n{causes}")?;
+        if !controller_commands.is_empty() {
+            write!(
+                f,
+                "With these entries in its timeline, the scenario needs no controller:\n{controller_commands}"
+            )?;
+        }
+        Ok(())
     }
 }
 
@@ -47,6 +60,24 @@ impl fmt::Debug for InvariantFailure {
 
 impl std::error::Error for InvariantFailure {}
 
+/// What a claim can return: a `bool`, or a `Result` whose error says what is wrong.
+pub trait Claim {
+    /// The message, if it does not hold. It can be empty.
+    fn into_result(self) -> Result<(), String>;
+}
+
+impl Claim for bool {
+    fn into_result(self) -> Result<(), String> {
+        if self { Ok(()) } else { Err(String::new()) }
+    }
+}
+
+impl<E: fmt::Display> Claim for Result<(), E> {
+    fn into_result(self) -> Result<(), String> {
+        self.map_err(|error| error.to_string())
+    }
+}
+
 /// A closure that can be cloned with its state.
 trait Check: Send + Sync {
     fn check(&mut self, cluster: &Cluster) -> Result<(), String>;
@@ -54,13 +85,9 @@ trait Check: Send + Sync {
     fn clone_boxed(&self) -> Box<dyn Check>;
 }
 
-impl<F, E> Check for F
-where
-    F: FnMut(&Cluster) -> Result<(), E> + Clone + Send + Sync + 'static,
-    E: fmt::Display,
-{
+impl<F: FnMut(&Cluster) -> C + Clone + Send + Sync + 'static, C: Claim> Check for F {
     fn check(&mut self, cluster: &Cluster) -> Result<(), String> {
-        self(cluster).map_err(|error| error.to_string())
+        self(cluster).into_result()
     }
 
     fn clone_boxed(&self) -> Box<dyn Check> {
@@ -68,24 +95,87 @@ where
     }
 }
 
+/// When a claim must hold, and what is known so far.
+#[derive(Clone)]
+pub(super) enum Tense {
+    Always,
+    /// Within this time.
+    Eventually(SimDuration, Option<Unmet>),
+    /// True once it has held.
+    Sometimes(bool),
+}
+
+/// A time in which a claim does not hold.
+#[derive(Clone)]
+pub(super) struct Unmet {
+    since: SimTime,
+    deadline: SimTime,
+    message: String,
+    /// The facts of the event with which it began.
+    facts: Range<usize>,
+}
+
 /// A named check.
 pub(super) struct Invariant {
     name: String,
+    tense: Tense,
     check: Box<dyn Check>,
 }
 
 impl Invariant {
-    pub(super) fn new<E: fmt::Display>(
+    pub(super) fn new<C: Claim>(
         name: &str,
-        check: impl FnMut(&Cluster) -> Result<(), E> + Clone + Send + Sync + 'static,
+        tense: Tense,
+        check: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
     ) -> Self {
-        Invariant { name: name.to_owned(), check: Box::new(check) }
+        Invariant { name: name.to_owned(), tense, check: Box::new(check) }
+    }
+
+    /// When and how it has failed, if it has, and the facts that show why. `facts` are those of the present event.
+    fn look(&mut self, cluster: &Cluster, facts: Range<usize>) -> Option<(SimTime, String, Range<usize>)> {
+        let now = cluster.now();
+        match &mut self.tense {
+            Tense::Always => return self.check.check(cluster).err().map(|message| (now, message, facts)),
+            Tense::Sometimes(has_held) => *has_held = *has_held || self.check.check(cluster).is_ok(),
+            Tense::Eventually(within, unmet) => {
+                // Nothing has changed between the last event and this one.
+                if let Some(Unmet { since, deadline, message, facts: first }) =
+                    unmet.as_mut().filter(|own| own.deadline < now)
+                {
+                    *deadline = cluster.put_off(*deadline, *within);
+                    if *deadline < now {
+                        let last =
+                            if message.is_empty() { String::new() } else { format!("; at last, {message}") };
+                        return Some((
+                            *deadline,
+                            format!("it has been false since {since}, for more than {within}{last}"),
+                            if *since > cluster.invariants.begin {
+                                first.clone()
+                            } else {
+                                facts.start..facts.start
+                            },
+                        ));
+                    }
+                }
+                let before = unmet.take();
+                *unmet = self.check.check(cluster).err().map(|message| match before {
+                    Some(before) => Unmet { message, ..before },
+                    None => Unmet { since: now, deadline: now + *within, message, facts },
+                });
+            }
+        }
+        None
+    }
+
+    /// The time by which it must hold again.
+    fn deadline(&self) -> Option<SimTime> {
+        if let Tense::Eventually(_, Some(unmet)) = &self.tense { Some(unmet.deadline) } else { None }
     }
 }
 
 impl Clone for Invariant {
     fn clone(&self) -> Self {
-        Invariant { name: self.name.clone(), check: self.check.clone_boxed() }
+        Invariant { name: self.name.clone(), tense: self.tense.clone(), check: self.check.clone_boxed() }
     }
 }
 
@@ -105,6 +195,17 @@ pub(super) struct Invariants {
     pub(super) list: Vec<Invariant>,
     /// Where the enclosing call of [`Cluster::try_run`] expects the first failure. It ends with that call, also in forks.
     catcher: Weak<OnceLock<InvariantFailure>>,
+    /// Nothing is checked before this time.
+    pub(super) begin: SimTime,
+}
+
+impl Invariants {
+    /// The claims that must hold sometimes, each with whether it has.
+    pub(super) fn reached(&self) -> impl Iterator<Item = (String, bool)> {
+        self.list.iter().filter_map(|own| {
+            if let Tense::Sometimes(has_held) = own.tense { Some((own.name.clone(), has_held)) } else { None }
+        })
+    }
 }
 
 impl Cluster {
@@ -121,7 +222,7 @@ impl Cluster {
         name: &str,
         check: impl FnMut(&Cluster) -> Result<(), E> + Clone + Send + Sync + 'static,
     ) {
-        self.invariants.list.push(Invariant::new(name, check));
+        self.invariants.list.push(Invariant::new(name, Tense::Always, check));
         self.run_for(SimDuration::ZERO);
     }
 
@@ -140,31 +241,62 @@ impl Cluster {
 
     /// Checks all invariants after an event, before which this many facts were kept.
     pub(super) fn check_invariants(&mut self, facts_before: usize) {
-        let catcher = self.invariants.catcher.upgrade();
-        if catcher.as_ref().is_some_and(|failure| failure.get().is_some()) {
+        if self.has_failed() || self.now() < self.invariants.begin {
             return;
         }
         let mut list = std::mem::take(&mut self.invariants.list);
-        let broken = list.iter_mut().find_map(|Invariant { name, check }| {
-            check.check(self).err().map(|message| (name.clone(), message))
-        });
+        let look =
+            |own: &mut Invariant| Some((own.look(self, facts_before..self.facts().len())?, own.name.clone()));
+        let broken = list.iter_mut().find_map(look);
         self.invariants.list = list;
-        let Some((invariant, message)) = broken else { return };
-        let (time, seed) = (self.now(), self.simulation.view().seed());
-        let failure = InvariantFailure { invariant, message, time, seed, causes: self.causes(facts_before) };
-        match catcher {
+        if let Some(((time, message, facts), invariant)) = broken {
+            self.fail(invariant, time, message, self.causes(facts));
+        }
+    }
+
+    /// True if the enclosing call of [`Cluster::try_run`] has its failure.
+    pub(super) fn has_failed(&self) -> bool {
+        self.invariants.catcher.upgrade().is_some_and(|failure| failure.get().is_some())
+    }
+
+    pub(super) fn fail(&self, invariant: String, time: SimTime, message: String, causes: String) {
+        let (seed, sent) = (self.simulation.view().seed(), &self.controllers.sent);
+        let controller_commands = sent.iter().map(SentCommands::line).collect();
+        let failure = InvariantFailure { invariant, message, time, seed, causes, controller_commands };
+        match self.invariants.catcher.upgrade() {
             Some(first) => _ = first.get_or_init(|| failure),
             None => panic!("{failure}"),
         }
     }
 
-    /// The chains of causes of the facts from this index on, or of the latest fact if there are none.
-    fn causes(&self, first: usize) -> String {
-        let Some(last) = self.facts().len().checked_sub(1) else {
+    /// Each command, fault or repair before a deadline gives the cluster its time again. Those of controllers do not.
+    fn put_off(&self, deadline: SimTime, within: SimDuration) -> SimTime {
+        let outside = self.simulation.view().setup().timeline.iter().filter(|entry| {
+            !matches!(entry.stimulus, Stimulus::Traffic(_)) && !self.controllers.has_sent(&entry.stimulus)
+        });
+        let times: BTreeSet<SimTime> = outside.map(|entry| entry.at).collect();
+        times
+            .into_iter()
+            .fold(deadline, |deadline, at| if at <= deadline { deadline.max(at + within) } else { deadline })
+    }
+
+    /// Goes on until each claim that must hold eventually does, or has failed.
+    pub(super) fn await_deadlines(&mut self) {
+        loop {
+            self.invariants.list.retain(|own| own.deadline().is_some());
+            let next = self.invariants.list.iter().filter_map(Invariant::deadline).min();
+            let Some(deadline) = next.filter(|_| !self.has_failed()) else { return };
+            self.next_instant(deadline.max(self.now()) + SimDuration::from_nanos(1));
+        }
+    }
+
+    /// The chains of causes of some facts, or of the one before if there are none.
+    fn causes(&self, Range { start: first, end }: Range<usize>) -> String {
+        let Some(last) = end.checked_sub(1) else {
             return "There is no chain of causes, because the cluster keeps no facts.\n".to_owned();
         };
         self.report(|run| {
-            let facts = &run.recording.facts[first.min(last)..];
+            let facts = &run.recording.facts[first.min(last)..end];
             let causes: BTreeSet<FactId> = facts.iter().map(|record| record.cause).collect();
             let effects =
                 facts.iter().filter(|record| record.id == FactId::START || !causes.contains(&record.id));

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use reports::locale::Locale;
 use reports::{PlacementExplanation, Run, ScenarioInfo, Text, UnknownSubject, why, why_in};
 use sim_core::Volumes;
-use sim_core::model::{HostId, NodeState, TaskId, Volume};
+use sim_core::model::{Fault, HostId, NodeState, TaskId, Volume};
 
 use super::{Cluster, ServiceStatus, SimTime, TaskStatus};
 use crate::suggest;
@@ -161,8 +161,7 @@ impl Cluster {
     /// # Errors
     /// If the cluster has no such service.
     pub fn try_service(&self, name: &str) -> Result<ServiceStatus, QueryError> {
-        let status = self.service(name);
-        if status.exists() { Ok(status) } else { Err(QueryError::unknown("service", name, self.services())) }
+        self.status_of(name).ok_or_else(|| QueryError::unknown("service", name, self.services()))
     }
 
     /// The tasks of a service that must exist, old ones included.
@@ -200,8 +199,27 @@ impl Cluster {
     /// If no task has had this name. Nothing happens then.
     pub fn try_kill_task(&mut self, task: &str) -> Result<(), QueryError> {
         self.find_task(task)?;
-        self.kill_task(task);
+        self.inject(Fault::KillTask { task: task.to_owned() });
         Ok(())
+    }
+
+    /// Succeeds if a service has had this name.
+    pub(super) fn find_past_service(&self, name: &str) -> Result<(), QueryError> {
+        let known = || self.objects().services().map(|(_, service)| service.name.as_str());
+        if known().any(|own| own == name) {
+            Ok(())
+        } else {
+            Err(QueryError::unknown("service", name, known()))
+        }
+    }
+
+    /// Lets a harness know that a service was asked for in vain.
+    pub(super) fn miss(&self, name: &str) {
+        if let Some(mut missed) = self.missed.as_ref().and_then(|missed| missed.lock().ok())
+            && !missed.contains(name)
+        {
+            missed.insert(name.to_owned());
+        }
     }
 
     pub(super) fn find_host(&self, name: &str) -> Result<HostId, QueryError> {

@@ -96,6 +96,10 @@ impl Cluster {
                 assert!(through.is_empty(), "requests from tasks do not go `through` a host");
             }
         }
-        self.traffic(traffic)
+        let sender =
+            if let Origin::Tasks { service } = &traffic.origin { Some(service.clone()) } else { None };
+        let id = self.traffic(traffic);
+        self.senders.extend(sender.map(|service| (id, service)));
+        id
     }
 }

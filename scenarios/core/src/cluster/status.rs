@@ -2,7 +2,7 @@
 use std::collections::BTreeMap;
 
 use sim_core::metrics::{ServiceEntry, TaskEntry};
-use sim_core::model::{Availability, NodeRole, NodeState, ServiceId, TaskId, TaskState, UpdateState};
+use sim_core::model::{Availability, NodeRole, NodeState, ServiceId, Task, TaskId, TaskState, UpdateState};
 
 use super::{Cluster, QueryError};
 use crate::ManagerCondition;
@@ -18,7 +18,7 @@ pub struct ServiceStatus {
     update: Option<UpdateState>,
 }
 
-/// A task at one moment.
+/// A task at one moment. [`TaskDetails`](super::TaskDetails) has more.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TaskStatus {
     /// Its name: `web.2`, or `agent.w1` for a global service.
@@ -33,7 +33,7 @@ pub struct TaskStatus {
     pub error: String,
 }
 
-/// A node at one moment.
+/// A node at one moment. [`NodeDetails`](super::NodeDetails) has more.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeStatus {
     /// Its host.
@@ -95,16 +95,22 @@ impl ServiceStatus {
 }
 
 impl Cluster {
-    /// The state of a service that may not exist: see [`ServiceStatus::exists`]. With [`Cluster::try_service`], an unknown
-    /// name is an error.
+    /// The state of a service that may not exist yet: see [`ServiceStatus::exists`]. The run of a [`Harness`](super::Harness)
+    /// fails if it never does. With [`Cluster::try_service`], an unknown name is an error at once.
     #[must_use]
     pub fn service(&self, name: &str) -> ServiceStatus {
-        let objects = self.objects();
-        let service = objects.services().find(|(_, service)| !service.removed && service.name == name);
-        service.map_or_else(ServiceStatus::default, |(id, service)| {
-            let tasks = objects.tasks().filter(|(_, task)| task.service == Some(id));
-            self.status(id, service, tasks.filter(|(id, task)| self.runs(*id, task)).count() as u64)
+        self.status_of(name).unwrap_or_else(|| {
+            self.miss(name);
+            ServiceStatus::default()
         })
+    }
+
+    pub(super) fn status_of(&self, name: &str) -> Option<ServiceStatus> {
+        let objects = self.objects();
+        let (id, service) =
+            objects.services().find(|(_, service)| !service.removed && service.name == name)?;
+        let tasks = objects.tasks().filter(|(_, task)| task.service == Some(id));
+        Some(self.status(id, service, tasks.filter(|(id, task)| self.runs(*id, task)).count() as u64))
     }
 
     /// The same for all services, by name. It takes as long as [`Cluster::service`] takes for one.
@@ -148,18 +154,27 @@ impl Cluster {
     /// manager runs, which are errors with [`Cluster::try_tasks`].
     #[must_use]
     pub fn tasks(&self, service: &str) -> Vec<TaskStatus> {
+        self.stored_tasks(service).map(|task| self.task_status(task)).collect()
+    }
+
+    pub(super) fn stored_tasks<'a>(&'a self, name: &str) -> impl Iterator<Item = &'a Task> + use<'a> {
+        let found = self.store().and_then(|store| Some((store, store.service_by_name(name)?.id)));
+        if found.is_none() {
+            self.miss(name);
+        }
+        found.into_iter().flat_map(|(store, id)| store.tasks_of_service(id)).map(|task| &**task)
+    }
+
+    pub(super) fn task_status(&self, task: &Task) -> TaskStatus {
         let view = self.simulation().view();
-        let Some(store) = view.store() else { return Vec::new() };
-        let Some(service) = store.service_by_name(service) else { return Vec::new() };
-        let tasks = store.tasks_of_service(service.id);
-        let status = |task: &std::sync::Arc<sim_core::model::Task>| TaskStatus {
+        let node = task.node.and_then(|id| view.store()?.node(id));
+        TaskStatus {
             name: view.task_name(task.id).unwrap_or_default(),
-            host: task.node.and_then(|id| store.node(id)).map(|node| view.host_name(node.host).to_owned()),
+            host: node.map(|node| view.host_name(node.host).to_owned()),
             state: task.status.state,
             desired: task.desired_state,
             error: task.status.err.to_string(),
-        };
-        tasks.map(status).collect()
+        }
     }
 
     /// All nodes, in the order in which they joined, as `docker node ls` lists them on the leader.

@@ -4,18 +4,33 @@ use serde_json::Value;
 /// The widest line.
 const WIDTH: usize = 110;
 
+/// How a string is written.
+type Scalar = fn(&str) -> String;
+
 /// A top-level key with its value. A map or list that is not empty starts on the next line. Ends with a line break.
 #[must_use]
 pub fn entry(key: &str, value: &Value) -> String {
     let mut text = format!("{}:", scalar(key));
-    write(value, 2, WIDTH, &mut text);
+    write(value, 2, WIDTH, scalar, &mut text);
+    text
+}
+
+/// A whole file from the [`value`](super::value) of its text. Parameters and doubled dollar signs stay as they were written.
+#[doc(hidden)]
+#[must_use]
+pub fn file(keys: &Value) -> String {
+    let mut text = String::new();
+    for (key, value) in keys.as_object().into_iter().flatten() {
+        text += &format!("{}:", verbatim(key));
+        write(value, 2, WIDTH, verbatim, &mut text);
+    }
     text
 }
 
 /// A value after a key or a dash. `indent` is the number of spaces before the lines that follow, `used` the width of
 /// what is already on the first line. Ends with a line break.
-fn write(value: &Value, indent: usize, used: usize, text: &mut String) {
-    let inline = inline(value);
+fn write(value: &Value, indent: usize, used: usize, scalar: Scalar, text: &mut String) {
+    let inline = flow(value, scalar);
     let is_scalar = !matches!(value, Value::Object(_) | Value::Array(_));
     if is_scalar || used + 1 + inline.chars().count() <= WIDTH || is_empty(value) {
         text.push(' ');
@@ -30,17 +45,17 @@ fn write(value: &Value, indent: usize, used: usize, text: &mut String) {
             for (name, value) in fields {
                 let name = scalar(name);
                 text.push_str(&format!("{margin}{name}:"));
-                write(value, indent + 2, indent + name.chars().count() + 1, text);
+                write(value, indent + 2, indent + name.chars().count() + 1, scalar, text);
             }
         }
         Value::Array(items) if items.iter().all(|item| item.is_string() || item.is_number()) => {
-            write_words(items, &margin, text);
+            write_words(items, &margin, scalar, text);
         }
         Value::Array(items) => {
             text.push('\n');
             for item in items {
                 text.push_str(&format!("{margin}-"));
-                write_item(item, indent + 2, text);
+                write_item(item, indent + 2, scalar, text);
             }
         }
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => unreachable!("written above"),
@@ -48,27 +63,27 @@ fn write(value: &Value, indent: usize, used: usize, text: &mut String) {
 }
 
 /// An item of a list. The first field of a long object stands behind the dash.
-fn write_item(item: &Value, indent: usize, text: &mut String) {
-    let is_short = indent + inline(item).chars().count() <= WIDTH;
-    let Value::Object(fields) = item else { return write(item, indent, indent, text) };
+fn write_item(item: &Value, indent: usize, scalar: Scalar, text: &mut String) {
+    let is_short = indent + flow(item, scalar).chars().count() <= WIDTH;
+    let Value::Object(fields) = item else { return write(item, indent, indent, scalar, text) };
     if is_short || fields.is_empty() {
-        return write(item, indent, indent, text);
+        return write(item, indent, indent, scalar, text);
     }
     let margin = " ".repeat(indent);
     for (index, (name, value)) in fields.iter().enumerate() {
         let name = scalar(name);
         let before = if index == 0 { " " } else { &margin };
         text.push_str(&format!("{before}{name}:"));
-        write(value, indent + 2, indent + name.chars().count() + 1, text);
+        write(value, indent + 2, indent + name.chars().count() + 1, scalar, text);
     }
 }
 
 /// A long list of words, as many on a line as fit.
-fn write_words(items: &[Value], margin: &str, text: &mut String) {
+fn write_words(items: &[Value], margin: &str, scalar: Scalar, text: &mut String) {
     text.push_str(" [\n");
     let mut line = margin.to_owned();
     for item in items {
-        let word = inline(item);
+        let word = flow(item, scalar);
         if line.len() + word.len() + 2 > WIDTH && line.len() > margin.len() {
             text.push_str(line.trim_end());
             text.push('\n');
@@ -84,6 +99,10 @@ fn write_words(items: &[Value], margin: &str, text: &mut String) {
 /// A value in flow style, on one line.
 #[must_use]
 pub fn inline(value: &Value) -> String {
+    flow(value, scalar)
+}
+
+fn flow(value: &Value, scalar: Scalar) -> String {
     match value {
         Value::Object(fields) if fields.is_empty() => "{}".to_owned(),
         Value::Object(fields) => {
@@ -94,11 +113,13 @@ pub fn inline(value: &Value) -> String {
                 Some(text) if name == "script" && fields.contains_key("at") => {
                     format!("script: {}", verbatim(text))
                 }
-                _ => format!("{}: {}", scalar(name), inline(value)),
+                _ => format!("{}: {}", scalar(name), flow(value, scalar)),
             });
             format!("{{ {} }}", fields.collect::<Vec<_>>().join(", "))
         }
-        Value::Array(items) => format!("[{}]", items.iter().map(inline).collect::<Vec<_>>().join(", ")),
+        Value::Array(items) => {
+            format!("[{}]", items.iter().map(|item| flow(item, scalar)).collect::<Vec<_>>().join(", "))
+        }
         Value::String(text) => scalar(text),
         Value::Null | Value::Bool(_) | Value::Number(_) => value.to_string(),
     }
@@ -153,7 +174,7 @@ mod tests {
     fn long_values_become_blocks() {
         let long = "x".repeat(WIDTH);
         let mut text = String::new();
-        write(&json!({"a": {"b": long}, "list": [{"c": long, "d": 1}]}), 2, 0, &mut text);
+        write(&json!({"a": {"b": long}, "list": [{"c": long, "d": 1}]}), 2, 0, scalar, &mut text);
         assert_eq!(text, format!("\n  a:\n    b: {long}\n  list:\n    - c: {long}\n      d: 1\n"));
     }
 }

@@ -26,6 +26,8 @@ struct Look {
     since: SimTime,
     /// Since when the observation is the same.
     seen_since: SimTime,
+    /// Since when each of its unmet conditions has seen the same.
+    unmet_since: Vec<SimTime>,
 }
 
 impl<'a> Tracker<'a> {
@@ -61,9 +63,14 @@ impl<'a> Tracker<'a> {
         let holds = observation.holds;
         let before = self.last.take();
         let since = before.as_ref().filter(|look| look.observation.holds == holds).map(|look| look.since);
+        let earlier = |unmet: &Words| {
+            let look = before.as_ref()?;
+            Some(look.unmet_since[look.observation.unmet.iter().position(|own| own == unmet)?])
+        };
+        let unmet_since = observation.unmet.iter().map(|unmet| earlier(unmet).unwrap_or(time)).collect();
         let seen_since = before.filter(|look| look.observation == observation).map(|look| look.seen_since);
         let (since, seen_since) = (since.unwrap_or(time), seen_since.unwrap_or(time));
-        self.last = Some(Look { time, observation, since, seen_since });
+        self.last = Some(Look { time, observation, since, seen_since, unmet_since });
         match self.expectation.when {
             When::Between(first, last) if time > first && time <= last && holds => {
                 self.pass(words!("seen-since", at = time))
@@ -102,7 +109,8 @@ impl<'a> Tracker<'a> {
         match self.expectation.when {
             When::At(_) | When::By(_) if holds => self.pass(words!("seen-since", at = since)),
             When::At(_) | When::By(_) => {
-                self.fail(words!("seen-ever-since", seen = self.mismatch(), at = seen_since))
+                let unmet = self.last.iter().flat_map(|look| look.unmet_since.iter().copied()).max();
+                self.fail(words!("seen-ever-since", seen = self.mismatch(), at = unmet.unwrap_or(seen_since)))
             }
             When::Between(first, _) if time == first && holds => {
                 self.fail(words!("seen-too-early", at = since))

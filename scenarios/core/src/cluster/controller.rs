@@ -1,0 +1,208 @@
+//! Controllers: functions that see the cluster at intervals, and give it docker commands.
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::panic::{RefUnwindSafe, UnwindSafe};
+
+use serde_json::{Value, json};
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::CommandId;
+use sim_core::model::details::ErrorKind;
+use sim_core::model::setup::{ClientCommand, Stimulus};
+use stacks::Client;
+
+use super::{Cluster, CommandFailure, Watcher, millis};
+use crate::docker::{self, ParsedCommand, PastedText};
+use crate::edit::yaml;
+
+/// The name under which a wrong command fails the test.
+const ARE_VALID: &str = "the commands of controllers are valid";
+
+/// How the `id` of an entry begins that stands for the commands of a controller.
+const ID: &str = "controller-";
+
+/// A closure that can be cloned with its state.
+trait Decide: Send + Sync {
+    fn decide(&mut self, cluster: &Cluster) -> Vec<String>;
+
+    fn clone_boxed(&self) -> Box<dyn Decide>;
+}
+
+impl<F, L> Decide for F
+where
+    F: FnMut(&Cluster) -> L + Clone + Send + Sync + 'static,
+    L: IntoIterator<Item: Into<String>>,
+{
+    fn decide(&mut self, cluster: &Cluster) -> Vec<String> {
+        self(cluster).into_iter().map(Into::into).collect()
+    }
+
+    fn clone_boxed(&self) -> Box<dyn Decide> {
+        Box::new(self.clone())
+    }
+}
+
+pub(super) struct Controller {
+    every: SimDuration,
+    /// How often it has looked.
+    looks: u64,
+    decide: Box<dyn Decide>,
+}
+
+impl Controller {
+    pub(super) fn new<L: IntoIterator<Item: Into<String>>>(
+        every: SimDuration,
+        decide: impl FnMut(&Cluster) -> L + Clone + Send + Sync + 'static,
+    ) -> Self {
+        assert!(every >= millis(1), "a controller needs an interval of at least 1 ms, not {every}");
+        Controller { every, looks: 0, decide: Box::new(decide) }
+    }
+
+    fn due(&self) -> SimTime {
+        SimTime::ZERO + self.every.times(self.looks + 1)
+    }
+}
+
+impl Clone for Controller {
+    fn clone(&self) -> Self {
+        Controller { decide: self.decide.clone_boxed(), ..*self }
+    }
+}
+
+impl fmt::Debug for Controller {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Controller").field(&self.every).finish()
+    }
+}
+
+// A harness only holds its controllers, and a cluster drops them if one of them panics.
+impl UnwindSafe for Controller {}
+impl RefUnwindSafe for Controller {}
+
+/// What a controller has sent at one moment.
+#[derive(Clone, Debug)]
+pub(super) struct SentCommands {
+    at: SimTime,
+    /// That of its first command among all those of controllers, from 1.
+    number: usize,
+    commands: Vec<(CommandId, String)>,
+}
+
+impl SentCommands {
+    /// As an entry of a scenario file.
+    pub(super) fn entry(&self) -> Value {
+        let lines: Vec<&String> = self.commands.iter().map(|(_, line)| line).collect();
+        let docker = if let [only] = lines[..] { json!(only) } else { json!(lines) };
+        json!({ "at": self.at.to_string(), "id": format!("{ID}{}", self.number), "docker": docker })
+    }
+
+    pub(super) fn line(&self) -> String {
+        format!("  - {}\n", yaml::inline(&self.entry()))
+    }
+}
+
+/// The controllers of a cluster.
+#[derive(Clone, Default)]
+pub(super) struct Controllers {
+    pub(super) list: Vec<Controller>,
+    pub(super) sent: Vec<SentCommands>,
+    /// All commands of controllers, also those that a scenario replays.
+    commands: BTreeSet<CommandId>,
+    /// How many of those that were sent have been checked for unknown names.
+    checked: usize,
+    /// No controller looks before this time.
+    earliest: SimTime,
+}
+
+impl Controllers {
+    /// When one looks next.
+    pub(super) fn due(&self) -> Option<SimTime> {
+        self.list.iter().map(Controller::due).min().map(|due| due.max(self.earliest))
+    }
+
+    pub(super) fn has_sent(&self, stimulus: &Stimulus) -> bool {
+        matches!(stimulus, Stimulus::Commands { commands, .. } if commands.iter().any(|own| self.commands.contains(&own.id)))
+    }
+
+    pub(super) fn has_idle_one(&self) -> bool {
+        self.list.iter().any(|own| own.looks == 0)
+    }
+}
+
+impl Cluster {
+    /// Takes the entries of a scenario that controllers have sent in an earlier run for theirs.
+    pub(crate) fn adopt_replayed_commands(&mut self, ids: &BTreeMap<String, Vec<CommandId>>) {
+        let replayed = ids.iter().filter(|(id, _)| id.starts_with(ID));
+        self.controllers.commands.extend(replayed.flat_map(|(_, commands)| commands));
+    }
+
+    /// Lets time pass up to each look of a controller before `end`.
+    pub(super) fn control_before(&mut self, end: SimTime, watcher: &mut dyn Watcher) {
+        while let Some(due) = self.controllers.due().filter(|due| *due < end) {
+            self.advance(due, watcher);
+            // A file has the entries of one instant in order, and the commands of a controller would come last there.
+            if self.simulation.next_stimulus_time() == Some(due) {
+                self.controllers.earliest = due + millis(1);
+                continue;
+            }
+            self.check_names();
+            let (mut list, mut decisions) = (std::mem::take(&mut self.controllers.list), Vec::new());
+            if self.has_failed() {
+                return;
+            }
+            for controller in list.iter_mut().filter(|own| own.due() <= due) {
+                controller.looks = due.as_nanos() / controller.every.as_nanos();
+                decisions.push(controller.decide.decide(self));
+            }
+            self.controllers.list = list;
+            decisions.into_iter().for_each(|lines| self.send_lines(&lines, watcher));
+        }
+    }
+
+    /// One client runs them in order, as in an entry of a timeline.
+    fn send_lines(&mut self, texts: &[String], watcher: &mut dyn Watcher) {
+        let mut commands = Vec::new();
+        for command in texts.iter().flat_map(|text| PastedText::read(text, true).commands) {
+            match self.prepare(&command.line) {
+                Ok(prepared) => commands.push(prepared),
+                Err(problem) => return self.blame_controller(&command.line, &problem),
+            }
+        }
+        if !commands.is_empty() {
+            let (at, number) = (self.now(), self.controllers.commands.len() + 1);
+            self.controllers.commands.extend(commands.iter().map(|own| own.id));
+            let lines = commands.iter().map(|own| (own.id, own.line.to_string())).collect();
+            self.controllers.sent.push(SentCommands { at, number, commands: lines });
+            self.enter(Stimulus::Commands { host: None, commands }, watcher);
+        }
+    }
+
+    fn prepare(&mut self, line: &str) -> Result<ClientCommand, CommandFailure> {
+        docker::check_shell(line)?;
+        let ParsedCommand { command, extended, .. } =
+            self.parse_with(line, None, &Client::without_files(), docker::parse_extended)?;
+        if let Some(extended) = extended {
+            self.simulation.extend_command(CommandId(self.commands), extended);
+        }
+        Ok(self.next_command(line, command))
+    }
+
+    /// Fails if docker has not found what a command names, unless that may have been removed.
+    pub(super) fn check_names(&mut self) {
+        let first = std::mem::replace(&mut self.controllers.checked, self.controllers.sent.len());
+        for (id, line) in self.controllers.sent[first..].iter().flat_map(|sent| &sent.commands) {
+            let unknown =
+                self.command_details(*id).errors.iter().find(|error| error.kind == ErrorKind::NotFound);
+            let has_removals = || {
+                self.objects().services().any(|(_, own)| own.removed)
+                    || self.objects().nodes().any(|(_, own)| own.removed)
+            };
+            if let Some(error) = unknown.filter(|_| !has_removals()) {
+                return self.blame_controller(line, &error.printed.trim());
+            }
+        }
+    }
+
+    fn blame_controller(&self, line: &str, problem: &dyn fmt::Display) {
+        self.fail(ARE_VALID.to_owned(), self.now(), format!("`{line}`: {problem}"), String::new());
+    }
+}

@@ -1,0 +1,234 @@
+//! The faults and commands that a search can add, and their entries in a timeline.
+use std::ops::Range;
+
+use scenarios_core::shell::quote;
+use serde_json::{Value, json};
+
+use super::kinds::{CommandKind, FaultKind, host_fault};
+use super::moments::{Aim, Moment};
+
+/// Seconds after which a step is repaired. The first is enough for Swarm to replace tasks; within the second it notices nothing.
+const LONG: u64 = 60;
+pub(super) const SHORT: u64 = 5;
+/// After the repair of a manager, commands work again within so many seconds.
+const ELECTION: u64 = 30;
+
+/// Which steps a search may add.
+#[derive(Clone, Debug)]
+pub struct Bounds {
+    /// The kinds of faults.
+    pub faults: Vec<FaultKind>,
+    /// The kinds of commands: any of `Update`, `Scale`, `Drain` and `Pause`.
+    pub commands: Vec<CommandKind>,
+    /// The most steps of a case.
+    pub steps: usize,
+    /// The most steps that are in force at a time.
+    pub at_once: usize,
+    /// False if faults, drains and pauses last.
+    pub are_repaired: bool,
+    /// True if only workers fail or are drained.
+    pub spares_managers: bool,
+}
+
+impl Default for Bounds {
+    fn default() -> Self {
+        use FaultKind::{Crash, Freeze, Kill, KillTask, Partition, Stop};
+        Bounds {
+            faults: vec![Crash, KillTask, Stop, Kill, Freeze, Partition],
+            commands: vec![CommandKind::Update, CommandKind::Drain],
+            steps: 3,
+            at_once: 3,
+            are_repaired: true,
+            spares_managers: false,
+        }
+    }
+}
+
+/// What steps can be aimed at, as the scenario itself ends.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Targets {
+    pub(super) hosts: Vec<Host>,
+    /// Each service, and its replicas if it can be scaled.
+    pub(super) services: Vec<(String, Option<u64>)>,
+    pub(super) tasks: Vec<String>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Host {
+    pub(super) name: String,
+    /// Its node as commands name it, if it has one.
+    pub(super) node: Option<String>,
+    pub(super) is_manager: bool,
+    /// The seconds in which the scenario itself keeps it down, or keeps its node from taking tasks. A repair would cut them short.
+    pub(super) down: Vec<Range<u64>>,
+    pub(super) inactive: Vec<Range<u64>>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Kind {
+    Fault(FaultKind),
+    Command(CommandKind),
+}
+
+/// A fault or a command, with its repair.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Step {
+    /// Its second.
+    pub(super) at: u64,
+    pub(super) aim: Aim,
+    kind: Kind,
+    /// The index of its host, service or task.
+    target: usize,
+    /// Seconds until its repair, if it has one.
+    pub(super) lasts: Option<u64>,
+}
+
+impl Step {
+    fn host(&self) -> Option<usize> {
+        let has_other_target = matches!(
+            self.kind,
+            Kind::Fault(FaultKind::KillTask) | Kind::Command(CommandKind::Update | CommandKind::Scale)
+        );
+        (!has_other_target).then_some(self.target)
+    }
+
+    /// The second from which it is no longer in force.
+    pub(super) fn end(&self) -> u64 {
+        self.lasts
+            .map_or(if self.host().is_some() { u64::MAX } else { self.at + SHORT }, |lasts| self.at + lasts)
+    }
+}
+
+impl Targets {
+    /// All steps that can follow others at a moment, the most common first.
+    pub(super) fn steps(&self, bounds: &Bounds, before: &[Step], (at, aim): Moment) -> Vec<Step> {
+        let in_force = || before.iter().filter(|step| step.end() > at);
+        if in_force().count() >= bounds.at_once || before.len() >= bounds.steps {
+            return Vec::new();
+        }
+        let faults = bounds.faults.iter().copied().map(Kind::Fault);
+        let mut kinds: Vec<_> = faults
+            .chain(bounds.commands.iter().copied().map(Kind::Command))
+            .map(|kind| (kind, LONG))
+            .collect();
+        let crash = Kind::Fault(FaultKind::Crash);
+        kinds.extend((bounds.are_repaired && kinds.contains(&(crash, LONG))).then_some((crash, SHORT)));
+        let mut steps = Vec::new();
+        for (kind, lasts) in kinds {
+            let (count, lasts) = match kind {
+                Kind::Fault(FaultKind::KillTask) => (self.tasks.len(), None),
+                Kind::Command(CommandKind::Update) => (self.services.len(), None),
+                Kind::Command(CommandKind::Scale) => (self.services.len(), Some(lasts)),
+                Kind::Fault(_) | Kind::Command(_) => {
+                    (self.hosts.len(), Some(lasts).filter(|_| bounds.are_repaired))
+                }
+            };
+            let is_possible = |step: &Step| match step.host().map(|index| &self.hosts[index]) {
+                Some(host) => {
+                    let own = if matches!(kind, Kind::Fault(_)) { &host.down } else { &host.inactive };
+                    own.iter().all(|span| span.end <= step.at || step.end() < span.start)
+                        && !(host.is_manager && bounds.spares_managers)
+                        && (matches!(kind, Kind::Fault(_)) || host.node.is_some())
+                        && (kind != Kind::Fault(FaultKind::Partition) || self.hosts.len() > 1)
+                        && in_force().all(|other| other.host() != step.host())
+                }
+                None => kind != Kind::Command(CommandKind::Scale) || self.services[step.target].1.is_some(),
+            };
+            steps.extend((0..count).map(|target| Step { at, aim, kind, target, lasts }).filter(is_possible));
+        }
+        steps
+    }
+
+    /// The second of a repair. One by command waits until the managers are whole again, as an operator would.
+    fn repair(&self, step: &Step, all: &[Step]) -> Option<u64> {
+        let is_command = matches!(step.kind, Kind::Command(_));
+        let outages = all.iter().filter(|other| {
+            is_command
+                && other.lasts.is_some()
+                && matches!(other.kind, Kind::Fault(_))
+                && self.hosts[other.target].is_manager
+        });
+        let later = |end: u64, other: &Step| {
+            if other.at <= end + ELECTION { end.max(other.end() + ELECTION) } else { end }
+        };
+        Some(outages.fold(step.at + step.lasts?, later))
+    }
+
+    /// When the last of some steps begins or is repaired.
+    pub(super) fn last_second(&self, steps: &[Step]) -> u64 {
+        steps.iter().map(|step| self.repair(step, steps).unwrap_or(step.at)).max().unwrap_or(0)
+    }
+
+    fn name(&self, step: &Step) -> &str {
+        match (step.host(), step.kind) {
+            (Some(host), _) => &self.hosts[host].name,
+            (None, Kind::Fault(_)) => &self.tasks[step.target],
+            (None, Kind::Command(_)) => &self.services[step.target].0,
+        }
+    }
+
+    /// The docker command of a step, or the one that takes it back.
+    fn command(&self, step: &Step, kind: CommandKind, is_repair: bool) -> String {
+        let name = quote(self.name(step));
+        if kind == CommandKind::Update {
+            format!("service update -d --force {name}")
+        } else if kind == CommandKind::Scale {
+            format!(
+                "service scale -d {name}={}",
+                self.services[step.target].1.unwrap_or(0) + u64::from(!is_repair)
+            )
+        } else {
+            let availability = if kind == CommandKind::Drain { "drain" } else { "pause" };
+            let node = quote(self.hosts[step.target].node.as_deref().unwrap_or_default());
+            format!("node update --availability {} {node}", if is_repair { "active" } else { availability })
+        }
+    }
+
+    /// The entries of some steps, in order of time.
+    pub(super) fn entries(&self, steps: &[Step]) -> Vec<Value> {
+        let mut entries = Vec::new();
+        for step in steps {
+            match step.kind {
+                Kind::Fault(kind) => {
+                    let (key, names) = host_fault(kind, self.name(step));
+                    let mut fault =
+                        json!({ key: if let [only] = names[..] { json!(only) } else { json!(names) } });
+                    step.lasts.into_iter().for_each(|lasts| fault["for"] = format!("{lasts}s").into());
+                    entries.push((step.at, "fault", fault));
+                }
+                Kind::Command(kind) => {
+                    entries.push((step.at, "docker", self.command(step, kind, false).into()));
+                    entries.extend(
+                        self.repair(step, steps)
+                            .map(|at| (at, "docker", self.command(step, kind, true).into())),
+                    );
+                }
+            }
+        }
+        entries.sort_by_key(|(at, ..)| *at);
+        entries.into_iter().map(|(at, key, value)| json!({ "at": format!("{at}s"), key: value })).collect()
+    }
+
+    /// `at 16 s, during an update: worker-1 loses power for 60 s`
+    pub(super) fn words(&self, step: &Step, all: &[Step]) -> String {
+        let name = self.name(step);
+        let what = match step.kind {
+            Kind::Fault(FaultKind::Crash) => format!("{name} loses power"),
+            Kind::Fault(FaultKind::Stop) => format!("the engine of {name} is stopped"),
+            Kind::Fault(FaultKind::Kill) => format!("the engine of {name} is killed, and stays down"),
+            Kind::Fault(FaultKind::Freeze) => format!("{name} is frozen"),
+            Kind::Fault(FaultKind::Partition) => format!("{name} is cut off from all other hosts"),
+            Kind::Fault(FaultKind::KillTask) => format!("the container of {name} is killed"),
+            Kind::Command(CommandKind::Update) => format!("{name} is updated with --force"),
+            Kind::Command(CommandKind::Scale) => format!("{name} gets one more replica"),
+            Kind::Command(CommandKind::Drain) => format!("{name} is drained"),
+            Kind::Command(_) => format!("{name} is paused"),
+        };
+        let lasts = match self.repair(step, all) {
+            Some(end) => format!(" for {} s", end - step.at),
+            None if step.host().is_some() => " for good".to_owned(),
+            None => String::new(),
+        };
+        format!("at {} s{}: {what}{lasts}", step.at, step.aim.words())
+    }
+}

@@ -1,0 +1,66 @@
+//! What is expected if a file expects nothing: every service keeps a replica and its data, and recovers.
+use scenarios_core::known_images;
+use scenarios_core::runner::RunOutcome;
+use serde_json::{Value, json};
+use sim_core::model::{DataCertainty, ServiceMode};
+
+/// What a service needs, the worst to lose first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Need {
+    /// Each task finds what its predecessor has written.
+    Data,
+    /// At the end, at least so many replicas run.
+    Recovery(u64),
+    /// A container of it runs all the time.
+    Replica,
+}
+
+/// One need of a service.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Survival {
+    /// The need.
+    pub need: Need,
+    /// The name of the service.
+    pub service: String,
+}
+
+impl Survival {
+    /// Those of the services that should have replicas at the end of a run. Jobs have none, and caches may lose their data.
+    pub(super) fn all(run: &RunOutcome, are_repaired: bool) -> Vec<Survival> {
+        let (view, mut all) = (run.simulation.view(), Vec::new());
+        for (id, own) in run.recording.census.services() {
+            if own.removed || own.mode.is_job() || own.desired() == 0 {
+                continue;
+            }
+            let container =
+                view.store().and_then(|store| store.service(id)).map(|own| &own.spec.task.container);
+            let is_cache = container.is_some_and(|own| {
+                known_images::of_reference(&own.image).is_some_and(|image| image.is_cache_in(own))
+            });
+            let has_data =
+                view.volumes().replicas_of(&own.name).any(|data| data.certainty != DataCertainty::Possible);
+            // A global service wants nothing on a node that stays away.
+            let replicas = if own.mode == ServiceMode::Global && !are_repaired { 1 } else { own.desired() };
+            let needs = [
+                (has_data && !is_cache).then_some(Need::Data),
+                Some(Need::Recovery(replicas)),
+                Some(Need::Replica),
+            ];
+            all.extend(needs.into_iter().flatten().map(|need| Survival { need, service: own.name.clone() }));
+        }
+        all.sort_by_key(|own| (own.need != Need::Data, own.need == Need::Replica));
+        all
+    }
+
+    /// Its expectation for a run from one second to another.
+    pub(super) fn expectation(&self, from: u64, to: u64) -> Value {
+        let (service, from, to) = (&self.service, format!("{from}s"), format!("{to}s"));
+        match self.need {
+            Need::Data => json!({ "at": to, "service": service, "data": "kept" }),
+            Need::Recovery(min) => {
+                json!({ "at": to, "service": service, "running": { "min": min }, "alive": { "min": min } })
+            }
+            Need::Replica => json!({ "always": [from, to], "service": service, "alive": { "min": 1 } }),
+        }
+    }
+}

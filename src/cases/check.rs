@@ -1,0 +1,180 @@
+//! Runs many cases with one harness, and judges what no single run can.
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::mem::discriminant;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use scenarios::edit;
+use scenarios::internal::Trial;
+
+use crate::{Cluster, Harness, QueryError, RunFailure, Scenario, SimTime, secs};
+
+/// How many cases are run by default, as in proptest.
+pub(super) const RUNS: u64 = 256;
+
+/// What a search has tried without a failure. It prints as `no failure in 256 generated cases`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Coverage {
+    /// The number of runs.
+    pub runs: u64,
+    /// For each claim that should hold sometimes, the number of runs in which it did.
+    pub reached: BTreeMap<String, u64>,
+    tried: String,
+}
+
+impl fmt::Display for Coverage {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "no failure in {}", self.tried)?;
+        self.reached.iter().try_for_each(|(name, runs)| write!(f, "; `{name}` held in {runs}"))
+    }
+}
+
+/// Why a search has failed. It prints the failure, and then the scenario file.
+#[derive(Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CheckFailure {
+    /// What is wrong.
+    pub failure: Box<RunFailure>,
+    /// The text of the smallest scenario that shows it, with the commands of controllers in its timeline: run it without them.
+    /// None if no single case is to blame.
+    pub scenario: Option<String>,
+}
+
+impl fmt::Display for CheckFailure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}", self.failure.to_string().trim_end())?;
+        self.scenario.iter().try_for_each(|text| write!(f, "\nThe smallest scenario that shows it:\n{text}"))
+    }
+}
+
+/// Like `Display`, because `unwrap` and tests that return an error print this.
+impl fmt::Debug for CheckFailure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "\n{self}")
+    }
+}
+
+impl std::error::Error for CheckFailure {}
+
+impl From<RunFailure> for CheckFailure {
+    fn from(failure: RunFailure) -> Self {
+        CheckFailure { failure: Box::new(failure), scenario: None }
+    }
+}
+
+/// The failure of one run, with what its controllers have sent.
+pub(super) struct Failed {
+    failure: RunFailure,
+    /// Adds these commands to a file.
+    trial: Option<Box<Trial>>,
+}
+
+impl Failed {
+    /// A smaller case counts only if it fails for the same reason.
+    fn is_like(&self, other: &Failed) -> bool {
+        match (&self.failure, &other.failure) {
+            (RunFailure::Invariant(one), RunFailure::Invariant(other)) => one.invariant == other.invariant,
+            (one, other) => discriminant(one) == discriminant(other),
+        }
+    }
+
+    pub(super) fn in_file(self, text: &str) -> CheckFailure {
+        let Failed { mut failure, trial } = self;
+        if matches!(failure, RunFailure::UnknownName(_) | RunFailure::NothingToCheck(_)) {
+            return failure.into();
+        }
+        let (mut text, entries) = (text.to_owned(), trial.as_ref().map_or(&[][..], |own| &own.entries));
+        if let (RunFailure::Invariant(broken), Some(trial)) = (&mut failure, &trial) {
+            broken.controller_commands.clear();
+            if broken.time > trial.cluster.now() {
+                let end = SimTime::ZERO + secs(broken.time.since(SimTime::ZERO).as_secs() + 1);
+                text = edit::with_end(&text, "", end).expect("the file of a case can be edited");
+            }
+        }
+        let scenario = edit::with_entries(&text, "", entries).expect("the file of a case can be edited");
+        CheckFailure { failure: Box::new(failure), scenario: Some(scenario) }
+    }
+}
+
+/// The runs so far.
+pub(super) struct Check<'a> {
+    harness: &'a Harness,
+    runs: u64,
+    /// By the place of each claim, since names can repeat.
+    reached: BTreeMap<(usize, String), u64>,
+    /// The services that were asked for in a case that lacks them, and those that any case has had.
+    absent: BTreeMap<String, QueryError>,
+    present: BTreeSet<String>,
+}
+
+impl<'a> Check<'a> {
+    pub(super) fn new(harness: &'a Harness, has_expectations: bool) -> Result<Self, CheckFailure> {
+        if !has_expectations && !harness.checks_anything() {
+            return Err(RunFailure::NothingToCheck(
+                "the harness has no claim, and the cases have no expectation".to_owned(),
+            )
+            .into());
+        }
+        Ok(Check {
+            harness,
+            runs: 0,
+            reached: BTreeMap::new(),
+            absent: BTreeMap::new(),
+            present: BTreeSet::new(),
+        })
+    }
+
+    /// Runs a case, and shows its cluster to a function.
+    pub(super) fn run(&mut self, scenario: &Scenario, look: &mut dyn FnMut(&Cluster)) -> Result<(), Failed> {
+        let mut trial = catch_unwind(AssertUnwindSafe(|| self.harness.trial(scenario))).map_err(|panic| {
+            let text =
+                panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref::<&str>().copied());
+            Failed { failure: RunFailure::Panic(text.unwrap_or_default().to_owned()), trial: None }
+        })?;
+        look(&trial.cluster);
+        self.runs += 1;
+        for (place, (name, has_held)) in trial.reached.drain(..).enumerate() {
+            *self.reached.entry((place, name)).or_default() += u64::from(has_held);
+        }
+        self.absent.extend(trial.absent.drain(..));
+        self.present.extend(trial.cluster.objects().services().map(|(_, service)| service.name.clone()));
+        trial.failure.take().map_or(Ok(()), |failure| Err(Failed { failure, trial: Some(Box::new(trial)) }))
+    }
+
+    /// Takes the first simpler case that fails alike, until there is none.
+    pub(super) fn shrink<T>(
+        &mut self,
+        mut smallest: (T, Failed),
+        simpler: impl Fn(&T) -> Vec<T>,
+        scenario: impl Fn(&T) -> Scenario,
+    ) -> (T, Failed) {
+        while !matches!(smallest.1.failure, RunFailure::UnknownName(_) | RunFailure::NothingToCheck(_)) {
+            let failing = simpler(&smallest.0).into_iter().find_map(|case| {
+                let failed =
+                    self.run(&scenario(&case), &mut |_| ()).err().filter(|own| own.is_like(&smallest.1))?;
+                Some((case, failed))
+            });
+            let Some(smaller) = failing else { break };
+            smallest = smaller;
+        }
+        smallest
+    }
+
+    /// All cases have passed. `tried` says which they were.
+    pub(super) fn finish(self, tried: String) -> Result<Coverage, CheckFailure> {
+        let unknown = self.absent.into_iter().find(|(name, _)| !self.present.contains(name));
+        let unreached = self.reached.iter().find(|(_, runs)| **runs == 0);
+        let mistake = unknown
+            .map(|(_, error)| RunFailure::UnknownName(error))
+            .or(unreached.map(|((_, name), _)| RunFailure::NeverReached(name.clone())));
+        mistake.map_or(
+            Ok(Coverage {
+                runs: self.runs,
+                reached: self.reached.into_iter().map(|((_, name), runs)| (name, runs)).collect(),
+                tried,
+            }),
+            |failure| Err(failure.into()),
+        )
+    }
+}

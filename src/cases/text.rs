@@ -1,0 +1,243 @@
+//! A generated case as a scenario file.
+use std::collections::BTreeSet;
+use std::fmt;
+
+use scenarios::internal::GENERATED;
+use scenarios::storm::internal::host_fault;
+
+use super::case::{Action, ClusterCase, Host, Service, Step};
+use super::{CommandKind, ServiceOption};
+use crate::Availability;
+
+/// The time of the first step, by which all services exist: each is created 30 ms after the one before.
+const FIRST_STEP_SECS: u32 = 5;
+
+/// The tags of new images, each with what its entry under `images` has.
+pub(super) const VERSIONS: [(&str, &str); 3] =
+    [("2", ""), ("failing", "exit: { code: 1, after: 2s }"), ("missing", "missing: true")];
+
+/// The flags that an option can stand for. Its amount counts them from 1.
+pub(super) fn flags(option: ServiceOption) -> &'static [&'static str] {
+    match option {
+        ServiceOption::ReserveMemory => {
+            &["--reserve-memory 1g", "--reserve-memory 2g", "--reserve-memory 3g"]
+        }
+        ServiceOption::MaxPerNode => &["--replicas-max-per-node 1", "--replicas-max-per-node 2"],
+        ServiceOption::StartFirst => &["--update-order start-first"],
+        ServiceOption::SpreadOverZones => &["--placement-pref spread=node.labels.zone"],
+        ServiceOption::ReserveCpu => &["--reserve-cpu 1", "--reserve-cpu 2", "--reserve-cpu 3"],
+        ServiceOption::ReserveGpu => &["--generic-resource gpu=1"],
+        ServiceOption::Constraint => &[
+            "--constraint node.role==worker",
+            "--constraint node.labels.disk==ssd",
+            "--constraint node.labels.zone!=az1",
+            "--constraint node.hostname!=manager-1",
+            "--constraint node.role==worker --constraint node.labels.disk==ssd",
+        ],
+        // Its image says so.
+        ServiceOption::Platform => &[""],
+        ServiceOption::Plugin => &["--log-driver loki"],
+        ServiceOption::Global => &["--mode global"],
+        ServiceOption::Job => &["--mode replicated-job"],
+        ServiceOption::GlobalJob => &["--mode global-job"],
+        ServiceOption::IngressPort => &["--publish PORT:80"],
+        ServiceOption::HostPort => {
+            &["--publish mode=host,published=80,target=80", "--publish mode=host,published=81,target=80"]
+        }
+        ServiceOption::HealthCheck => {
+            &["--health-cmd check --health-interval 5s", "--health-cmd check --health-interval 10s"]
+        }
+        ServiceOption::UpdateParallelism => {
+            &["--update-parallelism 2", "--update-parallelism 3", "--update-parallelism 0"]
+        }
+        ServiceOption::UpdateDelay => &["--update-delay 5s", "--update-delay 10s"],
+        ServiceOption::FailureAction => {
+            &["--update-failure-action rollback", "--update-failure-action continue"]
+        }
+        ServiceOption::RestartPolicy => &[
+            "--restart-delay 1s",
+            "--restart-max-attempts 2",
+            "--restart-condition on-failure",
+            "--restart-condition none",
+        ],
+    }
+}
+
+fn service_name(index: usize) -> String {
+    format!("app-{}", index + 1)
+}
+
+/// The name of the image of a service, and what its entry under `images` has.
+fn image(service: &Service) -> (&'static str, &'static str) {
+    if service.is_job() {
+        ("job", "exit: { code: 0, after: 10s }")
+    } else if service.has_any(&[ServiceOption::Platform]) {
+        ("amd64-app", "platforms: [linux/amd64]")
+    } else {
+        ("app", "")
+    }
+}
+
+impl ClusterCase {
+    fn host_name(&self, index: usize) -> String {
+        match index.checked_sub(self.manager_count()) {
+            None => format!("manager-{}", index + 1),
+            Some(worker) => format!("worker-{}", worker + 1),
+        }
+    }
+
+    fn write_hosts(&self, key: &str, are_managers: bool, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let hosts = self.hosts.iter().enumerate().filter(|(_, host)| host.is_manager == are_managers);
+        for (position, (index, host)) in hosts.enumerate() {
+            if position == 0 {
+                writeln!(f, "  {key}:")?;
+            }
+            let Host { zone, memory_gib, cpus, gpus, is_arm, has_ssd, has_plugin, availability, .. } = *host;
+            let (name, disk) = (self.host_name(index), if has_ssd { ", disk: ssd" } else { "" });
+            let keys = [
+                (memory_gib != Host::PLAIN.memory_gib).then(|| format!(", memory: {memory_gib}g")),
+                (cpus != Host::PLAIN.cpus).then(|| format!(", cpus: {cpus}")),
+                (gpus > 0).then(|| format!(", generic: {{ gpu: {gpus} }}")),
+                is_arm.then(|| ", platform: linux/arm64".to_owned()),
+                has_plugin.then(|| ", plugins: { log: [loki] }".to_owned()),
+                (availability != Availability::Active)
+                    .then(|| format!(", availability: {}", availability.name().to_lowercase())),
+            ];
+            let keys: String = keys.into_iter().flatten().collect();
+            writeln!(
+                f,
+                "    - {{ name: {name}, zone: az{zone}, labels: {{ zone: az{zone}{disk} }}{keys} }}"
+            )?;
+        }
+        Ok(())
+    }
+
+    fn write_images(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut images: BTreeSet<_> =
+            self.services.iter().map(image).map(|(name, keys)| (name.to_owned(), keys)).collect();
+        for step in &self.steps {
+            if let Action::ServiceCommand { kind: CommandKind::NewImage, service, amount } = step.action {
+                let (tag, keys) = VERSIONS[amount as usize];
+                images.insert((format!("\"{}:{tag}\"", image(&self.services[service]).0), keys));
+            }
+        }
+        for (position, (name, keys)) in images.into_iter().filter(|(_, keys)| !keys.is_empty()).enumerate() {
+            writeln!(f, "{}  {name}: {{ {keys} }}", if position == 0 { "images:\n" } else { "" })?;
+        }
+        Ok(())
+    }
+
+    /// The entry of an action, and after how many seconds it ends, with the entry that this takes.
+    fn entry(&self, action: Action) -> (String, Option<(u32, Option<String>)>) {
+        match action {
+            Action::HostFault { kind, host, lasts_secs } => {
+                let host = self.host_name(host);
+                let (key, names) = host_fault(kind, &host);
+                let names =
+                    if let [only] = names[..] { only.to_owned() } else { format!("[{}]", names.join(", ")) };
+                let lasts = lasts_secs.map_or(String::new(), |lasts| format!(", for: {lasts}s"));
+                (format!("fault: {{ {key}: {names}{lasts} }}"), lasts_secs.map(|lasts| (lasts, None)))
+            }
+            Action::NodeCommand { kind, host, lasts_secs } => {
+                let name = self.host_name(host);
+                let command = if kind == CommandKind::RemoveNode {
+                    "rm --force"
+                } else if kind == CommandKind::Relabel {
+                    if self.hosts[host].has_ssd {
+                        "update --label-rm disk"
+                    } else {
+                        "update --label-add disk=ssd"
+                    }
+                } else if kind == CommandKind::Pause {
+                    "update --availability pause"
+                } else {
+                    "update --availability drain"
+                };
+                let repair = format!("docker: node update --availability active {name}");
+                (format!("docker: node {command} {name}"), lasts_secs.map(|lasts| (lasts, Some(repair))))
+            }
+            Action::KillTask { service, slot } => {
+                let host = || self.host_name((slot as usize - 1) % self.hosts.len());
+                let replica = if self.services[service].is_global() { host() } else { slot.to_string() };
+                (format!("fault: {{ kill_task: {}.{replica} }}", service_name(service)), None)
+            }
+            Action::ServiceCommand { kind, service, amount } => {
+                let name = service_name(service);
+                let command = if kind == CommandKind::Scale {
+                    format!("scale -d {name}={amount}")
+                } else if kind == CommandKind::NewImage {
+                    format!(
+                        "update -d --image {}:{} {name}",
+                        image(&self.services[service]).0,
+                        VERSIONS[amount as usize].0
+                    )
+                } else if kind == CommandKind::Rollback {
+                    format!("rollback -d {name}")
+                } else if kind == CommandKind::RemoveService {
+                    format!("rm {name}")
+                } else {
+                    format!("update -d --force {name}")
+                };
+                (format!("docker: service {command}"), None)
+            }
+        }
+    }
+
+    /// The entries after the creation of the services, in order and with their times in seconds, and when the last repair
+    /// is done.
+    fn timeline(&self) -> (Vec<(u32, String)>, u32) {
+        let mut entries = Vec::new();
+        let (mut at, mut end) = (FIRST_STEP_SECS, FIRST_STEP_SECS);
+        for Step { pause_secs, action } in &self.steps {
+            at += pause_secs;
+            let (entry, repair) = self.entry(*action);
+            let (lasts, repair) = repair.unwrap_or_default();
+            entries.extend([(at, entry)].into_iter().chain(repair.map(|entry| (at + lasts, entry))));
+            end = end.max(at + lasts);
+        }
+        entries.sort_by_key(|(at, _)| *at);
+        (entries, end)
+    }
+}
+
+impl fmt::Display for ClusterCase {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "name: {GENERATED}\nseed: {}\ncluster:", self.seed)?;
+        self.write_hosts("managers", true, f)?;
+        self.write_hosts("workers", false, f)?;
+        if self.has_seeded_ties {
+            writeln!(f, "  settings: {{ ties: seeded }}")?;
+        }
+        self.write_images(f)?;
+        writeln!(f, "timeline:\n  - at: 0s\n    docker:")?;
+        for (index, service) in self.services.iter().enumerate() {
+            let replicas =
+                if service.is_global() { String::new() } else { format!("--replicas {}", service.replicas) };
+            let options = service.options.iter().map(|(option, amount)| flags(*option)[*amount as usize - 1]);
+            let words: Vec<&str> =
+                [replicas.as_str()].into_iter().chain(options).filter(|own| !own.is_empty()).collect();
+            let words = words.join(" ").replace("PORT", &(8001 + index).to_string());
+            writeln!(
+                f,
+                "      - service create -d --name {} {words} {}",
+                service_name(index),
+                image(service).0
+            )?;
+        }
+        let (entries, end) = self.timeline();
+        for (at, entry) in entries {
+            writeln!(f, "  - {{ at: {at}s, {entry} }}")?;
+        }
+        match u64::from(end) * 1_000 + self.settle_time.as_millis() {
+            millis if millis % 1_000 == 0 => writeln!(f, "until: {}s", millis / 1_000),
+            millis => writeln!(f, "until: {millis}ms"),
+        }
+    }
+}
+
+/// The scenario file, on lines of its own: this is what proptest prints as the minimal failing input.
+impl fmt::Debug for ClusterCase {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "\n{self}")
+    }
+}

@@ -1,0 +1,73 @@
+//! The arguments of `storm`.
+use std::ops::Range;
+use std::path::PathBuf;
+
+use clap::{Args, ValueEnum, ValueHint};
+
+use super::{ClusterArguments, job_count, limited_seeds, whole_number};
+
+#[derive(Args, Debug)]
+pub(crate) struct StormArguments {
+    /// Scenario file, stack file, dump, name in the library, or - for standard input
+    #[arg(value_name = "FILE", value_hint = ValueHint::FilePath, required_unless_present = "seeds")]
+    #[arg(conflicts_with_all = ["seeds", "minutes", "basic"])]
+    pub(crate) file: Option<String>,
+    #[command(flatten)]
+    pub(crate) around: AroundArguments,
+    /// Number of parallel runs [default: number of CPUs]
+    #[arg(long, value_name = "N", value_parser = job_count)]
+    pub(crate) jobs: Option<u16>,
+    /// Folder for the scenario files of failures
+    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", default_value = "storms")]
+    pub(crate) out: PathBuf,
+    /// Test the simulator with the random clusters of these seeds; 0..50 means 0 to 49
+    #[arg(long, value_name = "A..B", value_parser = limited_seeds, help_heading = WITHOUT_FILE)]
+    #[arg(conflicts_with_all = ["stack", "images", "faults", "at_once", "no_repair", "runs", "managers", "workers", "cpus", "memory"])]
+    pub(crate) seeds: Option<Range<u64>>,
+    /// Virtual minutes of faults per storm
+    #[arg(long, value_name = "N", default_value_t = 60, value_parser = whole_number(1, 10_000_u32), help_heading = WITHOUT_FILE)]
+    pub(crate) minutes: u32,
+    /// Leave out the stack, jobs, secrets, networks and registry faults, as version 0.1.0 did
+    #[arg(long, help_heading = WITHOUT_FILE)]
+    pub(crate) basic: bool,
+}
+
+const WITHOUT_FILE: &str = "Without a file";
+
+#[derive(Args, Debug)]
+pub(crate) struct AroundArguments {
+    /// Try only these kinds of faults and commands [default: all]
+    #[arg(long, value_name = "KINDS", value_enum, value_delimiter = ',')]
+    pub(crate) faults: Vec<StormKind>,
+    /// The most faults that are in force at a time
+    #[arg(long, value_name = "N", default_value_t = 3, value_parser = whole_number(1, 10_u8))]
+    pub(crate) at_once: u8,
+    /// Never repair a fault or end a drain
+    #[arg(long)]
+    pub(crate) no_repair: bool,
+    /// The most cases to try [default: as many as take a few seconds]
+    #[arg(long, value_name = "N", value_parser = whole_number(1, 100_000_u32))]
+    pub(crate) runs: Option<u32>,
+    /// Read the file as a stack file, even if it is not recognized as one
+    #[arg(long)]
+    pub(crate) stack: bool,
+    #[command(flatten)]
+    pub(crate) nodes: ClusterArguments,
+    /// How the images of a stack file behave: a file with the key `images` of a scenario
+    #[arg(long, value_name = "FILE")]
+    pub(crate) images: Option<PathBuf>,
+}
+
+/// The faults have the names of their keys in scenario files.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+#[value(rename_all = "snake_case")]
+pub(crate) enum StormKind {
+    Crash,
+    KillTask,
+    Stop,
+    Kill,
+    Freeze,
+    Cut,
+    Update,
+    Drain,
+}

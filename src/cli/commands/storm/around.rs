@@ -1,0 +1,125 @@
+//! `swarm-sim storm FILE`: searches for the fewest faults that break a scenario or a stack.
+use std::path::Path;
+use std::sync::Arc;
+
+use scenarios::storm::internal::{Base, Bounds, Case, CommandKind, FaultKind, Properties, search};
+use scenarios::{Scenario, ScenarioOptions};
+
+use super::super::{scenario_folder, simulate};
+use super::report;
+use crate::arguments::{AroundArguments, StormKind};
+use crate::failure::CliError;
+use crate::files::{check_folder, head, is_in_same_folder};
+use crate::source::{ScenarioSource, StackOptions};
+use crate::{ExitStatus, output, parallel, progress};
+
+/// The beginning of the scenarios that it writes.
+const MARK: &str = "# Written by swarm-sim storm.";
+/// The events and requests of all runs together, if each had as many as the scenario itself: a few seconds.
+const WORK_MAX: u64 = 4_000_000;
+/// Reading a file, and the repairs of its faults, take about as long as so many events.
+const WORK_BESIDES: u64 = 5_000;
+/// It tries at least so many cases, however long they take.
+const RUNS_MIN: u64 = 100;
+
+pub(super) fn run(
+    file: &str,
+    arguments: &AroundArguments,
+    jobs: Option<u16>,
+    out: &Path,
+) -> Result<ExitStatus, CliError> {
+    check_folder(out, "the scenarios")?;
+    let AroundArguments { stack, nodes, images, runs, .. } = arguments;
+    let options = StackOptions {
+        has_absolute_path: true,
+        nodes: *nodes,
+        images: images.as_deref(),
+        ..StackOptions::from_flag(*stack)
+    };
+    let source = ScenarioSource::find_with(file, &options)?;
+    if source
+        .file
+        .as_deref()
+        .is_some_and(|file| is_in_same_folder(file, &out.join("-")) && head(file).starts_with(MARK))
+    {
+        let problem = format!("{file} is among the scenarios that this search would replace");
+        return Err(CliError::refused(problem, "choose another folder with --out"));
+    }
+    let scenario = source.parse(&ScenarioOptions::default())?;
+    let properties = if source.is_stack || scenario.expectations.is_empty() {
+        Properties::Survival
+    } else {
+        Properties::OfFile
+    };
+    let (text, own) = (source.text()?, source.clone());
+    let parse = move |text: &str| {
+        Scenario::parse_beside(text, &own.label, &ScenarioOptions::default(), &own.client())
+    };
+    let base = simulate(&scenario, &source.label, || {
+        progress::during("running it without faults", || {
+            Base::new(&text, Arc::new(parse), source.is_stack, properties, bounds(arguments))
+        })
+    })??;
+    if base.property_count() == 0 {
+        let problem =
+            format!("{} has neither an expectation nor a service that should keep running", source.label);
+        return Err(CliError::refused(problem, "write what must hold under `expect` in a scenario"));
+    }
+    let runs = runs.map_or((WORK_MAX / (base.work + WORK_BESIDES)).max(RUNS_MIN), u64::from);
+    let bar = progress::bar(0, "{bar:40} {pos} of {len} runs, {elapsed}");
+    let run_all = |cases: Vec<Case>| {
+        bar.inc_length(cases.len() as u64);
+        let variant = |case: &Case| format!("with these faults ({})", base.words(case).join("; "));
+        parallel::further_runs(cases, &bar, variant, |case| Some(base.run(&case)))
+            .into_iter()
+            .flatten()
+            .collect()
+    };
+    let found =
+        parallel::run(jobs, &bar, || search(&base, base.property_count(), runs as usize, &mut { run_all }));
+    let files = found.found.iter().zip(1..).map(|(own, number)| {
+        let text = format!(
+            "{MARK} The next one replaces or removes it: rename it to keep it.\n{}",
+            base.text(&own.case)
+        );
+        (format!("{number}-{}.yaml", scenario.name), text)
+    });
+    let files: Vec<(String, String)> = files.collect();
+    let paths: Vec<_> = files.iter().map(|(name, _)| out.join(name)).collect();
+    let text = simulate(&scenario, &source.label, || report::text(&base, &found, &source, &paths))?;
+    if !files.is_empty() || out.is_dir() {
+        let files: Vec<(&str, &str)> =
+            files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
+        scenario_folder::write(out, ("storm", MARK), &files)?;
+    }
+    output::print(&text)?;
+    files
+        .first()
+        .into_iter()
+        .for_each(|(_, text)| scenario_folder::remark_on_what_it_lacks(out, text, &source));
+    Ok(if found.found.is_empty() && found.broken_anyway.is_empty() {
+        ExitStatus::Passed
+    } else {
+        ExitStatus::Failed
+    })
+}
+
+fn bounds(arguments: &AroundArguments) -> Bounds {
+    let AroundArguments { faults, at_once, no_repair, .. } = arguments;
+    let mut bounds = Bounds { at_once: usize::from(*at_once), are_repaired: !no_repair, ..Bounds::default() };
+    bounds.steps = bounds.steps.max(bounds.at_once);
+    let names = [
+        (StormKind::Crash, FaultKind::Crash),
+        (StormKind::KillTask, FaultKind::KillTask),
+        (StormKind::Stop, FaultKind::Stop),
+        (StormKind::Kill, FaultKind::Kill),
+        (StormKind::Freeze, FaultKind::Freeze),
+        (StormKind::Cut, FaultKind::Partition),
+    ];
+    let commands = [(StormKind::Update, CommandKind::Update), (StormKind::Drain, CommandKind::Drain)];
+    if !faults.is_empty() {
+        bounds.faults.retain(|kind| faults.iter().any(|name| names.contains(&(*name, *kind))));
+        bounds.commands.retain(|kind| faults.iter().any(|name| commands.contains(&(*name, *kind))));
+    }
+    bounds
+}

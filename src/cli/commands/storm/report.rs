@@ -1,0 +1,241 @@
+//! What `swarm-sim storm FILE` prints: the verdict, each failure with its faults and its cause, and what was tried.
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
+use reports::locale::Locale;
+use reports::phrases::{joined, list, wrap};
+use reports::{Text, Tone, counted, on_one_line, plural, why};
+use scenarios::internal::{Unmet, run_for_unmet};
+use scenarios::reporting::finished_run;
+use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
+use scenarios::storm::internal::{Base, Case, Found, Need, Report, Survival, coverage, noun};
+use scenarios::{ExpectationSubject, ExtendedCondition, NodeCondition, Scenario};
+use sim_core::kernel::SimTime;
+use sim_core::metrics::keys;
+use sim_core::model::Fact;
+use sim_core::record::Keep;
+
+use super::super::sweep::quoted;
+use super::super::{capacity, describe};
+use crate::source::ScenarioSource;
+use crate::{advice, output};
+
+/// A finding names at most so many expectations.
+const EXPECTATIONS_MAX: usize = 3;
+
+/// `paths` are the files of the findings.
+pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths: &[PathBuf]) -> Text {
+    let (mut text, label) = (Text::new(), &source.label);
+    let tried = coverage(&report.levels);
+    let verdict = match report.found.iter().map(|own| own.case.step_count()).min() {
+        Some(1) => format!("One fault is enough to break {label}."),
+        Some(steps) => format!("{steps} faults together break {label}."),
+        None if !report.broken_anyway.is_empty() => format!("{label} fails even without an added fault."),
+        None if report.levels.is_empty() => format!("No fault was tried on {label}."),
+        None => format!("No failure of {label} in {tried}."),
+    };
+    paragraph(&mut text, Tone::Heading, "", &verdict);
+    if !report.broken_anyway.is_empty() {
+        text.end_line();
+        paragraph(
+            &mut text,
+            Tone::Plain,
+            "",
+            "These fail without any added fault, and were left out of the search:",
+        );
+        write_finding(&mut text, base, &Case::default(), &report.broken_anyway, "   ");
+    }
+    for ((found, path), number) in report.found.iter().zip(paths).zip(1..) {
+        text.end_line();
+        write_finding(&mut text, base, &found.case, &found.broken, &format!("{number}. "));
+        paragraph(&mut text, Tone::Faint, "   also:  ", &evidence(found));
+        text.push(Tone::Faint, format!("   swarm-sim run {}\n", quoted(path)));
+    }
+    text.end_line();
+    let broken = report.broken_anyway.len() + report.found.iter().map(|own| own.broken.len()).sum::<usize>();
+    let held = (base.property_count() - broken) as u64;
+    let ending = match (report.levels.is_empty(), report.found.is_empty()) {
+        (true, _) if held == 0 => String::new(),
+        (true, _) => "No fault fits between the start of the services and the last expectation, or `--faults` leaves none.".to_owned(),
+        (false, true) if report.broken_anyway.is_empty() => format!("{} held in all of them.", properties(base, held, "")),
+        (false, _) if held == 0 => format!("Tried {tried}."),
+        (false, _) => format!("Tried {tried}. {} held in all of them.", properties(base, held, "other ")),
+    };
+    let repairs = if base.bounds.are_repaired { "Each fault is repaired." } else { "No fault is repaired." };
+    let survival = (!base.survival.is_empty()).then(|| {
+        "It has looked for a service that loses its last replica or its data, or does not recover.".to_owned()
+    });
+    let cluster = source.is_stack.then(|| capacity::sentence(&base.scenario.setup));
+    let placement = format!("{repairs} With another placement of the tasks, other hosts can matter.");
+    let placement = Some(placement).filter(|_| !report.levels.is_empty());
+    paragraph(&mut text, Tone::Plain, "", &ending);
+    for line in survival.into_iter().chain(placement).chain(cluster).chain(source.assumptions(&base.scenario))
+    {
+        paragraph(&mut text, Tone::Faint, "", &line);
+    }
+    text
+}
+
+fn properties(base: &Base, count: u64, other: &str) -> String {
+    counted(count, &format!("{other}{}", if base.survival.is_empty() { "expectation" } else { "check" }))
+}
+
+/// Its lines after the first are indented further.
+fn paragraph(text: &mut Text, tone: Tone, start: &str, words: &str) {
+    let indent = " ".repeat(start.chars().count() + if start.trim().is_empty() { 2 } else { 0 });
+    let lines = wrap(&on_one_line(words), output::width().saturating_sub(indent.len()).max(20));
+    for (number, line) in lines.into_iter().enumerate().filter(|(_, line)| !line.is_empty()) {
+        text.push(tone, format!("{}{line}", if number == 0 { start } else { &indent }));
+        text.end_line();
+    }
+}
+
+fn run(base: &Base, case: &Case) -> (RunOutcome, Vec<Option<Unmet>>) {
+    run_for_unmet(&base.read(&base.text(case)), Locale::ENGLISH)
+}
+
+fn write_finding(text: &mut Text, base: &Base, case: &Case, broken: &[usize], number: &str) {
+    let ((outcome, unmet), scenario) = (run(base, case), base.read(&base.text(case)));
+    let is_about_data = |index: &usize| {
+        scenario.expectations[*index]
+            .extended_conditions()
+            .iter()
+            .any(|own| matches!(own, ExtendedCondition::Data(_)))
+    };
+    let mut broken = broken.to_vec();
+    broken.sort_by_key(|index| !is_about_data(index));
+    let mut block = |tone, label: &str, lines: &[String]| {
+        for (index, line) in lines.iter().enumerate() {
+            paragraph(text, tone, &if index == 0 { label.to_owned() } else { " ".repeat(label.len()) }, line);
+        }
+    };
+    block(Tone::Bad, number, &failures(base, case, &broken, &outcome));
+    for (index, step) in base.words(case).chunks(1).enumerate() {
+        block(Tone::Fault, if index == 0 { "   if:    " } else { "   and:   " }, step);
+    }
+    let outcome = run_with_facts(&scenario, unmet[broken[0]].as_ref().map(|own| own.at));
+    let (subject, calm) =
+        (&scenario.expectations[broken[0]].subject, base.read(&base.text(&Case::default())));
+    let anyway = failed_commands(&run_with_facts(&calm, None));
+    let defeated =
+        failed_commands(&outcome).into_iter().find(|(line, _)| anyway.iter().all(|(own, _)| own != line));
+    let mut causes = conclusions(&scenario, subject, outcome);
+    // The first conclusion about a service sums up its state. The second says how its data was lost.
+    causes.truncate(if base.survival.is_empty() || is_about_data(&broken[0]) { 2 } else { 1 });
+    causes.splice(
+        ..0,
+        defeated
+            .map(|(line, at)| format!("`docker {line}` fails at {} s", at.since(SimTime::ZERO).as_secs())),
+    );
+    block(Tone::Plain, "   why:   ", &causes);
+}
+
+/// What the other runs say about a finding.
+fn evidence(Found { case, alike, .. }: &Found) -> String {
+    let steps = case.step_count();
+    let needs_all =
+        (steps > 1).then(|| format!("it takes {} faults", if steps == 2 { "both" } else { "all these" }));
+    let others = (*alike > 0).then(|| {
+        format!("{alike} other {} {} the same", noun(steps, *alike), plural(*alike as u64, "does", "do"))
+    });
+    needs_all.into_iter().chain(others).collect::<Vec<_>>().join("; ")
+}
+
+/// A sentence for each service or expectation that has failed in a run.
+fn failures(base: &Base, case: &Case, broken: &[usize], outcome: &RunOutcome) -> Vec<String> {
+    if base.survival.is_empty() {
+        let line = |index: &usize| {
+            let (own, line) = (&outcome.judgements[*index], base.scenario.expectations[*index].at.line);
+            format!("line {line}, {}: {}", own.expected, own.seen)
+        };
+        let more = broken
+            .iter()
+            .skip(EXPECTATIONS_MAX)
+            .map(|index| base.scenario.expectations[*index].at.line.to_string());
+        let more: Vec<String> = more.collect();
+        let rest = (!more.is_empty())
+            .then(|| format!("and {} {}", plural(more.len() as u64, "line", "lines"), list(more.clone())));
+        return broken.iter().take(EXPECTATIONS_MAX).map(line).chain(rest).collect();
+    }
+    let mut seen = BTreeSet::new();
+    if case.step_count() == 0 {
+        let own = broken.iter().map(|index| &base.survival[*index]).filter(|own| seen.insert(&own.service));
+        let what = |own: &Survival| {
+            if own.need == Need::Data { "loses its data" } else { "does not keep all its replicas running" }
+        };
+        return own.map(|own| format!("{} {}", own.service, what(own))).collect();
+    }
+    let services =
+        broken.iter().map(|index| &base.survival[*index].service).filter(|name| seen.insert(*name));
+    let sentence = |name: &String| {
+        let needs = broken.iter().map(|index| &base.survival[*index]).filter(|own| own.service == *name);
+        let is_single = base.survival.iter().any(|own| own.service == *name && own.need == Need::Recovery(1))
+            && base.bounds.are_repaired;
+        format!(
+            "{name}{} {}",
+            if is_single { ", which has one replica," } else { "" },
+            joined(&needs.map(|own| loss(own, outcome)).collect::<Vec<_>>(), "and")
+        )
+    };
+    services.map(sentence).collect()
+}
+
+fn loss(Survival { need, service }: &Survival, outcome: &RunOutcome) -> String {
+    let census = &outcome.recording.census;
+    let id = census.services().filter(|(_, own)| own.name == *service).last().map(|(id, _)| id);
+    let downtime = id.and_then(|id| outcome.recording.measurement(keys::DOWNTIME, id)?.value).unwrap_or(0);
+    match need {
+        Need::Data => "loses its data".to_owned(),
+        Need::Recovery(_) => "still lacks replicas after an hour".to_owned(),
+        Need::Replica if downtime >= 1_000_000_000 => {
+            format!("is down for {} s", (downtime + 500_000_000) / 1_000_000_000)
+        }
+        Need::Replica if downtime > 0 => "is down for less than a second".to_owned(),
+        Need::Replica => "is without any container for a while".to_owned(),
+    }
+}
+
+/// The run of a scenario up to a time, or to its end.
+fn run_with_facts(scenario: &Scenario, until: Option<SimTime>) -> RunOutcome {
+    let mut scenario = Scenario { expectations: Vec::new(), ..scenario.clone() };
+    scenario.setup.until = until.unwrap_or(scenario.setup.until);
+    runner::run_for_story(
+        &scenario,
+        RunOptions { keep: Keep::Facts, ..RunOptions::default() },
+        &mut NoRunObserver,
+    )
+}
+
+/// The commands that docker has answered with an error, each with when it was sent.
+fn failed_commands(outcome: &RunOutcome) -> Vec<(String, SimTime)> {
+    let failed = outcome.recording.facts.iter().filter_map(|record| {
+        let Fact::Command { command, line, .. } = &record.fact else { return None };
+        let has_errors = !outcome.recording.command_details(*command).errors.is_empty();
+        has_errors.then(|| (line.to_string(), record.time))
+    });
+    failed.collect()
+}
+
+/// What `why` concludes about the subject of an expectation at the end of a run.
+fn conclusions(scenario: &Scenario, subject: &ExpectationSubject, mut outcome: RunOutcome) -> Vec<String> {
+    let subject = match subject {
+        ExpectationSubject::Service { name, .. } => format!("service/{name}"),
+        ExpectationSubject::Task { task, .. } => format!("service/{}", task.service),
+        // `why` judges the health of a node, and not how many tasks it has.
+        ExpectationSubject::Node { conditions, .. }
+            if conditions.iter().all(|own| matches!(own, NodeCondition::Running(_))) =>
+        {
+            return Vec::new();
+        }
+        ExpectationSubject::Node { host, .. } => scenario.setup.hosts[*host].name.clone(),
+        ExpectationSubject::Cluster { .. } => "managers".to_owned(),
+        ExpectationSubject::Traffic { name, .. } | ExpectationSubject::Command { name, .. } => name.clone(),
+    };
+    let mut scenario = Scenario { expectations: Vec::new(), ..scenario.clone() };
+    scenario.setup.until = outcome.recording.ended;
+    advice::check_causes(&scenario, &mut outcome);
+    let info = describe(&scenario, "");
+    why(&finished_run(&info, &outcome, &[]), &subject)
+        .map(|answer| answer.conclusions().to_vec())
+        .unwrap_or_default()
+}

@@ -1,0 +1,113 @@
+//! Cases around a scenario or a stack of the user.
+use std::fs;
+
+use expect_test::expect;
+use proptest::prelude::*;
+use proptest::test_runner::{RngSeed, TestError, TestRunner};
+use swarm_sim::cases::{CasesAround, ClusterCases, CommandKind, FaultKind};
+use swarm_sim::{Cluster, Harness, NodeState, scenario, secs};
+
+use super::harness::parse;
+use crate::common::folder;
+
+const THREE: &str = "name: three
+cluster: { managers: 1, workers: 3 }
+timeline:
+  # One on each worker.
+  - { at: 0s, docker: service create -d --name web --replicas 3 --constraint node.role==worker nginx }
+";
+
+fn three() -> CasesAround {
+    ClusterCases::around_text(THREE)
+        .expect("it is a scenario")
+        .faults(&[FaultKind::Crash])
+        .commands(&[])
+        .spare_managers()
+}
+
+fn keeps(replicas: u64) -> Harness {
+    Harness::new()
+        .after(secs(2))
+        .always("enough run", move |swarm| swarm.service("web").running() >= replicas)
+}
+
+#[test]
+fn a_search_goes_from_single_faults_to_pairs_and_keeps_the_file_as_it_is() {
+    let found = three().check(&keeps(2)).expect_err("two workers can fail");
+    let file = found.scenario.expect("a case is to blame");
+    expect![[r#"
+        name: three
+        cluster: { managers: 1, workers: 3 }
+        timeline:
+          # One on each worker.
+          - { at: 0s, docker: service create -d --name web --replicas 3 --constraint node.role==worker nginx }
+          - { at: 3s, fault: { crash: worker-1, for: 60s } }
+          - { at: 4s, fault: { crash: worker-2, for: 60s } }
+        until: 190s
+    "#]]
+    .assert_eq(&file);
+    assert_eq!(keeps(2).run(&parse(&file)).err().map(|own| own.to_string()), Some(found.failure.to_string()));
+}
+
+#[test]
+fn bounds_decide_what_is_tried() {
+    let few_are_down = |most: usize| {
+        Harness::new().always("few are down", move |swarm: &Cluster| {
+            swarm.nodes().iter().filter(|node| node.state == NodeState::Down).count() <= most
+        })
+    };
+    let lines = [
+        three().max_steps(1).check(&keeps(2)),
+        three().at_once(1).runs(30).check(&few_are_down(1)),
+        three().repaired(false).at_once(2).check(&few_are_down(2)),
+        three().faults(&[]).commands(&[CommandKind::Scale, CommandKind::Pause]).max_steps(1).check(&keeps(3)),
+    ];
+    expect![[r#"
+        no failure in all 6 single faults
+        no failure in all 6 single faults, 18 of 72 pairs and 6 triples
+        no failure in all 3 single faults and all 18 pairs
+        no failure in all 4 single faults"#]]
+    .assert_eq(&lines.map(|own| own.expect("it holds").to_string()).join("\n"));
+    assert!(three().faults(&[]).check(&keeps(1)).is_err(), "without any step, nothing is checked");
+}
+
+#[test]
+fn as_a_strategy_it_shrinks_to_the_fewest_steps() {
+    let config = ProptestConfig {
+        rng_seed: RngSeed::Fixed(1),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    };
+    let outcome =
+        TestRunner::new(config).run(&three(), |case| Ok(keeps(3).run(&case.scenario()).map(drop)?));
+    let Err(TestError::Fail(_, case)) = outcome else { panic!("no failing case") };
+    assert_eq!(case.step_count(), 1, "{case}");
+}
+
+#[test]
+fn a_stack_file_has_its_known_images_and_its_cluster() {
+    let path = folder("around-stack").join("stack.yml");
+    let stack = "services:\n  db: { image: 'postgres:17', environment: [POSTGRES_PASSWORD=x], volumes: ['data:/var/lib/postgresql/data'] }\n\
+                 volumes: { data: {} }\nx-swarm-sim: { managers: 1, workers: 2 }\n";
+    fs::write(&path, stack).expect("the folder is writable");
+    assert_eq!(scenario::read(&path).expect("it is a stack file").setup.hosts.len(), 3);
+    let cases =
+        ClusterCases::around(&path).expect("it is a stack file").faults(&[]).commands(&[CommandKind::Drain]);
+    assert!(
+        cases.check(&Harness::new()).is_err_and(|own| own.scenario.is_none()),
+        "a stack expects nothing by itself"
+    );
+    let found = cases.expect_survival().check(&Harness::new()).expect_err("the database can move");
+    assert!(found.to_string().contains("expected data kept"), "{found}");
+}
+
+#[test]
+fn files_that_cannot_be_used_say_why() {
+    assert_eq!(scenario::read("worker-failure").expect("the library has it").name, "worker-failure");
+    let error = scenario::read("worker-failur").expect_err("there is no such file").to_string();
+    assert!(error.contains("the library has `worker-failure`"), "{error}");
+    let error = ClusterCases::around_text("services: { web: { imagee: nginx } }")
+        .expect_err("docker refuses it")
+        .to_string();
+    assert!(error.contains("imagee"), "{error}");
+}

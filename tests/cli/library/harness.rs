@@ -1,0 +1,271 @@
+//! Claims, controllers, and tests that must not pass by mistake.
+use std::panic::catch_unwind;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use expect_test::expect;
+use swarm_sim::cases::ClusterCases;
+use swarm_sim::{Cluster, Harness, Machine, Requests, RunFailure, Scenario, ScenarioOptions, secs};
+
+pub(super) fn parse(text: &str) -> Scenario {
+    Scenario::parse(text, "test.yaml", &ScenarioOptions::default())
+        .unwrap_or_else(|errors| panic!("{errors}\n{text}"))
+}
+
+/// Four replicas on two workers, and further entries.
+fn web(entries: &str, until: u64) -> String {
+    format!(
+        "name: web\ncluster: {{ managers: [{{ name: m1, availability: drain }}], workers: [w1, w2] }}\nuntil: {until}s\ntimeline:\n  \
+         - {{ at: 0s, docker: service create -d --name web --replicas 4 nginx }}\n{entries}"
+    )
+}
+
+/// The first line of the failure.
+fn verdict(harness: &Harness, text: &str) -> String {
+    let failure = harness.run(&parse(text)).err().map(|failure| failure.to_string());
+    failure.map_or("passed".to_owned(), |text| text.lines().next().unwrap_or_default().to_owned())
+}
+
+fn panic_of(act: impl FnOnce() + std::panic::UnwindSafe) -> String {
+    *catch_unwind(act).expect_err("it panics").downcast::<String>().expect("with a text")
+}
+
+#[test]
+fn eventually_counts_from_the_last_step_and_runs_on_after_the_end() {
+    let heals = |within| {
+        Harness::new().eventually("web heals", secs(within), |swarm| swarm.service("web").is_complete())
+    };
+    let crash = "  - { at: 20s, fault: { crash: w1 } }\n";
+    let both = "  - { at: 20s, fault: { crash: [w1, w2] } }\n  - { at: 45s, fault: { restart: w2 } }\n";
+    let lines = [
+        verdict(&heals(30), &web(crash, 60)),
+        verdict(&heals(10), &web(crash, 60)),
+        verdict(&heals(30), &web(crash, 21)),
+        verdict(&heals(10), &web(crash, 21)),
+        verdict(&heals(26), &web(both, 90)),
+        verdict(&heals(24), &web(both, 90)),
+    ];
+    expect![[r#"
+        passed
+        invariant `web heals` does not hold at 30s (seed 0): it has been false since 20s, for more than 10s
+        passed
+        invariant `web heals` does not hold at 30s (seed 0): it has been false since 20s, for more than 10s
+        passed
+        invariant `web heals` does not hold at 44s (seed 0): it has been false since 20s, for more than 24s"#]].assert_eq(&lines.join("\n"));
+    assert_eq!(heals(30).run(&parse(&web(crash, 21))).expect("it heals").service("web").running(), 2);
+}
+
+#[test]
+fn a_controller_does_not_put_off_a_deadline() {
+    let restless = Harness::new().controller(secs(5), |_| ["service scale -d web=9"]).eventually(
+        "web is small again",
+        secs(40),
+        |swarm| swarm.service("web").wanted() <= 4,
+    );
+    assert!(verdict(&restless, &web("", 120)).contains("does not hold at 45."));
+}
+
+#[test]
+fn an_empty_test_fails() {
+    let is_whole = |swarm: &Cluster| swarm.service("web").is_complete();
+    let lines = [
+        Harness::new().always("one may lack", |swarm| {
+            swarm.service("wbe").running() + 1 >= swarm.service("wbe").wanted()
+        }),
+        Harness::new()
+            .always("no errors", |swarm| swarm.tasks("wbe").iter().all(|task| task.error.is_empty())),
+        Harness::new().sometimes("w1 is lost", |swarm| swarm.alive_on("w1") == Ok(0)).after(secs(10)),
+        Harness::new().always("whole", is_whole).after(secs(31)),
+        Harness::new().controller(secs(31), |_| None::<String>),
+        Harness::new().controller(secs(10), |_| ["service scale -d wbe=3"]),
+        Harness::new().controller(secs(10), |_| ["service scael web=3"]),
+        Harness::new().always("whole", is_whole).sometimes("whole", is_whole).after(secs(10)),
+    ];
+    expect![[r#"
+        the test asks for a service that never existed: unknown service `wbe`: did you mean `web`? services: web
+        the test asks for a service that never existed: unknown service `wbe`: did you mean `web`? services: web
+        `w1 is lost` should hold sometimes, but never did, so the test does not cover it
+        nothing is checked: the run ends at 30s, before the claims begin
+        nothing is checked: the run ends at 30s, before a controller first looks
+        invariant `the commands of controllers are valid` does not hold at 20s (seed 0): `service scale -d wbe=3`: wbe: Error response from daemon: service wbe not found
+        invariant `the commands of controllers are valid` does not hold at 10s (seed 0): `service scael web=3`: docker has no command `service scael` (did you mean `scale`? commands: create, update, scale, rollback, rm, ls, ps, logs, inspect)
+        passed"#]].assert_eq(&lines.map(|harness| verdict(&harness, &web("", 30))).join("\n"));
+}
+
+#[test]
+fn a_search_judges_sometimes_and_names_over_all_its_cases() {
+    let check = |harness: Harness| {
+        ClusterCases::new()
+            .steps(0..=0)
+            .runs(8)
+            .check(&harness)
+            .map_or_else(|failure| failure.to_string(), |own| own.to_string())
+    };
+    let exists = |name: &'static str| move |swarm: &Cluster| swarm.service(name).exists();
+    let lines = [
+        check(Harness::new().sometimes("three services", exists("app-3"))),
+        check(Harness::new().always("no ninth", |swarm| !swarm.service("app-9").exists())),
+        check(Harness::new().sometimes("no leader", |swarm| swarm.leader().is_none())),
+        check(Harness::new().sometimes("twice", |_| true).sometimes("twice", |_| false)),
+        check(Harness::new()),
+    ];
+    expect![[r#"
+        no failure in 8 generated cases; `three services` held in 4
+        the test asks for a service that never existed: unknown service `app-9`: did you mean `app-1`? services: app-1, app-2, app-3
+        `no leader` should hold sometimes, but never did, so the test does not cover it
+        `twice` should hold sometimes, but never did, so the test does not cover it
+        nothing is checked: the harness has no claim, and the cases have no expectation"#]].assert_eq(&lines.join("\n"));
+}
+
+#[test]
+fn unknown_names_panic_with_a_suggestion() {
+    let start = || {
+        let mut swarm = Cluster::builder().workers(2).start();
+        swarm.docker("service create --name web --replicas 4 nginx").expect("a valid command");
+        swarm.run_for(secs(5));
+        swarm
+    };
+    let killed = panic_of(|| start().kill_task("web.9"));
+    let sent = panic_of(|| {
+        let mut swarm = start();
+        let source = swarm.send(Requests::to("web").from("wbe"));
+        _ = swarm.requests(source);
+    });
+    expect![[r#"
+        unknown task `web.9`: did you mean `web.1`? tasks: web.1, web.2, web.3, web.4
+        no request was sent: unknown service `wbe`: did you mean `web`? services: web"#]]
+    .assert_eq(&format!("{killed}\n{sent}"));
+}
+
+#[test]
+fn the_commands_of_a_controller_replay_without_it() {
+    // It looks at the very instant of the crash too.
+    let scaler = |swarm: &Cluster| {
+        let web = swarm.service("web");
+        (web.running() < web.wanted()).then(|| format!("docker service scale -d web={}", web.wanted() + 1))
+    };
+    let text = web("  - { at: 20s, fault: { crash: w1 } }\n", 90);
+    let claim = Harness::new().always("at most five", |swarm| swarm.service("web").wanted() <= 5);
+    let Err(RunFailure::Invariant(failure)) = claim.clone().controller(secs(10), scaler).run(&parse(&text))
+    else {
+        panic!("the controller goes too far");
+    };
+    expect![[r#"
+          - { at: 20.001s, id: controller-1, docker: "service scale -d web=5" }
+          - { at: 30s, id: controller-2, docker: "service scale -d web=6" }
+    "#]]
+    .assert_eq(&failure.controller_commands);
+    let Err(RunFailure::Invariant(replayed)) = claim.run(&parse(&(text + &failure.controller_commands)))
+    else {
+        panic!("so do its commands");
+    };
+    assert_eq!((replayed.time, &replayed.causes), (failure.time, &failure.causes));
+}
+
+#[test]
+fn a_controller_that_only_looks_changes_nothing_and_also_acts_in_a_started_cluster() {
+    let scenario = parse(&web("  - { at: 21s, fault: { crash: w1, for: 30s } }\n", 90));
+    let hash =
+        |harness: Harness| harness.run(&scenario).expect("nothing is claimed").simulation().trace_hash();
+    assert_eq!(hash(Harness::new()), hash(Harness::new().controller(secs(7), |_| None::<String>)));
+    let mut swarm = Harness::new().controller(secs(7), |_| ["service scale -d web=2"]).start(&scenario);
+    assert_eq!(
+        swarm.run_until(|swarm| swarm.service("web").wanted() == 2, secs(20)).map(|took| took.as_secs()),
+        Ok(7)
+    );
+}
+
+#[test]
+fn a_second_run_exposes_state_that_outlasts_the_first() {
+    let calls = Arc::new(AtomicU64::new(0));
+    let shared =
+        move |_: &Cluster| [format!("service scale -d web={}", calls.fetch_add(1, Ordering::Relaxed))];
+    let mut own = 0;
+    let private = move |_: &Cluster| {
+        own += 1;
+        [format!("service scale -d web={own}")]
+    };
+    assert_eq!(verdict(&Harness::new().controller(secs(10), private).run_twice(), &web("", 30)), "passed");
+    expect!["two runs of the same scenario differ from 10s on: a policy or a controller depends on something else, such as the order of a `HashMap`, a clock, or state that outlasts a run"].assert_eq(&verdict(&Harness::new().controller(secs(10), shared).run_twice(), &web("", 30)));
+}
+
+#[test]
+fn converge_waits_as_docker_does() {
+    let text = "name: a\ncluster: { managers: 1, workers: 2 }\nuntil: 1h\n\
+                images: { 'app:bad': { exit: { code: 1, after: 2s } }, job: { exit: { code: 0, after: 20s } } }";
+    let mut swarm = Harness::new().start(&parse(text));
+    let lines = [
+        "service create --name web --replicas 3 app:1",
+        "service update --image app:2 --update-delay 10s web",
+        "service rollback web",
+        "service update --image app:bad --update-failure-action rollback web",
+        "service create --name once --mode replicated-job job",
+        "service update --image app:bad --update-failure-action pause web",
+        "service update --image app:1 --reserve-memory 100g web",
+        "service rm web",
+    ];
+    let lines = lines.map(|line| {
+        swarm.docker(line).expect("a valid command");
+        swarm.converge(secs(100)).map_or_else(
+            |error| format!("{} {}", error.service, error.problem),
+            |took| format!("{} s", took.as_secs()),
+        )
+    });
+    expect![[r#"
+        5 s
+        51 s
+        15 s
+        web was rolled back: task: non-zero exit (1)
+        25 s
+        web has a paused update: task: non-zero exit (1)
+        web runs 0 of 3 tasks: no suitable node (insufficient resources on 3 nodes)
+        5 s"#]]
+    .assert_eq(&lines.join("\n"));
+}
+
+#[test]
+fn details_have_labels_resources_images_and_slots() {
+    let mut swarm = Cluster::builder().manager(Machine::new("m1").label("zone", "a")).workers(1).start();
+    let commands = "service create --name web --reserve-cpu 0.5 --constraint node.labels.zone==a nginx:1.27\n\
+                    service create --name agent --mode global agent";
+    swarm.docker(commands).expect("valid commands");
+    swarm.converge(secs(30)).expect("there is room");
+    let nodes = swarm.node_details();
+    let nodes: Vec<_> = nodes
+        .iter()
+        .map(|own| (&*own.host, own.label("zone"), own.reserved.nano_cpus, own.capacity.memory_bytes))
+        .collect();
+    assert_eq!(nodes, [("m1", "a", 500_000_000, 8 << 30), ("worker-1", "", 0, 8 << 30)]);
+    let [web, agent] = ["web", "agent"].map(|service| swarm.task_details(service).remove(0));
+    assert_eq!((&*web.name, web.slot, &*web.image, agent.slot), ("web.1", Some(1), "nginx:1.27", None));
+}
+
+#[test]
+fn a_database_of_a_stack_cannot_read_the_data_of_its_earlier_version()
+-> Result<(), Box<dyn std::error::Error>> {
+    let stack = |version| {
+        format!(
+            "services: {{ db: {{ image: 'postgres:{version}', environment: [POSTGRES_PASSWORD=x], volumes: ['data:/var/lib/postgresql/data'] }} }}\n\
+             volumes: {{ data: {{}} }}"
+        )
+    };
+    let mut swarm = Cluster::builder().known_images(&stack(16))?.known_images(&stack(17))?.start();
+    swarm.docker_with_input("stack deploy -c - shop", &stack(16))?;
+    swarm.converge(secs(60))?;
+    swarm.run_for(secs(10));
+    swarm.docker_with_input("stack deploy -c - shop", &stack(17))?;
+    assert!(swarm.converge(secs(60)).is_err_and(|error| error.service == "shop_db"));
+    Ok(())
+}
+
+#[test]
+fn a_missed_deadline_replays_with_the_very_commands_of_the_controller() {
+    let claim = Harness::new().eventually("no mark", secs(25), |swarm| {
+        let mut services = swarm.store().into_iter().flat_map(|store| store.services());
+        services.all(|own| own.spec.task.container.env != ["A=${x}$y"])
+    });
+    let marker = claim.clone().controller(secs(10), |_| ["service update -d --env-add 'A=${x}$y' app-1"]);
+    let found = ClusterCases::new().check(&marker).expect_err("the mark stays");
+    let replayed = claim.run(&parse(&found.scenario.expect("a case is to blame"))).err();
+    assert_eq!(replayed.map(|own| own.to_string()), Some(found.failure.to_string()));
+}

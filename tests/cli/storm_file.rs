@@ -1,0 +1,259 @@
+//! `storm FILE`: what it finds in stacks and scenarios, and that each written file shows it.
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use expect_test::expect;
+
+use crate::common::{folder, run};
+
+const STACK: &str = "x-swarm-sim: { managers: 1, workers: 2 }
+services:
+  web:
+    image: web:1
+    deploy: { replicas: 2, placement: { constraints: [node.role == worker] } }
+  db:
+    image: postgres:17
+    environment: [POSTGRES_PASSWORD=example]
+    volumes: ['data:/var/lib/postgresql/data']
+    deploy: { placement: { constraints: [node.role == worker] } }
+volumes: { data: {} }
+";
+
+const SCENARIO: &str = "name: pair
+cluster: { managers: 3, workers: 2 }
+timeline:
+  - { at: 0s, docker: service create -d --name web --replicas 2 --constraint node.role==worker nginx }
+  - { at: 30s, docker: service update -d --image nginx:2 web }
+expect:
+  - { always: [5s, 60s], service: web, alive: { min: 1 } }
+  - { at: 200s, service: web, running: 2 }
+";
+
+fn with_file(name: &str, file: &str, text: &str) -> PathBuf {
+    let folder = folder(name).join("shop");
+    fs::create_dir_all(&folder).expect("the folder is writable");
+    fs::write(folder.join(file), text).expect("the folder is writable");
+    folder
+}
+
+/// Its exit code and all that it prints. Each file that it writes must fail.
+fn storm(folder: &Path, line: &str) -> String {
+    let ran = run(folder, &format!("storm {line}").split(' ').collect::<Vec<_>>());
+    for entry in fs::read_dir(folder.join("storms")).into_iter().flatten().flatten() {
+        let again = run(folder, &["run", &entry.path().to_string_lossy(), "--no-advice", "--no-tie-check"]);
+        assert_eq!(again.code, 1, "{}{}", again.stdout, again.stderr);
+    }
+    format!("{}{}exit {}\n", ran.stdout, ran.stderr, ran.code)
+}
+
+#[test]
+fn a_stack_must_keep_a_replica_and_its_data_and_recover() {
+    let folder = with_file("storm-stack", "stack.yml", STACK);
+    let printed = storm(&folder, "stack.yml --runs 60");
+    expect![[r#"
+        One fault is enough to break stack.yml.
+
+        1. shop_db, which has one replica, loses its data and is down for 25 s
+           if:    at 11 s: worker-1 loses power for 60 s
+           why:   the replica of shop_db runs; shop_db is without its earlier data: shop_db.1 now uses the
+                  volume shop_data on worker-2; what it wrote before is in the volume shop_data on worker-1
+                  at 30.882 s, shop_db.1 starts on worker-2 with an empty volume: its data stays behind in
+                    the volume shop_data on worker-1
+           also:  3 other single faults do the same
+           swarm-sim run storms/1-shop.yaml
+
+        2. shop_web is down for 40 s
+           if:    at 11 s: the engine of worker-2 is stopped for 60 s
+           and:   at 28 s, while a task is replaced: worker-1 is drained for 60 s
+           why:   no replica of shop_web serves; shop_web.2#2 gets no node: worker-1 and worker-2 fail the
+                  filter "ready" (worker-1: the node is Ready and drained; worker-2: the node is Down);
+                  manager-1 fails the filter "constraints" (needs node.role==worker, has 'MANAGER')
+           also:  it takes both faults; 2 other pairs do the same
+           swarm-sim run storms/2-shop.yaml
+
+        Tried all 26 single faults, 26 of 1996 pairs and 8 triples. 2 other checks held in all of them.
+        It has looked for a service that loses its last replica or its data, or does not recover.
+        Each fault is repaired. With another placement of the tasks, other hosts can matter.
+        With 1 manager and 2 workers, each with 4 CPUs and 8g of memory.
+        Known images, with ports and data as in their docs and an assumed time to start: postgres:17
+          (5 s).
+        exit 1
+    "#]]
+    .assert_eq(&printed);
+    assert_eq!(storm(&folder, "stack.yml --runs 60 --jobs 1"), printed);
+}
+
+#[test]
+fn a_scenario_must_meet_its_expectations_and_faults_aim_at_its_update() {
+    let folder = with_file("storm-scenario", "pair.yaml", SCENARIO);
+    expect![[r#"
+        One fault is enough to break pair.yaml.
+
+        1. line 7, always from 5s to 60s, service web: alive at least 1: expected at least 1 task alive, saw
+           0 at 33.250 s
+           if:    at 32 s, during an update: the container of web.1 is killed
+           why:   no replica of web serves; its update has not finished; the update waits for web.2#2, which
+                  starts when the old web.2#1 on worker-2 has stopped, at 91.892 s at the latest
+           swarm-sim run storms/1-pair.yaml
+
+        Tried all 4 single faults, 12 of 24 pairs and 4 triples. 1 other expectation held in all of them.
+        Each fault is repaired. With another placement of the tasks, other hosts can matter.
+        exit 1
+    "#]]
+    .assert_eq(&storm(&folder, "pair.yaml --faults kill_task --runs 20"));
+    // A search that finds nothing removes the files of the one before.
+    expect![[r#"
+        No failure of pair.yaml in all 10 single faults and 2 of 105 pairs.
+
+        2 expectations held in all of them.
+        Each fault is repaired. With another placement of the tasks, other hosts can matter.
+        exit 0
+    "#]]
+    .assert_eq(&storm(&folder, "pair.yaml --faults freeze --at-once 1 --runs 12"));
+    assert_eq!(fs::read_dir(folder.join("storms")).expect("it is still there").count(), 0);
+}
+
+#[test]
+fn a_service_that_is_only_slow_does_not_count_as_lost() {
+    let scenario = |flags: &str| {
+        format!(
+            "name: slow\ncluster: {{ managers: 1 }}\ntimeline: [{{ at: 0s, docker: service create -d --name web --replicas 2 {flags} app }}]\n"
+        )
+    };
+    let first_lines = |flags: &str| {
+        let folder = with_file("storm-slow", "slow.yaml", &scenario(flags));
+        storm(&folder, "slow.yaml --faults kill_task --runs 2").lines().take(5).collect::<Vec<_>>().join("\n")
+    };
+    expect![[r#"
+        No failure of slow.yaml in all 2 single faults.
+
+        2 checks held in all of them.
+        It has looked for a service that loses its last replica or its data, or does not recover.
+        Each fault is repaired. With another placement of the tasks, other hosts can matter."#]]
+    .assert_eq(&first_lines("--restart-delay 10m"));
+    expect![[r#"
+        One fault is enough to break slow.yaml.
+
+        1. web still lacks replicas after an hour
+           if:    at 3 s: the container of web.1 is killed
+           why:   only 1 of the 2 replicas of web serves, because of the SIGKILL to the container of web.1"#]]
+    .assert_eq(&first_lines("--restart-condition none"));
+}
+
+#[test]
+fn what_fails_by_itself_is_no_finding() {
+    let folder = with_file("storm-broken", "pair.yaml", &SCENARIO.replace("running: 2", "running: 3"));
+    expect![[r#"
+        pair.yaml fails even without an added fault.
+
+        These fail without any added fault, and were left out of the search:
+           line 8, at 200s, service web: running 3: expected 3 tasks listed as running, saw 2 since
+             33.804 s
+           why:   nothing is wrong with web now: its 2 replicas serve
+
+        Tried 3 of 10 single faults. 1 other expectation held in all of them.
+        Each fault is repaired. With another placement of the tasks, other hosts can matter.
+        exit 1
+    "#]]
+    .assert_eq(&storm(&folder, "pair.yaml --faults freeze --runs 3"));
+}
+
+#[test]
+fn a_file_and_seeds_exclude_each_other() {
+    let folder = with_file("storm-flags", "empty.yaml", "name: empty\ncluster: { managers: 1 }\n");
+    for line in [
+        "shop --seeds 0..1",
+        "shop --minutes 5",
+        "--seeds 0..1 --no-repair",
+        "--jobs 1",
+        "shop --faults fire",
+        "shop --workers 2",
+        "empty.yaml",
+    ] {
+        assert!(storm(&folder, line).ends_with("exit 2\n"), "{line}");
+    }
+}
+
+#[test]
+fn no_step_ends_a_fault_or_a_drain_of_the_scenario_itself() {
+    let text = "name: own
+cluster: { managers: 1, workers: [w1, w2, { name: w3, down: true }] }
+timeline:
+  - { at: 0s, docker: service create -d --name web nginx }
+  - { at: 1s, docker: node update --availability drain w2 }
+  - { at: 10s, fault: { crash: w1 } }
+expect:
+  - { at: 200s, node: w1, status: Down }
+  - { at: 200s, node: w2, availability: drain }
+  - { at: 200s, node: w3, status: Down }
+";
+    let printed = storm(
+        &with_file("storm-own", "own.yaml", text),
+        "own.yaml --faults crash,drain --at-once 1 --runs 10",
+    );
+    assert!(printed.starts_with("No failure"), "{printed}");
+}
+
+#[test]
+fn a_command_of_the_scenario_that_a_fault_defeats_is_named() {
+    let text = "name: late\ncluster: { managers: 1, workers: 1 }\ntimeline: [{ at: 10s, docker: node update --availability drain worker-1 }]\n\
+                expect: [{ at: 200s, node: worker-1, availability: drain }]\n";
+    let printed = storm(&with_file("storm-command", "late.yaml", text), "late.yaml --faults crash --runs 4");
+    assert!(
+        printed.contains("why:   `docker node update --availability drain worker-1` fails at 10 s"),
+        "{printed}"
+    );
+}
+
+#[test]
+fn a_finding_can_be_searched_again_but_is_never_replaced_by_that() {
+    let folder = with_file("storm-again", "stack.yml", STACK);
+    storm(&folder, "stack.yml --faults crash --runs 3");
+    let printed = storm(&folder, "storms/1-shop.yaml --runs 1");
+    assert!(
+        printed.contains("--out")
+            && printed.ends_with("exit 2\n")
+            && folder.join("storms/1-shop.yaml").exists(),
+        "{printed}"
+    );
+    assert!(
+        storm(&folder, "storms/1-shop.yaml --runs 1 --out more").contains("fail without any added fault")
+    );
+}
+
+#[test]
+fn it_says_what_is_assumed_and_what_its_files_lack() {
+    let folder = with_file(
+        "storm-lacks",
+        "stack.yml",
+        &STACK.replace("POSTGRES_PASSWORD=example", "'POSTGRES_PASSWORD=${UNSET_PASSWORD}'"),
+    );
+    let printed = storm(&folder, "stack.yml --faults crash --runs 3");
+    assert!(printed.contains("Not set, and so empty: UNSET_PASSWORD."), "{printed}");
+    let scenario = "name: beside\ncluster: { managers: 1, workers: 1 }\ntimeline: [{ at: 0s, docker: stack deploy -c stack.yml shop }]\n";
+    fs::write(folder.join("beside.yaml"), scenario).expect("the folder is writable");
+    let remark = run(&folder, &["storm", "beside.yaml", "--runs", "3"]).stderr;
+    assert!(remark.starts_with("the scenarios refer to other files: first move them to /"), "{remark}");
+}
+
+#[test]
+fn parameters_and_dollar_signs_stay_as_they_are_in_written_scenarios() {
+    let text = "name: signs
+params: { host: worker-1 }
+cluster: { managers: 1, workers: 1 }
+timeline:
+  - at: 0s
+    docker: stack deploy -c - shop
+    input: |
+      services:
+        web: { image: web, environment: ['A=$$HOME'], deploy: { placement: { constraints: ['node.hostname == ${host}'] } } }
+";
+    let folder = with_file("storm-signs", "signs.yaml", text);
+    assert!(storm(&folder, "signs.yaml --faults crash --runs 4").starts_with("One fault is enough"));
+    run(&folder, &["survive", "signs.yaml", "--seeds", "0..1", "--orders", "1", "--scenarios", "witnesses"]);
+    for file in ["storms/1-signs.yaml", "witnesses/1-holds.yaml"] {
+        let written = fs::read_to_string(folder.join(file)).expect("it was written");
+        assert!(written.contains("A=$$HOME") && written.contains("== ${host}"), "{written}");
+    }
+    assert_eq!(run(&folder, &["run", "witnesses/1-holds.yaml"]).code, 0);
+}
