@@ -257,3 +257,17 @@ timeline:
     }
     assert_eq!(run(&folder, &["run", "witnesses/1-holds.yaml"]).code, 0);
 }
+
+#[test]
+fn a_migration_need_not_keep_running_and_an_empty_search_is_an_error() {
+    let once = "services:\n  migrate: { image: app, command: sleep 3, deploy: { restart_policy: { condition: none } } }\n";
+    let folder = with_file("storm-once", "stack.yml", &STACK.replace("services:\n", once));
+    let printed = storm(&folder, "stack.yml --faults crash --runs 3");
+    assert!(printed.starts_with("One fault") && !printed.contains("migrate"), "{printed}");
+    fs::write(
+        folder.join("early.yaml"),
+        "name: early\ncluster: { managers: 1 }\nexpect: [{ at: 1s, node: manager-1, status: Ready }]\n",
+    )
+    .expect("the folder is writable");
+    assert!(storm(&folder, "early.yaml").ends_with("exit 2\n"));
+}

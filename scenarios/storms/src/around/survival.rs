@@ -1,8 +1,10 @@
 //! What is expected if a file expects nothing: every service keeps a replica and its data, and recovers.
+use std::collections::BTreeSet;
+
 use scenarios_core::known_images;
 use scenarios_core::runner::RunOutcome;
 use serde_json::{Value, json};
-use sim_core::model::{DataCertainty, ServiceMode};
+use sim_core::model::{DataCertainty, ServiceMode, TaskState};
 
 /// What a service needs, the worst to lose first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,11 +27,14 @@ pub struct Survival {
 }
 
 impl Survival {
-    /// Those of the services that should have replicas at the end of a run. Jobs have none, and caches may lose their data.
+    /// Those of the services that should have replicas at the end of a run. Jobs have none, nor have other programs that end with
+    /// success, and caches may lose their data.
     pub(super) fn all(run: &RunOutcome, are_repaired: bool) -> Vec<Survival> {
         let (view, mut all) = (run.simulation.view(), Vec::new());
+        let completed = run.recording.census.tasks().filter(|(_, task)| task.state == TaskState::Complete);
+        let completing: BTreeSet<_> = completed.filter_map(|(_, task)| task.service).collect();
         for (id, own) in run.recording.census.services() {
-            if own.removed || own.mode.is_job() || own.desired() == 0 {
+            if own.removed || own.mode.is_job() || own.desired() == 0 || completing.contains(&id) {
                 continue;
             }
             let container =

@@ -77,6 +77,16 @@ pub(super) fn run(
     };
     let found =
         parallel::run(jobs, &bar, || search(&base, base.property_count(), runs as usize, &mut { run_all }));
+    if found.levels.is_empty() && found.broken_anyway.is_empty() {
+        let problem = format!(
+            "no fault can be tried on {} between the start of its services and its last expectation",
+            source.label
+        );
+        return Err(CliError::refused(
+            problem,
+            "expect something at a later time, or allow more kinds with --faults",
+        ));
+    }
     let files = found.found.iter().zip(1..).map(|(own, number)| {
         let text = format!(
             "{MARK} The next one replaces or removes it: rename it to keep it.\n{}",

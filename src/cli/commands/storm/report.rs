@@ -31,7 +31,6 @@ pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths:
         Some(1) => format!("One fault is enough to break {label}."),
         Some(steps) => format!("{steps} faults together break {label}."),
         None if !report.broken_anyway.is_empty() => format!("{label} fails even without an added fault."),
-        None if report.levels.is_empty() => format!("No fault was tried on {label}."),
         None => format!("No failure of {label} in {tried}."),
     };
     paragraph(&mut text, Tone::Heading, "", &verdict);
@@ -55,9 +54,10 @@ pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths:
     let broken = report.broken_anyway.len() + report.found.iter().map(|own| own.broken.len()).sum::<usize>();
     let held = (base.property_count() - broken) as u64;
     let ending = match (report.levels.is_empty(), report.found.is_empty()) {
-        (true, _) if held == 0 => String::new(),
-        (true, _) => "No fault fits between the start of the services and the last expectation, or `--faults` leaves none.".to_owned(),
-        (false, true) if report.broken_anyway.is_empty() => format!("{} held in all of them.", properties(base, held, "")),
+        (true, _) => String::new(),
+        (false, true) if report.broken_anyway.is_empty() => {
+            format!("{} held in all of them.", properties(base, held, ""))
+        }
         (false, _) if held == 0 => format!("Tried {tried}."),
         (false, _) => format!("Tried {tried}. {} held in all of them.", properties(base, held, "other ")),
     };
