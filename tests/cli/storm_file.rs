@@ -271,3 +271,33 @@ fn a_migration_need_not_keep_running_and_an_empty_search_is_an_error() {
     .expect("the folder is writable");
     assert!(storm(&folder, "early.yaml").ends_with("exit 2\n"));
 }
+
+#[test]
+fn faults_begin_when_the_first_service_runs_and_earlier_expectations_are_not_said_to_hold() {
+    let text = "name: late
+cluster: { managers: 1, workers: 1 }
+timeline:
+  - { at: 0s, docker: service create --name web nginx }
+  - { at: 150s, docker: service create --name late nginx }
+expect:
+  - { at: 1s, service: web, tasks: 1 }
+  - { always: [10s, 140s], service: web, running: 1 }
+  - { always: [155s, 200s], service: late, running: 1 }
+";
+    let printed = storm(&with_file("storm-late", "late.yaml", text), "late.yaml --faults kill_task --runs 3");
+    let lines: Vec<&str> = printed
+        .lines()
+        .filter(|line| ["   if:", "Tried", "Not"].iter().any(|own| line.starts_with(own)))
+        .collect();
+    expect![[""]].assert_eq(&lines.join("\n"));
+}
+
+#[test]
+fn a_command_is_explained_as_of_its_failure() {
+    let text = "name: ask\ncluster: { managers: 1 }\ntimeline: [{ at: 30s, id: list, docker: service ls }]\nuntil: 200s\n\
+                expect: [{ command: list, succeeds: true }]\n";
+    let printed = storm(&with_file("storm-ask", "ask.yaml", text), "ask.yaml --faults crash --runs 2");
+    expect![[""]].assert_eq(
+        &printed.lines().take_while(|line| !line.contains("storms/")).collect::<Vec<_>>().join("\n"),
+    );
+}

@@ -1,4 +1,5 @@
 //! The scenario that a search begins with, and the cases that it makes of it.
+use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 
@@ -21,6 +22,9 @@ const SETTLE: u64 = 120;
 const PATIENCE: u64 = 3_600;
 /// Seconds after a repair at which a cluster is taken to be calm again.
 const CALM_AGAIN: u64 = 30;
+
+/// Steps follow the start of so many groups of services, and that of the last one.
+const STARTS_MAX: usize = 3;
 
 /// Reads the text of a scenario with the files that it refers to.
 pub type Parse = Arc<dyn Fn(&str) -> Result<Scenario, ScenarioErrors> + Send + Sync>;
@@ -88,8 +92,11 @@ pub struct Base {
     /// What the cases expect instead of the file, if that is their survival.
     pub survival: Vec<Survival>,
     targets: Targets,
-    /// The second by which all services have started, and the last one at which a step can still matter.
-    pub(super) calm: u64,
+    /// The second of the earliest step: the first services have started then.
+    pub calm: u64,
+    /// Such seconds for services that are created later too.
+    starts: Vec<u64>,
+    /// The last second at which a step can still matter.
     last: u64,
     /// The events and requests of its run.
     pub work: u64,
@@ -135,17 +142,23 @@ impl Base {
         let text = if is_rewritten { yaml::file(&file) } else { text.to_owned() };
         let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
         let run = runner::run_for_story(&parse(&text)?, options, &mut runner::NoRunObserver);
-        let calm = ready.unwrap_or_else(|| started(&run));
+        let mut started = started(&run);
+        started.values_mut().for_each(|own| *own = ready.unwrap_or(*own));
+        let mut starts: Vec<u64> = BTreeSet::from_iter(started.values().copied()).into_iter().collect();
+        if starts.len() > STARTS_MAX {
+            starts.drain(STARTS_MAX..starts.len() - 1);
+        }
+        let calm = starts.first().copied().unwrap_or(2);
         let expected =
             scenario.expectations.iter().map(|own| own.when.last().unwrap_or(scenario.setup.until));
         let base = Base {
             last: if properties == Properties::OfFile { expected.max().map_or(0, second) } else { u64::MAX },
             survival: if properties == Properties::Survival {
-                Survival::all(&run, bounds.are_repaired)
+                Survival::all(&run, &started, bounds.are_repaired)
             } else {
                 Vec::new()
             },
-            targets: targets(&run),
+            targets: targets(&run, &started),
             work: work(&run.simulation),
             text,
             parse,
@@ -153,6 +166,7 @@ impl Base {
             bounds,
             properties,
             calm,
+            starts,
         };
         // What fails for any case is an error of the file, and not a defect of the search.
         let any = base.next(&Case::default(), &Moments::after(0)).next().unwrap_or_default();
@@ -185,11 +199,14 @@ impl Base {
             .iter()
             .map(|entry| entry.at)
             .filter(|at| *at <= self.scenario.setup.until);
-        let last = timeline.map(second).fold(self.targets.last_second(&case.steps), u64::max);
+        let last = timeline
+            .map(second)
+            .chain(self.starts.iter().copied())
+            .fold(self.targets.last_second(&case.steps), u64::max);
         let end = self.scenario.setup.until.max(SimTime::ZERO + SimDuration::from_secs(last + settle));
         let (name, mut text) = (&self.scenario.name, self.text.clone());
         if self.properties == Properties::Survival {
-            let expect = self.survival.iter().map(|own| own.expectation(self.calm, second(end))).collect();
+            let expect = self.survival.iter().map(|own| own.expectation(second(end))).collect();
             text += &yaml::entry("expect", &Value::Array(expect));
         }
         let end = if self.properties == Properties::Survival { SimTime::from_secs(second(end)) } else { end };
@@ -232,7 +249,11 @@ impl Base {
     /// All cases that have one step more than one whose run has offered these moments.
     pub fn next<'a>(&'a self, case: &'a Case, offered: &Moments) -> impl Iterator<Item = Case> + use<'a> {
         let mut moments: Vec<Moment> = match case.steps.last() {
-            None => vec![(self.calm, Aim::Calm)],
+            None => [&self.calm]
+                .into_iter()
+                .chain(self.starts.iter().skip(1))
+                .map(|at| (*at, Aim::Calm))
+                .collect(),
             Some(last) => {
                 let over = case.steps.iter().map(Step::end).max().filter(|end| *end < u64::MAX);
                 let calm = over

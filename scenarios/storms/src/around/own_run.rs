@@ -7,12 +7,15 @@ use sim_core::internal::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::keys;
 use sim_core::model::setup::SwarmPart;
-use sim_core::model::{Availability, Fact, HostId, NodeRole, ServiceMode, TaskState};
+use sim_core::model::{Availability, Fact, HostId, NodeRole, ServiceId, ServiceMode, TaskState};
 
-use super::step::{Host, SHORT, Targets};
+use super::step::{Host, SHORT, Service, Targets};
 
 /// The containers of so many replicas of each service are killed.
 const TASKS_MAX: usize = 2;
+
+/// Services that are created within so many seconds of each other start together.
+const TOGETHER: u64 = 10;
 
 /// Rounded up.
 pub(super) fn second(time: SimTime) -> u64 {
@@ -47,8 +50,9 @@ fn absences(run: &RunOutcome) -> BTreeMap<HostId, [Vec<Range<u64>>; 2]> {
     all
 }
 
-/// A second shortly after each service has first had all its replicas for a while, as far as it ever does.
-pub(super) fn started(run: &RunOutcome) -> u64 {
+/// For each service, a second shortly after it has first had all its replicas for a while. Services that start together share the
+/// latest one, and one that never starts gets that of its creation.
+pub(super) fn started(run: &RunOutcome) -> BTreeMap<ServiceId, u64> {
     let first = |id| {
         let [serving, desired] = [keys::REPLICAS_SERVING, keys::TASKS_DESIRED]
             .map(|key| run.recording.measurement(key, id).map(|own| &own.history));
@@ -63,10 +67,25 @@ pub(super) fn started(run: &RunOutcome) -> u64 {
         };
         spans.find(is_whole).map(|((from, _), _)| second(*from))
     };
-    run.recording.census.services().filter_map(|(id, _)| first(id)).max().unwrap_or(0) + 2
+    let created = run.recording.facts.iter().filter_map(|record| {
+        if let Fact::ServiceCreated { service } = record.fact {
+            Some((service, second(record.time)))
+        } else {
+            None
+        }
+    });
+    let created: BTreeMap<ServiceId, u64> = created.collect();
+    let mut services: Vec<(u64, ServiceId)> =
+        run.recording.census.services().map(|(id, _)| (created.get(&id).copied().unwrap_or(0), id)).collect();
+    services.sort_unstable();
+    let groups = services.chunk_by(|one, next| next.0 <= one.0 + TOGETHER).flat_map(|group| {
+        let last = group.iter().map(|(created, id)| first(*id).unwrap_or(*created)).max().unwrap_or(0);
+        group.iter().map(move |(_, id)| (*id, last + 2))
+    });
+    groups.collect()
 }
 
-pub(super) fn targets(run: &RunOutcome) -> Targets {
+pub(super) fn targets(run: &RunOutcome, started: &BTreeMap<ServiceId, u64>) -> Targets {
     let (census, setup) = (&run.recording.census, run.simulation.view().setup());
     let mut hostnames = BTreeMap::<&str, usize>::new();
     setup.hosts.values().for_each(|host| *hostnames.entry(host.hostname()).or_default() += 1);
@@ -103,12 +122,16 @@ pub(super) fn targets(run: &RunOutcome) -> Targets {
             own.push(census.task_name(id));
         }
     }
-    let services = services
-        .into_values()
-        .map(|own| (own.name.clone(), (own.mode != ServiceMode::Global).then(|| own.desired())));
+    let since = |id: Option<ServiceId>| id.and_then(|id| started.get(&id).copied()).unwrap_or(0);
+    let services = services.into_iter().map(|(id, own)| Service {
+        name: own.name.clone(),
+        replicas: (own.mode != ServiceMode::Global).then(|| own.desired()),
+        since: since(Some(id)),
+    });
+    let tasks = tasks.into_iter().flat_map(|(id, names)| names.into_iter().map(move |name| (name, id)));
     Targets {
         hosts: hosts.collect(),
         services: services.collect(),
-        tasks: tasks.into_values().flatten().collect(),
+        tasks: tasks.map(|(name, id)| (name, since(id))).collect(),
     }
 }

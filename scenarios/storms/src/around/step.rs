@@ -48,9 +48,18 @@ impl Default for Bounds {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Targets {
     pub(super) hosts: Vec<Host>,
-    /// Each service, and its replicas if it can be scaled.
-    pub(super) services: Vec<(String, Option<u64>)>,
-    pub(super) tasks: Vec<String>,
+    pub(super) services: Vec<Service>,
+    /// Each with the second by which its service has started.
+    pub(super) tasks: Vec<(String, u64)>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Service {
+    pub(super) name: String,
+    /// None if it cannot be scaled.
+    pub(super) replicas: Option<u64>,
+    /// The second by which it has started.
+    pub(super) since: u64,
 }
 
 #[derive(Clone, Debug)]
@@ -132,7 +141,11 @@ impl Targets {
                         && (kind != Kind::Fault(FaultKind::Partition) || self.hosts.len() > 1)
                         && in_force().all(|other| other.host() != step.host())
                 }
-                None => kind != Kind::Command(CommandKind::Scale) || self.services[step.target].1.is_some(),
+                None if kind == Kind::Fault(FaultKind::KillTask) => self.tasks[step.target].1 <= at,
+                None => {
+                    let Service { replicas, since, .. } = self.services[step.target];
+                    since <= at && (kind != Kind::Command(CommandKind::Scale) || replicas.is_some())
+                }
             };
             steps.extend((0..count).map(|target| Step { at, aim, kind, target, lasts }).filter(is_possible));
         }
@@ -162,8 +175,8 @@ impl Targets {
     fn name(&self, step: &Step) -> &str {
         match (step.host(), step.kind) {
             (Some(host), _) => &self.hosts[host].name,
-            (None, Kind::Fault(_)) => &self.tasks[step.target],
-            (None, Kind::Command(_)) => &self.services[step.target].0,
+            (None, Kind::Fault(_)) => &self.tasks[step.target].0,
+            (None, Kind::Command(_)) => &self.services[step.target].name,
         }
     }
 
@@ -175,7 +188,7 @@ impl Targets {
         } else if kind == CommandKind::Scale {
             format!(
                 "service scale -d {name}={}",
-                self.services[step.target].1.unwrap_or(0) + u64::from(!is_repair)
+                self.services[step.target].replicas.unwrap_or(0) + u64::from(!is_repair)
             )
         } else {
             let availability = if kind == CommandKind::Drain { "drain" } else { "pause" };

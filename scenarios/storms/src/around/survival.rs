@@ -1,10 +1,10 @@
 //! What is expected if a file expects nothing: every service keeps a replica and its data, and recovers.
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use scenarios_core::known_images;
 use scenarios_core::runner::RunOutcome;
 use serde_json::{Value, json};
-use sim_core::model::{DataCertainty, ServiceMode, TaskState};
+use sim_core::model::{DataCertainty, ServiceId, ServiceMode, TaskState};
 
 /// What a service needs, the worst to lose first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,12 +24,18 @@ pub struct Survival {
     pub need: Need,
     /// The name of the service.
     pub service: String,
+    /// The second by which that has started.
+    since: u64,
 }
 
 impl Survival {
     /// Those of the services that should have replicas at the end of a run. Jobs have none, nor have other programs that end with
     /// success, and caches may lose their data.
-    pub(super) fn all(run: &RunOutcome, are_repaired: bool) -> Vec<Survival> {
+    pub(super) fn all(
+        run: &RunOutcome,
+        started: &BTreeMap<ServiceId, u64>,
+        are_repaired: bool,
+    ) -> Vec<Survival> {
         let (view, mut all) = (run.simulation.view(), Vec::new());
         let completed = run.recording.census.tasks().filter(|(_, task)| task.state == TaskState::Complete);
         let completing: BTreeSet<_> = completed.filter_map(|(_, task)| task.service).collect();
@@ -51,15 +57,19 @@ impl Survival {
                 Some(Need::Recovery(replicas)),
                 Some(Need::Replica),
             ];
-            all.extend(needs.into_iter().flatten().map(|need| Survival { need, service: own.name.clone() }));
+            all.extend(needs.into_iter().flatten().map(|need| Survival {
+                need,
+                service: own.name.clone(),
+                since: started[&id],
+            }));
         }
         all.sort_by_key(|own| (own.need != Need::Data, own.need == Need::Replica));
         all
     }
 
-    /// Its expectation for a run from one second to another.
-    pub(super) fn expectation(&self, from: u64, to: u64) -> Value {
-        let (service, from, to) = (&self.service, format!("{from}s"), format!("{to}s"));
+    /// Its expectation for a run up to a second.
+    pub(super) fn expectation(&self, to: u64) -> Value {
+        let (service, from, to) = (&self.service, format!("{}s", self.since), format!("{to}s"));
         match self.need {
             Need::Data => json!({ "at": to, "service": service, "data": "kept" }),
             Need::Recovery(min) => {

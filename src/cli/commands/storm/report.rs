@@ -9,7 +9,7 @@ use scenarios::internal::{Unmet, run_for_unmet};
 use scenarios::reporting::finished_run;
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
 use scenarios::storm::internal::{Base, Case, Found, Need, Report, Survival, coverage, noun};
-use scenarios::{ExpectationSubject, ExtendedCondition, NodeCondition, Scenario};
+use scenarios::{Expectation, ExpectationSubject, ExtendedCondition, NodeCondition, Scenario};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::keys;
 use sim_core::model::Fact;
@@ -52,7 +52,12 @@ pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths:
     }
     text.end_line();
     let broken = report.broken_anyway.len() + report.found.iter().map(|own| own.broken.len()).sum::<usize>();
-    let held = (base.property_count() - broken) as u64;
+    let is_early = |(index, own): &(usize, &Expectation)| {
+        let is_over = own.when.last().is_some_and(|last| last < SimTime::from_secs(base.calm));
+        is_over && base.survival.is_empty() && !report.broken_anyway.contains(index)
+    };
+    let early = base.scenario.expectations.iter().enumerate().filter(is_early).count();
+    let held = (base.property_count() - broken - early) as u64;
     let ending = match (report.levels.is_empty(), report.found.is_empty()) {
         (true, _) => String::new(),
         (false, true) if report.broken_anyway.is_empty() => {
@@ -69,6 +74,15 @@ pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths:
     let placement = format!("{repairs} With another placement of the tasks, other hosts can matter.");
     let placement = Some(placement).filter(|_| !report.levels.is_empty());
     paragraph(&mut text, Tone::Plain, "", &ending);
+    if early > 0 {
+        let (count, verb) = (counted(early as u64, "expectation"), plural(early as u64, "ends", "end"));
+        paragraph(
+            &mut text,
+            Tone::Plain,
+            "",
+            &format!("Not tested: {count} that {verb} before the first faults, at {} s.", base.calm),
+        );
+    }
     for line in survival.into_iter().chain(placement).chain(cluster).chain(source.assumptions(&base.scenario))
     {
         paragraph(&mut text, Tone::Faint, "", &line);
@@ -113,9 +127,10 @@ fn write_finding(text: &mut Text, base: &Base, case: &Case, broken: &[usize], nu
     for (index, step) in base.words(case).chunks(1).enumerate() {
         block(Tone::Fault, if index == 0 { "   if:    " } else { "   and:   " }, step);
     }
-    let outcome = run_with_facts(&scenario, unmet[broken[0]].as_ref().map(|own| own.at));
     let (subject, calm) =
         (&scenario.expectations[broken[0]].subject, base.read(&base.text(&Case::default())));
+    let failed = unmet[broken[0]].as_ref().map(|own| own.at);
+    let outcome = run_with_facts(&scenario, answered(&scenario, subject).or(failed));
     let anyway = failed_commands(&run_with_facts(&calm, None));
     let defeated =
         failed_commands(&outcome).into_iter().find(|(line, _)| anyway.iter().all(|(own, _)| own != line));
@@ -204,6 +219,19 @@ fn run_with_facts(scenario: &Scenario, until: Option<SimTime>) -> RunOutcome {
         RunOptions { keep: Keep::Facts, ..RunOptions::default() },
         &mut NoRunObserver,
     )
+}
+
+/// When docker has answered the command of an expectation with an error. Such an expectation is only judged later.
+fn answered(scenario: &Scenario, subject: &ExpectationSubject) -> Option<SimTime> {
+    let ExpectationSubject::Command { commands, .. } = subject else { return None };
+    let is_error =
+        |fact: &Fact| matches!(fact, Fact::Answer { command, exit: 1.., .. } if commands.contains(command));
+    run_with_facts(scenario, None)
+        .recording
+        .facts
+        .iter()
+        .find(|record| is_error(&record.fact))
+        .map(|record| record.time)
 }
 
 /// The commands that docker has answered with an error, each with when it was sent.
