@@ -284,12 +284,17 @@ expect:
   - { always: [10s, 140s], service: web, running: 1 }
   - { always: [155s, 200s], service: late, running: 1 }
 ";
-    let printed = storm(&with_file("storm-late", "late.yaml", text), "late.yaml --faults kill_task --runs 3");
+    let printed = storm(&with_file("storm-late", "late.yaml", text), "late.yaml --faults kill_task --runs 6");
     let lines: Vec<&str> = printed
         .lines()
         .filter(|line| ["   if:", "Tried", "Not"].iter().any(|own| line.starts_with(own)))
         .collect();
-    expect![[""]].assert_eq(&lines.join("\n"));
+    expect![[r#"
+           if:    at 10 s: the container of web.1 is killed
+           if:    at 153 s: the container of late.1 is killed
+        Tried all 6 single faults.
+        Not tested: 1 expectation that ends before the first faults, at 3 s."#]]
+    .assert_eq(&lines.join("\n"));
 }
 
 #[test]
@@ -297,7 +302,14 @@ fn a_command_is_explained_as_of_its_failure() {
     let text = "name: ask\ncluster: { managers: 1 }\ntimeline: [{ at: 30s, id: list, docker: service ls }]\nuntil: 200s\n\
                 expect: [{ command: list, succeeds: true }]\n";
     let printed = storm(&with_file("storm-ask", "ask.yaml", text), "ask.yaml --faults crash --runs 2");
-    expect![[""]].assert_eq(
-        &printed.lines().take_while(|line| !line.contains("storms/")).collect::<Vec<_>>().join("\n"),
-    );
+    expect![[r#"
+        One fault is enough to break ask.yaml.
+
+        1. line 5, at the end, command list: succeeds: it exited with code 1 and printed "Cannot connect to
+           the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?"
+           if:    at 2 s: manager-1 loses power for 60 s
+           why:   `docker service ls` fails at 30 s
+                  there is no leader, and none can be elected: 0 of 1 manager is up, and a quorum needs 1
+                  manager-1 is down, because of the crash of manager-1 at 2 s"#]]
+    .assert_eq(&printed.lines().take_while(|line| !line.contains("storms/")).collect::<Vec<_>>().join("\n"));
 }

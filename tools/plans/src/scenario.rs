@@ -128,7 +128,7 @@ fn first_scenario_on(
         Missing::Unnamed(_) => Some("a variable in a value that may be secret".to_owned()),
         Missing::Placeholder(_) | Missing::Concealed(_) | Missing::File(_) => None,
     };
-    let unset: BTreeSet<String> = prepared.unknown.all().into_iter().filter_map(name).collect();
+    let unset: BTreeSet<String> = prepared.unset.all().into_iter().filter_map(name).collect();
     let unset_variables = (!unset.is_empty()).then(|| {
         format!(
             "Not set, and so empty: {}. Programs are assumed to start all the same.",

@@ -26,6 +26,9 @@ const CALM_AGAIN: u64 = 30;
 /// Steps follow the start of so many groups of services, and that of the last one.
 const STARTS_MAX: usize = 3;
 
+/// So many spans of expectations can get a moment of their own.
+const SPANS_MAX: usize = 8;
+
 /// Reads the text of a scenario with the files that it refers to.
 pub type Parse = Arc<dyn Fn(&str) -> Result<Scenario, ScenarioErrors> + Send + Sync>;
 
@@ -89,6 +92,7 @@ pub struct Base {
     /// Which steps can be added.
     pub bounds: Bounds,
     properties: Properties,
+    is_stack: bool,
     /// What the cases expect instead of the file, if that is their survival.
     pub survival: Vec<Survival>,
     targets: Targets,
@@ -165,6 +169,7 @@ impl Base {
             scenario,
             bounds,
             properties,
+            is_stack,
             calm,
             starts,
         };
@@ -264,6 +269,21 @@ impl Base {
         for moment in &offered.found {
             if moments.iter().all(|(at, _)| *at != moment.0) {
                 moments.push(*moment);
+            }
+        }
+        // What must hold for a time gets a step within that time.
+        let is_kept =
+            matches!(self.properties, Properties::OfFile | Properties::OfFileAndHarness) && !self.is_stack;
+        let spans = self.scenario.expectations.iter().filter_map(|own| {
+            let (When::Always(from, to) | When::Never(from, to) | When::Over(from, to)) = own.when else {
+                return None;
+            };
+            Some(second(from).max(self.calm)..second(to))
+        });
+        let most = moments.len() + SPANS_MAX;
+        for span in spans.filter(|span| is_kept && case.steps.is_empty() && !span.is_empty()) {
+            if moments.len() < most && moments.iter().all(|(at, _)| !span.contains(at)) {
+                moments.push((span.start, Aim::Calm));
             }
         }
         let steps = moments.into_iter().filter(|(at, _)| *at < self.last);

@@ -195,7 +195,7 @@ fn failures(base: &Base, case: &Case, broken: &[usize], outcome: &RunOutcome) ->
     services.map(sentence).collect()
 }
 
-fn loss(Survival { need, service }: &Survival, outcome: &RunOutcome) -> String {
+fn loss(Survival { need, service, .. }: &Survival, outcome: &RunOutcome) -> String {
     let census = &outcome.recording.census;
     let id = census.services().filter(|(_, own)| own.name == *service).last().map(|(id, _)| id);
     let downtime = id.and_then(|id| outcome.recording.measurement(keys::DOWNTIME, id)?.value).unwrap_or(0);

@@ -134,6 +134,8 @@ pub(crate) struct Prepared {
     pub(crate) assumptions: Vec<Assumption>,
     /// The placeholders for unset variables, templates and missing files.
     pub(crate) unknown: Unknown,
+    /// The same, also if the files were read as docker does, for which an unset variable is empty.
+    pub(crate) unset: Unknown,
     pub(crate) gaps: Gaps,
     pub(crate) nearby: Arc<NearbyFiles>,
     /// Services that fail in the dump and work in the runs from their start, with the number of their tasks that really work.
@@ -335,6 +337,7 @@ impl Question<'_> {
             pins,
             assumptions,
             unknown,
+            unset,
             gaps,
             recovering: BTreeMap::new(),
             data_nodes: match self.cluster {
