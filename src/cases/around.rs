@@ -132,7 +132,12 @@ impl CasesAround {
     /// Leaves out the expectations of the scenario, so that only the claims of the harness can fail.
     #[must_use]
     pub fn without_expectations(self) -> Self {
-        self.with(|own| own.properties = Properties::OfHarness)
+        // The expectations of survival have replaced them already.
+        if self.properties == Properties::Survival {
+            self
+        } else {
+            self.with(|own| own.properties = Properties::OfHarness)
+        }
     }
 
     /// Replaces the expectations by those that `swarm-sim storm` has for a stack: every service keeps a replica and its data,

@@ -97,8 +97,15 @@ fn a_stack_file_has_its_known_images_and_its_cluster() {
         cases.check(&Harness::new()).is_err_and(|own| own.scenario.is_none()),
         "a stack expects nothing by itself"
     );
-    let found = cases.expect_survival().check(&Harness::new()).expect_err("the database can move");
-    assert!(found.to_string().contains("expected data kept"), "{found}");
+    let found = cases
+        .expect_survival()
+        .without_expectations()
+        .check(&Harness::new())
+        .expect_err("the database can move");
+    assert!(
+        found.to_string().starts_with("case.yaml:") && found.to_string().contains("expected data kept"),
+        "{found}"
+    );
 }
 
 #[test]

@@ -269,3 +269,19 @@ fn a_missed_deadline_replays_with_the_very_commands_of_the_controller() {
     let replayed = claim.run(&parse(&found.scenario.expect("a case is to blame"))).err();
     assert_eq!(replayed.map(|own| own.to_string()), Some(found.failure.to_string()));
 }
+
+#[test]
+fn converge_does_not_blame_a_task_that_a_rollback_has_given_up() {
+    let mut swarm = Cluster::builder().workers(2).start();
+    let lines = [
+        "service create --name web --replicas 4 app",
+        "service update --constraint-add node.labels.x==y web",
+        "service rollback web",
+    ];
+    let problems = lines.map(|line| {
+        swarm.docker(line).expect("a valid command");
+        swarm.converge(secs(30)).err().map(|error| error.problem).unwrap_or_default()
+    });
+    assert!(problems[1].contains("constraints not satisfied"), "{problems:?}");
+    assert_eq!(problems[2], "runs 3 of 4 tasks");
+}

@@ -4,7 +4,7 @@ use std::fmt;
 use sim_core::Store;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::spec::DEFAULT_MONITOR;
-use sim_core::model::{Service, TaskState, UpdateState};
+use sim_core::model::{Service, Task, TaskState, UpdateState};
 
 use super::Cluster;
 
@@ -75,14 +75,24 @@ impl Cluster {
                 && status.completed_at > Some(self.converged);
             let is_paused = matches!(status.state, UpdateState::Paused | UpdateState::RollbackPaused);
             let what = if is_paused { "has a paused update" } else { "was rolled back" };
-            (is_paused || is_rolled_back).then(|| (service.name().to_owned(), self.with_error(what, service)))
+            (is_paused || is_rolled_back)
+                .then(|| (service.name().to_owned(), self.with_error(what, service, false)))
         })
     }
 
-    /// Adds the error of a task that waits, or else that of the newest one.
-    fn with_error(&self, state: &str, service: &Service) -> String {
-        let failed = self.stored_tasks(service.name()).filter(|task| !task.status.err.is_empty());
-        let task = failed.max_by_key(|task| (task.status.state == TaskState::Pending, task.id));
+    /// Adds the error of a task that waits, or else that of the newest one that has failed. `is_current` leaves out those of other specs.
+    fn with_error(&self, state: &str, service: &Service, is_current: bool) -> String {
+        let waits = |task: &Task| {
+            task.status.state == TaskState::Pending && task.desired_state <= TaskState::Complete
+        };
+        let has_failed = |task: &Task| {
+            matches!(task.status.state, TaskState::Failed | TaskState::Rejected)
+                && (!is_current || task.spec == service.spec.task)
+        };
+        let telling = self
+            .stored_tasks(service.name())
+            .filter(|task| !task.status.err.is_empty() && (waits(task) || has_failed(task)));
+        let task = telling.max_by_key(|task| (waits(task), task.id));
         task.map_or_else(|| state.to_owned(), |task| format!("{state}: {}", task.status.err))
     }
 
@@ -108,7 +118,7 @@ impl Cluster {
                     matches!(status.update(), Some(UpdateState::Updating | UpdateState::RollbackStarted));
                 is_updating.then(|| "is being updated".to_owned())?
             };
-            Some(self.with_error(&state, service))
+            Some(self.with_error(&state, service, true))
         };
         store.services().find_map(|service| Some((service.name().to_owned(), problem(service)?)))
     }

@@ -137,8 +137,8 @@ impl Harness {
     /// Adds a controller: a function that sees the cluster at this interval, and returns docker commands, as an `Option` or a `Vec`.
     /// A client on a manager runs them in order. Each run gets a fresh clone of the closure, which may keep state.
     ///
-    /// Docker may refuse a command, as it does without a quorum. One that is not understood, or names something that has never
-    /// existed, fails the run.
+    /// Docker may refuse a command, as it does without a quorum. One that is not understood, or for which docker answers that it
+    /// does not find a name, fails the run, unless a service or node was removed.
     ///
     /// # Panics
     /// If the interval is shorter than 1 ms.

@@ -227,7 +227,11 @@ impl Base {
     /// Reads the file of a case, perhaps with further entries.
     #[must_use]
     pub fn read(&self, text: &str) -> Scenario {
-        (self.parse)(text).unwrap_or_else(|errors| panic!("a case is a valid scenario, but:\n{errors}"))
+        let mut scenario =
+            (self.parse)(text).unwrap_or_else(|errors| panic!("a case is a valid scenario, but:\n{errors}"));
+        // Their lines are not those of the user's file.
+        scenario.expectations.iter_mut().for_each(|own| own.at.file = "case.yaml".to_owned());
+        scenario
     }
 
     /// A line for each step of a case.
