@@ -151,10 +151,11 @@ fn the_commands_of_a_controller_replay_without_it() {
         panic!("the controller goes too far");
     };
     expect![[r#"
+        timeline:
           - { at: 20.001s, id: controller-1, docker: "service scale -d web=5" }
           - { at: 30s, id: controller-2, docker: "service scale -d web=6" }
     "#]]
-    .assert_eq(&failure.controller_commands);
+    .assert_eq(&format!("timeline:\n{}", failure.controller_commands));
     let Err(RunFailure::Invariant(replayed)) = claim.run(&parse(&(text + &failure.controller_commands)))
     else {
         panic!("so do its commands");
