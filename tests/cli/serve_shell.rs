@@ -87,6 +87,15 @@ fn ctl_runs_lines_of_the_lab_shell_and_saves_what_they_did() {
 }
 
 #[test]
+fn the_input_of_a_docker_line_with_a_mistake_is_not_run() {
+    let served = Served::new("ctl-mistake");
+    let (code, _, error) =
+        served.line("docker config create --lable a site -\ndocker service create -d --name web nginx");
+    assert!(code != 0 && error.contains("--lable"), "{error}");
+    assert_eq!(served.ask("GET /services/web", "").0, 404);
+}
+
+#[test]
 fn the_page_types_lines_that_cannot_read_files() {
     let served = Served::new("serve-ask");
     let file = served.folder.join("stack.yml");

@@ -80,7 +80,11 @@ pub(crate) fn run(state: &mut State, text: &str) -> Result<ControlAnswer, Sessio
     let is_compound = line.contains(['|', ';', '&', '$', '`', '<', '>']);
     if let Some(command) = line.strip_prefix("docker ") {
         let (shell, parsed) = (state.shell(), state.parse(command, input));
-        let reads_input = parsed != state.parse(command, None);
+        // A line with a mistake fails alike with and without its input, which must not be run as commands.
+        let names_input = parsed.is_err()
+            && !is_compound
+            && line.split([' ', '=']).any(|word| word == "-" || word == "-c-");
+        let reads_input = has_more && names_input || parsed != state.parse(command, None);
         return match parsed {
             Ok(_) if reads_input || !has_more && !shell.has_variables_for(line) => {
                 docker(state, shell.host(), command, input).map(ControlAnswer::Own)
