@@ -93,21 +93,27 @@ pub use scenarios::cluster::{
     NodeDetails, NodeStatus, NotConverged, NotReached, QueryError, Requests, RunFailure, Service,
     ServiceStatus, Snapshot, TaskDetails, TaskStatus, millis, secs,
 };
-pub use scenarios::kubernetes;
 pub use scenarios::{ManagerCondition, Scenario, ScenarioErrors, ScenarioOptions};
 pub use sim_core::kernel::{SimDuration, SimTime};
 pub use sim_core::model::{Availability, NodeRole, NodeState, TaskState, UpdateState};
 #[doc(inline)]
 pub use sim_core::{model, policy};
 
+/// The same scenario under Kubernetes, side by side with its run under Swarm: see [`compare`](kubernetes::compare).
+pub mod kubernetes {
+    pub use ::kubernetes::setup::{Amount, Budget};
+    pub use scenarios::kubernetes::*;
+}
+
 /// The parts of a [`Scenario`], its errors, the built-in library, and the runner behind `swarm-sim run`.
 pub mod scenario {
     pub use reports::ScenarioInfo;
-    pub use reports::locale::Locale;
+    pub use reports::locale::{Locale, Value};
     pub use scenarios::internal::ParsedCommand;
     pub use scenarios::runner::{
         Judgement, NoRunObserver, RunObserver, RunOptions, RunOutcome, Verdict, run,
     };
+    pub use scenarios::units::{Quantity, UnitError, UnitFault};
     pub use scenarios::{
         Bounds, ClusterCondition, CommandOutcome, CommandProblem, DataCondition, Expectation,
         ExpectationSubject, ExtendedCondition, Location, NameKind, NoSuchTask, NodeCondition, Problem,
@@ -123,13 +129,22 @@ pub mod scenario {
 
 /// What is behind a [`Cluster`]: the event loop, the managers' store, and what a run records.
 pub mod engine {
-    pub use sim_core::kernel::Ppm;
+    pub use sim_core::bench::{Filters, ManagerStatus, NodeListing, ServiceListing};
+    pub use sim_core::kernel::sorted::SetIter;
+    pub use sim_core::kernel::trace::{LogPlace, Record};
+    pub use sim_core::kernel::{Ppm, SortedSet, Stream};
     pub use sim_core::metrics::{
-        Label, METRICS, Measurement, MetricKind, NodeEntry, ObjectIndex, ServiceEntry, TaskCounts, TaskEntry,
-        keys,
+        AllocatedNetwork, FaultRecord, Label, METRICS, Measurement, MetricKind, Names, NodeEntry,
+        ObjectIndex, Origins, ReachabilityChange, Repetitions, ServiceEntry, TaskCounts, TaskEntry, keys,
     };
+    pub use sim_core::model::journal::{Journal, NodeStanding, PlacementDecision, Verdict, Wait, WaitKind};
+    pub use sim_core::progress::{ProgressEnd, ServiceProgress};
+    pub use sim_core::record::{Existence, SpecHistory};
+    pub use sim_core::run::HostState;
     pub use sim_core::traffic::{Counts, Tally};
+    pub use sim_core::{AddressUse, EngineQuery, EngineRefusal, EngineView, Membership, NamedAddress};
     pub use sim_core::{DataNote, ReplicaData, Volumes};
+    pub use sim_core::{EngineEvent, NetworkSummary, TaskContainer};
     pub use sim_core::{
         Keep, NoObserver, Observer, RaftMember, Recording, RestartRefusal, Simulation, SlotWaits, StartWaits,
         Store, UpdatePhase, UpdateWaits, View, Violation,
@@ -144,9 +159,11 @@ pub mod engine {
 pub mod bench {
     pub use sim_core::bench::{
         ApiError, Bench, CONTROL_LOOPS, Change, ChangeSet, Delta, EmptyWorld, LoopKind, LoopSettings,
-        ObjectChange, StoreError, Transaction, World, create_service, remove_node, remove_service,
-        rollback_service, update_node, update_service,
+        MemberList, NetworkError, ObjectChange, SpecError, StoreError, Transaction, World, create_service,
+        remove_node, remove_service, rollback_service, update_node, update_service,
     };
     #[doc(inline)]
     pub use sim_core::bench::{lives as reconciliation, properties as placement};
+    #[doc(inline)]
+    pub use sim_core::internal::FileError;
 }

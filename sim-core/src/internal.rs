@@ -20,6 +20,7 @@ pub use crate::model::initial_state::{
 };
 pub use crate::model::input::{CommandOptions, ImageBehaviour, RunInput};
 pub use crate::model::reserved::{escape_options, user_options};
+pub use crate::protocol::FileError;
 pub use crate::record::counterfactuals::Omission;
 pub use crate::record::events::{Events, Faults};
 pub use crate::record::quotations::quoting_facts;

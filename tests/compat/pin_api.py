@@ -52,12 +52,12 @@ class Unnameable(Exception):
     """A type or trait that programs have no path for."""
 
 
-def documented(checkout: Path) -> dict[str, Json]:
-    """Rustdoc's JSON for each library of a checkout, by the name of the crate."""
+def documented(checkout: Path, selection: str = "--workspace --no-deps --all-features") -> dict[str, Json]:
+    """Rustdoc's JSON for each selected library of a checkout, by the name of the crate."""
     flags = "-Z unstable-options --output-format json --document-hidden-items"
     environment = {**os.environ, "RUSTC_BOOTSTRAP": "1", "RUSTDOCFLAGS": flags}
     target = checkout / "target" / "api"
-    command = ["cargo", "doc", "--workspace", "--lib", "--no-deps", "--all-features", "--target-dir", str(target)]
+    command = ["cargo", "doc", "--lib", *selection.split(), "--target-dir", str(target)]
     subprocess.run(command, cwd=checkout, env=environment, check=True)
     files = sorted((target / "doc").glob("*.json"))
     return {file.stem: json.loads(file.read_text()) for file in files if file.stem not in NOT_LIBRARIES}
