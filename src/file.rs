@@ -7,6 +7,7 @@ use scenarios::{
     Scenario, ScenarioErrors, ScenarioOptions, is_stack_file, library, limits, suggest, text_of,
 };
 use stacks::Client;
+use stacks::internal::environment_variables;
 
 /// Why a file cannot be used. It says what is wrong, where, and how to fix it.
 #[derive(Clone, PartialEq, Eq)]
@@ -99,10 +100,7 @@ impl ScenarioFile {
 
     /// Only a stack file sees the environment variables of this process: scenario files set their own.
     fn client(&self) -> Client<'static> {
-        let text = |text: std::ffi::OsString| text.into_string().ok();
-        let variables = std::env::vars_os().filter(|_| self.is_stack);
-        let variables: BTreeMap<_, _> =
-            variables.filter_map(|(name, value)| Some((text(name)?, text(value)?))).collect();
+        let variables = if self.is_stack { environment_variables() } else { BTreeMap::new() };
         Client { variables, ..Client::on_disk(&self.folder) }
     }
 

@@ -6,13 +6,13 @@ mod folder;
 mod input;
 mod stack;
 
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 pub(crate) use plans::internal::STATED_NODES;
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, lab, library, suggest};
 use sim_core::model::setup::Ties;
 use stacks::Client;
+pub(crate) use stacks::internal::environment_variables as variables;
 
 pub(crate) use self::input::{Input, check_not_pasted, import, parse_dump, parse_with_engine};
 pub(crate) use self::stack::{StackOptions, client, deployment_of_files, read_images, refusal};
@@ -118,12 +118,6 @@ impl ScenarioSource {
             Ok(_) | Err(_) => Client::without_files(),
         }
     }
-}
-
-/// The environment variables of this process, except those that are not valid Unicode.
-pub(crate) fn variables() -> BTreeMap<String, String> {
-    let text = |text: std::ffi::OsString| text.into_string().ok();
-    std::env::vars_os().filter_map(|(name, value)| Some((text(name)?, text(value)?))).collect()
 }
 
 /// A hint at the scenario of the library whose name is similar, if there is one.

@@ -44,6 +44,13 @@ impl Client<'static> {
     }
 }
 
+/// Those of this process, except any that are not valid Unicode.
+#[must_use]
+pub fn environment_variables() -> BTreeMap<String, String> {
+    let text = |text: std::ffi::OsString| text.into_string().ok();
+    std::env::vars_os().filter_map(|(name, value)| Some((text(name)?, text(value)?))).collect()
+}
+
 impl Client<'_> {
     /// The folder of a file, whose path is relative to that of the client.
     #[must_use]

@@ -55,5 +55,6 @@ pub use {
 /// What only the other crates of the workspace need. It is not a part of the stable API.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::client::environment_variables;
     pub use crate::go::{bytes_per, nanos_per};
 }
