@@ -190,6 +190,10 @@ def beside_kubernetes(count: int) -> Command:
     return run(scenario([*timeline, crash], 40), "--also", "kubernetes")
 
 
+def storm(count: int) -> Command:
+    return {"stack.yml": stack(count, 1)}, ["storm", "stack.yml", "--cpus", "64", "--runs", "20"]
+
+
 LOADS = [
     Load("nodes", 100, nodes),
     Load("nodes-on-a-network", 15, nodes_on_a_network, power=2),
@@ -210,6 +214,7 @@ LOADS = [
     Load("audit", 5, audit),
     Load("size", 5, lambda count: ({"stack.yml": stack(count, 1)}, ["size", "stack.yml"])),
     Load("kubernetes", 30, beside_kubernetes),
+    Load("storm", 5, storm),
 ]
 
 

@@ -1,4 +1,5 @@
 //! What `swarm-sim storm FILE` prints: the verdict, each failure with its faults and its cause, and what was tried.
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
@@ -20,13 +21,15 @@ use super::super::{capacity, describe};
 use crate::source::ScenarioSource;
 use crate::{advice, output};
 
-/// A finding names at most so many expectations.
-const EXPECTATIONS_MAX: usize = 3;
+/// A finding names at most so many expectations, and so many failed commands.
+const LINES_MAX: usize = 3;
 
 /// `paths` are the files of the findings.
 pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths: &[PathBuf]) -> Text {
     let (mut text, label) = (Text::new(), &source.label);
     let tried = coverage(&report.levels);
+    let anyway =
+        LazyCell::new(|| failed_commands(&run_with_facts(&base.read(&base.text(&Case::default())), None)));
     let verdict = match report.found.iter().map(|own| own.case.step_count()).min() {
         Some(1) => format!("One fault is enough to break {label}."),
         Some(steps) => format!("{steps} faults together break {label}."),
@@ -42,11 +45,11 @@ pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths:
             "",
             "These fail without any added fault, and were left out of the search:",
         );
-        write_finding(&mut text, base, &Case::default(), &report.broken_anyway, "   ");
+        write_finding(&mut text, base, &Case::default(), &report.broken_anyway, &anyway, "   ");
     }
     for ((found, path), number) in report.found.iter().zip(paths).zip(1..) {
         text.end_line();
-        write_finding(&mut text, base, &found.case, &found.broken, &format!("{number}. "));
+        write_finding(&mut text, base, &found.case, &found.broken, &anyway, &format!("{number}. "));
         paragraph(&mut text, Tone::Faint, "   also:  ", &evidence(found));
         text.push(Tone::Faint, format!("   swarm-sim run {}\n", quoted(path)));
     }
@@ -108,7 +111,15 @@ fn run(base: &Base, case: &Case) -> (RunOutcome, Vec<Option<Unmet>>) {
     run_for_unmet(&base.read(&base.text(case)), Locale::ENGLISH)
 }
 
-fn write_finding(text: &mut Text, base: &Base, case: &Case, broken: &[usize], number: &str) {
+/// `anyway` are the commands that also fail without any added fault.
+fn write_finding(
+    text: &mut Text,
+    base: &Base,
+    case: &Case,
+    broken: &[usize],
+    anyway: &[(String, SimTime)],
+    number: &str,
+) {
     let ((outcome, unmet), scenario) = (run(base, case), base.read(&base.text(case)));
     let is_about_data = |index: &usize| {
         scenario.expectations[*index]
@@ -127,19 +138,18 @@ fn write_finding(text: &mut Text, base: &Base, case: &Case, broken: &[usize], nu
     for (index, step) in base.words(case).chunks(1).enumerate() {
         block(Tone::Fault, if index == 0 { "   if:    " } else { "   and:   " }, step);
     }
-    let (subject, calm) =
-        (&scenario.expectations[broken[0]].subject, base.read(&base.text(&Case::default())));
+    let subject = &scenario.expectations[broken[0]].subject;
     let failed = unmet[broken[0]].as_ref().map(|own| own.at);
     let outcome = run_with_facts(&scenario, answered(&scenario, subject).or(failed));
-    let anyway = failed_commands(&run_with_facts(&calm, None));
     let defeated =
-        failed_commands(&outcome).into_iter().find(|(line, _)| anyway.iter().all(|(own, _)| own != line));
+        failed_commands(&outcome).into_iter().filter(|(line, _)| anyway.iter().all(|(own, _)| own != line));
     let mut causes = conclusions(&scenario, subject, outcome);
     // The first conclusion about a service sums up its state. The second says how its data was lost.
     causes.truncate(if base.survival.is_empty() || is_about_data(&broken[0]) { 2 } else { 1 });
     causes.splice(
         ..0,
         defeated
+            .take(LINES_MAX)
             .map(|(line, at)| format!("`docker {line}` fails at {} s", at.since(SimTime::ZERO).as_secs())),
     );
     block(Tone::Plain, "   why:   ", &causes);
@@ -163,14 +173,12 @@ fn failures(base: &Base, case: &Case, broken: &[usize], outcome: &RunOutcome) ->
             let (own, line) = (&outcome.judgements[*index], base.scenario.expectations[*index].at.line);
             format!("line {line}, {}: {}", own.expected, own.seen)
         };
-        let more = broken
-            .iter()
-            .skip(EXPECTATIONS_MAX)
-            .map(|index| base.scenario.expectations[*index].at.line.to_string());
+        let more =
+            broken.iter().skip(LINES_MAX).map(|index| base.scenario.expectations[*index].at.line.to_string());
         let more: Vec<String> = more.collect();
         let rest = (!more.is_empty())
             .then(|| format!("and {} {}", plural(more.len() as u64, "line", "lines"), list(more.clone())));
-        return broken.iter().take(EXPECTATIONS_MAX).map(line).chain(rest).collect();
+        return broken.iter().take(LINES_MAX).map(line).chain(rest).collect();
     }
     let mut seen = BTreeSet::new();
     if case.step_count() == 0 {
