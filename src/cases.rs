@@ -256,6 +256,10 @@ impl ClusterCases {
     /// That failure with its scenario file, or else a claim that should hold sometimes and did in no case.
     pub fn check(&self, harness: &Harness) -> Result<Coverage, CheckFailure> {
         let mut check = Check::new(harness, false)?;
+        let wants_faults = !self.faults.is_empty() && *self.steps.end() > 0;
+        if wants_faults && !(0..check::RUNS).any(|seed| self.case(seed).has_fault()) {
+            return Err(Check::without_faults(&self.faults));
+        }
         for case in (0..self.runs).map(|seed| self.case(seed)) {
             if let Err(failed) = check.run(&case.scenario(), &mut |_| ()) {
                 let simpler = |case: &ClusterCase| shrink::simplifications(case, self);

@@ -166,10 +166,12 @@ impl CasesAround {
         let base = self.base();
         let scenario = |case: &Case| base.read(&base.text(case));
         let mut check = Check::new(harness, !scenario(&Case::default()).expectations.is_empty())?;
-        let mut first = None;
+        let (mut first, own) = (None, Case::default());
+        let mut has_fault = base.next(&own, &own.moments(base)).any(|case| case.has_fault());
         let mut run = |case: Case| {
             let mut moments = case.moments(base);
             first.is_none().then_some(())?;
+            has_fault |= case.has_fault();
             match check
                 .run(&scenario(&case), &mut |swarm| swarm.facts().iter().for_each(|own| moments.add(own)))
             {
@@ -188,6 +190,9 @@ impl CasesAround {
             None if report.levels.is_empty() => {
                 Err(RunFailure::NothingToCheck("the bounds leave no fault or command to try".to_owned())
                     .into())
+            }
+            None if !self.bounds.faults.is_empty() && !has_fault => {
+                Err(Check::without_faults(&self.bounds.faults))
             }
             None => check.finish(coverage(&report.levels)),
         }

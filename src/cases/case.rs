@@ -121,6 +121,12 @@ impl ClusterCase {
         self.steps.len()
     }
 
+    pub(super) fn has_fault(&self) -> bool {
+        self.steps
+            .iter()
+            .any(|step| matches!(step.action, Action::HostFault { .. } | Action::KillTask { .. }))
+    }
+
     pub(super) fn manager_count(&self) -> usize {
         self.hosts.iter().filter(|host| host.is_manager).count()
     }

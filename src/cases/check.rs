@@ -7,6 +7,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use scenarios::edit;
 use scenarios::internal::Trial;
 
+use super::FaultKind;
 use crate::{Cluster, Harness, QueryError, RunFailure, Scenario, SimTime, secs};
 
 /// How many cases are run by default, as in proptest.
@@ -37,6 +38,7 @@ pub struct CheckFailure {
     /// What is wrong.
     pub failure: Box<RunFailure>,
     /// The text of the smallest scenario that shows it, with the commands of controllers in its timeline: run it without them.
+    /// After a wrong command, a panic or two runs that differ, it lacks these commands and needs the controllers.
     /// None if no single case is to blame.
     pub scenario: Option<String>,
 }
@@ -123,6 +125,14 @@ impl<'a> Check<'a> {
             absent: BTreeMap::new(),
             present: BTreeSet::new(),
         })
+    }
+
+    /// A test of faults is empty if none of them has a target.
+    pub(super) fn without_faults(kinds: &[FaultKind]) -> CheckFailure {
+        let reason = format!(
+            "no case can have a fault of {kinds:?}: allow more hosts or managers, or say `faults(&[])` to test without faults"
+        );
+        RunFailure::NothingToCheck(reason).into()
     }
 
     /// Runs a case, and shows its cluster to a function.

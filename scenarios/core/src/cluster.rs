@@ -11,6 +11,7 @@
 //!   invariants of Raft and Swarm.
 //! - [`ClusterBuilder::policy`] places tasks by your own rules, and [`Harness`] runs scenario files with them.
 mod builder;
+mod closure;
 mod command;
 mod console;
 mod controller;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use expect_test::expect;
-use swarm_sim::cases::ClusterCases;
+use swarm_sim::cases::{ClusterCases, FaultKind};
 use swarm_sim::{Cluster, Harness, Machine, Requests, RunFailure, Scenario, ScenarioOptions, secs};
 
 pub(super) fn parse(text: &str) -> Scenario {
@@ -285,4 +285,45 @@ fn converge_does_not_blame_a_task_that_a_rollback_has_given_up() {
     });
     assert!(problems[1].contains("constraints not satisfied"), "{problems:?}");
     assert_eq!(problems[2], "runs 3 of 4 tasks");
+}
+
+#[test]
+fn faults_without_a_target_fail_a_search() {
+    let harness = Harness::new().always("anything", |_| true);
+    let generated = ClusterCases::new().workers(0..=0).spare_managers().runs(2);
+    let around = ClusterCases::around_text(&web("", 30).replace(", workers: [w1, w2]", ""))
+        .expect("a scenario")
+        .spare_managers()
+        .runs(2);
+    let outcomes = [
+        generated.clone().faults(&[FaultKind::Crash]).check(&harness),
+        around.clone().faults(&[FaultKind::Crash]).check(&harness),
+    ];
+    for outcome in outcomes {
+        expect!["nothing is checked: no case can have a fault of [Crash]: allow more hosts or managers, or say `faults(&[])` to test without faults"].assert_eq(&outcome.expect_err("no worker can crash").to_string());
+    }
+    assert!(generated.faults(&[]).check(&harness).is_ok() && around.faults(&[]).check(&harness).is_ok());
+}
+
+#[test]
+fn no_event_is_blamed_for_what_has_never_held() {
+    let text = web("", 30).replace("--replicas 4", "--replicas 4 --reserve-memory 5g");
+    let harness = Harness::new().eventually("whole", secs(20), |swarm| swarm.service("web").is_complete());
+    expect![[r#"
+        invariant `whole` does not hold at 20s (seed 0): it has been false since 0s, for more than 20s
+        It has never held since the claims began. At that time, web runs 2 of 4 tasks: no suitable node (insufficient resources on 2 nodes; 1 node not available for new tasks).
+    "#]].assert_eq(&harness.run(&parse(&text)).err().expect("two have no room").to_string());
+}
+
+#[test]
+fn a_wrong_command_of_a_controller_replays_with_the_controller() {
+    let typist = |swarm: &Cluster| {
+        let verb = if swarm.service("app-1").wanted() == 9 { "scael" } else { "scale" };
+        [format!("service {verb} -d app-1=9")]
+    };
+    let harness = Harness::new().controller(secs(10), typist).always("anything", |_| true);
+    let found = ClusterCases::new().check(&harness).expect_err("its second command is wrong");
+    let file = found.scenario.expect("a case is to blame");
+    assert!(!file.contains("controller-"), "{file}");
+    assert_eq!(harness.run(&parse(&file)).err(), Some(*found.failure));
 }

@@ -1,7 +1,6 @@
 //! Controllers: functions that see the cluster at intervals, and give it docker commands.
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
-use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SimTime};
@@ -10,61 +9,37 @@ use sim_core::model::details::ErrorKind;
 use sim_core::model::setup::{ClientCommand, Stimulus};
 use stacks::Client;
 
+use super::closure::Closure;
 use super::{Cluster, CommandFailure, Watcher, millis};
 use crate::docker::{self, ParsedCommand, PastedText};
 use crate::edit::yaml;
 
 /// The name under which a wrong command fails the test.
-const ARE_VALID: &str = "the commands of controllers are valid";
+pub(super) const ARE_VALID: &str = "the commands of controllers are valid";
 
 /// How the `id` of an entry begins that stands for the commands of a controller.
 const ID: &str = "controller-";
 
-/// A closure that can be cloned with its state.
-trait Decide: Send + Sync {
-    fn decide(&mut self, cluster: &Cluster) -> Vec<String>;
-
-    fn clone_boxed(&self) -> Box<dyn Decide>;
-}
-
-impl<F, L> Decide for F
-where
-    F: FnMut(&Cluster) -> L + Clone + Send + Sync + 'static,
-    L: IntoIterator<Item: Into<String>>,
-{
-    fn decide(&mut self, cluster: &Cluster) -> Vec<String> {
-        self(cluster).into_iter().map(Into::into).collect()
-    }
-
-    fn clone_boxed(&self) -> Box<dyn Decide> {
-        Box::new(self.clone())
-    }
-}
-
+#[derive(Clone)]
 pub(super) struct Controller {
     every: SimDuration,
     /// How often it has looked.
     looks: u64,
-    decide: Box<dyn Decide>,
+    decide: Closure<Vec<String>>,
 }
 
 impl Controller {
     pub(super) fn new<L: IntoIterator<Item: Into<String>>>(
         every: SimDuration,
-        decide: impl FnMut(&Cluster) -> L + Clone + Send + Sync + 'static,
+        mut decide: impl FnMut(&Cluster) -> L + Clone + Send + Sync + 'static,
     ) -> Self {
         assert!(every >= millis(1), "a controller needs an interval of at least 1 ms, not {every}");
-        Controller { every, looks: 0, decide: Box::new(decide) }
+        let decide = Closure::new(move |cluster| decide(cluster).into_iter().map(Into::into).collect());
+        Controller { every, looks: 0, decide }
     }
 
     fn due(&self) -> SimTime {
         SimTime::ZERO + self.every.times(self.looks + 1)
-    }
-}
-
-impl Clone for Controller {
-    fn clone(&self) -> Self {
-        Controller { decide: self.decide.clone_boxed(), ..*self }
     }
 }
 
@@ -73,10 +48,6 @@ impl fmt::Debug for Controller {
         f.debug_tuple("Controller").field(&self.every).finish()
     }
 }
-
-// A harness only holds its controllers, and a cluster drops them if one of them panics.
-impl UnwindSafe for Controller {}
-impl RefUnwindSafe for Controller {}
 
 /// What a controller has sent at one moment.
 #[derive(Clone, Debug)]
@@ -151,7 +122,7 @@ impl Cluster {
             }
             for controller in list.iter_mut().filter(|own| own.due() <= due) {
                 controller.looks = due.as_nanos() / controller.every.as_nanos();
-                decisions.push(controller.decide.decide(self));
+                decisions.push(controller.decide.call(self));
             }
             self.controllers.list = list;
             decisions.into_iter().for_each(|lines| self.send_lines(&lines, watcher));

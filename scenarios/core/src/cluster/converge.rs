@@ -97,7 +97,7 @@ impl Cluster {
     }
 
     /// The first service that docker would still wait for, and why.
-    fn unfinished(&self) -> Option<(String, String)> {
+    pub(super) fn unfinished(&self) -> Option<(String, String)> {
         let Some(store) = self.store().filter(|_| self.leader().is_some()) else {
             return Some((String::new(), "the swarm has no leader".to_owned()));
         };

@@ -10,7 +10,7 @@ use sim_core::model::Setup;
 use sim_core::policy::SharedPolicy;
 use sim_core::record::Keep;
 
-use super::controller::{Controller, SentCommands};
+use super::controller::{ARE_VALID, Controller, SentCommands};
 use super::invariant::{Invariant, Tense};
 use super::{Claim, Cluster, InvariantFailure, QueryError};
 use crate::scenario::{Judgement, Verdict};
@@ -42,7 +42,7 @@ pub struct Trial {
     pub reached: Vec<(String, bool)>,
     /// The services that a generated case lacks although the test has asked for them.
     pub absent: Vec<(String, QueryError)>,
-    /// What controllers have sent, as entries of a timeline.
+    /// What controllers have sent, as entries of a timeline. None if the failure only shows with the controllers themselves.
     pub entries: Vec<Value>,
 }
 
@@ -230,6 +230,10 @@ impl Trial {
         let failure = match (unknown.into_iter().next(), judgements) {
             (Some((_, error)), _) => Some(RunFailure::UnknownName(error)),
             (None, Err(mut broken)) => {
+                if broken.invariant == ARE_VALID {
+                    sent.clear();
+                    broken.controller_commands.clear();
+                }
                 for (service, _) in &absent {
                     broken.causes += &format!("This case has no service {service}.\n");
                 }

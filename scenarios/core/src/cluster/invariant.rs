@@ -5,7 +5,6 @@
 use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::Range;
-use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::sync::{Arc, OnceLock, Weak};
 
 use sim_core::kernel::{SimDuration, SimTime};
@@ -13,6 +12,7 @@ use sim_core::model::setup::Stimulus;
 use sim_core::model::{FactId, FactRecord};
 
 use super::Cluster;
+use super::closure::Closure;
 use super::controller::SentCommands;
 
 /// A failure shows at most this many chains of causes.
@@ -30,7 +30,7 @@ pub struct InvariantFailure {
     pub time: SimTime,
     /// The seed of the run.
     pub seed: u64,
-    /// The facts of that event and their causes, as lines of text. After a deadline, those of the event that made it false, if it has ever held.
+    /// The facts of that event and their causes, as lines of text. After a deadline, those of the event that made it false, or the state of the services if it has never held.
     pub causes: String,
     /// The entries of a timeline that stand for what controllers have sent until then, one on each line.
     pub controller_commands: String,
@@ -78,23 +78,6 @@ impl<E: fmt::Display> Claim for Result<(), E> {
     }
 }
 
-/// A closure that can be cloned with its state.
-trait Check: Send + Sync {
-    fn check(&mut self, cluster: &Cluster) -> Result<(), String>;
-
-    fn clone_boxed(&self) -> Box<dyn Check>;
-}
-
-impl<F: FnMut(&Cluster) -> C + Clone + Send + Sync + 'static, C: Claim> Check for F {
-    fn check(&mut self, cluster: &Cluster) -> Result<(), String> {
-        self(cluster).into_result()
-    }
-
-    fn clone_boxed(&self) -> Box<dyn Check> {
-        Box::new(self.clone())
-    }
-}
-
 /// When a claim must hold, and what is known so far.
 #[derive(Clone)]
 pub(super) enum Tense {
@@ -116,27 +99,38 @@ pub(super) struct Unmet {
 }
 
 /// A named check.
+#[derive(Clone)]
 pub(super) struct Invariant {
     name: String,
     tense: Tense,
-    check: Box<dyn Check>,
+    check: Closure<Result<(), String>>,
 }
 
 impl Invariant {
     pub(super) fn new<C: Claim>(
         name: &str,
         tense: Tense,
-        check: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
+        mut check: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
     ) -> Self {
-        Invariant { name: name.to_owned(), tense, check: Box::new(check) }
+        Invariant {
+            name: name.to_owned(),
+            tense,
+            check: Closure::new(move |cluster| check(cluster).into_result()),
+        }
     }
 
-    /// When and how it has failed, if it has, and the facts that show why. `facts` are those of the present event.
-    fn look(&mut self, cluster: &Cluster, facts: Range<usize>) -> Option<(SimTime, String, Range<usize>)> {
+    /// When and how it has failed, if it has, and the facts that made it false, unless it has never held. `facts` are those of the present event.
+    fn look(
+        &mut self,
+        cluster: &Cluster,
+        facts: Range<usize>,
+    ) -> Option<(SimTime, String, Option<Range<usize>>)> {
         let now = cluster.now();
         match &mut self.tense {
-            Tense::Always => return self.check.check(cluster).err().map(|message| (now, message, facts)),
-            Tense::Sometimes(has_held) => *has_held = *has_held || self.check.check(cluster).is_ok(),
+            Tense::Always => {
+                return self.check.call(cluster).err().map(|message| (now, message, Some(facts)));
+            }
+            Tense::Sometimes(has_held) => *has_held = *has_held || self.check.call(cluster).is_ok(),
             Tense::Eventually(within, unmet) => {
                 // Nothing has changed between the last event and this one.
                 if let Some(Unmet { since, deadline, message, facts: first }) =
@@ -149,16 +143,12 @@ impl Invariant {
                         return Some((
                             *deadline,
                             format!("it has been false since {since}, for more than {within}{last}"),
-                            if *since > cluster.invariants.begin {
-                                first.clone()
-                            } else {
-                                facts.start..facts.start
-                            },
+                            (*since > cluster.invariants.begin).then(|| first.clone()),
                         ));
                     }
                 }
                 let before = unmet.take();
-                *unmet = self.check.check(cluster).err().map(|message| match before {
+                *unmet = self.check.call(cluster).err().map(|message| match before {
                     Some(before) => Unmet { message, ..before },
                     None => Unmet { since: now, deadline: now + *within, message, facts },
                 });
@@ -173,21 +163,11 @@ impl Invariant {
     }
 }
 
-impl Clone for Invariant {
-    fn clone(&self) -> Self {
-        Invariant { name: self.name.clone(), tense: self.tense.clone(), check: self.check.clone_boxed() }
-    }
-}
-
 impl fmt::Debug for Invariant {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_tuple("Invariant").field(&self.name).finish()
     }
 }
-
-// A builder only holds its invariants, and a cluster drops them if one of them panics.
-impl UnwindSafe for Invariant {}
-impl RefUnwindSafe for Invariant {}
 
 /// The invariants of a cluster.
 #[derive(Clone, Default)]
@@ -250,7 +230,8 @@ impl Cluster {
         let broken = list.iter_mut().find_map(look);
         self.invariants.list = list;
         if let Some(((time, message, facts), invariant)) = broken {
-            self.fail(invariant, time, message, self.causes(facts));
+            let causes = facts.map_or_else(|| self.without_cause(), |facts| self.causes(facts));
+            self.fail(invariant, time, message, causes);
         }
     }
 
@@ -288,6 +269,14 @@ impl Cluster {
             let Some(deadline) = next.filter(|_| !self.has_failed()) else { return };
             self.next_instant(deadline.max(self.now()) + SimDuration::from_nanos(1));
         }
+    }
+
+    /// No event is to blame for what has never held. What docker would still wait for may be.
+    fn without_cause(&self) -> String {
+        let state = self.unfinished().map_or("all services run".to_owned(), |(service, problem)| {
+            format!("{service} {problem}").trim_start().to_owned()
+        });
+        format!("It has never held since the claims began. At that time, {state}.\n")
     }
 
     /// The chains of causes of some facts, or of the one before if there are none.

@@ -64,6 +64,12 @@ impl Case {
         self.steps.len()
     }
 
+    /// False if all its steps are commands.
+    #[must_use]
+    pub fn has_fault(&self) -> bool {
+        self.steps.iter().any(Step::is_fault)
+    }
+
     /// Collects the moments of its run at which another step can follow.
     #[must_use]
     pub fn moments(&self, base: &Base) -> Moments {

@@ -101,6 +101,10 @@ impl Step {
         (!has_other_target).then_some(self.target)
     }
 
+    pub(super) fn is_fault(&self) -> bool {
+        matches!(self.kind, Kind::Fault(_))
+    }
+
     /// The second from which it is no longer in force.
     pub(super) fn end(&self) -> u64 {
         self.lasts
@@ -156,10 +160,7 @@ impl Targets {
     fn repair(&self, step: &Step, all: &[Step]) -> Option<u64> {
         let is_command = matches!(step.kind, Kind::Command(_));
         let outages = all.iter().filter(|other| {
-            is_command
-                && other.lasts.is_some()
-                && matches!(other.kind, Kind::Fault(_))
-                && self.hosts[other.target].is_manager
+            is_command && other.lasts.is_some() && other.is_fault() && self.hosts[other.target].is_manager
         });
         let later = |end: u64, other: &Step| {
             if other.at <= end + ELECTION { end.max(other.end() + ELECTION) } else { end }
