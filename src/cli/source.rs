@@ -32,8 +32,8 @@ pub(crate) struct ScenarioSource {
     pub(crate) is_stack: bool,
     /// The line that names the known images of a stack file.
     known_images: Option<String>,
-    /// The line that names the variables which a stack file lacks.
-    unset_variables: Option<String>,
+    /// The lines about variables of a stack file that are not set, and about its unknown keys.
+    caveats: Vec<String>,
     /// True if the nodes of a stack file were given the labels or names that its constraints ask for.
     pub(crate) has_assumed_labels: bool,
     bytes: Vec<u8>,
@@ -53,7 +53,7 @@ impl ScenarioSource {
             file: None,
             is_stack: false,
             known_images: None,
-            unset_variables: None,
+            caveats: Vec::new(),
             has_assumed_labels: false,
             bytes,
         }
@@ -90,7 +90,7 @@ impl ScenarioSource {
     /// What is assumed about the nodes, images and variables of a stack file, a line for each.
     pub(crate) fn assumptions(&self, scenario: &Scenario) -> Vec<String> {
         let mut all = sweeps::internal::assumption_lines(scenario, self.has_assumed_labels);
-        all.extend(self.unset_variables.clone());
+        all.extend(self.caveats.clone());
         if self.is_stack { all } else { Vec::new() }
     }
 

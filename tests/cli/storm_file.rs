@@ -55,8 +55,9 @@ fn a_stack_must_keep_a_replica_and_its_data_and_recover() {
 
         1. shop_db, which has one replica, loses its data and is down for 25 s
            if:    at 11 s: worker-1 loses power for 60 s
-           why:   the replica of shop_db runs; shop_db is without its earlier data: shop_db.1 now uses the
-                  volume shop_data on worker-2; what it wrote before is in the volume shop_data on worker-1
+           why:   afterwards, the replica of shop_db runs; shop_db is without its earlier data: shop_db.1
+                  now uses the volume shop_data on worker-2; what it wrote before is in the volume shop_data
+                  on worker-1
                   at 30.882 s, shop_db.1 starts on worker-2 with an empty volume: its data stays behind in
                     the volume shop_data on worker-1
            also:  3 other single faults do the same
@@ -77,6 +78,8 @@ fn a_stack_must_keep_a_replica_and_its_data_and_recover() {
         With 1 manager and 2 workers, each with 4 CPUs and 8g of memory.
         Known images, with ports and data as in their docs and an assumed time to start: postgres:17
           (5 s).
+        Programs are assumed to run until they are stopped, unless the stack, a known image or --images
+          says otherwise.
         exit 1
     "#]]
     .assert_eq(&printed);
@@ -230,6 +233,8 @@ fn it_says_what_is_assumed_and_what_its_files_lack() {
     );
     let printed = storm(&folder, "stack.yml --faults crash --runs 3");
     assert!(printed.contains("Not set, and so empty: UNSET_PASSWORD."), "{printed}");
+    fs::write(folder.join("keys.yml"), STACK.replace("workers:", "worker:")).expect("the folder is writable");
+    assert!(storm(&folder, "keys.yml --runs 1").contains("the unknown key `worker` is ignored"));
     let scenario = "name: beside\ncluster: { managers: 1, workers: 1 }\ntimeline: [{ at: 0s, docker: stack deploy -c stack.yml shop }]\n";
     fs::write(folder.join("beside.yaml"), scenario).expect("the folder is writable");
     let remark = run(&folder, &["storm", "beside.yaml", "--runs", "3"]).stderr;
@@ -312,4 +317,14 @@ fn a_command_is_explained_as_of_its_failure() {
                   there is no leader, and none can be elected: 0 of 1 manager is up, and a quorum needs 1
                   manager-1 is down, because of the crash of manager-1 at 2 s"#]]
     .assert_eq(&printed.lines().take_while(|line| !line.contains("storms/")).collect::<Vec<_>>().join("\n"));
+}
+
+#[test]
+fn the_output_of_docker_inspect_is_sent_to_import() {
+    let nodes = r#"[{ "ID": "a", "Spec": { "Role": "manager", "Availability": "active" }, "Description": { "Hostname": "m1" }, "Status": { "State": "ready" } }]"#;
+    expect![[r#"
+        error: nodes.json is the output of `docker inspect`
+        help: `swarm-sim import` makes a scenario of it, without the values that could be secret
+        exit 2
+    "#]].assert_eq(&storm(&with_file("storm-inspect", "nodes.json", nodes), "nodes.json"));
 }

@@ -43,6 +43,12 @@ impl Input {
             return Input::of_dump(DumpFile { name: label, contents: bytes }, file, must_be_stack);
         }
         check_not_pasted(&label, &bytes)?;
+        let is_inspected =
+            || parse_dump(&[DumpFile { name: label.clone(), contents: bytes.clone() }]).is_ok();
+        if bytes.trim_ascii_start().starts_with(b"[") && is_inspected() {
+            let help = "`swarm-sim import` makes a scenario of it, without the values that could be secret";
+            return Err(CliError::refused(format!("{label} is the output of `docker inspect`"), help));
+        }
         if must_be_stack && keys(&bytes).is_some_and(|keys| keys.iter().any(|key| key == "cluster")) {
             let help = "give a stack file, as for `docker stack deploy`; `run`, `sweep` and `survive` take scenarios too";
             return Err(CliError::refused(format!("{label} is a scenario, not a stack file"), help));
@@ -90,7 +96,7 @@ impl Input {
             file,
             is_stack,
             known_images: None,
-            unset_variables: None,
+            caveats: Vec::new(),
             has_assumed_labels: false,
             bytes,
         })

@@ -46,7 +46,7 @@ pub(super) fn first_deployment(
         }
         Some(file) => file.file_name().unwrap_or_default().into(),
     };
-    let FirstScenario { text, known_images, has_assumed_labels, unset_variables, .. } =
+    let FirstScenario { text, known_images, has_assumed_labels, unset_variables, ignored_keys, .. } =
         deployment(std::slice::from_ref(stack), &[path.to_string_lossy().into_owned()], options)?;
     // Paths in a stack file from a pipe are relative to the working directory.
     let file = Some(stack.compose_file().into());
@@ -55,7 +55,7 @@ pub(super) fn first_deployment(
         file,
         is_stack: true,
         known_images,
-        unset_variables,
+        caveats: unset_variables.into_iter().chain(ignored_keys).collect(),
         has_assumed_labels,
         bytes: text.into_bytes(),
     })

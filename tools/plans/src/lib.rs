@@ -47,5 +47,5 @@ pub mod internal {
     pub use crate::findings::ScenarioFile;
     pub use crate::inputs::stated::{ClusterFlags, resolve_image};
     pub use crate::scenario::{STATED_NODES, first_deployment};
-    pub use crate::words::{cpus, memory};
+    pub use crate::words::{cpus, memory, shortened};
 }

@@ -48,6 +48,9 @@ pub struct FirstScenario {
     /// True if its nodes were given labels or names so that they meet the constraints.
     #[doc(hidden)]
     pub has_assumed_labels: bool,
+    /// A line for each unknown key under `x-swarm-sim`.
+    #[doc(hidden)]
+    pub ignored_keys: Vec<String>,
     /// The sentence about the variables that its files use and the client lacks, if there are any.
     #[doc(hidden)]
     pub unset_variables: Option<String>,
@@ -135,11 +138,12 @@ fn first_scenario_on(
             reports::phrases::list(unset)
         )
     });
+    let ignored_keys: Vec<String> = prepared.stated.ignored.iter().map(|own| own.text.clone()).collect();
     let notes: Vec<&str> = known_images
         .iter()
         .chain(&unset_variables)
         .chain(&caveats)
-        .chain(prepared.stated.ignored.iter().map(|own| &own.text))
+        .chain(&ignored_keys)
         .map(String::as_str)
         .collect();
     let known = if notes.is_empty() { String::new() } else { format!(". {}", notes.join(" ")) };
@@ -227,7 +231,7 @@ fn first_scenario_on(
     for source in traffic.iter().filter(|source| source.url.is_some()) {
         let _ = writeln!(text, "  - {{at: {end}s, traffic: {}, ok: {{min: 1}}}}", scalar(&source.name));
     }
-    Ok(FirstScenario { text, known_images, has_assumed_labels, unset_variables })
+    Ok(FirstScenario { ignored_keys, text, known_images, has_assumed_labels, unset_variables })
 }
 
 /// How long a task of a service runs, if they start and then keep failing.

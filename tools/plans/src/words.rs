@@ -135,7 +135,8 @@ pub(crate) fn distinct<T: Ord + Clone>(items: impl IntoIterator<Item = T>) -> Ve
 }
 
 /// The beginning of a text that is too long for a title or a cell.
-pub(crate) fn shortened(text: &str) -> String {
+#[must_use]
+pub fn shortened(text: &str) -> String {
     const CHARACTERS_MAX: usize = 300;
     text.char_indices()
         .nth(CHARACTERS_MAX)

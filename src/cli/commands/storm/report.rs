@@ -3,6 +3,7 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use plans::internal::shortened;
 use reports::locale::Locale;
 use reports::phrases::{joined, list, wrap};
 use reports::{Text, Tone, counted, on_one_line, plural, why};
@@ -74,6 +75,9 @@ pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths:
         "It has looked for a service that loses its last replica or its data, or does not recover.".to_owned()
     });
     let cluster = source.is_stack.then(|| capacity::sentence(&base.scenario.setup));
+    let programs = source.is_stack.then(|| {
+        "Programs are assumed to run until they are stopped, unless the stack, a known image or --images says otherwise.".to_owned()
+    });
     let placement = format!("{repairs} With another placement of the tasks, other hosts can matter.");
     let placement = Some(placement).filter(|_| !report.levels.is_empty());
     paragraph(&mut text, Tone::Plain, "", &ending);
@@ -86,7 +90,12 @@ pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths:
             &format!("Not tested: {count} that {verb} before the first faults, at {} s.", base.calm),
         );
     }
-    for line in survival.into_iter().chain(placement).chain(cluster).chain(source.assumptions(&base.scenario))
+    for line in survival
+        .into_iter()
+        .chain(placement)
+        .chain(cluster)
+        .chain(source.assumptions(&base.scenario))
+        .chain(programs)
     {
         paragraph(&mut text, Tone::Faint, "", &line);
     }
@@ -146,6 +155,9 @@ fn write_finding(
     let mut causes = conclusions(&scenario, subject, outcome);
     // The first conclusion about a service sums up its state. The second says how its data was lost.
     causes.truncate(if base.survival.is_empty() || is_about_data(&broken[0]) { 2 } else { 1 });
+    if let Some(state) = causes.first_mut().filter(|_| is_about_data(&broken[0])) {
+        state.insert_str(0, "afterwards, ");
+    }
     causes.splice(
         ..0,
         defeated
@@ -171,7 +183,7 @@ fn failures(base: &Base, case: &Case, broken: &[usize], outcome: &RunOutcome) ->
     if base.survival.is_empty() {
         let line = |index: &usize| {
             let (own, line) = (&outcome.judgements[*index], base.scenario.expectations[*index].at.line);
-            format!("line {line}, {}: {}", own.expected, own.seen)
+            format!("line {line}, {}: {}", own.expected, shortened(&own.seen))
         };
         let more =
             broken.iter().skip(LINES_MAX).map(|index| base.scenario.expectations[*index].at.line.to_string());
