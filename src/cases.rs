@@ -263,7 +263,8 @@ impl ClusterCases {
         for case in (0..self.runs).map(|seed| self.case(seed)) {
             if let Err(failed) = check.run(&case.scenario(), &mut |_| ()) {
                 let simpler = |case: &ClusterCase| shrink::simplifications(case, self);
-                let (case, failed) = check.shrink((case, failed), simpler, ClusterCase::scenario);
+                let (case, failed) = check
+                    .shrink((case, failed), simpler, |check, case| check.run(&case.scenario(), &mut |_| ()));
                 return Err(failed.in_file(&case.to_string()));
             }
         }

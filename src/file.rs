@@ -42,7 +42,7 @@ impl From<ScenarioErrors> for ReadError {
 /// the folder of the file.
 ///
 /// # Errors
-/// If it cannot be read, or has a mistake.
+/// If it cannot be read, or has a mistake. An unknown key under `x-swarm-sim` is one.
 pub fn read(file: impl AsRef<Path>) -> Result<Scenario, ReadError> {
     let file = ScenarioFile::read(file.as_ref())?;
     Ok(file.parse(&file.text)?)
@@ -121,10 +121,15 @@ impl ScenarioFile {
             None,
             Default::default(),
         );
-        scenario.map(|own| own.text).map_err(|error| match &error {
+        let scenario = scenario.map_err(|error| match &error {
             plans::PlanError::Refused { problem, help } => ReadError(format!("{problem}\nhelp: {help}")),
             plans::PlanError::Stack(_) | plans::PlanError::Cluster(_) => ReadError(error.to_string()),
-        })
+        })?;
+        // Nobody reads the warnings of a test that passes.
+        scenario
+            .ignored_keys
+            .first()
+            .map_or(Ok(scenario.text), |key| Err(ReadError(format!("{key}\nhelp: correct or remove it"))))
     }
 
     #[cfg(not(feature = "stack-files"))]

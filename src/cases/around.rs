@@ -9,11 +9,11 @@ use proptest::test_runner::TestRunner;
 use scenarios::storm::internal::{Base, Bounds, Case, Outcome, Properties, coverage, search, simpler};
 use sim_core::kernel::Stream;
 
-use super::check::{self, Check};
+use super::check::{self, Check, Failed};
 use super::greedy::Greedy;
 use super::{CheckFailure, ClusterCases, CommandKind, Coverage, FaultKind};
 use crate::file::{ReadError, ScenarioFile};
-use crate::{Harness, RunFailure, Scenario};
+use crate::{Cluster, Harness, RunFailure, Scenario};
 
 impl ClusterCases {
     /// Cases that add faults and commands to a scenario file, a scenario of the library, or a stack file. It is found as by
@@ -163,18 +163,17 @@ impl CasesAround {
     /// # Errors
     /// That failure with its scenario file, or else a claim that should hold sometimes and did in no case.
     pub fn check(&self, harness: &Harness) -> Result<Coverage, CheckFailure> {
-        let base = self.base();
-        let scenario = |case: &Case| base.read(&base.text(case));
-        let mut check = Check::new(harness, !scenario(&Case::default()).expectations.is_empty())?;
+        let base = &Base::clone(self.base()).with_start(harness.begin());
         let (mut first, own) = (None, Case::default());
+        let mut check = Check::new(harness, !base.read(&base.text(&own)).expectations.is_empty())?;
         let mut has_fault = base.next(&own, &own.moments(base)).any(|case| case.has_fault());
-        let mut run = |case: Case| {
+        let mut run = |mut case: Case| {
             let mut moments = case.moments(base);
             first.is_none().then_some(())?;
             has_fault |= case.has_fault();
-            match check
-                .run(&scenario(&case), &mut |swarm| swarm.facts().iter().for_each(|own| moments.add(own)))
-            {
+            match run_case(base, &mut check, &mut case, &mut |swarm| {
+                swarm.facts().iter().for_each(|own| moments.add(own))
+            }) {
                 Ok(()) => Some(Outcome { case, broken: Vec::new(), moments }),
                 Err(failed) => first.replace((case, failed)).and(None),
             }
@@ -184,7 +183,11 @@ impl CasesAround {
         });
         match first {
             Some(first) => {
-                let (case, failed) = check.shrink(first, |case| simpler(base, case), scenario);
+                let (case, failed) = check.shrink(
+                    first,
+                    |case| simpler(base, case),
+                    |check, case| run_case(base, check, case, &mut |_| ()),
+                );
                 Err(failed.in_file(&base.text(&case)))
             }
             None if report.levels.is_empty() => {
@@ -197,6 +200,23 @@ impl CasesAround {
             None => check.finish(coverage(&report.levels)),
         }
     }
+}
+
+/// If a service has not recovered, the case gets much more time, and runs again.
+fn run_case(
+    base: &Base,
+    check: &mut Check<'_>,
+    case: &mut Case,
+    look: &mut dyn FnMut(&Cluster),
+) -> Result<(), Failed> {
+    let scenario = base.read(&base.text(case));
+    let outcome = check.run(&scenario, look);
+    let Err(Failed { failure: RunFailure::Expectations(failed), .. }) = &outcome else { return outcome };
+    let mut broken =
+        scenario.expectations.iter().enumerate().filter(|(_, own)| failed.iter().any(|one| one.at == own.at));
+    let Some(patient) = broken.find_map(|(index, _)| base.with_patience(case, index)) else { return outcome };
+    *case = patient;
+    check.run(&base.read(&base.text(case)), &mut |_| ())
 }
 
 /// A scenario with some more steps. `Display` and `Debug` print it as a scenario file.
@@ -270,6 +290,8 @@ impl Strategy for CasesAround {
                 case = next.swap_remove(random.below(next.len() as u64) as usize);
             }
         }
+        // A strategy does not learn how a run ends, so services always get all their time to recover.
+        let case = (0..base.survival.len()).find_map(|need| base.with_patience(&case, need)).unwrap_or(case);
         Ok(CaseAroundTree { base, cases: Greedy::new(case) })
     }
 }

@@ -67,7 +67,7 @@ impl From<RunFailure> for CheckFailure {
 
 /// The failure of one run, with what its controllers have sent.
 pub(super) struct Failed {
-    failure: RunFailure,
+    pub(super) failure: RunFailure,
     /// Adds these commands to a file.
     trial: Option<Box<Trial>>,
 }
@@ -157,12 +157,11 @@ impl<'a> Check<'a> {
         &mut self,
         mut smallest: (T, Failed),
         simpler: impl Fn(&T) -> Vec<T>,
-        scenario: impl Fn(&T) -> Scenario,
+        run: impl Fn(&mut Self, &mut T) -> Result<(), Failed>,
     ) -> (T, Failed) {
         while !matches!(smallest.1.failure, RunFailure::UnknownName(_) | RunFailure::NothingToCheck(_)) {
-            let failing = simpler(&smallest.0).into_iter().find_map(|case| {
-                let failed =
-                    self.run(&scenario(&case), &mut |_| ()).err().filter(|own| own.is_like(&smallest.1))?;
+            let failing = simpler(&smallest.0).into_iter().find_map(|mut case| {
+                let failed = run(self, &mut case).err().filter(|own| own.is_like(&smallest.1))?;
                 Some((case, failed))
             });
             let Some(smaller) = failing else { break };

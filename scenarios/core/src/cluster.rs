@@ -87,6 +87,13 @@ pub struct Cluster {
     converged: SimTime,
 }
 
+/// Only its time and seed, which is what `unwrap_err` prints of a run that has passed.
+impl fmt::Debug for Cluster {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "a cluster at {} (seed {})", self.now(), self.simulation.view().seed())
+    }
+}
+
 /// A cluster at one moment, from which any number of clusters can be forked.
 #[derive(Clone)]
 pub struct Snapshot(Cluster);

@@ -3,6 +3,7 @@ use std::fs;
 
 use expect_test::expect;
 use proptest::prelude::*;
+use proptest::strategy::ValueTree;
 use proptest::test_runner::{RngSeed, TestError, TestRunner};
 use swarm_sim::cases::{CasesAround, ClusterCases, CommandKind, FaultKind};
 use swarm_sim::{Cluster, Harness, NodeState, scenario, secs};
@@ -117,4 +118,46 @@ fn files_that_cannot_be_used_say_why() {
         .expect_err("docker refuses it")
         .to_string();
     assert!(error.contains("imagee"), "{error}");
+}
+
+#[test]
+fn a_slow_service_survives_as_it_does_in_a_storm() {
+    let cases = |flags: &str| {
+        let text = THREE.replace("--replicas 3", &format!("--replicas 3 {flags}"));
+        ClusterCases::around_text(&text)
+            .expect("it is a scenario")
+            .faults(&[FaultKind::KillTask])
+            .commands(&[])
+            .max_steps(1)
+            .expect_survival()
+    };
+    let slow = cases("--restart-delay 5m");
+    expect!["no failure in all 2 single faults"].assert_eq(&slow.check(&Harness::new()).expect("it recovers").to_string());
+    let case = slow.new_tree(&mut TestRunner::deterministic()).expect("a case").current();
+    Harness::new().run(&case.scenario()).expect("it recovers");
+    let found = cases("--restart-condition none").check(&Harness::new()).expect_err("it never does");
+    let replayed = Harness::new().run(&parse(&found.scenario.expect("a case is to blame")));
+    expect![[r#"
+        test.yaml:10: at 3609s, service web: running at least 3, alive at least 3: expected at least 3 tasks listed as running, saw 2; expected at least 3 tasks alive, saw 2 since 3.078 s
+    "#]].assert_eq(&replayed.expect_err("nor in the file").to_string());
+}
+
+#[test]
+fn claims_that_begin_late_get_a_fault_that_they_can_see() {
+    let found = three().max_steps(1).check(&keeps(3).after(secs(100))).expect_err("a crash takes a replica");
+    expect![[r#"
+        invariant `enough run` does not hold at 101s (seed 0)
+        The event and its causes:
+          101.000 s  web.1 has stopped with its host
+          101.000 s    because of the crash of worker-1
+    "#]].assert_eq(&found.failure.to_string());
+}
+
+#[test]
+fn an_unknown_key_of_the_cluster_is_an_error() {
+    let error =
+        ClusterCases::around_text("x-swarm-sim: { worker: 2 }\nservices: { web: { image: nginx } }\n");
+    expect![[r#"
+        <text>:1: x-swarm-sim: the unknown key `worker` is ignored; did you mean `workers`?
+        help: correct or remove it"#]].assert_eq(&error.expect_err("it would test another cluster").to_string());
 }

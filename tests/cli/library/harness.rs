@@ -5,7 +5,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use expect_test::expect;
 use swarm_sim::cases::{ClusterCases, FaultKind};
-use swarm_sim::{Cluster, Harness, Machine, Requests, RunFailure, Scenario, ScenarioOptions, secs};
+use swarm_sim::{
+    Cluster, Harness, Machine, Requests, RunFailure, Scenario, ScenarioOptions, UpdateState, secs,
+};
 
 pub(super) fn parse(text: &str) -> Scenario {
     Scenario::parse(text, "test.yaml", &ScenarioOptions::default())
@@ -312,7 +314,12 @@ fn no_event_is_blamed_for_what_has_never_held() {
     expect![[r#"
         invariant `whole` does not hold at 20s (seed 0): it has been false since 0s, for more than 20s
         It has never held since the claims began. At that time, web runs 2 of 4 tasks: no suitable node (insufficient resources on 2 nodes; 1 node not available for new tasks).
-    "#]].assert_eq(&harness.run(&parse(&text)).err().expect("two have no room").to_string());
+    "#]].assert_eq(&harness.run(&parse(&text)).expect_err("two have no room").to_string());
+    let harness = Harness::new().after(secs(20)).always("whole", |swarm| swarm.service("web").is_complete());
+    let failure = harness
+        .run(&parse(&(text + "  - { at: 20s, fault: { crash: w1 } }\n")))
+        .expect_err("nor before the crash");
+    assert!(failure.to_string().contains("It has never held"), "{failure}");
 }
 
 #[test]
@@ -326,4 +333,20 @@ fn a_wrong_command_of_a_controller_replays_with_the_controller() {
     let file = found.scenario.expect("a case is to blame");
     assert!(!file.contains("controller-"), "{file}");
     assert_eq!(harness.run(&parse(&file)).err(), Some(*found.failure));
+}
+
+#[test]
+fn after_the_end_a_claim_is_decided_once_it_holds() {
+    let latest = Arc::new(AtomicU64::new(0));
+    let seen = Arc::clone(&latest);
+    let harness = Harness::new().controller(secs(9), |_| ["service update -d --force web"]).eventually(
+        "done",
+        secs(60),
+        move |swarm| {
+            seen.fetch_max(swarm.now().as_nanos() / 1_000_000_000, Ordering::Relaxed);
+            swarm.service("web").update() != Some(UpdateState::Updating)
+        },
+    );
+    harness.run(&parse(&web("", 129))).expect("each new update ends the one before");
+    assert_eq!(latest.load(Ordering::Relaxed), 135);
 }

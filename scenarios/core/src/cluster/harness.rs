@@ -88,7 +88,7 @@ impl Harness {
         name: &str,
         check: impl FnMut(&Cluster) -> Result<(), E> + Clone + Send + Sync + 'static,
     ) -> Self {
-        self.invariants.push(Invariant::new(name, Tense::Always, check));
+        self.invariants.push(Invariant::new(name, Tense::Always(false), check));
         self
     }
 
@@ -99,7 +99,7 @@ impl Harness {
         name: &str,
         claim: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
     ) -> Self {
-        self.invariants.push(Invariant::new(name, Tense::Always, claim));
+        self.invariants.push(Invariant::new(name, Tense::Always(false), claim));
         self
     }
 
@@ -163,6 +163,13 @@ impl Harness {
     #[must_use]
     pub fn checks_anything(&self) -> bool {
         !self.invariants.is_empty() || self.is_checked || self.runs_twice
+    }
+
+    /// When its claims begin.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn begin(&self) -> SimTime {
+        self.begin
     }
 
     /// Also checks the built-in invariants of Raft and Swarm, which takes time. A violation panics.

@@ -81,7 +81,8 @@ impl<E: fmt::Display> Claim for Result<(), E> {
 /// When a claim must hold, and what is known so far.
 #[derive(Clone)]
 pub(super) enum Tense {
-    Always,
+    /// True once it has held.
+    Always(bool),
     /// Within this time.
     Eventually(SimDuration, Option<Unmet>),
     /// True once it has held.
@@ -127,8 +128,14 @@ impl Invariant {
     ) -> Option<(SimTime, String, Option<Range<usize>>)> {
         let now = cluster.now();
         match &mut self.tense {
-            Tense::Always => {
-                return self.check.call(cluster).err().map(|message| (now, message, Some(facts)));
+            Tense::Always(has_held) => {
+                // What has made it false may lie before the first look.
+                let is_cause = std::mem::replace(has_held, true) || cluster.invariants.begin == SimTime::ZERO;
+                return self
+                    .check
+                    .call(cluster)
+                    .err()
+                    .map(|message| (now, message, is_cause.then_some(facts)));
             }
             Tense::Sometimes(has_held) => *has_held = *has_held || self.check.call(cluster).is_ok(),
             Tense::Eventually(within, unmet) => {
@@ -157,9 +164,10 @@ impl Invariant {
         None
     }
 
-    /// The time by which it must hold again.
-    fn deadline(&self) -> Option<SimTime> {
-        if let Tense::Eventually(_, Some(unmet)) = &self.tense { Some(unmet.deadline) } else { None }
+    /// The time by which it must hold again, if it has been false ever since `time`.
+    fn deadline(&self, time: SimTime) -> Option<SimTime> {
+        let Tense::Eventually(_, Some(unmet)) = &self.tense else { return None };
+        (unmet.since <= time).then_some(unmet.deadline)
     }
 }
 
@@ -202,7 +210,7 @@ impl Cluster {
         name: &str,
         check: impl FnMut(&Cluster) -> Result<(), E> + Clone + Send + Sync + 'static,
     ) {
-        self.invariants.list.push(Invariant::new(name, Tense::Always, check));
+        self.invariants.list.push(Invariant::new(name, Tense::Always(false), check));
         self.run_for(SimDuration::ZERO);
     }
 
@@ -261,11 +269,12 @@ impl Cluster {
             .fold(deadline, |deadline, at| if at <= deadline { deadline.max(at + within) } else { deadline })
     }
 
-    /// Goes on until each claim that must hold eventually does, or has failed.
+    /// Goes on until each claim that must hold eventually has done so once more, or has failed.
     pub(super) fn await_deadlines(&mut self) {
+        let end = self.now();
         loop {
-            self.invariants.list.retain(|own| own.deadline().is_some());
-            let next = self.invariants.list.iter().filter_map(Invariant::deadline).min();
+            self.invariants.list.retain(|own| own.deadline(end).is_some());
+            let next = self.invariants.list.iter().filter_map(|own| own.deadline(end)).min();
             let Some(deadline) = next.filter(|_| !self.has_failed()) else { return };
             self.next_instant(deadline.max(self.now()) + SimDuration::from_nanos(1));
         }

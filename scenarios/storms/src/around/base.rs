@@ -104,7 +104,7 @@ pub struct Base {
     targets: Targets,
     /// The second of the earliest step: the first services have started then.
     pub calm: u64,
-    /// Such seconds for services that are created later too.
+    /// That one, and such seconds for services that are created later.
     starts: Vec<u64>,
     /// The last second at which a step can still matter.
     last: u64,
@@ -158,7 +158,8 @@ impl Base {
         if starts.len() > STARTS_MAX {
             starts.drain(STARTS_MAX..starts.len() - 1);
         }
-        let calm = starts.first().copied().unwrap_or(2);
+        starts.extend(starts.is_empty().then_some(2));
+        let calm = starts[0];
         let expected =
             scenario.expectations.iter().map(|own| own.when.last().unwrap_or(scenario.setup.until));
         let base = Base {
@@ -183,6 +184,16 @@ impl Base {
         let any = base.next(&Case::default(), &Moments::after(0)).next().unwrap_or_default();
         (base.parse)(&base.try_text(&any)?)?;
         Ok(base)
+    }
+
+    /// The same, with steps just after a time too: claims that begin then do not see what earlier steps do for a while.
+    #[must_use]
+    pub fn with_start(mut self, time: SimTime) -> Self {
+        let at = second(time) + 1;
+        if let Err(place @ 1..) = self.starts.binary_search(&at) {
+            self.starts.insert(place, at);
+        }
+        self
     }
 
     /// The number of properties that [`Base::run`] judges.
@@ -256,7 +267,8 @@ impl Base {
     }
 
     /// The same case with much more time, if a property says that a service does not recover.
-    pub(super) fn with_patience(&self, case: &Case, property: usize) -> Option<Case> {
+    #[must_use]
+    pub fn with_patience(&self, case: &Case, property: usize) -> Option<Case> {
         let is_recovery = matches!(self.survival.get(property)?.need, Need::Recovery(_));
         (is_recovery && !case.is_patient).then(|| Case { is_patient: true, ..case.clone() })
     }
@@ -264,11 +276,7 @@ impl Base {
     /// All cases that have one step more than one whose run has offered these moments.
     pub fn next<'a>(&'a self, case: &'a Case, offered: &Moments) -> impl Iterator<Item = Case> + use<'a> {
         let mut moments: Vec<Moment> = match case.steps.last() {
-            None => [&self.calm]
-                .into_iter()
-                .chain(self.starts.iter().skip(1))
-                .map(|at| (*at, Aim::Calm))
-                .collect(),
+            None => self.starts.iter().map(|at| (*at, Aim::Calm)).collect(),
             Some(last) => {
                 let over = case.steps.iter().map(Step::end).max().filter(|end| *end < u64::MAX);
                 let calm = over
