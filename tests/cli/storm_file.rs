@@ -326,5 +326,6 @@ fn the_output_of_docker_inspect_is_sent_to_import() {
         error: nodes.json is the output of `docker inspect`
         help: `swarm-sim import` makes a scenario of it, without the values that could be secret
         exit 2
-    "#]].assert_eq(&storm(&with_file("storm-inspect", "nodes.json", nodes), "nodes.json"));
+    "#]]
+    .assert_eq(&storm(&with_file("storm-inspect", "nodes.json", nodes), "nodes.json"));
 }

@@ -140,7 +140,7 @@ expect: [{ at: 60s, cluster: { ready: 2 } }]
     let scenario = Scenario::parse(text, "a.yaml", &ScenarioOptions::default())?;
     let broken = Harness::new().invariant("up", no_node_is_down).run(&scenario).err();
     assert!(matches!(broken, Some(RunFailure::Invariant(_))), "{broken:?}");
-    let failed = Harness::new().run(&scenario).err().expect("one node is ready");
+    let failed = Harness::new().run(&scenario).expect_err("one node is ready");
     assert!(failed.to_string().starts_with("a.yaml:4: at 60s, cluster: ready 2: expected 2 "), "{failed}");
     Ok(())
 }

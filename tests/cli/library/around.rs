@@ -132,7 +132,8 @@ fn a_slow_service_survives_as_it_does_in_a_storm() {
             .expect_survival()
     };
     let slow = cases("--restart-delay 5m");
-    expect!["no failure in all 2 single faults"].assert_eq(&slow.check(&Harness::new()).expect("it recovers").to_string());
+    expect!["no failure in all 2 single faults"]
+        .assert_eq(&slow.check(&Harness::new()).expect("it recovers").to_string());
     let case = slow.new_tree(&mut TestRunner::deterministic()).expect("a case").current();
     Harness::new().run(&case.scenario()).expect("it recovers");
     let found = cases("--restart-condition none").check(&Harness::new()).expect_err("it never does");
@@ -150,7 +151,8 @@ fn claims_that_begin_late_get_a_fault_that_they_can_see() {
         The event and its causes:
           101.000 s  web.1 has stopped with its host
           101.000 s    because of the crash of worker-1
-    "#]].assert_eq(&found.failure.to_string());
+    "#]]
+    .assert_eq(&found.failure.to_string());
 }
 
 #[test]
@@ -159,5 +161,6 @@ fn an_unknown_key_of_the_cluster_is_an_error() {
         ClusterCases::around_text("x-swarm-sim: { worker: 2 }\nservices: { web: { image: nginx } }\n");
     expect![[r#"
         <text>:1: x-swarm-sim: the unknown key `worker` is ignored; did you mean `workers`?
-        help: correct or remove it"#]].assert_eq(&error.expect_err("it would test another cluster").to_string());
+        help: correct or remove it"#]]
+    .assert_eq(&error.expect_err("it would test another cluster").to_string());
 }

@@ -110,12 +110,14 @@ fn a_search_judges_sometimes_and_names_over_all_its_cases() {
         check(Harness::new().sometimes("no leader", |swarm| swarm.leader().is_none())),
         check(Harness::new().sometimes("twice", |_| true).sometimes("twice", |_| false)),
         check(Harness::new()),
+        check(Harness::new().run_twice()),
     ];
     expect![[r#"
         no failure in 8 generated cases; `three services` held in 4
         the test asks for a service that never existed: unknown service `app-9`: did you mean `app-1`? services: app-1, app-2, app-3
         `no leader` should hold sometimes, but never did, so the test does not cover it
         `twice` should hold sometimes, but never did, so the test does not cover it
+        nothing is checked: the harness has no claim, and the cases have no expectation
         nothing is checked: the harness has no claim, and the cases have no expectation"#]].assert_eq(&lines.join("\n"));
 }
 

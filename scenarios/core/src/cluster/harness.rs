@@ -162,7 +162,8 @@ impl Harness {
     #[doc(hidden)]
     #[must_use]
     pub fn checks_anything(&self) -> bool {
-        !self.invariants.is_empty() || self.is_checked || self.runs_twice
+        let has_own_code = self.policy.is_some() || !self.controllers.is_empty();
+        !self.invariants.is_empty() || self.is_checked || self.runs_twice && has_own_code
     }
 
     /// When its claims begin.
