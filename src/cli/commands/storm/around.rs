@@ -16,7 +16,7 @@ use crate::{ExitStatus, output, parallel, progress};
 /// The beginning of the scenarios that it writes.
 const MARK: &str = "# Written by swarm-sim storm.";
 /// The events and requests of all runs together, if each had as many as the scenario itself: a few seconds.
-const WORK_MAX: u64 = 4_000_000;
+const WORK_MAX: u64 = 5_500_000;
 /// Reading a file, and the repairs of its faults, take about as long as so many events.
 const WORK_BESIDES: u64 = 5_000;
 /// It tries at least so many cases, however long they take.
