@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use expect_test::expect;
 use swarm_sim::cases::{ClusterCases, FaultKind};
 use swarm_sim::{
-    Cluster, Harness, Machine, Requests, RunFailure, Scenario, ScenarioOptions, UpdateState, secs,
+    Cluster, Harness, Machine, Requests, RunFailure, Scenario, ScenarioOptions, UpdateState, millis, secs,
 };
 
 pub(super) fn parse(text: &str) -> Scenario {
@@ -317,11 +317,13 @@ fn no_event_is_blamed_for_what_has_never_held() {
         invariant `whole` does not hold at 20s (seed 0): it has been false since 0s, for more than 20s
         It has never held since the claims began. At that time, web runs 2 of 4 tasks: no suitable node (insufficient resources on 2 nodes; 1 node not available for new tasks).
     "#]].assert_eq(&harness.run(&parse(&text)).expect_err("two have no room").to_string());
-    let harness = Harness::new().after(secs(20)).always("whole", |swarm| swarm.service("web").is_complete());
-    let failure = harness
-        .run(&parse(&(text + "  - { at: 20s, fault: { crash: w1 } }\n")))
-        .expect_err("nor before the crash");
-    assert!(failure.to_string().contains("It has never held"), "{failure}");
+    let (is_whole, late) =
+        (|swarm: &Cluster| swarm.service("web").is_complete(), Harness::new().after(millis(19_999)));
+    let scenario = parse(&(text + "  - { at: 20s, fault: { crash: w1 } }\n"));
+    for harness in [late.clone().always("whole", is_whole), late.eventually("whole", secs(5), is_whole)] {
+        let failure = harness.run(&scenario).expect_err("nor before the crash");
+        assert!(failure.to_string().contains("It has never held"), "{failure}");
+    }
 }
 
 #[test]

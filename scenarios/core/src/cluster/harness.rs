@@ -88,7 +88,7 @@ impl Harness {
         name: &str,
         check: impl FnMut(&Cluster) -> Result<(), E> + Clone + Send + Sync + 'static,
     ) -> Self {
-        self.invariants.push(Invariant::new(name, Tense::Always(false), check));
+        self.invariants.push(Invariant::new(name, Tense::Always, check));
         self
     }
 
@@ -99,7 +99,7 @@ impl Harness {
         name: &str,
         claim: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
     ) -> Self {
-        self.invariants.push(Invariant::new(name, Tense::Always(false), claim));
+        self.invariants.push(Invariant::new(name, Tense::Always, claim));
         self
     }
 
@@ -124,7 +124,7 @@ impl Harness {
         name: &str,
         claim: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
     ) -> Self {
-        self.invariants.push(Invariant::new(name, Tense::Sometimes(false), claim));
+        self.invariants.push(Invariant::new(name, Tense::Sometimes, claim));
         self
     }
 

@@ -81,12 +81,10 @@ impl<E: fmt::Display> Claim for Result<(), E> {
 /// When a claim must hold, and what is known so far.
 #[derive(Clone)]
 pub(super) enum Tense {
-    /// True once it has held.
-    Always(bool),
+    Always,
     /// Within this time.
     Eventually(SimDuration, Option<Unmet>),
-    /// True once it has held.
-    Sometimes(bool),
+    Sometimes,
 }
 
 /// A time in which a claim does not hold.
@@ -95,8 +93,8 @@ pub(super) struct Unmet {
     since: SimTime,
     deadline: SimTime,
     message: String,
-    /// The facts of the event with which it began.
-    facts: Range<usize>,
+    /// The facts of the event with which it began. None if it has never held.
+    facts: Option<Range<usize>>,
 }
 
 /// A named check.
@@ -104,6 +102,7 @@ pub(super) struct Unmet {
 pub(super) struct Invariant {
     name: String,
     tense: Tense,
+    has_held: bool,
     check: Closure<Result<(), String>>,
 }
 
@@ -116,6 +115,7 @@ impl Invariant {
         Invariant {
             name: name.to_owned(),
             tense,
+            has_held: false,
             check: Closure::new(move |cluster| check(cluster).into_result()),
         }
     }
@@ -127,17 +127,15 @@ impl Invariant {
         facts: Range<usize>,
     ) -> Option<(SimTime, String, Option<Range<usize>>)> {
         let now = cluster.now();
+        // What has made it false can lie before the first look.
+        let is_from_start = cluster.invariants.begin == SimTime::ZERO && matches!(self.tense, Tense::Always);
+        let facts = (self.has_held || is_from_start).then_some(facts);
+        let has_held = self.has_held;
+        let mut check = || self.check.call(cluster).map(|()| self.has_held = true).err();
         match &mut self.tense {
-            Tense::Always(has_held) => {
-                // What has made it false may lie before the first look.
-                let is_cause = std::mem::replace(has_held, true) || cluster.invariants.begin == SimTime::ZERO;
-                return self
-                    .check
-                    .call(cluster)
-                    .err()
-                    .map(|message| (now, message, is_cause.then_some(facts)));
-            }
-            Tense::Sometimes(has_held) => *has_held = *has_held || self.check.call(cluster).is_ok(),
+            Tense::Always => return check().map(|message| (now, message, facts)),
+            Tense::Sometimes if has_held => {}
+            Tense::Sometimes => _ = check(),
             Tense::Eventually(within, unmet) => {
                 // Nothing has changed between the last event and this one.
                 if let Some(Unmet { since, deadline, message, facts: first }) =
@@ -150,12 +148,12 @@ impl Invariant {
                         return Some((
                             *deadline,
                             format!("it has been false since {since}, for more than {within}{last}"),
-                            (*since > cluster.invariants.begin).then(|| first.clone()),
+                            first.clone(),
                         ));
                     }
                 }
                 let before = unmet.take();
-                *unmet = self.check.call(cluster).err().map(|message| match before {
+                *unmet = check().map(|message| match before {
                     Some(before) => Unmet { message, ..before },
                     None => Unmet { since: now, deadline: now + *within, message, facts },
                 });
@@ -190,9 +188,10 @@ pub(super) struct Invariants {
 impl Invariants {
     /// The claims that must hold sometimes, each with whether it has.
     pub(super) fn reached(&self) -> impl Iterator<Item = (String, bool)> {
-        self.list.iter().filter_map(|own| {
-            if let Tense::Sometimes(has_held) = own.tense { Some((own.name.clone(), has_held)) } else { None }
-        })
+        self.list
+            .iter()
+            .filter(|own| matches!(own.tense, Tense::Sometimes))
+            .map(|own| (own.name.clone(), own.has_held))
     }
 }
 
@@ -210,7 +209,7 @@ impl Cluster {
         name: &str,
         check: impl FnMut(&Cluster) -> Result<(), E> + Clone + Send + Sync + 'static,
     ) {
-        self.invariants.list.push(Invariant::new(name, Tense::Always(false), check));
+        self.invariants.list.push(Invariant::new(name, Tense::Always, check));
         self.run_for(SimDuration::ZERO);
     }
 
