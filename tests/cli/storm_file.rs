@@ -329,3 +329,15 @@ fn the_output_of_docker_inspect_is_sent_to_import() {
     "#]]
     .assert_eq(&storm(&with_file("storm-inspect", "nodes.json", nodes), "nodes.json"));
 }
+
+#[test]
+fn variables_work_in_a_stack_from_standard_input() {
+    let folder = with_file("storm-piped", "stack.yml", &STACK.replace("web:1", "'web:${UNSET_TAG:-1}'"));
+    let mut piped = crate::common::command(&folder, &["storm", "-", "--runs", "3"]);
+    let ran = piped
+        .stdin(fs::File::open(folder.join("stack.yml")).expect("it was written"))
+        .output()
+        .expect("it starts");
+    assert!(ran.stdout.starts_with(b"One fault"), "{ran:?}");
+    assert_eq!(run(&folder, &["run", "storms/1-shop.yaml"]).code, 1);
+}

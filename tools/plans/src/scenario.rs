@@ -183,7 +183,8 @@ fn first_scenario_on(
         ResolveImage::Never => " --resolve-image never",
     };
     let line = format!("stack deploy{flag} {} {stack}", files.join(" "));
-    let input = piped_input(question, paths)?.map(|input| format!(", input: {}", scalar(input)));
+    let input = piped_input(question, paths)?
+        .map(|input| format!(", input: {}", scenarios::edit::yaml::verbatim(input)));
     let _ =
         write!(text, "timeline:\n  - {{at: 0s, docker: {}{}}}\n", scalar(&line), input.unwrap_or_default());
     let took = outcome.services.values().map(|service| service.took).max().unwrap_or_default();

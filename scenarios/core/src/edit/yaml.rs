@@ -1,5 +1,5 @@
 //! Writes values as the YAML of scenario files: short ones in flow style, long ones in block style.
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 /// The widest line.
 const WIDTH: usize = 110;
@@ -43,7 +43,7 @@ fn write(value: &Value, indent: usize, used: usize, scalar: Scalar, text: &mut S
         Value::Object(fields) => {
             text.push('\n');
             for (name, value) in fields {
-                let name = scalar(name);
+                let (name, scalar) = (scalar(name), for_field(fields, name, scalar));
                 text.push_str(&format!("{margin}{name}:"));
                 write(value, indent + 2, indent + name.chars().count() + 1, scalar, text);
             }
@@ -71,7 +71,7 @@ fn write_item(item: &Value, indent: usize, scalar: Scalar, text: &mut String) {
     }
     let margin = " ".repeat(indent);
     for (index, (name, value)) in fields.iter().enumerate() {
-        let name = scalar(name);
+        let (name, scalar) = (scalar(name), for_field(fields, name, scalar));
         let before = if index == 0 { " " } else { &margin };
         text.push_str(&format!("{before}{name}:"));
         write(value, indent + 2, indent + name.chars().count() + 1, scalar, text);
@@ -106,14 +106,8 @@ fn flow(value: &Value, scalar: Scalar) -> String {
     match value {
         Value::Object(fields) if fields.is_empty() => "{}".to_owned(),
         Value::Object(fields) => {
-            let is_command = fields.contains_key("docker");
-            let fields = fields.iter().map(|(name, value)| match value.as_str() {
-                // The input of a command is read as it is, because stack files have variables of their own.
-                Some(text) if is_command && name == "input" => format!("input: {}", verbatim(text)),
-                Some(text) if name == "script" && fields.contains_key("at") => {
-                    format!("script: {}", verbatim(text))
-                }
-                _ => format!("{}: {}", scalar(name), flow(value, scalar)),
+            let fields = fields.iter().map(|(name, value)| {
+                format!("{}: {}", scalar(name), flow(value, for_field(fields, name, scalar)))
             });
             format!("{{ {} }}", fields.collect::<Vec<_>>().join(", "))
         }
@@ -125,8 +119,15 @@ fn flow(value: &Value, scalar: Scalar) -> String {
     }
 }
 
+/// Scripts and the input of a command are read as they are, because they have variables of their own.
+fn for_field(fields: &Map<String, Value>, name: &str, scalar: Scalar) -> Scalar {
+    let is_verbatim =
+        name == "input" && fields.contains_key("docker") || name == "script" && fields.contains_key("at");
+    if is_verbatim && fields[name].is_string() { verbatim } else { scalar }
+}
+
 fn is_empty(value: &Value) -> bool {
-    value.as_object().is_some_and(serde_json::Map::is_empty) || value.as_array().is_some_and(Vec::is_empty)
+    value.as_object().is_some_and(Map::is_empty) || value.as_array().is_some_and(Vec::is_empty)
 }
 
 /// A string, quoted if it could be read as something else. Dollar signs are doubled, because a single one begins a
@@ -136,7 +137,10 @@ pub fn scalar(text: &str) -> String {
     verbatim(&text.replace('$', "$$"))
 }
 
-fn verbatim(text: &str) -> String {
+/// The same without doubling them.
+#[doc(hidden)]
+#[must_use]
+pub fn verbatim(text: &str) -> String {
     let is_plain =
         |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '/' | '-' | '+' | '=' | ':');
     let begins = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '/');
@@ -168,6 +172,14 @@ mod tests {
         assert_eq!(scalar("a\u{7f}\u{85}é"), r#""a\u007f\u0085é""#);
         assert_eq!(scalar("nginx:1.27"), "nginx:1.27");
         assert_eq!(scalar("$HOME"), "\"$$HOME\"");
+    }
+
+    #[test]
+    fn an_input_keeps_its_dollar_signs_however_long_it_is() {
+        for input in ["$A".to_owned(), "$A".repeat(WIDTH)] {
+            let text = entry("timeline", &json!([{"at": "0s", "docker": "$B", "input": input}]));
+            assert!(text.contains(&format!("input: \"{input}\"")) && text.contains("$$B"), "{text}");
+        }
     }
 
     #[test]
