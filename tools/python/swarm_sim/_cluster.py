@@ -14,7 +14,7 @@ from pathlib import Path
 from types import TracebackType
 from typing import Any, cast
 
-from swarm_sim._program import SwarmSimError, call, find_program
+from swarm_sim._program import SwarmSimError, call, find_program, source
 
 _STACK_FILE = re.compile(
     r"""(?P<before>.*?\bstack\s+)(?:deploy|up|config)\b.*?\s(?:-c|--compose-file)[\s=]*"""
@@ -47,11 +47,20 @@ class Cluster:
     """
 
     def __init__(
-        self, managers: int = 3, workers: int = 5, *, scenario: str | Path | None = None, seed: int | None = None
+        self,
+        managers: int | None = None,
+        workers: int | None = None,
+        *,
+        scenario: str | Path | None = None,
+        seed: int | None = None,
     ) -> None:
+        """A new cluster, by default of 3 managers and 5 workers, or that of a scenario or a stack file."""
         if scenario and seed is not None:
             raise ValueError(f"a scenario has its own seed: write `seed: {seed}` in it, and leave out the argument")
-        size = [str(scenario)] if scenario else ["--managers", str(managers), "--workers", str(workers)]
+        given = {"manager": managers, "worker": workers}
+        managers, workers = 3 if managers is None else managers, 5 if workers is None else workers
+        name, text = source(scenario or "")
+        size = [name] if name else ["--managers", str(managers), "--workers", str(workers)]
         self._folder = tempfile.TemporaryDirectory()
         if seed is not None:
             # `serve` takes a seed only from a scenario. This is the one that it would use for a new cluster.
@@ -61,7 +70,12 @@ class Cluster:
             size = [str(file)]
         sockets = str(Path(self._folder.name) / "s")
         command = [find_program(), "serve", *size, "--speed", "0", "--sockets", sockets]
-        self._process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, encoding="utf-8")
+        with tempfile.TemporaryFile() as piped:
+            piped.write((text or "").encode())
+            piped.seek(0)
+            self._process = subprocess.Popen(
+                command, stdin=piped, stdout=subprocess.PIPE, stderr=subprocess.PIPE, encoding="utf-8"
+            )
         assert self._process.stdout
         line = self._process.stdout.readline().strip()
         if not line:
@@ -69,6 +83,13 @@ class Cluster:
             self._folder.cleanup()
             raise SwarmSimError(error.strip())
         self.docker_host = line.removeprefix("export DOCKER_HOST=")
+        for role, count in given.items():
+            if scenario and count is not None and count != self._count(role):
+                self.close()
+                raise ValueError(
+                    f"a scenario has its own nodes: write `{role}s: {count}` under `cluster` in it, "
+                    "or under `x-swarm-sim` in a stack file, and leave out the argument"
+                )
 
     def docker(self, command: str, *, on: str | None = None, input: str | None = None) -> str:
         """Runs a docker command, on the first manager or on another host, and returns its output.
@@ -136,6 +157,9 @@ class Cluster:
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, at: TracebackType | None) -> None:
         self.close()
+
+    def _count(self, role: str) -> int:
+        return sum(node["Spec"]["Role"] == role for node in self.get("/nodes"))
 
     def _control(self, line: str, input: str | None = None) -> str:
         return self._request("POST", "/simulator", line if input is None else f"{line}\n{input}")

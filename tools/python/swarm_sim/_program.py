@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 import subprocess
 import sysconfig
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from pathlib import Path
+
+_NOT_CONSECUTIVE = "seeds must be consecutive, such as [1, 2, 3] or range(1, 4); for others, call `run` with each seed"
 
 
 class SwarmSimError(Exception):
@@ -38,3 +41,25 @@ def call(arguments: Sequence[str | Path], input: str | None = None) -> subproces
 def set_flags(parameters: dict[str, object]) -> list[str]:
     """The flags that set parameters of a scenario."""
     return [word for name, value in parameters.items() for word in ("--set", f"{name}={value}")]
+
+
+def source(file: str | Path) -> tuple[str, str | None]:
+    """The argument and the standard input for a path, a name in the library, or text with a line break."""
+    is_text = isinstance(file, str) and "\n" in file and not os.path.exists(file)
+    return ("-", os.fspath(file)) if is_text else (os.fspath(file), None)
+
+
+def seed_range(seeds: Iterable[int] | int | str) -> str:
+    """A count, a range or a list of consecutive seeds, as `--seeds` takes them."""
+    if isinstance(seeds, str):
+        return seeds
+    if not isinstance(seeds, Iterable):
+        seeds = range(seeds)
+    elif not isinstance(seeds, range):
+        given = sorted(seeds)
+        seeds = range(given[0], given[-1] + 1) if given else range(0)
+        if not given or len(given) != len(seeds) or given != list(seeds):
+            raise ValueError(_NOT_CONSECUTIVE)
+    if seeds.step != 1:
+        raise ValueError(_NOT_CONSECUTIVE)
+    return f"{seeds.start}..{seeds.stop}"

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import html
 import json
-import os
 import tempfile
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any, Literal
 
-from swarm_sim._program import SwarmSimError, call, set_flags
+from swarm_sim._program import SwarmSimError, call, set_flags, source
 
 
 @dataclass(frozen=True)
@@ -45,8 +44,8 @@ def run(scenario: str | Path, *options: Options, seed: int | None = None, **para
 
     Keywords other than `seed` set its parameters: `run("enough-managers", Options(until="90s"), managers=5)`.
     """
-    text = scenario if isinstance(scenario, str) and "\n" in scenario and not os.path.exists(scenario) else None
-    arguments = ["-" if text else scenario, *set_flags(parameters), *([] if seed is None else ["--seed", str(seed)])]
+    file, text = source(scenario)
+    arguments = [file, *set_flags(parameters), *([] if seed is None else ["--seed", str(seed)])]
     arguments += [f"--{name}={value}" for one in options for name, value in asdict(one).items() if value is not None]
     with tempfile.TemporaryDirectory() as folder:
         report, result = Path(folder) / "report", Path(folder) / "run.json"

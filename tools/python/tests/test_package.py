@@ -194,3 +194,28 @@ def test_doctor() -> None:
     assert checkup.diagnoses[0].services and checkup.diagnoses[0].data["repairs"]
     with pytest.raises(SwarmSimError, match=r"missing\.json"):
         doctor("missing.json")
+
+
+def test_text_stands_for_a_file_everywhere(stack: Path) -> None:
+    text = stack.read_text()
+    assert "${TAG" in text
+    assert run(text).passed
+    assert size(text, managers=1, cpus=2).workers == size(stack, managers=1, cpus=2).workers
+    assert survive(text, workers=2, seeds=2).survives == survive(stack, workers=2, seeds=[0, 1]).survives
+    assert plan(text, cpus=1).verdict == plan(stack, cpus=1).verdict
+    assert sweep(text, seeds=2).table.num_rows == 2
+    with Cluster(scenario="name: two\ncluster: { managers: 1, workers: 1 }\n") as swarm:
+        assert len(swarm.get("/nodes")) == 2
+
+
+def test_a_scenario_has_its_own_nodes(stack: Path) -> None:
+    Cluster(3, 5, scenario=stack).close()
+    with pytest.raises(ValueError, match="workers: 1"):
+        Cluster(workers=1, scenario=stack)
+
+
+def test_a_plan_takes_files_that_override_the_first(stack: Path) -> None:
+    override = stack.with_name("none.yml")
+    override.write_text("services: { web: { deploy: { resources: { reservations: { cpus: '0.01' } } } } }")
+    assert plan(stack, cpus=1).verdict == "warning"
+    assert plan(stack, cpus=1, compose_file=override).verdict == "fine"
