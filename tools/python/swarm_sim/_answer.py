@@ -92,15 +92,7 @@ def survive(scenario: str | Path, **flags: object) -> Survival:
 
 def plan(file: str | Path, **flags: object) -> Plan:
     """Shows what deploying a stack file will do. Keywords are flags of `swarm-sim plan`: `was="old.yml", workers=3`."""
-    if overrides := flags.pop("compose_file", None):
-        # Beside `-c`, a plain file would be a stack of its own.
-        name, text = source(file)
-        files = [name, *(overrides if isinstance(overrides, list | tuple) else [overrides])]
-        passed, data = _ask("plan", [], {**flags, "compose_file": files}, text)
-    else:
-        passed, data = _ask("plan", [file], flags)
-    if "findings" not in data:
-        raise ValueError("`plan` answers for one stack, but there are several: call it with the file of each")
+    passed, data = _ask("plan", [], {**flags, "compose_file": [file, *_values(flags.get("compose_file"))]})
     findings = [_finding(own, [own["service"], *own["other_services"]]) for own in data["findings"]]
     return Plan(passed, data, data["verdict"], data["changed"], findings)
 
@@ -118,24 +110,24 @@ def _finding(data: dict[str, Any], services: list[str | None]) -> Finding:
     return Finding(data["code"], data["level"], data["text"], [name for name in services if name], data)
 
 
-def _ask(
-    command: str, files: Sequence[str | Path], flags: dict[str, object], text: str | None = None
-) -> tuple[bool, dict[str, Any]]:
+def _values(value: object) -> Sequence[object]:
+    return value if isinstance(value, list | tuple) else [value]
+
+
+def _ask(command: str, files: Sequence[str | Path], flags: dict[str, object]) -> tuple[bool, dict[str, Any]]:
     sources = [source(file) for file in files]
-    texts = [own for _, own in sources if own]
-    if len(texts) > 1:
-        raise ValueError("only one file can be given as text: give the paths of the others")
+    words = ["--format", "json", "--", *(name for name, _ in sources)]
     if flags.get("seeds") is not None:
         flags = {**flags, "seeds": seed_range(cast(Iterable[int], flags["seeds"]))}
-    words = []
+    options = []
     for name, values in flags.items():
         flag = f"--{name.replace('_', '-')}"
-        for value in values if isinstance(values, list | tuple) else [values]:
-            if isinstance(value, range) and value.step == 1:
-                words.append(f"{flag}={value.start}..{value.stop}")
-            elif value is not None and value is not False:
-                words.append(flag if value is True else f"{flag}={value}")
-    process = call(
-        [command, *words, "--format", "json", "--", *(name for name, _ in sources)], texts[0] if texts else text
-    )
+        for value in _values(values):
+            if value is not None and value is not False:
+                sources.append(source(str(value)))
+                options.append(flag if value is True else f"{flag}={sources[-1][0]}")
+    texts = [text for _, text in sources if text]
+    if len(texts) > 1:
+        raise ValueError("only one file can be given as text: give the paths of the others")
+    process = call([command, *options, *words], texts[0] if texts else None)
     return process.returncode == 0, json.loads(process.stdout)

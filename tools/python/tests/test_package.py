@@ -203,6 +203,9 @@ def test_text_stands_for_a_file_everywhere(stack: Path) -> None:
     assert size(text, managers=1, cpus=2).workers == size(stack, managers=1, cpus=2).workers
     assert survive(text, workers=2, seeds=2).survives == survive(stack, workers=2, seeds=[0, 1]).survives
     assert plan(text, cpus=1).verdict == plan(stack, cpus=1).verdict
+    assert plan(stack, was=text).verdict == "unchanged"
+    with pytest.raises(ValueError, match="only one file"):
+        plan(text, was=text)
     assert sweep(text, seeds=2).table.num_rows == 2
     with Cluster(scenario="name: two\ncluster: { managers: 1, workers: 1 }\n") as swarm:
         assert len(swarm.get("/nodes")) == 2
