@@ -416,7 +416,7 @@ impl Cluster {
     pub(crate) fn run_towards(&mut self, end: SimTime, pause: SimTime, watcher: &mut dyn Watcher) {
         const NANOSECOND: SimDuration = SimDuration::from_nanos(1);
         self.control_before(pause + NANOSECOND, watcher);
-        let end = self.controllers.due().map_or(end, |due| end.min(due - NANOSECOND));
+        let end = self.next_look().map_or(end, |due| end.min(due - NANOSECOND));
         self.single_step(watcher, |simulation, observer| simulation.step_towards(end, pause, observer));
         self.watched(watcher, |simulation, observer| simulation.run_towards(end, pause, observer));
     }
@@ -427,7 +427,7 @@ impl Cluster {
         self.advance(end, watcher);
     }
 
-    /// The same up to the next look of a controller.
+    /// The same up to the next look of a controller, or the beginning of the claims.
     fn advance(&mut self, end: SimTime, watcher: &mut dyn Watcher) {
         self.single_step(watcher, |simulation, observer| simulation.step_before(end, observer));
         self.watched(watcher, |simulation, observer| simulation.run_before(end, observer));

@@ -89,7 +89,7 @@ fn an_empty_test_fails() {
         `w1 is lost` should hold sometimes, but never did, so the test does not cover it
         nothing is checked: the run ends at 30s, before the claims begin
         nothing is checked: the run ends at 30s, before a controller first looks
-        invariant `the commands of controllers are valid` does not hold at 20s (seed 0): `service scale -d wbe=3`: wbe: Error response from daemon: service wbe not found
+        invariant `the commands of controllers are valid` does not hold at 10s (seed 0): `service scale -d wbe=3`: wbe: Error response from daemon: service wbe not found
         invariant `the commands of controllers are valid` does not hold at 10s (seed 0): `service scael web=3`: docker has no command `service scael` (did you mean `scale`? commands: create, update, scale, rollback, rm, ls, ps, logs, inspect)
         passed"#]].assert_eq(&lines.map(|harness| verdict(&harness, &web("", 30))).join("\n"));
 }
@@ -353,4 +353,20 @@ fn after_the_end_a_claim_is_decided_once_it_holds() {
     );
     harness.run(&parse(&web("", 129))).expect("each new update ends the one before");
     assert_eq!(latest.load(Ordering::Relaxed), 135);
+}
+
+#[test]
+fn claims_begin_on_time_although_nothing_happens() {
+    let text = "name: quiet\ncluster: { managers: 1 }\nuntil: 125s\ntimeline:\n  - { at: 0s, docker: service create -d --name web nginx }\n  \
+                - { at: 10s, fault: { crash: manager-1, for: 60s } }\n";
+    let (late, is_alive) =
+        (Harness::new().after(secs(20)), |swarm: &Cluster| swarm.service("web").alive() > 0);
+    let lines =
+        [late.clone().always("alive", is_alive), late.clone().eventually("alive", secs(20), is_alive)];
+    expect![[r#"
+        invariant `alive` does not hold at 20s (seed 0)
+        invariant `alive` does not hold at 40s (seed 0): it has been false since 20s, for more than 20s"#]]
+    .assert_eq(&lines.map(|harness| verdict(&harness, text)).join("\n"));
+    let hash = |harness: Harness| harness.run(&parse(text)).expect("it holds").simulation().trace_hash();
+    assert_eq!(hash(late.always("anything", |_| true)), hash(Harness::new()));
 }

@@ -86,7 +86,7 @@ pub(super) struct Controllers {
 
 impl Controllers {
     /// When one looks next.
-    pub(super) fn due(&self) -> Option<SimTime> {
+    fn due(&self) -> Option<SimTime> {
         self.list.iter().map(Controller::due).min().map(|due| due.max(self.earliest))
     }
 
@@ -106,10 +106,19 @@ impl Cluster {
         self.controllers.commands.extend(replayed.flat_map(|(_, commands)| commands));
     }
 
-    /// Lets time pass up to each look of a controller before `end`.
+    /// When a controller looks next or the claims begin, whether or not anything happens then.
+    pub(super) fn next_look(&self) -> Option<SimTime> {
+        let begin = Some(self.invariants.begin).filter(|begin| *begin > self.now());
+        self.controllers.due().into_iter().chain(begin).min()
+    }
+
+    /// Lets time pass up to each such look before `end`.
     pub(super) fn control_before(&mut self, end: SimTime, watcher: &mut dyn Watcher) {
-        while let Some(due) = self.controllers.due().filter(|due| *due < end) {
+        while let Some(due) = self.next_look().filter(|due| *due < end) {
             self.advance(due, watcher);
+            if self.controllers.due() != Some(due) {
+                continue;
+            }
             // A file has the entries of one instant in order, and the commands of a controller would come last there.
             if self.simulation.next_stimulus_time() == Some(due) {
                 self.controllers.earliest = due + millis(1);
@@ -135,7 +144,7 @@ impl Cluster {
         for command in texts.iter().flat_map(|text| PastedText::read(text, true).commands) {
             match self.prepare(&command.line) {
                 Ok(prepared) => commands.push(prepared),
-                Err(problem) => return self.blame_controller(&command.line, &problem),
+                Err(problem) => return self.blame_controller(self.now(), &command.line, &problem),
             }
         }
         if !commands.is_empty() {
@@ -160,7 +169,8 @@ impl Cluster {
     /// Fails if docker has not found what a command names, unless that may have been removed.
     pub(super) fn check_names(&mut self) {
         let first = std::mem::replace(&mut self.controllers.checked, self.controllers.sent.len());
-        for (id, line) in self.controllers.sent[first..].iter().flat_map(|sent| &sent.commands) {
+        let sent = self.controllers.sent[first..].iter();
+        for (at, (id, line)) in sent.flat_map(|sent| sent.commands.iter().map(|own| (sent.at, own))) {
             let unknown =
                 self.command_details(*id).errors.iter().find(|error| error.kind == ErrorKind::NotFound);
             let has_removals = || {
@@ -168,12 +178,12 @@ impl Cluster {
                     || self.objects().nodes().any(|(_, own)| own.removed)
             };
             if let Some(error) = unknown.filter(|_| !has_removals()) {
-                return self.blame_controller(line, &error.printed.trim());
+                return self.blame_controller(at, line, &error.printed.trim());
             }
         }
     }
 
-    fn blame_controller(&self, line: &str, problem: &dyn fmt::Display) {
-        self.fail(ARE_VALID.to_owned(), self.now(), format!("`{line}`: {problem}"), String::new());
+    fn blame_controller(&self, at: SimTime, line: &str, problem: &dyn fmt::Display) {
+        self.fail(ARE_VALID.to_owned(), at, format!("`{line}`: {problem}"), String::new());
     }
 }
