@@ -188,6 +188,12 @@ impl CasesAround {
                     |case| simpler(base, case),
                     |check, case| run_case(base, check, case, &mut |_| ()),
                 );
+                // After another failure, nobody has looked whether the services recover in less time.
+                let case = if matches!(failed.failure, RunFailure::Expectations(_)) {
+                    case
+                } else {
+                    patient(base, case)
+                };
                 Err(failed.in_file(&base.text(&case)))
             }
             None if report.levels.is_empty() => {
@@ -200,6 +206,11 @@ impl CasesAround {
             None => check.finish(coverage(&report.levels)),
         }
     }
+}
+
+/// The case with all the time that services get to recover, if they are expected to.
+fn patient(base: &Base, case: Case) -> Case {
+    (0..base.survival.len()).find_map(|need| base.with_patience(&case, need)).unwrap_or(case)
 }
 
 /// If a service has not recovered, the case gets much more time, and runs again.
@@ -291,7 +302,7 @@ impl Strategy for CasesAround {
             }
         }
         // A strategy does not learn how a run ends, so services always get all their time to recover.
-        let case = (0..base.survival.len()).find_map(|need| base.with_patience(&case, need)).unwrap_or(case);
+        let case = patient(&base, case);
         Ok(CaseAroundTree { base, cases: Greedy::new(case) })
     }
 }

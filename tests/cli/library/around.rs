@@ -136,6 +136,10 @@ fn a_slow_service_survives_as_it_does_in_a_storm() {
         .assert_eq(&slow.check(&Harness::new()).expect("it recovers").to_string());
     let case = slow.new_tree(&mut TestRunner::deterministic()).expect("a case").current();
     Harness::new().run(&case.scenario()).expect("it recovers");
+    let found = slow.check(&keeps(3)).expect_err("it lacks a replica for a while");
+    Harness::new()
+        .run(&parse(&found.scenario.expect("a case is to blame")))
+        .expect("it recovers in the file too");
     let found = cases("--restart-condition none").check(&Harness::new()).expect_err("it never does");
     let replayed = Harness::new().run(&parse(&found.scenario.expect("a case is to blame")));
     expect![[r#"

@@ -315,7 +315,7 @@ fn no_event_is_blamed_for_what_has_never_held() {
     let harness = Harness::new().eventually("whole", secs(20), |swarm| swarm.service("web").is_complete());
     expect![[r#"
         invariant `whole` does not hold at 20s (seed 0): it has been false since 0s, for more than 20s
-        It has never held since the claims began. At that time, web runs 2 of 4 tasks: no suitable node (insufficient resources on 2 nodes; 1 node not available for new tasks).
+        It has never held since the claims began. At 20s, web runs 2 of 4 tasks: no suitable node (insufficient resources on 2 nodes; 1 node not available for new tasks).
     "#]].assert_eq(&harness.run(&parse(&text)).expect_err("two have no room").to_string());
     let (is_whole, late) =
         (|swarm: &Cluster| swarm.service("web").is_complete(), Harness::new().after(millis(19_999)));

@@ -237,7 +237,7 @@ impl Cluster {
         let broken = list.iter_mut().find_map(look);
         self.invariants.list = list;
         if let Some(((time, message, facts), invariant)) = broken {
-            let causes = facts.map_or_else(|| self.without_cause(), |facts| self.causes(facts));
+            let causes = facts.map_or_else(|| self.without_cause(time), |facts| self.causes(facts));
             self.fail(invariant, time, message, causes);
         }
     }
@@ -280,11 +280,11 @@ impl Cluster {
     }
 
     /// No event is to blame for what has never held. What docker would still wait for may be.
-    fn without_cause(&self) -> String {
+    fn without_cause(&self, time: SimTime) -> String {
         let state = self.unfinished().map_or("all services run".to_owned(), |(service, problem)| {
             format!("{service} {problem}").trim_start().to_owned()
         });
-        format!("It has never held since the claims began. At that time, {state}.\n")
+        format!("It has never held since the claims began. At {time}, {state}.\n")
     }
 
     /// The chains of causes of some facts, or of the one before if there are none.

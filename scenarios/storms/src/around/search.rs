@@ -95,34 +95,28 @@ fn findings(base: &Base, mut outcomes: Vec<Outcome>, open: &mut BTreeSet<usize>,
         let rank = |index: &&usize| (outcomes[**index].case.is_patient, new(&outcomes[**index]));
         let Some(index) = alike.iter().rev().max_by_key(rank).copied() else { break };
         let mut best = outcomes[index].clone();
-        if let Some(patient) = best
-            .broken
-            .iter()
-            .filter(|own| open.contains(own))
-            .find_map(|own| base.with_patience(&best.case, *own))
-        {
+        // That a service does not recover is only said, or written into a file, after a long run.
+        let longer = |seen: &Outcome| {
+            seen.broken.iter().find_map(|own| base.with_patience(&outcomes[index].case, *own))
+        };
+        let steps = best.case.step_count();
+        let mut smaller = Vec::new();
+        while longer(&best).is_none() {
+            smaller = run(simpler(base, &best.case));
+            let Some(next) = smaller.iter().find(|own| breaks(own)) else { break };
+            best = next.clone();
+        }
+        if let Some(patient) = longer(&best) {
             outcomes.splice(index..=index, run(vec![patient]));
             continue;
         }
-        let steps = best.case.step_count();
-        let smaller = loop {
-            let smaller = run(simpler(base, &best.case));
-            let Some(next) = smaller.iter().find(|own| breaks(own)) else { break smaller };
-            best = next.clone();
-        };
         let needs_all = |property: &usize| {
             smaller
                 .iter()
                 .all(|own| own.case.step_count() == best.case.step_count() || !own.broken.contains(property))
         };
-        // That a service does not recover is only said after a long run.
-        let is_certain = |property: &usize| base.with_patience(&best.case, *property).is_none();
-        let broken: Vec<usize> = best
-            .broken
-            .iter()
-            .copied()
-            .filter(|own| needs_all(own) && is_certain(own) && open.remove(own))
-            .collect();
+        let broken: Vec<usize> =
+            best.broken.iter().copied().filter(|own| needs_all(own) && open.remove(own)).collect();
         let is_alike = |other: &&Outcome| {
             broken
                 .iter()
