@@ -38,7 +38,12 @@ fn every_command_names_them() {
         assert!(output.contains(SAYS_SO) && output.contains("postgres:16 (5 s)"), "{command:?}: {output}");
     }
     let scenario = run(&folder, &["new", "stack.yml"]).stdout;
-    assert!(scenario.contains("postgres:16: {like: postgres, cached: none}"), "{scenario}");
+    assert!(
+        scenario.contains(
+            "postgres:16: {like: postgres, data: { after_overlap: { code: 0, after: 60s } }, cached: none}"
+        ),
+        "{scenario}"
+    );
 }
 
 #[test]

@@ -341,3 +341,21 @@ fn variables_work_in_a_stack_from_standard_input() {
     assert!(ran.stdout.starts_with(b"One fault"), "{ran:?}");
     assert_eq!(run(&folder, &["run", "storms/1-shop.yaml"]).code, 1);
 }
+
+#[test]
+fn the_order_of_updates_plays_no_part_without_an_update() {
+    let printed = ["start-first", "stop-first"].map(|order| {
+        let stack = STACK.replace("{ placement: { constraints: [node.role == worker] } }\nvolumes", &format!("{{ placement: {{ constraints: [node.hostname == worker-1] }}, update_config: {{ order: {order} }} }}\nvolumes"));
+        storm(&with_file("storm-order", "stack.yml", &stack), "stack.yml --faults freeze --runs 3")
+    });
+    assert!(printed[0].contains("which damages the data"), "{}", printed[0]);
+    assert_eq!(printed[0], printed[1]);
+}
+
+#[test]
+fn an_outage_that_outlasts_the_run_has_no_known_length() {
+    let stack = "services: { web: { image: web, deploy: { restart_policy: { delay: 2h } } } }\n";
+    let printed =
+        storm(&with_file("storm-long", "stack.yml", stack), "stack.yml --faults kill_task --runs 1");
+    assert!(printed.contains("is down for at least"), "{printed}");
+}

@@ -4,7 +4,10 @@ use std::mem::discriminant;
 
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::SecondWriter;
-use sim_core::model::{DataCertainty, DataCopy, DataEvent, LeftCopy, Storage, Subject, TaskId, UpdateOrder};
+use sim_core::model::{
+    DataCertainty, DataCopy, DataEvent, Fact, FactRecord, LeftCopy, Storage, Subject, TaskId, TaskState,
+    UpdateOrder,
+};
 use sim_core::{DataNote, Recording};
 
 use super::Remark;
@@ -213,7 +216,17 @@ fn second_writer(
             say!(locale, "data-two-writers", task, other, copy)
         }
     };
-    if is_replacement && starts_first { say!(locale, "data-start-first", sentence) } else { sentence }
+    // One that was told to stop has not been kept by the order of an update: its node has not heard of it.
+    let before =
+        recording.facts[..recording.facts.partition_point(|record| record.time < note.time)].iter().rev();
+    let mut life =
+        before.take_while(|record| !matches!(record.fact, Fact::TaskCreated { task, .. } if task == first));
+    let is_stop = |record: &FactRecord| matches!(record.fact, Fact::TaskDesired { task, to, .. } if task == first && to > TaskState::Running);
+    if is_replacement && starts_first && !life.any(is_stop) {
+        say!(locale, "data-start-first", sentence)
+    } else {
+        sentence
+    }
 }
 
 fn host_name(task: TaskId, objects: &ObjectIndex, locale: Locale) -> String {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value, json};
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
-use sim_core::model::{HostId, ServiceSpec, Setup, TransportProtocol, UpdateOrder};
+use sim_core::model::{HostId, ServiceSpec, Setup, TransportProtocol};
 
 use super::fit::{Usage, data_paths};
 use super::{KnownImage, expand, of_reference, tag_of, texts};
@@ -75,11 +75,7 @@ pub fn entries(services: &[ServiceSpec]) -> Map<String, Value> {
         if usual > 0 && ports.len() > usual {
             entry["server"] = json!({ "ports": ports });
         }
-        let starts_first =
-            users.iter().any(|service| service.update.unwrap_or_default().order == UpdateOrder::StartFirst);
-        if let Some(exit) =
-            known.entry.get("after_overlap").filter(|_| starts_first && !data_paths(&keys).is_empty())
-        {
+        if let Some(exit) = known.entry.get("after_overlap").filter(|_| !data_paths(&keys).is_empty()) {
             entry["data"] = json!({ "after_overlap": exit });
         }
         Some((reference.to_owned(), entry))

@@ -279,8 +279,8 @@ impl Base {
             None => self.starts.iter().map(|at| (*at, Aim::Calm)).collect(),
             Some(last) => {
                 let over = case.steps.iter().map(Step::end).max().filter(|end| *end < u64::MAX);
-                let calm = over
-                    .map_or((last.at + CALM_AGAIN * 2, Aim::Calm), |end| (end + CALM_AGAIN, Aim::Afterwards));
+                let aim = if last.lasts.is_some() { Aim::Afterwards } else { Aim::Calm };
+                let calm = over.map_or((last.at + CALM_AGAIN * 2, Aim::Calm), |end| (end + CALM_AGAIN, aim));
                 vec![(last.at + 1, Aim::Together), calm]
             }
         };

@@ -219,11 +219,13 @@ fn loss(Survival { need, service, .. }: &Survival, outcome: &RunOutcome) -> Stri
     let census = &outcome.recording.census;
     let id = census.services().filter(|(_, own)| own.name == *service).last().map(|(id, _)| id);
     let downtime = id.and_then(|id| outcome.recording.measurement(keys::DOWNTIME, id)?.value).unwrap_or(0);
+    let serving = id.and_then(|id| outcome.recording.measurement(keys::REPLICAS_SERVING, id)?.history.last());
+    let at_least = if serving.is_some_and(|(_, count)| *count == 0) { "at least " } else { "" };
     match need {
         Need::Data => "loses its data".to_owned(),
         Need::Recovery(_) => "still lacks replicas after an hour".to_owned(),
         Need::Replica if downtime >= 1_000_000_000 => {
-            format!("is down for {} s", (downtime + 500_000_000) / 1_000_000_000)
+            format!("is down for {at_least}{} s", (downtime + 500_000_000) / 1_000_000_000)
         }
         Need::Replica if downtime > 0 => "is down for less than a second".to_owned(),
         Need::Replica => "is without any container for a while".to_owned(),
