@@ -53,8 +53,8 @@ fn a_stack_must_keep_a_replica_and_its_data_and_recover() {
     expect![[r#"
         One fault is enough to break stack.yml.
 
-        1. shop_db, which has one replica, loses its data and is down for 25 s
-           if:    at 11 s: worker-1 loses power for 60 s
+        1. shop_db, which has one replica, loses its data and is down for 23 s
+           if:    at 13 s: worker-1 loses power for 60 s
            why:   afterwards, the replica of shop_db runs; shop_db is without its earlier data: shop_db.1
                   now uses the volume shop_data on worker-2; what it wrote before is in the volume shop_data
                   on worker-1
@@ -63,16 +63,15 @@ fn a_stack_must_keep_a_replica_and_its_data_and_recover() {
            also:  3 other single faults do the same
            swarm-sim run storms/1-shop.yaml
 
-        2. shop_web is down for 40 s
-           if:    at 11 s: the engine of worker-2 is stopped for 60 s
-           and:   at 28 s, while a task is replaced: worker-1 is drained for 60 s
-           why:   no replica of shop_web serves; shop_web.2#2 gets no node: worker-1 and worker-2 fail the
-                  filter "ready" (worker-1: the node is Ready and drained; worker-2: the node is Down);
-                  manager-1 fails the filter "constraints" (needs node.role==worker, has 'MANAGER')
+        2. shop_web is down for 11 s
+           if:    at 13 s: the engine of worker-1 is killed, and stays down for 60 s
+           and:   at 74 s, just after a node has returned: worker-2 loses power for 5 s
+           why:   no replica of shop_web serves; shop_web.1 and shop_web.2#2 are listed as running, but
+                  their containers are gone, because of the crash of worker-2 at 74 s
            also:  it takes both faults; 2 other pairs do the same
            swarm-sim run storms/2-shop.yaml
 
-        Tried all 26 single faults, 26 of 1996 pairs and 8 triples. 2 other checks held in all of them.
+        Tried all 26 single faults, 26 of 2022 pairs and 8 triples. 2 other checks held in all of them.
         It has looked for a service that loses its last replica or its data, or does not recover.
         Each fault is repaired. With another placement of the tasks, other hosts can matter.
         With 1 manager and 2 workers, each with 4 CPUs and 8g of memory.
@@ -358,4 +357,14 @@ fn an_outage_that_outlasts_the_run_has_no_known_length() {
     let printed =
         storm(&with_file("storm-long", "stack.yml", stack), "stack.yml --faults kill_task --runs 1");
     assert!(printed.contains("is down for at least"), "{printed}");
+}
+
+#[test]
+fn faults_wait_for_a_database_that_starts_slowly() {
+    let stack = STACK
+        .replace("postgres:17", "mysql:8")
+        .replace("POSTGRES", "MYSQL_ROOT")
+        .replace("postgresql/data", "mysql");
+    let printed = storm(&with_file("storm-mysql", "stack.yml", &stack), "stack.yml --faults crash --runs 6");
+    assert!(printed.contains("loses its data and is down for"), "{printed}");
 }

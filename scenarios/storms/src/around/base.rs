@@ -153,7 +153,7 @@ impl Base {
         let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
         let run = runner::run_for_story(&parse(&text)?, options, &mut runner::NoRunObserver);
         let mut started = started(&run);
-        started.values_mut().for_each(|own| *own = ready.unwrap_or(*own));
+        started.values_mut().for_each(|own| *own = ready.unwrap_or(0).max(*own));
         let mut starts: Vec<u64> = BTreeSet::from_iter(started.values().copied()).into_iter().collect();
         if starts.len() > STARTS_MAX {
             starts.drain(STARTS_MAX..starts.len() - 1);
