@@ -47,18 +47,11 @@ class Cluster:
     """
 
     def __init__(
-        self,
-        managers: int | None = None,
-        workers: int | None = None,
-        *,
-        scenario: str | Path | None = None,
-        seed: int | None = None,
+        self, managers: int = 3, workers: int = 5, *, scenario: str | Path | None = None, seed: int | None = None
     ) -> None:
-        """A new cluster, by default of 3 managers and 5 workers, or that of a scenario or a stack file."""
+        """A new cluster, or that of a scenario or a stack file."""
         if scenario and seed is not None:
             raise ValueError(f"a scenario has its own seed: write `seed: {seed}` in it, and leave out the argument")
-        given = {"manager": managers, "worker": workers}
-        managers, workers = 3 if managers is None else managers, 5 if workers is None else workers
         name, text = source(scenario or "")
         size = [name] if name else ["--managers", str(managers), "--workers", str(workers)]
         self._folder = tempfile.TemporaryDirectory()
@@ -83,8 +76,8 @@ class Cluster:
             self._folder.cleanup()
             raise SwarmSimError(error.strip())
         self.docker_host = line.removeprefix("export DOCKER_HOST=")
-        for role, count in given.items():
-            if scenario and count is not None and count != self._count(role):
+        for role, count, default in [("manager", managers, 3), ("worker", workers, 5)]:
+            if scenario and count != default and count != self._count(role):
                 self.close()
                 raise ValueError(
                     f"a scenario has its own nodes: write `{role}s: {count}` under `cluster` in it, "
