@@ -368,3 +368,11 @@ fn faults_wait_for_a_database_that_starts_slowly() {
     let printed = storm(&with_file("storm-mysql", "stack.yml", &stack), "stack.yml --faults crash --runs 6");
     assert!(printed.contains("loses its data and is down for"), "{printed}");
 }
+
+#[test]
+fn the_update_order_that_damages_data_is_named() {
+    let pinned = "{ placement: { constraints: [node.hostname == worker-1] }, update_config: { order: start-first } }\nvolumes";
+    let stack = STACK.replace("{ placement: { constraints: [node.role == worker] } }\nvolumes", pinned);
+    let printed = storm(&with_file("storm-first", "stack.yml", &stack), "stack.yml --faults update --runs 2");
+    assert!(printed.contains("start-first"), "{printed}");
+}

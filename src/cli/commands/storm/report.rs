@@ -153,8 +153,14 @@ fn write_finding(
     let defeated =
         failed_commands(&outcome).into_iter().filter(|(line, _)| anyway.iter().all(|(own, _)| own != line));
     let mut causes = conclusions(&scenario, subject, outcome);
-    // The first conclusion about a service sums up its state. The second says how its data was lost.
-    causes.truncate(if base.survival.is_empty() || is_about_data(&broken[0]) { 2 } else { 1 });
+    // The first conclusion about a service sums up its state. Any later one can say how its data was lost.
+    causes.truncate(if is_about_data(&broken[0]) {
+        LINES_MAX + 1
+    } else if base.survival.is_empty() {
+        2
+    } else {
+        1
+    });
     if let Some(state) = causes.first_mut().filter(|_| is_about_data(&broken[0])) {
         state.insert_str(0, "afterwards, ");
     }
