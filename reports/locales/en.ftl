@@ -3356,6 +3356,7 @@ shell-welcome =
     }, at { $time }. Nothing runs on your machine.
     `help` lists the commands, `save FILE` writes the session as a scenario, and Ctrl-D ends it.
 shell-saved = saved as { $file }; `swarm-sim run` repeats it
+# `$hint` is the English help of an error. Other languages choose theirs by `$kind`, and can offer `$names`.
 shell-hint = { $hint }
 shell-hint-stack = { $hint }
 shell-hint-use = Use { $names }.
@@ -3412,7 +3413,7 @@ shell-host-added = There was no host { $host }, so it was created.
 shell-host-created = { $host } has the address { $address }, and is in no swarm. `ssh { $host }` goes there.
 shell-host-exists = { $host } exists already, and stays as it is.
 shell-host-removed = { $host } has lost its power and its disk. It stays in the list, and starts again as an empty host.
-shell-host-name = Begin the name with a letter, and use up to 63 letters, digits, `-`, `_` and `.`. It must not be `all` or a zone.
+shell-host-name = Begin the name with a letter, and use up to 63 letters, digits, `-`, `_` and `.`. It must not be `all`, `self`, `localhost` or the name of a zone, such as `default`.
 shell-hosts-are-fixed = A served cluster cannot get further hosts.
 shell-create-host = `docker-machine create NAME` adds a host.
 shell-unknown-prompt = The prompt names { $name }, which is not a host here. The line runs on { $host }.
@@ -3437,7 +3438,6 @@ shell-way-host = { $url } → host port, without the routing mesh → { $task } 
 shell-way-proxy = { $url } → proxy { $proxy } → { $task } on { $host }, { $time } ms
 shell-way-inside = { $url } → DNS of the swarm → { $task } on { $host }, { $time } ms
 shell-way-vip = { $url } → DNS of the swarm → load balancer → { $task } on { $host }, { $time } ms
-shell-way-direct = { $url } → { $task } on { $host }, { $time } ms
 shell-way-address = { $url } → load balancer → { $task } on { $host }, { $time } ms
 shell-kubernetes-settings = Kubernetes has `{ $settings }`, as if from the start. Type `kubernetes` to compare.
 shell-kubernetes-defaults = Kubernetes has its default settings, as if from the start.

@@ -2576,8 +2576,63 @@ shell-welcome =
     호스트 { $hosts }대로 이루어진 가상 클러스터입니다(현재 { $time }). 내 컴퓨터에서는 아무것도 실행되지 않습니다.
     `help`는 명령 목록을 보여 주고, `save FILE`은 세션을 시나리오로 저장합니다. 끝내려면 Ctrl-D를 누르세요.
 shell-saved = { $file } 파일에 저장했습니다. `swarm-sim run`으로 다시 실행할 수 있습니다
-shell-hint = 입력 형식이 맞지 않습니다. `help`에서 예를 볼 수 있습니다. ({ $hint })
-shell-hint-stack = 스택 파일에 오류가 있습니다. `nano 파일`로 위 오류에 나온 곳을 고치세요. ({ $hint })
+shell-hint = { $kind ->
+    [closest] 혹시 이것을 찾으셨나요? `{ $names }`
+    [names] 쓸 수 있는 이름: { $names }
+    [port] 막을 포트를 `port:` 뒤에 쓰세요. 예: `port: 2377`, `port: [7946, 4789]`
+    [by] 추가할 지연 시간을 쓰세요. 예: `by: 50ms`
+    [rate] 유실되는 비율을 쓰세요. 예: `rate: 5%`
+    [think] 사용자가 응답을 받고 다음 요청까지 쉬는 시간을 쓰세요. 예: `think: 1s`
+    [duration] { shell-hint-duration }
+    [percentage] 0%에서 100% 사이의 백분율을 쓰세요. 예: `0.1%`
+    [per-second] 초, 분 또는 시간당 요청 수를 쓰세요. 예: `50/s`
+    [fault] 장애는 한 번에 하나씩 `fault 종류: 대상, 키: 값` 형태로 쓰세요. `for: 30s`를 붙이면 그 뒤에 복구됩니다.
+      호스트: `crash`, `stop`, `kill`, `restart`, `freeze`, `thaw`, `lose_disk`, `slow_disk`, `disk_full`, `free_disk`. 예: `fault kill: worker1, containers: survive`
+      서로 다른 두 쪽 사이: `cut`, `heal`, `slow`, `loss`, `block`, `gossip_loss`. 예: `fault block: [worker1, all], port: 4789`
+      태스크: `kill_task`, `stop_task`, `restart_task`. 예: `fault kill_task: web.1, signal: TERM`
+      이미지: `registry`, `push`. 예: `fault registry: docker.io, is: away`, `fault push: web:1.2`
+    [traffic] 대상은 `http://` 없이 `서비스:포트` 형태로 쓰세요. 예: `traffic to: web:8080, rate: 10/s, for: 60s`
+      보내는 곳은 `through: 호스트`(스웜 밖)와 `from: 서비스`(스웜 안) 중 하나, 부하는 `rate`와 `users` 중 하나만 씁니다.
+      그 밖의 키: `name`, `protocol`, `arrivals`, `think`, `clients`, `keep_alive`, `dns`, `timeout`, `connect_timeout`, `retries`, `check`, `host`, `path`
+    [kubernetes] `toleration`, `min_ready`, `pre_stop`에는 `30s`처럼 초 단위의 정수를 쓰세요. `kubernetes reset`은 모든 설정을 되돌립니다.
+      `budget`에는 {"`{ max_unavailable: 1 }`"} 또는 {"`{ min_available: 2 }`"} 형태로 쓰세요.
+   *[other] 위 오류에 나온 값을 고치세요. `help`에서 예를 볼 수 있습니다.
+  }
+shell-hint-stack = { $kind ->
+    [fence] 마크다운 코드 블록의 시작과 끝을 표시하는 줄을 파일에서 지우세요.
+    [tab] 탭 대신 공백으로 들여 쓰세요.
+    [indent] 이 줄의 들여쓰기를 같은 목록이나 맵의 다른 줄과 맞추세요.
+    [colon] 콜론이 들어간 값은 따옴표로 감싸고, 이 줄과 윗줄의 들여쓰기를 확인하세요.
+    [entry] `키: 값` 형태로 쓰세요. 목록의 항목은 `-`와 공백으로 시작합니다.
+    [open-quote] 따옴표를 닫으세요.
+    [comma] 값 사이에 쉼표를 넣고 괄호를 닫으세요.
+    [quote] 오류에 나온 키나 값을 따옴표로 감싸세요.
+    [anchor] `&{ $names }` 앵커를 이 줄보다 위에 정의하세요.
+    [template] 다른 도구가 값을 채워야 하는 템플릿 문법입니다. 실제 값으로 바꾸거나, 글자 그대로 쓰려면 따옴표로 감싸세요.
+    [typographic] 이 줄에 둥근 따옴표나 특수 공백 같은 문자({ $names })가 있습니다. 줄을 직접 다시 입력하세요.
+    [special-space] { $names }번째 줄의 키 뒤에 특수 공백이 있습니다. 줄을 직접 다시 입력하세요.
+    [duplicate] 같은 항목이 두 번 있습니다. 하나를 지우세요.
+    [root] 스택 파일은 `services:` 같은 키로 시작합니다.
+    [empty] 키에 값을 쓰거나 키를 지우세요.
+    [number] 숫자는 따옴표 없이 쓰세요.
+    [boolean] `true` 또는 `false`를 쓰세요.
+    [list] `[one, two]`처럼 목록으로 쓰세요.
+    [write] 혹시 이것을 찾으셨나요? `{ $names }`
+    [newer] 이 키는 `version`이 { $names } 이상일 때만 쓸 수 있습니다. `version` 줄을 지우면 최신 버전이 쓰입니다.
+    [compose-only] `{ $names }` 키는 `docker compose`에서만 쓸 수 있습니다. 스택 파일에서는 지우세요.
+    [add-key] `{ $names }` 키를 추가하세요.
+    [remove-key] 여기서는 `{ $names }` 키를 쓸 수 없습니다. 지우세요.
+    [ports] `게시 포트:대상 포트` 형태로 쓰세요. 예: `8080:80`, `53:53/udp`
+    [duration] 숫자와 단위를 함께 쓰세요. 예: `10s`, `1m30s`
+    [yaml] 파일을 제어 문자가 없는 UTF-8 텍스트로 저장하세요.
+    [version] `version` 줄을 지우거나, 모든 파일에 '3.0'부터 '3.13' 사이의 같은 버전을 쓰세요.
+    [interpolation] 필요한 변수는 `export`로 먼저 설정하세요. 달러 기호 자체는 `$$`로 씁니다.
+    [image] `image`에 `nginx:1.27` 같은 이미지를 쓰고, 그 안의 변수가 설정되어 있는지 확인하세요. 스택은 이미지를 빌드하지 않으므로 먼저 `build`와 `push`를 하세요.
+    [reference] 오류에 나온 이름을 파일 최상위의 `networks`, `volumes`, `secrets`, `configs` 중 맞는 곳에 정의하세요.
+    [conflict] `mode`에는 `replicated`, `global`, `replicated-job`, `global-job` 중 하나를 쓰세요. `global` 서비스는 노드마다 태스크가 하나이므로 `replicas`를 쓸 수 없습니다.
+    [file] `file:` 뒤에 파일 이름을 쓰거나, 스웜에 이미 있다면 `external: true`를 쓰세요.
+   *[other] 오류에 나온 값을 고치세요. `cpus`에는 '0.5' 같은 숫자를, `restart`에는 `no`, `always`, `unless-stopped`, `on-failure` 중 하나를 씁니다.
+  }
 shell-hint-use = { $names } 형태로 쓰세요.
 shell-hint-names = 쓸 수 있는 이름: { $names }
 shell-hint-duration = 숫자와 단위(ns, us, ms, s, m, h)를 함께 쓰세요. 예: `90s`, `1m30s`
@@ -2589,7 +2644,7 @@ shell-hint-file = 파일 이름을 쓰거나, 표준 입력을 읽으려면 `-`�
 shell-hint-detach = `--detach=false`를 빼고, `sleep`으로 기다린 뒤 다음 명령을 입력하세요.
 shell-hint-interpolation = 이 옵션을 빼세요. 설정되지 않은 변수는 빈 값이 됩니다.
 shell-hint-stack-file = `-c 파일`을 붙이거나, 표준 입력을 읽으려면 `-c -`를 붙이세요.
-shell-hint-template = 위 오류에 나온 부분을 고치세요. `--format json`으로 전체를 출력하고 `jq`로 값을 고를 수도 있습니다. ({ $hint })
+shell-hint-template = 여기서는 {"`{{.ID}}`, `{{json .Spec}}`, `{{range .Ports}}...{{end}}`"} 같은 형태를 쓸 수 있습니다. `--format json`으로 전체를 출력하고 `jq`로 값을 고를 수도 있습니다.
 shell-hint-pools = 스웜의 현재 값을 유지하려면 이 옵션들을 빼세요. 값을 바꾸려면 스웜을 새로 만드세요.
 shell-see-help = 이 셸이 아는 명령은 `help`로 볼 수 있습니다.
 shell-did-you-mean = 혹시 이것을 찾으셨나요? `{ $name }`
@@ -2632,7 +2687,7 @@ shell-host-added = { $host } 호스트가 없어 새로 만들었습니다.
 shell-host-created = { $host }의 주소는 { $address }이며, 아직 스웜에 속하지 않았습니다. `ssh { $host }` 명령으로 접속하세요.
 shell-host-exists = { $host } 호스트는 이미 있으므로 그대로 둡니다.
 shell-host-removed = { $host }의 전원과 디스크가 사라졌습니다. 목록에는 남으며, 다시 켜면 빈 호스트가 됩니다.
-shell-host-name = 이름은 영문자로 시작하고 영문자, 숫자, `-`, `_`, `.`으로 63자까지 쓸 수 있습니다. `all`이나 영역 이름은 쓸 수 없습니다.
+shell-host-name = 이름은 영문자로 시작하고 영문자, 숫자, `-`, `_`, `.`으로 63자까지 쓸 수 있습니다. `all`, `self`, `localhost`와 `default` 같은 영역 이름은 쓸 수 없습니다.
 shell-hosts-are-fixed = serve로 실행한 클러스터에는 호스트를 추가할 수 없습니다.
 shell-create-host = `docker-machine create NAME`으로 호스트를 추가할 수 있습니다.
 shell-unknown-prompt = 프롬프트의 { $name } 호스트는 여기에 없어 { $host }에서 실행합니다.
@@ -2657,7 +2712,6 @@ shell-way-host = { $url } → 호스트 포트(라우팅 메시를 거치지 않
 shell-way-proxy = { $url } → 프록시 { $proxy } → { $host }의 { $task }, { $time } ms
 shell-way-inside = { $url } → 스웜 DNS → { $host }의 { $task }, { $time } ms
 shell-way-vip = { $url } → 스웜 DNS → 로드 밸런서 → { $host }의 { $task }, { $time } ms
-shell-way-direct = { $url } → { $host }의 { $task }, { $time } ms
 shell-way-address = { $url } → 로드 밸런서 → { $host }의 { $task }, { $time } ms
 shell-kubernetes-settings = 쿠버네티스에 `{ $settings }` 설정이 처음부터 있었던 것으로 칩니다. 비교하려면 `kubernetes`를 입력하세요.
 shell-kubernetes-defaults = 쿠버네티스가 처음부터 기본 설정이었던 것으로 칩니다.
@@ -2682,8 +2736,24 @@ shell-alias = 이 셸에서는 이제 { $name }도 { $host } 호스트를 가리
 shell-name-in-use = `ssh { $name }` 명령으로 그 호스트에 갈 수 있습니다. 다른 호스트의 이름을 바꾸려면 먼저 그 호스트로 이동하세요.
 shell-own-hosts = 플레이그라운드의 기본 호스트 세 개는 쓰이지 않았으므로 없애고, 처음부터 직접 만든 호스트만 있었던 것으로 합니다.
 shell-hosts = 있는 호스트: { $names }
-shell-limit = 실습 환경의 한도에 걸려 멈췄습니다. 더 작게 나누어 실행하세요. ({ $hint })
-shell-ignored-flag = Docker가 무시하는 플래그가 있습니다. ({ $hint })
+shell-limit = 실습 환경의 한도에 걸려 멈췄습니다. { $kind ->
+    [SHELL_STATEMENT] `done`, `fi` 또는 닫는 따옴표가 빠지지 않았는지 확인하세요.
+    [SHELL_COMMANDS] 반복 횟수를 줄이세요.
+    [SHELL_DEPTH] 중첩을 줄이세요.
+    [YAML_DEPTH] 중첩을 줄이세요.
+    [SHELL_HOURS] `sleep` 시간을 줄이세요.
+    [SHELL_SESSION] 새 세션을 시작하세요.
+    [SHELL_MEMORY] 새 세션을 시작하세요.
+    [ADDED_HOSTS] 호스트가 더 필요하면 시나리오의 `cluster`에 적으세요.
+    [REPLICAS] 레플리카 수를 줄이세요.
+    [TASKS] 레플리카 수를 줄이세요.
+    [TRAFFIC_SOURCES] 대상이 같은 트래픽을 하나로 합치세요.
+   *[other] 입력이나 출력의 크기를 줄이세요.
+  }
+shell-ignored-flag = { $kind ->
+    [log-opt] `--log-driver`가 없으면 Docker는 `--log-opt` 플래그를 무시합니다.
+   *[other] 서비스를 업데이트할 때 Docker는 `{ $names }` 플래그를 무시합니다.
+  }
 shell-inside = 지금은 { $name } 컨테이너 안입니다. `exit` 명령으로 나갑니다.
 shell-detached = 이 줄은 호스트에서 실행하는 명령이므로 { $name } 컨테이너에서 나왔습니다. 컨테이너는 계속 실행됩니다.
 shell-container-ended = { $name } 컨테이너가 종료되어 그 안의 셸도 끝났습니다.

@@ -45,7 +45,7 @@ fn what_a_page_says_about_saving_writes_no_file() {
     assert_eq!(Vec::from_iter(std::collections::BTreeSet::from_iter(names)), ["mine.yaml", "typed.txt"]);
 }
 
-fn shell(folder: &Path, arguments: &[&str], lines: &str) -> ProgramOutput {
+pub fn shell(folder: &Path, arguments: &[&str], lines: &str) -> ProgramOutput {
     let input = folder.join("typed.txt");
     fs::write(&input, lines).expect("the file can be written");
     let mut shell = command(folder, &[&["shell"], arguments].concat());

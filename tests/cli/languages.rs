@@ -111,3 +111,17 @@ fn the_english_in_korean_pages_is_known() {
     let lines: String = left.into_iter().map(|words| words + "\n").collect();
     expect_file!["../testdata/languages/english-in-korean.txt"].assert_eq(&lines);
 }
+
+/// Errors stay English, as Docker's are. Each remark of the lab is Korean.
+#[test]
+fn the_hints_of_the_lab_are_korean() {
+    let folder = folder("languages-hints");
+    let typed = include_str!("../testdata/languages/hints.sh");
+    let ran = crate::lab::shell(&folder, &["--lang", "ko", "--echo"], typed);
+    let remarks: Vec<&str> = ran.stdout.lines().filter(|line| line.starts_with("# ")).collect();
+    assert!(remarks.len() > 50, "{}", ran.stdout);
+    for remark in remarks {
+        assert!(english(remark).is_empty() && !remark.contains("{$"), "{remark}");
+    }
+    expect_file!["../testdata/languages/hints.txt"].assert_eq(&ran.stdout);
+}

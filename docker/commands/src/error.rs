@@ -16,11 +16,12 @@ pub struct CommandError {
     pub hint: Option<Box<Hint>>,
 }
 
-/// The key of a hint in the files of languages, and the names that it offers.
+/// The key of a hint in the files of languages, its variant, and the names that it offers.
 #[doc(hidden)]
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Hint {
     pub key: &'static str,
+    pub kind: &'static str,
     pub names: String,
 }
 
@@ -91,20 +92,25 @@ impl CommandError {
 
     /// The same with the key of its translations.
     pub(crate) fn with_hint(self, key: &'static str, help: &str) -> Self {
-        CommandError { hint: Some(Box::new(Hint { key, names: String::new() })), ..self.with_help(help) }
+        self.with_variant(Hint { key, ..Hint::default() }, help)
+    }
+
+    /// The same for a key that has variants.
+    pub(crate) fn with_variant(self, hint: Hint, help: &str) -> Self {
+        CommandError { hint: Some(Box::new(hint)), ..self.with_help(help) }
     }
 
     /// The same with what to write instead.
     pub(crate) fn suggesting(self, text: &str) -> Self {
-        let hint = Some(Box::new(Hint { key: "shell-hint-use", names: format!("`{text}`") }));
+        let hint = Some(Box::new(Hint { key: "shell-hint-use", kind: "", names: format!("`{text}`") }));
         CommandError { hint, ..self.with_help(&format!("use `{text}`")) }
     }
 
     /// The same with the names that could stand in place of a wrong one.
     pub(crate) fn offering(self, wrong: &str, known: &[&str], what: &str) -> Self {
         let hint = Some(Box::new(match crate::suggest::closest(wrong, known) {
-            Some(name) => Hint { key: "shell-hint-use", names: format!("`{name}`") },
-            None => Hint { key: "shell-hint-names", names: known.join(", ") },
+            Some(name) => Hint { key: "shell-hint-use", kind: "", names: format!("`{name}`") },
+            None => Hint { key: "shell-hint-names", kind: "", names: known.join(", ") },
         }));
         CommandError { hint, ..self.with_help(&crate::suggest::help(wrong, known.iter().copied(), what)) }
     }

@@ -39,3 +39,9 @@ pub use {
     parsed::ParsedCommand,
     replicas::ReplicaCount,
 };
+
+/// What only the other crates of the workspace need. It is not a part of the stable API.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::line::ignored;
+}

@@ -128,6 +128,11 @@ fn unsupported_command(line: &str, help: &str) -> CommandError {
 /// What docker itself ignores in a line that parses, as notes for the story.
 #[must_use]
 pub fn ignored_flags(line: &str) -> Vec<String> {
+    ignored(line).into_iter().map(|(_, note)| note).collect()
+}
+
+/// The same, each with its flag.
+pub fn ignored(line: &str) -> Vec<(&'static str, String)> {
     let words = shell::split(line).unwrap_or_default();
     let [first, second, flags @ ..] = &words[..] else { return Vec::new() };
     let has = |flag: &str| {
@@ -138,11 +143,11 @@ pub fn ignored_flags(line: &str) -> Vec<String> {
     let mut notes = Vec::new();
     if first == "service" && (second == "create" || second == "update") {
         if has("--log-opt") && !has("--log-driver") {
-            notes.push("docker ignores `--log-opt` without `--log-driver`".to_owned());
+            notes.push(("--log-opt", "docker ignores `--log-opt` without `--log-driver`".to_owned()));
         }
         for flag in ["--max-concurrent", "--health-start-interval"] {
             if second == "update" && has(flag) {
-                notes.push(format!("docker ignores `{flag}` when it updates a service"));
+                notes.push((flag, format!("docker ignores `{flag}` when it updates a service")));
             }
         }
     }

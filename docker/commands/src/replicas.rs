@@ -24,7 +24,8 @@ struct Counted {
 
 impl From<Exceeded> for CommandError {
     fn from(exceeded: Exceeded) -> Self {
-        CommandError::usage(&exceeded.to_string()).with_hint("shell-limit", exceeded.help())
+        let hint = crate::error::Hint { key: "shell-limit", kind: exceeded.limit.name, names: String::new() };
+        CommandError::usage(&exceeded.to_string()).with_variant(hint, exceeded.help())
     }
 }
 

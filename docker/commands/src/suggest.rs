@@ -31,7 +31,9 @@ fn with_prefix<'a>(short: &str, known: &[&'a str]) -> Option<&'a str> {
 }
 
 /// The names, separated by commas. A long list is shortened.
-fn listed(names: &[&str]) -> String {
+#[doc(hidden)]
+#[must_use]
+pub fn listed(names: &[&str]) -> String {
     const SHOWN: usize = 48;
     let mut text = names.iter().take(SHOWN).copied().collect::<Vec<_>>().join(", ");
     if names.len() > SHOWN {

@@ -24,6 +24,43 @@ pub struct DetailedError {
     pub error: StackError,
     /// None for most errors.
     pub detail: Option<ErrorDetail>,
+    /// What the help says, for other languages. None if the kind of the error is enough to know that.
+    #[doc(hidden)]
+    pub hint: Option<Box<Hint>>,
+}
+
+/// What a help says, without its words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Hint {
+    /// Its variant in the files of languages.
+    pub kind: &'static str,
+    /// The names or values that it offers.
+    pub names: String,
+}
+
+/// How to fix an error: in English, and as a hint for other languages.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Help {
+    pub(crate) text: String,
+    pub(crate) hint: Option<Box<Hint>>,
+}
+
+impl Help {
+    pub(crate) fn new(kind: &'static str, names: &str, text: impl Into<String>) -> Self {
+        Help { text: text.into(), hint: Some(Box::new(Hint { kind, names: names.to_owned() })) }
+    }
+}
+
+impl From<String> for Help {
+    fn from(text: String) -> Self {
+        Help { text, hint: None }
+    }
+}
+
+impl From<&str> for Help {
+    fn from(text: &str) -> Self {
+        text.to_owned().into()
+    }
 }
 
 /// What the message of an error means or contains.
@@ -38,7 +75,7 @@ pub enum ErrorDetail {
 
 impl From<StackError> for DetailedError {
     fn from(error: StackError) -> Self {
-        DetailedError { error, detail: None }
+        DetailedError { error, detail: None, hint: None }
     }
 }
 
@@ -110,7 +147,7 @@ impl StackError {
     /// The error with a detail.
     #[must_use]
     pub fn with(self, detail: ErrorDetail) -> DetailedError {
-        DetailedError { error: self, detail: Some(detail) }
+        DetailedError { error: self, detail: Some(detail), hint: None }
     }
 
     /// An error that concerns no location in a file.

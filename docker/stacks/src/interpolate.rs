@@ -68,7 +68,7 @@ pub(crate) fn interpolate(node: &mut Node, path: &Path<'_>, variables: Variables
                 kind: ErrorKind::Interpolation,
                 message,
                 at,
-                help: help.to_owned(),
+                help: help.into(),
                 detail: Some(ErrorDetail::Quotation(quotation)),
             };
             let place = || path.joined(|_| "[]".to_owned());

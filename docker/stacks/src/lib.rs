@@ -56,6 +56,7 @@ pub use {
 #[doc(hidden)]
 pub mod internal {
     pub use crate::client::environment_variables;
+    pub use crate::error::Hint;
     pub use crate::go::{bytes_per, nanos_per};
     pub use crate::interpolate::{Variables, substitute};
 }

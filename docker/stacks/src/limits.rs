@@ -17,6 +17,9 @@ pub struct Limit {
     pub max: u64,
     /// How to stay within the limit.
     pub help: &'static str,
+    /// The name of its constant, by which other languages choose their help.
+    #[doc(hidden)]
+    pub name: &'static str,
     unit: Unit,
 }
 
@@ -30,7 +33,7 @@ macro_rules! limits {
     ($($name:ident: $unit:ident($max:expr), $what:literal, $help:literal;)*) => {
         $(
             #[doc = concat!("The maximum ", $what, ".")]
-            pub const $name: Limit = Limit { what: $what, max: $max, help: $help, unit: Unit::$unit };
+            pub const $name: Limit = Limit { what: $what, max: $max, help: $help, name: stringify!($name), unit: Unit::$unit };
         )*
         /// All limits, in the order of the documentation.
         pub const ALL: &[Limit] = &[$($name),*];

@@ -7,7 +7,7 @@ use crate::compose::{
     Compose, Environment, Extensions, External, FileObject, Mount, Network, Part, Reader, Service, Volume,
 };
 use crate::env_file;
-use crate::error::{DetailedError, ErrorDetail, ErrorKind, StackError};
+use crate::error::{DetailedError, ErrorDetail, ErrorKind, Help, StackError};
 use crate::limits::{self, Budget};
 use crate::placeholders::{Filler, Placeholders};
 use crate::source::{Fault, Source};
@@ -65,7 +65,7 @@ fn parse(file: &StackFile) -> Result<(Source, Node), DetailedError> {
         return Ok((source, root));
     }
     let message = "top-level object must be a mapping".to_owned();
-    let help = "a stack file begins with a key such as `services:`";
+    let help = Help::new("root", "", "a stack file begins with a key such as `services:`");
     Err(source.error(Fault::new(ErrorKind::Yaml, message, root.at).with_help(help)))
 }
 
@@ -200,7 +200,11 @@ impl Loader<'_> {
         if mount.source.is_empty() {
             let message = "invalid mount config for type \"bind\": field Source must not be empty".to_owned();
             let at = node.position_of("volumes");
-            return Err(Fault::new(ErrorKind::Conflict, message, at).with_help("add a `source`"));
+            return Err(Fault::new(ErrorKind::Conflict, message, at).with_help(Help::new(
+                "add-key",
+                "source",
+                "add a `source`",
+            )));
         }
         if mount.source.starts_with('~') {
             match self.client.variable("HOME") {
@@ -248,7 +252,11 @@ impl Loader<'_> {
                     "conflicting parameters \"external\" and \"{setting}\" specified for volume \"{key}\""
                 );
                 let at = node.position_of(setting);
-                let help = format!("an external volume exists already: remove `{setting}`");
+                let help = Help::new(
+                    "remove-key",
+                    setting,
+                    format!("an external volume exists already: remove `{setting}`"),
+                );
                 return Err(Fault::new(ErrorKind::Conflict, message, at).with_help(help));
             }
             self.move_name("volume", key, node, (&mut volume.name, &mut volume.external), reader)?;

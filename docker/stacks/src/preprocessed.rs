@@ -1,5 +1,5 @@
 //! Recognizes files that another program must turn into a stack file, so that no help says to break them.
-use crate::error::{DetailedError, ErrorDetail, ErrorKind};
+use crate::error::{DetailedError, ErrorDetail, ErrorKind, Help};
 
 /// The end of each such help.
 pub(crate) const RENDER: &str = "render it first; `swarm-sim plan --render COMMAND` does that for both sides";
@@ -21,10 +21,19 @@ pub(crate) fn explain<'a>(
         let lines: Vec<&str> = lines.filter(|line| !line.is_empty() && !line.starts_with('#')).collect();
         // A parser may only stumble in the next line.
         let mut near = lines.iter().rev().take(if error.kind == ErrorKind::Yaml { 2 } else { 1 });
-        if near.any(|line| STATEMENTS.iter().any(|start| line.starts_with(start)) || line.contains("{% ")) {
-            error.help = format!("this file is a template: {RENDER}");
-        } else if lines.last().is_some_and(|line| has_operator(line)) {
-            error.help = format!("this file is an overlay for a tool such as spruce: {RENDER}");
+        let what = if near
+            .any(|line| STATEMENTS.iter().any(|start| line.starts_with(start)) || line.contains("{% "))
+        {
+            Some("a template")
+        } else {
+            lines
+                .last()
+                .is_some_and(|line| has_operator(line))
+                .then_some("an overlay for a tool such as spruce")
+        };
+        if let Some(what) = what {
+            let help = Help::new("template", "", format!("this file is {what}: {RENDER}"));
+            (error.help, detailed.hint) = (help.text, help.hint);
         }
     }
     detailed

@@ -5,7 +5,7 @@
 mod format;
 mod help;
 
-use crate::error::ErrorKind;
+use crate::error::{ErrorKind, Help};
 use crate::ports;
 use crate::source::{Fault, Position};
 use crate::units;
@@ -77,7 +77,7 @@ struct Mismatch {
     field: String,
     at: Position,
     problem: Problem,
-    help: String,
+    help: Help,
 }
 
 #[derive(Debug)]
@@ -136,12 +136,14 @@ pub(crate) fn check(file: &Node, minor: u8) -> Result<(), Fault> {
         (problem, _) => problem.description(&mismatch.field),
     };
     let message = format!("{} {description}", mismatch.field);
-    Err(Fault::new(ErrorKind::Schema, message, mismatch.at).with_help(&mismatch.help))
+    Err(Fault::new(ErrorKind::Schema, message, mismatch.at).with_help(mismatch.help.clone()))
 }
 
 /// The client converts the file to JSON, which has neither keys such as `1` nor infinite numbers.
 fn check_json(node: &Node) -> Result<(), Fault> {
-    let fault = |message, at, help: &str| Err(Fault::new(ErrorKind::Schema, message, at).with_help(help));
+    let fault = |message, at, help: &str| {
+        Err(Fault::new(ErrorKind::Schema, message, at).with_help(Help::new("quote", "", help)))
+    };
     if let Some(key) = node.odd_key() {
         let help = format!("write the key in quotes: '{}'", key.text);
         return fault("json: unsupported type: map[interface {}]interface {}".to_owned(), key.at, &help);
@@ -187,7 +189,7 @@ impl Comparison {
             Value::Null | Value::Bool(_) => {}
         }
         if !schema.words.is_empty() && !node.text().is_some_and(|text| schema.words.contains(&text)) {
-            self.add(path, node.at, Problem::Word(schema.words), String::new());
+            self.add(path, node.at, Problem::Word(schema.words), Help::default());
         }
         self.score += 1;
         for (key, child) in node.entries() {
@@ -198,7 +200,7 @@ impl Comparison {
         self.score += 1;
     }
 
-    fn add(&mut self, path: &Path<'_>, at: Position, problem: Problem, help: String) {
+    fn add(&mut self, path: &Path<'_>, at: Position, problem: Problem, help: Help) {
         let field = path.joined(|index| index.to_string());
         let field = if field.is_empty() { "(root)".to_owned() } else { field };
         self.mismatches.push(Mismatch { field, at, problem, help });
@@ -223,7 +225,7 @@ impl Comparison {
             }
         }
         if !schema.forms.is_empty() && fitting != 1 {
-            self.add(path, node.at, Problem::Forms, String::new());
+            self.add(path, node.at, Problem::Forms, Help::default());
             self.join(best.filter(|_| fitting == 0).unwrap_or_default());
         }
         self.score += 1;
@@ -239,7 +241,12 @@ impl Comparison {
             if let Some(earlier) = items[..index].iter().rposition(|other| is_same(&other.value, &item.value))
             {
                 let at = if item.at.line > 0 { item.at } else { list.at };
-                self.add(path, at, Problem::Duplicate(earlier, index), "remove one of the two".to_owned());
+                self.add(
+                    path,
+                    at,
+                    Problem::Duplicate(earlier, index),
+                    Help::new("duplicate", "", "remove one of the two"),
+                );
             }
         }
         self.score += 1;
@@ -249,7 +256,7 @@ impl Comparison {
         for required in schema.required {
             match map.get(required) {
                 Some(_) => self.score += 1,
-                None => self.add(path, map.at, Problem::MissingKey(required), String::new()),
+                None => self.add(path, map.at, Problem::MissingKey(required), Help::default()),
             }
         }
         for (key, node) in entries {
@@ -273,7 +280,7 @@ impl Comparison {
         if let (Some(minimum), Value::Int(value)) = (schema.minimum, &node.value)
             && *value < minimum
         {
-            self.add(path, node.at, Problem::Minimum(minimum), String::new());
+            self.add(path, node.at, Problem::Minimum(minimum), Help::default());
         }
         if let Some(format) = schema.format.filter(|format| !format.fits(&node.value)) {
             self.add(path, node.at, Problem::Format(format), help::of_format(format));

@@ -1,5 +1,5 @@
 //! The text of a stack file, and the positions that errors point at.
-use crate::error::{DetailedError, ErrorDetail, ErrorKind, Location, StackError};
+use crate::error::{DetailedError, ErrorDetail, ErrorKind, Help, Location, StackError};
 use crate::limits::Exceeded;
 
 /// The maximum number of characters of a line that an error shows.
@@ -23,17 +23,17 @@ pub(crate) struct Fault {
     /// What the client prints.
     pub(crate) message: String,
     pub(crate) at: Position,
-    pub(crate) help: String,
+    pub(crate) help: Help,
     pub(crate) detail: Option<ErrorDetail>,
 }
 
 impl Fault {
     /// A fault without a hint or a detail.
     pub(crate) fn new(kind: ErrorKind, message: String, at: Position) -> Self {
-        Fault { kind, message, at, help: String::new(), detail: None }
+        Fault { kind, message, at, help: Help::default(), detail: None }
     }
 
-    pub(crate) fn with_help(self, help: impl Into<String>) -> Self {
+    pub(crate) fn with_help(self, help: impl Into<Help>) -> Self {
         Fault { help: help.into(), ..self }
     }
 
@@ -76,25 +76,30 @@ impl Source {
     pub(crate) fn error(&self, fault: Fault) -> DetailedError {
         let Fault { kind, message, at, mut help, detail } = fault;
         let at = (at.line > 0).then(|| Box::new(self.location(at)));
-        if let Some(found) = at.as_ref().and_then(|at| suspicious(&at.excerpt)) {
-            let separator = if help.is_empty() { "" } else { "; " };
-            help.push_str(&format!("{separator}this line contains {found}: type it again"));
-        } else if let Some(hint) = self.special_space_after_key().filter(|_| at.is_some())
+        if let Some((name, code)) = at.as_ref().and_then(|at| suspicious(&at.excerpt)) {
+            let (text, separator) = (&help.text, if help.text.is_empty() { "" } else { "; " });
+            let text = format!("{text}{separator}this line contains {name} ({code}): type it again");
+            help = Help::new("typographic", &code, text);
+        } else if let Some(mut space) = self.special_space_after_key().filter(|_| at.is_some())
             && matches!(kind, ErrorKind::Yaml | ErrorKind::Schema)
         {
-            help = if help.is_empty() { hint } else { format!("{hint}; otherwise {help}") };
+            if !help.text.is_empty() {
+                space.text += &format!("; otherwise {}", help.text);
+            }
+            help = space;
         }
-        DetailedError { error: StackError { kind, message, at, help }, detail }
+        DetailedError { error: StackError { kind, message, at, help: help.text }, detail, hint: help.hint }
     }
 
     /// A hint at the first key whose colon is followed by something that only looks like a space. Such a line is not
     /// an entry, which the parser notices some lines later.
-    fn special_space_after_key(&self) -> Option<String> {
+    fn special_space_after_key(&self) -> Option<Help> {
         self.text.lines().zip(1..).find_map(|(line, number)| {
             let (key, rest) = line.split_once(':')?;
             let next = rest.chars().next().filter(|c| c.is_whitespace() && !key.contains('#'))?;
-            let found = suspicious(&next.to_string())?;
-            Some(format!("line {number} has {found} after its key: type it again"))
+            let (name, code) = suspicious(&next.to_string())?;
+            let text = format!("line {number} has {name} ({code}) after its key: type it again");
+            Some(Help::new("special-space", &number.to_string(), text))
         })
     }
 
@@ -170,8 +175,8 @@ fn is_forbidden(c: char) -> bool {
     !is_allowed
 }
 
-/// The first typographic character of a line, such as a curly quote.
-fn suspicious(line: &str) -> Option<String> {
+/// The first typographic character of a line, such as a curly quote: its name and its code point.
+fn suspicious(line: &str) -> Option<(&'static str, String)> {
     let name = |c| match c {
         '\u{a0}' | '\u{2000}'..='\u{200a}' | '\u{202f}' => Some("a special space"),
         '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{ad}' => Some("an invisible character"),
@@ -179,5 +184,5 @@ fn suspicious(line: &str) -> Option<String> {
         '\u{2010}'..='\u{2015}' => Some("a long dash"),
         _ => None,
     };
-    line.chars().find_map(|c| name(c).map(|name| format!("{name} (U+{:04X})", u32::from(c))))
+    line.chars().find_map(|c| name(c).map(|name| (name, format!("U+{:04X}", u32::from(c)))))
 }

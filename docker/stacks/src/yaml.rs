@@ -11,7 +11,7 @@ mod wording;
 use std::collections::{BTreeMap, BTreeSet};
 
 use self::parser::{Content, Written};
-use crate::error::ErrorKind;
+use crate::error::{ErrorKind, Help};
 use crate::go;
 use crate::limits::{self, Budget, Exceeded};
 use crate::source::{Fault, Position};
@@ -55,7 +55,7 @@ pub(crate) fn parse(text: &str) -> Result<Node, Fault> {
     Err(fault(*at, &format!("unmarshal errors:\n  {}", lines.join("\n  ")), "remove one of the two"))
 }
 
-fn fault(at: Position, problem: &str, help: &str) -> Fault {
+fn fault(at: Position, problem: &str, help: impl Into<Help>) -> Fault {
     Fault::new(ErrorKind::Yaml, format!("yaml: {problem}"), at).with_help(help)
 }
 
@@ -166,7 +166,8 @@ impl<'a> Resolver<'a> {
             }
             let (text, at, node) = (self.key_text(*key), self.written[*key].at, self.read(*key)?);
             if matches!(node.value, Value::List(_) | Value::Map(_)) {
-                let help = "write `{{ ... }}` in quotes, or fill in the template first";
+                let help =
+                    Help::new("template", "", "write `{{ ... }}` in quotes, or fill in the template first");
                 return Err(fault(at, &format!("invalid map key: {}", go_syntax(&node.value)), help));
             }
             if !is_inherited || known.insert(text.to_owned()) {

@@ -82,6 +82,11 @@ fn all_languages_have_the_same_keys_and_variables() {
                 // A language needs no past tense.
                 None if key.ends_with(".past") => {}
                 None => wrong.push(format!("{code} lacks {key}")),
+                // The help of an error is English, so other languages have words of their own for its kinds.
+                Some(found) if expected.all.contains("hint") => {
+                    let others = found.all.iter().filter(|name| !["kind", "names"].contains(&name.as_str()));
+                    wrong.extend(others.map(|name| format!("{key} has {name} in {code}")));
+                }
                 Some(found) if found.all.is_subset(&expected.all) && expected.shown.is_subset(&found.all) => {
                 }
                 Some(found) => {

@@ -7,7 +7,7 @@ use super::listing::{ListFlags, TaskFlags};
 use super::{CommandError, STANDARD_INPUT, Surroundings, csv, format};
 use crate::ReplicaCount;
 use crate::api::convert;
-use crate::error::CommandProblem;
+use crate::error::{CommandProblem, Hint};
 
 /// What the client prints unless the user says whether it is to wait.
 const IN_BACKGROUND: &str = "Since --detach=false was not specified, tasks will be created in the background.\nIn a future release, --detach=false will become the default.\n";
@@ -73,7 +73,7 @@ impl StackArgs {
                 stack,
             } => {
                 let (files, client) = read(&compose_file, surroundings)?;
-                let mut deploy = stack_deploy(&stack, &files, &client).map_err(refusal)?;
+                let mut deploy = deploy_of_files(&stack, &files, &client).map_err(refusal)?;
                 deploy.prune = prune;
                 deploy.resolve_image = convert::resolve_image(&resolve_image)
                     .map_err(|help| CommandError::value("--resolve-image", &resolve_image, help))?;
@@ -114,7 +114,9 @@ impl StackArgs {
             }
             StackArgs::Config { compose_file, .. } => {
                 let (files, client) = read(&compose_file, surroundings)?;
-                StackCommand::Config { text: Stack::read(&files, &client).map_err(refusal)?.to_yaml() }
+                StackCommand::Config {
+                    text: Stack::read_with(&files, &client, None).map_err(refusal)?.to_yaml(),
+                }
             }
         })
     }
@@ -152,11 +154,19 @@ pub fn stack_deploy(
     files: &[StackFile],
     client: &Client<'_>,
 ) -> Result<StackDeploy, StackError> {
+    Ok(deploy_of_files(stack, files, client)?)
+}
+
+fn deploy_of_files(
+    stack: &str,
+    files: &[StackFile],
+    client: &Client<'_>,
+) -> Result<StackDeploy, DetailedError> {
     if stack.trim_matches(|c: char| c.is_whitespace() || matches!(c, '"' | '\'')).is_empty() {
-        return Err(StackError::plain(format!("invalid stack name: {stack:?}")));
+        return Err(StackError::plain(format!("invalid stack name: {stack:?}")).into());
     }
-    let read = Stack::read(files, client)?;
-    Ok(deploy_of_objects(stack, &read, read.objects(stack, client)?)?)
+    let read = Stack::read_with(files, client, None)?;
+    deploy_of_objects(stack, &read, read.objects(stack, client)?)
 }
 
 /// Like [`stack_deploy`], for files that are read and converted already.
@@ -184,8 +194,14 @@ pub fn deploy_of_objects(
 }
 
 /// An error in a stack file as an error of the command that names it.
-fn refusal(error: StackError) -> CommandError {
+fn refusal(detailed: DetailedError) -> CommandError {
+    let DetailedError { error, detail, hint, .. } = detailed;
+    let (key, kind, names) = match (detail, hint) {
+        (Some(ErrorDetail::Limit(exceeded)), _) => ("shell-limit", exceeded.limit.name, String::new()),
+        (_, Some(hint)) => ("shell-hint-stack", hint.kind, hint.names),
+        (_, None) => ("shell-hint-stack", error.kind.name(), String::new()),
+    };
     let at = error.at.map(|at| format!("{}:{}:{}: ", at.file, at.line, at.column)).unwrap_or_default();
     let problem = CommandProblem::StackFile(format!("{at}{}", error.message.trim_end()));
-    CommandError::new(problem).with_help(&error.help)
+    CommandError::new(problem).with_variant(Hint { key, kind, names }, &error.help)
 }

@@ -1,31 +1,36 @@
 //! How to fix a key or a type that the format does not allow.
 use super::{Format, Schema, Type};
+use crate::error::Help;
 use crate::preprocessed::RENDER;
 use crate::value::{Node, Value};
 
 /// Help for a value of the wrong type.
-pub(super) fn of_type(schema: &Schema, node: &Node) -> String {
+pub(super) fn of_type(schema: &Schema, node: &Node) -> Help {
     let wants = |wanted: Type| schema.types.contains(&wanted);
     match &node.value {
         Value::Int(_) | Value::Float(_) if matches!(schema.format, Some(Format::Duration)) => {
             of_format(Format::Duration)
         }
         Value::Null if wants(Type::Map) || wants(Type::List) => {
-            "give the key a value, or remove it".to_owned()
+            Help::new("empty", "", "give the key a value, or remove it")
         }
         Value::Bool(_) | Value::Int(_) | Value::Float(_) if wants(Type::Text) => {
-            format!("write the value in quotes: '{}'", node.value)
+            Help::new("quote", "", format!("write the value in quotes: '{}'", node.value))
         }
         Value::Text(text) if wants(Type::Integer) || wants(Type::Number) => {
             let is_number = text.parse::<f64>().is_ok();
-            if is_number { format!("write the number without quotes: {text}") } else { String::new() }
+            if is_number {
+                Help::new("number", "", format!("write the number without quotes: {text}"))
+            } else {
+                Help::default()
+            }
         }
         Value::Text(text) if wants(Type::Boolean) => match text.to_lowercase().as_str() {
-            "y" | "yes" | "on" | "true" => "write true".to_owned(),
-            "n" | "no" | "off" | "false" => "write false".to_owned(),
-            _ => "write true or false".to_owned(),
+            "y" | "yes" | "on" | "true" => Help::new("write", "true", "write true"),
+            "n" | "no" | "off" | "false" => Help::new("write", "false", "write false"),
+            _ => Help::new("boolean", "", "write true or false"),
         },
-        Value::Map(_) if wants(Type::List) => "write a list, such as `[one, two]`".to_owned(),
+        Value::Map(_) if wants(Type::List) => Help::new("list", "", "write a list, such as `[one, two]`"),
         Value::Null
         | Value::Bool(_)
         | Value::Int(_)
@@ -33,41 +38,45 @@ pub(super) fn of_type(schema: &Schema, node: &Node) -> String {
         | Value::Text(_)
         | Value::Time(_)
         | Value::List(_)
-        | Value::Map(_) => String::new(),
+        | Value::Map(_) => Help::default(),
     }
 }
 
 /// Help for a key that the format does not have, or not in this version.
-pub(super) fn of_key(schema: &Schema, key: &str, minor: u8) -> String {
+pub(super) fn of_key(schema: &Schema, key: &str, minor: u8) -> Help {
     let since = schema.keys.iter().filter(|known| known.name == key).map(|known| known.since).min();
     let since_as =
         |key: &str| schema.others.iter().filter(|others| (others.fits)(key)).map(|others| others.since).min();
     if let Some(since) = since.or_else(|| since_as(key)) {
-        return format!(
-            "`{key}` needs version '3.{since}' or newer; without a `version`, the newest is used"
-        );
+        let text =
+            format!("`{key}` needs version '3.{since}' or newer; without a `version`, the newest is used");
+        return Help::new("newer", &format!("3.{since}"), text);
     }
     let known = schema.keys.iter().filter(|known| (known.since..=known.until).contains(&minor));
     let distance = |name: &str| strsim::damerau_levenshtein(key, name);
     match known.map(|known| (distance(known.name), known.name)).min() {
-        Some((distance, name)) if distance <= (key.len() / 3).max(1) => format!("did you mean `{name}`?"),
-        _ if key == "include" => {
-            format!("this file needs `docker compose config` for its `include`: {RENDER}")
+        Some((distance, name)) if distance <= (key.len() / 3).max(1) => {
+            Help::new("write", name, format!("did you mean `{name}`?"))
         }
+        _ if key == "include" => Help::new(
+            "compose-only",
+            key,
+            format!("this file needs `docker compose config` for its `include`: {RENDER}"),
+        ),
         _ if matches!(key, "name" | "profiles" | "scale" | "devices" | "content" | "pull_policy") => {
-            format!("only `docker compose` knows `{key}`: remove it")
+            Help::new("compose-only", key, format!("only `docker compose` knows `{key}`: remove it"))
         }
         _ if since_as("x-").is_some_and(|since| since <= minor) => {
-            "remove the key, or begin its name with `x-`".to_owned()
+            Help::new("remove-key", key, "remove the key, or begin its name with `x-`")
         }
-        _ => "remove the key".to_owned(),
+        _ => Help::new("remove-key", key, "remove the key"),
     }
 }
 
 /// Help for a string in the wrong format.
-pub(super) fn of_format(format: Format) -> String {
+pub(super) fn of_format(format: Format) -> Help {
     match format {
-        Format::Ports => "write `PUBLISHED:TARGET`, such as `8080:80` or `53:53/udp`".to_owned(),
-        Format::Duration => "write a number with a unit, such as `10s` or `1m30s`".to_owned(),
+        Format::Ports => Help::new("ports", "", "write `PUBLISHED:TARGET`, such as `8080:80` or `53:53/udp`"),
+        Format::Duration => Help::new("duration", "", "write a number with a unit, such as `10s` or `1m30s`"),
     }
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::cursor::Mark;
 use super::scanner::{Placed, Scanner, Token};
 use super::{DEPTH_MAX, wording};
+use crate::error::Help;
 use crate::limits::{self, Budget};
 use crate::preprocessed::RENDER;
 use crate::source::{Fault, Position};
@@ -162,7 +163,11 @@ impl Parser<'_> {
                         "define `&{name}` above, or if this file gets its anchors from another one, {RENDER}"
                     );
                     let at = wording::position(start, end);
-                    return Err(super::fault(at, &format!("unknown anchor '{name}' referenced"), &help));
+                    return Err(super::fault(
+                        at,
+                        &format!("unknown anchor '{name}' referenced"),
+                        Help::new("anchor", &name, help),
+                    ));
                 };
                 Content::Alias { name, target }
             }

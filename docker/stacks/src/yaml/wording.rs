@@ -1,5 +1,6 @@
 //! Errors in YAML: the messages of the docker client, the line that it names, and how to fix the usual mistakes.
 use super::cursor::Mark;
+use crate::error::Help;
 use crate::source::{Fault, Position};
 
 /// An error at a character, with the position at which its context began.
@@ -29,26 +30,30 @@ pub(super) fn position(start: Mark, end: Mark) -> Position {
     Position { line: start.line + 1, column: start.column + 1, bytes: (start.byte, end.byte) }
 }
 
-fn help(problem: &str, text: &str, at: Position) -> &'static str {
+fn help(problem: &str, text: &str, at: Position) -> Help {
     let line = text.lines().nth(at.line - 1).unwrap_or_default();
     let indentation = &line[..line.len() - line.trim_start().len()];
-    match problem {
+    let (kind, text) = match problem {
         _ if line.trim_start().starts_with("```") => {
-            "this is a Markdown code fence: remove it, and the other one"
+            ("fence", "this is a Markdown code fence: remove it, and the other one")
         }
-        _ if indentation.contains('\t') => "indent with spaces, not with tabs",
+        _ if indentation.contains('\t') => ("tab", "indent with spaces, not with tabs"),
         "did not find expected key" | "did not find expected '-' indicator" => {
-            "indent this line like the others of its list or map"
+            ("indent", "indent this line like the others of its list or map")
         }
-        "mapping values are not allowed in this context" => {
-            "write a value with a colon in quotes, and check the indentation of this line and of the one above"
+        "mapping values are not allowed in this context" => (
+            "colon",
+            "write a value with a colon in quotes, and check the indentation of this line and of the one above",
+        ),
+        "could not find expected ':'" => {
+            ("entry", "write `key: value`, or a dash and a space for an item of a list")
         }
-        "could not find expected ':'" => "write `key: value`, or a dash and a space for an item of a list",
-        "found unexpected end of stream" => "close the quote",
+        "found unexpected end of stream" => ("open-quote", "close the quote"),
         "did not find expected ',' or ']'" | "did not find expected ',' or '}'" => {
-            "write a comma between two values, and close the bracket"
+            ("comma", "write a comma between two values, and close the bracket")
         }
-        "found character that cannot start any token" => "write the value in quotes",
-        _ => "",
-    }
+        "found character that cannot start any token" => ("quote", "write the value in quotes"),
+        _ => return Help::default(),
+    };
+    Help::new(kind, "", text)
 }

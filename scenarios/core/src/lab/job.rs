@@ -210,19 +210,16 @@ impl<'a> Job<'a> {
         key: &'static str,
         values: &[(&'static str, &str)],
     ) -> u8 {
-        self.refuse(problem, "");
+        self.refuse(problem);
         self.note(key, values);
         MISUSE
     }
 
-    /// The same with a hint that comes from another part of the program, if there is one.
-    pub(super) fn refuse(&mut self, problem: &str, help: &str) -> u8 {
+    /// The same without a note.
+    pub(super) fn refuse(&mut self, problem: &str) -> u8 {
         self.exchange.is_mistake = true;
         self.is_undecided |= self.shell.scope.conditions > 0;
         self.exchange.output.push(Printed::Error(format!("{problem}\n")));
-        if !help.is_empty() {
-            self.note("shell-hint", &[("hint", help)]);
-        }
         MISUSE
     }
 
@@ -237,7 +234,11 @@ impl<'a> Job<'a> {
     }
 
     pub(super) fn refuse_excess(&mut self, exceeded: Exceeded) -> u8 {
-        self.mistake(&format!("sh: {exceeded}"), "shell-limit", &[("hint", exceeded.help())])
+        self.mistake(
+            &format!("sh: {exceeded}"),
+            "shell-limit",
+            &[("hint", exceeded.help()), ("kind", exceeded.limit.name)],
+        )
     }
 
     /// Counts a command against the limits.

@@ -188,8 +188,11 @@ impl Job<'_> {
             }
         };
         let (parsed, command) = (read.parsed.clone(), read.parsed.command.clone());
-        for hint in docker::ignored_flags(&line_of(&words)) {
-            self.note("shell-ignored-flag", &[("hint", &hint)]);
+        for (flag, hint) in docker::internal::ignored(&line_of(&words)) {
+            self.note(
+                "shell-ignored-flag",
+                &[("hint", &hint), ("kind", flag.trim_start_matches('-')), ("names", flag)],
+            );
         }
         self.note_images(&parsed);
         self.shell.created.extend_from_slice(sim_core::internal::created_services(&command));

@@ -90,13 +90,16 @@ impl Job<'_> {
             }
             _ if error.help.is_empty() => None,
             _ if let Some(hint) = &error.hint => Some((hint.key, "names", hint.names.as_str())),
-            CommandProblem::StackFile(_) => Some(("shell-hint-stack", "names", "")),
-            CommandProblem::BadValue { .. } | CommandProblem::Usage(_) => Some(("shell-hint", "names", "")),
+            CommandProblem::StackFile(_) | CommandProblem::BadValue { .. } | CommandProblem::Usage(_) => {
+                Some(("shell-hint", "names", ""))
+            }
             CommandProblem::Empty | CommandProblem::UnclosedQuote | CommandProblem::Shell(_) => None,
         };
-        self.refuse(&problem, "");
-        hint.into_iter()
-            .for_each(|(key, name, value)| self.note(key, &[(name, value), ("hint", &error.help)]));
+        self.refuse(&problem);
+        if let Some((key, name, value)) = hint {
+            let kind = error.hint.as_ref().map_or("", |hint| hint.kind);
+            self.note(key, &[(name, value), ("kind", kind), ("hint", &error.help)]);
+        }
         if matches!(error.problem, CommandProblem::UnknownFlag(_) | CommandProblem::BadValue { .. }) {
             WRONG_USAGE
         } else {

@@ -9,7 +9,8 @@ use sim_core::model::{HostId, TrafficId};
 use super::super::action::Deed;
 use super::super::job::{Job, Outcome, Stop};
 use crate::edit::{self, yaml};
-use crate::{ScenarioErrors, limits};
+use crate::units::Quantity;
+use crate::{NameKind, Problem, ScenarioErrors, limits, suggest};
 
 /// What `traffic` assumes for the keys that it does not get. Each default applies unless one of the other keys is there.
 const TRAFFIC_DEFAULTS: [(&str, &str, &str); 2] = [("rate", "10/s", "users"), ("for", "60s", "for")];
@@ -18,9 +19,35 @@ impl Job<'_> {
     /// Reports the errors in something that is written as in scenario files, and ends the statement.
     pub(super) fn reject(&mut self, command: &str, errors: &ScenarioErrors) -> Stop {
         for error in errors.iter() {
-            self.refuse(&format!("{command}: {}", error.problem), &error.help);
+            self.refuse(&format!("{command}: {}", error.problem));
+            if !error.help.is_empty() {
+                let (kind, names) = self.hint_for(&error.problem).unwrap_or((command, String::new()));
+                self.note("shell-hint", &[("hint", &error.help), ("kind", kind), ("names", &names)]);
+            }
         }
         Stop::Abort(MISUSE)
+    }
+
+    /// The variant of a hint in other languages, and the names that it offers. Without one, they show the command's keys.
+    fn hint_for(&self, problem: &Problem) -> Option<(&'static str, String)> {
+        if let Problem::UnknownName { kind: NameKind::Host | NameKind::Place, name } = problem {
+            let setup = self.view().setup();
+            let known = setup.hosts.values().map(|host| &host.name).chain(setup.zones.values());
+            return Some(offered(name, known.map(String::as_str).collect()));
+        }
+        let kind = if let Problem::MissingKey(key @ ("port" | "by" | "rate" | "think")) = problem {
+            key
+        } else if let Problem::Unit(error) = problem {
+            match error.quantity {
+                Quantity::Duration => "duration",
+                Quantity::Percentage => "percentage",
+                Quantity::Rate => "per-second",
+                Quantity::Size | Quantity::Cpus | Quantity::Ratio => return None,
+            }
+        } else {
+            return None;
+        };
+        Some((kind, String::new()))
     }
 
     /// Applies a fault, written as between the braces after `fault:`.
@@ -29,7 +56,7 @@ impl Job<'_> {
         for fault in &faults {
             let (FaultKind::KillTask { task } | FaultKind::ByHand { task, .. }) = fault else { continue };
             if let Err(error) = self.cluster().find_task(task) {
-                return Err(Stop::Abort(self.refuse(&format!("fault: {error}"), "")));
+                return Err(Stop::Abort(self.refuse(&format!("fault: {error}"))));
             }
         }
         self.act(Deed::Fault(text))?;
@@ -53,6 +80,14 @@ impl Job<'_> {
         let text = table.trim_start_matches('{').strip_suffix('}').unwrap_or_default().trim().to_owned();
         self.cluster().read_traffic(&text).map_err(|errors| self.reject(prefix, &errors))?;
         self.act(Deed::Traffic(text))?.traffic.ok_or(Stop::Abort(1))
+    }
+}
+
+/// The variant of the hint for an unknown name, with the closest of the known names, or else all of them.
+pub(super) fn offered(wrong: &str, known: Vec<&str>) -> (&'static str, String) {
+    match suggest::closest(wrong, &known) {
+        Some(name) => ("closest", name.to_owned()),
+        None => ("names", suggest::listed(&known)),
     }
 }
 

@@ -39,7 +39,7 @@ pub(super) fn grep(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome
     let any = patterns.iter().map(translated).collect::<Vec<_>>().join("|");
     let any = if read.has("w") { format!(r"\b(?:{any})\b") } else { any };
     let Some(regex) = regex(&any, read.has("i")) else {
-        return Ok(job.refuse("grep: invalid regular expression", ""));
+        return Ok(job.refuse("grep: invalid regular expression"));
     };
     if read.has("o") && prefers_shorter(&regex) {
         return job.usage("grep -o PATTERN, with the longer of its alternatives first");

@@ -71,7 +71,9 @@ fn why(job: &mut Job<'_>, name: &str) -> u8 {
         Err(unknown) => {
             let code = job.fail(&format!("kubernetes: no pod, workload or node is called `{name}`"));
             let help = suggest::help(name, unknown.known.iter().map(String::as_str), "names");
-            job.note("shell-hint", &[("hint", &help)]);
+            let (kind, names) =
+                super::faults::offered(name, unknown.known.iter().map(String::as_str).collect());
+            job.note("shell-hint", &[("hint", &help), ("kind", kind), ("names", &names)]);
             code
         }
     }

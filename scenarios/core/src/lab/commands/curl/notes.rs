@@ -94,8 +94,8 @@ impl Job<'_> {
             let is_balanced = matches!(self.resolve(url.host), Resolved::Addresses(addresses)
                 if virtual_ips.filter_map(|ip| ip.address).any(|address| addresses.contains(&address)));
             match (url.host.parse::<std::net::IpAddr>().is_ok(), is_balanced) {
-                (true, true) => "shell-way-address",
-                (true, false) => "shell-way-direct",
+                // A request to the address of a task is no traffic, so it does not get here.
+                (true, _) => "shell-way-address",
                 (false, true) => "shell-way-vip",
                 (false, false) => "shell-way-inside",
             }

@@ -1,0 +1,47 @@
+docker swarm init
+docker service create -d --name web -p 8080:80 --log-opt a=b nginx
+docker service update -d --max-concurrent 2 web
+printf 'services:\n\tweb: 1\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n   ports: []\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    user: a: b\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    user: "a\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    ports: [80, 81\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    user: @a\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    user: *u\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n{%% if a %%}\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    ports: “80”\n' | docker stack deploy -c - s
+printf 'web\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    ports:\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    user: 1\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    deploy: { replicas: "2" }\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    tty: "maybe"\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    ports: { a: b }\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    prots: []\n' | docker stack deploy -c - s
+printf 'version: "3.0"\nservices:\n  web:\n    image: nginx\n    init: true\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    profiles: [a]\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    colour: red\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    stop_grace_period: 5\n' | docker stack deploy -c - s
+printf 'version: "2"\nservices:\n  web:\n    image: nginx\n\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    user: ${A:?}\n' | docker stack deploy -c - s
+printf 'services:\n  web: { build: . }\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    networks: [back]\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    deploy: { mode: global, replicas: 2 }\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    deploy: { mode: all }\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    deploy: { replicas: 2000000 }\n' | docker stack deploy -c - s
+docker service ls --format '{{upper .Name | split}}'
+crash wroker1
+crash database
+fault explode: worker1
+fault block: [worker1, all]
+fault slow: [worker1, all]
+fault loss: [worker1, all]
+fault loss: [worker1, all], rate: much
+fault crash: worker1, for: long
+traffic to: http://web
+traffic to: web:8080, users: 3
+traffic to: web:8080, rate: fast
+kubernetes toleration: 1500ms
+kubernetes why wbe
+sleep 100000
+seq 1 5000 | while read n; do true; done
+docker-machine create default
