@@ -2579,6 +2579,7 @@ shell-saved = { $file } 파일에 저장했습니다. `swarm-sim run`으로 다�
 shell-hint = { $kind ->
     [closest] 혹시 이것을 찾으셨나요? `{ $names }`
     [names] 쓸 수 있는 이름: { $names }
+    [less] 한도를 넘었습니다. 더 작은 값을 쓰세요.
     [port] 막을 포트를 `port:` 뒤에 쓰세요. 예: `port: 2377`, `port: [7946, 4789]`
     [by] 추가할 지연 시간을 쓰세요. 예: `by: 50ms`
     [rate] 유실되는 비율을 쓰세요. 예: `rate: 5%`
@@ -2586,13 +2587,13 @@ shell-hint = { $kind ->
     [duration] { shell-hint-duration }
     [percentage] 0%에서 100% 사이의 백분율을 쓰세요. 예: `0.1%`
     [per-second] 초, 분 또는 시간당 요청 수를 쓰세요. 예: `50/s`
-    [fault] 장애는 한 번에 하나씩 `fault 종류: 대상, 키: 값` 형태로 쓰세요. `for: 30s`를 붙이면 그 뒤에 복구됩니다.
+    [fault] 장애는 한 번에 하나씩 `fault 종류: 대상, 키: 값` 형태로 쓰세요. `crash`나 `cut`처럼 지속되는 장애는 `for: 30s`를 붙이면 그 뒤에 복구됩니다.
       호스트: `crash`, `stop`, `kill`, `restart`, `freeze`, `thaw`, `lose_disk`, `slow_disk`, `disk_full`, `free_disk`. 예: `fault kill: worker1, containers: survive`
-      서로 다른 두 쪽 사이: `cut`, `heal`, `slow`, `loss`, `block`, `gossip_loss`. 예: `fault block: [worker1, all], port: 4789`
+      서로 다른 두 쪽 사이: `cut`, `heal`, `slow`, `loss`, `block`, `gossip_loss`. 예: `fault block: [worker1, all], port: 4789` (포트: 2377, 7946, 4789)
       태스크: `kill_task`, `stop_task`, `restart_task`. 예: `fault kill_task: web.1, signal: TERM`
-      이미지: `registry`, `push`. 예: `fault registry: docker.io, is: away`, `fault push: web:1.2`
+      이미지: `registry`, `push`. 예: `fault registry: docker.io, is: away` (`away`, `closed`, `slow`, `well`), `fault push: web:1.2`
     [traffic] 대상은 `http://` 없이 `서비스:포트` 형태로 쓰세요. 예: `traffic to: web:8080, rate: 10/s, for: 60s`
-      보내는 곳은 `through: 호스트`(스웜 밖)와 `from: 서비스`(스웜 안) 중 하나, 부하는 `rate`와 `users` 중 하나만 씁니다.
+      외부에서 노드로 보내려면 `through: 호스트`, 서비스의 태스크에서 보내려면 `from: 서비스`를 씁니다. 부하는 `rate`와 `users` 중 하나만 씁니다.
       그 밖의 키: `name`, `protocol`, `arrivals`, `think`, `clients`, `keep_alive`, `dns`, `timeout`, `connect_timeout`, `retries`, `check`, `host`, `path`
     [kubernetes] `toleration`, `min_ready`, `pre_stop`에는 `30s`처럼 초 단위의 정수를 쓰세요. `kubernetes reset`은 모든 설정을 되돌립니다.
       `budget`에는 {"`{ max_unavailable: 1 }`"} 또는 {"`{ min_available: 2 }`"} 형태로 쓰세요.
@@ -2606,12 +2607,14 @@ shell-hint-stack = { $kind ->
     [entry] `키: 값` 형태로 쓰세요. 목록의 항목은 `-`와 공백으로 시작합니다.
     [open-quote] 따옴표를 닫으세요.
     [comma] 값 사이에 쉼표를 넣고 괄호를 닫으세요.
-    [quote] 오류에 나온 키나 값을 따옴표로 감싸세요.
+    [quote] 오류에 나온 값을 따옴표로 감싸세요.
     [anchor] `&{ $names }` 앵커를 이 줄보다 위에 정의하세요.
     [template] 다른 도구가 값을 채워야 하는 템플릿 문법입니다. 실제 값으로 바꾸거나, 글자 그대로 쓰려면 따옴표로 감싸세요.
     [typographic] 이 줄에 둥근 따옴표나 특수 공백 같은 문자({ $names })가 있습니다. 줄을 직접 다시 입력하세요.
     [special-space] { $names }번째 줄의 키 뒤에 특수 공백이 있습니다. 줄을 직접 다시 입력하세요.
-    [duplicate] 같은 항목이 두 번 있습니다. 하나를 지우세요.
+    [duplicate] 같은 키나 항목이 두 번 있습니다. 하나를 지우세요.
+    [alias] `*이름` 형태의 별칭이 자기 자신을 포함하거나 너무 많습니다. 별칭을 줄이세요.
+    [merge] `<<:` 뒤에는 맵의 별칭을 쓰세요. 예: `<<: *defaults`
     [root] 스택 파일은 `services:` 같은 키로 시작합니다.
     [empty] 키에 값을 쓰거나 키를 지우세요.
     [number] 숫자는 따옴표 없이 쓰세요.
@@ -2620,6 +2623,10 @@ shell-hint-stack = { $kind ->
     [write] 혹시 이것을 찾으셨나요? `{ $names }`
     [newer] 이 키는 `version`이 { $names } 이상일 때만 쓸 수 있습니다. `version` 줄을 지우면 최신 버전이 쓰입니다.
     [compose-only] `{ $names }` 키는 `docker compose`에서만 쓸 수 있습니다. 스택 파일에서는 지우세요.
+    [move] 이 키는 `{ $names }:` 아래로 옮기세요.
+    [rename] 이름에는 영문자, 숫자, `.`, `_`, `-`만 쓸 수 있습니다.
+    [misplaced] 이 위치에는 `{ $names }` 키를 쓸 수 없습니다. 들여쓰기를 확인하고, 필요 없는 키라면 지우세요.
+    [odd-key] 키를 따옴표로 감싸세요. 포트라면 `8080:80`처럼 콜론 뒤에 공백 없이 쓰세요.
     [add-key] `{ $names }` 키를 추가하세요.
     [remove-key] 여기서는 `{ $names }` 키를 쓸 수 없습니다. 지우세요.
     [ports] `게시 포트:대상 포트` 형태로 쓰세요. 예: `8080:80`, `53:53/udp`
@@ -2644,7 +2651,7 @@ shell-hint-file = 파일 이름을 쓰거나, 표준 입력을 읽으려면 `-`�
 shell-hint-detach = `--detach=false`를 빼고, `sleep`으로 기다린 뒤 다음 명령을 입력하세요.
 shell-hint-interpolation = 이 옵션을 빼세요. 설정되지 않은 변수는 빈 값이 됩니다.
 shell-hint-stack-file = `-c 파일`을 붙이거나, 표준 입력을 읽으려면 `-c -`를 붙이세요.
-shell-hint-template = 여기서는 {"`{{.ID}}`, `{{json .Spec}}`, `{{range .Ports}}...{{end}}`"} 같은 형태를 쓸 수 있습니다. `--format json`으로 전체를 출력하고 `jq`로 값을 고를 수도 있습니다.
+shell-hint-template = 필드 이름은 점으로 시작하며, {"`{{.필드}}`, `{{json .필드}}`"} 형태를 쓸 수 있습니다. `--format json`으로 전체를 출력해 필드 이름을 확인하거나 `jq`로 값을 고르세요.
 shell-hint-pools = 스웜의 현재 값을 유지하려면 이 옵션들을 빼세요. 값을 바꾸려면 스웜을 새로 만드세요.
 shell-see-help = 이 셸이 아는 명령은 `help`로 볼 수 있습니다.
 shell-did-you-mean = 혹시 이것을 찾으셨나요? `{ $name }`
@@ -2652,6 +2659,7 @@ shell-undecided = 이 줄의 나머지는 그 명령의 결과에 달려 있으�
 shell-only-these = 이 형식만 시뮬레이션됩니다.
 shell-incomplete = 따옴표, 괄호, `done`, `fi` 중 하나가 빠졌습니다.
 shell-open-document = 히어 도큐먼트는 { $end }만 적힌 줄로 끝나야 합니다.
+shell-unexpected-word = 키워드를 확인하세요: `for x in a b; do ...; done`, `while ...; do ...; done`, `if ...; then ...; fi`
 shell-unexpected = <IP> 같은 자리 표시자라면 실제 값으로 바꾸세요. 아니라면 따옴표로 감싸세요.
 shell-background = 백그라운드 실행은 없습니다. docker의 `--detach`를 쓰고, 계속 보낼 요청에는 `traffic`을 쓰세요.
 shell-arithmetic = 정수, 변수, + - * / %, 비교, 대입, 괄호를 쓸 수 있습니다.
@@ -2786,6 +2794,9 @@ shell-no-route = 이 주소는 여기서 닿을 수 없는 네트워크에 있�
 shell-ping-ends = Ctrl-C를 누른 것처럼 패킷 { $count }개 뒤에 중단했습니다.
 shell-udp-silence = UDP에서는 응답이 없어도 nc가 성공으로 표시합니다. 이 패킷은 도착하지 않았습니다.
 shell-compose-file = Compose 파일은 `services` 키가 있는 YAML이어야 합니다.
+shell-compose-yaml = 탭, 닫지 않은 따옴표, 중복된 키가 없는지 확인하세요. `docker stack config -c { $name }` 명령이 잘못된 줄을 알려 줍니다.
+shell-compose-variable = 변수를 `export`로 설정하고 중괄호를 닫으세요. 달러 기호 자체는 `$$`로 씁니다.
+shell-compose-count = `replicas`, `scale`, `--scale`에는 0 이상의 정수를 쓰세요.
 shell-compose-one-host = Compose는 스웜을 쓰지 않으므로 컨테이너가 모두 { $host }에서 실행됩니다. 여러 노드에 나누려면 `docker stack deploy`를 쓰세요.
 shell-compose-detached = `up --detach`처럼 프롬프트가 바로 돌아옵니다.
 shell-compose-unknown = Compose에는 그런 키가 없습니다. 철자와 들여쓰기를 확인하세요.

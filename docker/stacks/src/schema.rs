@@ -141,17 +141,20 @@ pub(crate) fn check(file: &Node, minor: u8) -> Result<(), Fault> {
 
 /// The client converts the file to JSON, which has neither keys such as `1` nor infinite numbers.
 fn check_json(node: &Node) -> Result<(), Fault> {
-    let fault = |message, at, help: &str| {
-        Err(Fault::new(ErrorKind::Schema, message, at).with_help(Help::new("quote", "", help)))
-    };
+    let fault = |message, at, help: Help| Err(Fault::new(ErrorKind::Schema, message, at).with_help(help));
     if let Some(key) = node.odd_key() {
-        let help = format!("write the key in quotes: '{}'", key.text);
-        return fault("json: unsupported type: map[interface {}]interface {}".to_owned(), key.at, &help);
+        let is_port = key.text.parse::<u16>().is_ok();
+        let port =
+            if is_port { "; in a port such as `8080:80`, leave out the space after the colon" } else { "" };
+        let help = Help::new("odd-key", "", format!("write the key in quotes: '{}'{port}", key.text));
+        return fault("json: unsupported type: map[interface {}]interface {}".to_owned(), key.at, help);
     }
     match &node.value {
-        Value::Float(value) if !value.is_finite() => {
-            fault(format!("json: unsupported value: {}", node.value), node.at, "write the value in quotes")
-        }
+        Value::Float(value) if !value.is_finite() => fault(
+            format!("json: unsupported value: {}", node.value),
+            node.at,
+            Help::new("quote", "", "write the value in quotes"),
+        ),
         Value::List(items) => items.iter().try_for_each(check_json),
         Value::Map(entries) => entries.iter().try_for_each(|(_, node)| check_json(node)),
         Value::Null | Value::Bool(_) | Value::Int(_) | Value::Float(_) | Value::Text(_) | Value::Time(_) => {
@@ -269,7 +272,7 @@ impl Comparison {
                 is_known = true;
             }
             if !is_known && !schema.is_open {
-                let help = help::of_key(schema, &key.text, minor);
+                let help = help::of_key(schema, &key.text, node, minor);
                 self.add(path, key.at, Problem::UnknownKey(key.text.clone()), help);
             }
         }

@@ -52,7 +52,11 @@ pub(crate) fn parse(text: &str) -> Result<Node, Fault> {
     let root = resolver.read(0)?;
     let Some((at, _)) = resolver.duplicates.first() else { return Ok(root) };
     let lines: Vec<&str> = resolver.duplicates.iter().map(|(_, line)| line.as_str()).collect();
-    Err(fault(*at, &format!("unmarshal errors:\n  {}", lines.join("\n  ")), "remove one of the two"))
+    Err(fault(
+        *at,
+        &format!("unmarshal errors:\n  {}", lines.join("\n  ")),
+        Help::new("duplicate", "", "remove one of the two"),
+    ))
 }
 
 fn fault(at: Position, problem: &str, help: impl Into<Help>) -> Fault {
@@ -126,7 +130,7 @@ impl<'a> Resolver<'a> {
             return Ok(());
         }
         let message = format!("anchor '{name}' value contains itself");
-        Err(fault(self.written[alias].at, &message, "remove the alias"))
+        Err(fault(self.written[alias].at, &message, Help::new("alias", "", "remove the alias")))
     }
 
     /// Counts a value, and rejects excessive alias expansion.
@@ -138,7 +142,11 @@ impl<'a> Resolver<'a> {
         let ratio = ALIAS_RATIO_SMALL - (ALIAS_RATIO_SMALL - ALIAS_RATIO_LARGE) * size.clamp(0.0, 1.0);
         let is_checked = self.aliased > ALIASED_VALUES_UNCHECKED && self.values > VALUES_UNCHECKED;
         if is_checked && self.aliased as f64 > values * ratio {
-            return Err(fault(at, "document contains excessive aliasing", "use fewer aliases"));
+            return Err(fault(
+                at,
+                "document contains excessive aliasing",
+                Help::new("alias", "", "use fewer aliases"),
+            ));
         }
         limits::YAML_VALUES.check(self.values as u64).map(drop).map_err(|exceeded| too_large(at, exceeded))
     }
@@ -195,7 +203,11 @@ impl<'a> Resolver<'a> {
             }
             Content::List(_) | Content::Scalar { .. } => {
                 let message = "map merge requires map or sequence of maps as the value";
-                return Err(fault(at, message, "write an alias of a map after `<<:`"));
+                return Err(fault(
+                    at,
+                    message,
+                    Help::new("merge", "", "write an alias of a map after `<<:`"),
+                ));
             }
         }
         self.depth -= 1;

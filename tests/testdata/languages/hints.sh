@@ -28,6 +28,18 @@ printf 'services:\n  web:\n    image: nginx\n    networks: [back]\n' | docker st
 printf 'services:\n  web:\n    image: nginx\n    deploy: { mode: global, replicas: 2 }\n' | docker stack deploy -c - s
 printf 'services:\n  web:\n    image: nginx\n    deploy: { mode: all }\n' | docker stack deploy -c - s
 printf 'services:\n  web:\n    image: nginx\n    deploy: { replicas: 2000000 }\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    image: redis\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    replicas: 2\n' | docker stack deploy -c - s
+printf 'web: { image: nginx }\n' | docker stack deploy -c - s
+printf 'services:\n  앱: { image: nginx }\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    ports: [ 80: 80 ]\n' | docker stack deploy -c - s
+printf 'services:\n  web:\n    image: nginx\n    user: "a\n' > compose.yml; docker compose up -d
+printf 'services:\n  web:\n    image: nginx\n    user: ${A:?}\n' > compose.yml; docker compose up -d
+printf 'services:\n  web:\n    image: nginx\n    scale: three\n' > compose.yml; docker compose up -d
+if true; echo a; fi
+service stop docker
+traffic to: wbe:8080
+traffic to: web:8080, rate: 99999999/s
 docker service ls --format '{{upper .Name | split}}'
 crash wroker1
 crash database

@@ -43,7 +43,7 @@ pub(super) fn of_type(schema: &Schema, node: &Node) -> Help {
 }
 
 /// Help for a key that the format does not have, or not in this version.
-pub(super) fn of_key(schema: &Schema, key: &str, minor: u8) -> Help {
+pub(super) fn of_key(schema: &Schema, key: &str, value: &Node, minor: u8) -> Help {
     let since = schema.keys.iter().filter(|known| known.name == key).map(|known| known.since).min();
     let since_as =
         |key: &str| schema.others.iter().filter(|others| (others.fits)(key)).map(|others| others.since).min();
@@ -51,6 +51,19 @@ pub(super) fn of_key(schema: &Schema, key: &str, minor: u8) -> Help {
         let text =
             format!("`{key}` needs version '3.{since}' or newer; without a `version`, the newest is used");
         return Help::new("newer", &format!("3.{since}"), text);
+    }
+    let has = |schema: &Schema, key| schema.keys.iter().any(|known| known.is(key, minor));
+    let is_service = value.get("image").or(value.get("build")).is_some();
+    let below = match key {
+        _ if is_service && has(schema, "services") => Some("services"),
+        "replicas" | "mode" | "placement" | "resources" | "restart_policy" | "update_config"
+        | "rollback_config" | "endpoint_mode" => Some("deploy").filter(|deploy| has(schema, deploy)),
+        _ => None,
+    };
+    if let Some(parent) = below {
+        return Help::new("move", parent, format!("move it under `{parent}:`"));
+    } else if is_service && schema.keys.is_empty() {
+        return Help::new("rename", "", "use only letters from a to z, digits, `.`, `_` and `-` in the name");
     }
     let known = schema.keys.iter().filter(|known| (known.since..=known.until).contains(&minor));
     let distance = |name: &str| strsim::damerau_levenshtein(key, name);
@@ -67,9 +80,9 @@ pub(super) fn of_key(schema: &Schema, key: &str, minor: u8) -> Help {
             Help::new("compose-only", key, format!("only `docker compose` knows `{key}`: remove it"))
         }
         _ if since_as("x-").is_some_and(|since| since <= minor) => {
-            Help::new("remove-key", key, "remove the key, or begin its name with `x-`")
+            Help::new("misplaced", key, "check its indentation, remove the key, or begin its name with `x-`")
         }
-        _ => Help::new("remove-key", key, "remove the key"),
+        _ => Help::new("misplaced", key, "check its indentation, or remove the key"),
     }
 }
 

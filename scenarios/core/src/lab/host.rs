@@ -119,7 +119,12 @@ impl Job<'_> {
             SyntaxError::InDocument(end) => self.mistake(UNFINISHED, "shell-open-document", &[("end", end)]),
             SyntaxError::Unexpected(token) => {
                 let problem = format!("sh: syntax error near unexpected token `{token}'");
-                self.mistake(&problem, "shell-unexpected", &[])
+                let is_word = token.chars().all(char::is_alphanumeric) && token != "newline";
+                self.mistake(
+                    &problem,
+                    if is_word { "shell-unexpected-word" } else { "shell-unexpected" },
+                    &[],
+                )
             }
             SyntaxError::Background => self.mistake("sh: `&` is not supported", "shell-background", &[]),
             SyntaxError::Unsupported(what) => {

@@ -232,7 +232,10 @@ fn unsupported(whole: &str, word: &str, action: &str) -> TemplateError {
             format!("use `{{{{json {field}}}}}`")
         }
         (_, Some(field)) => format!("use `{{{{{field}}}}}` or `{{{{json {field}}}}}`"),
-        (_, None) if path(&format!(".{word}"), 0).is_some_and(|_| action == word) && word != "else" => {
+        (_, None)
+            if path(&format!(".{word}"), 0).is_some_and(|_| action == word)
+                && word.starts_with(char::is_uppercase) =>
+        {
             format!("fields begin with a dot: `{{{{.{word}}}}}`")
         }
         (_, None) => "`{{.Field}}`, `{{json .Field}}` and `{{range .Field}}...{{end}}` work".to_owned(),

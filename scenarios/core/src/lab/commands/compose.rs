@@ -279,8 +279,14 @@ impl Project {
                 .map(str::to_owned);
             let count =
                 given.or(entries(&service["scale"]).pop()).or(entries(&service["deploy"]["replicas"]).pop());
-            let Ok(count) = count.map_or(Ok(1), |text| text.parse()) else {
-                return job.usage(USAGE).map(|_| false);
+            let count = count.unwrap_or("1".to_owned());
+            let Ok(count) = count.parse() else {
+                job.mistake(
+                    &format!("service {name}: invalid number of containers: {count}"),
+                    "shell-compose-count",
+                    &[],
+                );
+                return Ok(false);
             };
             let renews = flags.has("force-recreate") && services.contains_key(name);
             if !self.prepare(job, name, service, flags.has("build"))? {

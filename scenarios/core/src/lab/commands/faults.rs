@@ -35,7 +35,13 @@ impl Job<'_> {
             let known = setup.hosts.values().map(|host| &host.name).chain(setup.zones.values());
             return Some(offered(name, known.map(String::as_str).collect()));
         }
-        let kind = if let Problem::MissingKey(key @ ("port" | "by" | "rate" | "think")) = problem {
+        if let Problem::UnknownName { kind: NameKind::Service, name } = problem {
+            let known = self.cluster().objects().services().map(|(_, service)| service.name.as_str());
+            return Some(offered(name, known.collect())).filter(|(_, names)| !names.is_empty());
+        }
+        let kind = if let Problem::Refused(_) = problem {
+            "less"
+        } else if let Problem::MissingKey(key @ ("port" | "by" | "rate" | "think")) = problem {
             key
         } else if let Problem::Unit(error) = problem {
             match error.quantity {

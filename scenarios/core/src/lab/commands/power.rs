@@ -116,10 +116,17 @@ pub(super) fn systemctl(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outco
 pub(super) fn service(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     match arguments {
         ["docker", verb] => systemctl(job, "", &[verb, "docker"]),
-        _ => Ok(job.mistake(
-            "Usage: service docker start|stop|restart|status",
-            "shell-did-you-mean",
-            &[("name", "docker service")],
-        )),
+        _ => {
+            let meant = if let [verb, "docker"] = arguments {
+                format!("service docker {verb}")
+            } else {
+                "docker service".to_owned()
+            };
+            Ok(job.mistake(
+                "Usage: service docker start|stop|restart|status",
+                "shell-did-you-mean",
+                &[("name", &meant)],
+            ))
+        }
     }
 }

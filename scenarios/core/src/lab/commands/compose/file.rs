@@ -108,22 +108,24 @@ impl Job<'_> {
         };
         let file =
             stacks::internal::substitute(&code.join("\n"), &|name| variables.get(name).cloned(), &note);
-        for name in unset.take() {
+        for name in unset.take().into_iter().filter(|_| file.is_ok()) {
             self.print_error(&format!(
                 "WARN[0000] The \"{name}\" variable is not set. Defaulting to a blank string.\n"
             ));
         }
-        let problem = match file.map(|text| edit::value(&text)) {
-            Ok(Some(file)) if let Some((place, key)) = unknown_key(&file) => {
-                let problem = format!("validating {name}: {place} Additional property {key} is not allowed");
-                self.mistake(&problem, "shell-compose-unknown", &[]);
-                return None;
-            }
+        let (problem, hint) = match file.map(|text| edit::value(&text)) {
+            Ok(Some(file)) if let Some((place, key)) = unknown_key(&file) => (
+                format!("validating {name}: {place} Additional property {key} is not allowed"),
+                "shell-compose-unknown",
+            ),
             Ok(Some(file)) if file["services"].is_object() => return Some(file),
-            Ok(_) => format!("{program}: {name} is not a Compose file"),
-            Err(part) => format!("{program}: {name}: invalid interpolation: {part}"),
+            Ok(Some(_)) => (format!("{program}: {name} is not a Compose file"), "shell-compose-file"),
+            Ok(None) => (format!("{program}: {name} is not valid YAML"), "shell-compose-yaml"),
+            Err(part) => {
+                (format!("{program}: {name}: invalid interpolation: {part}"), "shell-compose-variable")
+            }
         };
-        self.mistake(&problem, "shell-compose-file", &[]);
+        self.mistake(&problem, hint, &[("name", name)]);
         None
     }
 }
