@@ -2589,12 +2589,12 @@ shell-hint = { $kind ->
     [per-second] 초, 분 또는 시간당 요청 수를 쓰세요. 예: `50/s`
     [fault] 장애는 한 번에 하나씩 `fault 종류: 대상, 키: 값` 형태로 쓰세요. `crash`나 `cut`처럼 지속되는 장애는 `for: 30s`를 붙이면 그 뒤에 복구됩니다.
       호스트: `crash`, `stop`, `kill`, `restart`, `freeze`, `thaw`, `lose_disk`, `slow_disk`, `disk_full`, `free_disk`. 예: `fault kill: worker1, containers: survive`
-      서로 다른 두 쪽 사이: `cut`, `heal`, `slow`, `loss`, `block`, `gossip_loss`. 예: `fault block: [worker1, all], port: 4789` (포트: 2377, 7946, 4789)
-      태스크: `kill_task`, `stop_task`, `restart_task`. 예: `fault kill_task: web.1, signal: TERM`
+      서로 다른 두 쪽 사이: `cut`, `heal`, `slow`, `loss`, `block`, `gossip_loss`. 예: `fault block: [worker1, all], port: 4789` (포트: 2377, 7946, 4789, `esp`)
+      태스크: `kill_task`, `stop_task`, `restart_task`. 예: `fault kill_task: web.1, signal: TERM` (`TERM`, `INT`, `QUIT`, `KILL`)
       이미지: `registry`, `push`. 예: `fault registry: docker.io, is: away` (`away`, `closed`, `slow`, `well`), `fault push: web:1.2`
     [traffic] 대상은 `http://` 없이 `서비스:포트` 형태로 쓰세요. 예: `traffic to: web:8080, rate: 10/s, for: 60s`
       외부에서 노드로 보내려면 `through: 호스트`, 서비스의 태스크에서 보내려면 `from: 서비스`를 씁니다. 부하는 `rate`와 `users` 중 하나만 씁니다.
-      그 밖의 키: `name`, `protocol`, `arrivals`, `think`, `clients`, `keep_alive`, `dns`, `timeout`, `connect_timeout`, `retries`, `check`, `host`, `path`
+      그 밖의 키: `name`, `protocol`(`tcp`, `udp`), `arrivals`, `think`, `clients`, `keep_alive`, `dns`, `timeout`, `connect_timeout`, `retries`, `check`, `host`, `path`
     [kubernetes] `toleration`, `min_ready`, `pre_stop`에는 `30s`처럼 초 단위의 정수를 쓰세요. `kubernetes reset`은 모든 설정을 되돌립니다.
       `budget`에는 {"`{ max_unavailable: 1 }`"} 또는 {"`{ min_available: 2 }`"} 형태로 쓰세요.
    *[other] 위 오류에 나온 값을 고치세요. `help`에서 예를 볼 수 있습니다.
@@ -2623,6 +2623,7 @@ shell-hint-stack = { $kind ->
     [write] 혹시 이것을 찾으셨나요? `{ $names }`
     [newer] 이 키는 `version`이 { $names } 이상일 때만 쓸 수 있습니다. `version` 줄을 지우면 최신 버전이 쓰입니다.
     [compose-only] `{ $names }` 키는 `docker compose`에서만 쓸 수 있습니다. 스택 파일에서는 지우세요.
+    [size] 숫자와 단위를 함께 쓰세요. 예: `512M`
     [move] 이 키는 `{ $names }:` 아래로 옮기세요.
     [rename] 이름에는 영문자, 숫자, `.`, `_`, `-`만 쓸 수 있습니다.
     [misplaced] 이 위치에는 `{ $names }` 키를 쓸 수 없습니다. 들여쓰기를 확인하고, 필요 없는 키라면 지우세요.
@@ -2633,8 +2634,8 @@ shell-hint-stack = { $kind ->
     [duration] 숫자와 단위를 함께 쓰세요. 예: `10s`, `1m30s`
     [yaml] 파일을 제어 문자가 없는 UTF-8 텍스트로 저장하세요.
     [version] `version` 줄을 지우거나, 모든 파일에 '3.0'부터 '3.13' 사이의 같은 버전을 쓰세요.
-    [interpolation] 필요한 변수는 `export`로 먼저 설정하세요. 달러 기호 자체는 `$$`로 씁니다.
-    [image] `image`에 `nginx:1.27` 같은 이미지를 쓰고, 그 안의 변수가 설정되어 있는지 확인하세요. 스택은 이미지를 빌드하지 않으므로 먼저 `build`와 `push`를 하세요.
+    [interpolation] 필요한 변수는 `export`로 먼저 설정하고, 변수 이름 뒤의 중괄호가 닫혀 있는지 확인하세요. 달러 기호 자체는 `$$`로 씁니다.
+    [image] `image`에 `nginx:1.27`처럼 소문자로 된 이미지 이름을 쓰고, 그 안의 변수가 설정되어 있는지 확인하세요. 스택은 이미지를 빌드하지 않으므로 먼저 `build`와 `push`를 하세요.
     [reference] 오류에 나온 이름을 파일 최상위의 `networks`, `volumes`, `secrets`, `configs` 중 맞는 곳에 정의하세요.
     [conflict] `mode`에는 `replicated`, `global`, `replicated-job`, `global-job` 중 하나를 쓰세요. `global` 서비스는 노드마다 태스크가 하나이므로 `replicas`를 쓸 수 없습니다.
     [file] `file:` 뒤에 파일 이름을 쓰거나, 스웜에 이미 있다면 `external: true`를 쓰세요.
@@ -2710,7 +2711,7 @@ shell-ufw-all-open = 이제 { $host }의 방화벽은 스웜 포트를 막지 �
 shell-ufw-is-off = 방화벽이 꺼져 있어 `ufw enable` 전에는 규칙이 적용되지 않습니다. 먼저 `ufw default allow`를 하지 않으면, 켤 때 허용하지 않은 포트가 모두 닫힙니다.
 shell-ufw-other-port = 스웜의 포트(2377, 7946, 4789)가 아닙니다. 공개된 포트라면 실제 호스트에서처럼 ufw를 우회합니다.
 shell-ufw-not-simulated = { $port } 포트에 대한 ufw 규칙은 시뮬레이션되지 않아 포트가 열린 채로 있습니다.
-shell-curl-service-name = { $name } 같은 서비스 이름은 같은 네트워크의 컨테이너에서만 찾을 수 있습니다. 여기서는 HOST:PORT를 쓰세요.
+shell-curl-service-name = { $name } 같은 서비스 이름은 같은 네트워크의 컨테이너에서만 찾을 수 있습니다. 여기서는 `curl HOST:PORT`처럼 호스트로 요청하세요.
 shell-curl-unknown-host = { $name } 호스트는 이 클러스터에 없고, 인터넷은 시뮬레이션하지 않습니다. 프록시에는 `curl -H 'Host: NAME' HOST`를 쓰세요.
 shell-curl-no-port = { $host }에는 TCP { $port }번 포트를 게시한 서비스나 컨테이너가 없습니다.
 shell-curl-any-task = 요청은 { $service }의 태스크 중 하나에서 보냅니다. 지정한 컨테이너가 아닐 수도 있습니다.
@@ -2793,9 +2794,10 @@ shell-no-container-there = 여기서 닿을 수 있는 곳에는 이 주소를 �
 shell-no-route = 이 주소는 여기서 닿을 수 없는 네트워크에 있습니다.
 shell-ping-ends = Ctrl-C를 누른 것처럼 패킷 { $count }개 뒤에 중단했습니다.
 shell-udp-silence = UDP에서는 응답이 없어도 nc가 성공으로 표시합니다. 이 패킷은 도착하지 않았습니다.
-shell-compose-file = Compose 파일은 `services` 키가 있는 YAML이어야 합니다.
+shell-compose-file = Compose 파일에는 `services` 키가 있어야 하고, 그 아래에 각 서비스의 이름을 `-` 없이 키로 씁니다.
 shell-compose-yaml = 탭, 닫지 않은 따옴표, 중복된 키가 없는지 확인하세요. `docker stack config -c { $name }` 명령이 잘못된 줄을 알려 줍니다.
 shell-compose-variable = 변수를 `export`로 설정하고 중괄호를 닫으세요. 달러 기호 자체는 `$$`로 씁니다.
+shell-compose-image = 서비스에 `image: 이름` 또는 `build: .`을 쓰세요. 콜론 뒤에는 공백이 필요합니다.
 shell-compose-count = `replicas`, `scale`, `--scale`에는 0 이상의 정수를 쓰세요.
 shell-compose-one-host = Compose는 스웜을 쓰지 않으므로 컨테이너가 모두 { $host }에서 실행됩니다. 여러 노드에 나누려면 `docker stack deploy`를 쓰세요.
 shell-compose-detached = `up --detach`처럼 프롬프트가 바로 돌아옵니다.
@@ -2839,7 +2841,7 @@ shell-exposed-ports = { $image } 이미지가 노출하는 포트를 알 수 없
 shell-task-stops = 태스크는 중지 시그널을 따른다고 가정합니다. 실제로는 이 프로그램이 시그널을 무시하므로 10초 뒤 종료 코드 137로 강제 종료됩니다.
 shell-compose-anonymous = 여기서는 { $name } 컨테이너의 익명 볼륨을 새로 만듭니다. 실제 Compose는 기존 볼륨을 그대로 넘겨줍니다.
 shell-engine-port = 엔진이 { $port } 포트에서 대기한다고 가정합니다. 실제 엔진은 그렇게 설정했을 때만 대기합니다.
-shell-engine-unknown = 이 클러스터에는 { $name } 호스트가 없습니다. `unset DOCKER_HOST`를 입력하면 docker가 현재 호스트의 엔진을 씁니다.
+shell-engine-unknown = 이 클러스터에는 { $name } 호스트가 없습니다. `-H`를 빼고 `unset DOCKER_HOST`를 입력하면 docker가 현재 호스트의 엔진을 씁니다.
 shell-inspect-fields = 여기서 `docker inspect`에는 실제 필드의 일부만 있습니다. `--format` 없이 실행하면 모두 볼 수 있습니다.
 shell-default-route = 게이트웨이를 시뮬레이션하지 않으므로 기본 경로는 생략합니다.
 shell-port-clash = { $host }의 컨테이너가 이미 { $port } 포트를 쓰고 있지만 매니저는 이를 모릅니다. 그 호스트의 요청은 서비스가 받는다고 가정합니다.

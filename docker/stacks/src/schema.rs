@@ -180,7 +180,7 @@ impl Comparison {
         let fits = |wanted: &Type| *wanted == given || *wanted == Type::Number && given == Type::Integer;
         if !schema.types.is_empty() && !schema.types.iter().any(fits) {
             let problem = Problem::Type { expected: schema.types, given };
-            return self.add(path, node.at, problem, help::of_type(schema, node));
+            return self.add(path, node.at, problem, help::of_type(schema, node, path));
         }
         self.compare_forms(schema, node, path, minor);
         match &node.value {

@@ -36,6 +36,8 @@ printf 'services:\n  web:\n    image: nginx\n    ports: [ 80: 80 ]\n' | docker s
 printf 'services:\n  web:\n    image: nginx\n    user: "a\n' > compose.yml; docker compose up -d
 printf 'services:\n  web:\n    image: nginx\n    user: ${A:?}\n' > compose.yml; docker compose up -d
 printf 'services:\n  web:\n    image: nginx\n    scale: three\n' > compose.yml; docker compose up -d
+printf 'services:\n  web:\n    image:nginx\n' > compose.yml; docker compose up -d
+printf 'services:\n  web: { image: nginx, deploy: { resources: { limits: { memory: 512 } } } }\n' | docker stack deploy -c - s
 if true; echo a; fi
 service stop docker
 traffic to: wbe:8080

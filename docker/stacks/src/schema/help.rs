@@ -1,15 +1,18 @@
 //! How to fix a key or a type that the format does not allow.
-use super::{Format, Schema, Type};
+use super::{Format, Path, Schema, Type};
 use crate::error::Help;
 use crate::preprocessed::RENDER;
 use crate::value::{Node, Value};
 
 /// Help for a value of the wrong type.
-pub(super) fn of_type(schema: &Schema, node: &Node) -> Help {
+pub(super) fn of_type(schema: &Schema, node: &Node, path: &Path<'_>) -> Help {
     let wants = |wanted: Type| schema.types.contains(&wanted);
     match &node.value {
         Value::Int(_) | Value::Float(_) if matches!(schema.format, Some(Format::Duration)) => {
             of_format(Format::Duration)
+        }
+        Value::Int(_) | Value::Float(_) if matches!(path, Path::Key(_, "memory")) => {
+            Help::new("size", "", "write a number with a unit, such as `512M`")
         }
         Value::Null if wants(Type::Map) || wants(Type::List) => {
             Help::new("empty", "", "give the key a value, or remove it")

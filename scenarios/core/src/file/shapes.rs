@@ -91,6 +91,10 @@ impl<'a> Mistakes<'a> {
         let hint = yaml::hints::of_text(self.source.written(at), |_| true);
         let help = match (value, item) {
             _ if !hint.is_empty() => hint.to_owned(),
+            // Only the sides of a link are a list of names or lists.
+            (YamlValue::Text(text), Shape::Either(Shape::Scalar, Shape::List(_))) if !text.contains(',') => {
+                format!("write both sides in brackets, such as `[{text}, all]`")
+            }
             (YamlValue::Text(text), Shape::Scalar | Shape::Either(Shape::Scalar, _)) => {
                 let items: Vec<&str> = text.split(',').map(str::trim).collect();
                 format!("write a list in brackets: `{items:?}`")

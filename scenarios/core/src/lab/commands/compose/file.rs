@@ -46,6 +46,18 @@ impl Job<'_> {
         for name in &names {
             merge(&mut file, self.compose_file(program, name, &variables)?, "");
         }
+        let lacks_image = |service: &Value| {
+            ["image", "build", "extends", "provider"].iter().all(|key| service[key].is_null())
+        };
+        if let Some((name, _)) =
+            file["services"].as_object()?.iter().find(|(_, service)| lacks_image(service))
+        {
+            let problem = format!(
+                "service \"{name}\" has neither an image nor a build context specified: invalid compose project"
+            );
+            self.mistake(&problem, "shell-compose-image", &[]);
+            return None;
+        }
         for service in file["services"].as_object_mut()?.values_mut().filter(|service| service.is_object()) {
             let mut all = Vec::new();
             for name in entries(&service["env_file"]) {
