@@ -2627,14 +2627,14 @@ shell-hint-stack = { $kind ->
     [move] 이 키는 `{ $names }:` 아래로 옮기세요.
     [rename] 이름에는 영문자, 숫자, `.`, `_`, `-`만 쓸 수 있습니다.
     [misplaced] 이 위치에는 `{ $names }` 키를 쓸 수 없습니다. 들여쓰기를 확인하고, 필요 없는 키라면 지우세요.
-    [odd-key] 키를 따옴표로 감싸세요. 포트라면 `8080:80`처럼 콜론 뒤에 공백 없이 쓰세요.
+    [odd-key] 포트라면 `8080:80`처럼 콜론 뒤에 공백 없이 쓰세요. 포트가 아니라면 키를 따옴표로 감싸세요.
     [add-key] `{ $names }` 키를 추가하세요.
     [remove-key] 여기서는 `{ $names }` 키를 쓸 수 없습니다. 지우세요.
     [ports] `게시 포트:대상 포트` 형태로 쓰세요. 예: `8080:80`, `53:53/udp`
     [duration] 숫자와 단위를 함께 쓰세요. 예: `10s`, `1m30s`
     [yaml] 파일을 제어 문자가 없는 UTF-8 텍스트로 저장하세요.
     [version] `version` 줄을 지우거나, 모든 파일에 '3.0'부터 '3.13' 사이의 같은 버전을 쓰세요.
-    [interpolation] 필요한 변수는 `export`로 먼저 설정하고, 변수 이름 뒤의 중괄호가 닫혀 있는지 확인하세요. 달러 기호 자체는 `$$`로 씁니다.
+    [interpolation] 필요한 변수는 `export`로 먼저 설정하고, 그 값이 키에 맞는지와 변수 이름 뒤의 중괄호가 닫혀 있는지 확인하세요. 달러 기호 자체는 `$$`로 씁니다.
     [image] `image`에 `nginx:1.27`처럼 소문자로 된 이미지 이름을 쓰고, 그 안의 변수가 설정되어 있는지 확인하세요. 스택은 이미지를 빌드하지 않으므로 먼저 `build`와 `push`를 하세요.
     [reference] 오류에 나온 이름을 파일 최상위의 `networks`, `volumes`, `secrets`, `configs` 중 맞는 곳에 정의하세요.
     [conflict] `mode`에는 `replicated`, `global`, `replicated-job`, `global-job` 중 하나를 쓰세요. `global` 서비스는 노드마다 태스크가 하나이므로 `replicas`를 쓸 수 없습니다.
@@ -2652,7 +2652,7 @@ shell-hint-file = 파일 이름을 쓰거나, 표준 입력을 읽으려면 `-`�
 shell-hint-detach = `--detach=false`를 빼고, `sleep`으로 기다린 뒤 다음 명령을 입력하세요.
 shell-hint-interpolation = 이 옵션을 빼세요. 설정되지 않은 변수는 빈 값이 됩니다.
 shell-hint-stack-file = `-c 파일`을 붙이거나, 표준 입력을 읽으려면 `-c -`를 붙이세요.
-shell-hint-template = 필드 이름은 점으로 시작하며, {"`{{.필드}}`, `{{json .필드}}`"} 형태를 쓸 수 있습니다. `--format json`으로 전체를 출력해 필드 이름을 확인하거나 `jq`로 값을 고르세요.
+shell-hint-template = {"`{{.필드}}` 또는 `{{json .필드}}`"} 형태로 바꿔 쓰세요. `--format json`으로 전체를 출력해 필드 이름을 확인하거나 `jq`로 값을 고르세요.
 shell-hint-pools = 스웜의 현재 값을 유지하려면 이 옵션들을 빼세요. 값을 바꾸려면 스웜을 새로 만드세요.
 shell-see-help = 이 셸이 아는 명령은 `help`로 볼 수 있습니다.
 shell-did-you-mean = 혹시 이것을 찾으셨나요? `{ $name }`
@@ -2795,13 +2795,13 @@ shell-no-route = 이 주소는 여기서 닿을 수 없는 네트워크에 있�
 shell-ping-ends = Ctrl-C를 누른 것처럼 패킷 { $count }개 뒤에 중단했습니다.
 shell-udp-silence = UDP에서는 응답이 없어도 nc가 성공으로 표시합니다. 이 패킷은 도착하지 않았습니다.
 shell-compose-file = Compose 파일에는 `services` 키가 있어야 하고, 그 아래에 각 서비스의 이름을 `-` 없이 키로 씁니다.
-shell-compose-yaml = 탭, 닫지 않은 따옴표, 중복된 키가 없는지 확인하세요. `docker stack config -c { $name }` 명령이 잘못된 줄을 알려 줍니다.
+shell-compose-yaml = 탭, 닫지 않은 따옴표, 중복된 키가 있는 줄은 `docker stack config -c { $name }` 명령으로 찾을 수 있습니다. `---` 뒤의 두 번째 문서는 시뮬레이션하지 않습니다.
 shell-compose-variable = 변수를 `export`로 설정하고 중괄호를 닫으세요. 달러 기호 자체는 `$$`로 씁니다.
 shell-compose-image = 서비스에 `image: 이름` 또는 `build: .`을 쓰세요. 콜론 뒤에는 공백이 필요합니다.
 shell-compose-count = `replicas`, `scale`, `--scale`에는 0 이상의 정수를 쓰세요.
 shell-compose-one-host = Compose는 스웜을 쓰지 않으므로 컨테이너가 모두 { $host }에서 실행됩니다. 여러 노드에 나누려면 `docker stack deploy`를 쓰세요.
 shell-compose-detached = `up --detach`처럼 프롬프트가 바로 돌아옵니다.
-shell-compose-unknown = Compose에는 그런 키가 없습니다. 철자와 들여쓰기를 확인하세요.
+shell-compose-unknown = Compose에서는 이 위치에 그런 키를 쓸 수 없습니다. 철자와 들여쓰기를 확인하세요.
 shell-compose-key = `{ $name }` 키는 시뮬레이션하지도 검사하지도 않고 무시합니다.
 shell-compose-port = 호스트의 포트는 컨테이너 하나만 쓸 수 있습니다. 서비스의 태스크는 라우팅 메시로 포트를 함께 씁니다.
 shell-instead-git = 인터넷을 시뮬레이션하지 않으므로 클론할 수 없습니다. 필요한 파일은 `nano FILE`로 만드세요.

@@ -36,7 +36,8 @@ impl Job<'_> {
             return Some(offered(name, known.map(String::as_str).collect()));
         }
         if let Problem::UnknownName { kind: NameKind::Service, name } = problem {
-            let known = self.cluster().objects().services().map(|(_, service)| service.name.as_str());
+            let known = self.cluster().objects().services().filter(|(_, service)| !service.removed);
+            let known = known.map(|(_, service)| service.name.as_str());
             return Some(offered(name, known.collect())).filter(|(_, names)| !names.is_empty());
         }
         let kind = if let Problem::Refused(_) = problem {
