@@ -2589,10 +2589,10 @@ shell-hint = { $kind ->
     [per-second] 초, 분 또는 시간당 요청 수를 쓰세요. 예: `50/s`
     [fault] 장애는 한 번에 하나씩 `fault 종류: 대상, 키: 값` 형태로 쓰세요. `crash`나 `cut`처럼 지속되는 장애는 `for: 30s`를 붙이면 그 뒤에 복구됩니다.
       호스트: `crash`, `stop`, `kill`, `restart`, `freeze`, `thaw`, `lose_disk`, `slow_disk`, `disk_full`, `free_disk`. 예: `fault kill: worker1, containers: survive`
-      서로 다른 두 쪽 사이: `cut`, `heal`, `slow`, `loss`, `block`, `gossip_loss`. 예: `fault block: [worker1, all], port: 4789` (포트: 2377, 7946, 4789, `esp`)
+      서로 다른 두 쪽 사이: `cut`, `heal`, `slow`, `loss`, `block`, `gossip_loss`. 예: `fault block: [worker1, all], port: 4789` (포트: 2377, 7946, 4789, `esp`). `slow`에는 `by: 50ms`, `loss`에는 `rate: 5%`를 붙입니다.
       태스크: `kill_task`, `stop_task`, `restart_task`. 예: `fault kill_task: web.1, signal: TERM` (`TERM`, `INT`, `QUIT`, `KILL`)
       이미지: `registry`, `push`. 예: `fault registry: docker.io, is: away` (`away`, `closed`, `slow`, `well`), `fault push: web:1.2`
-    [traffic] 대상은 `http://` 없이 `서비스:포트` 형태로 쓰세요. 예: `traffic to: web:8080, rate: 10/s, for: 60s`
+    [traffic] 스웜과 대상 서비스가 먼저 있어야 합니다. 대상은 `http://` 없이 `서비스:포트` 형태로 쓰세요. 예: `traffic to: web:8080, rate: 10/s, for: 60s`
       외부에서 노드로 보내려면 `through: 호스트`, 서비스의 태스크에서 보내려면 `from: 서비스`를 씁니다. 부하는 `rate`와 `users` 중 하나만 씁니다.
       그 밖의 키: `name`, `protocol`(`tcp`, `udp`), `arrivals`, `think`, `clients`, `keep_alive`, `dns`, `timeout`, `connect_timeout`, `retries`, `check`, `host`, `path`
     [kubernetes] `toleration`, `min_ready`, `pre_stop`에는 `30s`처럼 초 단위의 정수를 쓰세요. `kubernetes reset`은 모든 설정을 되돌립니다.
@@ -2616,7 +2616,7 @@ shell-hint-stack = { $kind ->
     [alias] `*이름` 형태의 별칭이 자기 자신을 포함하거나 너무 많습니다. 별칭을 줄이세요.
     [merge] `<<:` 뒤에는 맵의 별칭을 쓰세요. 예: `<<: *defaults`
     [root] 스택 파일은 `services:` 같은 키로 시작합니다.
-    [empty] 키에 값을 쓰거나 키를 지우세요.
+    [empty] 오류에 나온 키에 값이 없습니다. 다음 줄이 그 값이라면 더 들여 쓰고, 아니라면 값을 쓰거나 키를 지우세요.
     [number] 숫자는 따옴표 없이 쓰세요.
     [boolean] `true` 또는 `false`를 쓰세요.
     [list] `[one, two]`처럼 목록으로 쓰세요.
@@ -2652,7 +2652,7 @@ shell-hint-file = 파일 이름을 쓰거나, 표준 입력을 읽으려면 `-`�
 shell-hint-detach = `--detach=false`를 빼고, `sleep`으로 기다린 뒤 다음 명령을 입력하세요.
 shell-hint-interpolation = 이 옵션을 빼세요. 설정되지 않은 변수는 빈 값이 됩니다.
 shell-hint-stack-file = `-c 파일`을 붙이거나, 표준 입력을 읽으려면 `-c -`를 붙이세요.
-shell-hint-template = {"`{{.필드}}` 또는 `{{json .필드}}`"} 형태로 바꿔 쓰세요. `--format json`으로 전체를 출력해 필드 이름을 확인하거나 `jq`로 값을 고르세요.
+shell-hint-template = {"`{{.필드}}` 또는 `{{json .필드}}`"} 형태로 쓰세요. 점 뒤의 이름에는 `-`를 쓸 수 없습니다. `--format json`으로 전체를 출력해 필드 이름을 확인하거나 `jq`로 값을 고르세요.
 shell-hint-pools = 스웜의 현재 값을 유지하려면 이 옵션들을 빼세요. 값을 바꾸려면 스웜을 새로 만드세요.
 shell-see-help = 이 셸이 아는 명령은 `help`로 볼 수 있습니다.
 shell-did-you-mean = 혹시 이것을 찾으셨나요? `{ $name }`
