@@ -94,7 +94,7 @@ impl Job<'_> {
             let is_balanced = matches!(self.resolve(url.host), Resolved::Addresses(addresses)
                 if virtual_ips.filter_map(|ip| ip.address).any(|address| addresses.contains(&address)));
             match (url.host.parse::<std::net::IpAddr>().is_ok(), is_balanced) {
-                // A request to the address of a task is no traffic, so it does not get here.
+                // A request to the address of a task does not become traffic, so it does not get here.
                 (true, _) => "shell-way-address",
                 (false, true) => "shell-way-vip",
                 (false, false) => "shell-way-inside",
