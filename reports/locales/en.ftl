@@ -3500,6 +3500,7 @@ shell-compose-file = A Compose file has the key `services`, and below it the nam
 shell-compose-yaml = `docker stack config -c { $name }` shows a line with a tab, an open quote or a duplicate key. A second document after `---` is not simulated.
 shell-compose-variable = Set the variable with `export`, and close its braces. Write `$$` for a dollar sign.
 shell-compose-image = Give the service `image: NAME` or `build: .`, with a space after the colon.
+shell-compose-target = Write the short form without a space after the colon, as in `8080:80` or `data:/data`. The long form needs the key `target`.
 shell-compose-count = `replicas`, `scale` and `--scale` take a whole number from 0.
 shell-compose-one-host = Compose does not use the swarm: all its containers run on { $host }. `docker stack deploy` spreads them.
 shell-compose-detached = The prompt comes back at once, as with `up --detach`.

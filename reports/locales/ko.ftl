@@ -2623,6 +2623,7 @@ shell-hint-stack = { $kind ->
     [write] 혹시 이것을 찾으셨나요? `{ $names }`
     [newer] 이 키는 `version`이 { $names } 이상일 때만 쓸 수 있습니다. `version` 줄을 지우면 최신 버전이 쓰입니다.
     [compose-only] `{ $names }` 키는 `docker compose`에서만 쓸 수 있습니다. 스택 파일에서는 지우세요.
+    [include] `include` 키는 `docker compose`에서만 쓸 수 있습니다. 포함할 파일의 내용을 이 파일에 합친 다음 `include` 키를 지우세요.
     [size] 숫자와 단위를 함께 쓰세요. 예: `512M`
     [move] 이 키는 `{ $names }:` 아래로 옮기세요.
     [rename] 이름에는 영문자, 숫자, `.`, `_`, `-`만 쓸 수 있습니다.
@@ -2798,6 +2799,7 @@ shell-compose-file = Compose 파일에는 `services` 키가 있어야 하고, �
 shell-compose-yaml = 탭, 닫지 않은 따옴표, 중복된 키가 있는 줄은 `docker stack config -c { $name }` 명령으로 찾을 수 있습니다. `---` 뒤의 두 번째 문서는 시뮬레이션하지 않습니다.
 shell-compose-variable = 변수를 `export`로 설정하고 중괄호를 닫으세요. 달러 기호 자체는 `$$`로 씁니다.
 shell-compose-image = 서비스에 `image: 이름` 또는 `build: .`을 쓰세요. 콜론 뒤에는 공백이 필요합니다.
+shell-compose-target = 짧은 형식은 `8080:80`, `data:/data`처럼 콜론 뒤에 공백 없이 쓰세요. 긴 형식에는 `target` 키가 필요합니다.
 shell-compose-count = `replicas`, `scale`, `--scale`에는 0 이상의 정수를 쓰세요.
 shell-compose-one-host = Compose는 스웜을 쓰지 않으므로 컨테이너가 모두 { $host }에서 실행됩니다. 여러 노드에 나누려면 `docker stack deploy`를 쓰세요.
 shell-compose-detached = `up --detach`처럼 프롬프트가 바로 돌아옵니다.

@@ -37,6 +37,9 @@ printf 'services:\n  web:\n    image: nginx\n    user: "a\n' > compose.yml; dock
 printf 'services:\n  web:\n    image: nginx\n    user: ${A:?}\n' > compose.yml; docker compose up -d
 printf 'services:\n  web:\n    image: nginx\n    scale: three\n' > compose.yml; docker compose up -d
 printf 'services:\n  web:\n    image:nginx\n' > compose.yml; docker compose up -d
+printf 'services:\n  web:\n    image: nginx\n    ports:\n      - 8080: 80\n' > compose.yml; docker compose up -d
+printf 'include: [db.yml]\nservices:\n  web:\n    image: nginx\n' | docker stack deploy -c - s
+docker network create -d brige back
 printf 'services:\n  web: { image: nginx, deploy: { resources: { limits: { memory: 512 } } } }\n' | docker stack deploy -c - s
 if true; echo a; fi
 service stop docker

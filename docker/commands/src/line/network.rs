@@ -109,7 +109,9 @@ impl NetworkArgs {
                     } else {
                         "only overlay and bridge networks are supported"
                     };
-                    return Err(CommandError::value("--driver", &driver, reason).suggesting("-d overlay"));
+                    let means_bridge = !ingress && crate::suggest::closest(&driver, &["bridge"]).is_some();
+                    let instead = if means_bridge { "-d bridge" } else { "-d overlay" };
+                    return Err(CommandError::value("--driver", &driver, reason).suggesting(instead));
                 }
                 let annotations = Annotations { name: network, labels: label.into_iter().collect() };
                 let spec = NetworkSpec {

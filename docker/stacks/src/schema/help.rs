@@ -75,7 +75,7 @@ pub(super) fn of_key(schema: &Schema, key: &str, value: &Node, minor: u8) -> Hel
             Help::new("write", name, format!("did you mean `{name}`?"))
         }
         _ if key == "include" => Help::new(
-            "compose-only",
+            "include",
             key,
             format!("this file needs `docker compose config` for its `include`: {RENDER}"),
         ),

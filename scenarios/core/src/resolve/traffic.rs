@@ -14,7 +14,7 @@ use crate::yaml::Spanned;
 const CLIENTS_MAX: u64 = crate::limits::CLIENTS.max;
 const RETRIES_MAX: u64 = crate::limits::RETRIES.max;
 const PROTOCOLS: &[(&str, TransportProtocol)] =
-    &[("tcp", TransportProtocol::Tcp), ("udp", TransportProtocol::Udp), ("sctp", TransportProtocol::Sctp)];
+    &[("tcp", TransportProtocol::Tcp), ("udp", TransportProtocol::Udp)];
 /// The prefix for the addresses of all tasks of a service.
 const TASKS_PREFIX: &str = "tasks.";
 /// Default check of nodes, as in common load balancers: the interval, and how many results mark a node as down or up.
@@ -180,13 +180,12 @@ pub(super) fn listened_port(
 
 /// A protocol that requests can use.
 fn protocol(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<TransportProtocol> {
-    let protocol = reader.word(text, at, "protocol", PROTOCOLS)?;
-    if protocol == TransportProtocol::Sctp {
+    if text.eq_ignore_ascii_case("sctp") {
         let problem = Problem::Contradiction("requests over SCTP are not simulated");
         let help = "an `sctp` port can be published, but requests can only use `tcp` or `udp`";
         return reader.reject(at, problem, help);
     }
-    Some(protocol)
+    reader.word(text, at, "protocol", PROTOCOLS)
 }
 
 /// The origin of requests: outside or inside the swarm.

@@ -58,6 +58,21 @@ impl Job<'_> {
             self.mistake(&problem, "shell-compose-image", &[]);
             return None;
         }
+        for (name, service) in file["services"].as_object()? {
+            for key in ["ports", "volumes"] {
+                let lacks_target = |item: &Value| item.is_object() && item["target"].is_null();
+                if let Some(index) =
+                    service[key].as_array().and_then(|items| items.iter().position(lacks_target))
+                {
+                    self.mistake(
+                        &format!("services.{name}.{key}.{index} has no target"),
+                        "shell-compose-target",
+                        &[],
+                    );
+                    return None;
+                }
+            }
+        }
         for service in file["services"].as_object_mut()?.values_mut().filter(|service| service.is_object()) {
             let mut all = Vec::new();
             for name in entries(&service["env_file"]) {
