@@ -27,6 +27,7 @@ mod view;
 
 use std::collections::BTreeMap;
 
+use rustc_hash::FxHashMap;
 use serde_json::{Value, json};
 use sim_core::internal::{FaultKind, Faults};
 use sim_core::model::setup::Load;
@@ -98,7 +99,7 @@ pub fn page_data(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Lo
         "tasks": replay.tasks(&indices),
         "outline": outline::outline(run, &indices),
         "summary": replay.summary(),
-        "headlines": replay.headlines().json(|text| text.as_str().into()),
+        "headlines": replay.headlines(),
         "facts": facts.facts,
         "phrases": facts.phrases,
         "story": facts.story,
@@ -118,7 +119,7 @@ pub fn page_data(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Lo
 
 /// The numbers that tasks and services have on the page.
 struct Indices {
-    tasks: BTreeMap<TaskId, usize>,
+    tasks: FxHashMap<TaskId, usize>,
     services: BTreeMap<ServiceId, usize>,
 }
 
@@ -133,23 +134,25 @@ impl Indices {
 }
 
 /// What was typed, and what docker printed.
-fn commands(run: &Run<'_>) -> Vec<Value> {
-    let (mut commands, mut indices) = (Vec::new(), BTreeMap::new());
+fn commands(run: &Run<'_>) -> Json {
+    let (mut commands, mut answers) = (Vec::new(), BTreeMap::new());
     for record in &run.recording.facts {
         if let Fact::Command { command, host, line } = &record.fact {
-            indices.insert(*command, commands.len());
-            commands.push(json!({
-                "id": command.0, "at": micros(record.time), "on": host.index(), "line": typed(line), "exit": null, "out": "",
-            }));
-        }
-        if let Fact::Answer { command, exit, stdout, stderr, took } = &record.fact {
-            let command = &mut commands[indices[command]];
-            command["exit"] = (*exit).into();
-            command["out"] = format!("{stdout}{stderr}").into();
-            command["took"] = (took.as_nanos() / 1_000).into();
+            commands.push((command, record.time, host, line));
+        } else if let Fact::Answer { command, exit, stdout, stderr, took } = &record.fact {
+            answers.insert(command, (*exit, [&**stdout, stderr].concat(), took));
         }
     }
-    commands
+    let all = commands.into_iter().map(|(command, at, host, line)| {
+        let asked = object! { "id": command.0, "at": micros(at), "on": host.index(), "line": typed(line) };
+        match answers.remove(command) {
+            Some((exit, out, took)) => {
+                asked.with("exit", exit).with("out", out).with("took", took.as_nanos() / 1_000)
+            }
+            None => asked.with("exit", Value::Null).with("out", ""),
+        }
+    });
+    all.collect()
 }
 
 /// The hosts whose load balancers lose all that they knew at a fact.
@@ -165,7 +168,7 @@ fn emptied_balancers<'a>(record: &'a FactRecord, run: &Run<'a>) -> &'a [HostId] 
 /// What changed in the load balancers of the nodes: time, host, whether tasks were added, and the tasks; null for all.
 fn backends(run: &Run<'_>, indices: &Indices) -> Json {
     let mut changes = Table::default();
-    let mut size = 0;
+    let (mut size, mut shown) = (0, Vec::new());
     for record in &run.recording.facts {
         for host in emptied_balancers(record, run) {
             changes.push(&(micros(record.time), host.index(), false, Value::Null));
@@ -176,8 +179,9 @@ fn backends(run: &Run<'_>, indices: &Indices) -> Json {
             return Value::Null.into();
         }
         let is_added = *event == BackendEvent::Added;
-        let tasks: Vec<usize> = tasks.iter().filter_map(|task| indices.tasks.get(task).copied()).collect();
-        changes.push(&(micros(record.time), host.index(), is_added, tasks));
+        shown.clear();
+        shown.extend(tasks.iter().filter_map(|task| indices.tasks.get(task).copied()));
+        changes.push(&(micros(record.time), host.index(), is_added, &shown));
     }
     changes.into()
 }
@@ -195,7 +199,7 @@ fn symptom(cause: FailureCause, locale: Locale) -> String {
 }
 
 /// The requests of each source by the second in which they were sent: second, requests, and those lost by cause.
-fn traffic(run: &Run<'_>, locale: Locale) -> Vec<Value> {
+fn traffic(run: &Run<'_>, locale: Locale) -> Json {
     let (plans, loops) = (run.view.setup().traffic.iter(), omitted_loops(run));
     let sources = plans.zip(&run.recording.tallies).map(|(plan, tally)| {
         let causes: Vec<FailureCause> =
@@ -211,13 +215,13 @@ fn traffic(run: &Run<'_>, locale: Locale) -> Vec<Value> {
             let numbers = [start.as_nanos() / 1_000_000_000, counts.sent];
             numbers.into_iter().chain(lost).collect::<Vec<u64>>()
         });
-        let source = json!({
-            "name": plan.name,
-            "to": plan.service,
+        let source = object! {
+            "name": plan.name.as_str(),
+            "to": plan.service.as_str(),
             "is_call": plan.load == Load::OnDemand,
             "causes": causes.iter().map(|cause| symptom(*cause, locale)).collect::<Vec<_>>(),
-            "seconds": seconds.collect::<Vec<_>>(),
-        });
+            "seconds": seconds.collect::<Table>(),
+        };
         with_omitted(source, omitted.iter().cloned())
     });
     sources.collect()

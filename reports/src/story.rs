@@ -19,7 +19,7 @@ use sim_core::model::FactId;
 use self::groups::StoryGroups;
 pub(crate) use self::groups::{Group, merge_window, span};
 use self::loops::CrashLoops;
-pub(crate) use self::narrator::{Narrator, Sentences};
+pub(crate) use self::narrator::Narrator;
 use crate::locale::Locale;
 use crate::remarks::remarks;
 use crate::text::Text;

@@ -1,9 +1,11 @@
-//! Finds and formats messages. A run needs few of them, so each is parsed when it is first used.
+//! Finds and formats messages. A run needs few of them, so each is parsed when it is first used. It says the same
+//! sentences again and again, so the latest are cached.
 use std::cell::RefCell;
 use std::collections::HashMap;
 use std::sync::OnceLock;
 
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource};
+use rustc_hash::FxHashMap;
 
 use super::{LANGUAGES, Locale, Value};
 
@@ -12,7 +14,20 @@ type Sources = HashMap<&'static str, &'static str>;
 
 static SOURCES: [OnceLock<Sources>; LANGUAGES.len()] = [const { OnceLock::new() }; LANGUAGES.len()];
 
+/// The cache is emptied when its keys and sentences have this many bytes.
+const CACHED_BYTES_MAX: usize = 1 << 20;
+
+/// Formatted messages, by language, key and values.
+#[derive(Default)]
+struct Cache {
+    sentences: FxHashMap<Vec<u8>, Option<String>>,
+    bytes: usize,
+    /// The key of the current lookup.
+    wanted: Vec<u8>,
+}
+
 thread_local! {
+    static CACHE: RefCell<Cache> = RefCell::default();
     /// What has been parsed so far. The threads of a sweep do not wait for each other.
     static BUNDLES: RefCell<Vec<FluentBundle<FluentResource>>> = RefCell::new(Locale::all().map(bundle).collect());
 }
@@ -26,6 +41,44 @@ fn bundle(locale: Locale) -> FluentBundle<FluentResource> {
 
 /// A message, or its attribute after a dot. None if the language lacks it.
 pub(super) fn format(locale: Locale, key: &str, values: &[(&str, Value<'_>)]) -> Option<String> {
+    CACHE.with_borrow_mut(|Cache { sentences, bytes, wanted }| {
+        wanted.clear();
+        write_key(locale, key, values, wanted);
+        if let Some(sentence) = sentences.get(wanted) {
+            return sentence.clone();
+        }
+        if *bytes >= CACHED_BYTES_MAX {
+            sentences.clear();
+            *bytes = 0;
+        }
+        let sentence = format_uncached(locale, key, values);
+        *bytes += wanted.len() + sentence.as_ref().map_or(0, String::len);
+        sentences.insert(wanted.clone(), sentence.clone());
+        sentence
+    })
+}
+
+/// The key of a sentence in the cache. Texts end with a byte that UTF-8 does not have, and numbers have a fixed length.
+fn write_key(locale: Locale, key: &str, values: &[(&str, Value<'_>)], bytes: &mut Vec<u8>) {
+    const TEXT: u8 = 0xff;
+    const NUMBER: u8 = 0xfe;
+    let mut write = |part: &[u8], end: u8| {
+        bytes.extend_from_slice(part);
+        bytes.push(end);
+    };
+    write(locale.code().as_bytes(), TEXT);
+    write(key.as_bytes(), TEXT);
+    for (name, value) in values {
+        let (kind, value) = match value {
+            Value::Text(text) => (TEXT, text.as_bytes()),
+            Value::Number(number) => (NUMBER, &number.to_le_bytes()[..]),
+        };
+        write(name.as_bytes(), kind);
+        write(value, TEXT);
+    }
+}
+
+fn format_uncached(locale: Locale, key: &str, values: &[(&str, Value<'_>)]) -> Option<String> {
     let (id, attribute) = key.split_once('.').map_or((key, None), |(id, attribute)| (id, Some(attribute)));
     BUNDLES.with_borrow_mut(|bundles| {
         let bundle = &mut bundles[locale.0];
@@ -71,4 +124,29 @@ fn entries(file: &str) -> Vec<(&str, &str)> {
 fn identifier(text: &str) -> &str {
     let is_part = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
     &text[..text.bytes().position(|byte| !is_part(byte)).unwrap_or(text.len())]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_cache_changes_no_sentence() {
+        let long = "x".repeat(CACHED_BYTES_MAX);
+        let values = [1.into(), 2.into(), "1".into(), "".into(), long.as_str().into(), 1.into()];
+        for count in values {
+            for locale in Locale::all() {
+                for key in ["headline-others", "list-more", "no-such-key"] {
+                    for name in ["count", "names"] {
+                        let values = [(name, count.clone())];
+                        let expected = format_uncached(locale, key, &values);
+                        assert_eq!(
+                            [(); 2].map(|()| format(locale, key, &values)),
+                            [expected.clone(), expected]
+                        );
+                    }
+                }
+            }
+        }
+    }
 }

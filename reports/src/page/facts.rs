@@ -1,6 +1,6 @@
 //! The facts of a run with their causes, and the story that groups them.
-use std::collections::HashMap;
-
+use rustc_hash::FxHashMap;
+use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 use sim_core::internal::Faults;
 use sim_core::kernel::SimDuration;
@@ -11,8 +11,8 @@ use super::json::Table;
 use super::spent::{actor, actor_name, spent};
 use super::{Indices, micros};
 use crate::locale::Locale;
-use crate::story::{Event, Narrator, Sentences, events, span};
-use crate::words::{FactKind, Weight, kind_of, typed};
+use crate::story::{Event, Narrator, events, span};
+use crate::words::{Age, FactKind, Weight, Wording, kind_of, typed};
 use crate::{Run, say};
 
 /// Shorter delays need no reason.
@@ -29,9 +29,9 @@ pub(super) struct FactTable {
     /// The words, whether the name of the subject stands before them, who acts, what the time was spent on, the symbol,
     /// whether it is only a step of something else, the words before the name (`the old `), and who acts in
     /// English, as a code.
-    pub(super) phrases: Vec<Value>,
+    pub(super) phrases: Table,
     /// First and last time, symbol, and sentence.
-    pub(super) story: Vec<Value>,
+    pub(super) story: Table,
     /// The faults that strike hosts: the number of the fact, and the hosts.
     pub(super) faults: Vec<Value>,
 }
@@ -56,7 +56,7 @@ impl FactTable {
                 line_of[index] = line;
             }
         }
-        let (mut phrases, mut table, mut sentences) = (HashMap::new(), Vec::new(), Sentences::default());
+        let mut phrases = Phrases::default();
         let mut numbers: Vec<usize> = Vec::with_capacity(recording.facts.len());
         let (mut facts, mut faults, mut last) = (Table::default(), Vec::new(), 0);
         for (record, line) in recording.facts.iter().zip(line_of) {
@@ -77,17 +77,9 @@ impl FactTable {
             let reason = reason.filter(|_| !recording.repetitions().hides_cause_of(record.id));
             let reason = reason.map_or("", |cause| spent(cause, record));
             let subject = subject(record.fact.subject(), run, indices);
-            let (article, text) = phrase(record, !subject.is_empty(), &narrator, &mut sentences);
             let is_step = kind_of(record, objects).weight() == Weight::Step;
-            let phrase = (text, actor(&record.fact), reason, symbol(record, objects), is_step, article);
-            let phrase = *phrases.entry(phrase).or_insert_with_key(
-                |(text, actor, reason, symbol, is_step, article)| {
-                    let reason = if reason.is_empty() { String::new() } else { say!(locale, reason) };
-                    let (who, before) = (actor_name(actor, locale), article.as_deref().unwrap_or_default());
-                    table.push(json!([text, article.is_some(), who, reason, symbol, is_step, before, actor]));
-                    table.len() - 1
-                },
-            );
+            let traits = (actor(&record.fact), reason, symbol(record, objects), is_step);
+            let phrase = phrases.number(record, subject.0.is_some(), traits, &narrator);
             let (time, _) = span(record);
             let (time, back) = (i64::try_from(micros(time)).unwrap_or(i64::MAX), number - cause);
             match line {
@@ -98,48 +90,103 @@ impl FactTable {
         }
         FactTable {
             facts,
-            phrases: table,
+            phrases: phrases.table,
             story: story.iter().map(|event| line(event, run)).collect(),
             faults,
         }
     }
 }
 
-/// The words before the name of a fact's subject, and those after it and a space. The page puts the name back, so that
-/// many facts share a phrase. Other sentences come whole, and commands as they were typed.
-fn phrase(
-    record: &FactRecord,
-    has_subject: bool,
-    narrator: &Narrator<'_>,
-    sentences: &mut Sentences,
-) -> (Option<String>, String) {
-    if let Fact::Command { line, .. } = &record.fact {
-        return (None, typed(line));
-    }
-    let sentence = has_subject.then(|| narrator.fact_about(record, NAME, sentences)).flatten();
-    let parts = sentence.as_ref().and_then(|sentence| {
-        let (before, after) = sentence.split_once(NAME)?;
-        Some((Some(before.to_owned()), after.strip_prefix(' ')?.to_owned()))
-    });
-    parts.unwrap_or_else(|| (None, narrator.fact(record)))
+/// Who acts, what the time was spent on, the symbol, and whether it is a step.
+type Traits = (&'static str, &'static str, &'static str, bool);
+
+/// The table of phrases while it is filled.
+#[derive(Default)]
+struct Phrases {
+    table: Table,
+    /// By the words before the name of the subject, and those after it and a space.
+    by_words: FxHashMap<(Option<String>, String, Traits), usize>,
+    /// By kind, age and detail, which decide the words of most facts.
+    by_wording: FxHashMap<(FactKind, Age, String, Traits), usize>,
 }
 
-/// The object that a fact is about: `t` and the number of a task, `h` of a host, `s` of a service, `r` of a source of
-/// requests, `c` of a command. Empty for others.
-fn subject(subject: Subject, run: &Run<'_>, indices: &Indices) -> String {
-    match subject {
-        Subject::Task(task) => indices.tasks.get(&task).map(|index| format!("t{index}")),
-        Subject::Service(service) => indices.services.get(&service).map(|index| format!("s{index}")),
-        Subject::Host(host) => Some(format!("h{}", host.index())),
-        Subject::Node(node) => run.recording.census.node(node).map(|node| format!("h{}", node.host.index())),
-        Subject::Traffic(traffic) => Some(format!("r{}", traffic.index())),
-        Subject::Command(command) => Some(format!("c{}", command.0)),
+impl Phrases {
+    /// The number of a fact's phrase. The page puts the name of the subject back, so that many facts share a phrase. Other
+    /// sentences come whole, and commands as they were typed.
+    fn number(
+        &mut self,
+        record: &FactRecord,
+        has_subject: bool,
+        traits: Traits,
+        narrator: &Narrator<'_>,
+    ) -> usize {
+        let locale = narrator.locale;
+        if let Fact::Command { line, .. } = &record.fact {
+            return self.of_words(None, typed(line), traits, locale);
+        }
+        let wording = has_subject.then(|| narrator.describe(record));
+        // An older task is called by its number.
+        if let Some(wording) =
+            wording.filter(|wording| wording.kind.has_subject() && wording.age != Age::Older)
+        {
+            let Wording { kind, subject, age, detail } = wording;
+            let key = (kind, age, detail, traits);
+            if let Some(number) = self.by_wording.get(&key) {
+                return *number;
+            }
+            let sentence =
+                narrator.fact_about(Wording { kind, subject, age, detail: key.2.clone() }, record, NAME);
+            if let Some((before, after)) = sentence.split_once(NAME)
+                && let Some(after) = after.strip_prefix(' ')
+            {
+                let number = self.of_words(Some(before.to_owned()), after.to_owned(), traits, locale);
+                // This kind names a node too.
+                if kind != FactKind::TaskExitReported {
+                    self.by_wording.insert(key, number);
+                }
+                return number;
+            }
+        }
+        self.of_words(None, narrator.fact(record), traits, locale)
+    }
+
+    fn of_words(&mut self, before: Option<String>, text: String, traits: Traits, locale: Locale) -> usize {
+        *self.by_words.entry((before, text, traits)).or_insert_with_key(|(before, text, _)| {
+            let (actor, reason, symbol, is_step) = traits;
+            let reason = if reason.is_empty() { String::new() } else { say!(locale, reason) };
+            let (who, words) = (actor_name(actor, locale), before.as_deref().unwrap_or_default());
+            self.table.push(&(text, before.is_some(), who, reason, symbol, is_step, words, actor));
+            self.table.count() - 1
+        })
+    }
+}
+
+/// The object that a fact is about, as text: `t` and the number of a task, `h` of a host, `s` of a service, `r` of a source
+/// of requests, `c` of a command. Empty for others.
+struct SubjectCode(Option<(char, usize)>);
+
+impl Serialize for SubjectCode {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self.0 {
+            Some((letter, number)) => serializer.collect_str(&format_args!("{letter}{number}")),
+            None => serializer.serialize_str(""),
+        }
+    }
+}
+
+fn subject(subject: Subject, run: &Run<'_>, indices: &Indices) -> SubjectCode {
+    SubjectCode(match subject {
+        Subject::Task(task) => indices.tasks.get(&task).map(|index| ('t', *index)),
+        Subject::Service(service) => indices.services.get(&service).map(|index| ('s', *index)),
+        Subject::Host(host) => Some(('h', host.index())),
+        Subject::Node(node) => run.recording.census.node(node).map(|node| ('h', node.host.index())),
+        Subject::Traffic(traffic) => Some(('r', traffic.index())),
+        Subject::Command(command) => Some(('c', command.0 as usize)),
         Subject::Run | Subject::Network(_) => None,
-    }
-    .unwrap_or_default()
+    })
 }
 
-fn line(event: &Event, run: &Run<'_>) -> Value {
+fn line<'a>(event: &'a Event, run: &Run<'_>) -> (u64, u64, &'static str, &'a str) {
     let first = event.facts.first().and_then(|fact| run.recording.fact(*fact));
     let is_loss = |first| kind_of(first, &run.recording.census) == FactKind::RequestsFailed;
     let symbol = match first.map_or("", |first| symbol(first, &run.recording.census)) {
@@ -147,5 +194,5 @@ fn line(event: &Event, run: &Run<'_>) -> Value {
         "" if event.is_headline => "turn",
         symbol => symbol,
     };
-    json!([micros(event.first), micros(event.last), symbol, event.sentence])
+    (micros(event.first), micros(event.last), symbol, &event.sentence)
 }

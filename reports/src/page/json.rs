@@ -1,4 +1,4 @@
-//! JSON whose long lists are already text.
+//! JSON whose long lists are kept as bytes.
 //!
 //! A live page is built and compared with the one before after each line. As trees of values, its tables would take most of
 //! that time.
@@ -21,14 +21,19 @@ pub enum Json {
     Object(Vec<(&'static str, Json)>),
 }
 
-/// The rows of a list, each as JSON.
+/// The rows of a list. Equal rows have equal bytes.
 #[derive(Debug, Default, PartialEq)]
 pub struct Table {
-    /// Each row, followed by a comma.
-    text: Vec<u8>,
-    /// Where each row begins.
-    starts: Vec<usize>,
+    /// Each row as JSON, or as [`NUMBERS`] and its numbers. Most rows are only compared, so these are not yet digits.
+    bytes: Vec<u8>,
+    /// Where each row ends.
+    ends: Vec<usize>,
 }
+
+/// The first byte of a row of numbers. No JSON has it.
+const NUMBERS: u8 = 0;
+/// Tables are compared this many bytes at a time.
+const BLOCK: usize = 256;
 
 /// Like `json!` for one object, but it moves its values where that copies them.
 macro_rules! object {
@@ -40,29 +45,76 @@ pub(super) use object;
 
 impl Table {
     pub(super) fn push(&mut self, row: &impl Serialize) {
-        self.starts.push(self.text.len());
-        serde_json::to_writer(&mut self.text, row).expect("rows have no maps");
-        self.text.push(b',');
+        serde_json::to_writer(&mut self.bytes, row).expect("all keys are texts");
+        self.ends.push(self.bytes.len());
+    }
+
+    /// Adds a list of numbers. Each takes a byte for every seven bits, with its sign in the lowest bit.
+    pub(super) fn push_numbers(&mut self, row: &[i64]) {
+        self.bytes.push(NUMBERS);
+        for number in row {
+            let mut bits = ((number << 1) ^ (number >> 63)).cast_unsigned();
+            while bits >= 0x80 {
+                self.bytes.push(bits as u8 | 0x80);
+                bits >>= 7;
+            }
+            self.bytes.push(bits as u8);
+        }
+        self.ends.push(self.bytes.len());
+    }
+
+    /// A table of lists of numbers.
+    pub(super) fn of_numbers<const N: usize>(rows: impl IntoIterator<Item = [i64; N]>) -> Self {
+        let mut table = Table::default();
+        rows.into_iter().for_each(|row| table.push_numbers(&row));
+        table
     }
 
     /// The number of rows.
     #[must_use]
     pub fn count(&self) -> usize {
-        self.starts.len()
+        self.ends.len()
     }
 
-    /// Some rows, with commas between them.
+    /// The bytes of a row, for comparisons.
     #[must_use]
-    pub fn rows(&self, rows: Range<usize>) -> &[u8] {
-        let [start, end] =
-            [rows.start, rows.end].map(|row| *self.starts.get(row).unwrap_or(&self.text.len()));
-        self.text[start..end].strip_suffix(b",").unwrap_or_default()
+    pub fn row(&self, row: usize) -> &[u8] {
+        &self.bytes[row.checked_sub(1).map_or(0, |before| self.ends[before])..self.ends[row]]
     }
 
-    /// The same as a list in JSON.
+    /// The number of rows with which both tables begin.
+    #[must_use]
+    pub fn common_rows(&self, other: &Table) -> usize {
+        let same = self.ends.iter().zip(&other.ends).take_while(|(own, other)| own == other).count();
+        let blocks = self.bytes.chunks(BLOCK).zip(other.bytes.chunks(BLOCK));
+        let bytes = BLOCK * blocks.take_while(|(own, other)| own == other).count();
+        let sure = self.ends[..same].partition_point(|end| *end <= bytes);
+        (sure..same).find(|row| self.row(*row) != other.row(*row)).unwrap_or(same)
+    }
+
+    /// Some rows as a list in JSON.
     #[must_use]
     pub fn list(&self, rows: Range<usize>) -> String {
-        format!("[{}]", str::from_utf8(self.rows(rows)).expect("JSON is UTF-8"))
+        let (mut text, mut numbers) = (vec![b'['], Vec::new());
+        for row in rows {
+            if text.len() > 1 {
+                text.push(b',');
+            }
+            match self.row(row) {
+                [NUMBERS, bytes @ ..] => {
+                    numbers.clear();
+                    numbers.extend(bytes.split_inclusive(|byte| *byte < 0x80).map(|bytes| {
+                        let bits =
+                            bytes.iter().rfold(0, |bits: u64, byte| bits << 7 | u64::from(byte & 0x7f));
+                        (bits >> 1).cast_signed() ^ -(bits & 1).cast_signed()
+                    }));
+                    serde_json::to_writer(&mut text, &numbers).expect("numbers are JSON");
+                }
+                json => text.extend_from_slice(json),
+            }
+        }
+        text.push(b']');
+        String::from_utf8(text).expect("JSON is UTF-8")
     }
 }
 
@@ -83,6 +135,12 @@ impl<T: Into<Value>> From<T> for Json {
 impl From<Table> for Json {
     fn from(table: Table) -> Self {
         Json::Table(table)
+    }
+}
+
+impl FromIterator<Json> for Json {
+    fn from_iter<I: IntoIterator<Item = Json>>(items: I) -> Self {
+        Json::List(items.into_iter().collect())
     }
 }
 
@@ -146,5 +204,24 @@ mod tests {
             json!({ "tables": [[], [[1, "a,\""]], [[2, ""], [3, "é"]]], "none": null, "empty": {} });
         assert_eq!(all.to_string(), expected.to_string());
         assert_eq!(all.into_value(), expected);
+    }
+
+    #[test]
+    fn numbers_come_back() {
+        let rows = [[0, -1, 1], [63, 64, -65], [i64::MAX, i64::MIN, 1 << 35]];
+        let mut table = Table::of_numbers(rows);
+        assert_eq!(table.list(0..3), json!(rows).to_string());
+        table.push_numbers(&[]);
+        assert_eq!(table.list(3..4), "[[]]");
+    }
+
+    #[test]
+    fn the_common_rows_end_at_the_first_difference() {
+        let table = |rows: i64, odd| Table::of_numbers((0..rows).map(|row| [row, (row == odd).into()]));
+        for row in 0..300 {
+            assert_eq!(table(300, -1).common_rows(&table(300, row)), row as usize);
+            assert_eq!(table(300, -1).common_rows(&table(row, -1)), row as usize);
+            assert_eq!(table(row, -1).common_rows(&table(row, -1)), row as usize);
+        }
     }
 }

@@ -9,6 +9,7 @@ mod waits;
 
 use std::collections::BTreeMap;
 
+use serde::Serialize;
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
 use sim_core::model::spec::EndpointMode;
@@ -54,8 +55,7 @@ struct Objects<'a> {
     run: &'a Run<'a>,
     services: BTreeMap<ServiceId, ServiceTrack<'a>>,
     tasks: BTreeMap<TaskId, TaskTrack>,
-    /// What a container can be: a word, and the exit code of a process that has ended.
-    conditions: Distinct,
+    conditions: Distinct<Condition>,
     /// Time, task, and the condition of its container from then on.
     containers: Vec<(SimTime, TaskId, i64)>,
 }
@@ -198,8 +198,16 @@ impl<'a> Objects<'a> {
     }
 }
 
+/// What a container can be: a word, and the exit code of a process that has ended.
+#[derive(PartialEq, Eq, Hash, Serialize)]
+#[serde(untagged)]
+enum Condition {
+    Word([&'static str; 1]),
+    Exited(&'static str, i64),
+}
+
 /// What a container is after an event.
-fn condition(event: ContainerEvent, has_check: bool) -> Value {
+fn condition(event: ContainerEvent, has_check: bool) -> Condition {
     let word = match event {
         ContainerEvent::Pulling => "pulling",
         ContainerEvent::Pulled => "pulled",
@@ -209,9 +217,9 @@ fn condition(event: ContainerEvent, has_check: bool) -> Value {
         ContainerEvent::Unhealthy => "unhealthy",
         ContainerEvent::StopSignal | ContainerEvent::Killed => "stopping",
         ContainerEvent::Lost => "lost",
-        ContainerEvent::Exited { code } => return json!(["exited", code]),
+        ContainerEvent::Exited { code } => return Condition::Exited("exited", code.into()),
     };
-    json!([word])
+    Condition::Word([word])
 }
 
 fn spec_json(spec: &ServiceSpec, version: usize, iteration: u64) -> Value {

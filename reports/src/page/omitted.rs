@@ -7,7 +7,9 @@ use sim_core::kernel::SimTime;
 use sim_core::metrics::TaskEntry;
 use sim_core::model::{ServiceId, TaskId};
 
+use super::json::{Json, Table};
 use super::micros;
+use super::rows::{number, time};
 use crate::Run;
 
 /// The tasks on the page, in order: all whose facts the recording has.
@@ -17,12 +19,9 @@ pub(super) fn shown_tasks<'a>(run: &Run<'a>) -> impl Iterator<Item = (TaskId, &'
 }
 
 /// Adds the key `omitted` to the object of a track, with the start and the end of each span that it lacks, if there are any.
-pub(super) fn with_omitted(mut track: Value, spans: impl Iterator<Item = Range<SimTime>>) -> Value {
+pub(super) fn with_omitted(track: Json, spans: impl Iterator<Item = Range<SimTime>>) -> Json {
     let spans: Vec<Value> = spans.map(|span| json!([micros(span.start), micros(span.end)])).collect();
-    if !spans.is_empty() {
-        track["omitted"] = spans.into();
-    }
-    track
+    if spans.is_empty() { track } else { track.with("omitted", spans) }
 }
 
 /// The times from which and until which tasks of a service are left out. No fact need remain of them.
@@ -49,10 +48,10 @@ pub(super) fn omitted_loops(run: &Run<'_>) -> Vec<Range<SimTime>> {
 
 /// The history of a metric of a service as times and values. Of a span in which its tasks are left out, only the last change
 /// remains, which holds after it.
-pub(super) fn shown_history(history: &[(SimTime, u64)], service: ServiceId, run: &Run<'_>) -> Vec<[u64; 2]> {
+pub(super) fn shown_history(history: &[(SimTime, u64)], service: ServiceId, run: &Run<'_>) -> Table {
     let repetitions = run.recording.repetitions();
     let is_omitted =
         |index: usize| history.get(index).is_some_and(|(time, _)| repetitions.covers(service, *time));
     let shown = (0..history.len()).filter(|index| !(is_omitted(*index) && is_omitted(index + 1)));
-    shown.map(|index| [micros(history[index].0), history[index].1]).collect()
+    Table::of_numbers(shown.map(|index| [time(history[index].0), number(history[index].1)]))
 }

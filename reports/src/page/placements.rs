@@ -31,7 +31,8 @@ pub(super) fn placements_json(run: &Run<'_>, indices: &Indices) -> Json {
     let (mut outcomes, mut details, mut standings) = (Distinct::default(), Distinct::default(), Vec::new());
     // For each service, the decision after this one, with its number and that of its needs.
     let mut later: BTreeMap<Option<ServiceId>, (&PlacementDecision, usize, i64)> = BTreeMap::new();
-    let mut rows = 0;
+    // The number of each version of a node, for each of the needs.
+    let (mut rows, mut described) = (0, BTreeMap::new());
     for decision in journal.decisions().rev() {
         let (verdict, chosen, rival) = match decision.verdict {
             Verdict::Placed(node, won_by) => (reason(won_by), Some(node), won_by.rival()),
@@ -63,14 +64,16 @@ pub(super) fn placements_json(run: &Run<'_>, indices: &Indices) -> Json {
         let constraints = decision.task.spec.constraints();
         let before = standings.len();
         for (place, standing) in decision.nodes.iter().enumerate().filter(differs) {
-            let node = nodes.index(node_json(standing, &constraints, run));
-            let detail = details.index(json!([standing.branch, amounts(&standing.free_generic)]));
+            let node = *described
+                .entry((Arc::as_ptr(&standing.node), need))
+                .or_insert_with(|| nodes.index(node_json(standing, &constraints, run)));
+            let detail = details.index((&standing.branch, amounts(&standing.free_generic)));
             standings.push(standing_row(place, standing, node, detail));
         }
         let changed = standings.len() - before;
         rows += changed + tasks.len();
         later.insert(decision.task.service, (decision, decisions.len(), need));
-        let outcome = outcomes.index(json!([verdict, &tasks[1..], decision.unlisted]));
+        let outcome = outcomes.index((verdict, tasks[1..].to_vec(), &decision.unlisted));
         let [chosen, rival] = [chosen, rival].map(|node| node.and_then(host).unwrap_or(NONE));
         let base = base.map_or(NONE, |(_, base, _)| number(base));
         decisions.push([

@@ -43,7 +43,12 @@ pub(super) fn raft(run: &Run<'_>) -> Json {
 
 /// Time, host, role (none if it does not run), term, vote, leader, and the groups of those that have voted for it, of
 /// those that have refused, and of the voters.
-fn manager(at: SimTime, host: HostId, state: Option<&ManagerState>, groups: &mut Distinct) -> [i64; 9] {
+fn manager(
+    at: SimTime,
+    host: HostId,
+    state: Option<&ManagerState>,
+    groups: &mut Distinct<Vec<i64>>,
+) -> [i64; 9] {
     let Some(state) = state else { return [time(at), id(host), NONE, 0, NONE, NONE, NONE, NONE, NONE] };
     let [granted, refused] = [true, false].map(|answer| {
         groups.index(state.ballots.iter().filter(|one| one.1 == answer).map(|one| id(one.0)).collect())

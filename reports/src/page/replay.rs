@@ -16,12 +16,14 @@ use sim_core::record::Existence;
 use super::cuts::{Cuts, cut_off, lacks_majority};
 use super::headline::{ClusterNow, JobProgress, ServiceNow, headline_beside_loops};
 use super::hosts::{Engine, HostTrack, Hosts, leader};
+use super::json::{Json, Table, object};
 use super::omitted::{edges_of_loops, shown_history, shown_tasks, with_omitted};
+use super::rows::{NONE, id, number, time};
 use super::steps::Steps;
 use super::summary::{SERVICES_MAX, shortage, summary};
 use super::swarm::SwarmTrack;
 use super::tasks::{PHASES, Phase, TaskTrack};
-use super::{Indices, PageView};
+use super::{Indices, PageView, micros};
 use crate::Run;
 use crate::changes::version_of;
 use crate::locale::Locale;
@@ -45,6 +47,10 @@ pub(super) struct Replay<'a> {
     cuts: Cuts,
     zones: BTreeMap<Place, Steps<String>>,
     has_swarm: bool,
+    /// Unless a fact changes something that is shown, nothing does before this time.
+    unchanged_until: SimTime,
+    /// The times at which the headline changes without a fact.
+    edges: BTreeSet<SimTime>,
     headlines: Steps<String>,
     /// The last headline without what is added to it, and all that it was made from.
     said: Option<(Situation<'a>, String)>,
@@ -84,7 +90,7 @@ struct ServiceTrack<'a> {
     iteration_start: usize,
     /// True if its update waits for the user.
     is_paused: bool,
-    steps: Steps<Vec<u64>>,
+    steps: Steps<[u64; PHASES]>,
 }
 
 impl ServiceTrack<'_> {
@@ -125,11 +131,15 @@ impl<'a> Replay<'a> {
             cuts: Cuts::default(),
             zones: BTreeMap::new(),
             has_swarm: false,
+            unchanged_until: SimTime::ZERO,
+            edges: edges_of_loops(run),
             headlines: Steps::default(),
             said: None,
             data_troubles: super::summary::data_troubles(run.recording, locale),
         };
         replay.open(view);
+        let troubles = replay.data_troubles.iter().map(|(since, _)| *since);
+        replay.edges.extend(troubles.chain(run.recording.horizon()));
         let is_elsewhere = run.recording.recorded_after_log_fork();
         let (mut now, edges) = (SimTime::ZERO, edges_of_loops(run));
         // Every node has facts about its load balancer, and they change nothing here.
@@ -144,6 +154,10 @@ impl<'a> Replay<'a> {
                 replay.swarm.learn(&record.fact);
                 replay.hosts.learn(record);
                 replay.learn(record);
+                // Facts about tasks change it by their phases.
+                if task_of(&record.fact).is_none() {
+                    replay.unchanged_until = SimTime::ZERO;
+                }
             }
         }
         replay.instant_over(now);
@@ -216,6 +230,7 @@ impl<'a> Replay<'a> {
                     && service.tasks.get(service.iteration_start).is_some_and(|first| *first <= task)
                 {
                     job.completed += 1;
+                    self.unchanged_until = SimTime::ZERO;
                 }
                 self.refresh(task, record.time);
             }
@@ -279,10 +294,14 @@ impl<'a> Replay<'a> {
     fn refresh(&mut self, id: TaskId, now: SimTime) {
         let task = self.tasks.get_mut(&id).expect("only known tasks are refreshed");
         let mut service = task.service.and_then(|service| self.services.get_mut(&service));
-        self.active.extend(task.service.filter(|_| service.is_some()).map(|id| (SimTime::ZERO, id)));
         let version = service.as_ref().map_or(0, |service| service.version);
         let phase = task.track.phase(version);
         let is_outdated = phase == Phase::Leaves && task.track.version != version;
+        if task.steps.last() == Some(&(phase, task.track.host)) && is_outdated == task.is_outdated {
+            return;
+        }
+        self.unchanged_until = SimTime::ZERO;
+        self.active.extend(task.service.filter(|_| service.is_some()).map(|id| (SimTime::ZERO, id)));
         if let Some(service) = &mut service {
             service.counts[task.phase as usize] -= 1;
             service.counts[phase as usize] += 1;
@@ -299,6 +318,9 @@ impl<'a> Replay<'a> {
 
     /// Nothing more happens at this instant.
     fn instant_over(&mut self, now: SimTime) {
+        if now < self.unchanged_until {
+            return;
+        }
         for host in std::mem::take(&mut self.hosts.touched) {
             let host = self.hosts.tracks.get_mut(&host).expect("all hosts are known");
             let line = host.line(self.locale);
@@ -323,8 +345,9 @@ impl<'a> Replay<'a> {
             {
                 (service.wanted, service.changes) = (*wanted, ahead);
             }
-            let counts = [service.wanted].into_iter().chain(service.counts);
-            service.steps.set(now, counts.take(PHASES).collect());
+            let mut numbers = [service.wanted; PHASES];
+            numbers[1..].copy_from_slice(&service.counts[..PHASES - 1]);
+            service.steps.set(now, numbers);
             let has_tasks = service.counts[..Phase::Gone as usize].iter().any(|count| *count > 0);
             let next = match service.wanted > 0 || has_tasks || service.job.is_some() {
                 true => Some(SimTime::ZERO),
@@ -332,6 +355,10 @@ impl<'a> Replay<'a> {
             };
             self.active.extend(next.map(|next| (next, *id)));
         }
+        let wanted = active.iter().filter_map(|id| Some(self.services[id].changes.first()?.0));
+        let wakes = self.active.range((now, ServiceId::from_index(0))..).next().map(|(since, _)| *since);
+        let edge = self.edges.range(now..).next().copied();
+        self.unchanged_until = wanted.chain(wakes).chain(edge).min().unwrap_or(self.run.recording.ended);
         let looping: Vec<&'a str> = (active
             .extract_if(.., |id| self.run.recording.repetitions().covers(*id, now)))
         .map(|id| self.services[&id].name)
@@ -399,8 +426,9 @@ impl<'a> Replay<'a> {
         lacks.chain(data).chain(summary).chain(omitted(self.run.recording, self.locale)).collect()
     }
 
-    pub(super) fn headlines(&self) -> &Steps<String> {
-        &self.headlines
+    /// The headline over time.
+    pub(super) fn headlines(&self) -> Table {
+        self.headlines.iter().map(|(at, text)| (micros(*at), text)).collect()
     }
 
     /// Name, and what the zone cannot reach.
@@ -414,12 +442,13 @@ impl<'a> Replay<'a> {
 
     /// Name, zone, resources, and its state over time: the fields of `HostLine`.
     pub(super) fn hosts(&self) -> Vec<Value> {
+        let member = |record: &FactRecord| {
+            let Fact::RaftRole { host, role, .. } = record.fact else { return None };
+            (role != RaftRole::Candidate).then_some(host)
+        };
+        let members: BTreeSet<HostId> = self.run.recording.facts.iter().filter_map(member).collect();
         let hosts = self.run.view.setup().hosts.iter().map(|(id, host)| {
-            let roles = |record: &FactRecord| {
-                matches!(record.fact, Fact::RaftRole { host, role: RaftRole::Leader | RaftRole::Follower, .. } if host == id)
-            };
-            let is_manager =
-                host.part == SwarmPart::Manager || self.run.recording.facts.iter().any(roles);
+            let is_manager = host.part == SwarmPart::Manager || members.contains(&id);
             json!({
                 "name": host.name,
                 "zone": host.zone.index(),
@@ -433,31 +462,37 @@ impl<'a> Replay<'a> {
     }
 
     /// Name, and its numbers over time: tasks wanted, and tasks in each phase but the last.
-    pub(super) fn services(&self) -> Vec<Value> {
+    pub(super) fn services(&self) -> Json {
         let repetitions = self.run.recording.repetitions();
         let services = self.services.iter().map(|(id, service)| {
             let series = |metric: &str| shown_history(self.history(metric, *id), *id, self.run);
-            let track = Value::from_iter([
-                ("name", service.name.into()),
-                ("steps", service.steps.json(|counts| json!(counts))),
-                ("alive", series(keys::TASKS_ALIVE).into()),
-                ("listed", series(keys::TASKS_LISTED_AS_RUNNING).into()),
-            ]);
+            let steps = service.steps.iter().map(|(at, numbers)| {
+                let mut row = [time(*at); PHASES + 1];
+                row[1..].copy_from_slice(&numbers.map(number));
+                row
+            });
+            let track = object! {
+                "name": service.name,
+                "steps": Table::of_numbers(steps),
+                "alive": series(keys::TASKS_ALIVE),
+                "listed": series(keys::TASKS_LISTED_AS_RUNNING),
+            };
             with_omitted(track, repetitions.spans(*id))
         });
         services.collect()
     }
 
     /// Name, service, and what it is over time: phase and host.
-    pub(super) fn tasks(&self, indices: &Indices) -> Vec<Value> {
+    pub(super) fn tasks(&self, indices: &Indices) -> Json {
         let objects = &self.run.recording.census;
-        let tasks = shown_tasks(self.run).map(|(id, entry)| {
-            let steps = self.tasks.get(&id).map(|task| {
-                task.steps
-                    .json(|(phase, host)| json!([*phase as u8, host.map_or(-1, |host| host.index() as i64)]))
+        let tasks = shown_tasks(self.run).map(|(task, entry)| {
+            let steps = self.tasks.get(&task).map_or(Value::Null.into(), |task| {
+                let steps = task.steps.iter();
+                let rows = steps.map(|(at, (phase, host))| [time(*at), *phase as i64, host.map_or(NONE, id)]);
+                Table::of_numbers(rows).into()
             });
             let service = entry.service.and_then(|service| indices.services.get(&service));
-            Value::Array(vec![objects.task_name(id).into(), service.copied().into(), steps.into()])
+            Json::List(vec![objects.task_name(task).into(), service.copied().into(), steps])
         });
         tasks.collect()
     }

@@ -1,7 +1,8 @@
 //! Long tables of numbers, written short.
-use std::collections::HashMap;
+use std::hash::Hash;
 
-use serde_json::Value;
+use rustc_hash::FxHashMap;
+use serde::Serialize;
 use sim_core::kernel::SimTime;
 use sim_core::model::ObjectId;
 
@@ -14,9 +15,12 @@ pub(super) const NONE: i64 = -1;
 pub(super) fn differences<const N: usize>(rows: impl IntoIterator<Item = [i64; N]>) -> Table {
     let (mut table, mut before) = (Table::default(), [0; N]);
     for row in rows {
-        let difference: [i64; N] = std::array::from_fn(|place| row[place] - before[place]);
-        let length = difference.iter().rposition(|number| *number != 0).map_or(0, |place| place + 1);
-        table.push(&&difference[..length]);
+        let mut length = 0;
+        for place in 0..N {
+            before[place] = row[place] - before[place];
+            length = if before[place] == 0 { length } else { place + 1 };
+        }
+        table.push_numbers(&before[..length]);
         before = row;
     }
     table
@@ -38,17 +42,22 @@ pub(super) fn id(id: impl ObjectId) -> i64 {
 }
 
 /// Values that are written once, and that rows refer to by their indices.
-#[derive(Default)]
-pub(super) struct Distinct {
-    pub(super) values: Vec<Value>,
-    indices: HashMap<Value, i64>,
+pub(super) struct Distinct<T> {
+    pub(super) values: Table,
+    indices: FxHashMap<T, i64>,
 }
 
-impl Distinct {
-    pub(super) fn index(&mut self, value: Value) -> i64 {
+impl<T> Default for Distinct<T> {
+    fn default() -> Self {
+        Distinct { values: Table::default(), indices: FxHashMap::default() }
+    }
+}
+
+impl<T: Eq + Hash + Serialize> Distinct<T> {
+    pub(super) fn index(&mut self, value: T) -> i64 {
         *self.indices.entry(value).or_insert_with_key(|value| {
-            self.values.push(value.clone());
-            number(self.values.len() - 1)
+            self.values.push(value);
+            number(self.values.count() - 1)
         })
     }
 }

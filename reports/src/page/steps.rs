@@ -24,6 +24,14 @@ impl<T: PartialEq> Steps<T> {
         }
     }
 
+    pub(super) fn last(&self) -> Option<&T> {
+        self.0.last().map(|(_, value)| value)
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = &(SimTime, T)> {
+        self.0.iter()
+    }
+
     /// `[[time, value], ...]`; a value that is a list is written without its brackets.
     pub(super) fn json(&self, value: impl Fn(&T) -> Value) -> Value {
         let step = |(time, one): &(SimTime, T)| {

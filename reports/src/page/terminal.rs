@@ -30,26 +30,24 @@ impl Terminal {
         let session = self.session.as_ref().or(run.view.setup().extensions().shell.as_ref());
         let exchanges = session.map_or(&[][..], |session| &session.exchanges);
         let exchange = |exchange: &Exchange| {
-            let mut line = json!({
+            let mut line = object! {
                 "at": micros(exchange.at), "ended": micros(exchange.ended), "host": exchange.host.index(),
-                "line": exchange.line, "out": crate::shell::output(exchange, locale).to_string(), "exit": exchange.exit,
-            });
+                "line": exchange.line.as_str(), "out": crate::shell::output(exchange, locale).to_string(),
+                "exit": exchange.exit,
+            };
             if let Some(container) = &exchange.container {
-                line["container"] = container.as_str().into();
+                line = line.with("container", container.as_str());
             }
             if let Some(request) = exchange.request {
                 let task = request.task.and_then(|task| indices.tasks.get(&task));
-                line["request"] =
-                    json!({ "entry": request.entry.index(), "port": request.port, "task": task });
+                let request = json!({ "entry": request.entry.index(), "port": request.port, "task": task });
+                line = line.with("request", request);
             }
             let notes: Vec<Value> = exchange.output.iter().filter_map(note).collect();
-            if !notes.is_empty() {
-                line["notes"] = notes.into();
-            }
-            line
+            if notes.is_empty() { line } else { line.with("notes", notes) }
         };
         object! {
-            "exchanges": exchanges.iter().map(exchange).collect::<Vec<_>>(),
+            "exchanges": exchanges.iter().map(exchange).collect::<Json>(),
             "host": session.and_then(|session| session.host).map_or(0, ObjectId::index),
             "container": session.and_then(|session| session.container.as_deref()),
             "words": &self.words[..],

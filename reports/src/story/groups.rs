@@ -2,6 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use rustc_hash::FxHashMap;
 use sim_core::Recording;
 use sim_core::internal::{Event, EventRecord, Events};
 use sim_core::kernel::{SimDuration, SimTime};
@@ -73,7 +74,7 @@ pub(crate) struct CommandLine {
 }
 
 /// The properties that all facts of a group share.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Key {
     kind: FactKind,
     age: Age,
@@ -88,7 +89,7 @@ struct Key {
 #[derive(Debug, Default)]
 pub(super) struct StoryGroups {
     groups: Vec<Group>,
-    open: BTreeMap<Key, usize>,
+    open: FxHashMap<Key, usize>,
     /// For every kept fact, the reason of the facts that it leads to.
     explanations: Vec<Option<GroupRef>>,
     commands: BTreeMap<CommandId, usize>,
@@ -115,6 +116,11 @@ impl StoryGroups {
                 return None;
             }
             let mut explanation = story_groups.explanation_of(record, recording);
+            // No story mentions these. There can be one for each backend on each host.
+            if let Fact::Backends { .. } = record.fact {
+                story_groups.explanations.push(explanation);
+                continue;
+            }
             if let Fact::TaskState { task, to: TaskState::Running, .. } = record.fact
                 && exits.get(&task).is_some_and(|exit| *exit <= record.time)
             {
@@ -219,8 +225,7 @@ impl StoryGroups {
             self.groups[*group].command.as_mut()?.answer = answer;
             return None;
         }
-        // No story mentions these. There can be one for each backend on each host.
-        if matches!(record.fact, Fact::Backends { .. }) || is_mere_step(&record.fact) {
+        if is_mere_step(&record.fact) {
             return None;
         }
         let mut wording = narrator.describe(record);

@@ -53,9 +53,6 @@ impl StoryName {
     }
 }
 
-/// What has been said about one name, by kind, age and detail. Most facts repeat an earlier sentence.
-pub(crate) type Sentences = BTreeMap<(FactKind, Age, String), String>;
-
 /// Puts the facts of a run into words.
 pub(crate) struct Narrator<'a> {
     pub(crate) recording: &'a Recording,
@@ -248,21 +245,9 @@ impl<'a> Narrator<'a> {
         self.sentence(&group, &self.names(&group))
     }
 
-    /// The same with other words for the name of its subject. None if the sentence is not about a name, or needs the
-    /// number of a task.
-    pub(crate) fn fact_about(
-        &self,
-        record: &FactRecord,
-        name: &str,
-        known: &mut Sentences,
-    ) -> Option<String> {
-        let group = Group::alone(self.describe(record), record);
-        let about = || self.about(&group, name, 1);
-        (group.kind.has_subject() && group.age != Age::Older).then(|| match group.kind {
-            // It names a node too.
-            FactKind::TaskExitReported => about(),
-            kind => known.entry((kind, group.age, group.detail.clone())).or_insert_with(about).clone(),
-        })
+    /// A fact whose kind has a subject, with other words for the name of that.
+    pub(crate) fn fact_about(&self, wording: Wording, record: &FactRecord, name: &str) -> String {
+        self.about(&Group::alone(wording, record), name, 1)
     }
 
     /// What happened, and how often and until when: `web.1 has failed`,

@@ -17,7 +17,7 @@ use crate::locale::Locale;
 use crate::say;
 
 /// Tells apart the tasks of one slot, which have the same name.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Age {
     /// The name is unambiguous, or not that of a task.
     Current,

@@ -81,7 +81,7 @@ impl Phrase {
 macro_rules! kinds {
     ($($kind:ident => $phrase:expr,)*) => {
         /// The kind of a fact.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub(crate) enum FactKind { $($kind,)* }
 
         impl FactKind {

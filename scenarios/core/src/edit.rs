@@ -39,7 +39,8 @@ pub fn with_entry(text: &str, file_name: &str, entry: &Value) -> Result<String, 
 /// As for [`with_entry`].
 pub fn with_entries(text: &str, file_name: &str, new: &[Value]) -> Result<String, ScenarioErrors> {
     let item = |entry: &Value| {
-        New::Written(yaml::inline(entry), script_block(entry).unwrap_or_else(|| vec![yaml::inline(entry)]))
+        let inline = yaml::inline(entry);
+        New::Written(inline.clone(), script_block(entry).unwrap_or_else(|| vec![inline]))
     };
     edited(text, file_name, "timeline", |document| match document.own(ROOT, "timeline") {
         _ if new.is_empty() => Some(Edit::default()),

@@ -3,10 +3,19 @@
 //! A change is `[path, value]`, or `[path, start, count, new]`, which replaces `count` items of a list or UTF-16 code units of
 //! a text. A path is a list of keys and indices.
 use reports::internal::{Json, Table};
+use serde::Serialize;
 use serde_json::{Value, json};
 
 /// Shorter texts are replaced as a whole.
 const LONG_TEXT: usize = 200;
+
+/// A part of a path.
+#[derive(Serialize)]
+#[serde(untagged)]
+enum Step<'a> {
+    Key(&'a str),
+    Index(usize),
+}
 
 /// The list of changes as JSON, in the order in which they are applied.
 pub(crate) fn changes(old: &Json, new: &Json) -> String {
@@ -15,8 +24,8 @@ pub(crate) fn changes(old: &Json, new: &Json) -> String {
     format!("[{}]", found.join(","))
 }
 
-fn compare_parts(old: &Json, new: &Json, path: &mut Vec<Value>, found: &mut Vec<String>) {
-    let mut descend = |step: Value, old: Option<&Json>, new: &Json| {
+fn compare_parts<'a>(old: &Json, new: &'a Json, path: &mut Vec<Step<'a>>, found: &mut Vec<String>) {
+    let mut descend = |step: Step<'a>, old: Option<&Json>, new: &'a Json| {
         path.push(step);
         match old {
             Some(old) => compare_parts(old, new, path, found),
@@ -29,14 +38,21 @@ fn compare_parts(old: &Json, new: &Json, path: &mut Vec<Value>, found: &mut Vec<
             if old.len() <= new.len() && old.iter().zip(new).all(|(old, new)| old.0 == new.0) =>
         {
             for (place, (key, part)) in new.iter().enumerate() {
-                descend((*key).into(), old.get(place).map(|(_, part)| part), part);
+                descend(Step::Key(key), old.get(place).map(|(_, part)| part), part);
             }
         }
-        (Json::List(old), Json::List(new)) if old.len() == new.len() => {
-            old.iter()
-                .zip(new)
-                .enumerate()
-                .for_each(|(place, (old, new))| descend(place.into(), Some(old), new));
+        (Json::List(old), Json::List(new)) => {
+            let common = old.len().min(new.len());
+            (0..common).for_each(|place| descend(Step::Index(place), Some(&old[place]), &new[place]));
+            if old.len() != new.len() {
+                let added: Vec<String> = new[common..].iter().map(Json::to_string).collect();
+                found.push(format!(
+                    "[{},{common},{},[{}]]",
+                    json!(path),
+                    old.len() - common,
+                    added.join(",")
+                ));
+            }
         }
         (Json::Table(old), Json::Table(new)) => found.extend(splice(old, new, path)),
         (Json::Value(old), Json::Value(new)) => compare(old, new, path, found),
@@ -45,20 +61,21 @@ fn compare_parts(old: &Json, new: &Json, path: &mut Vec<Value>, found: &mut Vec<
 }
 
 /// The change of the rows between the common beginning and end of two tables.
-fn splice(old: &Table, new: &Table, path: &[Value]) -> Option<String> {
-    let [before, after] =
-        [old, new].map(|table| (0..table.count()).map(|row| table.rows(row..row + 1)).collect::<Vec<_>>());
-    let (start, removed, added) = middle(&before, &after);
-    (!removed.is_empty() || !added.is_empty()).then(|| {
-        format!("[{},{start},{},{}]", json!(path), removed.len(), new.list(start..start + added.len()))
-    })
+fn splice(old: &Table, new: &Table, path: &[Step<'_>]) -> Option<String> {
+    let start = old.common_rows(new);
+    let (before, after) = (start..old.count(), start..new.count());
+    let pairs = before.clone().rev().zip(after.clone().rev());
+    let end = pairs.take_while(|(before, after)| old.row(*before) == new.row(*after)).count();
+    let (removed, added) = (before.len() - end, start..after.end - end);
+    (removed > 0 || !added.is_empty())
+        .then(|| format!("[{},{start},{removed},{}]", json!(path), new.list(added)))
 }
 
-fn compare(old: &Value, new: &Value, path: &mut Vec<Value>, found: &mut Vec<String>) {
+fn compare<'a>(old: &Value, new: &'a Value, path: &mut Vec<Step<'a>>, found: &mut Vec<String>) {
     match (old, new) {
         (Value::Object(old), Value::Object(new)) if old.keys().all(|key| new.contains_key(key)) => {
             for (key, value) in new {
-                path.push(key.as_str().into());
+                path.push(Step::Key(key));
                 match old.get(key) {
                     Some(before) => compare(before, value, path, found),
                     None => found.push(json!([path, value]).to_string()),
@@ -72,7 +89,7 @@ fn compare(old: &Value, new: &Value, path: &mut Vec<Value>, found: &mut Vec<Stri
             while let ([before, old_rest @ ..], [after, new_rest @ ..]) = (old, new)
                 && has_lists(after)
             {
-                path.push(start.into());
+                path.push(Step::Index(start));
                 compare(before, after, path, found);
                 path.pop();
                 (start, old, new) = (start + 1, old_rest, new_rest);
@@ -99,7 +116,7 @@ fn has_lists(item: &Value) -> bool {
 }
 
 /// Where two lists begin to differ, and both without their common beginning and end.
-fn middle<'a, T: PartialEq>(old: &'a [T], new: &'a [T]) -> (usize, &'a [T], &'a [T]) {
+fn middle<'a, 'b, T: PartialEq>(old: &'a [T], new: &'b [T]) -> (usize, &'a [T], &'b [T]) {
     let start = old.iter().zip(new).take_while(|(old, new)| old == new).count();
     let (old, new) = (&old[start..], &new[start..]);
     let end = old.iter().rev().zip(new.iter().rev()).take_while(|(old, new)| old == new).count();

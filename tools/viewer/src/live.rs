@@ -11,7 +11,7 @@ use std::sync::{Mutex, PoisonError};
 
 use reports::internal::Json;
 use reports::locale::Locale;
-use scenarios::internal::LiveRun;
+use scenarios::internal::{LiveRun, WrittenEntry};
 use scenarios::lab::Exchange;
 use scenarios::{ScenarioErrors, edit, reporting};
 use serde::Deserialize;
@@ -67,6 +67,8 @@ struct Session {
     ends: SimTime,
     typed: Vec<Typed>,
     run: LiveRun<PageObserver>,
+    /// The `entries` of the last answer, if later lines cannot move them, and whether the end of that run was moved.
+    settled_entries: Option<(bool, Value)>,
     /// The last answer to `live`, and the number of its question.
     shown: Option<(u64, Json)>,
     /// The number of the last question, if that was `enter`.
@@ -132,7 +134,10 @@ impl Sessions {
         let (ends, (scenario, text)) = read().map_err(|errors| errors.to_string())?;
         let run = LiveRun::new(scenario, &text, locale, hides_past, client);
         let (page, typed) = (asked.page.clone(), asked.add.clone());
-        Ok((Session { page, base, ends, typed, run, shown, entered: None }, Vec::new()))
+        Ok((
+            Session { page, base, ends, typed, run, settled_entries: None, shown, entered: None },
+            Vec::new(),
+        ))
     }
 
     fn take(&self, page: &str) -> Option<Session> {
@@ -178,7 +183,19 @@ impl Session {
         if let Some(comparison) = comparison {
             run = run.with("kubernetes", comparison.page_json());
         }
-        let entries = runs::entries(scenario, &text);
+        let is_extended = until > self.ends;
+        let entries = match &self.settled_entries {
+            Some((was_extended, entries)) if *was_extended == is_extended => entries.clone(),
+            Some(_) | None => {
+                let written = WrittenEntry::all(&text, scenario);
+                // Lines come in the order of their times, and stand behind all entries that are not later.
+                let typed = self.typed.last().and_then(|typed| runs::time(&typed.at));
+                let is_settled = written.iter().all(|entry| Some(entry.at) <= typed);
+                let entries = runs::entries(written);
+                self.settled_entries = is_settled.then(|| (is_extended, entries.clone()));
+                entries
+            }
+        };
         Ok(Json::Object(vec![
             ("text", text.into()),
             ("label", label.as_str().into()),

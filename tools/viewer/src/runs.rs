@@ -175,18 +175,19 @@ pub(crate) fn with_run(scenario: &Scenario, text: &str, label: &str, locale: Loc
             page_of(&longer, label, locale).with("kubernetes", comparison.page_json())
         }
     };
-    let (entries, text, label) = (entries(scenario, text), Value::from(text), Value::from(label));
+    let (entries, text, label) =
+        (entries(WrittenEntry::all(text, scenario)), Value::from(text), Value::from(label));
     format!("{{\"text\":{text},\"label\":{label},\"entries\":{entries},\"run\":{run}}}")
 }
 
-/// The entries of the timeline, each with the time of its fault or the ids of its commands.
-pub(crate) fn entries(scenario: &Scenario, text: &str) -> Value {
+/// The entries of the timeline that the page can leave out, each with the time of its fault or the ids of its commands.
+pub(crate) fn entries(written: Vec<WrittenEntry>) -> Value {
     let entry = |entry: WrittenEntry| {
         let commands: Vec<_> = entry.commands.iter().map(|id| id.0).collect();
         let fault = entry.is_fault.then(|| entry.at.as_nanos() / 1_000);
         json!({ "index": entry.index, "line": entry.lines.start(), "text": entry.text, "commands": commands, "fault": fault })
     };
-    WrittenEntry::all(text, scenario).into_iter().map(entry).collect()
+    written.into_iter().filter(|entry| entry.is_fault || !entry.commands.is_empty()).map(entry).collect()
 }
 
 /// The answer that a live page begins with: the run of a scenario.

@@ -1,5 +1,5 @@
 //! The entries of the Raft log that change nodes, services and tasks, each with the loop that wrote it.
-use serde_json::{Value, json};
+use serde_json::Value;
 use sim_core::kernel::SimTime;
 use sim_core::model::{Fact, FactRecord, HostId, ObjectId, Subject, TaskState, UpdateState};
 
@@ -100,11 +100,11 @@ impl<'a> Log<'a> {
     }
 
     /// The table, with a row for each run of consecutive subjects, and the changes that it refers to.
-    pub(super) fn json(&self) -> (Table, Vec<Value>) {
+    pub(super) fn json(&self) -> (Table, Table) {
         let (mut table, mut changes) = (Vec::new(), Distinct::default());
         for row in &self.rows {
             let Change { index, writer, kind, value, error } = &row.change;
-            let change = changes.index(json!([writer, kind, value, error]));
+            let change = changes.index((writer, kind, value, error));
             for run in row.subjects.chunk_by(|one, next| one + 1 == *next) {
                 table.push([time(row.time), number(*index), number(run[0]), change, number(run.len())]);
             }

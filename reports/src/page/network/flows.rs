@@ -1,7 +1,7 @@
 //! How many requests took each way, over time.
 use std::collections::BTreeMap;
 
-use serde_json::json;
+use serde_json::{Value, json};
 use sim_core::traffic::{Flow, Flows};
 
 use crate::Run;
@@ -63,7 +63,7 @@ pub(super) fn flows(run: &Run<'_>, flows: &Flows, indices: &Indices) -> Json {
     }
 }
 
-fn way(run: &Run<'_>, flow: &Flow, indices: &Indices, outcomes: &mut Distinct) -> Way {
+fn way(run: &Run<'_>, flow: &Flow, indices: &Indices, outcomes: &mut Distinct<Value>) -> Way {
     let outcome = flow.failure.map_or(NONE, |failure| {
         outcomes.index(json!({
             "failure": failure.name(),

@@ -1,7 +1,7 @@
 //! The entries of Raft logs: when each was committed, and what it changes.
 use std::collections::BTreeMap;
 
-use serde_json::{Value, json};
+use serde::Serialize;
 use sim_core::capture::{Delta, EntryContent, LogEntry, ObjectChange, RaftCapture};
 use sim_core::client::pretty;
 use sim_core::kernel::SimTime;
@@ -26,7 +26,7 @@ type Key = (u32, u64, u64);
 type Kind = (&'static str, String);
 
 /// The rows of the entries, what each one says, and the kinds of changes to which that refers.
-pub(super) fn entries(run: &Run<'_>, capture: &RaftCapture, detail: &Detail) -> (Table, Table, Vec<Value>) {
+pub(super) fn entries(run: &Run<'_>, capture: &RaftCapture, detail: &Detail) -> (Table, Table, Table) {
     let all: Vec<(Key, &LogEntry)> =
         capture.entries.iter().map(|((log, at), entry)| ((*log, at.index, at.term), entry)).collect();
     let committed = commit_times(capture, &all);
@@ -65,53 +65,61 @@ fn commit_times(capture: &RaftCapture, all: &[(Key, &LogEntry)]) -> Vec<Option<S
     committed
 }
 
+/// An item of a row that has both numbers and texts.
+#[derive(Serialize)]
+#[serde(untagged)]
+enum Cell {
+    Number(i64),
+    Text(String),
+}
+
 /// The command that has written an entry, and for each kind of change its index, the first names, and their number.
 fn says(
     entry: &LogEntry,
     commands: &BTreeMap<FactId, i64>,
     objects: &ObjectIndex,
-    kinds: &mut Distinct,
-) -> Value {
+    kinds: &mut Distinct<Kind>,
+) -> Vec<Cell> {
     let host = |host| objects.names().host(host).to_owned();
-    let mut command = NONE;
-    let changes: Vec<(Kind, String)> = match &entry.content {
-        EntryContent::Empty => vec![(plain("empty"), String::new())],
-        EntryContent::Adds(added) => vec![(plain("voter-added"), host(*added))],
-        EntryContent::Removes(Some(removed)) => vec![(plain("voter-removed"), host(*removed))],
-        EntryContent::Removes(None) => vec![(plain("former-voter-removed"), String::new())],
-        EntryContent::Updates(updated) => vec![(plain("voter-moved"), host(*updated))],
+    let (mut command, mut groups) = (NONE, Vec::<(Kind, String, usize)>::new());
+    let mut add =
+        |kind: Kind, name: &dyn Fn() -> String| match groups.iter_mut().find(|group| group.0 == kind) {
+            Some((_, names, count)) => {
+                if *count < NAMES_MAX {
+                    names.extend([", ", &name()]);
+                }
+                *count += 1;
+            }
+            None => groups.push((kind, name(), 1)),
+        };
+    match &entry.content {
+        EntryContent::Empty => add(plain("empty"), &String::new),
+        EntryContent::Adds(added) => add(plain("voter-added"), &|| host(*added)),
+        EntryContent::Removes(Some(removed)) => add(plain("voter-removed"), &|| host(*removed)),
+        EntryContent::Removes(None) => add(plain("former-voter-removed"), &String::new),
+        EntryContent::Updates(updated) => add(plain("voter-moved"), &|| host(*updated)),
         EntryContent::Changes(changes) => {
             command = changes.iter().find_map(|change| commands.get(&change.cause)).map_or(NONE, |one| *one);
-            changes.iter().map(|change| describe(&change.object, objects)).collect()
-        }
-    };
-    let mut groups: Vec<(Kind, Vec<String>)> = Vec::new();
-    for (kind, name) in changes {
-        match groups.iter_mut().find(|(known, _)| *known == kind) {
-            Some((_, names)) => names.push(name),
-            None => groups.push((kind, vec![name])),
+            changes.iter().for_each(|change| add(kind(&change.object), &|| name(&change.object, objects)));
         }
     }
-    let others: usize = groups.iter().skip(KINDS_MAX).map(|(_, names)| names.len()).sum();
-    let told = groups.iter().take(KINDS_MAX).map(|((code, value), names)| {
-        let first = names[..names.len().min(NAMES_MAX)].join(", ");
-        (json!([code, value]), first, names.len())
-    });
-    let mut said = vec![Value::from(command)];
-    for (kind, names, count) in
-        told.chain((others > 0).then(|| (json!(["others", ""]), String::new(), others)))
-    {
-        said.extend([kinds.index(kind).into(), names.into(), count.into()]);
+    let others: usize = groups.iter().skip(KINDS_MAX).map(|(.., count)| count).sum();
+    groups.truncate(KINDS_MAX);
+    groups.extend((others > 0).then(|| (plain("others"), String::new(), others)));
+    let mut said = Vec::with_capacity(1 + 3 * groups.len());
+    said.push(Cell::Number(command));
+    for (kind, names, count) in groups {
+        said.extend([Cell::Number(kinds.index(kind)), Cell::Text(names), Cell::Number(number(count))]);
     }
-    said.into()
+    said
 }
 
 fn plain(code: &'static str) -> Kind {
     (code, String::new())
 }
 
-/// The kind of a change, and the name of its object. No value of a spec is shown but the replicas and the image.
-fn describe(change: &ObjectChange, objects: &ObjectIndex) -> (Kind, String) {
+/// The kind of a change. No value of a spec is shown but the replicas and the image.
+fn kind(change: &ObjectChange) -> Kind {
     fn of<T>(
         delta: &Delta<T>,
         [created, removed]: [&'static str; 2],
@@ -125,31 +133,36 @@ fn describe(change: &ObjectChange, objects: &ObjectIndex) -> (Kind, String) {
     }
     match change {
         ObjectChange::Cluster(delta) => {
-            (of(delta, ["swarm-created", "swarm-changed"], |_, _| plain("swarm-changed")), String::new())
+            of(delta, ["swarm-created", "swarm-changed"], |_, _| plain("swarm-changed"))
         }
-        ObjectChange::Node(delta) => (
-            of(delta, ["node-created", "node-removed"], node),
-            objects.names().host(delta.object().host).into(),
-        ),
-        ObjectChange::Service(delta) => {
-            (of(delta, ["service-created", "service-removed"], service), delta.object().name().into())
-        }
-        ObjectChange::Task(delta) => {
-            let one = delta.object();
-            let name = match objects.task(one.id) {
-                Some(_) => objects.task_name(one.id),
-                None => format!("{}.{}", one.service_annotations.name, one.slot.0),
-            };
-            (of(delta, ["task-created", "task-removed"], task), name)
-        }
+        ObjectChange::Node(delta) => of(delta, ["node-created", "node-removed"], node),
+        ObjectChange::Service(delta) => of(delta, ["service-created", "service-removed"], service),
+        ObjectChange::Task(delta) => of(delta, ["task-created", "task-removed"], task),
         ObjectChange::Network(delta) => {
-            let kind = of(delta, ["network-created", "network-removed"], |_, _| plain("network-allocated"));
-            (kind, delta.object().name().into())
+            of(delta, ["network-created", "network-removed"], |_, _| plain("network-allocated"))
         }
         ObjectChange::File(delta) => {
             let (code, _) = of(delta, ["file-created", "file-removed"], |_, _| plain("file-changed"));
-            ((code, delta.object().spec.kind.name().into()), delta.object().name().into())
+            (code, delta.object().spec.kind.name().into())
         }
+    }
+}
+
+/// The name of the object of a change.
+fn name(change: &ObjectChange, objects: &ObjectIndex) -> String {
+    match change {
+        ObjectChange::Cluster(_) => String::new(),
+        ObjectChange::Node(delta) => objects.names().host(delta.object().host).into(),
+        ObjectChange::Service(delta) => delta.object().name().into(),
+        ObjectChange::Task(delta) => {
+            let one = delta.object();
+            match objects.task(one.id) {
+                Some(_) => objects.task_name(one.id),
+                None => format!("{}.{}", one.service_annotations.name, one.slot.0),
+            }
+        }
+        ObjectChange::Network(delta) => delta.object().name().into(),
+        ObjectChange::File(delta) => delta.object().name().into(),
     }
 }
 

@@ -149,13 +149,15 @@ pub fn verbatim(text: &str) -> String {
         return text.to_owned();
     }
     // JSON allows more characters in a string than YAML does.
-    let escape = |c: char| match c {
-        '\u{7f}'..='\u{9f}' | '\u{2028}' | '\u{2029}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}' => {
-            format!("\\u{:04x}", u32::from(c))
+    let mut quoted = String::with_capacity(text.len() + 2);
+    for c in Value::from(text).to_string().chars() {
+        match c {
+            '\u{7f}'..='\u{9f}' | '\u{2028}' | '\u{2029}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}' => {
+                quoted += &format!("\\u{:04x}", u32::from(c));
+            }
+            _ => quoted.push(c),
         }
-        _ => c.to_string(),
-    };
-    let quoted: String = Value::from(text).to_string().chars().map(escape).collect();
+    }
     // Without the tag, a text of one line loses its line break.
     if text.find('\n').is_some_and(|at| at + 1 == text.len()) { format!("!!str {quoted}") } else { quoted }
 }
