@@ -43,7 +43,9 @@ fn compare_parts<'a>(old: &Json, new: &'a Json, path: &mut Vec<Step<'a>>, found:
         }
         (Json::List(old), Json::List(new)) => {
             let common = old.len().min(new.len());
-            (0..common).for_each(|place| descend(Step::Index(place), Some(&old[place]), &new[place]));
+            for place in (0..common).filter(|place| old[*place] != new[*place]) {
+                descend(Step::Index(place), Some(&old[place]), &new[place]);
+            }
             if old.len() != new.len() {
                 let added: Vec<String> = new[common..].iter().map(Json::to_string).collect();
                 found.push(format!(

@@ -94,7 +94,7 @@ pub(crate) fn time(text: &str) -> Option<SimTime> {
 /// A text with more entries in its timeline.
 pub(crate) fn with_entries(text: &str, label: &str, add: &[Value]) -> Result<String, ScenarioErrors> {
     let mut entries = add.to_vec();
-    entries.sort_by_key(|entry| entry["at"].as_str().and_then(time));
+    entries.sort_by_cached_key(|entry| entry["at"].as_str().and_then(time));
     // People mistype, and the terminal shows what the shell says to that.
     entries
         .iter_mut()

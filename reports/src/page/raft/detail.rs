@@ -54,9 +54,10 @@ impl Detail {
         states: Vec<(SimTime, T)>,
         logs: usize,
     ) -> impl Iterator<Item = (SimTime, T)> {
+        let is_covered: Vec<bool> = states.iter().map(|(at, _)| self.covers(*at)).collect();
         let lasts = |place: usize| {
             let (at, next) = (states[place].0, states.get(place + 1)?.0);
-            (next == at || !self.covers(at) && !self.covers(next)).then(|| next.since(at))
+            (next == at || !is_covered[place] && !is_covered[place + 1]).then(|| next.since(at))
         };
         let optional: Vec<Option<SimDuration>> = (0..states.len()).map(lasts).collect();
         let mut spans: Vec<SimDuration> = optional.iter().flatten().copied().collect();
