@@ -912,6 +912,7 @@ loss-not-healthy = no task of { $service } had passed its health check
 loss-new-ports = after a change of ports, requests only go to the new tasks
 loss-no-origin = not caused by a command or a fault
 loss-share = { $count } of { $sent }
+loss-other-protocol = nothing listens there: { $service } publishes this port for { $other }
 loss-not-published = nothing listens there: { $service } does not publish this port
 loss-no-ingress = { $entries ->
     [one] { $nodes } has no address on the new ingress network (a node gets one with its next change or task)
@@ -2560,7 +2561,7 @@ page-term = term { $term }
 page-reign = { $name }, term { $term }
 page-running-of = { $running } of { $wanted } running
 page-alive = { $alive } alive, { $listed } listed
-page-alive-note = orange: listed as running
+page-alive-note = orange: desired and listed as running
 page-requests-to = requests to { $to }
 page-rate = { $failed ->
         [0] { $sent }/s
@@ -3501,6 +3502,8 @@ shell-compose-yaml = `docker stack config -c { $name }` shows a line with a tab,
 shell-compose-variable = Set the variable with `export`, and close its braces. Write `$$` for a dollar sign.
 shell-compose-image = Give the service `image: NAME` or `build: .`, with a space after the colon.
 shell-compose-target = Write the short form without a space after the colon, as in `8080:80` or `data:/data`. The long form needs the key `target`.
+shell-compose-mount = The long form needs `type: volume`, `type: tmpfs`, or `type: bind` with a `source`.
+shell-compose-undefined = Check the spelling of `{ $name }`, or declare it under the top-level key `{ $kind }s:`.
 shell-compose-count = `replicas`, `scale` and `--scale` take a whole number from 0.
 shell-compose-one-host = Compose does not use the swarm: all its containers run on { $host }. `docker stack deploy` spreads them.
 shell-compose-detached = The prompt comes back at once, as with `up --detach`.

@@ -480,6 +480,7 @@ loss-not-healthy = { $service } 서비스에 헬스 체크를 통과한 태스�
 loss-new-ports = 포트를 바꾼 뒤에는 요청이 새 태스크로만 감
 loss-no-origin = 명령이나 장애가 원인이 아님
 loss-share = { $sent }건 중 { $count }건
+loss-other-protocol = { $service } 서비스가 이 포트를 { $other } 프로토콜로 게시해서 받는 쪽이 없음
 loss-not-published = { $service } 서비스가 이 포트를 게시하지 않아서 받는 쪽이 없음
 loss-no-ingress = { $nodes } 노드에 새 ingress 네트워크의 주소가 없음(다음 변경이나 태스크가 있을 때 주소를 받음)
 loss-port-closed = { $nodes } 노드에 백엔드가 없음
@@ -1838,7 +1839,7 @@ page-term = 임기 { $term }
 page-reign = { $name }, 임기 { $term }
 page-running-of = { $wanted }개 중 { $running }개 실행
 page-alive = 실제 { $alive }개, 기록 { $listed }개
-page-alive-note = 주황색: 실행 중으로 기록된 수
+page-alive-note = 주황색: 원하는 상태와 기록이 모두 실행 중
 page-requests-to = { $to } 대상 요청
 page-rate = { $failed ->
         [0] 초당 { $sent }건
@@ -2623,7 +2624,7 @@ shell-hint-stack = { $kind ->
     [write] 혹시 이것을 찾으셨나요? `{ $names }`
     [newer] 이 키는 `version`이 { $names } 이상일 때만 쓸 수 있습니다. `version` 줄을 지우면 최신 버전이 쓰입니다.
     [compose-only] `{ $names }` 키는 `docker compose`에서만 쓸 수 있습니다. 스택 파일에서는 지우세요.
-    [include] `include` 키는 `docker compose`에서만 쓸 수 있습니다. 포함할 파일의 내용을 이 파일에 합친 다음 `include` 키를 지우세요.
+    [include] `include` 키는 `docker compose`에서만 쓸 수 있습니다. 이 키를 지우고, 포함할 파일은 각각 `-c`로 지정하세요.
     [size] 숫자와 단위를 함께 쓰세요. 예: `512M`
     [move] 이 키는 `{ $names }:` 아래로 옮기세요.
     [rename] 이름에는 영문자, 숫자, `.`, `_`, `-`만 쓸 수 있습니다.
@@ -2800,6 +2801,8 @@ shell-compose-yaml = 탭, 닫지 않은 따옴표, 중복된 키가 있는 줄�
 shell-compose-variable = 변수를 `export`로 설정하고 중괄호를 닫으세요. 달러 기호 자체는 `$$`로 씁니다.
 shell-compose-image = 서비스에 `image: 이름` 또는 `build: .`을 쓰세요. 콜론 뒤에는 공백이 필요합니다.
 shell-compose-target = 짧은 형식은 `8080:80`, `data:/data`처럼 콜론 뒤에 공백 없이 쓰세요. 긴 형식에는 `target` 키가 필요합니다.
+shell-compose-mount = 긴 형식에는 `type: volume`, `type: tmpfs`, `type: bind` 중 하나가 필요하고, `bind`에는 `source`도 필요합니다.
+shell-compose-undefined = `{ $name }`의 철자를 확인하거나, 최상위 `{ $kind }s:` 키 아래에 선언하세요.
 shell-compose-count = `replicas`, `scale`, `--scale`에는 0 이상의 정수를 쓰세요.
 shell-compose-one-host = Compose는 스웜을 쓰지 않으므로 컨테이너가 모두 { $host }에서 실행됩니다. 여러 노드에 나누려면 `docker stack deploy`를 쓰세요.
 shell-compose-detached = `up --detach`처럼 프롬프트가 바로 돌아옵니다.

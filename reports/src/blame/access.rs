@@ -3,7 +3,9 @@ use sim_core::Recording;
 use sim_core::internal::Events;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::{Origin, Traffic, image_name};
-use sim_core::model::{Fact, FactRecord, Failure, ObjectId, PortConfig, RequestsFailed, ServiceSpec};
+use sim_core::model::{
+    Fact, FactRecord, Failure, ObjectId, PortConfig, RequestsFailed, ServiceSpec, TransportProtocol,
+};
 use sim_core::proxy::Reviewer;
 use sim_core::record::Existence;
 
@@ -38,6 +40,17 @@ pub(crate) fn lacks_port(source: &Traffic, time: SimTime, recording: &Recording)
     let mut ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
     let is_published = ports.any(|port| port.protocol == source.protocol && may_be(port));
     matches!(source.origin, Origin::Outside { .. }) && !is_published
+}
+
+/// A protocol for which the service of a source publishes its port at a time.
+pub(crate) fn published_protocol(
+    source: &Traffic,
+    time: SimTime,
+    recording: &Recording,
+) -> Option<TransportProtocol> {
+    let Existence::Present(spec) = recording.specs.at(&source.service, time) else { return None };
+    let mut ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+    ports.find(|port| port.published_port == source.port).map(|port| port.protocol)
 }
 
 /// True if requests failed because their clients share no network with the service, or use a port that it does not

@@ -5,7 +5,7 @@ use sim_core::model::setup::Origin;
 
 use super::scene::LossContext;
 use super::{Key, Losses, LostRequests};
-use crate::blame::{lacks_port, without_common_network};
+use crate::blame::{lacks_port, published_protocol, without_common_network};
 use crate::changes::changes_ports_at;
 use crate::failure_details::failure_detail;
 use crate::updates::ServiceUpdate;
@@ -51,7 +51,13 @@ impl Losses<'_> {
         }
         match key.failure {
             Failure::PortClosed if lacks_port(source, loss.first_sent, self.run.recording) => {
-                say!(locale, "loss-not-published", service = self.service(key))
+                let service = self.service(key);
+                match published_protocol(source, loss.first_sent, self.run.recording) {
+                    Some(other) => {
+                        say!(locale, "loss-other-protocol", service, other = other.name().to_uppercase())
+                    }
+                    None => say!(locale, "loss-not-published", service),
+                }
             }
             Failure::PortClosed if context.lacks_ingress() => {
                 say!(locale, "loss-no-ingress", nodes, entries)

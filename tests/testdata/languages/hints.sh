@@ -40,6 +40,13 @@ printf 'services:\n  web:\n    image:nginx\n' > compose.yml; docker compose up -
 printf 'services:\n  web:\n    image: nginx\n    ports:\n      - 8080: 80\n' > compose.yml; docker compose up -d
 printf 'include: [db.yml]\nservices:\n  web:\n    image: nginx\n' | docker stack deploy -c - s
 docker network create -d brige back
+printf 'services:\n  web: { image: nginx, ports: [{ target: 80, publish: 8080 }] }\n' > compose.yml; docker compose up -d
+printf 'services:\n  web: { image: nginx, volumes: [{ type: bind, target: /d }] }\n' > compose.yml; docker compose up -d
+printf 'services:\n  web: { image: nginx, volumes: [{ type: volum, target: /d }] }\n' > compose.yml; docker compose up -d
+printf 'services:\n  web: { image: nginx, volumes: ["dta:/d"] }\nvolumes: { data: }\n' > compose.yml; docker compose up -d
+printf 'services:\n  web: { image: nginx, networks: [back] }\n' > compose.yml; docker compose up -d
+docker run -d -v data:/d:readonly nginx
+docker run -d -p '[::1]:80:80' nginx
 printf 'services:\n  web: { image: nginx, deploy: { resources: { limits: { memory: 512 } } } }\n' | docker stack deploy -c - s
 if true; echo a; fi
 service stop docker

@@ -109,9 +109,9 @@ impl NetworkArgs {
                     } else {
                         "only overlay and bridge networks are supported"
                     };
-                    let means_bridge = !ingress && crate::suggest::closest(&driver, &["bridge"]).is_some();
-                    let instead = if means_bridge { "-d bridge" } else { "-d overlay" };
-                    return Err(CommandError::value("--driver", &driver, reason).suggesting(instead));
+                    let drivers: &[&str] = if ingress { &["overlay"] } else { &["bridge", "overlay"] };
+                    return Err(CommandError::value("--driver", &driver, reason)
+                        .offering(&driver, drivers, "drivers"));
                 }
                 let annotations = Annotations { name: network, labels: label.into_iter().collect() };
                 let spec = NetworkSpec {

@@ -277,6 +277,9 @@ pub(super) fn restart(text: &str) -> Result<ContainerRestart, Refused> {
 pub(super) fn host_ports(text: &str) -> Result<Vec<HostPort>, Refused> {
     let (address, rest) = match text.split_once(':').filter(|(_, rest)| rest.contains(':')) {
         Some(("", rest)) => (Ipv4Addr::UNSPECIFIED, rest),
+        Some(_) if text.starts_with('[') => {
+            return refused("IPv6 addresses are not simulated: leave the address out");
+        }
         Some((address, rest)) => {
             (address.parse().or_else(|_| refused(format!("invalid IP address: {address}")))?, rest)
         }
@@ -319,10 +322,15 @@ pub(super) fn volume(text: &str) -> Result<Mount, Refused> {
     })
 }
 
-/// The same on a command line, where a source cannot be empty.
+/// The same on a command line, where a source cannot be empty, and the engine checks the options.
 fn typed_volume(text: &str) -> Result<Mount, Refused> {
+    const OPTIONS: &str =
+        "ro rw z Z nocopy shared slave private rshared rslave rprivate consistent cached delegated";
+    let is_known = |option: &str| OPTIONS.split(' ').any(|known| known == option);
     if text.starts_with(':') {
         refused(format!("invalid spec: {text}: empty section between colons"))
+    } else if let Some(mode) = text.split(':').nth(2).filter(|mode| !mode.split(',').all(is_known)) {
+        refused(format!("invalid mode: {mode}; `ro` makes a volume read-only"))
     } else {
         volume(text)
     }

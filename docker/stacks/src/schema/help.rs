@@ -77,7 +77,9 @@ pub(super) fn of_key(schema: &Schema, key: &str, value: &Node, minor: u8) -> Hel
         _ if key == "include" => Help::new(
             "include",
             key,
-            format!("this file needs `docker compose config` for its `include`: {RENDER}"),
+            format!(
+                "only `docker compose` knows `include`: remove it and give each file with its own `-c`, or {RENDER}"
+            ),
         ),
         _ if matches!(key, "name" | "profiles" | "scale" | "devices" | "content" | "pull_policy") => {
             Help::new("compose-only", key, format!("only `docker compose` knows `{key}`: remove it"))

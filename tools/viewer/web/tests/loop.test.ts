@@ -29,6 +29,15 @@ timeline:
   - { at: 0s, docker: 'service create --name web --replicas 3 --publish 8080:80 nginx' }
 `;
 
+test('a slot that was scaled away is not wanted, although an old task stays in it', async () => {
+  const file = join(mkdtempSync(join(tmpdir(), 'slots-')), 'slots.yaml');
+  writeFileSync(file, `${SMALL}  - { at: 10s, docker: service update --force web }\n  - { at: 60s, docker: service scale web=1 }\n`);
+  const { page, errors } = await openPage(browser, `${report(file)}#110&view=loop`);
+  await reads(page, '[data-row=recorded] .is-runs').toHaveLength(1);
+  await reads(page, BUSY).toEqual([]);
+  expect(errors).toEqual([]);
+});
+
 test('after a crash the record lags behind, and each loop shows its timer', async () => {
   const address = report('worker-crash');
   const { page, errors } = await openPage(browser, `${address}#63&view=loop`);

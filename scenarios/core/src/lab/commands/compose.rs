@@ -1,5 +1,6 @@
 //! `docker compose` on one host. Each of its containers is a `docker run`, so none has anything to do with the swarm.
 mod file;
+mod long_forms;
 
 use std::collections::BTreeSet;
 
@@ -359,9 +360,8 @@ impl Project {
         let mut words = Vec::new();
         for (key, flag) in FLAGS {
             for entry in entries(&service[key]) {
-                let volume = entry
-                    .split_once(':')
-                    .filter(|(source, _)| key == "volumes" && !source.starts_with(['/', '.', '~']));
+                let volume =
+                    entry.split_once(':').filter(|(source, _)| key == "volumes" && !file::is_path(source));
                 words.extend([
                     flag.to_owned(),
                     volume.map_or(entry.clone(), |(source, rest)| {

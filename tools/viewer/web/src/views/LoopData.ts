@@ -50,6 +50,8 @@ export interface Moment {
   images: string[];
   /** Its tasks, oldest first. Those of which nothing is left are missing. */
   tasks: Task[];
+  /** The slots whose newest task is removed. Older tasks stay in them as history. */
+  vacated: Set<number>;
   hosts: Host[];
   leader: number | null;
   managers: { running: number; all: number };
@@ -132,8 +134,11 @@ export function momentOf(run: Run, service: number, time: number): Moment | null
   // A node that is cut off has its own view of things, which few users share.
   const isDown = (host: number): number => Number(hosts[host]?.status === 'DOWN');
   const balancers = data.balancers.filter((host) => hosts[host]?.engine === 'runs').sort((one, other) => isDown(one) - isDown(other));
+  const vacated = new Set<number>();
   const tasks = (tables.services[service]?.tasks ?? []).flatMap((id) => {
     const task = taskAt(run, id, time);
+    if (task?.isRemoved) vacated.add(task.slot);
+    else if (task) vacated.delete(task.slot);
     return task && (!task.isRemoved || isAlive(task) || balancers.some((host) => isListed(task, host))) ? [task] : [];
   });
   const [, leader = null, running = 0, all = 0] = valueAt(loops.leader, time) ?? [];
@@ -154,6 +159,7 @@ export function momentOf(run: Run, service: number, time: number): Moment | null
     changed: log[stepAt(log, time)]?.[0] ?? 0,
     images: data.images,
     tasks,
+    vacated,
     hosts,
     leader,
     managers: { running, all },

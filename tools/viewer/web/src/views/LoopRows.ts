@@ -51,7 +51,7 @@ export function slotsOf(moment: Moment, most: number): Slot[] {
   const wants = (key: number, tasks: Task[]): boolean => {
     const latest = tasks.findLast((task) => !task.isRemoved);
     if (moment.isRemoved || !latest || (isJob(moment) && latest.iteration !== spec.iteration)) return false;
-    if (spec.count !== null) return latest.desired !== State.Remove;
+    if (spec.count !== null) return latest.desired !== State.Remove && (isWanted(latest) || !moment.vacated.has(key));
     const isUsable = hosts[key]?.status === 'READY' && hosts[key].availability === 'ACTIVE';
     return tasks.some(isWanted) || (isUsable && (latest.state === State.Complete || latest.state === State.Failed));
   };

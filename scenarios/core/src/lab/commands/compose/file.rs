@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value, json};
 
-use super::{Arguments, FLAGS, Job, KEYS, Project, SERVICE_LABEL};
+use super::{Arguments, FLAGS, Job, KEYS, Project, SERVICE_LABEL, long_forms};
 use crate::edit;
 
 /// The names under which Compose looks for its file.
@@ -58,20 +58,11 @@ impl Job<'_> {
             self.mistake(&problem, "shell-compose-image", &[]);
             return None;
         }
-        for (name, service) in file["services"].as_object()? {
-            for key in ["ports", "volumes"] {
-                let lacks_target = |item: &Value| item.is_object() && item["target"].is_null();
-                if let Some(index) =
-                    service[key].as_array().and_then(|items| items.iter().position(lacks_target))
-                {
-                    self.mistake(
-                        &format!("services.{name}.{key}.{index} has no target"),
-                        "shell-compose-target",
-                        &[],
-                    );
-                    return None;
-                }
-            }
+        if let Some((service, kind, name)) = undefined(&file) {
+            let problem =
+                format!("service \"{service}\" refers to undefined {kind} {name}: invalid compose project");
+            self.mistake(&problem, "shell-compose-undefined", &[("name", &name), ("kind", kind)]);
+            return None;
         }
         for service in file["services"].as_object_mut()?.values_mut().filter(|service| service.is_object()) {
             let mut all = Vec::new();
@@ -145,7 +136,13 @@ impl Job<'_> {
                 format!("validating {name}: {place} Additional property {key} is not allowed"),
                 "shell-compose-unknown",
             ),
-            Ok(Some(file)) if file["services"].is_object() => return Some(file),
+            Ok(Some(file)) if let Some((problem, hint)) = long_forms::mistake(&file) => {
+                (format!("validating {name}: {problem}"), hint)
+            }
+            Ok(Some(mut file)) if file["services"].is_object() => {
+                file["services"].as_object_mut()?.values_mut().for_each(simplify_volumes);
+                return Some(file);
+            }
             Ok(Some(_)) => (format!("{program}: {name} is not a Compose file"), "shell-compose-file"),
             Ok(None) => (format!("{program}: {name} is not valid YAML"), "shell-compose-yaml"),
             Err(part) => {
@@ -257,6 +254,49 @@ fn unknown_key(file: &Value) -> Option<(String, String)> {
         services.find_map(|(name, service)| {
             Some((format!("services.{name}"), unknown(service, &simulated_keys(), OTHER_KEYS)?))
         })
+    })
+}
+
+/// Gives the volumes of a service the forms that `docker run` takes. Like Compose, it ignores unknown options.
+fn simplify_volumes(service: &mut Value) {
+    let Some(volumes) = service.get_mut("volumes").and_then(Value::as_array_mut) else { return };
+    let tmpfs: Vec<Value> =
+        volumes.extract_if(.., |one| one["type"] == "tmpfs").map(|one| one["target"].clone()).collect();
+    for volume in volumes {
+        if let Some([source, target, options]) =
+            volume.as_str().map(|text| text.split(':').collect::<Vec<_>>()).as_deref()
+        {
+            let mode = if options.split(',').any(|option| option == "ro") { ":ro" } else { "" };
+            *volume = format!("{source}:{target}{mode}").into();
+        } else if volume["type"] == "bind"
+            && let Some(source) = volume["source"].as_str().filter(|source| !is_path(source))
+        {
+            volume["source"] = format!("./{source}").into();
+        }
+    }
+    if !tmpfs.is_empty() {
+        service["tmpfs"] = entries(&service["tmpfs"]).into_iter().map(Value::from).chain(tmpfs).collect();
+    }
+}
+
+/// True if the source of a mount is on the host, and not the name of a volume.
+pub(super) fn is_path(source: &str) -> bool {
+    source.starts_with(['/', '.', '~'])
+}
+
+/// The first network or volume of a service that the file does not declare: the service, the kind, and the name.
+fn undefined(file: &Value) -> Option<(&str, &'static str, String)> {
+    file["services"].as_object()?.iter().find_map(|(service, keys)| {
+        let networks = names(&keys["networks"]).into_iter().filter(|name| *name != "default");
+        let networks = networks.map(|name| ("network", name.to_owned()));
+        let sources =
+            entries(&keys["volumes"]).into_iter().filter_map(|one| Some(one.split_once(':')?.0.to_owned()));
+        let volumes =
+            sources.filter(|source| !is_path(source) && !source.is_empty()).map(|name| ("volume", name));
+        let is_missing = |(kind, name): &(&str, String)| file[format!("{kind}s")].get(name).is_none();
+        // An included file may declare it.
+        let (kind, name) = networks.chain(volumes).find(is_missing).filter(|_| file["include"].is_null())?;
+        Some((service.as_str(), kind, name))
     })
 }
 
