@@ -26,9 +26,7 @@ use sim_core::Recording;
 use sim_core::internal::{Conditions, Events, Faults};
 use sim_core::model::{Fact, FactId, FactRecord, HostId, ServiceId, TaskState};
 
-pub(crate) use self::access::{
-    has_route, is_client, is_misconfigured, lacks_port, published_protocol, without_common_network,
-};
+pub(crate) use self::access::{has_route, is_client, is_misconfigured, unpublished, without_common_network};
 pub(crate) use self::chains::misleads;
 pub use self::experiment::wanted_experiments;
 pub(crate) use self::experiment::{Effect, Evidence, Experiments, SentIn, checked_harms};

@@ -3,11 +3,12 @@ use sim_core::Recording;
 use sim_core::internal::Events;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::{Origin, Traffic, image_name};
-use sim_core::model::{
-    Fact, FactRecord, Failure, ObjectId, PortConfig, RequestsFailed, ServiceSpec, TransportProtocol,
-};
+use sim_core::model::{Fact, FactRecord, Failure, ObjectId, PortConfig, RequestsFailed, ServiceSpec};
 use sim_core::proxy::Reviewer;
 use sim_core::record::Existence;
+
+use crate::locale::Locale;
+use crate::say;
 
 /// True if the tasks of a service send the requests of a source.
 pub(crate) fn is_client(spec: &ServiceSpec, source: &Traffic) -> bool {
@@ -33,7 +34,7 @@ pub(crate) fn without_common_network<'a>(
 }
 
 /// True if a source outside the swarm sends to a port that the service did not publish at a time.
-pub(crate) fn lacks_port(source: &Traffic, time: SimTime, recording: &Recording) -> bool {
+fn lacks_port(source: &Traffic, time: SimTime, recording: &Recording) -> bool {
     let Existence::Present(spec) = recording.specs.at(&source.service, time) else { return false };
     // The swarm chooses a port for zero.
     let may_be = |port: &PortConfig| port.published_port == source.port || port.published_port == 0;
@@ -42,15 +43,22 @@ pub(crate) fn lacks_port(source: &Traffic, time: SimTime, recording: &Recording)
     matches!(source.origin, Origin::Outside { .. }) && !is_published
 }
 
-/// A protocol for which the service of a source publishes its port at a time.
-pub(crate) fn published_protocol(
+/// Why nothing listens on the port of a source at a time, if its service does not publish it.
+pub(crate) fn unpublished(
     source: &Traffic,
+    service: &str,
     time: SimTime,
     recording: &Recording,
-) -> Option<TransportProtocol> {
+    locale: Locale,
+) -> Option<String> {
     let Existence::Present(spec) = recording.specs.at(&source.service, time) else { return None };
     let mut ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
-    ports.find(|port| port.published_port == source.port).map(|port| port.protocol)
+    lacks_port(source, time, recording).then(|| match ports.find(|port| port.published_port == source.port) {
+        Some(port) => {
+            say!(locale, "loss-other-protocol", service, other = port.protocol.name().to_uppercase())
+        }
+        None => say!(locale, "loss-not-published", service),
+    })
 }
 
 /// True if requests failed because their clients share no network with the service, or use a port that it does not

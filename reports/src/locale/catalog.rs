@@ -133,7 +133,8 @@ mod tests {
     #[test]
     fn the_cache_changes_no_sentence() {
         let long = "x".repeat(CACHED_BYTES_MAX);
-        let values = [1.into(), 2.into(), "1".into(), "".into(), long.as_str().into(), 1.into()];
+        let values: [Value<'_>; 6] =
+            [1.into(), 2.into(), "1".into(), "".into(), long.as_str().into(), 1.into()];
         for count in values {
             for locale in Locale::all() {
                 for key in ["headline-others", "list-more", "no-such-key"] {

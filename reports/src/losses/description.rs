@@ -5,7 +5,7 @@ use sim_core::model::setup::Origin;
 
 use super::scene::LossContext;
 use super::{Key, Losses, LostRequests};
-use crate::blame::{lacks_port, published_protocol, without_common_network};
+use crate::blame::{unpublished, without_common_network};
 use crate::changes::changes_ports_at;
 use crate::failure_details::failure_detail;
 use crate::updates::ServiceUpdate;
@@ -50,14 +50,11 @@ impl Losses<'_> {
             return overlap.unwrap_or_else(|| failure_detail(detail, &nodes, &tasks, locale));
         }
         match key.failure {
-            Failure::PortClosed if lacks_port(source, loss.first_sent, self.run.recording) => {
-                let service = self.service(key);
-                match published_protocol(source, loss.first_sent, self.run.recording) {
-                    Some(other) => {
-                        say!(locale, "loss-other-protocol", service, other = other.name().to_uppercase())
-                    }
-                    None => say!(locale, "loss-not-published", service),
-                }
+            Failure::PortClosed
+                if let Some(words) =
+                    unpublished(source, &self.service(key), loss.first_sent, self.run.recording, locale) =>
+            {
+                words
             }
             Failure::PortClosed if context.lacks_ingress() => {
                 say!(locale, "loss-no-ingress", nodes, entries)

@@ -4,25 +4,26 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
 use sim_core::Recording;
-use sim_core::internal::Faults;
+use sim_core::internal::{Events, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
-    Fact, FactId, FactRecord, Failure, FileKind, NoEffect, NodeId, ServiceId, ServiceMode, ServiceSpec, Slot,
-    Subject, TaskId,
+    Fact, FactId, FactRecord, Failure, FileKind, NoEffect, NodeId, ObjectId, ServiceId, ServiceMode,
+    ServiceSpec, Slot, Subject, TaskId,
 };
 use sim_core::record::Existence;
 
 use super::groups::{Group, GroupMember};
 use super::replacements::Replacements;
-use crate::blame::Blames;
+use crate::blame::{Blames, unpublished};
 use crate::changes::changes_at;
 use crate::fault_groups::{FaultGroup, FaultIndex, Links};
 use crate::locale::Locale;
 use crate::say;
 
 use crate::words::{
-    Age, Enumeration, FactKind, TaskNames, Wording, describe_naming, requests_failed, subject_name,
+    Age, Enumeration, FactKind, TaskNames, Wording, cause_name, describe_naming, requests_failed,
+    subject_name,
 };
 
 /// Maximum number of tasks whose nodes are listed one by one.
@@ -169,6 +170,7 @@ impl<'a> Narrator<'a> {
                 wording.detail =
                     changes_at(service, record.time, self.recording, self.locale).unwrap_or_default();
             }
+            _ if let Some(words) = self.unpublished_port(record) => wording.detail = words,
             (kind, Subject::Task(task)) => {
                 let age = self.replacements.age(task, record.id, self.objects());
                 if kind == FactKind::TaskExited && matches!(age, Age::Old | Age::Older) {
@@ -186,6 +188,18 @@ impl<'a> Narrator<'a> {
             _ => {}
         }
         wording
+    }
+
+    /// The detail of requests from outside that were refused because their service does not publish the port.
+    fn unpublished_port(&self, record: &FactRecord) -> Option<String> {
+        let Fact::RequestsFailed(failed) = &record.fact else { return None };
+        let is_plain = failed.via.is_none()
+            && failed.detail().is_none()
+            && self.objects().proxy_failure(record.id).is_none();
+        let setup = self.recording.setup().filter(|_| is_plain && failed.failure == Failure::PortClosed)?;
+        let source = &setup.traffic[failed.traffic.index()];
+        let what = unpublished(source, &source.service, failed.first_sent, self.recording, self.locale)?;
+        Some(format!("{}, {what}", cause_name(failed.failure.cause(), self.locale)))
     }
 
     /// The same for requests that fail in a loop, in words that hold for each of its tasks.

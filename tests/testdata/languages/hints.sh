@@ -45,7 +45,14 @@ printf 'services:\n  web: { image: nginx, volumes: [{ type: bind, target: /d }] 
 printf 'services:\n  web: { image: nginx, volumes: [{ type: volum, target: /d }] }\n' > compose.yml; docker compose up -d
 printf 'services:\n  web: { image: nginx, volumes: ["dta:/d"] }\nvolumes: { data: }\n' > compose.yml; docker compose up -d
 printf 'services:\n  web: { image: nginx, networks: [back] }\n' > compose.yml; docker compose up -d
+printf 'services:\n  web:\n    image: nginx\n    ports: !reset []\n' > compose.yml; docker compose up -d
+printf 'services:\n  web: { image: nginx, volumes: ["e:/d"] }\nvolumes: { e: { external: true } }\n' > compose.yml; docker compose up -d
+printf 'services:\n  web: { image: nginx, volumes: [/a, "./b:/d", "./c:/d:readonly", { type: tmpfs, target: /t }] }\n' > compose.yml; docker compose up -d; docker compose down -v
 docker run -d -v data:/d:readonly nginx
+docker run -d -v data:/d:ro,rw nginx
+docker run -d -v x/y:/d nginx
+docker run -d -v data:/ nginx
+docker run -d -v aa:/d -v bb:/d nginx
 docker run -d -p '[::1]:80:80' nginx
 printf 'services:\n  web: { image: nginx, deploy: { resources: { limits: { memory: 512 } } } }\n' | docker stack deploy -c - s
 if true; echo a; fi

@@ -107,7 +107,7 @@ impl NetworkArgs {
                     let reason = if ingress {
                         "the ingress network is an overlay"
                     } else {
-                        "only overlay and bridge networks are supported"
+                        "only overlay and bridge networks are simulated"
                     };
                     let drivers: &[&str] = if ingress { &["overlay"] } else { &["bridge", "overlay"] };
                     return Err(CommandError::value("--driver", &driver, reason)

@@ -1,4 +1,5 @@
 //! `docker run` and `docker create`, and the other commands for containers that belong to no service.
+use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
@@ -158,6 +159,13 @@ impl CreateArgs {
             return Err(CommandError::usage("conflicting options: cannot specify both --restart and --rm"));
         }
         let networks = self.networks()?;
+        let mounts = [self.volume, self.mount, self.tmpfs].concat();
+        // The engine takes a repeated anonymous volume once.
+        let named = || mounts.iter().filter(|mount| !mount.source.is_empty());
+        let mut targets = BTreeSet::new();
+        if let Some(mount) = named().find(|mount| !targets.insert(mount.target.trim_end_matches('/'))) {
+            return Err(CommandError::usage(&format!("Duplicate mount point: {}", mount.target)));
+        }
         let mut words = self.image_and_args.into_iter();
         let image = words.next().expect("the parser demands an image");
         image::reference(&image).map_err(|reason| CommandError::usage(&reason).about(&image))?;
@@ -179,7 +187,7 @@ impl CreateArgs {
             args: words.collect(),
             env: self.env.into_iter().filter_map(variable).collect(),
             labels: self.label.into_iter().collect(),
-            mounts: [self.volume, self.mount, self.tmpfs].concat(),
+            mounts,
             hosts: self.add_host,
             dns: DnsConfig { nameservers: self.dns, ..DnsConfig::default() },
             hostname: self.hostname,
@@ -322,17 +330,32 @@ pub(super) fn volume(text: &str) -> Result<Mount, Refused> {
     })
 }
 
-/// The same on a command line, where a source cannot be empty, and the engine checks the options.
+/// The same on a command line, with the checks of the engine.
 fn typed_volume(text: &str) -> Result<Mount, Refused> {
-    const OPTIONS: &str =
-        "ro rw z Z nocopy shared slave private rshared rslave rprivate consistent cached delegated";
-    let is_known = |option: &str| OPTIONS.split(' ').any(|known| known == option);
     if text.starts_with(':') {
-        refused(format!("invalid spec: {text}: empty section between colons"))
-    } else if let Some(mode) = text.split(':').nth(2).filter(|mode| !mode.split(',').all(is_known)) {
-        refused(format!("invalid mode: {mode}; `ro` makes a volume read-only"))
-    } else {
-        volume(text)
+        return refused(format!("invalid spec: {text}: empty section between colons"));
+    }
+    let mount = volume(text)?;
+    let is_bind = mount.kind == MountKind::Bind;
+    let is_part = |c: char| c.is_ascii_alphanumeric() || "_.-".contains(c);
+    if !is_bind && !mount.source.chars().all(is_part) {
+        return refused(format!(
+            "\"{}\" includes invalid characters for a local volume name; a path on the host begins with `/` or `./`",
+            mount.source
+        ));
+    } else if mount.target == "/" {
+        return refused("invalid specification: destination can't be '/'");
+    }
+    // At most one option of each kind.
+    let own = if is_bind { "shared slave private rshared rslave rprivate" } else { "nocopy" };
+    let mut kinds = vec!["ro rw", "z Z", "consistent cached delegated", own];
+    let mut takes = |option: &str| {
+        let place = kinds.iter().position(|kind| kind.split(' ').any(|known| known == option));
+        place.map(|place| kinds.swap_remove(place)).is_some()
+    };
+    match text.split(':').nth(2).filter(|mode| !mode.split(',').all(&mut takes)) {
+        Some(mode) => refused(format!("invalid mode: {mode}; the usual ones are `ro` and `rw`")),
+        None => Ok(mount),
     }
 }
 

@@ -122,6 +122,9 @@ pub(super) fn compose(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> O
     let docker = |job: &mut Job<'_>, words: &[&str]| super::docker::docker(job, "", words);
     let mut is_done = true;
     match *verb {
+        "up" | "scale" if let Some(name) = project.missing_volume(job, &chosen) => {
+            return Ok(job.fail(&format!("external volume \"{name}\" not found")));
+        }
         "up" | "scale" => return project.up(job, &chosen, &read).map(|is_done| u8::from(!is_done)),
         "ps" => {
             let format = if read.has("q quiet") {
@@ -190,6 +193,9 @@ pub(super) fn compose(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> O
                 is_done &= *verb == "stop"
                     || project.step(job, &owned(&["rm", name]), &format!("Container {name} Removed"))?;
             }
+            if read.has("v volumes") && containers.iter().any(has_anonymous_volume) {
+                job.note("shell-compose-kept", &[]);
+            }
             if *verb == "down" && named.is_empty() {
                 is_done &= project.remove_the_rest(job, read.has("v volumes"))?;
             }
@@ -197,6 +203,11 @@ pub(super) fn compose(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> O
         _ => return job.usage(USAGE),
     }
     Ok(u8::from(!is_done))
+}
+
+fn has_anonymous_volume(one: &ContainerDetails) -> bool {
+    let mut mounts = one.container.task.spec.container.mounts.iter();
+    mounts.any(|mount| mount.kind == MountKind::Volume && mount.source.is_empty())
 }
 
 fn is_external(settings: &Value) -> bool {
@@ -421,18 +432,11 @@ impl Project {
             |number: usize| fixed.map_or_else(|| format!("{}-{name}-{number}", self.name), str::to_owned);
         let mut existing = self.containers(job);
         existing.retain(|one| one.container.labels[SERVICE_LABEL] == name);
-        for one in existing.iter().map(|one| &one.container) {
+        for details in &existing {
+            let one = &details.container;
             let is_wanted = (1..=count.min(existing.len())).any(|number| name_of(number) == one.name);
             if renews || !is_wanted || one.labels.get(CONFIG_LABEL).is_none_or(|known| known != config) {
-                if is_wanted
-                    && one
-                        .task
-                        .spec
-                        .container
-                        .mounts
-                        .iter()
-                        .any(|mount| mount.kind == MountKind::Volume && mount.source.is_empty())
-                {
+                if is_wanted && has_anonymous_volume(details) {
                     job.note("shell-compose-anonymous", &[("name", &one.name)]);
                 }
                 self.step(

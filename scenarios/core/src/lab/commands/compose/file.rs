@@ -4,13 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value, json};
 
-use super::{Arguments, FLAGS, Job, KEYS, Project, SERVICE_LABEL, long_forms};
+use super::{Arguments, FLAGS, Job, KEYS, Project, SERVICE_LABEL, is_external, long_forms};
 use crate::edit;
 
 /// The names under which Compose looks for its file.
 const FILES: [&str; 4] = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
 /// The keys of a file that have an effect, or need none.
 const SECTIONS: [&str; 7] = ["version", "name", "services", "networks", "volumes", "secrets", "configs"];
+/// The YAML tags with which a later file replaces a value.
+const TAGS: [&str; 2] = ["!reset", "!override"];
 /// The other keys of a file in the Compose Specification.
 const OTHER_SECTIONS: &str = "include models";
 /// Its keys of a service that are not simulated.
@@ -132,6 +134,10 @@ impl Job<'_> {
             ));
         }
         let (problem, hint) = match file.map(|text| edit::value(&text)) {
+            Ok(None) if code.iter().any(|line| line.split_whitespace().any(|word| TAGS.contains(&word))) => (
+                format!("{program}: {name}: `!reset` and `!override` are not simulated"),
+                "shell-compose-tags",
+            ),
             Ok(Some(file)) if let Some((place, key)) = unknown_key(&file) => (
                 format!("validating {name}: {place} Additional property {key} is not allowed"),
                 "shell-compose-unknown",
@@ -186,6 +192,17 @@ impl Project {
             keys.extend(others("ipam.config.", &settings["ipam"]["config"][0], &["subnet", "gateway"]));
         }
         keys
+    }
+
+    /// An external volume of these services that the host does not have.
+    pub(super) fn missing_volume(&self, job: &Job<'_>, services: &Map<String, Value>) -> Option<String> {
+        let mounts =
+            self.in_order(services).into_iter().flat_map(|(_, service)| entries(&service["volumes"]));
+        let sources = mounts.filter_map(|mount| Some(mount.split_once(':')?.0.to_owned()));
+        let external = sources.filter(|source| is_external(&self.file["volumes"][source]));
+        let exists =
+            |name: &String| job.view().volumes_of_host(self.host).any(|volume| *volume.spec.name == **name);
+        external.map(|source| self.name_of("volumes", &source)).find(|name| !exists(name))
     }
 
     /// Services with all that they depend on, each after those.
@@ -274,9 +291,18 @@ fn simplify_volumes(service: &mut Value) {
             volume["source"] = format!("./{source}").into();
         }
     }
+    // Of several volumes for one target, the last counts.
+    let (mut all, mut targets) = (entries(&service["volumes"]), BTreeSet::new());
+    all.reverse();
+    all.retain(|volume| targets.insert(target_of(volume).to_owned()));
+    service["volumes"] = all.into_iter().rev().collect();
     if !tmpfs.is_empty() {
         service["tmpfs"] = entries(&service["tmpfs"]).into_iter().map(Value::from).chain(tmpfs).collect();
     }
+}
+
+fn target_of(volume: &str) -> &str {
+    volume.split(':').nth(1).unwrap_or(volume)
 }
 
 /// True if the source of a mount is on the host, and not the name of a volume.
@@ -325,7 +351,6 @@ fn merge(own: &mut Value, later: Value, key: &str) {
         "environment" | "labels" if value.is_object() => entries(value).into(),
         _ => value.clone(),
     };
-    let target = |volume: &str| volume.split(':').nth(1).unwrap_or(volume).to_owned();
     *own = match (as_table(own), as_table(&later)) {
         (own, Value::Null) => own,
         (Value::Object(mut own), Value::Object(later)) => {
@@ -339,7 +364,9 @@ fn merge(own: &mut Value, later: Value, key: &str) {
         {
             let (mut own, later) = (entries(&own), entries(&later));
             own.retain(|one| {
-                !later.iter().any(|other| other == one || key == "volumes" && target(other) == target(one))
+                !later
+                    .iter()
+                    .any(|other| other == one || key == "volumes" && target_of(other) == target_of(one))
             });
             [own, later].concat().into()
         }
