@@ -48,6 +48,11 @@ printf 'services:\n  web: { image: nginx, networks: [back] }\n' > compose.yml; d
 printf 'services:\n  web:\n    image: nginx\n    ports: !reset []\n' > compose.yml; docker compose up -d
 printf 'services:\n  web: { image: nginx, volumes: ["e:/d"] }\nvolumes: { e: { external: true } }\n' > compose.yml; docker compose up -d
 printf 'services:\n  web: { image: nginx, volumes: [/a, "./b:/d", "./c:/d:readonly", { type: tmpfs, target: /t }] }\n' > compose.yml; docker compose up -d; docker compose down -v
+printf 'services:\n  web: { image: nginx, volumes: ["data:/d"] }\nvolumes: [data]\n' > compose.yml; docker compose up -d
+printf 'services:\n  web: { image: nginx, ports: 8080 }\n' > compose.yml; docker compose up -d
+printf 'services:\n  web: { image: nginx, network_mode: host, networks: [default] }\n' > compose.yml; docker compose up -d
+printf 'services:\n  web: { image: nginx, volumes: ["html/site:/d"] }\n' > compose.yml; docker compose up -d
+docker run -d --mount type=bind,source=data,target=/d nginx
 docker run -d -v data:/d:readonly nginx
 docker run -d -v data:/d:ro,rw nginx
 docker run -d -v x/y:/d nginx

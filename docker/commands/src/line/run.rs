@@ -160,6 +160,11 @@ impl CreateArgs {
         }
         let networks = self.networks()?;
         let mounts = [self.volume, self.mount, self.tmpfs].concat();
+        let is_relative = |mount: &&Mount| mount.kind == MountKind::Bind && !is_path(&mount.source);
+        if let Some(Mount { source, .. }) = mounts.iter().find(is_relative) {
+            let problem = format!("invalid mount path: '{source}' mount path must be absolute");
+            return Err(CommandError::usage(&problem).suggesting(&format!("source=./{source}")));
+        }
         // The engine takes a repeated anonymous volume once.
         let named = || mounts.iter().filter(|mount| !mount.source.is_empty());
         let mut targets = BTreeSet::new();
@@ -321,13 +326,17 @@ pub(super) fn volume(text: &str) -> Result<Mount, Refused> {
         return refused(format!("invalid mount path: '{target}' mount path must be absolute"));
     }
     Ok(Mount {
-        kind: if source.starts_with(['/', '.', '~']) { MountKind::Bind } else { MountKind::Volume },
+        kind: if is_path(source) { MountKind::Bind } else { MountKind::Volume },
         source: source.to_owned(),
         target: target.to_owned(),
         read_only: options.split(',').any(|option| option == "ro"),
         driver: String::new(),
         options: MountOptions::default(),
     })
+}
+
+fn is_path(source: &str) -> bool {
+    source.starts_with(['/', '.', '~'])
 }
 
 /// The same on a command line, with the checks of the engine.

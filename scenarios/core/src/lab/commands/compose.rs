@@ -1,6 +1,6 @@
 //! `docker compose` on one host. Each of its containers is a `docker run`, so none has anything to do with the swarm.
 mod file;
-mod long_forms;
+mod shapes;
 
 use std::collections::BTreeSet;
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value, json};
 
-use super::{Arguments, FLAGS, Job, KEYS, Project, SERVICE_LABEL, is_external, long_forms};
+use super::{Arguments, FLAGS, Job, KEYS, Project, SERVICE_LABEL, is_external, shapes};
 use crate::edit;
 
 /// The names under which Compose looks for its file.
@@ -63,7 +63,8 @@ impl Job<'_> {
         if let Some((service, kind, name)) = undefined(&file) {
             let problem =
                 format!("service \"{service}\" refers to undefined {kind} {name}: invalid compose project");
-            self.mistake(&problem, "shell-compose-undefined", &[("name", &name), ("kind", kind)]);
+            let hint = if name.contains('/') { "shell-compose-path" } else { "shell-compose-undefined" };
+            self.mistake(&problem, hint, &[("name", &name), ("kind", kind)]);
             return None;
         }
         for service in file["services"].as_object_mut()?.values_mut().filter(|service| service.is_object()) {
@@ -142,7 +143,7 @@ impl Job<'_> {
                 format!("validating {name}: {place} Additional property {key} is not allowed"),
                 "shell-compose-unknown",
             ),
-            Ok(Some(file)) if let Some((problem, hint)) = long_forms::mistake(&file) => {
+            Ok(Some(file)) if let Some((problem, hint)) = shapes::mistake(&file) => {
                 (format!("validating {name}: {problem}"), hint)
             }
             Ok(Some(mut file)) if file["services"].is_object() => {

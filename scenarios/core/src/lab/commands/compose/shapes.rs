@@ -1,4 +1,4 @@
-//! Checks the long forms of ports and volumes in a Compose file.
+//! Checks the shapes of the ports, volumes and networks in a Compose file.
 use serde_json::Value;
 
 const PORT_KEYS: &str = "name mode host_ip target published protocol app_protocol";
@@ -7,7 +7,22 @@ const VOLUME_TYPES: &str = "bind volume tmpfs cluster npipe image";
 
 /// The first mistake in them, and the key of its hint.
 pub(super) fn mistake(file: &Value) -> Option<(String, &'static str)> {
+    let is_misshapen = |section: &&str| !file[*section].is_null() && !file[*section].is_object();
+    if let Some(section) = ["volumes", "networks"].into_iter().find(is_misshapen) {
+        return Some((format!("{section} must be a mapping"), "shell-compose-mapping"));
+    }
     file["services"].as_object()?.iter().find_map(|(name, service)| {
+        if !service["network_mode"].is_null()
+            && service["networks"].as_array().map_or(service["networks"].is_object(), |all| !all.is_empty())
+        {
+            let problem = format!("service {name} declares mutually exclusive `network_mode` and `networks`");
+            return Some((problem, "shell-compose-either"));
+        }
+        let is_single =
+            |key: &&str| service[*key].is_string() || *key != "networks" && service[*key].is_object();
+        if let Some(key) = ["ports", "volumes", "networks"].into_iter().find(is_single) {
+            return Some((format!("services.{name}.{key} must be a list"), "shell-compose-list"));
+        }
         [("ports", PORT_KEYS), ("volumes", VOLUME_KEYS)].into_iter().find_map(|(list, known)| {
             service[list].as_array()?.iter().enumerate().find_map(|(index, item)| {
                 let (problem, hint) = of_item(item, known, list == "volumes")?;
