@@ -335,9 +335,9 @@ impl Fence<'_> {
         // What `cat` prints follows it directly.
         let is_near =
             self.is_called_output() || self.prose.iter().all(|line| line.split_whitespace().count() < 5);
-        let opened = before
-            .filter(|one| one.pasted_output.is_empty())
-            .and_then(|one| one.edited_file().or(one.file_of(&["cat"]).filter(|_| is_near)));
+        let opened = before.filter(|one| one.pasted_output.is_empty()).and_then(|one| {
+            one.edited_file().or(one.file_of(&["cat"]).filter(|name| is_near && !is_generated(name)))
+        });
         if let Some(name) = opened.filter(fits) {
             return Some((name.to_owned(), true));
         }
@@ -365,6 +365,13 @@ impl Fence<'_> {
                 .then(|| deployed_file(lines).or(deployed_file(after)).unwrap_or("docker-compose.yml")))?;
         Some((name.to_owned(), false))
     }
+}
+
+/// True for a file that the system writes. A page that prints one shows a result, and not what to put there.
+fn is_generated(name: &str) -> bool {
+    ["/etc/resolv.conf", "/etc/hostname", "/etc/os-release", "/run/", "/proc/", "/sys/"]
+        .iter()
+        .any(|start| name.starts_with(start))
 }
 
 /// The host in a first line such as `[node1]`, if a command follows it.
