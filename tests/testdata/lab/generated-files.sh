@@ -14,3 +14,12 @@ cat /etc/resolv.conf
 ```
 nameserver 9.9.9.9
 ```
+
+A secret is not in a volume:
+
+```
+exit
+docker run -d --name a -v data:/var/lib/app nginx
+docker exec a cat /run/secrets/x
+docker exec a cat /var/lib/app/x
+```

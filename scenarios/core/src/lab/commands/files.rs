@@ -166,7 +166,7 @@ impl Job<'_> {
     }
 
     /// Notes that a program on this host may have written files, which only those do that the shell runs itself.
-    fn note_files_of_programs(&mut self) {
+    fn note_files_of_programs(&mut self, name: &str) {
         let writes = |one: ContainerDetails| {
             let spec = &one.container.task.spec.container;
             let mut words = spec.command.iter().chain(&spec.args);
@@ -187,16 +187,20 @@ impl Job<'_> {
                 .filter(|mount| mount.kind == MountKind::Volume);
             volumes.any(|mount| SYSTEM_FOLDERS.iter().any(|folder| below(&mount.target, folder).is_some()))
         };
-        let has_mounts =
-            self.container().is_some_and(|own| !own.container.task.spec.container.mounts.is_empty());
-        if has_mounts && self.host_view(self.shell.host).containers().into_iter().any(fills_volume) {
+        let is_in_volume = self.container().is_some_and(|own| {
+            let mut mounts = own.container.task.spec.container.mounts.iter();
+            mounts.any(|mount| {
+                mount.kind == MountKind::Volume && below(&self.path_inside(name), &mount.target).is_some()
+            })
+        });
+        if is_in_volume && self.host_view(self.shell.host).containers().into_iter().any(fills_volume) {
             self.note("shell-files-of-new-volume", &[]);
         }
     }
 
     /// Notes that a real host may well have a file that the shell lacks.
     fn note_system_file(&mut self, name: &str) {
-        self.note_files_of_programs();
+        self.note_files_of_programs(name);
         if name.contains(['*', '?']) {
             self.note("shell-wildcard", &[]);
         } else if self.shell.inside.is_none()
@@ -400,7 +404,7 @@ pub(super) fn ls(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
         own.container.task.spec.container.mounts.iter().any(|mount| below(&path, &mount.target) == Some(""))
     });
     job.print(&text);
-    job.note_files_of_programs();
+    job.note_files_of_programs(name);
     if arguments.iter().any(|word| word.starts_with('-') && word.contains(['l', 'r', 'S', 't']))
         && !text.is_empty()
     {
