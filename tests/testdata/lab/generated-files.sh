@@ -22,4 +22,7 @@ exit
 docker run -d --name a -v data:/var/lib/app nginx
 docker exec a cat /run/secrets/x
 docker exec a cat /var/lib/app/x
+docker run -d --name b -v data:/code/data -v ./no.json:/code/no.json nginx
+docker exec b ls /code
+docker exec b cat /code/data /code/no.json
 ```

@@ -2,7 +2,7 @@
 use sim_core::internal::local::ContainerDetails;
 use sim_core::model::FileKind;
 use sim_core::model::setup::Printed;
-use sim_core::model::spec::{ContainerOptions, MountKind};
+use sim_core::model::spec::{ContainerOptions, Mount, MountKind};
 
 use super::super::job::{Job, Outcome};
 use super::{Arguments, Flags};
@@ -126,6 +126,11 @@ impl Job<'_> {
             .map(|bytes| String::from_utf8_lossy(&bytes).into_owned())
     }
 
+    /// The mounts of the shell's container.
+    fn mounts(&self) -> Vec<Mount> {
+        self.container().map_or_else(Vec::new, |own| own.container.task.spec.container.mounts.clone())
+    }
+
     /// True if a path of the shell's container can only have what its image has, which is not known.
     fn is_of_image(&self, name: &str) -> bool {
         self.container().is_some_and(|container| {
@@ -187,11 +192,8 @@ impl Job<'_> {
                 .filter(|mount| mount.kind == MountKind::Volume);
             volumes.any(|mount| SYSTEM_FOLDERS.iter().any(|folder| below(&mount.target, folder).is_some()))
         };
-        let is_in_volume = self.container().is_some_and(|own| {
-            let mut mounts = own.container.task.spec.container.mounts.iter();
-            mounts.any(|mount| {
-                mount.kind == MountKind::Volume && below(&self.path_inside(name), &mount.target).is_some()
-            })
+        let is_in_volume = (self.mounts().iter()).any(|mount| {
+            mount.kind == MountKind::Volume && below(&self.path_inside(name), &mount.target).is_some()
         });
         if is_in_volume && self.host_view(self.shell.host).containers().into_iter().any(fills_volume) {
             self.note("shell-files-of-new-volume", &[]);
@@ -218,6 +220,18 @@ impl Job<'_> {
         let text = self.contents(name);
         if text.is_none() && self.is_of_image(name) {
             self.mistake(&format!("{program}: {name}: not simulated"), "shell-files-of-image", &[]);
+        } else if text.is_none()
+            && let Some(mount) = self
+                .mounts()
+                .into_iter()
+                .find(|mount| below(&self.path_inside(name), &mount.target) == Some(""))
+        {
+            // The host may have a file there that the shell does not know.
+            if mount.kind == MountKind::Bind {
+                self.mistake(&format!("{program}: {name}: not simulated"), "shell-files-of-host", &[]);
+            } else {
+                self.fail(&format!("{program}: {name}: Is a directory"));
+            }
         } else if text.is_none() {
             self.fail(&format!("{program}: {name}: No such file or directory"));
             self.note_system_file(name);
@@ -396,13 +410,14 @@ pub(super) fn ls(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     let (place, path) = (job.place_of(name), job.path_inside(name));
     let provided = if job.shell.inside.is_some() { job.provided() } else { Vec::new() };
     let provided = provided.iter().filter_map(|(file, _)| below(file, &path));
-    let inside = job.shell.files.keys().filter_map(|file| below(file, &place)).chain(provided);
+    let mounts = job.mounts();
+    let mounted =
+        mounts.iter().filter_map(|mount| below(&mount.target, &path)).filter(|rest| !rest.is_empty());
+    let inside = job.shell.files.keys().filter_map(|file| below(file, &place)).chain(provided).chain(mounted);
     let names: std::collections::BTreeSet<&str> =
         inside.map(|rest| rest.split('/').nth(1).unwrap_or(name)).collect();
     let text: String = names.iter().map(|name| format!("{name}\n")).collect();
-    let is_mounted = job.container().is_some_and(|own| {
-        own.container.task.spec.container.mounts.iter().any(|mount| below(&path, &mount.target) == Some(""))
-    });
+    let is_mounted = mounts.iter().any(|mount| below(&path, &mount.target) == Some(""));
     job.print(&text);
     job.note_files_of_programs(name);
     if arguments.iter().any(|word| word.starts_with('-') && word.contains(['l', 'r', 'S', 't']))
