@@ -26,3 +26,13 @@ docker run -d --name b -v data:/code/data -v ./no.json:/code/no.json nginx
 docker exec b ls /code
 docker exec b cat /code/data /code/no.json
 ```
+
+A script that reads a file, and the labels of Compose:
+
+```
+docker swarm init
+docker service create -d --name reader alpine sh -c "cat /data/f || echo none"
+printf 'services:\n  web: { image: nginx, volumes: ["d:/d"] }\nvolumes: { d: }\n' > compose.yml
+docker compose up -d
+docker volume inspect -f '{{json .Labels}}' root_d
+```

@@ -338,7 +338,7 @@ impl Project {
         Ok(failed.is_empty())
     }
 
-    /// Builds the image of a service and creates its networks, as far as they are missing.
+    /// Builds the image of a service and creates its networks and volumes, as far as they are missing.
     fn prepare(&self, job: &mut Job<'_>, name: &str, service: &Value, builds: bool) -> Result<bool, Stop> {
         let (image, mut is_done) = (self.image(name, service), true);
         if !service["build"].is_null() && (builds || job.host_view(self.host).image(&image).is_none()) {
@@ -353,6 +353,7 @@ impl Project {
                     ["attachable", "internal"].map(|key| format!("--{key}={}", is_set(&settings[key])));
                 let mut words =
                     owned(&["network", "create", &attachable, &internal, "--driver", driver, &network]);
+                words.extend(self.labels("network", key));
                 for pool in settings["ipam"]["config"].as_array().into_iter().flatten() {
                     words.extend(
                         ["subnet", "gateway"]
@@ -361,6 +362,14 @@ impl Project {
                     );
                 }
                 is_done &= self.step(job, &words, &format!("Network {network} Created"))?;
+            }
+        }
+        for key in file::named_volumes(service) {
+            let volume = self.name_of("volumes", &key);
+            if !self.has_volume(job, &volume) {
+                let words =
+                    [&owned(&["volume", "create", &volume])[..], &self.labels("volume", &key)].concat();
+                is_done &= self.step(job, &words, &format!("Volume {volume} Created"))?;
             }
         }
         Ok(is_done)

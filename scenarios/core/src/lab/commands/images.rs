@@ -11,7 +11,9 @@ use sim_core::model::details::LogRemark;
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
 use sim_core::model::spec::ContainerOptions;
-use sim_core::model::{DockerCommand, EndpointMode, HostId, NodeRole, NodeState, PortConfig, PublishMode};
+use sim_core::model::{
+    ContainerSpec, DockerCommand, EndpointMode, HostId, NodeRole, NodeState, PortConfig, PublishMode,
+};
 
 use super::super::job::Job;
 use super::containers::is_toolbox;
@@ -95,7 +97,7 @@ impl Job<'_> {
                 {
                     self.note("shell-assumed-command", &[("name", word)])
                 }
-                Some(_) | None => {}
+                Some(_) | None => self.note_script(container),
             }
             if let [program, .., name] = &[&container.command[..], &container.args].concat()[..]
                 && program == "ping"
@@ -115,6 +117,15 @@ impl Job<'_> {
                     self.note("shell-endpoint-mode", &[]);
                 }
             }
+        }
+    }
+
+    fn note_script(&mut self, container: &ContainerSpec) {
+        let words = [&container.command[..], &container.args].concat();
+        if script_at(&words).is_some_and(|place| is_unclear(&words[place]))
+            && self.view().setup().images.natural_end(container).is_none()
+        {
+            self.note("shell-assumed-script", &[]);
         }
     }
 
@@ -145,13 +156,8 @@ impl Job<'_> {
             {
                 self.note("shell-assumed-command", &[("name", program)]);
             }
-            Some(_)
-                if script_at(&words).is_some_and(|place| is_unclear(&words[place]))
-                    && self.view().setup().images.natural_end(container).is_none() =>
-            {
-                self.note("shell-assumed-script", &[]);
-            }
-            Some(_) | None => {}
+            Some(_) => self.note_script(container),
+            None => {}
         }
         if ContainerOptions::of(container).read_only && words.is_empty() {
             self.note("shell-read-only", &[("image", &container.image)]);

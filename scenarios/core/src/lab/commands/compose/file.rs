@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value, json};
 
-use super::{Arguments, FLAGS, Job, KEYS, Project, SERVICE_LABEL, is_external, shapes};
+use super::{Arguments, FLAGS, Job, KEYS, PROJECT_LABEL, Project, SERVICE_LABEL, is_external, shapes};
 use crate::edit;
 
 /// The names under which Compose looks for its file.
@@ -197,13 +197,18 @@ impl Project {
 
     /// An external volume of these services that the host does not have.
     pub(super) fn missing_volume(&self, job: &Job<'_>, services: &Map<String, Value>) -> Option<String> {
-        let mounts =
-            self.in_order(services).into_iter().flat_map(|(_, service)| entries(&service["volumes"]));
-        let sources = mounts.filter_map(|mount| Some(mount.split_once(':')?.0.to_owned()));
+        let sources = self.in_order(services).into_iter().flat_map(|(_, service)| named_volumes(service));
         let external = sources.filter(|source| is_external(&self.file["volumes"][source]));
-        let exists =
-            |name: &String| job.view().volumes_of_host(self.host).any(|volume| *volume.spec.name == **name);
-        external.map(|source| self.name_of("volumes", &source)).find(|name| !exists(name))
+        external.map(|source| self.name_of("volumes", &source)).find(|name| !self.has_volume(job, name))
+    }
+
+    pub(super) fn has_volume(&self, job: &Job<'_>, name: &str) -> bool {
+        job.view().volumes_of_host(self.host).any(|volume| *volume.spec.name == *name)
+    }
+
+    /// The flags that label a `network` or a `volume` of the project.
+    pub(super) fn labels(&self, kind: &str, key: &str) -> [String; 2] {
+        [format!("--label={PROJECT_LABEL}={}", self.name), format!("--label=com.docker.compose.{kind}={key}")]
     }
 
     /// Services with all that they depend on, each after those.
@@ -311,15 +316,19 @@ pub(super) fn is_path(source: &str) -> bool {
     source.starts_with(['/', '.', '~'])
 }
 
+/// The names of the volumes that a service mounts.
+pub(super) fn named_volumes(service: &Value) -> impl Iterator<Item = String> {
+    let sources =
+        entries(&service["volumes"]).into_iter().filter_map(|one| Some(one.split_once(':')?.0.to_owned()));
+    sources.filter(|source| !is_path(source) && !source.is_empty())
+}
+
 /// The first network or volume of a service that the file does not declare: the service, the kind, and the name.
 fn undefined(file: &Value) -> Option<(&str, &'static str, String)> {
     file["services"].as_object()?.iter().find_map(|(service, keys)| {
         let networks = names(&keys["networks"]).into_iter().filter(|name| *name != "default");
         let networks = networks.map(|name| ("network", name.to_owned()));
-        let sources =
-            entries(&keys["volumes"]).into_iter().filter_map(|one| Some(one.split_once(':')?.0.to_owned()));
-        let volumes =
-            sources.filter(|source| !is_path(source) && !source.is_empty()).map(|name| ("volume", name));
+        let volumes = named_volumes(keys).map(|name| ("volume", name));
         let is_missing = |(kind, name): &(&str, String)| file[format!("{kind}s")].get(name).is_none();
         // An included file may declare it.
         let (kind, name) = networks.chain(volumes).find(is_missing).filter(|_| file["include"].is_null())?;
