@@ -52,7 +52,7 @@ impl Losses<'_> {
         match key.failure {
             Failure::PortClosed
                 if let Some(words) =
-                    unpublished(source, &self.service(key), loss.first_sent, self.run.recording, locale) =>
+                    unpublished(source, self.service(key), loss.first_sent, self.run.recording, locale) =>
             {
                 words
             }
