@@ -209,7 +209,6 @@ impl Bench {
         let result = work(&mut transaction);
         let changes = transaction.into_changes();
         if result.is_ok() && changes.len() > 0 {
-            let changes = Arc::new(changes);
             let causes = self.commit(&changes);
             if self.started {
                 self.loops.publish(&changes, causes);

@@ -178,6 +178,8 @@ impl SimulatedCluster {
         let generations = host.node.generations;
         if !quiet::is_routine_timer(&timer) {
             self.disturb(effects.now());
+        } else if self.has_settled() {
+            return;
         }
         let host = self.host(id);
         if host.frozen.is_some()

@@ -64,6 +64,9 @@ pub(crate) struct Mesh {
     /// Changes of the backends that this node knows.
     #[digest(skip = "they never outlast an event")]
     backend_changes: Vec<BackendChange>,
+    /// Grows whenever a name or an address may get another meaning.
+    #[digest(skip = "it only tells whether a look-up has to be repeated")]
+    revision: u64,
 }
 
 impl Default for Mesh {
@@ -76,6 +79,7 @@ impl Default for Mesh {
             next_mark: FIRST_MARK,
             changes: Vec::new(),
             backend_changes: Vec::new(),
+            revision: 0,
         }
     }
 }
@@ -109,6 +113,7 @@ impl Mesh {
             Some(_) | None => Shared::new(container),
         };
         self.containers.insert(task, container);
+        self.revision += 1;
     }
 
     /// The process of a container starts. Its host-mode ports are open from now on.
@@ -165,6 +170,7 @@ impl Mesh {
     pub(crate) fn detach(&mut self, task: TaskId) {
         self.remove(task);
         self.standalone.remove(&task);
+        self.revision += 1;
         let Some(container) = self.containers.remove(&task) else { return };
         for network in container.networks.iter().filter(|network| !network.ingress) {
             let needed =
@@ -178,12 +184,13 @@ impl Mesh {
     /// Drops everything that lives in memory: networks, load balancers, names and containers. This happens after a
     /// loss of power, and when a new engine process starts.
     pub(crate) fn forget(&mut self) {
-        *self = Mesh::default();
+        *self = Mesh { revision: self.revision + 1, ..Mesh::default() };
     }
 
     /// The node leaves its swarm, or its engine stops. All networks are dropped, and the other nodes are notified.
     pub(crate) fn leave_swarm(&mut self) {
-        let networks = std::mem::take(self).networks;
+        let networks = std::mem::take(&mut self.networks);
+        self.forget();
         let backends =
             networks.iter().flat_map(|(id, network)| network.backends().zip(std::iter::repeat(*id)));
         self.backend_changes = backends.map(|(backend, network)| removed_backend(network, backend)).collect();
@@ -322,6 +329,7 @@ impl Mesh {
         if let Some(left) = self.networks.remove(&network) {
             self.backend_changes.extend(left.backends().map(|backend| removed_backend(network, backend)));
             self.changes.push(RecordChange::Leave(network));
+            self.revision += 1;
         }
     }
 
@@ -329,6 +337,7 @@ impl Mesh {
     fn apply(&mut self, previous: Option<&Arc<EndpointRecord>>, current: Option<&Arc<EndpointRecord>>) {
         let id = previous.or(current).expect("a change has a previous or a current record").id;
         let Some(network) = self.networks.get_mut(&id.network) else { return };
+        self.revision += 1;
         let mut tell = |record: &EndpointRecord, event: BackendEvent| {
             let change = |service: ServiceId| BackendChange {
                 network: id.network,

@@ -50,7 +50,7 @@ pub(crate) use self::requests::EngineAnswer;
 use crate::kernel::{Shared, SimDuration, Streams};
 use crate::manager::{Manager, ManagerDisk};
 use crate::model::RunInput;
-use crate::model::{Cluster, FactId, HostId, NodeId, NodeRole};
+use crate::model::{Cluster, FactId, HostId, NodeDescription, NodeId, NodeRole};
 use crate::protocol::{
     CallError, CallId, CallResult, Component, Effects, Generations, LocalState, LogId, NodeTimer,
     RaftRequest, ReplyTo, Request, Response, RpcMessage, Status, StatusCode, StoreEntry, Timer,
@@ -109,9 +109,14 @@ impl SwarmNode {
     }
 
     /// Makes the host a member of a swarm that has existed for a while. Its components are not running yet.
-    pub(crate) fn settle(&mut self, identity: Identity, managers: &[HostId]) {
+    pub(crate) fn settle(
+        &mut self,
+        identity: Identity,
+        description: Arc<NodeDescription>,
+        managers: &[HostId],
+    ) {
         let is_manager = identity.role == NodeRole::Manager;
-        self.agent = Some(self.life.new_agent(identity.node, is_manager, managers));
+        self.agent = Some(self.life.described_agent(identity.node, description, is_manager, managers));
         self.life.certify(identity);
     }
 

@@ -1,5 +1,6 @@
 //! The main loop, which connects the event queue, the cluster and the observers.
 mod hosts;
+mod shortcuts;
 mod stepping;
 
 use std::sync::Arc;
@@ -253,7 +254,7 @@ impl Simulation {
         while self.step(before, observer) {}
         self.end_instant(before, observer);
         self.effects.advance_to(end);
-        self.cluster.serve_until(before, self.events, &self.effects);
+        self.cluster.serve_until(before, &self.effects);
     }
 
     /// Prepares an observer for further events.
@@ -326,7 +327,7 @@ impl Simulation {
     fn go_to(&mut self, due: SimTime, observer: &mut dyn Observer) {
         if due > self.effects.now() {
             self.end_instant(due, observer);
-            self.cluster.serve_until(due, self.events, &self.effects);
+            self.cluster.serve_until(due, &self.effects);
             self.effects.advance_to(due);
         }
         self.events += 1;
@@ -410,7 +411,7 @@ impl Simulation {
     fn end_instant(&mut self, before: SimTime, observer: &mut dyn Observer) {
         if std::mem::take(&mut self.eventful) {
             let after = self.effects.now() + SimDuration::from_nanos(1);
-            self.cluster.serve_until(after.min(before), self.events, &self.effects);
+            self.cluster.serve_until(after.min(before), &self.effects);
             self.silent_changes_seen = self.effects.history.silent_changes;
             observer.instant_over(self.effects.now(), self.view());
         }
@@ -425,7 +426,7 @@ impl Simulation {
         let mut next = Some(self.effects.now());
         while let Some(time) = next.filter(|time| *time < before) {
             self.silent_changes_seen = self.effects.history.silent_changes;
-            self.cluster.serve_until(time + SimDuration::from_nanos(1), self.events, &self.effects);
+            self.cluster.serve_until(time + SimDuration::from_nanos(1), &self.effects);
             observer.silent_instant_over(time, self.view());
             next = self.cluster.traffic.next_event_time().filter(|_| self.shows_every_instant);
         }

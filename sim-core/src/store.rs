@@ -6,6 +6,7 @@
 mod addresses;
 mod change;
 mod facts;
+mod hashes;
 mod jobs;
 mod known_hashes;
 mod ports;
@@ -22,6 +23,7 @@ pub use transaction::{StoreError, Transaction};
 
 use std::sync::Arc;
 
+use self::hashes::{Hashes, LazyHashes};
 use self::jobs::JobIndex;
 use self::ports::PublishedPorts;
 use self::slots::SlotIndex;
@@ -58,10 +60,7 @@ pub struct Store {
     file_names: SortedMap<(FileKind, String), FileId>,
     /// Services by published port.
     published_ports: PublishedPorts,
-    /// Sum of the hashes of all objects. Equal stores have equal sums, in whatever order they were written.
-    sum: u64,
-    /// Hash over the sequence of applied change sets.
-    chain: u64,
+    hashes: LazyHashes,
 }
 
 impl Store {
@@ -192,20 +191,16 @@ impl Store {
     }
 
     /// Applies the changes of a committed entry.
-    pub(crate) fn apply(&mut self, changes: &ChangeSet) {
+    pub(crate) fn apply(&mut self, changes: &Arc<ChangeSet>) {
         for change in changes.iter() {
             self.put(&change.object);
         }
-        self.sum = self.sum.wrapping_add(changes.sum_delta());
-        let mut chain = Digest::new();
-        chain.u64(self.chain);
-        chain.u64(changes.digest());
-        self.chain = chain.finish();
+        self.hashes.add(changes);
     }
 
     /// Hash over the sequence of applied change sets. Stores with the same applied index have the same hash.
     pub(crate) fn chain(&self) -> u64 {
-        self.chain
+        self.hashes.get().chain
     }
 
     /// The sum of object hashes, recomputed from all objects to check the running sum.
@@ -222,7 +217,7 @@ impl Store {
 
     /// The running sum of object hashes.
     pub(crate) fn sum(&self) -> u64 {
-        self.sum
+        self.hashes.get().sum
     }
 
     fn indexed(&self, task: TaskId) -> &Arc<Task> {
@@ -340,11 +335,11 @@ impl StateDigest for Store {
             network_names: _,
             file_names: _,
             published_ports: _,
-            sum,
-            chain,
+            hashes,
         } = self;
-        digest.u64(*sum);
-        digest.u64(*chain);
+        let Hashes { sum, chain } = hashes.get();
+        digest.u64(sum);
+        digest.u64(chain);
     }
 }
 

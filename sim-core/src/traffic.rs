@@ -259,6 +259,11 @@ impl TrafficEngine {
         }
     }
 
+    /// Lets all sources send no further requests.
+    pub(crate) fn end_sources(&mut self, now: SimTime) {
+        self.sources.iter_mut().for_each(|source| source.ends = source.ends.min(now));
+    }
+
     /// Applies an order to the host's networks: programs start, stop, and join or leave load balancing.
     pub(crate) fn follow(&mut self, now: SimTime, host: HostId, because: FactId, order: &NetworkOrder) {
         match order {

@@ -263,7 +263,7 @@ impl ClusterView for OneHost {
         None
     }
 
-    fn version(&self) -> u64 {
+    fn version(&self, _: HostId) -> u64 {
         0
     }
 }

@@ -45,7 +45,7 @@ impl SimulatedCluster {
         let mut streams = Streams::new(seed);
         let mut net_streams = IdMap::new();
         for (id, host) in setup.hosts.iter() {
-            net_streams.insert(id, streams.stream(&format!("net/{}", host.name)));
+            net_streams.insert(id, streams.of_host("net", &host.name));
         }
         let net = Net::new(topology(&setup), net_streams);
         let mut cluster = SimulatedCluster {
@@ -128,7 +128,12 @@ impl SimulatedCluster {
         for node in store.nodes() {
             let host = self.hosts.get_mut(node.host).expect("nodes have hosts");
             let validity = Validity::of(SimTime::ZERO, setup.settings.cluster.certificate_validity);
-            host.node.settle(Identity { cluster, node: node.id, role: node.role, validity }, &manager_hosts);
+            let description = node.description.clone().expect("nodes at the start are described");
+            host.node.settle(
+                Identity { cluster, node: node.id, role: node.role, validity },
+                description,
+                &manager_hosts,
+            );
             host.power = if node.status.state == NodeState::Ready { Power::On } else { Power::Off };
         }
         if powered {

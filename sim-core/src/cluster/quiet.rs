@@ -23,20 +23,32 @@ pub(super) struct Quiet {
     next_search: SimTime,
     /// False if every heartbeat is an event of its own.
     pub(super) looks_ahead: bool,
+    /// The end of a run that leaves out all routine once nothing else will happen.
+    end: Option<SimTime>,
 }
 
 impl Default for Quiet {
     fn default() -> Self {
         let start = SimTime::ZERO;
-        Quiet { since: start, until: start, next_search: start + SETTLED, looks_ahead: true }
+        Quiet { since: start, until: start, next_search: start + SETTLED, looks_ahead: true, end: None }
     }
 }
 
 impl SimulatedCluster {
     /// Something comes from outside.
     pub(crate) fn end_quiet(&mut self, now: SimTime) {
-        let Quiet { looks_ahead, .. } = self.quiet;
-        self.quiet = Quiet { since: now, until: SimTime::ZERO, next_search: now + SETTLED, looks_ahead };
+        assert!(!self.has_settled(), "at {now}, the cluster should have settled for good");
+        self.quiet = Quiet { since: now, until: SimTime::ZERO, next_search: now + SETTLED, ..self.quiet };
+    }
+
+    /// Promises that the run ends at this time, and that nothing is added to its timeline.
+    pub(crate) fn promise_end(&mut self, end: SimTime) {
+        self.quiet.end = Some(end);
+    }
+
+    /// True if nothing but routine happens until the promised end.
+    pub(super) fn has_settled(&self) -> bool {
+        self.quiet.end.is_some_and(|end| end < self.quiet.until)
     }
 
     /// An event is about to be handled that is not routine.

@@ -20,29 +20,28 @@ pub(super) struct TrafficView<'a> {
     hosts: &'a mut HostTable,
     pub(super) net: &'a Net,
     pub(super) effects: &'a Effects,
-    version: u64,
 }
 
 impl<'a> TrafficView<'a> {
     /// The view of a copy of the hosts, whose load balancers may turn without an effect on the run.
     pub(super) fn of(cluster: &'a SimulatedCluster, hosts: &'a mut HostTable, effects: &'a Effects) -> Self {
-        TrafficView { setup: &cluster.setup, hosts, net: &cluster.net, effects, version: 0 }
+        TrafficView { setup: &cluster.setup, hosts, net: &cluster.net, effects }
     }
 }
 
 impl SimulatedCluster {
-    /// Runs traffic until just before a time. `version` changes whenever the cluster may have changed.
-    pub(crate) fn serve_until(&mut self, before: SimTime, version: u64, effects: &Effects) {
+    /// Runs traffic until just before a time.
+    pub(crate) fn serve_until(&mut self, before: SimTime, effects: &Effects) {
         let SimulatedCluster { setup, hosts, net, traffic, .. } = self;
         if !traffic.is_planned() {
             return;
         }
-        traffic.run_until(before, &mut TrafficView { setup, hosts, net, effects, version });
+        traffic.run_until(before, &mut TrafficView { setup, hosts, net, effects });
     }
 
     /// The networks as the programs in containers find them now.
     pub(super) fn traffic_view<'a>(&'a mut self, effects: &'a Effects) -> impl ClusterView + 'a {
-        TrafficView { setup: &self.setup, hosts: &mut self.hosts, net: &self.net, effects, version: 0 }
+        TrafficView { setup: &self.setup, hosts: &mut self.hosts, net: &self.net, effects }
     }
 
     /// Starts a source of requests.
@@ -276,7 +275,7 @@ impl ClusterView for TrafficView<'_> {
         self.host(host).mesh.holder(address)
     }
 
-    fn version(&self) -> u64 {
-        self.version
+    fn version(&self, host: HostId) -> u64 {
+        self.host(host).mesh.revision()
     }
 }

@@ -3,35 +3,37 @@
 //! The numbers of a stream depend only on the run's seed and on the stream's name, so an additional draw in one
 //! component does not affect any other. Only `next_u64` of the generator is used; ranges use our own
 //! multiply-and-reject, because the range sampling of general libraries changes between versions.
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use rand_chacha::ChaCha8Rng;
 use rand_core::{Rng, SeedableRng};
 
 use super::logarithm::{FRACTION_BITS, negative_logarithm};
-use super::{Digest, SimDuration, StateDigest};
+use super::{Digest, SimDuration, SortedSet, StateDigest};
 
 /// Creates the streams of one run.
 #[derive(Clone, Debug)]
 pub struct Streams {
     seed: u64,
-    taken: BTreeSet<String>,
+    /// The numbers of the streams that have an owner.
+    taken: SortedSet<u64>,
 }
 
 /// A source of random numbers, owned by the component that draws from it.
 ///
 /// It fits into one cache line: large clusters have tens of thousands of streams, and each draw uses a different one.
-/// The generator behind it is five times as large, and produces several numbers at a time.
+/// The generator behind it is five times as large, and produces several numbers at a time. Most streams are never used,
+/// so the first draw creates it.
 #[derive(Clone, Debug, StateDigest)]
 #[repr(align(64))]
 pub struct Stream {
-    /// The next numbers. The first `drawn % READY` of them have been drawn already.
+    /// The next numbers. The first `drawn % READY` of them have been drawn already. Until there is a generator, it begins
+    /// with the seed and the number of the stream.
     #[digest(skip = "follows from the number of draws")]
     ready: [u64; READY],
     drawn: u64,
     #[digest(skip = "its position follows from the number of draws")]
-    generator: Box<ChaCha8Rng>,
+    generator: Option<Box<ChaCha8Rng>>,
 }
 
 /// How many numbers the generator produces at a time.
@@ -52,7 +54,7 @@ impl Streams {
     /// The streams of the run with this seed.
     #[must_use]
     pub fn new(seed: u64) -> Self {
-        Streams { seed, taken: BTreeSet::new() }
+        Streams { seed, taken: SortedSet::new() }
     }
 
     /// The seed of the run.
@@ -66,8 +68,18 @@ impl Streams {
     /// # Panics
     /// If the name is already taken: two owners would draw the same numbers.
     pub fn stream(&mut self, name: &str) -> Stream {
-        assert!(self.taken.insert(name.to_owned()), "stream {name} is taken twice");
-        Stream::named(self.seed, name)
+        self.joined(&[name])
+    }
+
+    /// The stream `purpose/host`.
+    pub(crate) fn of_host(&mut self, purpose: &str, host: &str) -> Stream {
+        self.joined(&[purpose, "/", host])
+    }
+
+    fn joined(&mut self, name: &[&str]) -> Stream {
+        let number = number_of(name);
+        assert!(self.taken.insert(number), "stream {} is taken twice", name.concat());
+        Stream::numbered(self.seed, number)
     }
 }
 
@@ -75,11 +87,11 @@ impl Stream {
     /// The stream `name` of the run with this seed, without a check that it has only one owner.
     #[must_use]
     pub fn named(seed: u64, name: &str) -> Self {
-        let mut number = Digest::new();
-        number.bytes(name.as_bytes());
-        let mut generator = ChaCha8Rng::seed_from_u64(seed);
-        generator.set_stream(number.finish());
-        Stream { ready: [0; READY], drawn: 0, generator: Box::new(generator) }
+        Stream::numbered(seed, number_of(&[name]))
+    }
+
+    fn numbered(seed: u64, number: u64) -> Self {
+        Stream { ready: [seed, number, 0, 0, 0, 0], drawn: 0, generator: None }
     }
 
     /// How many numbers have been drawn so far.
@@ -101,7 +113,8 @@ impl Stream {
 
     #[inline(never)]
     fn refill(&mut self) {
-        self.ready.fill_with(|| self.generator.next_u64());
+        let generator = self.generator.get_or_insert_with(|| new_generator(self.ready));
+        self.ready.fill_with(|| generator.next_u64());
     }
 
     /// A uniform number in `0..bound`.
@@ -129,7 +142,8 @@ impl Stream {
                 return;
             }
         }
-        let (generator, mut drawn) = (&mut *self.generator, self.drawn);
+        let generator = &mut **self.generator.get_or_insert_with(|| new_generator(self.ready));
+        let mut drawn = self.drawn;
         loop {
             drawn = drawn.wrapping_add(1);
             if let Some(number) = scaled(generator.next_u64(), bound)
@@ -183,6 +197,20 @@ impl Stream {
             items.rotate_left(start);
         }
     }
+}
+
+/// The number of the stream whose name has these parts.
+fn number_of(name: &[&str]) -> u64 {
+    let mut number = Digest::new();
+    name.iter().for_each(|part| number.bytes(part.as_bytes()));
+    number.finish()
+}
+
+#[cold]
+fn new_generator([seed, number, ..]: [u64; READY]) -> Box<ChaCha8Rng> {
+    let mut generator = Box::new(ChaCha8Rng::seed_from_u64(seed));
+    generator.set_stream(number);
+    generator
 }
 
 /// Random bits as a uniform number in `0..bound`, or None if others must be drawn.

@@ -169,11 +169,11 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        if self.is_empty() {
-            return None;
-        }
-        let (chunk, index) = self.find(key).ok()?;
-        Some(&self.chunks.filled()[chunk][index].1)
+        let entries = match &self.chunks {
+            Chunks::One(entries) => entries,
+            Chunks::Many(chunks, _) => chunk_of(chunks, key).1,
+        };
+        Some(&entries[search(entries, key).ok()?].1)
     }
 
     /// The mutable value of a key.
@@ -181,8 +181,15 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        let (chunk, index) = self.find(key).ok()?;
-        Some(&mut self.chunks.as_mut()[chunk][index].1)
+        let entries = match &mut self.chunks {
+            Chunks::One(entries) => entries,
+            Chunks::Many(chunks, _) => {
+                let chunk = chunk_of(chunks, key).0;
+                chunks.get_mut(chunk)?
+            }
+        };
+        let index = search(entries, key).ok()?;
+        Some(&mut entries[index].1)
     }
 
     /// True if the key has a value.

@@ -48,8 +48,7 @@ impl Manager {
                 transaction.create_network(network).expect("the names differ");
             }
         }
-        let changes = Arc::new(transaction.into_changes());
-        self.raft.propose(StoreEntry(changes)).expect("a lone leader may propose");
+        self.raft.propose(StoreEntry(transaction.into_changes())).expect("a lone leader may propose");
         true
     }
 }

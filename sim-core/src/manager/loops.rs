@@ -180,7 +180,6 @@ impl LeaderLoops {
             match result {
                 Ok(changes) if changes.len() > 0 => {
                     transitions::assert_permitted(write.routine.owner, &changes);
-                    let changes = Arc::new(changes);
                     self.requests.writes.lock(write);
                     return Some(changes);
                 }
@@ -228,7 +227,7 @@ impl LeaderLoops {
         }
         for routine in self.loops.watching() {
             self.events.push(routine, &commit);
-            self.queue(routine);
+            self.events.queue(routine, &self.requests.writes);
         }
         if !self.watchers_first {
             self.publish_to_watchers(changes, &commit);
@@ -238,14 +237,7 @@ impl LeaderLoops {
     fn publish_to_watchers(&mut self, changes: &ChangeSet, commit: &Arc<Commit>) {
         for (routine, position) in self.requests.watches.concerned(changes) {
             self.events.push_one(routine, commit, position);
-            self.queue(routine);
-        }
-    }
-
-    /// Queues a routine that has events, unless its turn was interrupted: that one resumes anyway.
-    fn queue(&mut self, routine: Routine) {
-        if !self.requests.writes.is_interrupted(routine) {
-            self.events.queue(routine);
+            self.events.queue(routine, &self.requests.writes);
         }
     }
 

@@ -5,6 +5,11 @@ use super::{Mesh, Target, resolver};
 use crate::model::{BackendChange, NetworkId, ServiceId, TaskId, TransportProtocol};
 
 impl Mesh {
+    /// Changes whenever [`Mesh::addresses`] or [`Mesh::endpoint_at`] may give another answer.
+    pub(crate) fn revision(&self) -> u64 {
+        self.revision
+    }
+
     /// Resolves a name for a container of this node. Returns the network on which the name was found, and its
     /// addresses in no particular order.
     #[must_use]

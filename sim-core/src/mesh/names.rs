@@ -1,6 +1,7 @@
 //! The names that a node knows on one network (spec networking 9.1).
 //!
 //! Every entry has an owner. An address with two owners under the same name remains until both have been removed.
+use std::borrow::Cow;
 use std::net::Ipv4Addr;
 
 use crate::kernel::{Digest, SortedMap, SortedSet, StateDigest};
@@ -24,7 +25,7 @@ pub(super) struct NameTable {
 impl NameTable {
     /// The addresses of a name, sorted and without duplicates. `None` if the name is unknown.
     pub(super) fn addresses(&self, name: &str) -> Option<Vec<Ipv4Addr>> {
-        let entries = self.forward.get(&name.to_ascii_lowercase())?;
+        let entries = self.forward.get(&*lowercase(name))?;
         let mut addresses: Vec<Ipv4Addr> = entries.iter().map(|(address, _)| *address).collect();
         addresses.dedup();
         Some(addresses)
@@ -74,28 +75,35 @@ impl NameTable {
     }
 
     fn remove(&mut self, name: &str, address: Ipv4Addr, holder: NameOwner) {
-        let name = name.to_ascii_lowercase();
-        let Some(entries) = self.forward.get_mut(&name) else { return };
+        let name = lowercase(name);
+        let Some(entries) = self.forward.get_mut(&*name) else { return };
         entries.remove(&(address, holder));
         if entries.is_empty() {
-            self.forward.remove(&name);
+            self.forward.remove(&*name);
         }
     }
 }
 
 /// The names that lead to the endpoint's own address. With DNS round robin they include those of its service.
-fn endpoint_names(record: &EndpointRecord) -> Vec<String> {
-    let mut names = vec![record.name.clone()];
-    names.extend(record.aliases.iter().cloned());
+fn endpoint_names(record: &EndpointRecord) -> Vec<Cow<'_, str>> {
+    let mut names: Vec<_> = std::iter::once(&record.name).chain(&record.aliases).map(Cow::from).collect();
     if let Some(service @ ServiceRecord { virtual_ip, .. }) = &record.service {
         for name in std::iter::once(&service.name).chain(&service.aliases) {
-            names.push(format!("tasks.{name}"));
+            names.push(["tasks.", name].concat().into());
             if virtual_ip.is_none() {
-                names.push(name.clone());
+                names.push(name.into());
             }
         }
     }
     names
+}
+
+fn lowercase(name: &str) -> Cow<'_, str> {
+    if name.bytes().any(|byte| byte.is_ascii_uppercase()) {
+        name.to_ascii_lowercase().into()
+    } else {
+        name.into()
+    }
 }
 
 impl StateDigest for NameTable {

@@ -13,7 +13,7 @@ use crate::kernel::queue::TimerId;
 use crate::kernel::{SimDuration, SimTime, Stream, Streams};
 use crate::model::RunInput;
 use crate::model::setup::HostSetup;
-use crate::model::{FactId, HostId, NodeId};
+use crate::model::{FactId, HostId, NodeDescription, NodeId};
 use crate::protocol::Effects;
 use crate::worker::{Agent, AgentConfig, describe};
 
@@ -69,10 +69,10 @@ impl Life {
             activity: Activity::Idle,
             shutdown_request: None,
             startup: Startup::Done,
-            certificate: Renewal::new(streams.stream(&format!("renewal/{name}"))),
+            certificate: Renewal::new(streams.of_host("renewal", name)),
             manager: ManagerPhase::Settled,
             manager_ends: SimTime::ZERO,
-            ending: streams.stream(&format!("manager-end/{name}")),
+            ending: streams.of_host("manager-end", name),
             addresses: OwnAddresses::default(),
             typed_key: None,
             restart_delay: RESTART_FIRST,
@@ -139,10 +139,21 @@ impl Life {
     }
 
     pub(super) fn new_agent(&mut self, node: NodeId, local_manager: bool, managers: &[HostId]) -> Agent {
+        self.described_agent(node, Arc::new(describe(self.host_setup(self.host))), local_manager, managers)
+    }
+
+    /// The same with the description of its host, which it shares with the store.
+    pub(super) fn described_agent(
+        &mut self,
+        node: NodeId,
+        description: Arc<NodeDescription>,
+        local_manager: bool,
+        managers: &[HostId],
+    ) -> Agent {
         let config = AgentConfig {
             host: self.host,
             node,
-            description: Arc::new(describe(self.host_setup(self.host))),
+            description,
             local_manager,
             managers: managers.into(),
             setup: Arc::clone(&self.setup),

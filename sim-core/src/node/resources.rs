@@ -43,9 +43,9 @@ impl IdleManager {
             has_forgotten: false,
             bootstrap: None,
             streams: ManagerStreams {
-                tick: streams.stream(&format!("tick/{name}")),
-                disk: streams.stream(&format!("disk/{name}")),
-                redial: streams.stream(&format!("redial/{name}")),
+                tick: streams.of_host("tick", name),
+                disk: streams.of_host("disk", name),
+                redial: streams.of_host("redial", name),
             },
             disk_delay: SimDuration::ZERO,
             sabotage: setup.sabotage,
@@ -53,7 +53,7 @@ impl IdleManager {
             settings: LoopSettings::of(setup, streams.seed(), name),
             periods: Some(HeartbeatPeriods::new(Arc::clone(setup), streams.seed(), host, HEARTBEAT_EPSILON)),
         };
-        IdleManager { election: streams.stream(&format!("election/{name}")), resources }
+        IdleManager { election: streams.of_host("election", name), resources }
     }
 }
 

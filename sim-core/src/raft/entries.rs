@@ -1,5 +1,6 @@
-//! Consecutive entries with a running digest: the body of a log, in memory and on disk.
+//! Consecutive entries with their digest: the body of a log, in memory and on disk.
 use std::collections::VecDeque;
+use std::sync::OnceLock;
 
 use crate::kernel::{Digest, StateDigest};
 
@@ -11,13 +12,18 @@ pub(super) struct EntryList<P: EntryPayload> {
     base: EntryId,
     #[digest(value = list.len())]
     list: VecDeque<Entry<P>>,
-    /// Sum of the digests of all entries, kept up to date so that a state hash does not have to visit them.
-    digest_sum: u64,
+    /// How many of the first entries have been hashed, and the sum of their digests. A state hash only visits the others, and
+    /// a run without one hashes none.
+    #[digest(skip = "a part of the sum")]
+    hashed: (usize, u64),
+    /// The sum over all entries, if it has been asked for since the last change.
+    #[digest(value = *sum.get_or_init(|| sum_of_digests(list, *hashed)))]
+    sum: OnceLock<u64>,
 }
 
 impl<P: EntryPayload> EntryList<P> {
     pub(super) fn following(base: EntryId) -> Self {
-        EntryList { base, list: VecDeque::new(), digest_sum: 0 }
+        EntryList { base, list: VecDeque::new(), hashed: (0, 0), sum: OnceLock::new() }
     }
 
     /// The entry before the first one. Its term is still known.
@@ -57,31 +63,52 @@ impl<P: EntryPayload> EntryList<P> {
 
     pub(super) fn push(&mut self, entry: Entry<P>) {
         assert_eq!(entry.id.index, self.last().index + 1, "a log has no gap");
-        self.digest_sum = self.digest_sum.wrapping_add(entry_digest(&entry));
+        self.keep_sum();
         self.list.push_back(entry);
     }
 
     /// Removes the entries from `first` on.
     pub(super) fn truncate(&mut self, first: u64) {
         let keep = self.position(first).expect("the entry is not compacted");
+        self.keep_sum();
         while self.list.len() > keep {
             let entry = self.list.pop_back().expect("there are more than `keep`");
-            self.digest_sum = self.digest_sum.wrapping_sub(entry_digest(&entry));
+            if self.list.len() < self.hashed.0 {
+                self.unhash(&entry);
+            }
         }
     }
 
     /// Removes the entries up to and including `last`, which becomes the base.
     pub(super) fn compact(&mut self, last: u64) {
+        self.keep_sum();
         while self.base.index < last {
             let entry = self.list.pop_front().expect("compaction stays within the log");
-            self.digest_sum = self.digest_sum.wrapping_sub(entry_digest(&entry));
+            if self.hashed.0 > 0 {
+                self.unhash(&entry);
+            }
             self.base = entry.id;
         }
+    }
+
+    /// Prepares a change of the entries.
+    fn keep_sum(&mut self) {
+        if let Some(sum) = self.sum.take() {
+            self.hashed = (self.list.len(), sum);
+        }
+    }
+
+    fn unhash(&mut self, entry: &Entry<P>) {
+        self.hashed = (self.hashed.0 - 1, self.hashed.1.wrapping_sub(entry_digest(entry)));
     }
 
     fn position(&self, index: u64) -> Option<usize> {
         index.checked_sub(self.first_index()).map(|position| position as usize)
     }
+}
+
+fn sum_of_digests<P: EntryPayload>(list: &VecDeque<Entry<P>>, (count, sum): (usize, u64)) -> u64 {
+    list.range(count..).map(entry_digest).fold(sum, u64::wrapping_add)
 }
 
 /// The digest of an entry, including its id.
@@ -109,16 +136,20 @@ mod tests {
 
     #[test]
     fn the_running_digest_equals_a_recomputed_one() {
-        let mut entries = run(0, 1..=9);
-        entries.truncate(8);
-        entries.compact(3);
-        let (mut running, mut recomputed) = (Digest::new(), Digest::new());
-        entries.digest(&mut running);
-        run(3, 4..=7).digest(&mut recomputed);
-        assert_eq!(running, recomputed);
-        let mut other = Digest::new();
-        run(3, 4..=8).digest(&mut other);
-        assert_ne!(running, other);
+        let hash = |entries: &EntryList<TextPayload>| {
+            let mut digest = Digest::new();
+            entries.digest(&mut digest);
+            digest.finish()
+        };
+        for hashed in 0..=9 {
+            let mut entries = run(0, 1..=hashed);
+            hash(&entries);
+            run(hashed, hashed + 1..=9).list.into_iter().for_each(|entry| entries.push(entry));
+            entries.truncate(8);
+            entries.compact(3);
+            assert_eq!(hash(&entries), hash(&run(3, 4..=7)), "{hashed}");
+            assert_ne!(hash(&entries), hash(&run(3, 4..=8)), "{hashed}");
+        }
     }
 
     #[test]

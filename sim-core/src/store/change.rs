@@ -49,20 +49,19 @@ pub struct Change {
     pub cause: FactId,
 }
 
-/// All changes of one transaction, in order. The logs of all managers share it, and its hashes are computed once.
+/// All changes of one transaction, in order. The logs of all managers share it, and its hashes are computed at most once.
 #[derive(Clone, Debug, Default)]
 pub struct ChangeSet {
     changes: Vec<Change>,
     bytes: u64,
-    sum_delta: u64,
+    sum_delta: OnceLock<u64>,
     digest: OnceLock<u64>,
 }
 
 impl ChangeSet {
-    pub(crate) fn new(changes: Vec<Change>) -> Self {
-        let bytes = changes.iter().map(|change| change.object.size_bytes()).sum();
-        let sum_delta = changes.iter().map(|change| change.object.sum_delta()).fold(0, u64::wrapping_add);
-        ChangeSet { changes, bytes, sum_delta, digest: OnceLock::new() }
+    /// `bytes` is the estimate of their encoded size.
+    pub(super) fn new(changes: Vec<Change>, bytes: u64) -> Self {
+        ChangeSet { changes, bytes, ..ChangeSet::default() }
     }
 
     /// All changes in order.
@@ -89,7 +88,8 @@ impl ChangeSet {
 
     /// The difference that the set makes to the store's sum of object hashes.
     pub(crate) fn sum_delta(&self) -> u64 {
-        self.sum_delta
+        let deltas = self.changes.iter().map(|change| change.object.sum_delta());
+        *self.sum_delta.get_or_init(|| deltas.fold(0, u64::wrapping_add))
     }
 
     /// Identifies the set: equal sets have equal digests.
@@ -97,7 +97,7 @@ impl ChangeSet {
         *self.digest.get_or_init(|| {
             let mut digest = Digest::new();
             digest.u64(self.changes.len() as u64);
-            digest.u64(self.sum_delta);
+            digest.u64(self.sum_delta());
             for change in &self.changes {
                 digest.u64(change.object.key());
             }

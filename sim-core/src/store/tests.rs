@@ -178,3 +178,23 @@ proptest::proptest! {
         }
     }
 }
+
+#[test]
+fn hashes_do_not_depend_on_when_they_are_read() {
+    let (mut fixture, mut unread) = (Fixture::new(), Store::default());
+    // Enough changes that the store which is not read has to hash some on the way.
+    for _ in 0..50 {
+        let mut transaction =
+            Transaction::new(&mut fixture.store, &mut fixture.ids, SimTime::ZERO, 0, FactId(0));
+        for _ in 0..CHANGES_PER_TRANSACTION_MAX {
+            let task = Task::new(transaction.mint_task(), Arc::default(), SimTime::ZERO);
+            transaction.create_task(task).expect("a new id");
+        }
+        let (changes, before) = (transaction.into_changes(), fixture.store.chain());
+        fixture.store.apply(&changes);
+        unread.apply(&changes);
+        assert_ne!(fixture.store.chain(), before);
+    }
+    assert_eq!(unread.chain(), fixture.store.chain());
+    assert_eq!(unread.sum(), unread.recounted_sum(&mut KnownHashes::default()));
+}

@@ -315,12 +315,13 @@ impl<'a> Transaction<'a> {
     }
 
     /// Undoes all changes in the store and returns them, to be proposed.
-    pub(crate) fn into_changes(self) -> ChangeSet {
-        let Transaction { store, changes, .. } = self;
+    pub(crate) fn into_changes(self) -> Arc<ChangeSet> {
+        let Transaction { store, mut changes, bytes, .. } = self;
         for change in changes.iter().rev() {
             store.put(&change.object.reversed());
         }
-        ChangeSet::new(changes)
+        changes.shrink_to_fit();
+        Arc::new(ChangeSet::new(changes, bytes))
     }
 
     /// The meta data of a new object, unless the store has one with its id or with its name.

@@ -101,8 +101,8 @@ pub(crate) trait ClusterView {
     /// The task whose container currently has an address on a machine.
     fn holder(&self, host: HostId, address: Ipv4Addr) -> Option<TaskId>;
 
-    /// Changes whenever the other answers may have changed.
-    fn version(&self) -> u64;
+    /// Changes whenever the addresses and endpoints that a node knows may have changed.
+    fn version(&self, host: HostId) -> u64;
 }
 
 /// The failure of a request whose connection was refused.

@@ -288,7 +288,7 @@ impl TrafficEngine {
         host: HostId,
         cluster: &impl ClusterView,
     ) -> Option<(NetworkId, Ipv4Addr, Option<Target>)> {
-        let (now, version) = (self.now, cluster.version());
+        let (now, version) = (self.now, cluster.version(host));
         let source = &mut self.sources[source.index()];
         let keeps = source.plan.client.keeps_addresses;
         let valid = |known: &Addresses| {
@@ -297,7 +297,7 @@ impl TrafficEngine {
         let known = source.client(client).addresses.take().filter(valid);
         let mut known = match known {
             Some(known) if keeps => known,
-            // It stands for a new look-up. Whether it can depends on where the run pauses, so the state must not show that.
+            // It stands for a new look-up.
             Some(known) => Addresses { asked: now, ..known },
             None => {
                 let (network, list) = cluster.addresses(host, task, &source.plan.address)?;

@@ -10,7 +10,7 @@ use crate::model::{FailureCause, HostId, IdMap, TaskId};
 /// An answer is late if it takes at least this much longer than the programs work on the request. That is just under the
 /// first retransmission of a SYN.
 pub const LATE_AFTER: SimDuration = SimDuration::from_millis(900);
-/// Longer latencies are recorded as this one.
+/// Latencies of more than 32 bits are recorded as this one.
 const LATENCY_MAX_MICROS: u64 = 3_600_000_000;
 /// Significant digits of a recorded latency.
 const LATENCY_DIGITS: u8 = 3;
@@ -96,10 +96,11 @@ impl Tally {
     /// An empty tally.
     ///
     /// # Panics
-    /// Never: the bounds of the histogram are valid.
+    /// Never: the histogram supports this precision.
     #[must_use]
     pub fn new() -> Self {
-        let latencies = Histogram::new_with_bounds(1, LATENCY_MAX_MICROS, LATENCY_DIGITS);
+        // It grows with the longest latency. One for an hour has 190 kB, which each fork would copy.
+        let latencies = Histogram::new(LATENCY_DIGITS);
         Tally {
             total: Counts::default(),
             seconds: Seconds::default(),
@@ -107,7 +108,7 @@ impl Tally {
             retries: 0,
             answered_by: IdMap::new(),
             through: IdMap::new(),
-            latencies: latencies.expect("bounds and digits are in range"),
+            latencies: latencies.expect("the digits are in range"),
         }
     }
 
@@ -190,7 +191,8 @@ impl Tally {
         let through = self.through.get_or_insert_with(entry, Counts::default);
         through.sent += 1;
         through.answered += 1;
-        self.latencies.saturating_record((took.as_nanos() / 1_000).max(1));
+        let micros = u32::try_from(took.as_nanos() / 1_000).map_or(LATENCY_MAX_MICROS, u64::from);
+        self.latencies.record(micros.max(1)).expect("the histogram grows");
     }
 
     /// Marks an answer that has been counted as late.

@@ -50,8 +50,8 @@ impl AgentStreams {
     /// The streams of the host with this name.
     pub(crate) fn of(streams: &mut Streams, host: &str) -> Self {
         AgentStreams {
-            backoff: streams.stream(&format!("backoff/{host}")),
-            manager_choice: streams.stream(&format!("manager-choice/{host}")),
+            backoff: streams.of_host("backoff", host),
+            manager_choice: streams.of_host("manager-choice", host),
         }
     }
 }

@@ -148,6 +148,12 @@ impl Allocator {
         let needed = self.networks_of_node(id, store);
         let mut attachments = Vec::new();
         let mut changed = false;
+        let attached = || node.attachments.iter().map(|attachment| attachment.network.id);
+        let stays = |network| needed.contains(&network) && self.holdings.has_attachment(id, network);
+        // Most changes of a task leave the networks of its node as they are.
+        if attached().all(stays) && needed.iter().all(|network| attached().any(|own| own == *network)) {
+            return None;
+        }
         for attachment in &node.attachments {
             let network = attachment.network.id;
             if needed.contains(&network) && self.holdings.has_attachment(id, network) {

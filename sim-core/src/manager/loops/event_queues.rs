@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::MAIN_ROUTINE;
 use super::control_loop::Routine;
+use super::writes::Writes;
 use crate::kernel::{SortedMap, StateDigest};
 use crate::model::FactId;
 use crate::store::{Change, ChangeSet};
@@ -100,9 +101,9 @@ impl EventQueues {
         !std::mem::replace(&mut self.routines.entry(routine).or_default().is_ready, true)
     }
 
-    /// Schedules a turn of the routine after all others, unless one is pending.
-    pub(super) fn queue(&mut self, routine: Routine) {
-        if self.set_ready(routine) {
+    /// Schedules a turn of the routine after all others, unless one is pending or waits for the routine's own write.
+    pub(super) fn queue(&mut self, routine: Routine, writes: &Writes) {
+        if !writes.is_interrupted(routine) && self.set_ready(routine) {
             self.ready.push_back(routine);
         }
     }

@@ -30,13 +30,12 @@ impl LoopSet {
     }
 
     /// The main routines of all loops that watch the store.
-    pub(super) fn watching(&self) -> Vec<Routine> {
-        let kinds = self.kinds().into_iter().filter(|kind| *kind != LoopKind::Api);
-        let routines = kinds.flat_map(|owner| {
-            let copies = self.get(owner).map_or(1, ControlLoop::copies);
+    pub(super) fn watching(&self) -> impl Iterator<Item = Routine> {
+        let others = self.others.iter().filter(|(kind, _)| **kind != LoopKind::Api);
+        let dispatcher = self.dispatcher.iter().map(|_| (LoopKind::Dispatcher, 1));
+        others.map(|(kind, own)| (*kind, own.copies())).chain(dispatcher).flat_map(|(owner, copies)| {
             (0..copies).map(move |copy| Routine { owner, number: Routine::number_in(copy, MAIN_ROUTINE) })
-        });
-        routines.collect()
+        })
     }
 
     /// Replaces a loop.

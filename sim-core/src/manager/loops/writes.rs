@@ -4,6 +4,7 @@ mod tests;
 
 use std::collections::VecDeque;
 use std::fmt;
+use std::sync::Arc;
 
 use super::{ControlLoop, Routine};
 use crate::kernel::{Renamed, SortedMap, SortedSet, StateDigest};
@@ -108,7 +109,7 @@ impl Write {
         store: &mut Store,
         effects: &mut Effects,
         version: u64,
-    ) -> Result<ChangeSet, WriteError> {
+    ) -> Result<Arc<ChangeSet>, WriteError> {
         let now = effects.now();
         let mut transaction = Transaction::new(store, &mut effects.ids.objects, now, version, self.cause);
         let mut result = Ok(());

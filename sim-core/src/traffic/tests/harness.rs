@@ -25,7 +25,6 @@ pub(super) struct TestWorld {
     pub(super) cuts: SortedMap<(HostId, HostId), FactId>,
     /// The loss rate of every link.
     pub(super) loss: Ppm,
-    version: u64,
 }
 
 /// A test world with traffic.
@@ -71,7 +70,6 @@ impl TrafficHarness {
             outage: SortedMap::new(),
             cuts: SortedMap::new(),
             loss: Ppm(0),
-            version: 0,
         };
         let traffic = TrafficEngine::new(&RunInput::shared(setup), &mut Streams::new(1));
         TrafficHarness { world, traffic, now: SimTime::ZERO, facts: 0, losses: Vec::new() }
@@ -127,7 +125,6 @@ impl TrafficHarness {
         let fact = self.fact();
         self.world.outage.insert(host, fact);
         self.world.meshes[host.0 as usize].forget();
-        self.world.version += 1;
         self.traffic.lose_host(self.now, host, fact);
     }
 
@@ -147,7 +144,6 @@ impl TrafficHarness {
 
     pub(super) fn go(&mut self, span: SimDuration) {
         self.now += span;
-        self.world.version += 1;
         self.traffic.run_until(self.now, &mut self.world);
         self.losses
             .extend(self.traffic.take_losses().into_iter().map(|(because, failed, _)| (because, failed)));
@@ -200,7 +196,6 @@ fn record(test_task: &TestTask, network: NetworkId) -> EndpointRecord {
 impl TestWorld {
     /// Sends the changes of all meshes to the other hosts, which receive them unless they are deaf.
     fn changed(&mut self) {
-        self.version += 1;
         for origin in 0..self.meshes.len() {
             for change in self.meshes[origin].take_changes() {
                 let (id, current) = match change {
@@ -217,7 +212,6 @@ impl TestWorld {
 
     /// Delivers the records that are in flight, except to deaf hosts.
     pub(super) fn deliver(&mut self) {
-        self.version += 1;
         for (host, id, current) in std::mem::take(&mut self.held) {
             if self.deaf.contains(&host) {
                 self.held.push((host, id, current));
@@ -234,7 +228,6 @@ impl TestWorld {
     }
 
     fn give_up(&mut self, lost: HostId) {
-        self.version += 1;
         for (host, known) in self.known.iter_mut().enumerate() {
             let gone: Vec<EndpointId> =
                 known.iter().filter(|(_, record)| record.host == lost).map(|(id, _)| *id).collect();
@@ -362,7 +355,7 @@ impl ClusterView for TestWorld {
         self.meshes[host.0 as usize].holder(address)
     }
 
-    fn version(&self) -> u64 {
-        self.version
+    fn version(&self, host: HostId) -> u64 {
+        self.meshes[host.0 as usize].revision()
     }
 }
