@@ -47,6 +47,14 @@ pub fn report_with_caveat(run: &Run<'_>, remedies: &[Remedy], caveat: Text) -> T
 /// The same in a language.
 #[must_use]
 pub fn report_in(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Locale) -> Text {
+    let mut text = report_beginning(run, locale);
+    text.append(report_end(run, remedies, caveat, locale));
+    text
+}
+
+/// The part of the report that needs neither advice nor the check of ties: the story, the tables and the metrics.
+#[must_use]
+pub fn report_beginning(run: &Run<'_>, locale: Locale) -> Text {
     let mut text = Text::new();
     heading(run, &mut text, locale);
     let transcript = crate::shell::transcript(run, locale);
@@ -76,6 +84,13 @@ pub fn report_in(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Local
         text.section(&say!(locale, "report-traffic"));
         text.append(traffic_table(run.recording, locale));
     }
+    text
+}
+
+/// The rest of it, from the lost requests to the verdict.
+#[must_use]
+pub fn report_end(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Locale) -> Text {
+    let mut text = Text::new();
     if let Some(losses) = losses_text(run, None, remedies, locale) {
         text.section(&say!(locale, "report-losses"));
         text.append(losses);

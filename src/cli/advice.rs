@@ -1,4 +1,5 @@
 //! The further runs about failed requests: without their causes, and with each piece of advice.
+use reports::internal::is_advised;
 use reports::{LossCounts, Remedy, Run, ScenarioInfo};
 use scenarios::Scenario;
 use scenarios::advice::{self, Trial};
@@ -7,24 +8,57 @@ use scenarios::runner::RunOutcome;
 use crate::{parallel, progress};
 
 /// The changes that were tried, with the losses that remain. Empty if the run lost no requests.
+///
+/// Behind a proxy, a change takes several runs, of which the worst counts. The first one rules out most changes, so only those
+/// that would be advised get the others.
 pub(crate) fn remedies(scenario: &Scenario, outcome: &RunOutcome) -> Vec<Remedy> {
-    let mut remedies = Vec::new();
     let has_failures = outcome.recording.tallies.iter().any(|tally| tally.total().failed() > 0);
     if !has_failures || losses(outcome).is_empty() {
-        return remedies;
+        return Vec::new();
     }
+    // Each remedy, with its trial as long as runs of that are left.
+    let mut tried: Vec<(Remedy, Option<Trial>)> = Vec::new();
     advice::search(scenario, outcome, |trials| {
-        let measured = run_all(
-            trials.iter().collect(),
-            "changes tried against failed requests",
-            |trial| format!("with {}", trial.with),
-            remedy,
-        );
-        let lost = measured.iter().map(|remedy| Some(remedy.as_ref()?.losses.total())).collect();
-        remedies.extend(measured.into_iter().flatten());
+        let measured = measure(trials.iter().map(|trial| (trial, 0)).collect());
+        let lost = measured.iter().map(|losses| losses.as_ref().map(LossCounts::total)).collect();
+        let pairs = trials.iter().zip(measured);
+        tried.extend(pairs.filter_map(|(trial, losses)| {
+            Some((remedy(trial, losses?), (trial.run_count() > 1).then(|| trial.clone())))
+        }));
         lost
     });
-    remedies
+    let info = ScenarioInfo::default();
+    let run = Run::new(&info, &outcome.recording, &outcome.simulation);
+    loop {
+        let remedies: Vec<Remedy> = tried.iter().map(|(remedy, _)| remedy.clone()).collect();
+        let advised = tried.iter_mut().zip(is_advised(&run, &remedies));
+        let due: Vec<Option<Trial>> =
+            advised.map(|((_, trial), is_advised)| trial.take_if(|_| is_advised)).collect();
+        let runs =
+            due.iter().flatten().flat_map(|trial| (1..trial.run_count()).map(move |number| (trial, number)));
+        let measured = measure(runs.collect());
+        if measured.is_empty() {
+            return remedies;
+        }
+        let mut measured = measured.into_iter();
+        let completed = tried.into_iter().zip(due).filter_map(|((mut remedy, trial), due)| {
+            let others: Vec<_> = measured.by_ref().take(due.map_or(0, |due| due.run_count() - 1)).collect();
+            remedy.losses =
+                others.into_iter().try_fold(remedy.losses, |all, other| Some(all.or_else(other?)))?;
+            Some((remedy, trial))
+        });
+        tried = completed.collect();
+    }
+}
+
+/// The losses in runs of trials, by their numbers. None for those that do not count.
+fn measure(runs: Vec<(&Trial, usize)>) -> Vec<Option<LossCounts>> {
+    run_all(
+        runs,
+        "runs that try changes against failed requests",
+        |(trial, _)| format!("with {}", trial.with),
+        |(trial, number)| Some(losses(&trial.run_number(number)?)),
+    )
 }
 
 /// Adds the runs that check the causes of failed requests, outages and lost data.
@@ -37,14 +71,14 @@ pub(crate) fn check_causes(scenario: &Scenario, outcome: &mut RunOutcome) {
     });
 }
 
-fn remedy(trial: &Trial) -> Option<Remedy> {
-    Some(Remedy {
+fn remedy(trial: &Trial, losses: LossCounts) -> Remedy {
+    Remedy {
         with: trial.with.clone(),
         with_service: trial.with_service(),
         service: trial.service.clone(),
         changes: trial.changes,
-        losses: trial.runs()?.iter().map(losses).reduce(LossCounts::or_else)?,
-    })
+        losses,
+    }
 }
 
 /// Makes further runs with one thread per CPU.

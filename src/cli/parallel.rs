@@ -1,10 +1,11 @@
 //! Runs work in parallel, with a progress bar.
 use std::num::NonZero;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::LazyLock;
 
 use indicatif::ProgressBar;
-use rayon::ThreadPoolBuilder;
 use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
+use rayon::{ThreadPool, ThreadPoolBuilder};
 
 use crate::failure::CliError;
 use crate::output;
@@ -12,14 +13,32 @@ use crate::output;
 /// Runs never wait for anything, so more threads would only take memory.
 const THREADS_PER_CPU_MAX: usize = 4;
 
+/// It is kept for all phases of a command, because new threads begin with memory that the system has yet to provide.
+static ONE_PER_CPU: LazyLock<ThreadPool> = LazyLock::new(|| pool(0));
+
 /// Runs work on this many threads, or on one per CPU. The workers advance the bar. If the system cannot start the
 /// threads, the program exits with an error.
 pub(crate) fn run<R: Send>(jobs: Option<u16>, bar: &ProgressBar, work: impl FnOnce() -> R + Send) -> R {
     let cpus = || std::thread::available_parallelism().map_or(1, NonZero::get);
-    let threads = jobs.map_or(0, |jobs| usize::from(jobs).min(cpus() * THREADS_PER_CPU_MAX));
-    let result = ThreadPoolBuilder::new().num_threads(threads).build().map(|pool| pool.install(work));
+    let own = jobs.map(|jobs| pool(usize::from(jobs).min(cpus() * THREADS_PER_CPU_MAX)));
+    let result = own.as_ref().unwrap_or_else(|| &ONE_PER_CPU).install(work);
     bar.finish_and_clear();
-    result.unwrap_or_else(|error| {
+    result
+}
+
+/// Does some work with one thread per CPU, and other work on this thread meanwhile.
+pub(crate) fn beside<A: Send, B>(work: impl FnOnce() -> A + Send, own: impl FnOnce() -> B) -> (A, B) {
+    let mut result = None;
+    let own = ONE_PER_CPU.in_place_scope(|scope| {
+        scope.spawn(|_| result = Some(work()));
+        own()
+    });
+    (result.expect("a scope waits for its work"), own)
+}
+
+/// With 0, one thread per CPU.
+fn pool(threads: usize) -> ThreadPool {
+    ThreadPoolBuilder::new().num_threads(threads).build().unwrap_or_else(|error| {
         let help = "use fewer with --jobs, or with the environment variable RAYON_NUM_THREADS";
         let failure = CliError::refused(format!("cannot start threads: {error}"), help);
         output::print_failure(&failure);

@@ -87,6 +87,20 @@ fn a_verdict_that_depends_on_a_tie_comes_with_flags_that_show_the_other() {
 }
 
 #[test]
+fn the_line_takes_only_the_draws_that_it_needs() {
+    let folder = with_scenario("draws", &format!("{ONE_REPLICA}{NO_LOSS}"));
+    assert_says(&folder, &["run", "a.yaml"], "of 4 runs");
+    assert_says(&folder, &["run", "a.yaml", "--json", "run.json"], "of 24 runs");
+    // The losses differ at once, but a later draw might change the verdict.
+    let folder = with_scenario(
+        "all-draws",
+        &format!("{ONE_REPLICA}expect: [ {{ at: 45s, service: db, running: 1 }} ]\n"),
+    );
+    let line = assert_says(&folder, &["run", "a.yaml"], "of 24 runs");
+    assert!(line.contains("traffic users loses"), "{line}");
+}
+
+#[test]
 fn many_seeds_say_that_they_do_not_vary_ties() {
     let folder = with_scenario("seeds", &format!("{ONE_REPLICA}{NO_LOSS}"));
     let line = assert_says(&folder, &["test", "a.yaml", "--seeds", "0..3"], "line 9 fails");

@@ -1,7 +1,6 @@
 //! Finds and formats messages. A run needs few of them, so each is parsed when it is first used. It says the same
 //! sentences again and again, so the latest are cached.
 use std::cell::RefCell;
-use std::collections::HashMap;
 use std::sync::OnceLock;
 
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource};
@@ -10,7 +9,7 @@ use rustc_hash::FxHashMap;
 use super::{LANGUAGES, Locale, Value};
 
 /// The source of each message and term of a language, by its key.
-type Sources = HashMap<&'static str, &'static str>;
+type Sources = FxHashMap<&'static str, &'static str>;
 
 static SOURCES: [OnceLock<Sources>; LANGUAGES.len()] = [const { OnceLock::new() }; LANGUAGES.len()];
 

@@ -41,6 +41,7 @@ pub struct Remedy {
 
 /// A remedy that saves requests of one reason.
 struct Advice<'r> {
+    remedy: &'r Remedy,
     /// The source whose requests it saves; none: all.
     source: Option<TrafficId>,
     with: &'r str,
@@ -244,14 +245,20 @@ impl Losses<'_> {
         }
         let counts = LossCounts::of(self.run);
         let for_all = self.advice_for(reason, of, remedies, &counts);
-        let lost = self.by_key.iter().filter(|(key, _)| key.reason == reason && key.via.is_none());
-        let sources: BTreeSet<TrafficId> = lost.map(|(key, _)| key.traffic).collect();
+        let sources = self.sources_of(reason);
         if of.is_some() || sources.len() < 2 || for_all.first().is_some_and(|best| best.saving.left() == 0) {
             return for_all;
         }
         let for_each =
             sources.into_iter().flat_map(|source| self.advice_for(reason, Some(source), remedies, &counts));
         for_each.collect()
+    }
+
+    /// The sources whose own requests have failed for a reason.
+    fn sources_of(&self, reason: Reason) -> BTreeSet<TrafficId> {
+        let lost =
+            self.by_key.iter().map(|(key, _)| key).filter(|key| key.reason == reason && key.via.is_none());
+        lost.map(|key| key.traffic).collect()
     }
 
     /// The worthwhile remedies for the losses of one reason, the best first.
@@ -315,7 +322,7 @@ impl Losses<'_> {
         };
         let advice = |(remedy, saving): &(&'r Remedy, Saving)| {
             let with = if is_of_service(remedy) { &remedy.with } else { &remedy.with_service };
-            Advice { source, with, saving: *saving }
+            Advice { remedy, source, with, saving: *saving }
         };
         let mut advice: Vec<Advice<'r>> = found.into_iter().map(advice).collect();
         // The same change to the nodes may have been tried for several services.
@@ -350,7 +357,7 @@ impl Losses<'_> {
     ) {
         let advice = self.advice(reason, of, remedies);
         for one_source in advice.chunk_by(|left, right| left.source == right.source) {
-            for Advice { source, with, saving: Saving { without, with: left, added, .. } } in
+            for Advice { source, with, saving: Saving { without, with: left, added, .. }, .. } in
                 one_source.iter().take(SHOWN_MAX)
             {
                 let name =
@@ -396,6 +403,19 @@ impl Losses<'_> {
             advice.iter().filter(|advice| advice.source.is_none_or(|source| source == key.traffic));
         fitting.next().map(|advice| advice.with.to_owned())
     }
+}
+
+/// For each remedy, whether any report of the run advises it: for all sources, or for a single one.
+#[must_use]
+pub fn is_advised(run: &Run<'_>, remedies: &[Remedy]) -> Vec<bool> {
+    let (losses, counts) = (Losses::collect(run, Locale::ENGLISH), LossCounts::of(run));
+    let keys = losses.by_key.iter().map(|(key, _)| key);
+    let cases: BTreeSet<_> =
+        keys.flat_map(|key| [(key.reason, None), (key.reason, Some(key.traffic))]).collect();
+    let advice =
+        cases.into_iter().flat_map(|(reason, source)| losses.advice_for(reason, source, remedies, &counts));
+    let advice: Vec<Advice<'_>> = advice.collect();
+    remedies.iter().map(|remedy| advice.iter().any(|advice| std::ptr::eq(advice.remedy, remedy))).collect()
 }
 
 /// JSON: one object for each reason and each remedy that is worthwhile.

@@ -1,4 +1,5 @@
 //! The trials of `run`: each is the scenario with rules that may prevent its failed requests.
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::{Discriminant, discriminant};
 use std::sync::Arc;
@@ -11,7 +12,7 @@ use sim_core::Recording;
 use sim_core::internal::Counterfactual;
 use sim_core::kernel::SimTime;
 use sim_core::model::{DataEvent, Fact, Failure, ObjectId, ServiceSpec, TaskSpec, TrafficId, UpdateState};
-use sim_core::record::Existence;
+use sim_core::record::{Existence, Keep};
 
 use super::change::{Change, Syntax};
 use super::draft::Draft;
@@ -302,25 +303,28 @@ impl Trial {
     /// with the polls at other times, and the run with the most failures counts.
     #[must_use]
     pub fn run(&self) -> Option<RunOutcome> {
-        self.runs()?.into_iter().rev().max_by_key(|outcome| failed(&outcome.recording))
+        let runs: Option<Vec<_>> = (0..self.run_count()).map(|number| self.run_number(number)).collect();
+        runs?.into_iter().rev().max_by_key(|outcome| failed(&outcome.recording))
     }
 
-    /// All those runs, the one with the usual polls first.
+    /// The number of those runs.
     #[doc(hidden)]
     #[must_use]
-    pub fn runs(&self) -> Option<Vec<RunOutcome>> {
-        let mut runs = vec![self.run_once(&self.scenario)?];
-        for &shift in self.baseline.poll_shifts() {
-            let mut scenario = self.scenario.clone();
-            let proxies = scenario.setup.extensions_mut().proxies.values_mut();
-            proxies.for_each(|proxy| proxy.poll_shift_percent = shift);
-            runs.push(self.run_once(&scenario)?);
-        }
-        Some(runs)
+    pub fn run_count(&self) -> usize {
+        1 + self.baseline.poll_shifts().len()
     }
 
-    fn run_once(&self, scenario: &Scenario) -> Option<RunOutcome> {
-        let outcome = Purpose::Advice.run(scenario, self.baseline.work, &mut WithoutRepetitions)?;
+    /// One of them. Number 0 has the usual polls.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn run_number(&self, number: usize) -> Option<RunOutcome> {
+        let mut scenario = Cow::Borrowed(&self.scenario);
+        if let Some(shift) = number.checked_sub(1) {
+            let proxies = scenario.to_mut().setup.extensions_mut().proxies.values_mut();
+            proxies.for_each(|proxy| proxy.poll_shift_percent = POLL_SHIFTS[shift]);
+        }
+        let outcome =
+            Purpose::Advice.run(&scenario, Keep::Facts, self.baseline.work, &mut WithoutRepetitions)?;
 
         let mut known = self.baseline.data_harms.clone();
         let harms_data = data_harms(&outcome.recording).any(|harm| {

@@ -273,6 +273,15 @@ impl Cluster {
         self.clone()
     }
 
+    /// A copy whose sources send no further requests. It shows at less cost what becomes of tasks.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn fork_without_traffic(&self) -> Cluster {
+        let mut fork = self.fork();
+        fork.simulation.stop_traffic();
+        fork
+    }
+
     /// The cluster as it is now, to be forked later.
     #[must_use]
     pub fn snapshot(&self) -> Snapshot {

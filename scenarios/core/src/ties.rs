@@ -102,8 +102,15 @@ impl<'a> TieCheck<'a> {
         let mut scenario = self.scenario.clone();
         scenario.setup.settings.ties = Ties::Seeded;
         scenario.setup.extensions_mut().tie_seed = tie_seed;
-        let run = Purpose::Ties.run(&scenario, self.work, &mut NoRunObserver)?;
+        let run = Purpose::Ties.run(&scenario, self.first.needs(), self.work, &mut NoRunObserver)?;
         Some(Draw { tie_seed, differences: self.first.differences(&scenario, &run) })
+    }
+
+    /// True if these draws differ in the most important way in which any can, so that [`TieEffects::line`] needs no others.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_shown_by(&self, draws: &[Draw]) -> bool {
+        draws.iter().flat_map(|draw| draw.differences.keys()).any(|aspect| self.first.has_none_above(aspect))
     }
 
     /// Sums up the draws.

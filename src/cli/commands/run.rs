@@ -4,6 +4,7 @@ mod without;
 
 use std::path::PathBuf;
 
+use reports::internal::{report_beginning, report_end};
 use reports::locale::Locale;
 use reports::{
     PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo, extended_trace_line,
@@ -12,7 +13,7 @@ use reports::{
 use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::finished_run;
 use scenarios::runner::{self, RunObserver, RunOptions, RunOutcome};
-use scenarios::ties::{Scope, TieEffects};
+use scenarios::ties::{Scope, TieCheck, TieEffects};
 use scenarios::{NoSuchTask, Scenario};
 use sim_core::View;
 use sim_core::kernel::SimTime;
@@ -26,6 +27,7 @@ use crate::failure::CliError;
 use crate::files::{NewFile, check_distinct, check_report, check_trace, is_standard_output, write};
 use crate::progress::{self, RunBar};
 use crate::source::ScenarioSource;
+use crate::ties::Wanted;
 use crate::{ExitStatus, advice, output, ties};
 
 /// The story has the others.
@@ -73,19 +75,26 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let compared = arguments.also.has_kubernetes().then(|| compare(arguments, &scenario, &source, &outcome));
     let (comparison, extended) =
         compared.transpose()?.map_or((None, None), |(one, other)| (Some(one), other));
+    let writes_json = arguments.format == Format::Json || arguments.json.is_some();
     // Beside Kubernetes, the terminal has no room for the advice about Swarm.
     let is_read = comparison.is_none()
         || shows_whole_report(arguments, &outcome)
-        || arguments.format == Format::Json
-        || arguments.json.is_some()
+        || writes_json
         || arguments.report.is_some();
-    let remedies =
-        if is_read && !arguments.no_advice { advice::remedies(&scenario, &outcome) } else { Vec::new() };
-    let ties = if arguments.no_tie_check {
-        TieEffects::default()
-    } else {
-        ties::effects(&scenario, &outcome, Scope::Run)
-    };
+    let check = (!arguments.no_tie_check).then(|| TieCheck::new(&scenario, &outcome, Scope::Run));
+    let (ties, remedies) =
+        ties::effects_beside(check, if writes_json { Wanted::All } else { Wanted::Line }, || {
+            if tells_story_first(arguments) {
+                let expectations = expectations(&outcome);
+                let run = finished_run(&info, &outcome, &expectations);
+                output::print(&progress::during("writing the story", || {
+                    report_beginning(&run, arguments.lang)
+                }))?;
+            }
+            let is_advised = is_read && !arguments.no_advice;
+            Ok::<_, CliError>(if is_advised { advice::remedies(&scenario, &outcome) } else { Vec::new() })
+        });
+    let remedies = remedies?;
     publish(
         arguments,
         &scenario,
@@ -123,6 +132,12 @@ fn compare(
         })?;
         Ok((comparison.with_details(arguments.also.details), extended))
     })
+}
+
+/// True if the story is printed before advice and ties are looked for. Otherwise a file may yet fail to be written, or the
+/// output has another form.
+fn tells_story_first(arguments: &RunArguments) -> bool {
+    arguments.format == Format::Text && !arguments.also.has_kubernetes() && outputs(arguments).is_empty()
 }
 
 /// True if Swarm's own report is printed even beside Kubernetes, because only that has what was asked for.
@@ -199,6 +214,9 @@ fn publish(
     let story = || {
         progress::during("writing the story", || {
             let caveat = ties.line_in("", arguments.lang);
+            if tells_story_first(arguments) {
+                return report_end(&run, remedies, caveat, arguments.lang);
+            }
             let Some(comparison) = comparison else {
                 return report_in(&run, remedies, caveat, arguments.lang);
             };

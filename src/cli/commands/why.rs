@@ -3,7 +3,7 @@ use reports::{PlacementExplanation, Run, Text, Tone, UnknownSubject, on_one_line
 use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::finished_run;
 use scenarios::runner::{self, RunOptions};
-use scenarios::ties::{Scope, TieEffects};
+use scenarios::ties::{Scope, TieCheck};
 use scenarios::{Scenario, suggest};
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
@@ -131,15 +131,16 @@ fn under_swarm(
         PlacementExplanation { task: &arguments.subject, decisions: outcome.simulation.explanations() };
     let run = Run { placement: Some(placement), ..finished_run(&info, &outcome, &[]) };
     Ok(why_in(&run, &arguments.subject, arguments.lang).map(|answer| {
-        let remedies = match arguments.format {
+        let scope = Scope::Subject(answer.subject());
+        let check = (!arguments.no_tie_check).then(|| TieCheck::new(scenario, &outcome, scope));
+        let wanted = if arguments.format == Format::Json { ties::Wanted::All } else { ties::Wanted::Line };
+        let (ties, remedies) = ties::effects_beside(check, wanted, || match arguments.format {
             Format::Text if answer.lists_losses() && !arguments.no_advice => {
                 advice::remedies(scenario, &outcome)
             }
             Format::Text | Format::Json => Vec::new(),
-        };
+        });
         let answer = answer.with_remedies(&remedies);
-        let check = || ties::effects(scenario, &outcome, Scope::Subject(answer.subject()));
-        let ties = if arguments.no_tie_check { TieEffects::default() } else { check() };
         if arguments.format == Format::Json {
             let mut object = answer.json_value();
             object["ties"] = ties.json();

@@ -148,7 +148,7 @@ fn rows_of_seed(sweep: &Sweep, cells: &[Values], families: &[Alike<'_>], seed: u
     let mut rows: Vec<Option<Row>> = vec![None; cells.len()];
     let mut has_tasks = false;
     for family in families {
-        family.run(seed, &mut |index, outcome| {
+        family.run_without_state_hashes(seed, &mut |index, outcome| {
             has_tasks |= outcome.recording.census.tasks().next().is_some();
             rows[index] = Some(Row::new(seed, &cells[index], outcome));
         });

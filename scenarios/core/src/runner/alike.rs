@@ -64,12 +64,25 @@ fn differ_only_in_timeline(left: &Scenario, right: &Scenario) -> bool {
 impl Alike<'_> {
     /// Runs all of them with a seed. Each outcome is that of [`run`](super::run), and comes with the index of its scenario.
     pub fn run(&self, seed: u64, finished: &mut dyn FnMut(usize, &RunOutcome)) {
-        let Some((_, first)) = self.scenarios.first() else { return };
+        self.run_from(self.start(seed), finished);
+    }
+
+    /// The same without [`RunOutcome::state_hashes`], which saves a sixth of a small run.
+    #[doc(hidden)]
+    pub fn run_without_state_hashes(&self, seed: u64, finished: &mut dyn FnMut(usize, &RunOutcome)) {
+        self.run_from(self.start(seed).without_state_hashes(), finished);
+    }
+
+    fn start(&self, seed: u64) -> Progress<'_> {
+        let (_, first) = self.scenarios[0];
         let setup = match self.scenarios[..] {
             [(_, only)] => only.setup.clone(),
             _ => Setup { timeline: Vec::new(), ..first.setup.clone() },
         };
-        let past = Progress::new(first, Arc::new(setup), seed, RunOptions::default());
+        Progress::new(first, Arc::new(setup), seed, RunOptions::default())
+    }
+
+    fn run_from(&self, past: Progress<'_>, finished: &mut dyn FnMut(usize, &RunOutcome)) {
         match self.scenarios[..] {
             [(index, _)] => end(past, &[index], finished),
             _ => branch(past, self.scenarios.clone(), 0, finished),

@@ -1,9 +1,12 @@
 //! Further runs of a scenario, which check its ties, the causes of its losses, and advice. They share one budget.
 //!
-//! It counts simulated events and requests, not seconds, so equal runs get equal answers.
+//! It counts simulated events and requests, not seconds, so equal runs get equal answers. A further run hashes no state, and ends
+//! once its cluster has settled for good.
+use std::sync::Arc;
+
 use sim_core::record::Keep;
 
-use super::progress::{ScenarioRun, work};
+use super::progress::{Progress, ScenarioRun, work};
 use super::{RunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
 
@@ -42,7 +45,7 @@ impl Purpose {
     }
 
     /// The work beyond which a run is abandoned.
-    pub(super) fn work_max(self, first_work: u64) -> u64 {
+    fn work_max(self, first_work: u64) -> u64 {
         match self {
             Purpose::Ties => TIES_WORK_MAX,
             // Much more can happen in a small swarm that keeps its quorum, say.
@@ -51,20 +54,67 @@ impl Purpose {
         }
     }
 
-    /// Runs a variant of a scenario, and keeps the facts of its story. None if that takes too much work.
+    /// Runs a variant of a scenario. Of its facts, it keeps at most those of the story. None if that takes too much work.
     pub fn run(
         self,
         variant: &Scenario,
+        keep: Keep,
         first_work: u64,
         observer: &mut impl RunObserver,
     ) -> Option<RunOutcome> {
-        let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-        let mut run = ScenarioRun::new(variant, options, observer).for_story();
+        self.finish(start(variant, keep), first_work, observer)
+    }
+
+    /// The same for a run that has begun.
+    pub(super) fn finish(
+        self,
+        progress: Progress<'_>,
+        first_work: u64,
+        observer: &mut impl RunObserver,
+    ) -> Option<RunOutcome> {
+        let mut run = ScenarioRun::resume(progress.abridged(), observer).for_story();
         while run.next_slice() {
             if work(run.simulation()) > self.work_max(first_work) {
                 return None;
             }
         }
         Some(run.finish())
+    }
+}
+
+/// A run at time zero.
+pub(super) fn start(scenario: &Scenario, keep: Keep) -> Progress<'_> {
+    let options = RunOptions { keep, ..RunOptions::default() };
+    Progress::new(scenario, Arc::new(scenario.setup.clone()), scenario.seed, options)
+}
+
+#[cfg(test)]
+mod tests {
+    use sim_core::kernel::SimDuration;
+
+    use super::*;
+    use crate::runner::{NoRunObserver, run};
+    use crate::{ScenarioOptions, library};
+
+    #[test]
+    fn a_further_run_ends_as_the_whole_run_does() {
+        let mut shortened = 0;
+        for name in effort::sample(library::names()) {
+            let text = library::text(name).expect("the library has it");
+            let mut scenario = Scenario::parse(text, name, &ScenarioOptions::default()).expect("it is valid");
+            scenario.setup.until += SimDuration::from_secs(300);
+            let whole = run(&scenario, RunOptions::default(), &mut NoRunObserver);
+            let further =
+                Purpose::Advice.run(&scenario, Keep::Nothing, work(&whole.simulation), &mut NoRunObserver);
+            let further = further.expect("it takes no more work");
+            assert_eq!(further.simulation.trace_hash(), whole.simulation.trace_hash(), "{name}");
+            assert_eq!(further.judgements, whole.judgements, "{name}");
+            assert_eq!(further.recording.measurements, whole.recording.measurements, "{name}");
+            shortened += usize::from(further.simulation.events() < whole.simulation.events());
+        }
+        assert!(
+            2 * shortened > effort::share(library::names().count()),
+            "only {shortened} runs have settled"
+        );
     }
 }

@@ -75,12 +75,16 @@ pub struct ScenarioRun<'a> {
 impl<'a> ScenarioRun<'a> {
     /// A run that has not started.
     pub fn new(scenario: &'a Scenario, options: RunOptions, observer: &'a mut dyn RunObserver) -> Self {
-        let setup = Arc::new(scenario.setup.clone());
-        let slice = SimDuration::from_nanos((setup.until.as_nanos() / SLICES).max(1)).min(SLICE_MAX);
-        let mut progress = Progress::new(scenario, setup, scenario.seed, options);
+        let mut progress = Progress::new(scenario, Arc::new(scenario.setup.clone()), scenario.seed, options);
         if observer.needs_capture() {
             progress.cluster.start_capture();
         }
+        ScenarioRun::resume(progress, observer)
+    }
+
+    pub(super) fn resume(progress: Progress<'a>, observer: &'a mut dyn RunObserver) -> Self {
+        let until = progress.scenario.setup.until;
+        let slice = SimDuration::from_nanos((until.as_nanos() / SLICES).max(1)).min(SLICE_MAX);
         ScenarioRun { progress, slice, observer, remained: None }
     }
 
@@ -173,6 +177,16 @@ impl<'a> Progress<'a> {
             hashed,
             state_hashes: Vec::new(),
         }
+    }
+
+    /// The same without state hashes, and without what happens once the cluster has settled for good.
+    pub(super) fn abridged(mut self) -> Self {
+        self.cluster.parts_mut().0.stop_when_settled(self.scenario.setup.until);
+        self.without_state_hashes()
+    }
+
+    pub(super) fn without_state_hashes(self) -> Self {
+        Progress { hashed: BTreeSet::new(), ..self }
     }
 
     /// The same with a scenario of its own, and without state hashes.

@@ -1,6 +1,7 @@
 //! The outcome of a run, reduced to what users act on, and how another run differs from it.
 //!
 //! Runs with other ties or another timeline have other ids, so everything is matched by name.
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use reports::locale::Locale;
@@ -10,6 +11,7 @@ use sim_core::internal::Events;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{TaskEntry, keys};
 use sim_core::model::{ContainerEvent, DataState, Fact, ObjectId, Subject, TaskId, TaskState};
+use sim_core::record::Keep;
 
 use super::Scope;
 use crate::Scenario;
@@ -129,6 +131,18 @@ impl Outcome {
 
     pub(super) fn is_empty(&self) -> bool {
         self.0.is_empty()
+    }
+
+    /// What another run has to keep to be compared with this one.
+    pub(super) fn needs(&self) -> Keep {
+        let reads_facts = self.0.keys().any(|aspect| matches!(aspect, Aspect::FaultHit(_)));
+        if reads_facts { Keep::Facts } else { Keep::Nothing }
+    }
+
+    /// True if no aspect of another kind is more important than this one. All that happens to services is one kind.
+    pub(super) fn has_none_above(&self, aspect: &Aspect) -> bool {
+        let is_above = |first: &Aspect| first.kind() != aspect.kind() && !matches!(first, Aspect::Running(_));
+        !self.0.keys().next().is_some_and(is_above)
     }
 
     /// The aspects in which another run differs, each with a clause that says what happens there.
@@ -326,7 +340,7 @@ struct States<'a> {
     lost: BTreeMap<&'a str, u64>,
     running: BTreeMap<&'a str, u64>,
     left_data: BTreeSet<&'a str>,
-    data: BTreeMap<String, DataState>,
+    data: OnceCell<BTreeMap<String, DataState>>,
     hit: BTreeSet<&'a str>,
 }
 
@@ -347,7 +361,7 @@ impl<'a> States<'a> {
             lost,
             running,
             left_data: services_that_left_data(recording),
-            data: reports::internal::fates_of_data(recording),
+            data: OnceCell::new(),
             hit: services_hit(recording),
         }
     }
@@ -384,7 +398,10 @@ impl<'a> States<'a> {
                 State::Count(self.running.get(service.as_str()).copied().unwrap_or(0))
             }
             Aspect::DataLeft(service) => State::Happened(self.left_data.contains(service.as_str())),
-            Aspect::Data(service) => State::Data(self.data.get(service).copied().unwrap_or(DataState::Kept)),
+            Aspect::Data(service) => {
+                let fates = self.data.get_or_init(|| reports::internal::fates_of_data(recording));
+                State::Data(fates.get(service).copied().unwrap_or(DataState::Kept))
+            }
             Aspect::Moves(name) => {
                 let recording = &self.run.recording;
                 let own = recording.census.services().filter(|(_, service)| service.name == *name);

@@ -58,7 +58,7 @@ pub(super) fn page_data(
     locale: Locale,
 ) -> Result<String, CliError> {
     let comparison = findings.comparison.as_ref();
-    let data = |run: &Run<'_>, view, remedies| {
+    let data = |run: &Run<'_>, view, remedies: &[reports::Remedy]| {
         progress::during("writing the report", || {
             let mut data = reports::internal::page_data(run, view, remedies, locale);
             if let Some(comparison) = comparison {
@@ -76,8 +76,11 @@ pub(super) fn page_data(
     // What a remedy saves was counted in the planned run.
     let mut tallies = longer.recording.tallies.iter().zip(&run.recording.tallies);
     let has_same_requests = tallies.all(|(longer, planned)| longer.total() == planned.total());
-    let remedies = if has_same_requests { &findings.remedies[..] } else { &[] };
-    Ok(data(&Run { recording: &longer.recording, view: longer.simulation.view(), ..*run }, &view, remedies))
+    // Only those that it advises have had all their runs.
+    let advised = findings.remedies.iter().zip(reports::internal::is_advised(run, &findings.remedies));
+    let advised = advised.filter(|(_, is_advised)| *is_advised && has_same_requests);
+    let remedies: Vec<_> = advised.map(|(remedy, _)| remedy.clone()).collect();
+    Ok(data(&Run { recording: &longer.recording, view: longer.simulation.view(), ..*run }, &view, &remedies))
 }
 
 /// Runs a scenario again, up to a later end.
