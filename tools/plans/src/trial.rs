@@ -49,6 +49,8 @@ use crate::words::belongs;
 
 /// How long a deployment may make no progress before it counts as stuck, besides the time that its tasks need.
 const STALL_TIMEOUT: SimDuration = secs(60);
+/// How often a copy that runs ahead is asked whether a further task has failed.
+const LOOK_INTERVAL: SimDuration = secs(5);
 
 /// A run of a deployment.
 #[derive(Clone)]
@@ -138,13 +140,19 @@ impl Trial<'_> {
             if !Progress::of(service, store, cluster).is_short_in_pause() || delay > STALL_TIMEOUT {
                 return None;
             }
-            let (round, mut later) = (delay + self.slowest_task_time(&self.deploy), cluster.fork());
-            later.run_for(round.times(LOOP_LENGTH_MIN as u64));
+            let (round, mut later) =
+                (delay + self.slowest_task_time(&self.deploy), cluster.fork_without_traffic());
+            let end = later.now() + round.times(LOOP_LENGTH_MIN as u64);
+            while later.now() < end {
+                later.run_for(LOOK_INTERVAL.min(end.since(later.now())));
+                let mut tasks =
+                    later.store().into_iter().flat_map(|store| store.tasks_of_service(service.id));
+                if tasks.any(|task| task.meta.created_at > cluster.now()) {
+                    return None;
+                }
+            }
             let store = later.store()?;
-            let is_whole = !Progress::of(store.service(service.id)?, store, &later).is_short_in_pause();
-            let mut further =
-                store.tasks_of_service(service.id).filter(|task| task.meta.created_at > cluster.now());
-            (is_whole && further.next().is_none()).then_some(round)
+            (!Progress::of(store.service(service.id)?, store, &later).is_short_in_pause()).then_some(round)
         };
         let own =
             store.services().filter(|service| belongs(&service.spec.annotations.labels, &self.deploy.stack));

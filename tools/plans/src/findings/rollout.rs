@@ -46,7 +46,7 @@ pub(super) fn why_update_fails(service: &ServicePlan, seen: &ServiceOutcome) -> 
             "A new task of {name} stops within update_config.monitor, which docker counts as a failure."
         ),
     };
-    why + match seen.restart_loop {
+    why + match seen.restart_loop() {
         Some(RestartLoop::Crash) => " Its successors fail too, in a crash loop.",
         Some(RestartLoop::Completion) => " It is restarted again and again.",
         None => "",

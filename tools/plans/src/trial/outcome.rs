@@ -1,6 +1,6 @@
 //! What a run of a deployment has shown, read from the cluster at its end.
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use scenarios::Cluster;
 use scenarios::advice::internal::data_notes;
@@ -107,15 +107,23 @@ pub(crate) struct ServiceOutcome {
     pub(crate) task_end: Option<TaskEnd>,
     /// What has ended its latest failed task, if that was lack of memory.
     pub(crate) memory_kill: Option<OomKill>,
-    /// The loop that one of its replicas is in at the end.
-    pub(crate) restart_loop: Option<RestartLoop>,
+    restart_loop: Option<LoopToCome>,
     /// True if a task that was created since the deployment has run.
     pub(crate) has_new_task_run: bool,
     /// True if its tasks serve most of the time nevertheless. One that waits for its restart then counts as running.
     pub(crate) has_slow_loop: bool,
 }
 
+/// The result of running a copy of the cluster ahead. That takes longer than the trial itself, and findings only ask it of the
+/// runs that they tell of.
+type LoopToCome = Arc<LazyLock<Option<RestartLoop>, Box<dyn FnOnce() -> Option<RestartLoop> + Send>>>;
+
 impl ServiceOutcome {
+    /// The loop that one of its replicas is in at the end.
+    pub(crate) fn restart_loop(&self) -> Option<RestartLoop> {
+        ***self.restart_loop.as_ref()?
+    }
+
     /// The way that [`ServiceOutcome::requests`] is about: the one with the longest outage, or else with the most failures.
     pub(crate) fn worst_way(&self) -> Option<&WayOutcome> {
         let harm = |way: &&WayOutcome| {
@@ -346,14 +354,16 @@ impl Deployed<'_> {
         if must_last && end == End::Converged && task_end == Some(TaskEnd::Completed) && is_over() {
             end = End::Exits(None, None);
         }
-        let restart_loop = match end {
-            End::Exits(kind, _) => kind,
+        let restart_loop: Option<LoopToCome> = match end {
+            End::Exits(kind, _) => Some(Arc::new(LazyLock::new(Box::new(move || kind)))),
             End::Paused if !self.trial.is_bad_release && restart_delay(&after) <= DELAY_MAX => {
-                restart_loop(&self.final_fates(service))
+                let fates = self.look_ahead(service);
+                Some(Arc::new(LazyLock::new(Box::new(|| restart_loop(&fates())))))
             }
             End::Converged | End::Paused | End::RolledBack | End::Stuck(_) => None,
         };
-        let has_slow_loop = restart_loop.is_some() && is_slow_loop(&self.trial.setup, &after);
+        let has_slow_loop = is_slow_loop(&self.trial.setup, &after)
+            && restart_loop.as_ref().is_some_and(|kind| kind.is_some());
         let tasks =
             if has_slow_loop { running_tasks(service.id, store, self.cluster, true) } else { running };
         let is_stuck = matches!(end, End::Stuck(_));
@@ -458,10 +468,17 @@ impl Deployed<'_> {
 
     /// What becomes of the replicas of a service. The run may have ended before a loop shows, or just after one that is over.
     fn final_fates(&self, service: &Service) -> Vec<Fate> {
+        self.look_ahead(service)()
+    }
+
+    /// The same, to be found out later.
+    fn look_ahead(&self, service: &Service) -> impl FnOnce() -> Vec<Fate> + Send + use<> {
         let round = self.cluster.now().since(self.start) + restart_delay(&service.spec);
-        let mut later = self.cluster.fork();
-        later.run_for(round.times(LOOP_LENGTH_MIN as u64));
-        fates(service.id, &later)
+        let (mut later, id) = (self.cluster.fork_without_traffic(), service.id);
+        move || {
+            later.run_for(round.times(LOOP_LENGTH_MIN as u64));
+            fates(id, &later)
+        }
     }
 
     /// The name of an existing network and the options that the files change, if they change any.

@@ -41,17 +41,17 @@ pub(super) fn outage(
     };
     let from = match (&worst.requests, worst.down) {
         // The longest of the gaps in a loop need not be the first.
-        (Some(requests), _) if worst.restart_loop.is_some() => requests.span.0,
+        (Some(requests), _) if worst.restart_loop().is_some() => requests.span.0,
         (_, Some((from, _))) => from,
         (Some(requests), None) => requests.span.0,
         (None, None) => SimDuration::ZERO,
     };
-    let runs_in_loop = worst.restart_loop.is_some() && worst.has_new_task_run;
+    let runs_in_loop = worst.restart_loop().is_some() && worst.has_new_task_run;
     let text = match is_lasting {
         _ if worst.has_slow_loop || runs_in_loop && worst.requests.is_none() => {
             format!("{what} between its restarts{often}.")
         }
-        true if worst.restart_loop.is_none() && worst.worst_way().is_some_and(|way| !way.ends_silent) => {
+        true if worst.restart_loop().is_none() && worst.worst_way().is_some_and(|way| !way.ends_silent) => {
             format!(
                 "{what} for {}{often}, and some requests fail without end.",
                 spans(shortest, worst.outage())
@@ -66,7 +66,7 @@ pub(super) fn outage(
     // Losses are counted in whole seconds, which adds up to one at each end.
     let losses = seen.iter().flat_map(|run| &run.ways).filter(|way| way.counts() && !way.loss.is_small());
     let longest =
-        losses.map(|way| way.loss.length()).max().filter(|_| !is_lasting && worst.restart_loop.is_none());
+        losses.map(|way| way.loss.length()).max().filter(|_| !is_lasting && worst.restart_loop().is_none());
     if let Some(length) = longest.filter(|length| *length > worst.outage() + SimDuration::from_secs(2)) {
         finding.text = format!("{}, and some requests fail for up to {}.", finding.claim, span(length));
         finding.partial_loss = Some(length);
