@@ -170,18 +170,34 @@ def plan_on_a_dump(count: int) -> Command:
     return {"dump.json": objects, "new.yml": new}, ["plan", "-c", "new.yml", "--cluster", "dump.json"]
 
 
-def audit(count: int) -> Command:
+def dumped_services(count: int, broken_every: int = 0) -> list[Json]:
+    """Services of two replicas. No node meets the constraint of the broken ones."""
     names, objects = dumped_nodes()
     for number in range(count):
-        name, task = f"s{number}", {"ContainerSpec": {"Image": f"app{number}:1"}}
+        name, is_broken = f"s{number}", broken_every and number % broken_every == 0
+        task: Json = {"ContainerSpec": {"Image": f"app{number}:1"}}
+        if is_broken:
+            task["Placement"] = {"Constraints": [f"node.labels.{name}==true"]}
         objects.append(
             {"ID": name, "Spec": {"Name": name, "TaskTemplate": task, "Mode": {"Replicated": {"Replicas": 2}}}}
         )
         for slot in (1, 2):
-            state = {"DesiredState": "running", "Status": {"State": "running"}}
-            node = names[(2 * number + slot) % len(names)]
+            status = {"State": "pending", "Err": "no suitable node"} if is_broken else {"State": "running"}
+            state = {"DesiredState": "running", "Status": status}
+            node = "" if is_broken else names[(2 * number + slot) % len(names)]
             objects.append({"ServiceID": name, "NodeID": node, "Slot": slot, "Spec": task, **state})
-    return {"dump.json": objects}, ["audit", "dump.json"]
+    return objects
+
+
+def plan_beside_services(count: int) -> Command:
+    files = {"dump.json": dumped_services(count), "new.yml": stack(3, 1)}
+    return files, ["plan", "-c", "new.yml", "--stack", "shop", "--cluster", "dump.json"]
+
+
+def shell(count: int) -> Command:
+    start = ["docker swarm init", "docker service create -d --name web -p 80:80 nginx"]
+    lines = ["docker service scale web=3", "docker service ps web", "curl localhost", "docker service scale web=2"]
+    return {"stdin": "\n".join(start + lines * (count // len(lines))) + "\n"}, ["shell"]
 
 
 def beside_kubernetes(count: int) -> Command:
@@ -211,7 +227,10 @@ LOADS = [
     Load("report", 200, lambda seconds: run(crash_loop(seconds), "--report", "report", "--force")),
     Load("plan", 3, plan),
     Load("plan-on-a-dump", 20, plan_on_a_dump),
-    Load("audit", 5, audit),
+    Load("plan-beside-services", 50, plan_beside_services),
+    Load("audit", 5, lambda count: ({"dump.json": dumped_services(count)}, ["audit", "dump.json"])),
+    Load("doctor", 20, lambda count: ({"dump.json": dumped_services(count, 10)}, ["doctor", "dump.json"])),
+    Load("shell", 100, shell),
     Load("size", 5, lambda count: ({"stack.yml": stack(count, 1)}, ["size", "stack.yml"])),
     Load("kubernetes", 30, beside_kubernetes),
     Load("storm", 5, storm),
@@ -220,9 +239,12 @@ LOADS = [
 
 def execute(words: list[str], folder: Path) -> tuple[float, int]:
     """The processor time and the peak memory of a command."""
-    with (folder / "errors").open("w+") as errors:
+    (folder / "stdin").touch()
+    with (folder / "errors").open("w+") as errors, (folder / "stdin").open() as stdin:
         environment = {**os.environ, "RAYON_NUM_THREADS": "1"}
-        process = subprocess.Popen(words, cwd=folder, env=environment, stdout=subprocess.DEVNULL, stderr=errors)
+        process = subprocess.Popen(
+            words, cwd=folder, env=environment, stdin=stdin, stdout=subprocess.DEVNULL, stderr=errors
+        )
         _, status, usage = os.wait4(process.pid, 0)
         process.returncode = os.waitstatus_to_exitcode(status)
         # 1 is a verdict, such as a finding of an audit.

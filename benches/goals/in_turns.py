@@ -15,6 +15,8 @@ from pathlib import Path
 # Each command with its number of turns.
 GOALS = {
     "run small.yaml": 301,
+    "run shop": 21,
+    "plan -c ../../examples/blog/docker-stack.yml --was ../../examples/blog/deployed.yml": 21,
     "sweep small.yaml --seeds 0..1000": 11,
     "run idle.yaml": 5,
     "run published.yaml": 3,
@@ -24,15 +26,20 @@ GOALS = {
 
 
 def seconds(program: Path, command: str) -> float:
-    words = [Path(__file__).resolve().with_name(word) if word.endswith(".yaml") else word for word in command.split()]
+    here = Path(__file__).resolve().parent
+    words = [here / word if word.endswith((".yaml", ".yml")) else word for word in command.split()]
     if "--basic" in words and b"--basic" not in subprocess.check_output([program, "storm", "--help"]):
         # Version 0.1.0 has only basic storms.
         words.remove("--basic")
     # A new folder each time, because a sweep would resume from its earlier results.
     with tempfile.TemporaryDirectory() as folder:
         start = time.perf_counter()
-        subprocess.run([program, *words], cwd=folder, capture_output=True, check=True)
-        return time.perf_counter() - start
+        ended = subprocess.run([program, *words], cwd=folder, capture_output=True, check=False)
+        elapsed = time.perf_counter() - start
+    # The plan finds a problem.
+    if ended.returncode != (1 if words[0] == "plan" else 0):
+        raise RuntimeError(f"{command} ended with {ended.returncode}:\n{ended.stderr.decode()}")
+    return elapsed
 
 
 def main(old: str, new: str, word: str = "") -> None:
@@ -43,7 +50,7 @@ def main(old: str, new: str, word: str = "") -> None:
             pairs = [[seconds(program, command) for program in programs] for _ in range(turns)]
             before, after = (statistics.median(times) for times in zip(*pairs, strict=True))
             ratio = statistics.median(second / first for first, second in pairs)
-            print(f"{command:34}{before:9.4g} s{after:9.4g} s{ratio:11.2f}", flush=True)
+            print(f"{command:34.33}{before:9.4g} s{after:9.4g} s{ratio:11.2f}", flush=True)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-//! Counts the instructions of ten short runs, and compares them with `instructions.txt`.
+//! Counts the instructions of some short runs, and compares them with `instructions.txt`.
 //!
 //! Unlike a time, a count does not depend on the load of the machine. Valgrind counts, so that is only done on request:
 //! with `--check`, or with `--update` to write the file. Without either, as in a run of all tests, nothing happens.
@@ -13,17 +13,20 @@ use benches::raft::{RaftLoad, RaftWrites};
 use benches::rolling::{Rolling, Size};
 use benches::scheduler::{SchedulerLoad, store_of};
 use scenarios::cluster::{Cluster, secs};
+use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::storm::{StormPlan, first_finding};
-use scenarios::{Scenario, ScenarioOptions};
+use scenarios::ties::{Scope, TieCheck};
+use scenarios::{Scenario, ScenarioOptions, library};
 use sim_core::bench::{LoopSettings, WaitingScheduler};
 use sim_core::kernel::EventQueue;
 use sim_core::model::Sabotage;
+use sim_core::record::Keep;
 use sim_core::{NoObserver, Simulation};
 
 /// A count may grow by this much, in percent.
 const GROWTH_MAX: u64 = 5;
 
-const BENCHES: [(&str, fn()); 10] = [
+const BENCHES: [(&str, fn()); 11] = [
     ("queue", queue),
     ("placement", placement),
     ("rolling-update", rolling_update),
@@ -34,6 +37,7 @@ const BENCHES: [(&str, fn()); 10] = [
     ("published-ports", published_ports),
     ("traffic", traffic),
     ("storm", storm),
+    ("further-runs", further_runs),
 ];
 
 fn main() -> ExitCode {
@@ -203,4 +207,12 @@ fn storm() {
     for seed in 0..3 {
         assert_eq!(first_finding(&StormPlan::drawn(seed, 5), Sabotage::default()), None, "storm {seed}");
     }
+}
+
+fn further_runs() {
+    let text = library::text("shop").expect("the library has it");
+    let scenario = Scenario::parse(text, "shop", &ScenarioOptions::default()).expect("it is valid");
+    let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
+    let check = TieCheck::new(&scenario, &runner::run(&scenario, options, &mut NoRunObserver), Scope::Run);
+    assert!((1..=4).all(|tie_seed| check.draw(tie_seed).is_some()));
 }
