@@ -167,3 +167,24 @@ fn a_spectator_sees_every_fact_and_how_far_the_run_is() {
     assert!(counter.reached.is_sorted() && counter.reached.len() > 100);
     assert_eq!(counter.reached.last(), Some(&scenario.setup.until));
 }
+
+/// The hashes are those of version 0.2.0, whose orchestrator kept whole tasks in its queue.
+#[test]
+fn a_task_that_goes_to_a_drained_node_is_replaced_after_a_long_batch() {
+    let hashes = |until: &str| {
+        let text = format!(
+            "name: backlog
+cluster: {{ managers: 3, workers: 5 }}
+timeline:
+  - {{ at: 0s, fault: {{ slow: [manager-1, all], by: 100ms }} }}
+  - {{ at: 1s, docker: service create -d --name web --replicas 2000 app:1 }}
+  - {{ at: 5s, docker: node update --availability drain worker-1 }}
+until: {until}"
+        );
+        let scenario = Scenario::parse(&text, "backlog", &ScenarioOptions::default()).expect("it is valid");
+        let simulation = run(&scenario, RunOptions::default()).simulation;
+        (simulation.trace_hash(), simulation.state_hash())
+    };
+    assert_eq!(hashes("9s"), (0x609b_a2ae_97cf_f7c3, 0xfe36_c81b_332a_7168), "while the batch is written");
+    assert_eq!(hashes("60s"), (0x203b_271b_ef24_b0d9, 0x3c71_9c82_5d7b_7293));
+}

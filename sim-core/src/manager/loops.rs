@@ -15,7 +15,7 @@ mod watches;
 mod writes;
 
 pub(crate) use context::Context;
-pub(crate) use control_loop::{ControlLoop, MAIN_ROUTINE, Routine, StoreEvent};
+pub(crate) use control_loop::{ControlLoop, MAIN_ROUTINE, Routine, StoreEvent, TaskSummary};
 pub use settings::LoopSettings;
 pub(crate) use watches::Interest;
 pub(crate) use writes::{Step, WriteError, WriteOutcome};
@@ -23,6 +23,7 @@ pub(crate) use writes::{Step, WriteError, WriteOutcome};
 use std::sync::Arc;
 
 use self::context::LoopRequests;
+use self::control_loop::takes_summaries;
 use self::event_queues::{Commit, EventQueues, QueuedEvent};
 use self::loop_set::LoopSet;
 use self::writes::Write;
@@ -226,7 +227,10 @@ impl LeaderLoops {
             self.publish_to_watchers(changes, &commit);
         }
         for routine in self.loops.watching() {
-            self.events.push(routine, &commit);
+            let is_summarized =
+                takes_summaries(routine.owner) && self.requests.writes.is_interrupted(routine);
+            let summarized = is_summarized.then(|| commit.summarized()).flatten();
+            self.events.push(routine, summarized.as_ref().unwrap_or(&commit));
             self.events.queue(routine, &self.requests.writes);
         }
         if !self.watchers_first {
@@ -247,31 +251,37 @@ impl LeaderLoops {
         let Some((routine, mut turn)) = self.events.next_turn() else { return false };
         // Looked up once for all events, of which there are many.
         let owner = self.loops.get_mut(routine.owner).expect("only running loops get events");
-        let mut handle = |event: StoreEvent<'_>, effects: &mut Effects, requests: &mut LoopRequests| {
-            let context = &mut Context { store, effects, requests, owner: routine.owner, copy: 0 };
-            owner.handle(routine.number, event, context);
-        };
         // Only a write of its own stops the routine.
         let mut pushed = None;
         while pushed == Some(self.requests.writes.pushed()) || !self.requests.writes.is_waiting(routine) {
             pushed = Some(self.requests.writes.pushed());
-            match turn.next_event() {
-                None => {
-                    self.events.end_turn(routine);
-                    return true;
+            let Some(queued) = turn.next_event() else {
+                self.events.end_turn(routine);
+                return true;
+            };
+            let event = match &queued {
+                QueuedEvent::Watched(commit, position) if self.requests.watches.contains(routine) => {
+                    &commit.change(*position)
                 }
-                Some(QueuedEvent::Change(change, cause)) => {
-                    effects.set_cause(cause);
-                    handle(StoreEvent::Change(&change.object), effects, &mut self.requests);
+                QueuedEvent::Watched(..)
+                | QueuedEvent::Change(..)
+                | QueuedEvent::Summary(..)
+                | QueuedEvent::End => &queued,
+            };
+            let context =
+                &mut Context { store, effects, requests: &mut self.requests, owner: routine.owner, copy: 0 };
+            match *event {
+                QueuedEvent::Change(change, cause) => {
+                    context.effects.set_cause(cause);
+                    owner.handle(routine.number, StoreEvent::Change(&change.object), context);
                 }
-                Some(QueuedEvent::Watched(commit, position)) => {
-                    if self.requests.watches.contains(routine) {
-                        let (change, cause) = commit.change(position);
-                        effects.set_cause(cause);
-                        handle(StoreEvent::Change(&change.object), effects, &mut self.requests);
-                    }
+                QueuedEvent::Summary(task, cause) => {
+                    context.effects.set_cause(cause);
+                    owner.handle_summary(task, context);
                 }
-                Some(QueuedEvent::End) => handle(StoreEvent::Commit, effects, &mut self.requests),
+                // The routine no longer watches.
+                QueuedEvent::Watched(..) => {}
+                QueuedEvent::End => owner.handle(routine.number, StoreEvent::Commit, context),
             }
         }
         self.requests.writes.interrupt(routine);

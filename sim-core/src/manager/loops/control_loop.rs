@@ -10,7 +10,7 @@ use crate::kernel::StateDigest;
 use crate::manager::orchestrator::restart::{RestartRefusal, StartWaits};
 use crate::manager::orchestrator::update::UpdateWaits;
 use crate::manager::scheduler::Scheduler;
-use crate::model::{HostId, Service, ServiceId, Task, TaskId};
+use crate::model::{HostId, NodeId, Service, ServiceId, Task, TaskId, TaskState};
 use crate::protocol::{LoopKind, LoopTimer, MemberList, ReplyTo, Request};
 use crate::store::{ObjectChange, StoreError, Transaction};
 
@@ -38,6 +38,12 @@ impl Routine {
     }
 }
 
+/// True for the loop whose events wait longest: it creates all tasks of a service in one batch. As whole tasks, these events would
+/// keep every version of them in memory until then.
+pub(super) fn takes_summaries(kind: LoopKind) -> bool {
+    kind == LoopKind::Replicated
+}
+
 /// The number of a loop's own routine.
 pub(crate) const MAIN_ROUTINE: u32 = 0;
 
@@ -60,6 +66,23 @@ impl<'a> StoreEvent<'a> {
     }
 }
 
+/// All that some loops read of a task that was created or updated.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct TaskSummary {
+    pub(crate) id: TaskId,
+    pub(crate) service: Option<ServiceId>,
+    pub(crate) node: Option<NodeId>,
+    pub(crate) state: TaskState,
+    pub(crate) desired_state: TaskState,
+}
+
+impl TaskSummary {
+    pub(crate) fn of(task: &Task) -> Self {
+        let Task { id, service, node, desired_state, .. } = *task;
+        TaskSummary { id, service, node, state: task.status.state, desired_state }
+    }
+}
+
 crate::kernel::clone_boxed!(pub(crate) CloneLoop for ControlLoop);
 
 /// A part of the leading manager that reacts to changes of the store.
@@ -70,6 +93,11 @@ pub(crate) trait ControlLoop: StateDigest + std::fmt::Debug + CloneLoop + Send +
     /// Handles an event of the store, whose fact is `context.cause()`. Never called while a write of this
     /// routine is outstanding.
     fn handle(&mut self, routine: u32, event: StoreEvent<'_>, context: &mut Context<'_>);
+
+    /// Handles a task that was created or updated, in place of the event. Only for the loops that [`takes_summaries`] names.
+    fn handle_summary(&mut self, task: TaskSummary, _context: &mut Context<'_>) {
+        unreachable!("{task:?} was queued for a loop that reads whole tasks");
+    }
 
     /// Runs a step with the lock held. It must read its objects again before it changes them. An error
     /// abandons the transaction.

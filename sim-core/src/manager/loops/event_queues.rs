@@ -3,7 +3,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::MAIN_ROUTINE;
-use super::control_loop::Routine;
+use super::control_loop::{Routine, StoreEvent, TaskSummary};
 use super::writes::Writes;
 use crate::kernel::{SortedMap, StateDigest};
 use crate::model::FactId;
@@ -13,9 +13,26 @@ use crate::store::{Change, ChangeSet};
 #[derive(Clone, Debug, StateDigest)]
 pub(super) struct Commit {
     #[digest(value = changes.digest())]
-    changes: Arc<ChangeSet>,
+    changes: Changes,
     /// For each change, the fact that causes the reactions to it.
     causes: Vec<FactId>,
+}
+
+/// The changes of a commit.
+#[derive(Clone, Debug)]
+enum Changes {
+    Whole(Arc<ChangeSet>),
+    /// The digest of a set that only creates or updates tasks, and these tasks.
+    Summarized(u64, Vec<TaskSummary>),
+}
+
+impl Changes {
+    fn digest(&self) -> u64 {
+        match self {
+            Changes::Whole(changes) => changes.digest(),
+            Changes::Summarized(digest, _) => *digest,
+        }
+    }
 }
 
 /// Events in the queue of a routine.
@@ -32,6 +49,8 @@ pub(super) enum Pending {
 pub(super) enum QueuedEvent<'a> {
     /// A change, and the fact that causes the reactions to it.
     Change(&'a Change, FactId),
+    /// The same in short.
+    Summary(TaskSummary, FactId),
     /// A position in a commit, for a routine that was watching the object when the event was queued.
     Watched(Arc<Commit>, usize),
     /// The end of a commit.
@@ -70,12 +89,28 @@ fn open_queues(routines: &SortedMap<Routine, RoutineEvents>) -> Vec<(&Routine, &
 
 impl Commit {
     pub(super) fn new(changes: &Arc<ChangeSet>, causes: Vec<FactId>) -> Arc<Self> {
-        Arc::new(Commit { changes: Arc::clone(changes), causes })
+        Arc::new(Commit { changes: Changes::Whole(Arc::clone(changes)), causes })
+    }
+
+    /// The same commit without its objects. None if it has few changes, or others than new versions of tasks.
+    pub(super) fn summarized(&self) -> Option<Arc<Self>> {
+        const CHANGES_MIN: usize = 64;
+        let Changes::Whole(changes) = &self.changes else { return None };
+        let tasks = || changes.iter().map_while(|change| StoreEvent::Change(&change.object).changed_task());
+        (changes.len() >= CHANGES_MIN && tasks().count() == changes.len()).then(|| {
+            let mut summaries = Vec::with_capacity(changes.len());
+            summaries.extend(tasks().map(|task| TaskSummary::of(task)));
+            let changes = Changes::Summarized(changes.digest(), summaries);
+            Arc::new(Commit { changes, causes: self.causes.clone() })
+        })
     }
 
     /// The change at a position, and the fact that causes the reactions to it.
-    pub(super) fn change(&self, position: usize) -> (&Change, FactId) {
-        (self.changes.get(position), self.causes[position])
+    pub(super) fn change(&self, position: usize) -> QueuedEvent<'_> {
+        match &self.changes {
+            Changes::Whole(changes) => QueuedEvent::Change(changes.get(position), self.causes[position]),
+            Changes::Summarized(_, tasks) => QueuedEvent::Summary(tasks[position], self.causes[position]),
+        }
     }
 }
 
@@ -141,11 +176,10 @@ impl Turn<'_> {
     pub(super) fn next_event(&mut self) -> Option<QueuedEvent<'_>> {
         let RoutineEvents { pending, is_open, .. } = self.0;
         *is_open = !pending.is_empty();
-        if matches!(pending.front()?, Pending::From(commit, position) if *position < commit.changes.len()) {
+        if matches!(pending.front()?, Pending::From(commit, position) if *position < commit.causes.len()) {
             let Some(Pending::From(commit, position)) = pending.front_mut() else { return None };
             *position += 1;
-            let (change, cause) = commit.change(*position - 1);
-            return Some(QueuedEvent::Change(change, cause));
+            return Some(commit.change(*position - 1));
         }
         match pending.pop_front()? {
             Pending::From(..) => Some(QueuedEvent::End),

@@ -11,7 +11,7 @@ use super::supervised::Supervised;
 use super::supervisors::Supervisors;
 use super::{is_invalid_node, is_replicated, taskinit};
 use crate::kernel::{SortedMap, StateDigest};
-use crate::manager::loops::{Context, MAIN_ROUTINE, StoreEvent};
+use crate::manager::loops::{Context, MAIN_ROUTINE, StoreEvent, TaskSummary};
 use crate::manager::tie_breaker::TieBreaker;
 use crate::model::{FactId, NodeId, Service, ServiceId, Task, TaskId, TaskState};
 use crate::protocol::LoopKind;
@@ -71,14 +71,10 @@ impl Orchestrator {
 
     fn handle_task(&mut self, delta: &Delta<Task>, context: &mut Context<'_>) {
         match (&delta.old, &delta.new) {
-            (_, Some(task)) => {
-                if needs_restart(task, context.store) {
-                    self.restarts.insert(task.id, context.cause());
-                }
-            }
+            (_, Some(task)) => self.handle_own_summary(TaskSummary::of(task), context),
             (Some(task), None) => {
                 if task.desired_state <= TaskState::Running
-                    && let Some(service) = replicated_service_of(task, context.store)
+                    && let Some(service) = replicated_service(task.service, context.store)
                 {
                     self.note_reconciliation(&Arc::clone(service), context.cause());
                 }
@@ -95,7 +91,7 @@ impl Orchestrator {
         }
         for task in context.store.tasks_of_node(node) {
             let is_live = task.desired_state <= TaskState::Running;
-            if is_live && replicated_service_of(task, context.store).is_some() {
+            if is_live && replicated_service(task.service, context.store).is_some() {
                 self.restarts.insert(task.id, context.cause());
             }
         }
@@ -131,7 +127,7 @@ impl Supervised for Orchestrator {
         let store = context.store;
         let restarts = &mut self.restarts;
         let fix = |task: &Task| {
-            if needs_restart(task, store) {
+            if needs_restart(TaskSummary::of(task), store) {
                 restarts.insert(task.id, context.cause());
             }
             None
@@ -150,6 +146,12 @@ impl Supervised for Orchestrator {
                 ObjectChange::Cluster(_) | ObjectChange::Network(_) | ObjectChange::File(_),
             ) => {}
             StoreEvent::Commit => self.work(context),
+        }
+    }
+
+    fn handle_own_summary(&mut self, task: TaskSummary, context: &mut Context<'_>) {
+        if needs_restart(task, context.store) {
+            self.restarts.insert(task.id, context.cause());
         }
     }
 
@@ -173,12 +175,12 @@ impl Supervised for Orchestrator {
 }
 
 /// True if a live task of a replicated service has ended or is on an invalid node.
-fn needs_restart(task: &Task, store: &Store) -> bool {
+fn needs_restart(task: TaskSummary, store: &Store) -> bool {
     task.desired_state <= TaskState::Running
-        && replicated_service_of(task, store).is_some()
-        && (task.status.state.is_terminal() || task.node.is_some_and(|node| is_invalid_node(store, node)))
+        && (task.state.is_terminal() || task.node.is_some_and(|node| is_invalid_node(store, node)))
+        && replicated_service(task.service, store).is_some()
 }
 
-fn replicated_service_of<'a>(task: &Task, store: &'a Store) -> Option<&'a Arc<Service>> {
-    store.service(task.service?).filter(|service| is_replicated(service.spec.mode))
+fn replicated_service(id: Option<ServiceId>, store: &Store) -> Option<&Arc<Service>> {
+    store.service(id?).filter(|service| is_replicated(service.spec.mode))
 }

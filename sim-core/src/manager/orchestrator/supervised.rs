@@ -6,7 +6,9 @@ use super::step::OrchestratorStep;
 use super::supervisors::{self, Supervisors};
 use super::update::UpdateWaits;
 use crate::kernel::StateDigest;
-use crate::manager::loops::{Context, ControlLoop, MAIN_ROUTINE, Step, StoreEvent, WriteOutcome};
+use crate::manager::loops::{
+    Context, ControlLoop, MAIN_ROUTINE, Step, StoreEvent, TaskSummary, WriteOutcome,
+};
 use crate::model::{Service, ServiceId, Task, TaskId};
 use crate::protocol::LoopTimer;
 use crate::store::{StoreError, Transaction};
@@ -22,6 +24,11 @@ pub(super) trait Supervised: StateDigest + std::fmt::Debug + Clone + 'static + S
 
     /// Handles an event of the store.
     fn handle_own(&mut self, event: StoreEvent<'_>, context: &mut Context<'_>);
+
+    /// See [`ControlLoop::handle_summary`].
+    fn handle_own_summary(&mut self, task: TaskSummary, _context: &mut Context<'_>) {
+        unreachable!("{task:?} was queued for an orchestrator that reads whole tasks");
+    }
 
     /// Runs a step with the lock held. It must read its objects again before it changes them.
     fn write_step(
@@ -46,6 +53,10 @@ impl<T: Supervised> ControlLoop for T {
             MAIN_ROUTINE => self.handle_own(event, context),
             _ => self.supervisors_mut().handle(routine, event, context),
         }
+    }
+
+    fn handle_summary(&mut self, task: TaskSummary, context: &mut Context<'_>) {
+        self.handle_own_summary(task, context);
     }
 
     fn write(&mut self, step: &Step, transaction: &mut Transaction<'_>) -> Result<(), StoreError> {
