@@ -292,3 +292,49 @@ fn a_stack_whose_tasks_keep_failing_fails_its_run() {
         assert_eq!(ran.code, code, "{}", ran.stdout);
     }
 }
+
+/// The plan for an update of three replicas of `web` to `app:2`, beside one of `db`.
+fn plan_of_update(name: &str, deploy: &str, images: &str) -> String {
+    let folder = folder(&format!("crash-loop-{name}"));
+    let web = format!("{{ image: 'app:2', deploy: {{ replicas: 3, {deploy} }} }}");
+    let stack = format!("services: {{ web: {web}, db: {{ image: 'db:2' }} }}");
+    let images = format!("images: {{ {images} }}");
+    for (name, text) in [("old.yml", stack.replace(":2", ":1")), ("new.yml", stack), ("images.yml", images)] {
+        fs::write(folder.join(name), text).expect("written");
+    }
+    let line = "plan -c new.yml --was old.yml --images images.yml --ties by-id --managers 1 --workers 1";
+    let ran = run(&folder, &line.split(' ').collect::<Vec<_>>());
+    (ran.stdout + &ran.stderr).split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn a_paused_update_says_what_becomes_of_its_replicas() {
+    let exits = |after: &str| format!("'app:2': {{ exit: {{ code: 1, after: {after} }} }}");
+    let said = plan_of_update("all-loop", "update_config: { monitor: 120s }", &exits("90s"));
+    assert!(said.contains("in a crash loop") && !said.contains("running."), "{said}");
+    let said = plan_of_update("many-attempts", "restart_policy: { max_attempts: 50 }", &exits("2s"));
+    assert!(said.contains("1 of 3 tasks keeps running."), "{said}");
+    assert!(said.contains("in a crash loop. After 50 attempts, the restart policy gives up"), "{said}");
+    let said = plan_of_update("few-attempts", "restart_policy: { max_attempts: 3 }", &exits("2s"));
+    assert!(said.contains("In the end, the restart policy does not replace it."), "{said}");
+    let images = "'app:2': { needs: ['db:5432'] }, 'db:2': { server: { listens_after: 60s } }";
+    let said = plan_of_update("recovers", "", images);
+    assert!(said.contains("In the end all replicas run, but the update stays paused."), "{said}");
+    assert!(said.contains("db restarts (one replica; no task runs for up to 4 s)"), "{said}");
+}
+
+#[test]
+fn tasks_that_are_given_up_after_the_update_were_all_replaced() {
+    let image = "'app:2': { exit: { code: 1, after: 90s } }";
+    let said = plan_of_update("given-up", "restart_policy: { max_attempts: 2 }", image);
+    assert!(said.contains("web 3 of 3 tasks replaced") && said.contains("no task of web is left"), "{said}");
+}
+
+#[test]
+fn images_can_differ_on_the_nodes_of_a_plan() {
+    let on = |host: &str| format!("'app:2': {{ on: {{ {host}: {{ exit: {{ code: 1, after: 1s }} }} }} }}");
+    let said = plan_of_update("on-worker", "", &on("worker-1"));
+    assert!(said.contains("A new task of web fails."), "{said}");
+    let said = plan_of_update("on-unknown", "", &on("worker-2"));
+    assert!(said.contains("unknown host `worker-2`") && said.contains("worker-1"), "{said}");
+}

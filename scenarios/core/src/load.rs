@@ -12,7 +12,9 @@ use self::scripts::resolve_and_play;
 use crate::known_images::{self, ImagesFile};
 use crate::lab::Lab;
 use crate::source::SourceText;
-use crate::{Cluster, Scenario, ScenarioErrors, ScenarioOptions, edit, parse};
+use crate::{
+    Cluster, NameKind, Problem, Scenario, ScenarioError, ScenarioErrors, ScenarioOptions, edit, parse,
+};
 
 impl Scenario {
     /// Reads a scenario, and plays its scripts. The file name is only used in errors.
@@ -131,7 +133,7 @@ impl ImagesFile {
     /// Reads a scenario, or a file that has nothing but `images`. The name is only used in errors.
     ///
     /// # Errors
-    /// As for [`Scenario::parse`].
+    /// As for [`Scenario::parse`], except for unknown hosts: [`ImagesFile::add_to`] reports those.
     pub fn parse(text: &str, name: &str) -> Result<Self, ScenarioErrors> {
         let mut text = text.to_owned();
         // A file that is not YAML has no keys, and the parser explains its mistake.
@@ -141,7 +143,16 @@ impl ImagesFile {
                 text = edit::with_key(&text, key, value);
             }
         }
-        Scenario::parse(&text, name, &ScenarioOptions::default())?;
-        Ok(ImagesFile { name: name.to_owned(), text })
+        // The hosts are those of the cluster that gets the images, and are checked then.
+        let is_host = |error: &ScenarioError| {
+            matches!(error.problem, Problem::UnknownName { kind: NameKind::Host, .. })
+                && error.at.pointer.starts_with("/images/")
+        };
+        match Scenario::parse(&text, name, &ScenarioOptions::default()) {
+            Err(errors) if !errors.iter().all(is_host) => {
+                Err(ScenarioErrors::new(errors.iter().filter(|error| !is_host(error)).cloned().collect()))
+            }
+            Ok(_) | Err(_) => Ok(ImagesFile { name: name.to_owned(), text }),
+        }
     }
 }

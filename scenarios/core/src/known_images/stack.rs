@@ -34,7 +34,7 @@ impl ImagesFile {
     /// Calls between services are left out, because they refer to requests of the file. Hosts are matched by name.
     ///
     /// # Errors
-    /// If an entry contradicts its known image as these services use it.
+    /// If an entry contradicts its known image as these services use it, or names a host that neither the set-up nor the file has.
     pub fn add_to(&self, setup: &mut Setup, services: &[ServiceSpec]) -> Result<(), ScenarioErrors> {
         let source = SourceText::new(&self.name, &self.text);
         let file = parse::parse(&self.text, &source, |root| expand(root, &source, &[], services))?;

@@ -4,7 +4,8 @@ use sim_core::internal::RestartLoop;
 use sim_core::model::ServiceMode;
 
 use super::{causes, how_often};
-use crate::specs::names_node;
+use crate::specs::{end_of_loop, names_node};
+use crate::trial::exits::Fate;
 use crate::trial::{End, Obstacle, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 
 /// The first run in which a service ends in a certain way, and how often that is so. None if its data is the cause, which is a
@@ -21,8 +22,12 @@ pub(super) fn first_failure<'a>(
 }
 
 /// `. 2 of 3 tasks keep running.`, or only the full stop if none does.
-pub(super) fn survivors(service: &ServicePlan) -> String {
-    match (service.fewest, service.before()) {
+pub(super) fn survivors(service: &ServicePlan, seen: &ServiceOutcome) -> String {
+    // Tasks that fail in turn never leave the service without one, but none of them keeps running.
+    let lasting = seen.fates().iter().filter(|fate| **fate == Fate::Lasts).count() as u64;
+    let fewest =
+        if seen.fates().is_empty() { service.fewest } else { service.fewest.min(lasting.max(seen.kept)) };
+    match (fewest, service.before()) {
         (_, 0) | (0, _) => ".".to_owned(),
         (fewest, all) if fewest >= all => ". All its tasks keep running.".to_owned(),
         (fewest, all) => format!(". {fewest} of {all} tasks {} running.", plural(fewest, "keeps", "keep")),
@@ -46,11 +51,18 @@ pub(super) fn why_update_fails(service: &ServicePlan, seen: &ServiceOutcome) -> 
             "A new task of {name} stops within update_config.monitor, which docker counts as a failure."
         ),
     };
-    why + match seen.restart_loop() {
+    let fates = seen.fates();
+    let then = match seen.restart_loop() {
         Some(RestartLoop::Crash) => " Its successors fail too, in a crash loop.",
         Some(RestartLoop::Completion) => " It is restarted again and again.",
+        None if fates.contains(&Fate::GivenUp) => " In the end, the restart policy does not replace it.",
+        None if seen.replaced > 0 && !fates.is_empty() && fates.iter().all(|fate| *fate == Fate::Lasts) => {
+            " In the end all replicas run, but the update stays paused."
+        }
         None => "",
-    }
+    };
+    let limit = seen.restart_loop().and(seen.after.as_deref()).and_then(end_of_loop);
+    why + then + &limit.map(|limit| format!(" {limit}")).unwrap_or_default()
 }
 
 /// True if a service may lack a node only because of the number, size or labels of assumed nodes.

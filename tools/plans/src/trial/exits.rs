@@ -19,7 +19,7 @@ pub(crate) const DELAY_MAX: SimDuration = secs(3_600);
 const REPORT_TIME: SimDuration = secs(2);
 
 /// What has become of a replica.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Fate {
     /// Its task runs, and is not one of a loop.
     Lasts,

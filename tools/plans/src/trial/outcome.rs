@@ -107,7 +107,8 @@ pub(crate) struct ServiceOutcome {
     pub(crate) task_end: Option<TaskEnd>,
     /// What has ended its latest failed task, if that was lack of memory.
     pub(crate) memory_kill: Option<OomKill>,
-    restart_loop: Option<LoopToCome>,
+    /// What becomes of its replicas, if its update has paused or its tasks exit.
+    fates: Option<Fates>,
     /// True if a task that was created since the deployment has run.
     pub(crate) has_new_task_run: bool,
     /// True if its tasks serve most of the time nevertheless. One that waits for its restart then counts as running.
@@ -116,12 +117,17 @@ pub(crate) struct ServiceOutcome {
 
 /// The result of running a copy of the cluster ahead. That takes longer than the trial itself, and findings only ask it of the
 /// runs that they tell of.
-type LoopToCome = Arc<LazyLock<Option<RestartLoop>, Box<dyn FnOnce() -> Option<RestartLoop> + Send>>>;
+type Fates = Arc<LazyLock<Vec<Fate>, Box<dyn FnOnce() -> Vec<Fate> + Send>>>;
 
 impl ServiceOutcome {
+    /// What becomes of each replica after the run. Empty unless the update has paused, or tasks exit.
+    pub(crate) fn fates(&self) -> &[Fate] {
+        self.fates.as_ref().map_or(&[], |fates| fates)
+    }
+
     /// The loop that one of its replicas is in at the end.
     pub(crate) fn restart_loop(&self) -> Option<RestartLoop> {
-        ***self.restart_loop.as_ref()?
+        if let End::Exits(kind, _) = self.end { kind } else { restart_loop(self.fates()) }
     }
 
     /// The way that [`ServiceOutcome::requests`] is about: the one with the longest outage, or else with the most failures.
@@ -354,18 +360,16 @@ impl Deployed<'_> {
         if must_last && end == End::Converged && task_end == Some(TaskEnd::Completed) && is_over() {
             end = End::Exits(None, None);
         }
-        let restart_loop: Option<LoopToCome> = match end {
-            End::Exits(kind, _) => Some(Arc::new(LazyLock::new(Box::new(move || kind)))),
-            End::Paused if !self.trial.is_bad_release && restart_delay(&after) <= DELAY_MAX => {
-                let fates = self.look_ahead(service);
-                Some(Arc::new(LazyLock::new(Box::new(|| restart_loop(&fates())))))
-            }
-            End::Converged | End::Paused | End::RolledBack | End::Stuck(_) => None,
-        };
-        let has_slow_loop = is_slow_loop(&self.trial.setup, &after)
-            && restart_loop.as_ref().is_some_and(|kind| kind.is_some());
-        let tasks =
-            if has_slow_loop { running_tasks(service.id, store, self.cluster, true) } else { running };
+        let exits = matches!(end, End::Exits(..));
+        let is_paused = end == End::Paused && !self.trial.is_bad_release;
+        let fates =
+            ((exits || is_paused) && restart_delay(&after) <= DELAY_MAX).then(|| self.look_ahead(service));
+        let known = ServiceOutcome { end: end.clone(), fates, ..ServiceOutcome::default() };
+        let is_slow = is_slow_loop(&self.trial.setup, &after);
+        let has_slow_loop = is_slow && known.restart_loop().is_some();
+        // The run may end between two tasks of a replica.
+        let is_between = has_slow_loop || is_slow && exits;
+        let tasks = if is_between { running_tasks(service.id, store, self.cluster, true) } else { running };
         let is_stuck = matches!(end, End::Stuck(_));
         let is_updated = service.update_status.as_ref().is_some_and(|own| own.started_at >= Some(self.start));
         // Without an update, the tasks of a service that was failing before come and go by themselves.
@@ -403,7 +407,6 @@ impl Deployed<'_> {
             free_memory: eligible().filter(|_| is_stuck).map(|node| free_memory(node, store)).max(),
             task_end,
             memory_kill: memory_kill(service.id, store, self.recording, self.start),
-            restart_loop,
             has_new_task_run,
             has_slow_loop,
             was_down: before.is_some_and(|before| before.working == 0),
@@ -414,7 +417,7 @@ impl Deployed<'_> {
             // The tasks of a crash loop are listed as running for a moment.
             fewest: before.map_or(fewest, |before| fewest.min(before.working)),
             down: down.filter(|_| before.is_some() && failing.is_none() && !runs_once(&service.spec)),
-            ..ServiceOutcome::default()
+            ..known
         }
     }
 
@@ -468,17 +471,17 @@ impl Deployed<'_> {
 
     /// What becomes of the replicas of a service. The run may have ended before a loop shows, or just after one that is over.
     fn final_fates(&self, service: &Service) -> Vec<Fate> {
-        self.look_ahead(service)()
+        self.look_ahead(service).to_vec()
     }
 
     /// The same, to be found out later.
-    fn look_ahead(&self, service: &Service) -> impl FnOnce() -> Vec<Fate> + Send + use<> {
+    fn look_ahead(&self, service: &Service) -> Fates {
         let round = self.cluster.now().since(self.start) + restart_delay(&service.spec);
         let (mut later, id) = (self.cluster.fork_without_traffic(), service.id);
-        move || {
+        Arc::new(LazyLock::new(Box::new(move || {
             later.run_for(round.times(LOOP_LENGTH_MIN as u64));
             fates(id, &later)
-        }
+        })))
     }
 
     /// The name of an existing network and the options that the files change, if they change any.

@@ -5,6 +5,7 @@ use sim_core::model::UpdateState;
 
 use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, causes, claim, rollout};
 use crate::specs::{end_of_loop, replicas};
+use crate::trial::exits::Fate;
 use crate::trial::{End, Obstacle, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 
 pub(crate) const KIND: Kind = Kind {
@@ -43,6 +44,7 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
                 .because(error.as_deref().map(causes::docker_says))
                 .because(is_unhealthy.then_some(causes::UNHEALTHY))
                 .because(restart_loop.and(first.after.as_deref()).and_then(end_of_loop))
+                .because(is_left_empty(first).then(|| format!("Then no task of {name} is left.")))
                 .because((is_update && service.replaced + service.stopped > 0).then_some(too_late))
         }
         End::Stuck(obstacle) => {
@@ -50,9 +52,10 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
                 && first.update != Some(UpdateState::Completed)
                 && service.fields.iter().any(|field| field.replaces_tasks)
             {
-                true => {
-                    claim(format!("The update of {name} never ends{often}"), &rollout::survivors(service))
-                }
+                true => claim(
+                    format!("The update of {name} never ends{often}"),
+                    &rollout::survivors(service, first),
+                ),
                 false => claim(
                     format!("{name} never gets all its tasks{often}"),
                     &format!(": {}.", running_tasks(first)),
@@ -67,6 +70,12 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
         }
     };
     Some(finding.shown_by(first, Proof::Ending).because(rollout::why_program_exits(runs, service, first)))
+}
+
+/// True if Swarm gives up all replicas of a service that still has a task at the end of the run.
+fn is_left_empty(seen: &ServiceOutcome) -> bool {
+    let is_given_up = |fates: &[Fate]| !fates.is_empty() && fates.iter().all(|fate| *fate == Fate::GivenUp);
+    !seen.is_down && seen.restart_loop().is_none() && is_given_up(seen.fates())
 }
 
 /// `1 of 3 run`.

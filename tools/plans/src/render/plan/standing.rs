@@ -82,11 +82,14 @@ fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
             1 => ("restarts", "", "it takes"),
             _ => ("restart", " each", "they take"),
         };
+        let is_measured = |finding: &&ReportedFinding| report.was_sent_requests(finding.service.as_deref());
         let time = match restarts.iter().any(|finding| report.rests_on_assumed_times(finding)) {
-            true => format!("at least as long as {they} to start"),
-            false => up_to(&restarts),
+            true => format!("down at least as long as {they} to start"),
+            false if restarts.iter().all(is_measured) => format!("down {}", up_to(&restarts)),
+            // Its program may take much longer to answer.
+            false => format!("no task runs {}", up_to(&restarts)),
         };
-        clauses.push(format!("{} {verb} (one replica{each}; down {time})", list(&names(&restarts))));
+        clauses.push(format!("{} {verb} (one replica{each}; {time})", list(&names(&restarts))));
     }
     let kind = |finding: &ReportedFinding| {
         let is_measured = report.was_sent_requests(finding.service.as_deref());
