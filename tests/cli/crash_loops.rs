@@ -324,17 +324,22 @@ fn a_paused_update_says_what_becomes_of_its_replicas() {
 }
 
 #[test]
-fn tasks_that_are_given_up_after_the_update_were_all_replaced() {
+fn tasks_that_are_given_up_after_the_update_do_not_count_as_lasting() {
     let image = "'app:2': { exit: { code: 1, after: 90s } }";
     let said = plan_of_update("given-up", "restart_policy: { max_attempts: 2 }", image);
-    assert!(said.contains("web 3 of 3 tasks replaced") && said.contains("no task of web is left"), "{said}");
+    assert!(said.contains("web 3 of 3 tasks stop") && said.contains("no task of web is left"), "{said}");
 }
 
 #[test]
 fn images_can_differ_on_the_nodes_of_a_plan() {
-    let on = |host: &str| format!("'app:2': {{ on: {{ {host}: {{ exit: {{ code: 1, after: 1s }} }} }} }}");
-    let said = plan_of_update("on-worker", "", &on("worker-1"));
-    assert!(said.contains("A new task of web fails."), "{said}");
-    let said = plan_of_update("on-unknown", "", &on("worker-2"));
+    let on = |host: &str, after: &str| {
+        format!("'app:2': {{ on: {{ {host}: {{ exit: {{ code: 1, after: {after} }} }} }} }}")
+    };
+    let said = plan_of_update("on-worker", "restart_policy: { delay: 50s }", &on("worker-1", "1s"));
+    assert!(said.contains("In the end all replicas run"), "{said}");
+    let said =
+        plan_of_update("on-worker-late", "restart_policy: { condition: none }", &on("worker-1", "60s"));
+    assert!(said.contains("the restart policy does not replace them"), "{said}");
+    let said = plan_of_update("on-unknown", "", &on("worker-2", "1s"));
     assert!(said.contains("unknown host `worker-2`") && said.contains("worker-1"), "{said}");
 }

@@ -221,7 +221,7 @@ impl Trial<'_> {
     pub(crate) fn time_to_listen(&self) -> SimDuration {
         let called =
             self.setup.images.listed.iter().filter(|(name, _)| !self.prepared.uncalled_images.contains(name));
-        let listed = called.map(|(_, image)| &image.profile);
+        let listed = called.flat_map(|(_, image)| image.on.values().chain([&image.profile]));
         let all = listed.chain([&self.setup.images.unlisted]);
         all.map(|profile| profile.server.listens_after).max().unwrap_or_default()
     }

@@ -24,12 +24,13 @@ pub(super) fn first_failure<'a>(
 /// `. 2 of 3 tasks keep running.`, or only the full stop if none does.
 pub(super) fn survivors(service: &ServicePlan, seen: &ServiceOutcome) -> String {
     // Tasks that fail in turn never leave the service without one, but none of them keeps running.
-    let lasting = seen.fates().iter().filter(|fate| **fate == Fate::Lasts).count() as u64;
-    let fewest =
-        if seen.fates().is_empty() { service.fewest } else { service.fewest.min(lasting.max(seen.kept)) };
-    match (fewest, service.before()) {
+    let lasting = seen.lasting().unwrap_or(service.fewest);
+    match (service.fewest.min(lasting), service.before()) {
         (_, 0) | (0, _) => ".".to_owned(),
         (fewest, all) if fewest >= all => ". All its tasks keep running.".to_owned(),
+        (fewest, all) if fewest < lasting => {
+            format!(". At least {fewest} of {all} tasks {} all the time.", plural(fewest, "runs", "run"))
+        }
         (fewest, all) => format!(". {fewest} of {all} tasks {} running.", plural(fewest, "keeps", "keep")),
     }
 }

@@ -4,6 +4,7 @@ use scenarios::cluster::secs;
 use sim_core::Store;
 use sim_core::internal::{RestartLoop, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::setup::ImageProfile;
 use sim_core::model::{
     ContainerEvent, ExtendedFact, Fact, HostId, OomKill, ServiceId, ServiceSpec, Setup, TaskId, TaskState,
 };
@@ -74,9 +75,26 @@ pub(crate) fn restart_loop(fates: &[Fate]) -> Option<RestartLoop> {
 }
 
 /// How long a task runs until its program or command exits, runs out of memory or fails its health check. None if it lasts.
+/// If that depends on the node, it is the longest such time.
 pub(crate) fn lifetime(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration> {
+    profiles(setup, &spec.task.container.image)
+        .filter_map(|profile| lifetime_with(profile, setup, spec))
+        .max()
+}
+
+/// How an image behaves: as usual, and on each node that differs.
+pub(crate) fn profiles<'a>(setup: &'a Setup, image: &'a str) -> impl Iterator<Item = &'a ImageProfile> {
+    const NO_HOST: HostId = HostId(u32::MAX);
+    let usual = setup.images.profile(image, NO_HOST);
+    // Whether a node has the image already does not change what its program does.
+    let differs = move |own: &&ImageProfile| {
+        !std::ptr::eq(*own, usual) && ImageProfile { cached: usual.cached, ..(*own).clone() } != *usual
+    };
+    [usual].into_iter().chain(setup.hosts.ids().map(|host| setup.images.profile(image, host)).filter(differs))
+}
+
+fn lifetime_with(profile: &ImageProfile, setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration> {
     let image = &spec.task.container.image;
-    let profile = setup.images.profile(image, HostId(0));
     let killed = room(setup, spec)
         .and_then(|bytes| setup.extensions().memory_of(image).time_to_exceed(bytes.unsigned_abs()));
     let unhealthy = profile.health.unhealthy_after.zip(time_to_fail_check(setup, spec));

@@ -12,7 +12,9 @@ use sim_core::model::{
 use sim_core::record::Recording;
 use sim_core::{DataNote, Store};
 
-use super::exits::{DELAY_MAX, Fate, fates, has_ended_unhealthy, is_slow_loop, memory_kill, restart_loop};
+use super::exits::{
+    DELAY_MAX, Fate, fates, has_ended_unhealthy, is_slow_loop, memory_kill, profiles, restart_loop,
+};
 use super::progress::{
     Progress, RunningCounts, allowed_nodes, eligible_nodes, free_memory, is_well, last_end, running_tasks,
     takes_tasks, time_to_converge,
@@ -23,6 +25,11 @@ use crate::inputs::assumed::as_written;
 use crate::inputs::users::published_ports;
 use crate::specs::{restart_delay, restarts_always, runs_once};
 use crate::words::belongs;
+
+/// After this many failures of a service on a node, the scheduler prefers others (spec scheduler 9).
+const FAILURES_PER_NODE: usize = 5;
+/// The most nodes with a behaviour of their own whose failures are waited for.
+const ODD_NODES_MAX: usize = 4;
 
 /// What a run has shown.
 #[derive(Clone, Debug, Default)]
@@ -123,6 +130,12 @@ impl ServiceOutcome {
     /// What becomes of each replica after the run. Empty unless the update has paused, or tasks exit.
     pub(crate) fn fates(&self) -> &[Fate] {
         self.fates.as_ref().map_or(&[], |fates| fates)
+    }
+
+    /// The number of its replicas that have a task which lasts. None if [`fates`](Self::fates) is empty.
+    pub(crate) fn lasting(&self) -> Option<u64> {
+        let lasting = self.fates().iter().filter(|fate| **fate == Fate::Lasts).count() as u64;
+        (!self.fates().is_empty()).then_some(lasting.max(self.kept))
     }
 
     /// The loop that one of its replicas is in at the end.
@@ -365,11 +378,9 @@ impl Deployed<'_> {
         let fates =
             ((exits || is_paused) && restart_delay(&after) <= DELAY_MAX).then(|| self.look_ahead(service));
         let known = ServiceOutcome { end: end.clone(), fates, ..ServiceOutcome::default() };
-        let is_slow = is_slow_loop(&self.trial.setup, &after);
-        let has_slow_loop = is_slow && known.restart_loop().is_some();
-        // The run may end between two tasks of a replica.
-        let is_between = has_slow_loop || is_slow && exits;
-        let tasks = if is_between { running_tasks(service.id, store, self.cluster, true) } else { running };
+        let has_slow_loop = is_slow_loop(&self.trial.setup, &after) && known.restart_loop().is_some();
+        let tasks =
+            if has_slow_loop { running_tasks(service.id, store, self.cluster, true) } else { running };
         let is_stuck = matches!(end, End::Stuck(_));
         let is_updated = service.update_status.as_ref().is_some_and(|own| own.started_at >= Some(self.start));
         // Without an update, the tasks of a service that was failing before come and go by themselves.
@@ -478,8 +489,12 @@ impl Deployed<'_> {
     fn look_ahead(&self, service: &Service) -> Fates {
         let round = self.cluster.now().since(self.start) + restart_delay(&service.spec);
         let (mut later, id) = (self.cluster.fork_without_traffic(), service.id);
+        // A loop can end because the scheduler avoids a node after several failures there.
+        let odd_nodes =
+            profiles(&self.trial.setup, &service.spec.task.container.image).skip(1).take(ODD_NODES_MAX);
+        let rounds = LOOP_LENGTH_MIN + FAILURES_PER_NODE * odd_nodes.count();
         Arc::new(LazyLock::new(Box::new(move || {
-            later.run_for(round.times(LOOP_LENGTH_MIN as u64));
+            later.run_for(round.times(rounds as u64));
             fates(id, &later)
         })))
     }

@@ -196,15 +196,18 @@ fn service(runs: &Runs<'_>, name: &str) -> ServicePlan {
         seen.iter().flat_map(|run| &run.nodes).filter(|node| !node.is_empty()).collect();
     let took = || seen.iter().map(|run| run.took);
     let has_converged = |run: &&ServiceOutcome| run.end == End::Converged;
+    // The run may have ended while a task that is going to fail was up.
+    let doomed = || first.lasting().map_or(0, |lasting| first.replaced.saturating_sub(lasting - first.kept));
+    let doomed = if first.replaced > 0 && !first.has_slow_loop { doomed() } else { 0 };
     ServicePlan {
         name: plain(key(stack, name)),
         action,
         image: plain(&spec.task.container.image),
         fields,
         kept: first.kept,
-        replaced: first.replaced,
+        replaced: first.replaced - doomed,
         new: first.new,
-        stopped: first.stopped,
+        stopped: first.stopped + doomed,
         parallelism: spec.update.unwrap_or_default().parallelism,
         eligible: first.eligible,
         nodes: nodes.into_iter().map(|node| plain(node)).collect(),
