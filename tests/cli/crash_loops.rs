@@ -340,6 +340,9 @@ fn images_can_differ_on_the_nodes_of_a_plan() {
     let said =
         plan_of_update("on-worker-late", "restart_policy: { condition: none }", &on("worker-1", "60s"));
     assert!(said.contains("the restart policy does not replace them"), "{said}");
+    let said = plan_of_update("on-worker-moves", "", &on("worker-1", "40s"));
+    assert!(!said.contains("never gets all its tasks"), "{said}");
+    assert!(said.contains("New tasks of web fail on some nodes"), "{said}");
     let said = plan_of_update("on-unknown", "", &on("worker-2", "1s"));
     assert!(said.contains("unknown host `worker-2`") && said.contains("worker-1"), "{said}");
 }

@@ -373,7 +373,9 @@ impl Deployed<'_> {
         if must_last && end == End::Converged && task_end == Some(TaskEnd::Completed) && is_over() {
             end = End::Exits(None, None);
         }
-        let exits = matches!(end, End::Exits(..));
+        let may_move = matches!((&end, &task_end), (End::Stuck(_), Some(TaskEnd::Failed(_))))
+            && profiles(&self.trial.setup, &after.task.container.image).nth(1).is_some();
+        let exits = may_move || matches!(end, End::Exits(..));
         let is_paused = end == End::Paused && !self.trial.is_bad_release;
         let fates =
             ((exits || is_paused) && restart_delay(&after) <= DELAY_MAX).then(|| self.look_ahead(service));

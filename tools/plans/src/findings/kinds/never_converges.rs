@@ -47,6 +47,10 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
                 .because(is_left_empty(first).then(|| format!("Then no task of {name} is left.")))
                 .because((is_update && service.replaced + service.stopped > 0).then_some(too_late))
         }
+        End::Stuck(_) if first.update == Some(UpdateState::Completed) && recovers(first) => {
+            let text = claim(format!("New tasks of {name} fail on some nodes{often}"), ".");
+            KIND.finding(Some(name), text).because(["In the end all replicas run."])
+        }
         End::Stuck(obstacle) => {
             let text = match is_update
                 && first.update != Some(UpdateState::Completed)
@@ -76,6 +80,10 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
 fn is_left_empty(seen: &ServiceOutcome) -> bool {
     let is_given_up = |fates: &[Fate]| !fates.is_empty() && fates.iter().all(|fate| *fate == Fate::GivenUp);
     !seen.is_down && seen.restart_loop().is_none() && is_given_up(seen.fates())
+}
+
+fn recovers(seen: &ServiceOutcome) -> bool {
+    !seen.fates().is_empty() && seen.fates().iter().all(|fate| *fate == Fate::Lasts)
 }
 
 /// `1 of 3 run`.
