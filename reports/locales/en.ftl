@@ -1063,6 +1063,7 @@ loss-avoidable = { $added ->
       }
    *[other] partly avoidable with { $with }: { $left } instead of { $without } failed, but { $added } more in other seconds
   }
+loss-at-worst = { $line } (with the worst timing of the polls that was tried)
 loss-keeps-data = { $service } keeps data, so running more of its tasks at once is not advised
 loss-can-write = { $service } can write to { $mount }, so running more of its tasks at once is not advised
 mount-anonymous = the volume at { $target }

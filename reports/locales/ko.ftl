@@ -589,6 +589,7 @@ loss-avoidable = { $added ->
       }
    *[other] 일부 막을 수 있음({ $with }): 실패 { $without }건 → { $left }건, 다른 시간에는 { $added }건 더 실패함
   }
+loss-at-worst = { $line } (시험한 폴링 시점 중 최악의 경우)
 loss-keeps-data = { $service } 서비스는 데이터를 보관하므로 태스크를 동시에 더 많이 실행하는 것은 권하지 않음
 loss-can-write = { $service } 서비스는 { $mount }에 쓸 수 있으므로 태스크를 동시에 더 많이 실행하는 것은 권하지 않음
 mount-anonymous = { $target } 경로의 볼륨

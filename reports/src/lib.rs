@@ -88,7 +88,7 @@ pub mod internal {
     pub use crate::blame::{counterfactual, wanted_experiments};
     pub use crate::data::fates_of_data;
     pub use crate::impact::Impact;
-    pub use crate::losses::is_advised;
+    pub use crate::losses::{depends_on_polls, is_advised};
     pub use crate::page::{Json, Table, page_data};
     pub use crate::summary::{report_beginning, report_end};
     pub use crate::text::wrapped;

@@ -22,7 +22,7 @@ use sim_core::model::{
 pub use self::data::WritableMount;
 pub(crate) use self::ongoing::{answered, ongoing_losses, overdue};
 pub(crate) use self::remedy::remedies_json;
-pub use self::remedy::{LossCounts, Remedy, is_advised};
+pub use self::remedy::{LossCounts, Remedy, depends_on_polls, is_advised};
 use crate::backends::{Known, StaleBackends, stale};
 use crate::blame::{Blame, Blames, Experiments, SentIn, target};
 use crate::fault_groups::FaultIndex;

@@ -320,14 +320,19 @@ fn a_paused_update_says_what_becomes_of_its_replicas() {
     let images = "'app:2': { needs: ['db:5432'] }, 'db:2': { server: { listens_after: 60s } }";
     let said = plan_of_update("recovers", "", images);
     assert!(said.contains("In the end all replicas run, but the update stays paused."), "{said}");
-    assert!(said.contains("db restarts (one replica; no task runs for up to 4 s)"), "{said}");
+    let said = plan_of_update(
+        "done",
+        "restart_policy: { condition: on-failure }",
+        &exits("2s").replace("code: 1", "code: 0"),
+    );
+    assert!(said.contains("In the end, the restart policy does not replace it."), "{said}");
 }
 
 #[test]
 fn tasks_that_are_given_up_after_the_update_do_not_count_as_lasting() {
     let image = "'app:2': { exit: { code: 1, after: 90s } }";
     let said = plan_of_update("given-up", "restart_policy: { max_attempts: 2 }", image);
-    assert!(said.contains("web 3 of 3 tasks stop") && said.contains("no task of web is left"), "{said}");
+    assert!(said.contains("web 3 of 3 tasks stop") && said.contains("No task of web runs from"), "{said}");
 }
 
 #[test]
@@ -336,13 +341,42 @@ fn images_can_differ_on_the_nodes_of_a_plan() {
         format!("'app:2': {{ on: {{ {host}: {{ exit: {{ code: 1, after: {after} }} }} }} }}")
     };
     let said = plan_of_update("on-worker", "restart_policy: { delay: 50s }", &on("worker-1", "1s"));
-    assert!(said.contains("In the end all replicas run"), "{said}");
+    assert!(
+        said.contains("A new task of web on worker-1 fails") && said.contains("In the end all replicas run"),
+        "{said}"
+    );
+    assert!(said.contains("web 3 of 3 tasks replaced"), "{said}");
     let said =
         plan_of_update("on-worker-late", "restart_policy: { condition: none }", &on("worker-1", "60s"));
     assert!(said.contains("the restart policy does not replace them"), "{said}");
     let said = plan_of_update("on-worker-moves", "", &on("worker-1", "40s"));
-    assert!(!said.contains("never gets all its tasks"), "{said}");
-    assert!(said.contains("New tasks of web fail on some nodes"), "{said}");
+    assert!(
+        said.contains("web 3 of 3 tasks replaced") && said.contains("New tasks of web fail on worker-1."),
+        "{said}"
+    );
+    let done = on("worker-1", "40s").replace("code: 1", "code: 0");
+    let said = plan_of_update("on-worker-done", "restart_policy: { condition: on-failure }", &done);
+    assert!(said.contains("of web on worker-1 exit with code 0, and in the end are not replaced"), "{said}");
+    assert!(said.contains("of the 3 replicas of web keep"), "{said}");
     let said = plan_of_update("on-unknown", "", &on("worker-2", "1s"));
     assert!(said.contains("unknown host `worker-2`") && said.contains("worker-1"), "{said}");
+}
+
+#[test]
+fn a_service_without_users_is_down_until_its_program_listens() {
+    let slow = "'db:2': { server: { listens_after: 40s } }";
+    for need in ["'db:5432'", "{ to: 'db:5432', else: wait }"] {
+        let said = plan_of_update(
+            "waits",
+            "update_config: { parallelism: 0 }",
+            &format!("'app:2': {{ needs: [{need}] }}, {slow}"),
+        );
+        assert!(said.contains("db is down for 4") && said.contains("listens 40 s after it starts"), "{said}");
+        assert!(said.contains("web is down for 4") && !said.contains("without end"), "{said}");
+    }
+    let chain = "'app:2': { needs: [{ to: 'db:5432', else: wait }], server: { listens_after: 40s } }";
+    let said = plan_of_update("chain", "", &format!("{chain}, {slow}"));
+    assert!(said.contains("web is down for") && !said.contains("without end"), "{said}");
+    let said = plan_of_update("waits-in-vain", "", "'app:2': { needs: [{ to: 'cache:6379', else: wait }] }");
+    assert!(said.contains("web is down from") && said.contains("needs cache:6379"), "{said}");
 }

@@ -363,8 +363,11 @@ impl Losses<'_> {
                 let name =
                     source.filter(|_| of.is_none()).map(|id| self.run.recording.census.names().traffic(id));
                 let name = name.map_or_else(String::new, |name| format!("\"{name}\": "));
-                let line =
-                    format!("    {name}{}", say!(self.locale, "loss-avoidable", with, left, without, added));
+                let mut line = say!(self.locale, "loss-avoidable", with, left, without, added);
+                if left + added > 0 && depends_on_polls(self.run.recording) {
+                    line = say!(self.locale, "loss-at-worst", line);
+                }
+                let line = format!("    {name}{line}");
                 text.line(Tone::Good, line);
             }
         }
@@ -403,6 +406,12 @@ impl Losses<'_> {
             advice.iter().filter(|advice| advice.source.is_none_or(|source| source == key.traffic));
         fitting.next().map(|advice| advice.with.to_owned())
     }
+}
+
+/// True if a proxy has lost requests. A change is then also tried with its polls at other times, and the worst run counts.
+#[must_use]
+pub fn depends_on_polls(recording: &Recording) -> bool {
+    recording.facts.iter().any(|record| recording.proxy_failure(record.id).is_some())
 }
 
 /// For each remedy, whether any report of the run advises it: for all sources, or for a single one.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem::{Discriminant, discriminant};
 use std::sync::Arc;
 
-use reports::internal::Impact;
+use reports::internal::{Impact, depends_on_polls};
 use scenarios_core::Scenario;
 use scenarios_core::internal::{Purpose, WithoutRepetitions, work};
 use scenarios_core::runner::RunOutcome;
@@ -165,7 +165,7 @@ impl Baseline {
             failed: failed(recording),
             overdue: overdue(recording),
             data_harms: data_harms(recording).collect(),
-            has_proxy: recording.facts.iter().any(|record| recording.proxy_failure(record.id).is_some()),
+            has_proxy: depends_on_polls(recording),
             work: work(&outcome.simulation).max(1),
             experiments: Counterfactual::all(recording).map_or(0, <[_]>::len),
             specs: services.map(specs).collect(),

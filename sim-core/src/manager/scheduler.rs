@@ -8,7 +8,7 @@ mod classic;
 mod debounce;
 mod decision;
 mod explain;
-mod failures;
+pub(crate) mod failures;
 mod filters;
 mod group;
 mod needs;

@@ -123,6 +123,8 @@ pub struct ReportedFinding {
     pub(crate) scenario: Option<ScenarioFile>,
     /// For how long some requests fail, if that is longer than its `times`.
     pub(crate) partial_loss: Option<SimDuration>,
+    /// True if its `times` include the start of the program, although no requests were sent.
+    pub(crate) counts_start: bool,
     /// True if it may not hold on the real nodes.
     pub(crate) rests_on_assumed_nodes: bool,
     /// What it has in common with the findings of other services that have the same cause.
@@ -233,6 +235,7 @@ impl From<Finding> for ReportedFinding {
             witness: None,
             scenario: None,
             partial_loss: None,
+            counts_start: false,
             rests_on_assumed_nodes: false,
             cause: None,
             other_services: Vec::new(),

@@ -321,7 +321,5 @@ fn slow_pulls(
 
 /// True if new tasks of a service pull an image, and no file says how long that takes.
 fn has_unknown_pull_time(prepared: &Prepared, service: &ServicePlan) -> bool {
-    let described = &prepared.described_images;
-    let is_known = |image: &str| described.contains(image) || described.contains(image_name(image));
-    service.new + service.replaced > 0 && !is_known(&service.image)
+    service.new + service.replaced > 0 && !prepared.is_described(&service.image)
 }

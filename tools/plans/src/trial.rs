@@ -1,4 +1,6 @@
 //! One run of a deployment on a copy of the cluster.
+mod ahead;
+mod deployed;
 pub(crate) mod exits;
 mod fork;
 mod obstacle;
@@ -18,18 +20,18 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::cluster::secs;
-use sim_core::internal::LOOP_LENGTH_MIN;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::StackDeploy;
-use sim_core::model::{Fact, HostId, Service, ServiceSpec, Setup};
+use sim_core::model::{Fact, HostId, ServiceSpec, Setup};
 use sim_core::record::Recording;
 
+use self::ahead::Ahead;
+use self::deployed::{Deployed, Snapshot};
 pub(crate) use self::fork::{Base, in_parallel, start_cluster, through_nodes};
 pub use self::obstacle::NodeReason;
 pub(crate) use self::obstacle::Obstacle;
 pub(crate) use self::obstacle::filter_detail;
-use self::outcome::{Deployed, Snapshot};
-pub(crate) use self::outcome::{End, Outcome, ServiceOutcome, TaskEnd};
+pub(crate) use self::outcome::{End, Gap, Outcome, ServiceOutcome, TaskEnd};
 use self::progress::{Progress, node_memory};
 pub(crate) use self::progress::{eligible_nodes, free_memory, is_well, working};
 pub(crate) use self::refusal::{Refusal, deploy_stack};
@@ -44,13 +46,11 @@ pub(crate) use self::traffic::Asked;
 use self::traffic::Senders;
 pub use self::what_if::WhatIf;
 use crate::inputs::{Prepared, assumed};
-use crate::specs::{restart_delay, starts_first, stop_grace_period};
+use crate::specs::{starts_first, stop_grace_period};
 use crate::words::belongs;
 
 /// How long a deployment may make no progress before it counts as stuck, besides the time that its tasks need.
 const STALL_TIMEOUT: SimDuration = secs(60);
-/// How often a copy that runs ahead is asked whether a further task has failed.
-const LOOK_INTERVAL: SimDuration = secs(5);
 
 /// A run of a deployment.
 #[derive(Clone)]
@@ -103,13 +103,15 @@ impl Trial<'_> {
             cluster.run_for(secs(2));
             cluster.crash(node);
         }
-        let converged = self
-            .converge(&mut cluster, &self.deploy)
-            .map(|time| self.await_restarts(&mut cluster).unwrap_or(time));
-        traffic::finish(&streams, &mut cluster, converged.unwrap_or(start), poll);
+        let settled = self.converge(&mut cluster, &self.deploy).unwrap_or(start);
+        let Ahead { fates, last_change } = Ahead::of(self, &cluster, start, settled);
+        if let Some(time) = last_change {
+            cluster.run_for(time.since(cluster.now()) + self.time_to_listen() + STABLE_PERIOD);
+        }
+        traffic::finish(&streams, &mut cluster, last_change.unwrap_or(settled), poll);
         let recording = quotations::concealed(cluster.recording(), self);
         let mut outcome =
-            Deployed { trial: self, cluster: &cluster, recording: &recording, start, converged }
+            Deployed { trial: self, cluster: &cluster, recording: &recording, start, settled, fates }
                 .outcome(before);
         requests::add_to(&mut outcome.services, &streams, &recording, start);
         outcome
@@ -130,35 +132,6 @@ impl Trial<'_> {
 
     fn deploy(&self, cluster: &mut Cluster, deploy: &StackDeploy) -> Result<(), Refusal> {
         deploy_stack(cluster, assumed::as_simulated(&self.setup, deploy))
-    }
-
-    /// Lets time pass if a paused update has left a replica without a task, and the next one will last. Returns the time then.
-    fn await_restarts(&self, cluster: &mut Cluster) -> Option<SimTime> {
-        let store = cluster.store().filter(|_| !self.is_bad_release)?;
-        let recovery = |service: &Arc<Service>| {
-            let delay = restart_delay(&service.spec);
-            if !Progress::of(service, store, cluster).is_short_in_pause() || delay > STALL_TIMEOUT {
-                return None;
-            }
-            let (round, mut later) =
-                (delay + self.slowest_task_time(&self.deploy), cluster.fork_without_traffic());
-            let end = later.now() + round.times(LOOP_LENGTH_MIN as u64);
-            while later.now() < end {
-                later.run_for(LOOK_INTERVAL.min(end.since(later.now())));
-                let mut tasks =
-                    later.store().into_iter().flat_map(|store| store.tasks_of_service(service.id));
-                if tasks.any(|task| task.meta.created_at > cluster.now()) {
-                    return None;
-                }
-            }
-            let store = later.store()?;
-            (!Progress::of(store.service(service.id)?, store, &later).is_short_in_pause()).then_some(round)
-        };
-        let own =
-            store.services().filter(|service| belongs(&service.spec.annotations.labels, &self.deploy.stack));
-        let time = own.filter_map(recovery).max()?;
-        cluster.run_for(time + self.time_to_listen());
-        Some(cluster.now())
     }
 
     /// Lets time pass until all services of the stack have their tasks, or the deployment stalls. Returns the time
@@ -217,13 +190,20 @@ impl Trial<'_> {
         times.max().unwrap_or_default()
     }
 
-    /// How long programs of the stack need until they listen.
+    /// How long programs of the stack need until they listen. Those that wait for others may all do so one after the other.
     pub(crate) fn time_to_listen(&self) -> SimDuration {
-        let called =
-            self.setup.images.listed.iter().filter(|(name, _)| !self.prepared.uncalled_images.contains(name));
-        let listed = called.flat_map(|(_, image)| image.on.values().chain([&image.profile]));
-        let all = listed.chain([&self.setup.images.unlisted]);
-        all.map(|profile| profile.server.listens_after).max().unwrap_or_default()
+        let (mut longest, mut waiting) = (self.setup.images.unlisted.server.listens_after, SimDuration::ZERO);
+        for (name, image) in &self.setup.images.listed {
+            let profiles = image.on.values().chain([&image.profile]);
+            let own = profiles.map(|profile| profile.server.listens_after).max().unwrap_or_default();
+            let needs = &self.setup.extensions().needs_of(name).start;
+            match needs.iter().filter_map(|need| need.retry_every).max() {
+                _ if self.prepared.uncalled_images.contains(name) => {}
+                Some(pause) => waiting = waiting + pause + own,
+                None => longest = longest.max(own),
+            }
+        }
+        longest + waiting
     }
 }
 

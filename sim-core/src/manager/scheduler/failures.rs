@@ -8,7 +8,7 @@ use crate::model::{ServiceId, Task};
 /// How long failures count (spec scheduler 1).
 const MONITOR_FAILURES: SimDuration = SimDuration::from_secs(5 * 60);
 /// With at least this many failures, they come first in the ranking of a node (spec scheduler 1).
-pub(super) const MAX_FAILURES: u32 = 5;
+pub const MAX_FAILURES: u32 = 5;
 
 /// A service with one version of its spec: an update starts without failures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, StateDigest)]

@@ -262,7 +262,7 @@ fn harm(run: &ServiceOutcome) -> SimDuration {
 
 /// How long a service does not answer or has no task. Its callers may be away at the same time, and so notice nothing.
 fn downtime(run: &ServiceOutcome) -> SimDuration {
-    run.down.map_or(SimDuration::ZERO, |(_, length)| length).max(run.outage())
+    run.down.map_or(SimDuration::ZERO, |gap| gap.length).max(run.outage())
 }
 
 /// True if the settings of the change make a passing harm clearly worse than it is in every run of the baseline.

@@ -7,7 +7,7 @@ use sim_core::model::{
 
 use crate::inputs::assumed::proxy_name;
 use crate::inputs::users::{Route, Way};
-use crate::trial::exits::UnseenKill;
+use crate::trial::exits::{UnseenKill, profiles};
 use crate::trial::{Action, Cause, End, NodeReason, Obstacle, Runs, ServiceOutcome, ServicePlan, WayOutcome};
 use crate::words::{key, list, memory, plain, span, variable_name};
 
@@ -50,8 +50,22 @@ pub(super) fn of_outage(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOu
             span(wait)
         )
     }));
+    reasons.extend(late_start(runs, seen));
     reasons.extend(of_loss(runs, service, seen));
     reasons
+}
+
+/// Why a service without users is down although a task runs.
+fn late_start(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<String> {
+    let spec = seen.after.as_ref().filter(|_| seen.requests.is_none() && seen.not_listening.is_some())?;
+    let (setup, image) = (&runs.prepared.setup, &spec.task.container.image);
+    let needs: Vec<String> =
+        setup.extensions().needs_of(image).start.iter().map(|own| plain(&own.need.to_string())).collect();
+    let time = profiles(setup, image).map(|profile| profile.server.listens_after).max()?;
+    Some(match needs.is_empty() {
+        true => format!("Its program listens {} after it starts.", span(time)),
+        false => format!("Its program needs {} before it listens.", list(&needs)),
+    })
 }
 
 /// The interval of a health check, if waiting for the first one is most of the time without a task.
@@ -64,7 +78,7 @@ fn wait_for_check(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<SimDuration>
     // In a start period, checks have another interval.
     let has_start_period = checks().any(|check| check.start_period.is_some_and(|period| !period.is_zero()));
     let interval = checks().find_map(|check| check.interval.filter(|interval| !interval.is_zero()));
-    let (interval, (_, down)) = (interval.unwrap_or(DEFAULT_INTERVAL), seen.down?);
+    let (interval, down) = (interval.unwrap_or(DEFAULT_INTERVAL), seen.down?.length);
     (is_on && !has_start_period && interval <= down && down < interval.times(2)).then_some(interval)
 }
 
@@ -80,6 +94,7 @@ pub(super) fn until(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<String> {
             Some(format!("until {}'s next poll", proxy_name(route.kind)))
         }
         (Some(Cause::Other(Failure::NotListening)), _) => Some("until the new task listens".to_owned()),
+        (None, _) if seen.not_listening.is_some() => Some("until the new task listens".to_owned()),
         _ => seen.down.map(|_| "until a new task runs".to_owned()),
     }
 }

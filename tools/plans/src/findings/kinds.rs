@@ -11,6 +11,7 @@ pub(crate) mod data_not_checked;
 pub(crate) mod data_not_kept;
 pub(crate) mod data_unusable;
 pub(crate) mod failed_before;
+pub(crate) mod fails_on_some_nodes;
 pub(crate) mod file_missing;
 pub(crate) mod image_may_have_moved;
 pub(crate) mod image_suspect;
@@ -88,6 +89,7 @@ pub(crate) const KINDS: &[&Kind] = &[
     &address_moves::KIND,
     &placeholder_check::KIND,
     &never_converges::KIND,
+    &fails_on_some_nodes::KIND,
     &paused::KIND,
     &rolled_back::KIND,
     &scaled_to_zero::KIND,

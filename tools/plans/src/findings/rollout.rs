@@ -1,4 +1,6 @@
 //! What the kinds of findings about services that do not get all their tasks share.
+use std::collections::BTreeSet;
+
 use reports::plural;
 use sim_core::internal::RestartLoop;
 use sim_core::model::ServiceMode;
@@ -7,6 +9,7 @@ use super::{causes, how_often};
 use crate::specs::{end_of_loop, names_node};
 use crate::trial::exits::Fate;
 use crate::trial::{End, Obstacle, Runs, ServiceOutcome, ServicePlan, TaskEnd};
+use crate::words::{list, plain};
 
 /// The first run in which a service ends in a certain way, and how often that is so. None if its data is the cause, which is a
 /// finding of its own.
@@ -35,9 +38,22 @@ pub(super) fn survivors(service: &ServicePlan, seen: &ServiceOutcome) -> String 
     }
 }
 
+/// ` on worker-1`, if new tasks end by themselves on some of their nodes only.
+pub(super) fn where_tasks_end(seen: &[&ServiceOutcome]) -> String {
+    let nodes: BTreeSet<String> = seen.iter().flat_map(|run| &run.ended_on).map(|node| plain(node)).collect();
+    match !nodes.is_empty() && seen.iter().all(|run| nodes.len() < run.eligible) {
+        true => format!(" on {}", list(&Vec::from_iter(nodes))),
+        false => String::new(),
+    }
+}
+
 /// Why an update pauses or is rolled back.
-pub(super) fn why_update_fails(service: &ServicePlan, seen: &ServiceOutcome) -> String {
-    let name = &service.name;
+pub(super) fn why_update_fails(
+    service: &ServicePlan,
+    seen: &ServiceOutcome,
+    all: &[&ServiceOutcome],
+) -> String {
+    let name = format!("{}{}", service.name, where_tasks_end(all));
     let why = match &seen.task_end {
         Some(TaskEnd::Failed(error)) => format!("A new task of {name} fails. {}", causes::docker_says(error)),
         Some(TaskEnd::Unhealthy) => {
@@ -52,11 +68,13 @@ pub(super) fn why_update_fails(service: &ServicePlan, seen: &ServiceOutcome) -> 
             "A new task of {name} stops within update_config.monitor, which docker counts as a failure."
         ),
     };
-    let fates = seen.fates();
+    let fates = &seen.fates;
     let then = match seen.restart_loop() {
         Some(RestartLoop::Crash) => " Its successors fail too, in a crash loop.",
         Some(RestartLoop::Completion) => " It is restarted again and again.",
-        None if fates.contains(&Fate::GivenUp) => " In the end, the restart policy does not replace it.",
+        None if fates.contains(&Fate::GivenUp) || fates.contains(&Fate::Done) => {
+            " In the end, the restart policy does not replace it."
+        }
         None if seen.replaced > 0 && !fates.is_empty() && fates.iter().all(|fate| *fate == Fate::Lasts) => {
             " In the end all replicas run, but the update stays paused."
         }

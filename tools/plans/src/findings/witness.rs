@@ -19,6 +19,10 @@ pub(crate) enum Proof {
     Requests(TrafficId, u64),
     /// For a while, none of its tasks runs.
     NoTask,
+    /// For a while, none of its programs listens.
+    NotListening,
+    /// A new task fails, but a later one lasts.
+    TaskFails,
     /// Its update or its tasks end badly.
     Ending,
     DataLost,
@@ -35,7 +39,8 @@ impl Witness {
 impl Proof {
     /// The requests on the worst way to a service or, if it has no users, its tasks.
     pub(crate) fn of_users(run: &ServiceOutcome) -> Self {
-        run.worst_way().map_or(Proof::NoTask, |way| Proof::Requests(way.traffic, way.loss.lost))
+        let of_tasks = if run.down.is_some() { Proof::NoTask } else { Proof::NotListening };
+        run.worst_way().map_or(of_tasks, |way| Proof::Requests(way.traffic, way.loss.lost))
     }
 }
 

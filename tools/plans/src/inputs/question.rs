@@ -11,7 +11,7 @@ use scenarios::{Scenario, ScenarioOptions};
 use sim_core::internal::{FailureEnd, TaskFlag};
 use sim_core::kernel::SimTime;
 use sim_core::model::command::{ResolveImage, STACK_LABEL, StackDeploy};
-use sim_core::model::setup::{ExistingService, ExistingTask, Images, Ties};
+use sim_core::model::setup::{ExistingService, ExistingTask, Images, Ties, image_name};
 use sim_core::model::{Constraint, FileSpec, ServiceSpec, Setup, TaskState, UpdateState};
 use stacks::{Client, Objects, Stack, StackFile};
 
@@ -159,6 +159,11 @@ impl Prepared {
     /// True if nodes are only assumed to meet a constraint.
     pub(crate) fn assumes(&self, constraint: &Constraint) -> bool {
         self.basis.cluster.is_none() && assumed::is_open(constraint, &self.stated, &self.unknown)
+    }
+
+    /// True if `--images` or the dump says how an image behaves.
+    pub(crate) fn is_described(&self, image: &str) -> bool {
+        self.described_images.contains(image) || self.described_images.contains(image_name(image))
     }
 
     /// The services as they are to be deployed.

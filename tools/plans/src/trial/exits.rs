@@ -1,4 +1,6 @@
 //! Programs that end by themselves, and what becomes of their replicas.
+use std::collections::BTreeSet;
+
 use scenarios::Cluster;
 use scenarios::cluster::secs;
 use sim_core::Store;
@@ -6,7 +8,8 @@ use sim_core::internal::{RestartLoop, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::ImageProfile;
 use sim_core::model::{
-    ContainerEvent, ExtendedFact, Fact, HostId, OomKill, ServiceId, ServiceSpec, Setup, TaskId, TaskState,
+    ContainerEvent, ExtendedFact, Fact, FactRecord, HostId, OomKill, ServiceId, ServiceSpec, Setup, TaskId,
+    TaskState,
 };
 use sim_core::record::Recording;
 
@@ -27,24 +30,49 @@ pub(crate) enum Fate {
     Loops(RestartLoop),
     /// Its task has failed or was stopped as unhealthy, and has no successor.
     GivenUp,
-    /// Its task waits, or is done.
+    /// Its task has exited with code 0, and has no successor.
+    Done,
+    /// Its task waits.
     Idle,
 }
 
-/// The fate of each replica of a service, in a cluster that keeps its facts.
+/// The fate of each replica that a service still has, in a cluster that keeps its facts.
 pub(crate) fn fates(service: ServiceId, cluster: &Cluster) -> Vec<Fate> {
+    let is_kept = |tasks: &&Vec<TaskId>| {
+        let newest = tasks.last().and_then(|task| cluster.objects().task(*task));
+        newest.is_some_and(|task| task.desired != TaskState::Remove && task.state != TaskState::Shutdown)
+    };
+    tasks_by_replica(service, cluster.objects())
+        .iter()
+        .filter(is_kept)
+        .map(|tasks| fate(tasks, cluster))
+        .collect()
+}
+
+/// The fate of the replica with these tasks, of which the oldest comes first.
+pub(super) fn fate(tasks: &[TaskId], cluster: &Cluster) -> Fate {
     let objects = cluster.objects();
     let state = |task: &TaskId| Some(objects.task(*task)?.state);
     let has_failed =
         |task: &TaskId| state(task) == Some(TaskState::Failed) || has_ended_unhealthy(*task, cluster);
-    let fate =
-        |tasks: &Vec<TaskId>| match RestartLoop::ongoing(tasks, cluster.facts(), objects, cluster.now()) {
-            Some((kind, _)) => Fate::Loops(kind),
-            None if tasks.iter().any(|task| state(task) == Some(TaskState::Running)) => Fate::Lasts,
-            None if tasks.last().is_some_and(has_failed) => Fate::GivenUp,
-            None => Fate::Idle,
-        };
-    tasks_by_replica(service, objects).iter().map(fate).collect()
+    match RestartLoop::ongoing(tasks, cluster.facts(), objects, cluster.now()) {
+        Some((kind, _)) => Fate::Loops(kind),
+        None if tasks.iter().any(|task| state(task) == Some(TaskState::Running)) => Fate::Lasts,
+        None if tasks.last().is_some_and(has_failed) => Fate::GivenUp,
+        None if tasks.last().and_then(state) == Some(TaskState::Complete) => Fate::Done,
+        None => Fate::Idle,
+    }
+}
+
+/// The nodes on which tasks of a service that were created since `start` have ended by themselves.
+pub(super) fn nodes_of_ends(service: ServiceId, cluster: &Cluster, start: SimTime) -> BTreeSet<String> {
+    let objects = cluster.objects();
+    let node = |record: &FactRecord| {
+        let Fact::TaskCreated { task, .. } = record.fact else { return None };
+        let task = objects.task(task).filter(|task| task.service == Some(service))?;
+        RestartLoop::of_end(task.state).and(task.node).map(|node| objects.node_name(node))
+    };
+    cluster.facts().iter().rev().take_while(|record| record.time >= start).filter_map(node).collect()
 }
 
 /// True if a task is complete only because Swarm has stopped it as unhealthy. No state or error shows that, only the facts.
@@ -91,6 +119,11 @@ pub(crate) fn profiles<'a>(setup: &'a Setup, image: &'a str) -> impl Iterator<It
         !std::ptr::eq(*own, usual) && ImageProfile { cached: usual.cached, ..(*own).clone() } != *usual
     };
     [usual].into_iter().chain(setup.hosts.ids().map(|host| setup.images.profile(image, host)).filter(differs))
+}
+
+/// True if the image of a service behaves differently on some nodes.
+pub(super) fn differs_by_node(setup: &Setup, spec: &ServiceSpec) -> bool {
+    profiles(setup, &spec.task.container.image).nth(1).is_some()
 }
 
 fn lifetime_with(profile: &ImageProfile, setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration> {

@@ -6,7 +6,7 @@ use scenarios::Cluster;
 use sim_core::Store;
 use sim_core::internal::{FailureEnd, RestartLoop};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::metrics::{Label, METRICS, keys};
+use sim_core::metrics::{Label, METRICS};
 use sim_core::model::{
     Availability, Node, NodeState, Service, ServiceId, ServiceMode, ServiceSpec, Task, TaskId, TaskState,
     UpdateState, constraint,
@@ -16,7 +16,7 @@ use sim_core::record::Recording;
 use super::exits::has_ended_unhealthy;
 use super::quotations::task_error;
 use super::settle::Activity;
-use super::{NodeMemory, TaskEnd};
+use super::{Gap, NodeMemory, TaskEnd};
 use crate::specs::{replicas, runs_once};
 
 /// How many of its tasks a service has.
@@ -65,11 +65,6 @@ impl Progress {
         let entry = cluster.objects().service(service.id);
         progress.desired = if is_job { progress.ready } else { entry.map_or(0, |entry| entry.desired()) };
         progress
-    }
-
-    /// True if its update is paused, and a replica has no running task.
-    pub(super) fn is_short_in_pause(&self) -> bool {
-        self.is_paused && self.ready < self.desired
     }
 
     pub(super) fn has_converged(&self) -> bool {
@@ -169,41 +164,51 @@ pub(super) fn last_end<'a>(tasks: impl Iterator<Item = &'a Arc<Task>>, cluster: 
     })
 }
 
-/// How many tasks of each service ran over time.
-pub(super) struct RunningCounts(BTreeMap<ServiceId, Vec<(SimTime, u64)>>);
+/// The same for the tasks of a service that have ended since it `settled`. A service counts as converged from the moment at
+/// which an unhealthy task is complete and not replaced, so those count from the `start` of the deployment.
+pub(super) fn recent_end(
+    service: &Service,
+    cluster: &Cluster,
+    start: SimTime,
+    settled: SimTime,
+) -> Option<TaskEnd> {
+    let recent = cluster.store()?.tasks_of_service(service.id).filter(|task| {
+        task.status.timestamp > Some(settled) && task.status.state != TaskState::Rejected
+            || task.meta.created_at >= start && has_ended_unhealthy(task.id, cluster)
+    });
+    last_end(recent, cluster)
+}
 
-impl RunningCounts {
-    pub(super) fn of(recording: &Recording) -> Self {
-        let running = METRICS.iter().position(|metric| metric.name == keys::TASKS_LISTED_AS_RUNNING);
+/// The history of a metric that counts tasks, for each service.
+pub(super) struct Counts<'a>(BTreeMap<ServiceId, &'a [(SimTime, u64)]>);
+
+impl<'a> Counts<'a> {
+    pub(super) fn of(recording: &'a Recording, key: &str) -> Self {
+        let metric = METRICS.iter().position(|metric| metric.name == key);
         let mut counts = BTreeMap::new();
         for measurement in &recording.measurements {
             if let [Label::Service(service)] = measurement.labels[..]
-                && Some(measurement.metric) == running
+                && Some(measurement.metric) == metric
             {
-                counts.insert(service, measurement.history.clone());
+                counts.insert(service, &measurement.history[..]);
             }
         }
-        RunningCounts(counts)
+        Counts(counts)
     }
 
-    /// The minimum from a time on, and the longest time without any task: its start and its length.
-    pub(super) fn since(
-        &self,
-        service: ServiceId,
-        start: SimTime,
-        end: SimTime,
-    ) -> (u64, Option<(SimDuration, SimDuration)>) {
-        let history = self.0.get(&service).map_or(&[][..], Vec::as_slice);
+    /// The minimum from a time on, and the longest time without any task.
+    pub(super) fn since(&self, service: ServiceId, start: SimTime, end: SimTime) -> (u64, Option<Gap>) {
+        let history = self.0.get(&service).copied().unwrap_or_default();
         let first = history.partition_point(|(time, _)| *time <= start);
         let mut fewest = first.checked_sub(1).map_or(0, |last| history[last].1);
-        let mut longest: Option<(SimDuration, SimDuration)> = None;
+        let mut longest: Option<Gap> = None;
         for (index, (time, count)) in history.iter().enumerate().skip(first) {
             fewest = fewest.min(*count);
             if *count == 0 {
-                let until = history.get(index + 1).map_or(end, |(next, _)| *next);
-                let (from, length) = (time.since(start), until.since(*time));
-                if longest.is_none_or(|(_, known)| length > known) {
-                    longest = Some((from, length));
+                let next = history.get(index + 1).map(|(next, _)| *next);
+                let (from, length) = (time.since(start), next.unwrap_or(end).since(*time));
+                if longest.is_none_or(|known| length > known.length) {
+                    longest = Some(Gap { from, length, is_open: next.is_none() });
                 }
             }
         }

@@ -281,7 +281,7 @@ fn longest_outage(
 ) -> SimDuration {
     let is_down = |second: &Second| {
         let middle = second.begins.since(start) + SimDuration::from_millis(500);
-        service.down.is_some_and(|(from, length)| (from..from + length).contains(&middle))
+        service.down.is_some_and(|gap| (gap.from..gap.from + gap.length).contains(&middle))
     };
     let is_silent = |second: &Second| second.answered == 0 && (second.failed > 0 || is_down(second));
     let share = |second: Option<&Second>| {

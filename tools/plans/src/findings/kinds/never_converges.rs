@@ -5,7 +5,6 @@ use sim_core::model::UpdateState;
 
 use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, causes, claim, rollout};
 use crate::specs::{end_of_loop, replicas};
-use crate::trial::exits::Fate;
 use crate::trial::{End, Obstacle, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 
 pub(crate) const KIND: Kind = Kind {
@@ -39,17 +38,14 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
                 None if error.is_none() => ("exit with code 0, and in the end are not replaced", "."),
                 None => ("fail, and in the end the restart policy does not replace them", "."),
             };
+            let nodes = rollout::where_tasks_end(seen);
             let too_late = "Nothing is rolled back: an update only reacts to tasks that fail within its `monitor` period, and as its `failure_action` says.";
-            KIND.finding(Some(name), claim(format!("The new tasks of {name} {what}{often}"), rest))
+            KIND.finding(Some(name), claim(format!("The new tasks of {name}{nodes} {what}{often}"), rest))
                 .because(error.as_deref().map(causes::docker_says))
                 .because(is_unhealthy.then_some(causes::UNHEALTHY))
                 .because(restart_loop.and(first.after.as_deref()).and_then(end_of_loop))
-                .because(is_left_empty(first).then(|| format!("Then no task of {name} is left.")))
+                .because(what_is_left(name, first))
                 .because((is_update && service.replaced + service.stopped > 0).then_some(too_late))
-        }
-        End::Stuck(_) if first.update == Some(UpdateState::Completed) && recovers(first) => {
-            let text = claim(format!("New tasks of {name} fail on some nodes{often}"), ".");
-            KIND.finding(Some(name), text).because(["In the end all replicas run."])
         }
         End::Stuck(obstacle) => {
             let text = match is_update
@@ -76,14 +72,11 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
     Some(finding.shown_by(first, Proof::Ending).because(rollout::why_program_exits(runs, service, first)))
 }
 
-/// True if Swarm gives up all replicas of a service that still has a task at the end of the run.
-fn is_left_empty(seen: &ServiceOutcome) -> bool {
-    let is_given_up = |fates: &[Fate]| !fates.is_empty() && fates.iter().all(|fate| *fate == Fate::GivenUp);
-    !seen.is_down && seen.restart_loop().is_none() && is_given_up(seen.fates())
-}
-
-fn recovers(seen: &ServiceOutcome) -> bool {
-    !seen.fates().is_empty() && seen.fates().iter().all(|fate| *fate == Fate::Lasts)
+/// How many replicas keep a task, if Swarm gives up the others.
+fn what_is_left(name: &str, seen: &ServiceOutcome) -> Option<String> {
+    let (left, all) = (seen.lasting().filter(|_| seen.restart_loop().is_none())?, seen.fates.len() as u64);
+    let keep = plural(left, "keeps", "keep");
+    (0 < left && left < all).then(|| format!("{left} of the {all} replicas of {name} {keep} running."))
 }
 
 /// `1 of 3 run`.

@@ -10,7 +10,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "outage",
     level: Level::Problem,
     topic: Topic::Requests,
-    meaning: &["all requests fail for a while, or no task runs"],
+    meaning: &["all requests fail for a while, or no task runs or listens"],
     find: |evidence| evidence.each_service(outage),
 };
 
@@ -35,16 +35,19 @@ pub(super) fn outage(
     let shortest = affected.iter().map(|run| run.outage()).min()?;
     let name = &service.name;
     let often = how_often(affected.len(), seen.len());
-    let (what, is_lasting) = match &worst.requests {
-        Some(requests) => (format!("{name} does not answer"), requests.is_lasting),
-        None => (format!("No task of {name} runs"), worst.is_down),
+    let counts_start = worst.requests.is_none() && worst.not_listening.is_some();
+    let what = match &worst.requests {
+        Some(_) => format!("{name} does not answer"),
+        None if counts_start => format!("{name} is down"),
+        None => format!("No task of {name} runs"),
     };
+    let is_lasting = worst.stays_down();
     let from = match (&worst.requests, worst.down) {
         // The longest of the gaps in a loop need not be the first.
         (Some(requests), _) if worst.restart_loop().is_some() => requests.span.0,
-        (_, Some((from, _))) => from,
+        (Some(_), Some(gap)) => gap.from,
         (Some(requests), None) => requests.span.0,
-        (None, None) => SimDuration::ZERO,
+        (None, _) => worst.gap()?.from,
     };
     let runs_in_loop = worst.restart_loop().is_some() && worst.has_new_task_run;
     let text = match is_lasting {
@@ -73,6 +76,7 @@ pub(super) fn outage(
     }
     finding.times = Some((from, from + worst.outage()));
     finding.requests.clone_from(&worst.requests);
+    finding.counts_start = counts_start;
     Some(finding.shown_by(worst, Proof::of_users(worst)).assumed_if(rollout::lacks_assumed_node(runs, worst)))
 }
 

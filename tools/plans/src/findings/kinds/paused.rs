@@ -14,6 +14,6 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
     let (first, often) = rollout::first_failure(seen, |end| *end == End::Paused)?;
     let (name, survivors) = (&service.name, rollout::survivors(service, first));
     let text = claim(format!("The update of {name} pauses{often} and waits for you"), &survivors);
-    let finding = KIND.finding(Some(name), text).because([rollout::why_update_fails(service, first)]);
+    let finding = KIND.finding(Some(name), text).because([rollout::why_update_fails(service, first, seen)]);
     Some(finding.shown_by(first, Proof::Ending).because(rollout::why_program_exits(runs, service, first)))
 }

@@ -82,11 +82,16 @@ fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
             1 => ("restarts", "", "it takes"),
             _ => ("restart", " each", "they take"),
         };
-        let is_measured = |finding: &&ReportedFinding| report.was_sent_requests(finding.service.as_deref());
+        let is_measured = |finding: &&ReportedFinding| {
+            finding.counts_start || report.was_sent_requests(finding.service.as_deref())
+        };
         let time = match restarts.iter().any(|finding| report.rests_on_assumed_times(finding)) {
             true => format!("down at least as long as {they} to start"),
             false if restarts.iter().all(is_measured) => format!("down {}", up_to(&restarts)),
             // Its program may take much longer to answer.
+            false if restarts.iter().any(|own| own.counts_start) => {
+                format!("no task runs or listens {}", up_to(&restarts))
+            }
             false => format!("no task runs {}", up_to(&restarts)),
         };
         clauses.push(format!("{} {verb} (one replica{each}; {time})", list(&names(&restarts))));
@@ -97,10 +102,11 @@ fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
             finding.code == kinds::outage::KIND.code,
             finding.partial_loss.is_some() && finding.code == kinds::outage::KIND.code,
             is_measured,
+            finding.counts_start,
             finding.until.clone(),
         )
     };
-    for ((is_outage, is_mixed, is_measured, until), own) in
+    for ((is_outage, is_mixed, is_measured, counts_start, until), own) in
         grouped(others.into_iter().map(|own| (kind(own), own)))
     {
         let (services, time) = (list(&names(&own)), up_to(&own));
@@ -108,6 +114,7 @@ fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
         clauses.push(match (is_outage, is_measured) {
             _ if is_mixed => format!("some requests to {services}, and at times all, fail {time}{until}"),
             (true, true) => format!("requests to {services} fail {time}{until}"),
+            (true, false) if counts_start => format!("no task of {services} listens {time}{until}"),
             (true, false) => format!("no task of {services} runs {time}{until}"),
             (false, _) => format!("some requests to {services} fail {time}{until}"),
         });

@@ -1,0 +1,29 @@
+//! New tasks fail on some nodes, until the scheduler puts them on others.
+use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, causes, how_often, rollout};
+use crate::trial::{End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
+
+pub(crate) const KIND: Kind = Kind {
+    code: "fails-on-some-nodes",
+    level: Level::Problem,
+    topic: Topic::Rollout,
+    meaning: &["new tasks fail on some nodes until they are placed on others"],
+    find: |evidence| evidence.each_service(find),
+};
+
+fn find(_: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
+    let has_failed =
+        |run: &&ServiceOutcome| !run.ended_on.is_empty() && run.task_end != Some(TaskEnd::Completed);
+    let failed: Vec<&ServiceOutcome> = seen.iter().copied().filter(has_failed).collect();
+    let (first, nodes) = (failed.first()?, rollout::where_tasks_end(seen));
+    if nodes.is_empty() || service.stays() || seen.iter().any(|run| run.end != End::Converged) {
+        return None;
+    }
+    let why = match &first.task_end {
+        Some(TaskEnd::Failed(error)) => causes::docker_says(error),
+        Some(TaskEnd::Unhealthy | TaskEnd::Completed) | None => causes::UNHEALTHY.to_owned(),
+    };
+    let (name, often) = (&service.name, how_often(failed.len(), seen.len()));
+    let finding = KIND.finding(Some(name), format!("New tasks of {name} fail{nodes}{often}."));
+    let end = "In the end all replicas run, on other nodes.".to_owned();
+    Some(finding.because([why, end]).shown_by(first, Proof::TaskFails))
+}

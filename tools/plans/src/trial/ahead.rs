@@ -1,0 +1,82 @@
+//! What becomes of the replicas whose tasks end by themselves.
+//!
+//! A deployment can be over before a loop shows, or in the middle of one that will end. So a copy of the cluster runs ahead,
+//! without requests. The trial follows it to the last change that is not a part of a loop, and so ends in the final state.
+use std::collections::BTreeMap;
+
+use scenarios::Cluster;
+use sim_core::internal::{LOOP_LENGTH_MIN, MAX_FAILURES, tasks_by_replica};
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::{Service, ServiceId, UpdateState};
+
+use super::exits::{DELAY_MAX, Fate, fate, fates, profiles};
+use super::progress::recent_end;
+use super::{TaskEnd, Trial};
+use crate::specs::{restart_delay, runs_once};
+use crate::words::belongs;
+
+/// The most nodes with a behaviour of their own whose failures are waited for.
+const ODD_NODES_MAX: usize = 4;
+
+/// What a copy of the cluster has shown.
+#[derive(Default)]
+pub(super) struct Ahead {
+    /// Only of the services that were followed.
+    pub(super) fates: BTreeMap<ServiceId, Vec<Fate>>,
+    /// When the last replica that is not in a loop got its final task or lost it, if that is still to come.
+    pub(super) last_change: Option<SimTime>,
+}
+
+impl Ahead {
+    /// Looks ahead of a deployment that began at `start`, and in which all services had their tasks from `settled` on.
+    pub(super) fn of(trial: &Trial<'_>, cluster: &Cluster, start: SimTime, settled: SimTime) -> Self {
+        let own = cluster.store().into_iter().flat_map(|store| store.services());
+        let own = own.filter(|service| belongs(&service.spec.annotations.labels, &trial.deploy.stack));
+        let open: Vec<_> = own.filter(|service| is_open(trial, service, cluster, start, settled)).collect();
+        let times = open.iter().map(|service| time_to_show(trial, service, cluster.now().since(start)));
+        let Some(time) = times.max() else { return Ahead::default() };
+        let mut later = cluster.fork_without_traffic();
+        later.run_for(time);
+        let changes = open.iter().filter_map(|service| last_change(service.id, &later));
+        Ahead {
+            last_change: changes.max().filter(|time| *time > cluster.now() && !trial.is_bad_release),
+            fates: open.iter().map(|service| (service.id, fates(service.id, &later))).collect(),
+        }
+    }
+}
+
+/// True if the tasks of a service may go on ending and starting.
+fn is_open(
+    trial: &Trial<'_>,
+    service: &Service,
+    cluster: &Cluster,
+    start: SimTime,
+    settled: SimTime,
+) -> bool {
+    let update = service.update_status.as_ref().filter(|status| status.started_at >= Some(start));
+    restart_delay(&service.spec) <= DELAY_MAX
+        && match update.map(|status| status.state) {
+            Some(UpdateState::Paused | UpdateState::RollbackPaused) => !trial.is_bad_release,
+            Some(UpdateState::Updating | UpdateState::RollbackStarted | UpdateState::RollbackCompleted) => {
+                false
+            }
+            Some(UpdateState::Completed) | None => recent_end(service, cluster, start, settled)
+                .is_some_and(|end| end != TaskEnd::Completed || !runs_once(&service.spec)),
+        }
+}
+
+/// How long it takes until a loop shows or is over. A task lives at most as long as the trial has watched it.
+fn time_to_show(trial: &Trial<'_>, service: &Service, watched: SimDuration) -> SimDuration {
+    // The scheduler avoids a node after several failures there.
+    let odd_nodes = profiles(&trial.setup, &service.spec.task.container.image).skip(1).take(ODD_NODES_MAX);
+    let rounds = LOOP_LENGTH_MIN + MAX_FAILURES as usize * odd_nodes.count();
+    (watched + restart_delay(&service.spec)).times(rounds as u64)
+}
+
+/// When the newest task of a replica that is not in a loop last changed its state.
+fn last_change(service: ServiceId, cluster: &Cluster) -> Option<SimTime> {
+    let replicas = tasks_by_replica(service, cluster.objects());
+    let decided =
+        replicas.iter().filter(|tasks| !matches!(fate(tasks, cluster), Fate::Loops(_) | Fate::Idle));
+    decided.filter_map(|tasks| cluster.store()?.task(*tasks.last()?)?.status.timestamp).max()
+}

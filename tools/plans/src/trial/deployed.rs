@@ -1,0 +1,333 @@
+//! Reads the outcome of a run from the cluster at its end.
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use scenarios::Cluster;
+use scenarios::advice::internal::data_notes;
+use sim_core::internal::{RestartLoop, user_options};
+use sim_core::kernel::SimTime;
+use sim_core::metrics::keys;
+use sim_core::model::{Network, Service, ServiceId, ServiceSpec, TaskId, UpdateState};
+use sim_core::record::Recording;
+use sim_core::{DataNote, Store};
+
+use super::exits::{
+    Fate, differs_by_node, fates, is_slow_loop, memory_kill, nodes_of_ends, profiles, restart_loop,
+};
+use super::progress::{
+    Counts, Progress, allowed_nodes, eligible_nodes, free_memory, is_well, last_end, recent_end,
+    running_tasks, takes_tasks, time_to_converge,
+};
+use super::{End, Obstacle, Outcome, ServiceOutcome, TaskEnd, Trial};
+use crate::fields::differences;
+use crate::inputs::assumed::as_written;
+use crate::inputs::users::published_ports;
+use crate::specs::{restarts_always, runs_once};
+use crate::words::belongs;
+
+/// A service before the deployment.
+pub(super) struct Snapshot {
+    spec: Arc<ServiceSpec>,
+    previous: Option<Arc<ServiceSpec>>,
+    /// Its running tasks with their nodes.
+    running: BTreeMap<TaskId, String>,
+    allowed: BTreeSet<String>,
+    /// The number of its tasks that do not run, because they wait or have ended.
+    idle: u64,
+    has_converged: bool,
+    /// The number of its tasks that run and are not going to fail.
+    working: u64,
+}
+
+impl Snapshot {
+    /// The services of a stack, by name.
+    pub(super) fn of_stack(cluster: &Cluster, trial: &Trial<'_>) -> BTreeMap<String, Snapshot> {
+        let stack = &trial.deploy.stack;
+        let Some(store) = cluster.simulation().view().store() else { return BTreeMap::new() };
+        let (mut snapshots, is_pinned) = (BTreeMap::new(), !trial.prepared.pins.is_empty());
+        for service in store.services().filter(|service| belongs(&service.spec.annotations.labels, stack)) {
+            let (progress, running) =
+                (Progress::of(service, store, cluster), running_tasks(service.id, store, cluster, false));
+            let snapshot = Snapshot {
+                spec: as_written(&service.spec),
+                // The first placement of the old tasks is not a part of their history.
+                previous: service.previous_spec.as_ref().filter(|_| !is_pinned).map(as_written),
+                idle: progress.desired.saturating_sub(running.len() as u64),
+                running,
+                allowed: allowed_nodes(&service.spec, cluster, trial.seed, |_| true),
+                has_converged: progress.has_converged(),
+                working: trial
+                    .prepared
+                    .recovering
+                    .get(service.name())
+                    .copied()
+                    .unwrap_or_else(|| super::working(service, cluster).count() as u64),
+            };
+            snapshots.insert(service.name().to_owned(), snapshot);
+        }
+        snapshots
+    }
+
+    fn desired(&self) -> u64 {
+        self.running.len() as u64 + self.idle
+    }
+
+    /// The outcome if the deployment has removed the service.
+    fn into_removed(self) -> ServiceOutcome {
+        ServiceOutcome {
+            before: Some(self.spec),
+            previous: self.previous,
+            stopped: self.running.len() as u64,
+            nodes_before: self.running.into_values().collect(),
+            allowed_before: self.allowed,
+            is_down: true,
+            ..ServiceOutcome::default()
+        }
+    }
+}
+
+fn is_rollback(state: UpdateState) -> bool {
+    matches!(
+        state,
+        UpdateState::RollbackStarted | UpdateState::RollbackPaused | UpdateState::RollbackCompleted
+    )
+}
+
+/// A cluster after a deployment.
+pub(super) struct Deployed<'a> {
+    pub(super) trial: &'a Trial<'a>,
+    pub(super) cluster: &'a Cluster,
+    pub(super) recording: &'a Recording,
+    /// When the deployment started.
+    pub(super) start: SimTime,
+    /// When all services first had their tasks, or else when the deployment started.
+    pub(super) settled: SimTime,
+    /// What a copy of the cluster that ran further has shown about some services.
+    pub(super) fates: BTreeMap<ServiceId, Vec<Fate>>,
+}
+
+impl Deployed<'_> {
+    /// Compares the cluster with the services that the stack had before.
+    pub(super) fn outcome(&self, mut before: BTreeMap<String, Snapshot>) -> Outcome {
+        let simulation = self.cluster.simulation();
+        let requests: u64 = simulation.view().tallies().map(|(_, tally)| tally.total().sent).sum();
+        let mut outcome =
+            Outcome { work: simulation.events() + requests, start: self.start, ..Outcome::default() };
+        if let Some(store) = simulation.view().store() {
+            let counts = [keys::TASKS_LISTED_AS_RUNNING, keys::REPLICAS_SERVING]
+                .map(|key| Counts::of(self.recording, key));
+            let stack = &self.trial.deploy.stack;
+            for service in store.services().filter(|service| belongs(&service.spec.annotations.labels, stack))
+            {
+                let snapshot = before.remove(service.name());
+                let service_outcome = self.service(service, snapshot.as_ref(), store, &counts);
+                outcome.services.insert(service.name().to_owned(), service_outcome);
+            }
+            for network in store.networks() {
+                outcome.networks.insert(network.id, network.name().to_owned());
+                if network.meta.created_at >= self.start {
+                    outcome.new_networks += 1;
+                } else {
+                    outcome.ignored_network_options.extend(self.ignored_options(network));
+                }
+            }
+        }
+        self.add_data_notes(&mut outcome);
+        outcome.services.extend(before.into_iter().map(|(name, snapshot)| (name, snapshot.into_removed())));
+        outcome
+    }
+
+    fn add_data_notes(&self, outcome: &mut Outcome) {
+        let notes = self.recording.volumes().notes();
+        let notes = &notes[notes.partition_point(|note| note.time < self.start)..];
+        for (name, note) in data_notes(notes, &self.recording.census) {
+            if let Some(service) = outcome.services.get_mut(name).filter(|_| !self.is_earlier_failure(note)) {
+                service.data.push((note.clone(), reports::data_sentence(note, self.recording)));
+            }
+        }
+    }
+
+    /// True if a task of a crash loop that the update ends has failed once more. That is not the deployment's doing.
+    fn is_earlier_failure(&self, note: &DataNote) -> bool {
+        let is_earlier = || {
+            let store = self.cluster.store()?;
+            let service = store.service(self.cluster.objects().task(note.fact.task)?.service?)?;
+            let update = service.update_status.as_ref().filter(|own| !is_rollback(own.state))?;
+            let created = store.task(note.fact.task).map_or(note.time, |task| task.meta.created_at);
+            Some(created < update.started_at?)
+        };
+        note.fact.event.ends_the_program() && is_earlier() == Some(true)
+    }
+
+    fn service(
+        &self,
+        service: &Service,
+        before: Option<&Snapshot>,
+        store: &Store,
+        [listed, serving]: &[Counts<'_>; 2],
+    ) -> ServiceOutcome {
+        let no_tasks = BTreeMap::new();
+        let old_tasks = before.map_or(&no_tasks, |before| &before.running);
+        let deployed = self.deployed_spec(service);
+        let after = as_written(&deployed);
+        let running = running_tasks(service.id, store, self.cluster, false);
+        // Docker may have stored the same settings with other defaults or another digest.
+        let is_same = |old: &ServiceSpec| {
+            *old == *after
+                || running.keys().eq(old_tasks.keys())
+                    && differences(old, &after, &|id| format!("{id:?}")).is_empty()
+        };
+        // The deployment is not to blame for a service that was stuck before and that it leaves alone.
+        let is_untouched = before.is_some_and(|before| !before.has_converged && is_same(&before.spec));
+        let new_tasks =
+            || store.tasks_of_service(service.id).filter(|task| task.meta.created_at >= self.start);
+        let task_end = last_end(new_tasks(), self.cluster);
+        let has_new_task_run =
+            new_tasks().any(|task| self.cluster.objects().task(task.id).is_some_and(|task| task.has_run));
+        let current_fates =
+            || self.fates.get(&service.id).cloned().unwrap_or_else(|| fates(service.id, self.cluster));
+        let mut end = if is_untouched { End::Converged } else { self.end(service, store, current_fates) };
+        // A service without a port that did not run before may be meant to do its work and exit.
+        let must_last = !(runs_once(&after) || published_ports(&after).is_empty() && old_tasks.is_empty());
+        let is_short = || running.is_empty() || current_fates().contains(&Fate::Done);
+        if must_last && end == End::Converged && task_end == Some(TaskEnd::Completed) && is_short() {
+            end = End::Exits(None, None);
+        }
+        let has_fates = self.fates.contains_key(&service.id) || matches!(end, End::Exits(..));
+        let fates = if has_fates && !is_untouched { current_fates() } else { Vec::new() };
+        let known = ServiceOutcome { end: end.clone(), fates, ..ServiceOutcome::default() };
+        let has_slow_loop = is_slow_loop(&self.trial.setup, &after) && known.restart_loop().is_some();
+        let tasks =
+            if has_slow_loop { running_tasks(service.id, store, self.cluster, true) } else { running };
+        let is_stuck = matches!(end, End::Stuck(_));
+        let is_updated = service.update_status.as_ref().is_some_and(|own| own.started_at >= Some(self.start));
+        // Without an update, the tasks of a service that was failing before come and go by themselves.
+        let failing = before.filter(|before| {
+            !is_updated && !is_stuck && !service.spec.mode.is_job() && before.working < before.desired()
+        });
+        let (kept, gone, added, idle) = if let Some(before) = failing {
+            let (old, new) = (before.desired(), Progress::of(service, store, self.cluster).desired);
+            (old.min(new), old.saturating_sub(new), new.saturating_sub(old), 0)
+        } else {
+            let kept = tasks.keys().filter(|id| old_tasks.contains_key(id)).count() as u64;
+            (kept, old_tasks.len() as u64 - kept, tasks.len() as u64 - kept, before.map_or(0, |own| own.idle))
+        };
+        // A new task in the place of one that did not run replaces that one.
+        let replaced = (gone + idle).min(added);
+        let eligible = || eligible_nodes(service, store, self.trial.seed);
+        let (fewest, down) = listed.since(service.id, self.start, self.cluster.now());
+        let has_gaps = before.is_some() && failing.is_none() && !runs_once(&service.spec);
+        let starts_late = known.restart_loop().is_none() && self.starts_late(&after);
+        let not_listening = starts_late.then(|| serving.since(service.id, self.start, self.cluster.now()).1);
+        let ended_on = match task_end.is_some() && differs_by_node(&self.trial.setup, &after) {
+            true => nodes_of_ends(service.id, self.cluster, self.start),
+            false => BTreeSet::new(),
+        };
+        ServiceOutcome {
+            seed: self.trial.seed,
+            runs_again: service.spec.mode.is_job() && before.is_some() && new_tasks().next().is_some(),
+            nodes_before: old_tasks.values().cloned().collect(),
+            before: before.map(|before| Arc::clone(&before.spec)),
+            previous: before.and_then(|before| before.previous.clone()),
+            available: allowed_nodes(&deployed, self.cluster, self.trial.seed, takes_tasks),
+            allowed: allowed_nodes(&deployed, self.cluster, self.trial.seed, |_| true),
+            allowed_before: before.map(|before| before.allowed.clone()).unwrap_or_default(),
+            after: Some(after),
+            kept,
+            replaced,
+            new: added - replaced,
+            stopped: gone.saturating_sub(replaced),
+            is_down: tasks.is_empty(),
+            nodes: tasks.into_values().collect(),
+            eligible: eligible().count(),
+            free_memory: eligible().filter(|_| is_stuck).map(|node| free_memory(node, store)).max(),
+            task_end,
+            memory_kill: memory_kill(service.id, store, self.recording, self.start),
+            has_new_task_run,
+            has_slow_loop,
+            was_down: before.is_some_and(|before| before.working == 0),
+            update: service.update_status.as_ref().map(|status| status.state),
+            is_well: is_well(service, self.cluster) && end == End::Converged,
+            end,
+            took: time_to_converge(service, store, self.start),
+            // The tasks of a crash loop are listed as running for a moment.
+            fewest: before.map_or(fewest, |before| fewest.min(before.working)),
+            down: down.filter(|_| has_gaps),
+            not_listening: not_listening.flatten().filter(|_| has_gaps),
+            ended_on,
+            ..known
+        }
+    }
+
+    /// True if `--images` says that the program of a service takes a while to listen, or first waits for others.
+    fn starts_late(&self, spec: &ServiceSpec) -> bool {
+        let (setup, image) = (&self.trial.setup, &spec.task.container.image);
+        let is_slow = profiles(setup, image).any(|profile| !profile.server.listens_after.is_zero());
+        let is_given =
+            self.trial.prepared.is_described(image) && !self.trial.prepared.known_images.contains(image);
+        is_slow && is_given || !setup.extensions().needs_of(image).start.is_empty()
+    }
+
+    fn deployed_spec(&self, service: &Service) -> Arc<ServiceSpec> {
+        let update = service.update_status.as_ref().filter(|status| status.started_at >= Some(self.start));
+        let is_undone = update.is_some_and(|status| is_rollback(status.state));
+        let mut specs = self.recording.specs.until(service.name(), self.cluster.now()).filter(|_| is_undone);
+        specs
+            .rfind(|spec| **spec != *service.spec)
+            .map_or_else(|| Arc::clone(&service.spec), |spec| Arc::new(spec.clone()))
+    }
+
+    fn end(&self, service: &Service, store: &Store, fates: impl Fn() -> Vec<Fate>) -> End {
+        let update = service.update_status.as_ref().filter(|status| status.started_at >= Some(self.start));
+        match update.map(|status| status.state) {
+            Some(UpdateState::Paused | UpdateState::RollbackPaused) => return End::Paused,
+            Some(UpdateState::RollbackCompleted) => return End::RolledBack,
+            Some(UpdateState::Updating | UpdateState::RollbackStarted | UpdateState::Completed) | None => {}
+        }
+        let has_converged = Progress::of(service, store, self.cluster).has_converged();
+        // A program that exits after the monitoring period does not fail the update.
+        let is_updated = update.is_none_or(|status| status.completed_at.is_some());
+        let last = recent_end(service, self.cluster, self.start, self.settled).filter(|_| is_updated);
+        let has_failed = last.as_ref().is_some_and(|end| *end != TaskEnd::Completed);
+        let error = match last {
+            Some(TaskEnd::Failed(error)) => Some(error),
+            Some(TaskEnd::Unhealthy) => None,
+            Some(TaskEnd::Completed) if self.fates.contains_key(&service.id) => None,
+            _ if has_converged => return End::Converged,
+            // Its successor sits out a delay that is too long to wait for.
+            Some(TaskEnd::Completed) if restarts_always(&service.spec) => {
+                return End::Exits(Some(RestartLoop::Completion), None);
+            }
+            Some(TaskEnd::Completed) | None => None,
+        };
+        let fates = fates();
+        match restart_loop(&fates) {
+            kind @ Some(RestartLoop::Crash) if error.is_some() => End::Exits(kind, error),
+            _ if has_failed && fates.contains(&Fate::GivenUp) => End::Exits(None, error),
+            kind @ Some(RestartLoop::Completion) => End::Exits(kind, None),
+            _ if has_converged => End::Converged,
+            _ => End::Stuck(Obstacle::of(service, store, self.cluster)),
+        }
+    }
+
+    /// The name of an existing network and the options that the files change, if they change any.
+    fn ignored_options(&self, network: &Network) -> Option<(String, Vec<&'static str>)> {
+        let wanted =
+            self.trial.deploy.networks.iter().find(|spec| spec.annotations.name == network.name())?;
+        let spec = &network.spec;
+        let given = user_options(&spec.options);
+        let has_other_options = user_options(&wanted.options) != given;
+        // IPv6 subnets are stored among the options. Dumps leave them out.
+        let has_other_ipv6 = !has_other_options && spec.options != given && wanted.options != spec.options;
+        let options = [
+            ("attachable", wanted.attachable != spec.attachable),
+            ("internal", wanted.internal != spec.internal),
+            ("driver", wanted.driver() != spec.driver()),
+            ("driver_opts", has_other_options),
+            ("ipam", has_other_ipv6 || !wanted.subnets.is_empty() && wanted.subnets != spec.subnets),
+        ];
+        let options: Vec<&str> =
+            options.into_iter().filter(|(_, differs)| *differs).map(|(key, _)| key).collect();
+        (!options.is_empty()).then(|| (network.name().to_owned(), options))
+    }
+}
