@@ -380,3 +380,42 @@ fn a_service_without_users_is_down_until_its_program_listens() {
     let said = plan_of_update("waits-in-vain", "", "'app:2': { needs: [{ to: 'cache:6379', else: wait }] }");
     assert!(said.contains("web is down from") && said.contains("needs cache:6379"), "{said}");
 }
+
+#[test]
+fn an_update_is_followed_through_its_delays() {
+    let said = plan_of_update("long-delay", "update_config: { delay: 3m }", "");
+    assert!(said.contains("web 3 of 3 tasks replaced") && !said.contains("PROBLEM"), "{said}");
+    let exits = "'app:2': { exit: { code: 1, after: 8s } }";
+    let keys = "update_config: { delay: 3m, failure_action: continue }, restart_policy: { max_attempts: 1 }";
+    let said = plan_of_update("long-delay-fails", keys, exits);
+    assert!(said.contains("web 3 of 3 tasks stop") && !said.contains("never ends"), "{said}");
+    let keys = "update_config: { parallelism: 0, monitor: 20s, failure_action: rollback }, rollback_config: { delay: 3m }";
+    let said = plan_of_update("long-rollback", keys, exits);
+    assert!(said.contains("is rolled back") && !said.contains("never ends"), "{said}");
+}
+
+#[test]
+fn a_service_that_answers_after_each_restart_is_not_down_for_good() {
+    let keys =
+        "command: sh -c 'sleep 20; exit 1', ports: ['80:80'], deploy: { restart_policy: { delay: 1m } }";
+    let said = said_of("answers-at-times", &format!("{UPDATE_PLAN} --load web=5/s"), keys);
+    assert!(
+        said.contains("except for a while after each restart") && !said.contains("without end"),
+        "{said}"
+    );
+}
+
+#[test]
+fn a_job_names_the_node_on_which_it_fails() {
+    let folder = folder("crash-loop-job-node");
+    let stack =
+        "services: { a: { image: a, deploy: { mode: global-job, restart_policy: { condition: none } } } }";
+    let images =
+        "images: { a: { exit: { code: 0, after: 2s }, on: { worker-1: { exit: { code: 1, after: 2s } } } } }";
+    for (name, text) in [("job.yml", stack), ("images.yml", images)] {
+        fs::write(folder.join(name), text).expect("written");
+    }
+    let line = "plan -c job.yml --images images.yml --ties by-id --managers 1 --workers 1";
+    let ran = run(&folder, &line.split(' ').collect::<Vec<_>>());
+    assert!(ran.stdout.contains("The new tasks of a on worker-1 fail"), "{}", ran.stdout);
+}

@@ -50,7 +50,7 @@ use crate::specs::{starts_first, stop_grace_period};
 use crate::words::belongs;
 
 /// How long a deployment may make no progress before it counts as stuck, besides the time that its tasks need.
-const STALL_TIMEOUT: SimDuration = secs(60);
+const STALL_TIMEOUT: SimDuration = secs(65);
 
 /// A run of a deployment.
 #[derive(Clone)]
@@ -148,7 +148,7 @@ impl Trial<'_> {
         // A service that is stuck must not cut short the watch on another one that ends later.
         let timeout =
             (STALL_TIMEOUT + self.slowest_task_time(deploy)).max(stable.min(exits::WAIT_MAX + STABLE_PERIOD));
-        let mut best = 0;
+        let (mut best, mut updated) = (0, 0);
         let look = || {
             cluster.run_for(secs(1));
             let Some(store) = cluster.store() else { return Look { timeout, ..Look::default() } };
@@ -156,7 +156,9 @@ impl Trial<'_> {
                 store.services().filter(|service| belongs(&service.spec.annotations.labels, &deploy.stack));
             let all: Vec<Progress> = own.map(|service| Progress::of(service, store, cluster)).collect();
             let up_to_date: u64 = all.iter().map(|progress| progress.up_to_date).sum();
-            let has_progress = up_to_date > best;
+            let earlier = std::mem::replace(&mut updated, all.iter().map(|progress| progress.updated).sum());
+            let has_progress =
+                up_to_date > best || updated != earlier || all.iter().any(|progress| progress.awaits_timer);
             best = up_to_date.max(best);
             let has_converged = all.iter().all(Progress::has_converged);
             Look { is_idle: has_converged, is_well: has_converged, has_progress, timeout }
@@ -165,18 +167,17 @@ impl Trial<'_> {
         Some(cluster.now() - idle)
     }
 
-    /// The time that the slowest task of the stack may need, with the pauses of its update.
+    /// The time that the slowest task of the stack may need to replace its predecessor.
     fn slowest_task_time(&self, deploy: &StackDeploy) -> SimDuration {
         let times = deploy.services.iter().map(|create| {
             let container = &create.spec.task.container;
             let profile = self.setup.images.profile(&container.image, HostId(0));
             let checks = exits::time_to_fail_check(&self.setup, &create.spec).unwrap_or_default();
-            let update = create.spec.update.unwrap_or_default();
             let grace = stop_grace_period(container);
             // Some programs never become healthy.
             let healthy = profile.health.healthy_after.min(exits::WAIT_MAX);
             let starts = profile.pull + profile.prepare + profile.start + healthy;
-            starts + checks + grace + update.delay + update.monitor.unwrap_or(secs(5))
+            starts + checks + grace
         });
         times.max().unwrap_or_default()
     }

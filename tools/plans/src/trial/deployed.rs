@@ -12,7 +12,8 @@ use sim_core::record::Recording;
 use sim_core::{DataNote, Store};
 
 use super::exits::{
-    Fate, differs_by_node, fates, is_slow_loop, memory_kill, nodes_of_ends, profiles, restart_loop,
+    Fate, differs_by_node, fates, is_slow_loop, listens_for_a_while, memory_kill, nodes_of_ends, profiles,
+    restart_loop,
 };
 use super::progress::{
     Counts, Progress, allowed_nodes, eligible_nodes, free_memory, is_well, last_end, recent_end,
@@ -219,10 +220,12 @@ impl Deployed<'_> {
         let has_gaps = before.is_some() && failing.is_none() && !runs_once(&service.spec);
         let starts_late = known.restart_loop().is_none() && self.starts_late(&after);
         let not_listening = starts_late.then(|| serving.since(service.id, self.start, self.cluster.now()).1);
-        let ended_on = match task_end.is_some() && differs_by_node(&self.trial.setup, &after) {
-            true => nodes_of_ends(service.id, self.cluster, self.start),
-            false => BTreeSet::new(),
-        };
+        let ended_on = (task_end.as_ref().filter(|_| differs_by_node(&self.trial.setup, &after)))
+            .map(|end| nodes_of_ends(service.id, end, self.cluster, self.start))
+            .unwrap_or_default();
+        let serves_in_loop = known.restart_loop().is_some()
+            && listens_for_a_while(&self.trial.setup, &after)
+            && serving.has_risen(service.id, self.start);
         ServiceOutcome {
             seed: self.trial.seed,
             runs_again: service.spec.mode.is_job() && before.is_some() && new_tasks().next().is_some(),
@@ -245,6 +248,7 @@ impl Deployed<'_> {
             memory_kill: memory_kill(service.id, store, self.recording, self.start),
             has_new_task_run,
             has_slow_loop,
+            serves_in_loop,
             was_down: before.is_some_and(|before| before.working == 0),
             update: service.update_status.as_ref().map(|status| status.state),
             is_well: is_well(service, self.cluster) && end == End::Converged,

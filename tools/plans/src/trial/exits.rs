@@ -13,6 +13,7 @@ use sim_core::model::{
 };
 use sim_core::record::Recording;
 
+use super::TaskEnd;
 use crate::specs::{memory_limit, replicas, restart_delay};
 
 /// The longest time that a trial waits for a program to use up its memory, or to become healthy or unhealthy.
@@ -64,13 +65,23 @@ pub(super) fn fate(tasks: &[TaskId], cluster: &Cluster) -> Fate {
     }
 }
 
-/// The nodes on which tasks of a service that were created since `start` have ended by themselves.
-pub(super) fn nodes_of_ends(service: ServiceId, cluster: &Cluster, start: SimTime) -> BTreeSet<String> {
+/// The nodes on which tasks of a service that were created since `start` have ended in this way.
+pub(super) fn nodes_of_ends(
+    service: ServiceId,
+    end: &TaskEnd,
+    cluster: &Cluster,
+    start: SimTime,
+) -> BTreeSet<String> {
     let objects = cluster.objects();
     let node = |record: &FactRecord| {
         let Fact::TaskCreated { task, .. } = record.fact else { return None };
-        let task = objects.task(task).filter(|task| task.service == Some(service))?;
-        RestartLoop::of_end(task.state).and(task.node).map(|node| objects.node_name(node))
+        let entry = objects.task(task).filter(|entry| entry.service == Some(service))?;
+        let is_meant = match end {
+            TaskEnd::Failed(_) => RestartLoop::of_end(entry.state) == Some(RestartLoop::Crash),
+            TaskEnd::Unhealthy => has_ended_unhealthy(task, cluster),
+            TaskEnd::Completed => entry.state == TaskState::Complete,
+        };
+        entry.node.filter(|_| is_meant).map(|node| objects.node_name(node))
     };
     cluster.facts().iter().rev().take_while(|record| record.time >= start).filter_map(node).collect()
 }
@@ -203,4 +214,10 @@ pub(crate) fn is_slow_loop(setup: &Setup, spec: &ServiceSpec) -> bool {
     let grows = setup.extensions().memory_of(&spec.task.container.image).growth_per_hour > 0;
     lifetime(setup, spec).or(grows.then_some(WAIT_MAX))
         > Some(restart_delay(spec) + listens_after.times(2) + REPORT_TIME)
+}
+
+/// True if the program of a service would listen for some seconds before it ends by itself.
+pub(super) fn listens_for_a_while(setup: &Setup, spec: &ServiceSpec) -> bool {
+    let listens_after = setup.images.profile(&spec.task.container.image, HostId(0)).server.listens_after;
+    lifetime(setup, spec) >= Some(listens_after + REPORT_TIME + secs(3))
 }

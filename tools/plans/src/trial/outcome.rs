@@ -102,6 +102,8 @@ pub(crate) struct ServiceOutcome {
     pub(crate) has_new_task_run: bool,
     /// True if its tasks serve most of the time nevertheless. One that waits for its restart then counts as running.
     pub(crate) has_slow_loop: bool,
+    /// True if the tasks of its loop serve for some seconds at least.
+    pub(crate) serves_in_loop: bool,
 }
 
 impl ServiceOutcome {

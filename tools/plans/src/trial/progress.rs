@@ -3,7 +3,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use scenarios::Cluster;
-use sim_core::Store;
 use sim_core::internal::{FailureEnd, RestartLoop};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::{Label, METRICS};
@@ -12,6 +11,7 @@ use sim_core::model::{
     UpdateState, constraint,
 };
 use sim_core::record::Recording;
+use sim_core::{SlotWaits, Store, UpdatePhase};
 
 use super::exits::has_ended_unhealthy;
 use super::quotations::task_error;
@@ -26,6 +26,10 @@ pub(super) struct Progress {
     /// Those of them that have the current spec.
     pub(super) up_to_date: u64,
     pub(super) desired: u64,
+    /// The replicas that its update has dealt with, whether or not their new tasks last.
+    pub(super) updated: u64,
+    /// True if its update sits out its delay or its monitoring period.
+    pub(super) awaits_timer: bool,
     /// True if a task is starting or stopping, or an update is in progress.
     is_busy: bool,
     /// True if an update waits for the user.
@@ -36,7 +40,13 @@ impl Progress {
     pub(super) fn of(service: &Service, store: &Store, cluster: &Cluster) -> Self {
         let is_job = service.spec.mode.is_job();
         let state = service.update_status.as_ref().map(|status| status.state);
+        let update = cluster.simulation().view().update_waits(service.id);
         let mut progress = Progress {
+            updated: update.as_ref().map_or(0, |update| update.slots_done),
+            awaits_timer: update.is_some_and(|update| {
+                matches!(update.phase, UpdatePhase::Monitoring { .. })
+                    || update.workers.iter().any(|worker| matches!(worker, SlotWaits::Delay { .. }))
+            }),
             ready: 0,
             up_to_date: 0,
             desired: 0,
@@ -194,6 +204,12 @@ impl<'a> Counts<'a> {
             }
         }
         Counts(counts)
+    }
+
+    /// True if the number has risen after a time.
+    pub(super) fn has_risen(&self, service: ServiceId, start: SimTime) -> bool {
+        let history = self.0.get(&service).copied().unwrap_or_default();
+        history.windows(2).any(|pair| pair[1].0 > start && pair[1].1 > pair[0].1)
     }
 
     /// The minimum from a time on, and the longest time without any task.

@@ -60,6 +60,9 @@ pub(super) fn outage(
                 spans(shortest, worst.outage())
             )
         }
+        _ if worst.serves_in_loop => {
+            format!("{what} from {} on{often}, except for a while after each restart.", span(from))
+        }
         true => format!("{what} from {} on, without end{often}.", span(from)),
         false => format!("{what} for {}{often}.", spans(shortest, worst.outage())),
     };
