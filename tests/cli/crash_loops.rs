@@ -419,3 +419,33 @@ fn a_job_names_the_node_on_which_it_fails() {
     let ran = run(&folder, &line.split(' ').collect::<Vec<_>>());
     assert!(ran.stdout.contains("The new tasks of a on worker-1 fail"), "{}", ran.stdout);
 }
+
+#[test]
+fn a_plan_waits_for_the_slowest_node_and_for_a_restart_delay_after_a_rollback() {
+    for slow in ["pull: 4m", "server: { listens_after: 4m }, health: { interval: 30s, start_period: 5m }"] {
+        let said =
+            plan_of_update("slow-node", "", &format!("'app:2': {{ on: {{ worker-1: {{ {slow} }} }} }}"));
+        assert!(said.contains("web 3 of 3 tasks replaced") && !said.contains("never ends"), "{said}");
+    }
+    let keys = "update_config: { parallelism: 0, failure_action: rollback }, restart_policy: { delay: 6m }";
+    let said = plan_of_update("late-rollback", keys, "'app:2': { exit: { code: 1, after: 2s } }");
+    assert!(said.contains("No task of web runs for 6 min"), "{said}");
+    let said = plan_of_update("late-rollback-if", keys, "");
+    assert!(said.contains("and the old tasks run, which takes 6 min"), "{said}");
+}
+
+#[test]
+fn programs_that_hang_or_turn_unhealthy_late() {
+    let plan = |name, image: &str| plan_of_update(name, "", &format!("'app:2': {{ {image} }}"));
+    let said = plan("hangs", "server: { hangs_after: 4m }");
+    assert!(
+        said.contains("web is down from 4 min on, without end.") && said.contains("hangs 4 min after"),
+        "{said}"
+    );
+    let said = plan("hangs-on-one", "on: { worker-1: { server: { hangs_after: 1m } } }");
+    assert!(said.contains(" not serve") && said.contains("hangs 60 s after"), "{said}");
+    let said = plan("unhealthy-late", "health: { until: 7m, interval: 2m }");
+    assert!(said.contains("fail their health check, and are replaced again and again"), "{said}");
+    let said = plan("unhealthy-too-late", "health: { until: 2h }");
+    assert!(said.contains("Not checked: tasks of web hang or turn unhealthy"), "{said}");
+}

@@ -25,6 +25,7 @@ use crate::findings::kinds::refused;
 use crate::findings::{self, Evidence, Finding, Level, ReportedFinding, baseline};
 use crate::inputs::assumed::NodeSize;
 use crate::inputs::{Basis, Inputs, Prepared, Question, Target};
+use crate::trial::exits::fails_unseen;
 use crate::trial::{
     Action, NodeMemory, Runs, ServiceOutcome, ServicePlan, Trial, WhatIf, full_name, what_if,
 };
@@ -259,6 +260,7 @@ pub fn plan_report(
         |image: &&String| plan.services.iter().any(|service| service.image == **image && !service.stays());
     let started = known_images.iter().filter(is_started);
     assumptions.extend(known_images::sentence(&prepared.setup, started, &prepared.specs()).map(start));
+    assumptions.extend(late_failures(&prepared, &plan.services));
     assumptions.extend(slow_pulls(&prepared, &plan.services, question, options));
     let names = |has: &dyn Fn(&ServicePlan) -> bool| -> BTreeSet<String> {
         plan.services.iter().filter(|service| has(service)).map(|service| service.name.clone()).collect()
@@ -317,6 +319,16 @@ fn slow_pulls(
         list(&subjects)
     );
     (!subjects.is_empty()).then_some(Assumption { code: "slow-pulls", subjects, text })
+}
+
+/// Names the services whose new tasks fail after the runs have ended.
+fn late_failures(prepared: &Prepared, services: &[ServicePlan]) -> Option<Assumption> {
+    let late =
+        services.iter().filter(|own| own.new + own.replaced > 0 && fails_unseen(&prepared.setup, &own.image));
+    let subjects: Vec<String> = late.map(|service| service.name.clone()).collect();
+    let text =
+        format!("Not checked: tasks of {} hang or turn unhealthy after more than an hour.", list(&subjects));
+    (!subjects.is_empty()).then_some(Assumption { code: "late-failure", subjects, text })
 }
 
 /// True if new tasks of a service pull an image, and no file says how long that takes.

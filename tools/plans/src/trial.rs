@@ -22,6 +22,7 @@ use scenarios::Cluster;
 use scenarios::cluster::secs;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::StackDeploy;
+use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{Fact, HostId, ServiceSpec, Setup};
 use sim_core::record::Recording;
 
@@ -50,7 +51,7 @@ use crate::specs::{starts_first, stop_grace_period};
 use crate::words::belongs;
 
 /// How long a deployment may make no progress before it counts as stuck, besides the time that its tasks need.
-const STALL_TIMEOUT: SimDuration = secs(65);
+const STALL_TIMEOUT: SimDuration = secs(60);
 
 /// A run of a deployment.
 #[derive(Clone)]
@@ -103,7 +104,7 @@ impl Trial<'_> {
             cluster.run_for(secs(2));
             cluster.crash(node);
         }
-        let settled = self.converge(&mut cluster, &self.deploy).unwrap_or(start);
+        let settled = self.converge(&mut cluster, &self.deploy, self.time_to_hang()).unwrap_or(start);
         let Ahead { fates, last_change } = Ahead::of(self, &cluster, start, settled);
         if let Some(time) = last_change {
             cluster.run_for(time.since(cluster.now()) + self.time_to_listen() + STABLE_PERIOD);
@@ -135,8 +136,8 @@ impl Trial<'_> {
     }
 
     /// Lets time pass until all services of the stack have their tasks, or the deployment stalls. Returns the time
-    /// from which they had them.
-    fn converge(&self, cluster: &mut Cluster, deploy: &StackDeploy) -> Option<SimTime> {
+    /// from which they had them. They must keep them as long as their programs may take to end, and at least for `watch`.
+    fn converge(&self, cluster: &mut Cluster, deploy: &StackDeploy, watch: SimDuration) -> Option<SimTime> {
         let specs = deploy.services.iter().map(|create| &create.spec);
         let lifetimes = specs.clone().filter_map(|spec| exits::lifetime(&self.setup, spec));
         let overlaps = specs.clone().filter(|spec| starts_first(spec) && has_been_updated(cluster, spec));
@@ -144,10 +145,9 @@ impl Trial<'_> {
             Some(self.setup.extensions().data_of(&spec.task.container.image)?.after_overlap?.after)
         });
         let lifetimes = lifetimes.chain(overlaps).chain(exits::time_to_fill_host(&self.setup, specs));
-        let stable = STABLE_PERIOD + lifetimes.fold(self.time_to_listen(), Ord::max);
+        let stable = STABLE_PERIOD + lifetimes.fold(self.time_to_listen().max(watch), Ord::max);
         // A service that is stuck must not cut short the watch on another one that ends later.
-        let timeout =
-            (STALL_TIMEOUT + self.slowest_task_time(deploy)).max(stable.min(exits::WAIT_MAX + STABLE_PERIOD));
+        let timeout = (STALL_TIMEOUT + self.slowest_task_time(deploy)).max(stable);
         let (mut best, mut updated) = (0, 0);
         let look = || {
             cluster.run_for(secs(1));
@@ -161,6 +161,8 @@ impl Trial<'_> {
                 up_to_date > best || updated != earlier || all.iter().any(|progress| progress.awaits_timer);
             best = up_to_date.max(best);
             let has_converged = all.iter().all(Progress::has_converged);
+            let timeout =
+                timeout + all.iter().map(|progress| progress.inherited_delay).max().unwrap_or_default();
             Look { is_idle: has_converged, is_well: has_converged, has_progress, timeout }
         };
         let idle = settle(stable, std::iter::repeat_with(look))?;
@@ -171,13 +173,25 @@ impl Trial<'_> {
     fn slowest_task_time(&self, deploy: &StackDeploy) -> SimDuration {
         let times = deploy.services.iter().map(|create| {
             let container = &create.spec.task.container;
-            let profile = self.setup.images.profile(&container.image, HostId(0));
+            let starts = exits::profiles(&self.setup, &container.image).map(|profile| {
+                // Some programs never become healthy.
+                profile.pull
+                    + profile.prepare
+                    + profile.start
+                    + profile.health.healthy_after.min(exits::WAIT_MAX)
+            });
             let checks = exits::time_to_fail_check(&self.setup, &create.spec).unwrap_or_default();
-            let grace = stop_grace_period(container);
-            // Some programs never become healthy.
-            let healthy = profile.health.healthy_after.min(exits::WAIT_MAX);
-            let starts = profile.pull + profile.prepare + profile.start + healthy;
-            starts + checks + grace
+            starts.max().unwrap_or_default() + checks + stop_grace_period(container) + DEFAULT_RESTART_DELAY
+        });
+        times.max().unwrap_or_default()
+    }
+
+    /// How long it takes until the new programs that hang do so, and clients and health checks have noticed.
+    fn time_to_hang(&self) -> SimDuration {
+        let times = self.deploy.services.iter().filter_map(|create| {
+            let checks = exits::time_to_fail_check(&self.setup, &create.spec).unwrap_or_default();
+            // A check that hangs waits for its timeout as well.
+            Some(exits::time_to_hang(&self.setup, &create.spec)? + checks.times(2) + traffic::CLIENT_TIMEOUT)
         });
         times.max().unwrap_or_default()
     }

@@ -7,7 +7,7 @@ use sim_core::model::{
 
 use crate::inputs::assumed::proxy_name;
 use crate::inputs::users::{Route, Way};
-use crate::trial::exits::{UnseenKill, profiles};
+use crate::trial::exits::{UnseenKill, profiles, time_to_hang};
 use crate::trial::{Action, Cause, End, NodeReason, Obstacle, Runs, ServiceOutcome, ServicePlan, WayOutcome};
 use crate::words::{key, list, memory, plain, span, variable_name};
 
@@ -50,22 +50,28 @@ pub(super) fn of_outage(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOu
             span(wait)
         )
     }));
-    reasons.extend(late_start(runs, seen));
+    let is_idle = seen.requests.is_none() && seen.not_listening.is_some();
+    reasons.extend(of_idle_program(runs, seen).filter(|_| is_idle));
     reasons.extend(of_loss(runs, service, seen));
     reasons
 }
 
-/// Why a service without users is down although a task runs.
-fn late_start(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<String> {
-    let spec = seen.after.as_ref().filter(|_| seen.requests.is_none() && seen.not_listening.is_some())?;
-    let (setup, image) = (&runs.prepared.setup, &spec.task.container.image);
+/// Why a task that runs does not serve.
+pub(super) fn of_idle_program(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<String> {
+    let (setup, image) = (&runs.prepared.setup, &seen.after.as_ref()?.task.container.image);
     let needs: Vec<String> =
         setup.extensions().needs_of(image).start.iter().map(|own| plain(&own.need.to_string())).collect();
     let time = profiles(setup, image).map(|profile| profile.server.listens_after).max()?;
-    Some(match needs.is_empty() {
+    Some(of_hang(runs, seen).unwrap_or_else(|| match needs.is_empty() {
         true => format!("Its program listens {} after it starts.", span(time)),
         false => format!("Its program needs {} before it listens.", list(&needs)),
-    })
+    }))
+}
+
+/// That programs hang at the end of a run, if any does.
+fn of_hang(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<String> {
+    let time = time_to_hang(&runs.prepared.setup, seen.after.as_ref().filter(|_| seen.not_serving > 0)?)?;
+    Some(format!("Its program hangs {} after it starts, and Swarm does not replace it.", span(time)))
 }
 
 /// The interval of a health check, if waiting for the first one is most of the time without a task.
@@ -112,6 +118,7 @@ pub(super) fn of_loss(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutc
         );
     }
     reasons.extend(before_it_listens(runs, seen, way));
+    reasons.extend(of_hang(runs, seen));
     let mut callers: Vec<String> = Vec::new();
     for way in failing() {
         if let Way::Call(call) = &way.source.way {

@@ -25,6 +25,7 @@ pub(crate) mod needs_room;
 pub(crate) mod never_converges;
 pub(crate) mod no_route;
 pub(crate) mod not_mounted;
+pub(crate) mod not_serving;
 pub(crate) mod old_files_invalid;
 pub(crate) mod one_node_only;
 pub(crate) mod outage;
@@ -90,6 +91,7 @@ pub(crate) const KINDS: &[&Kind] = &[
     &placeholder_check::KIND,
     &never_converges::KIND,
     &fails_on_some_nodes::KIND,
+    &not_serving::KIND,
     &paused::KIND,
     &rolled_back::KIND,
     &scaled_to_zero::KIND,

@@ -19,7 +19,7 @@ pub(crate) enum Proof {
     Requests(TrafficId, u64),
     /// For a while, none of its tasks runs.
     NoTask,
-    /// For a while, none of its programs listens.
+    /// A program does not serve, although its task runs.
     NotListening,
     /// A new task fails, but a later one lasts.
     TaskFails,

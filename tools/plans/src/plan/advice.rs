@@ -167,6 +167,8 @@ impl Cases {
                 && !is_unmeasured(runs, &service)
                 // A new service has no update that settings could improve.
                 && runs.of(&service).all(|run| run.before.is_some())
+                // A setting would only help if it happened to keep the tasks off the nodes where they fail.
+                && runs.of(&service).all(|run| run.not_serving == 0 && run.ended_on.is_empty())
                 && impact(runs, &service).failed_requests > 0
             {
                 cases.losing.push((index, service));

@@ -13,7 +13,7 @@ use sim_core::{DataNote, Store};
 
 use super::exits::{
     Fate, differs_by_node, fates, is_slow_loop, listens_for_a_while, memory_kill, nodes_of_ends, profiles,
-    restart_loop,
+    restart_loop, time_to_hang,
 };
 use super::progress::{
     Counts, Progress, allowed_nodes, eligible_nodes, free_memory, is_well, last_end, recent_end,
@@ -218,11 +218,16 @@ impl Deployed<'_> {
         let eligible = || eligible_nodes(service, store, self.trial.seed);
         let (fewest, down) = listed.since(service.id, self.start, self.cluster.now());
         let has_gaps = before.is_some() && failing.is_none() && !runs_once(&service.spec);
-        let starts_late = known.restart_loop().is_none() && self.starts_late(&after);
-        let not_listening = starts_late.then(|| serving.since(service.id, self.start, self.cluster.now()).1);
+        let counts_programs = known.restart_loop().is_none() && self.may_not_serve(&after);
+        let not_listening =
+            counts_programs.then(|| serving.since(service.id, self.start, self.cluster.now()).1);
         let ended_on = (task_end.as_ref().filter(|_| differs_by_node(&self.trial.setup, &after)))
             .map(|end| nodes_of_ends(service.id, end, self.cluster, self.start))
             .unwrap_or_default();
+        let not_serving = match counts_programs && end == End::Converged && !service.spec.mode.is_job() {
+            true => (tasks.len() as u64).saturating_sub(serving.last(service.id)),
+            false => 0,
+        };
         let serves_in_loop = known.restart_loop().is_some()
             && listens_for_a_while(&self.trial.setup, &after)
             && serving.has_risen(service.id, self.start);
@@ -259,17 +264,20 @@ impl Deployed<'_> {
             down: down.filter(|_| has_gaps),
             not_listening: not_listening.flatten().filter(|_| has_gaps),
             ended_on,
+            not_serving,
             ..known
         }
     }
 
-    /// True if `--images` says that the program of a service takes a while to listen, or first waits for others.
-    fn starts_late(&self, spec: &ServiceSpec) -> bool {
+    /// True if `--images` says that the program of a service takes a while to listen, first waits for others, or hangs.
+    fn may_not_serve(&self, spec: &ServiceSpec) -> bool {
         let (setup, image) = (&self.trial.setup, &spec.task.container.image);
         let is_slow = profiles(setup, image).any(|profile| !profile.server.listens_after.is_zero());
         let is_given =
             self.trial.prepared.is_described(image) && !self.trial.prepared.known_images.contains(image);
-        is_slow && is_given || !setup.extensions().needs_of(image).start.is_empty()
+        is_slow && is_given
+            || time_to_hang(setup, spec).is_some()
+            || !setup.extensions().needs_of(image).start.is_empty()
     }
 
     fn deployed_spec(&self, service: &Service) -> Arc<ServiceSpec> {

@@ -7,6 +7,7 @@ use sim_core::Store;
 use sim_core::internal::{RestartLoop, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::ImageProfile;
+use sim_core::model::spec::HealthConfig;
 use sim_core::model::{
     ContainerEvent, ExtendedFact, Fact, FactRecord, HostId, OomKill, ServiceId, ServiceSpec, Setup, TaskId,
     TaskState,
@@ -16,10 +17,12 @@ use sim_core::record::Recording;
 use super::TaskEnd;
 use crate::specs::{memory_limit, replicas, restart_delay};
 
-/// The longest time that a trial waits for a program to use up its memory, or to become healthy or unhealthy.
+/// The longest time that a trial waits for a program to use up its memory, for a command to end, or for a health check to pass.
 pub(crate) const WAIT_MAX: SimDuration = secs(600);
 /// The longest restart delay that a trial sits out.
 pub(crate) const DELAY_MAX: SimDuration = secs(3_600);
+/// The longest time that a trial waits for a program to hang or to turn unhealthy.
+pub(crate) const ONSET_MAX: SimDuration = secs(3_600);
 /// The time in which the managers learn that a program has exited.
 const REPORT_TIME: SimDuration = secs(2);
 
@@ -141,12 +144,23 @@ fn lifetime_with(profile: &ImageProfile, setup: &Setup, spec: &ServiceSpec) -> O
     let image = &spec.task.container.image;
     let killed = room(setup, spec)
         .and_then(|bytes| setup.extensions().memory_of(image).time_to_exceed(bytes.unsigned_abs()));
-    let unhealthy = profile.health.unhealthy_after.zip(time_to_fail_check(setup, spec));
-    let gradual = killed.into_iter().chain(unhealthy.map(|(after, checks)| after + checks));
+    let onset = profile.health.unhealthy_after.filter(|time| *time <= ONSET_MAX);
+    let unhealthy = onset.zip(time_to_fail_check(setup, spec)).map(|(onset, checks)| onset + checks);
     // A command such as `sleep 1d` only keeps a container alive.
     let of_command = || setup.images.natural_end(&spec.task.container).filter(|exit| exit.after <= WAIT_MAX);
     let exit = profile.exit.or_else(of_command).map(|exit| exit.after + REPORT_TIME);
-    gradual.filter(|time| *time <= WAIT_MAX).chain(exit).min()
+    killed.filter(|time| *time <= WAIT_MAX).into_iter().chain(unhealthy).chain(exit).min()
+}
+
+/// The age at which the program of a service hangs, on the node where that takes longest. None if no trial waits for that.
+pub(crate) fn time_to_hang(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration> {
+    let times = profiles(setup, &spec.task.container.image).filter_map(|profile| profile.server.hangs_after);
+    times.filter(|time| *time <= ONSET_MAX).max()
+}
+
+/// True if an image hangs or turns unhealthy later than any trial looks.
+pub(crate) fn fails_unseen(setup: &Setup, image: &str) -> bool {
+    profiles(setup, image).any(|own| own.server.hangs_after.max(own.health.unhealthy_after) > Some(ONSET_MAX))
 }
 
 /// A kill for memory that follows from `--images`, and that no trial sees: it comes too late, or only hits a child process.
@@ -202,10 +216,13 @@ fn host_memories(setup: &Setup) -> impl Iterator<Item = i64> {
 /// How long the health check of a service needs to give up a task. None if it has no check.
 pub(crate) fn time_to_fail_check(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration> {
     let container = &spec.task.container;
-    let of_image = &setup.images.profile(&container.image, HostId(0)).health.check;
-    let check = container.health.as_ref().or(of_image.as_ref())?;
-    let interval = check.interval.unwrap_or(secs(30));
-    Some(check.start_period.unwrap_or_default() + interval.times(u64::from(check.retries.max(3))))
+    let checks = profiles(setup, &container.image)
+        .filter_map(|profile| container.health.as_ref().or(profile.health.check.as_ref()));
+    let time = |check: &HealthConfig| {
+        let round = check.interval.unwrap_or(secs(30));
+        check.start_period.unwrap_or_default() + round.times(u64::from(check.retries.max(3)))
+    };
+    checks.map(time).max()
 }
 
 /// True if the tasks of a restart loop would serve for longer than they pause.

@@ -82,8 +82,10 @@ pub(crate) struct ServiceOutcome {
     pub(crate) fewest: u64,
     /// The longest time without a running task. None if it runs only once.
     pub(crate) down: Option<Gap>,
-    /// The longest time without a program that listens, if `--images` says what delays that.
+    /// The longest time without a program that serves, if `--images` says that it listens late or hangs.
     pub(crate) not_listening: Option<Gap>,
+    /// The number of its tasks that run at the end, but whose program still waits for another, or hangs.
+    pub(crate) not_serving: u64,
     /// True if none of its tasks ran at the end.
     pub(crate) is_down: bool,
     /// The requests on the worst of its ways that [count](WayOutcome::counts). None if it has no such way.

@@ -13,11 +13,11 @@ use sim_core::model::{
 use sim_core::record::Recording;
 use sim_core::{SlotWaits, Store, UpdatePhase};
 
-use super::exits::has_ended_unhealthy;
+use super::exits::{DELAY_MAX, has_ended_unhealthy};
 use super::quotations::task_error;
 use super::settle::Activity;
 use super::{Gap, NodeMemory, TaskEnd};
-use crate::specs::{replicas, runs_once};
+use crate::specs::{replicas, restart_policy, runs_once};
 
 /// How many of its tasks a service has.
 pub(super) struct Progress {
@@ -30,6 +30,8 @@ pub(super) struct Progress {
     pub(super) updated: u64,
     /// True if its update sits out its delay or its monitoring period.
     pub(super) awaits_timer: bool,
+    /// The longest restart delay that a task of a rollback may take over from one that has failed.
+    pub(super) inherited_delay: SimDuration,
     /// True if a task is starting or stopping, or an update is in progress.
     is_busy: bool,
     /// True if an update waits for the user.
@@ -41,7 +43,13 @@ impl Progress {
         let is_job = service.spec.mode.is_job();
         let state = service.update_status.as_ref().map(|status| status.state);
         let update = cluster.simulation().view().update_waits(service.id);
+        let is_rollback =
+            matches!(state, Some(UpdateState::RollbackStarted | UpdateState::RollbackCompleted));
+        let delays = store.tasks_of_service(service.id).filter(|_| is_rollback);
+        let delays =
+            delays.filter_map(|task| restart_policy(&task.spec).delay).filter(|delay| *delay <= DELAY_MAX);
         let mut progress = Progress {
+            inherited_delay: delays.max().unwrap_or_default(),
             updated: update.as_ref().map_or(0, |update| update.slots_done),
             awaits_timer: update.is_some_and(|update| {
                 matches!(update.phase, UpdatePhase::Monitoring { .. })
@@ -204,6 +212,11 @@ impl<'a> Counts<'a> {
             }
         }
         Counts(counts)
+    }
+
+    /// The number at the end.
+    pub(super) fn last(&self, service: ServiceId) -> u64 {
+        self.0.get(&service).and_then(|history| history.last()).map_or(0, |(_, count)| *count)
     }
 
     /// True if the number has risen after a time.

@@ -3,6 +3,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use scenarios::Cluster;
+use sim_core::kernel::SimDuration;
 use sim_core::model::Setup;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::RequestUrl;
@@ -77,7 +78,7 @@ fn simulate(trial: &Trial<'_>, urls: &BTreeMap<String, RequestUrl>) -> Result<Cl
     let pinned = (!pins.is_empty()).then(|| pinned(was, pins));
     for deploy in pinned.iter().chain([was]) {
         trial.deploy(&mut cluster, deploy)?;
-        trial.converge(&mut cluster, deploy);
+        trial.converge(&mut cluster, deploy, SimDuration::ZERO);
     }
     Ok(cluster)
 }

@@ -60,8 +60,8 @@ fn unknown(assumption: &Assumption, has_before: bool) -> Option<String> {
         "unknown" if shown < names.len() => {
             Some(format!("{}.", listing(&names[..shown], names.len(), has_before)))
         }
-        "unknown" | "unknown-tag" | "uncompared-values" | "uncompared-files" | "deleted-file"
-        | IGNORED_KEY => Some(assumption.text.clone()),
+        "late-failure" | "unknown" | "unknown-tag" | "uncompared-values" | "uncompared-files"
+        | "deleted-file" | IGNORED_KEY => Some(assumption.text.clone()),
         _ => None,
     }
 }

@@ -10,6 +10,8 @@ use crate::words::{distinct, full_list, grouped, list, span};
 
 /// The most kinds of standing findings that one part of the line names.
 const KINDS_MAX: usize = 3;
+/// From this length on, the time of a rollback is named.
+const SLOW_ROLLBACK: SimDuration = SimDuration::from_secs(300);
 
 /// The standing findings that matter for this change. None if there are none.
 pub(super) fn line(report: &PlanReport) -> Option<String> {
@@ -163,6 +165,7 @@ pub(super) fn by_kind(findings: &[&ReportedFinding]) -> String {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Ending {
     Down,
+    RolledBackLate { minutes: u64 },
     RolledBackAfterOutage,
     StopsWithSome { running: u64, of: u64 },
     RolledBack,
@@ -174,6 +177,9 @@ impl Ending {
     fn of(case: &WhatIf) -> Option<Self> {
         Some(match (case.outcome, case.fewest) {
             ("done", _) => return None,
+            ("rolled-back", 0) if case.took >= SLOW_ROLLBACK => {
+                Ending::RolledBackLate { minutes: (case.took.as_secs() + 30) / 60 }
+            }
             ("rolled-back", 0) => Ending::RolledBackAfterOutage,
             ("rolled-back", _) => Ending::RolledBack,
             (_, 0) => Ending::Down,
@@ -186,6 +192,12 @@ impl Ending {
         let (is, names) = (plural(names.len() as u64, "is", "are"), list(names));
         match self {
             Ending::Down => format!("{names} {is} down until someone acts"),
+            Ending::RolledBackLate { minutes } => {
+                let took = span(SimDuration::from_secs(minutes * 60));
+                format!(
+                    "{names} {is} down until Swarm has rolled back and the old tasks run, which takes {took}"
+                )
+            }
             Ending::RolledBackAfterOutage => format!("{names} {is} down until Swarm has rolled back"),
             Ending::StopsWithSome { running, of } => {
                 format!("{names} {is} left with {running} of {} until someone acts", counted(of, "task"))
