@@ -449,3 +449,35 @@ fn programs_that_hang_or_turn_unhealthy_late() {
     let said = plan("unhealthy-too-late", "health: { until: 2h }");
     assert!(said.contains("Not checked: tasks of web hang or turn unhealthy"), "{said}");
 }
+
+#[test]
+fn a_cron_job_is_not_a_loop_unless_its_tasks_used_to_last() {
+    let (keys, exit) = ("restart_policy: { delay: 5m }", "{ exit: { code: 0, after: 20s } }");
+    let said = plan_of_update("cron", keys, &format!("app: {exit}"));
+    assert!(said.contains("web 3 of 3 tasks replaced") && !said.contains("PROBLEM"), "{said}");
+    let said = plan_of_update("cron-by-mistake", keys, &format!("'app:2': {exit}"));
+    assert!(said.contains("exit with code 0, and are restarted again and again"), "{said}");
+    let said = said_of("cron-new", FIRST_PLAN, &format!("command: sleep 20, deploy: {{ {keys} }}"));
+    assert!(said.contains("Everything runs after") && !said.contains(" min"), "{said}");
+}
+
+#[test]
+fn tasks_that_miss_a_slow_database() {
+    let slow = "'db:2': { server: { listens_after: 60s } }";
+    let keys = "update_config: { failure_action: rollback }";
+    let said = plan_of_update("rollback-pauses", keys, &format!("app: {{ needs: ['db:5432'] }}, {slow}"));
+    assert!(
+        said.contains("fails, and its rollback pauses") && said.contains("The program needs db:5432"),
+        "{said}"
+    );
+}
+
+#[test]
+fn no_rollback_is_promised_to_a_service_that_is_down() {
+    let keys = "update_config: { failure_action: rollback }";
+    let said = plan_of_update("was-down", keys, "'app:1': { exit: { code: 1, after: 1s } }");
+    assert!(
+        said.contains("db is down until") && !said.contains("web is rolled") && !said.contains("web is down"),
+        "{said}"
+    );
+}

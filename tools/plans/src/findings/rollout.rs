@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 
 use reports::plural;
 use sim_core::internal::RestartLoop;
-use sim_core::model::ServiceMode;
+use sim_core::model::{ServiceMode, UpdateState};
 
 use super::{causes, how_often};
 use crate::specs::{end_of_loop, names_node};
@@ -76,7 +76,10 @@ pub(super) fn why_update_fails(
             " In the end, the restart policy does not replace it."
         }
         None if seen.replaced > 0 && !fates.is_empty() && fates.iter().all(|fate| *fate == Fate::Lasts) => {
-            " In the end all replicas run, but the update stays paused."
+            match seen.update == Some(UpdateState::RollbackPaused) {
+                true => " In the end all replicas run, but the rollback stays paused.",
+                false => " In the end all replicas run, but the update stays paused.",
+            }
         }
         None => "",
     };
@@ -122,6 +125,12 @@ pub(super) fn why_program_exits(
             runs.prepared.basis.cluster.is_none() && !runs.prepared.stated.has_size("memory"),
         )
     };
+    let need = || {
+        Some(format!(
+            "The program needs {}, which does not answer at that time.",
+            plain(seen.missing_need.as_ref()?)
+        ))
+    };
     let reason = reports::why_proxy_exits(&runs.prepared.setup, &service.name, container);
-    reason.map(|reason| format!("{reason}.")).or(seen.memory_kill.map(killed))
+    reason.map(|reason| format!("{reason}.")).or(seen.memory_kill.map(killed)).or_else(need)
 }

@@ -12,8 +12,8 @@ use sim_core::record::Recording;
 use sim_core::{DataNote, Store};
 
 use super::exits::{
-    Fate, differs_by_node, fates, is_slow_loop, listens_for_a_while, memory_kill, nodes_of_ends, profiles,
-    restart_loop, time_to_hang,
+    Fate, differs_by_node, fates, is_periodic, is_slow_loop, listens_for_a_while, memory_kill, missing_need,
+    nodes_of_ends, profiles, restart_loop, time_to_hang,
 };
 use super::progress::{
     Counts, Progress, allowed_nodes, eligible_nodes, free_memory, is_well, last_end, recent_end,
@@ -38,6 +38,8 @@ pub(super) struct Snapshot {
     has_converged: bool,
     /// The number of its tasks that run and are not going to fail.
     working: u64,
+    /// True if a task with its spec has done its work and exited with code 0.
+    completes: bool,
 }
 
 impl Snapshot {
@@ -49,7 +51,9 @@ impl Snapshot {
         for service in store.services().filter(|service| belongs(&service.spec.annotations.labels, stack)) {
             let (progress, running) =
                 (Progress::of(service, store, cluster), running_tasks(service.id, store, cluster, false));
+            let own = store.tasks_of_service(service.id).filter(|task| task.spec == service.spec.task);
             let snapshot = Snapshot {
+                completes: last_end(own, cluster) == Some(TaskEnd::Completed),
                 spec: as_written(&service.spec),
                 // The first placement of the old tasks is not a part of their history.
                 previous: service.previous_spec.as_ref().filter(|_| !is_pinned).map(as_written),
@@ -182,7 +186,11 @@ impl Deployed<'_> {
         let is_untouched = before.is_some_and(|before| !before.has_converged && is_same(&before.spec));
         let new_tasks =
             || store.tasks_of_service(service.id).filter(|task| task.meta.created_at >= self.start);
-        let task_end = last_end(new_tasks(), self.cluster);
+        // Tasks that stay can turn unhealthy because another service changes.
+        let task_end = last_end(new_tasks(), self.cluster).or_else(|| {
+            recent_end(service, self.cluster, self.start, self.settled)
+                .filter(|end| *end == TaskEnd::Unhealthy)
+        });
         let has_new_task_run =
             new_tasks().any(|task| self.cluster.objects().task(task.id).is_some_and(|task| task.has_run));
         let current_fates =
@@ -194,12 +202,21 @@ impl Deployed<'_> {
         if must_last && end == End::Converged && task_end == Some(TaskEnd::Completed) && is_short() {
             end = End::Exits(None, None);
         }
+        let completes = (task_end == Some(TaskEnd::Completed)).then(|| before.map(|before| before.completes));
+        let repeats = end == End::Exits(Some(RestartLoop::Completion), None)
+            && completes.is_some_and(|did_so| is_periodic(&self.trial.setup, &after, did_so));
+        if repeats {
+            end = End::Converged;
+        }
         let has_fates = self.fates.contains_key(&service.id) || matches!(end, End::Exits(..));
-        let fates = if has_fates && !is_untouched { current_fates() } else { Vec::new() };
+        let fates = if has_fates && !is_untouched && !repeats { current_fates() } else { Vec::new() };
         let known = ServiceOutcome { end: end.clone(), fates, ..ServiceOutcome::default() };
         let has_slow_loop = is_slow_loop(&self.trial.setup, &after) && known.restart_loop().is_some();
-        let tasks =
-            if has_slow_loop { running_tasks(service.id, store, self.cluster, true) } else { running };
+        let tasks = if has_slow_loop || repeats {
+            running_tasks(service.id, store, self.cluster, true)
+        } else {
+            running
+        };
         let is_stuck = matches!(end, End::Stuck(_));
         let is_updated = service.update_status.as_ref().is_some_and(|own| own.started_at >= Some(self.start));
         // Without an update, the tasks of a service that was failing before come and go by themselves.
@@ -217,20 +234,27 @@ impl Deployed<'_> {
         let replaced = (gone + idle).min(added);
         let eligible = || eligible_nodes(service, store, self.trial.seed);
         let (fewest, down) = listed.since(service.id, self.start, self.cluster.now());
-        let has_gaps = before.is_some() && failing.is_none() && !runs_once(&service.spec);
+        let is_meant_to_pause =
+            runs_once(&service.spec) || repeats || completes == Some(Some(true)) && !must_last;
+        let has_gaps = before.is_some() && failing.is_none() && !is_meant_to_pause;
+        // Tasks that are meant to end may have done so by now.
+        let started = match repeats {
+            true => listed.first_task(service.id, self.start),
+            false => listed.last_rise(service.id, self.start).filter(|_| service.spec.mode.is_job()),
+        };
         let counts_programs = known.restart_loop().is_none() && self.may_not_serve(&after);
         let not_listening =
             counts_programs.then(|| serving.since(service.id, self.start, self.cluster.now()).1);
         let ended_on = (task_end.as_ref().filter(|_| differs_by_node(&self.trial.setup, &after)))
             .map(|end| nodes_of_ends(service.id, end, self.cluster, self.start))
             .unwrap_or_default();
-        let not_serving = match counts_programs && end == End::Converged && !service.spec.mode.is_job() {
+        let not_serving = match counts_programs && end == End::Converged && !is_meant_to_pause {
             true => (tasks.len() as u64).saturating_sub(serving.last(service.id)),
             false => 0,
         };
         let serves_in_loop = known.restart_loop().is_some()
             && listens_for_a_while(&self.trial.setup, &after)
-            && serving.has_risen(service.id, self.start);
+            && serving.last_rise(service.id, self.start).is_some();
         ServiceOutcome {
             seed: self.trial.seed,
             runs_again: service.spec.mode.is_job() && before.is_some() && new_tasks().next().is_some(),
@@ -251,6 +275,7 @@ impl Deployed<'_> {
             free_memory: eligible().filter(|_| is_stuck).map(|node| free_memory(node, store)).max(),
             task_end,
             memory_kill: memory_kill(service.id, store, self.recording, self.start),
+            missing_need: missing_need(service.id, self.recording, self.start),
             has_new_task_run,
             has_slow_loop,
             serves_in_loop,
@@ -258,7 +283,7 @@ impl Deployed<'_> {
             update: service.update_status.as_ref().map(|status| status.state),
             is_well: is_well(service, self.cluster) && end == End::Converged,
             end,
-            took: time_to_converge(service, store, self.start),
+            took: time_to_converge(service, store, self.start, !repeats).max(started.unwrap_or_default()),
             // The tasks of a crash loop are listed as running for a moment.
             fewest: before.map_or(fewest, |before| fewest.min(before.working)),
             down: down.filter(|_| has_gaps),

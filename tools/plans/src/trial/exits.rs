@@ -9,12 +9,13 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::ImageProfile;
 use sim_core::model::spec::HealthConfig;
 use sim_core::model::{
-    ContainerEvent, ExtendedFact, Fact, FactRecord, HostId, OomKill, ServiceId, ServiceSpec, Setup, TaskId,
-    TaskState,
+    ContainerEvent, ExtendedFact, Fact, FactRecord, HostId, NeedFact, OomKill, ServiceId, ServiceSpec, Setup,
+    TaskId, TaskState,
 };
 use sim_core::record::Recording;
 
 use super::TaskEnd;
+use crate::inputs::users::published_ports;
 use crate::specs::{memory_limit, replicas, restart_delay};
 
 /// The longest time that a trial waits for a program to use up its memory, for a command to end, or for a health check to pass.
@@ -23,6 +24,8 @@ pub(crate) const WAIT_MAX: SimDuration = secs(600);
 pub(crate) const DELAY_MAX: SimDuration = secs(3_600);
 /// The longest time that a trial waits for a program to hang or to turn unhealthy.
 pub(crate) const ONSET_MAX: SimDuration = secs(3_600);
+/// Tasks that are restarted more often than this are in a loop, even if they always were.
+const PERIOD_MIN: SimDuration = secs(60);
 /// The time in which the managers learn that a program has exited.
 const REPORT_TIME: SimDuration = secs(2);
 
@@ -109,6 +112,29 @@ pub(crate) fn memory_kill(
         let ExtendedFact::OutOfMemory { kill } = &record.fact else { return None };
         (kill.task == latest.id && !kill.is_child && record.time >= start).then_some(*kill)
     })
+}
+
+/// What the latest task of a service that has ended by itself was looking for in vain, if any has since `start`: `db:5432`.
+pub(super) fn missing_need(service: ServiceId, recording: &Recording, start: SimTime) -> Option<String> {
+    let mut met = BTreeSet::new();
+    recording.extended_facts().iter().rev().take_while(|record| record.time >= start).find_map(|record| {
+        let ExtendedFact::Need { event } = &record.fact else { return None };
+        let task = recording.census.task(event.task()).filter(|task| task.service == Some(service))?;
+        let is_last = met.insert(event.task());
+        let NeedFact::Missing(need) = event else { return None };
+        let port = need.port.map(|port| format!(":{port}")).unwrap_or_default();
+        RestartLoop::of_end(task.state).filter(|_| is_last).map(|_| format!("{}{port}", need.name))
+    })
+}
+
+/// True if the tasks of a service are meant to do some work, exit with code 0 and be restarted later, as a cron job is. That shows
+/// in their predecessors, if `did_so` tells about any, or else in a long restart delay.
+pub(super) fn is_periodic(setup: &Setup, spec: &ServiceSpec, did_so: Option<bool>) -> bool {
+    let delay = restart_delay(spec);
+    match did_so {
+        Some(did_so) => did_so && lifetime(setup, spec).unwrap_or_default() + delay >= PERIOD_MIN,
+        None => delay >= PERIOD_MIN && published_ports(spec).is_empty(),
+    }
 }
 
 /// The loop that one of these replicas is in.

@@ -96,6 +96,8 @@ pub(crate) struct ServiceOutcome {
     pub(crate) task_end: Option<TaskEnd>,
     /// What has ended its latest failed task, if that was lack of memory.
     pub(crate) memory_kill: Option<OomKill>,
+    /// What a task that has ended by itself has not found: `db:5432`.
+    pub(crate) missing_need: Option<String>,
     /// What becomes of each of its replicas. Empty unless its update has paused, or a new task has ended by itself.
     pub(crate) fates: Vec<Fate>,
     /// The nodes on which new tasks have ended by themselves, if their image behaves differently from node to node.

@@ -162,10 +162,15 @@ pub(super) fn running_tasks(
     store.tasks_of_service(service).filter(runs).map(|task| (task.id, node(task))).collect()
 }
 
-/// The time until the last task of a service ran and its update was complete.
-pub(super) fn time_to_converge(service: &Service, store: &Store, start: SimTime) -> SimDuration {
+/// The time until the update of a service was complete and, `with_tasks`, its last task ran.
+pub(super) fn time_to_converge(
+    service: &Service,
+    store: &Store,
+    start: SimTime,
+    with_tasks: bool,
+) -> SimDuration {
     let running = store.tasks_of_service(service.id).filter(|task| task.status.state == TaskState::Running);
-    let last = running.filter_map(|task| task.status.timestamp).max();
+    let last = running.filter_map(|task| task.status.timestamp).max().filter(|_| with_tasks);
     let updated = service.update_status.as_ref().and_then(|status| status.completed_at);
     let last = last.max(updated).filter(|last| *last > start);
     last.map_or(SimDuration::ZERO, |last| last.since(start))
@@ -192,7 +197,7 @@ pub(super) fn recent_end(
 ) -> Option<TaskEnd> {
     let recent = cluster.store()?.tasks_of_service(service.id).filter(|task| {
         task.status.timestamp > Some(settled) && task.status.state != TaskState::Rejected
-            || task.meta.created_at >= start && has_ended_unhealthy(task.id, cluster)
+            || task.status.timestamp >= Some(start) && has_ended_unhealthy(task.id, cluster)
     });
     last_end(recent, cluster)
 }
@@ -219,10 +224,17 @@ impl<'a> Counts<'a> {
         self.0.get(&service).and_then(|history| history.last()).map_or(0, |(_, count)| *count)
     }
 
-    /// True if the number has risen after a time.
-    pub(super) fn has_risen(&self, service: ServiceId, start: SimTime) -> bool {
+    /// How long after `start` the number has last risen, if it has.
+    pub(super) fn last_rise(&self, service: ServiceId, start: SimTime) -> Option<SimDuration> {
         let history = self.0.get(&service).copied().unwrap_or_default();
-        history.windows(2).any(|pair| pair[1].0 > start && pair[1].1 > pair[0].1)
+        let rise = history.windows(2).rfind(|pair| pair[1].0 > start && pair[1].1 > pair[0].1);
+        rise.map(|pair| pair[1].0.since(start))
+    }
+
+    /// How long after `start` the number was first above zero.
+    pub(super) fn first_task(&self, service: ServiceId, start: SimTime) -> Option<SimDuration> {
+        let history = self.0.get(&service)?;
+        history.iter().find(|(time, count)| *time > start && *count > 0).map(|(time, _)| time.since(start))
     }
 
     /// The minimum from a time on, and the longest time without any task.

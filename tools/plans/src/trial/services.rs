@@ -2,7 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::kernel::SimDuration;
-use sim_core::model::{NetworkId, ServiceSpec, TaskSpec};
+use sim_core::model::{NetworkId, ServiceSpec, TaskSpec, UpdateState};
 
 use super::{End, Runs, ServiceOutcome};
 use crate::fields::{Field, differences};
@@ -92,6 +92,8 @@ impl ServicePlan {
 pub(crate) enum Ending {
     /// That of its first run that fails, if any does.
     Run(End),
+    /// In that run the update is undone, and the rollback pauses.
+    PausedRollback,
     RunsAgain,
     /// A new job completes.
     FirstRun,
@@ -107,6 +109,7 @@ impl Ending {
     pub(crate) fn name(&self) -> &'static str {
         match self {
             Ending::Run(end) | Ending::FailedJob(end) => end.name(),
+            Ending::PausedRollback => End::Paused.name(),
             Ending::RunsAgain => "runs-again",
             Ending::FirstRun => End::Converged.name(),
             Ending::Refused { .. } => "refused",
@@ -123,6 +126,9 @@ impl Runs<'_> {
             }
             Some(run) if run.after.as_ref().is_some_and(|spec| spec.mode.is_job()) => {
                 Ending::FailedJob(run.end.clone())
+            }
+            Some(run) if run.end == End::Paused && run.update == Some(UpdateState::RollbackPaused) => {
+                Ending::PausedRollback
             }
             Some(run) => Ending::Run(run.end.clone()),
             None if self.of(&name).any(|run| run.runs_again) => Ending::RunsAgain,

@@ -17,7 +17,7 @@ pub(crate) const KIND: Kind = Kind {
 
 fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
     let (first, often) = rollout::first_failure(seen, |end| matches!(end, End::Stuck(_) | End::Exits(..)))?;
-    let (name, is_update) = (&service.name, service.before() > 0 && !first.runs_again);
+    let (name, is_update) = (&service.name, service.before() > 0 && !first.runs_again && !service.stays());
     let finding = match &first.end {
         End::Converged | End::Paused | End::RolledBack => return None,
         _ if super::volume_suspect::lacks_driver(first) => return None,
@@ -38,9 +38,9 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
                 None if error.is_none() => ("exit with code 0, and in the end are not replaced", "."),
                 None => ("fail, and in the end the restart policy does not replace them", "."),
             };
-            let nodes = rollout::where_tasks_end(seen);
+            let (new, nodes) = (if service.stays() { "" } else { "new " }, rollout::where_tasks_end(seen));
             let too_late = "Nothing is rolled back: an update only reacts to tasks that fail within its `monitor` period, and as its `failure_action` says.";
-            KIND.finding(Some(name), claim(format!("The new tasks of {name}{nodes} {what}{often}"), rest))
+            KIND.finding(Some(name), claim(format!("The {new}tasks of {name}{nodes} {what}{often}"), rest))
                 .because(error.as_deref().map(causes::docker_says))
                 .because(is_unhealthy.then_some(causes::UNHEALTHY))
                 .because(restart_loop.and(first.after.as_deref()).and_then(end_of_loop))

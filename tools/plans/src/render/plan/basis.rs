@@ -87,7 +87,7 @@ fn phrase(assumption: &Assumption, reports: &[&PlanReport], printed: &[&Reported
         "proxy" => (about(Topic::Requests).chain(about(Topic::Reachability)).next())
             .map(|_| "a proxy in another stack".to_owned()),
         "node-labels" if lacks_node => Some(format!("few nodes with {}", list(subjects))),
-        "resources" if lacks_node => Some(format!("nodes with {}", list(subjects))),
+        "resources" => Some(format!("nodes with {}", list(subjects))),
         "placement" => Some(format!("the nodes of {} meet the new constraints", list(subjects))),
         "unknown-name" => Some("edited configs and secrets get new names".to_owned()),
         "unknown-replicas" => Some(format!("one replica of {}", list(subjects))),

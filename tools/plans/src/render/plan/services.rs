@@ -32,6 +32,7 @@ pub(super) fn table(report: &PlanReport, detail: Detail) -> Vec<Block> {
             Some(Ending::FailedJob(End::Stuck(_))) => "the job does not start".to_owned(),
             Some(Ending::FailedJob(_)) => "the job runs and fails".to_owned(),
             Some(Ending::Run(End::RolledBack)) => "rolled back".to_owned(),
+            Some(Ending::PausedRollback) => "the rollback pauses".to_owned(),
             Some(Ending::Refused { may_be_reached: true })
                 if matches!(service.action, Action::Create | Action::Update) =>
             {
@@ -71,7 +72,7 @@ impl ServicePlan {
             return format!("{} of {} {stop}, no new one lasts", self.stopped, counted(all, "task"));
         }
         if !self.converges && all + self.new == 0 {
-            return "no task works".to_owned();
+            return "no task lasts".to_owned();
         }
         let mut parts = Vec::new();
         let has_new_task_spec = self.fields.iter().any(|field| field.replaces_tasks);
