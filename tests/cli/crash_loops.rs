@@ -197,7 +197,7 @@ fn leaks_that_fill_a_host_and_a_loop_with_a_long_delay() {
 }
 
 /// What a command says about `new.yml`, whose service `web` has these keys. In `old.yml` it is an image that lasts.
-fn said_of(name: &str, line: &str, keys: &str) -> String {
+pub(crate) fn said_of(name: &str, line: &str, keys: &str) -> String {
     let folder = folder(&format!("crash-loop-{name}"));
     let stack = |keys: &str| format!("services: {{ web: {{ image: app, {keys} }} }}");
     fs::write(folder.join("old.yml"), stack("")).expect("written");
@@ -207,8 +207,8 @@ fn said_of(name: &str, line: &str, keys: &str) -> String {
     (ran.stdout + &ran.stderr).split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-const FIRST_PLAN: &str = "plan -c new.yml --stack s --ties by-id";
-const UPDATE_PLAN: &str = "plan -c new.yml --was old.yml --stack s --ties by-id";
+pub(crate) const FIRST_PLAN: &str = "plan -c new.yml --stack s --ties by-id";
+pub(crate) const UPDATE_PLAN: &str = "plan -c new.yml --was old.yml --stack s --ties by-id";
 
 #[test]
 fn a_command_that_fails_after_a_while() {
@@ -291,193 +291,4 @@ fn a_stack_whose_tasks_keep_failing_fails_its_run() {
         let ran = run(&folder, &["run", "s.yml", "--no-tie-check"]);
         assert_eq!(ran.code, code, "{}", ran.stdout);
     }
-}
-
-/// The plan for an update of three replicas of `web` to `app:2`, beside one of `db`.
-fn plan_of_update(name: &str, deploy: &str, images: &str) -> String {
-    let folder = folder(&format!("crash-loop-{name}"));
-    let web = format!("{{ image: 'app:2', deploy: {{ replicas: 3, {deploy} }} }}");
-    let stack = format!("services: {{ web: {web}, db: {{ image: 'db:2' }} }}");
-    let images = format!("images: {{ {images} }}");
-    for (name, text) in [("old.yml", stack.replace(":2", ":1")), ("new.yml", stack), ("images.yml", images)] {
-        fs::write(folder.join(name), text).expect("written");
-    }
-    let line = "plan -c new.yml --was old.yml --images images.yml --ties by-id --managers 1 --workers 1";
-    let ran = run(&folder, &line.split(' ').collect::<Vec<_>>());
-    (ran.stdout + &ran.stderr).split_whitespace().collect::<Vec<_>>().join(" ")
-}
-
-#[test]
-fn a_paused_update_says_what_becomes_of_its_replicas() {
-    let exits = |after: &str| format!("'app:2': {{ exit: {{ code: 1, after: {after} }} }}");
-    let said = plan_of_update("all-loop", "update_config: { monitor: 120s }", &exits("90s"));
-    assert!(said.contains("in a crash loop") && !said.contains("running."), "{said}");
-    let said = plan_of_update("many-attempts", "restart_policy: { max_attempts: 50 }", &exits("2s"));
-    assert!(said.contains("1 of 3 tasks keeps running."), "{said}");
-    assert!(said.contains("in a crash loop. After 50 attempts, the restart policy gives up"), "{said}");
-    let said = plan_of_update("few-attempts", "restart_policy: { max_attempts: 3 }", &exits("2s"));
-    assert!(said.contains("In the end, the restart policy does not replace it."), "{said}");
-    let images = "'app:2': { needs: ['db:5432'] }, 'db:2': { server: { listens_after: 60s } }";
-    let said = plan_of_update("recovers", "", images);
-    assert!(said.contains("In the end all replicas run, but the update stays paused."), "{said}");
-    let said = plan_of_update(
-        "done",
-        "restart_policy: { condition: on-failure }",
-        &exits("2s").replace("code: 1", "code: 0"),
-    );
-    assert!(said.contains("In the end, the restart policy does not replace it."), "{said}");
-}
-
-#[test]
-fn tasks_that_are_given_up_after_the_update_do_not_count_as_lasting() {
-    let image = "'app:2': { exit: { code: 1, after: 90s } }";
-    let said = plan_of_update("given-up", "restart_policy: { max_attempts: 2 }", image);
-    assert!(said.contains("web 3 of 3 tasks stop") && said.contains("No task of web runs from"), "{said}");
-}
-
-#[test]
-fn images_can_differ_on_the_nodes_of_a_plan() {
-    let on = |host: &str, after: &str| {
-        format!("'app:2': {{ on: {{ {host}: {{ exit: {{ code: 1, after: {after} }} }} }} }}")
-    };
-    let said = plan_of_update("on-worker", "restart_policy: { delay: 50s }", &on("worker-1", "1s"));
-    assert!(
-        said.contains("A new task of web on worker-1 fails") && said.contains("In the end all replicas run"),
-        "{said}"
-    );
-    assert!(said.contains("web 3 of 3 tasks replaced"), "{said}");
-    let said =
-        plan_of_update("on-worker-late", "restart_policy: { condition: none }", &on("worker-1", "60s"));
-    assert!(said.contains("the restart policy does not replace them"), "{said}");
-    let said = plan_of_update("on-worker-moves", "", &on("worker-1", "40s"));
-    assert!(
-        said.contains("web 3 of 3 tasks replaced") && said.contains("New tasks of web fail on worker-1."),
-        "{said}"
-    );
-    let done = on("worker-1", "40s").replace("code: 1", "code: 0");
-    let said = plan_of_update("on-worker-done", "restart_policy: { condition: on-failure }", &done);
-    assert!(said.contains("of web on worker-1 exit with code 0, and in the end are not replaced"), "{said}");
-    assert!(said.contains("of the 3 replicas of web keep"), "{said}");
-    let said = plan_of_update("on-unknown", "", &on("worker-2", "1s"));
-    assert!(said.contains("unknown host `worker-2`") && said.contains("worker-1"), "{said}");
-}
-
-#[test]
-fn a_service_without_users_is_down_until_its_program_listens() {
-    let slow = "'db:2': { server: { listens_after: 40s } }";
-    for need in ["'db:5432'", "{ to: 'db:5432', else: wait }"] {
-        let said = plan_of_update(
-            "waits",
-            "update_config: { parallelism: 0 }",
-            &format!("'app:2': {{ needs: [{need}] }}, {slow}"),
-        );
-        assert!(said.contains("db is down for 4") && said.contains("listens 40 s after it starts"), "{said}");
-        assert!(said.contains("web is down for 4") && !said.contains("without end"), "{said}");
-    }
-    let chain = "'app:2': { needs: [{ to: 'db:5432', else: wait }], server: { listens_after: 40s } }";
-    let said = plan_of_update("chain", "", &format!("{chain}, {slow}"));
-    assert!(said.contains("web is down for") && !said.contains("without end"), "{said}");
-    let said = plan_of_update("waits-in-vain", "", "'app:2': { needs: [{ to: 'cache:6379', else: wait }] }");
-    assert!(said.contains("web is down from") && said.contains("needs cache:6379"), "{said}");
-}
-
-#[test]
-fn an_update_is_followed_through_its_delays() {
-    let said = plan_of_update("long-delay", "update_config: { delay: 3m }", "");
-    assert!(said.contains("web 3 of 3 tasks replaced") && !said.contains("PROBLEM"), "{said}");
-    let exits = "'app:2': { exit: { code: 1, after: 8s } }";
-    let keys = "update_config: { delay: 3m, failure_action: continue }, restart_policy: { max_attempts: 1 }";
-    let said = plan_of_update("long-delay-fails", keys, exits);
-    assert!(said.contains("web 3 of 3 tasks stop") && !said.contains("never ends"), "{said}");
-    let keys = "update_config: { parallelism: 0, monitor: 20s, failure_action: rollback }, rollback_config: { delay: 3m }";
-    let said = plan_of_update("long-rollback", keys, exits);
-    assert!(said.contains("is rolled back") && !said.contains("never ends"), "{said}");
-}
-
-#[test]
-fn a_service_that_answers_after_each_restart_is_not_down_for_good() {
-    let keys =
-        "command: sh -c 'sleep 20; exit 1', ports: ['80:80'], deploy: { restart_policy: { delay: 1m } }";
-    let said = said_of("answers-at-times", &format!("{UPDATE_PLAN} --load web=5/s"), keys);
-    assert!(
-        said.contains("except for a while after each restart") && !said.contains("without end"),
-        "{said}"
-    );
-}
-
-#[test]
-fn a_job_names_the_node_on_which_it_fails() {
-    let folder = folder("crash-loop-job-node");
-    let stack =
-        "services: { a: { image: a, deploy: { mode: global-job, restart_policy: { condition: none } } } }";
-    let images =
-        "images: { a: { exit: { code: 0, after: 2s }, on: { worker-1: { exit: { code: 1, after: 2s } } } } }";
-    for (name, text) in [("job.yml", stack), ("images.yml", images)] {
-        fs::write(folder.join(name), text).expect("written");
-    }
-    let line = "plan -c job.yml --images images.yml --ties by-id --managers 1 --workers 1";
-    let ran = run(&folder, &line.split(' ').collect::<Vec<_>>());
-    assert!(ran.stdout.contains("The new tasks of a on worker-1 fail"), "{}", ran.stdout);
-}
-
-#[test]
-fn a_plan_waits_for_the_slowest_node_and_for_a_restart_delay_after_a_rollback() {
-    for slow in ["pull: 4m", "server: { listens_after: 4m }, health: { interval: 30s, start_period: 5m }"] {
-        let said =
-            plan_of_update("slow-node", "", &format!("'app:2': {{ on: {{ worker-1: {{ {slow} }} }} }}"));
-        assert!(said.contains("web 3 of 3 tasks replaced") && !said.contains("never ends"), "{said}");
-    }
-    let keys = "update_config: { parallelism: 0, failure_action: rollback }, restart_policy: { delay: 6m }";
-    let said = plan_of_update("late-rollback", keys, "'app:2': { exit: { code: 1, after: 2s } }");
-    assert!(said.contains("No task of web runs for 6 min"), "{said}");
-    let said = plan_of_update("late-rollback-if", keys, "");
-    assert!(said.contains("and the old tasks run, which takes 6 min"), "{said}");
-}
-
-#[test]
-fn programs_that_hang_or_turn_unhealthy_late() {
-    let plan = |name, image: &str| plan_of_update(name, "", &format!("'app:2': {{ {image} }}"));
-    let said = plan("hangs", "server: { hangs_after: 4m }");
-    assert!(
-        said.contains("web is down from 4 min on, without end.") && said.contains("hangs 4 min after"),
-        "{said}"
-    );
-    let said = plan("hangs-on-one", "on: { worker-1: { server: { hangs_after: 1m } } }");
-    assert!(said.contains(" not serve") && said.contains("hangs 60 s after"), "{said}");
-    let said = plan("unhealthy-late", "health: { until: 7m, interval: 2m }");
-    assert!(said.contains("fail their health check, and are replaced again and again"), "{said}");
-    let said = plan("unhealthy-too-late", "health: { until: 2h }");
-    assert!(said.contains("Not checked: tasks of web hang or turn unhealthy"), "{said}");
-}
-
-#[test]
-fn a_cron_job_is_not_a_loop_unless_its_tasks_used_to_last() {
-    let (keys, exit) = ("restart_policy: { delay: 5m }", "{ exit: { code: 0, after: 20s } }");
-    let said = plan_of_update("cron", keys, &format!("app: {exit}"));
-    assert!(said.contains("web 3 of 3 tasks replaced") && !said.contains("PROBLEM"), "{said}");
-    let said = plan_of_update("cron-by-mistake", keys, &format!("'app:2': {exit}"));
-    assert!(said.contains("exit with code 0, and are restarted again and again"), "{said}");
-    let said = said_of("cron-new", FIRST_PLAN, &format!("command: sleep 20, deploy: {{ {keys} }}"));
-    assert!(said.contains("Everything runs after") && !said.contains(" min"), "{said}");
-}
-
-#[test]
-fn tasks_that_miss_a_slow_database() {
-    let slow = "'db:2': { server: { listens_after: 60s } }";
-    let keys = "update_config: { failure_action: rollback }";
-    let said = plan_of_update("rollback-pauses", keys, &format!("app: {{ needs: ['db:5432'] }}, {slow}"));
-    assert!(
-        said.contains("fails, and its rollback pauses") && said.contains("The program needs db:5432"),
-        "{said}"
-    );
-}
-
-#[test]
-fn no_rollback_is_promised_to_a_service_that_is_down() {
-    let keys = "update_config: { failure_action: rollback }";
-    let said = plan_of_update("was-down", keys, "'app:1': { exit: { code: 1, after: 1s } }");
-    assert!(
-        said.contains("db is down until") && !said.contains("web is rolled") && !said.contains("web is down"),
-        "{said}"
-    );
 }

@@ -13,8 +13,9 @@ mod dump;
 mod explain;
 mod exports;
 mod files;
-mod findings;
 #[cfg(unix)]
+mod final_states;
+mod findings;
 mod fix;
 mod generated;
 mod headlines;

@@ -70,8 +70,15 @@ pub(super) fn of_idle_program(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<
 
 /// That programs hang at the end of a run, if any does.
 fn of_hang(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<String> {
-    let time = time_to_hang(&runs.prepared.setup, seen.after.as_ref().filter(|_| seen.not_serving > 0)?)?;
-    Some(format!("Its program hangs {} after it starts, and Swarm does not replace it.", span(time)))
+    let (setup, spec) = (&runs.prepared.setup, seen.after.as_ref().filter(|_| seen.not_serving > 0)?);
+    let time = span(time_to_hang(setup, spec)?);
+    let hangs =
+        |host: HostId| setup.images.profile(&spec.task.container.image, host).server.hangs_after.is_some();
+    let nodes: Vec<String> =
+        setup.hosts.iter().filter(|(id, _)| hangs(*id)).map(|(_, host)| plain(&host.name)).collect();
+    let place =
+        if nodes.len() < setup.hosts.ids().count() { format!(" on {}", list(&nodes)) } else { String::new() };
+    Some(format!("Its program hangs{place} {time} after it starts, and Swarm does not replace it."))
 }
 
 /// The interval of a health check, if waiting for the first one is most of the time without a task.

@@ -19,10 +19,6 @@ pub(crate) enum Proof {
     Requests(TrafficId, u64),
     /// For a while, none of its tasks runs.
     NoTask,
-    /// A program does not serve, although its task runs.
-    NotListening,
-    /// A new task fails, but a later one lasts.
-    TaskFails,
     /// Its update or its tasks end badly.
     Ending,
     DataLost,
@@ -39,8 +35,7 @@ impl Witness {
 impl Proof {
     /// The requests on the worst way to a service or, if it has no users, its tasks.
     pub(crate) fn of_users(run: &ServiceOutcome) -> Self {
-        let of_tasks = if run.down.is_some() { Proof::NoTask } else { Proof::NotListening };
-        run.worst_way().map_or(of_tasks, |way| Proof::Requests(way.traffic, way.loss.lost))
+        run.worst_way().map_or(Proof::NoTask, |way| Proof::Requests(way.traffic, way.loss.lost))
     }
 }
 

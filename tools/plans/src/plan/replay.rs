@@ -128,8 +128,6 @@ impl<'a> Replay<'a> {
                 json!({ "at": whole[1], "traffic": source_name(source), "failed": { "min": (lost / 2).max(1) } })
             }
             Proof::NoTask => sometimes("running", json!(0)),
-            // No expectation about a service asks for these.
-            Proof::NotListening | Proof::TaskFails => return None,
             Proof::DataLost => sometimes("data", json!("lost")),
             Proof::DataDamaged => sometimes("data", json!("damaged")),
             Proof::TwoWriters => sometimes("alive", json!({ "min": 2 })),

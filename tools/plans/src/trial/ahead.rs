@@ -9,14 +9,14 @@ use sim_core::internal::{LOOP_LENGTH_MIN, MAX_FAILURES, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{Service, ServiceId, UpdateState};
 
-use super::exits::{DELAY_MAX, Fate, fate, fates, profiles};
+use super::exits::{DELAY_MAX, Fate, differs_by_node, fate, fates};
 use super::progress::recent_end;
 use super::{TaskEnd, Trial};
 use crate::specs::{restart_delay, runs_once};
 use crate::words::belongs;
 
-/// The most nodes with a behaviour of their own whose failures are waited for.
-const ODD_NODES_MAX: usize = 4;
+/// The most nodes whose failures are waited for, until a task gets one where it lasts.
+const BAD_NODES_MAX: usize = 4;
 
 /// What a copy of the cluster has shown.
 #[derive(Default)]
@@ -68,8 +68,9 @@ fn is_open(
 /// How long it takes until a loop shows or is over. A task lives at most as long as the trial has watched it.
 fn time_to_show(trial: &Trial<'_>, service: &Service, watched: SimDuration) -> SimDuration {
     // The scheduler avoids a node after several failures there.
-    let odd_nodes = profiles(&trial.setup, &service.spec.task.container.image).skip(1).take(ODD_NODES_MAX);
-    let rounds = LOOP_LENGTH_MIN + MAX_FAILURES as usize * odd_nodes.count();
+    let others = trial.setup.hosts.ids().skip(1).take(BAD_NODES_MAX).count();
+    let bad_nodes = if differs_by_node(&trial.setup, &service.spec) { others } else { 0 };
+    let rounds = LOOP_LENGTH_MIN + MAX_FAILURES as usize * bad_nodes;
     (watched + restart_delay(&service.spec)).times(rounds as u64)
 }
 

@@ -202,9 +202,11 @@ impl Deployed<'_> {
         if must_last && end == End::Converged && task_end == Some(TaskEnd::Completed) && is_short() {
             end = End::Exits(None, None);
         }
-        let completes = (task_end == Some(TaskEnd::Completed)).then(|| before.map(|before| before.completes));
-        let repeats = end == End::Exits(Some(RestartLoop::Completion), None)
-            && completes.is_some_and(|did_so| is_periodic(&self.trial.setup, &after, did_so));
+        let completes = task_end == Some(TaskEnd::Completed);
+        let did_repeat = before.map(|before| before.completes && restarts_always(&before.spec));
+        let repeats = completes
+            && end == End::Exits(Some(RestartLoop::Completion), None)
+            && is_periodic(&self.trial.setup, &after, did_repeat);
         if repeats {
             end = End::Converged;
         }
@@ -234,14 +236,9 @@ impl Deployed<'_> {
         let replaced = (gone + idle).min(added);
         let eligible = || eligible_nodes(service, store, self.trial.seed);
         let (fewest, down) = listed.since(service.id, self.start, self.cluster.now());
-        let is_meant_to_pause =
-            runs_once(&service.spec) || repeats || completes == Some(Some(true)) && !must_last;
+        let is_one_shot = completes && !must_last && before.is_some_and(|before| before.completes);
+        let is_meant_to_pause = runs_once(&service.spec) || repeats || is_one_shot;
         let has_gaps = before.is_some() && failing.is_none() && !is_meant_to_pause;
-        // Tasks that are meant to end may have done so by now.
-        let started = match repeats {
-            true => listed.first_task(service.id, self.start),
-            false => listed.last_rise(service.id, self.start).filter(|_| service.spec.mode.is_job()),
-        };
         let counts_programs = known.restart_loop().is_none() && self.may_not_serve(&after);
         let not_listening =
             counts_programs.then(|| serving.since(service.id, self.start, self.cluster.now()).1);
@@ -251,6 +248,16 @@ impl Deployed<'_> {
         let not_serving = match counts_programs && end == End::Converged && !is_meant_to_pause {
             true => (tasks.len() as u64).saturating_sub(serving.last(service.id)),
             false => 0,
+        };
+        // The tasks that run at the end do not show when those that are meant to end have started, or when programs serve.
+        let ready = match (service.spec.mode.is_job(), before) {
+            _ if repeats => listed.first_task(service.id, self.start),
+            (true, Some(_)) => {
+                new_tasks().filter_map(|task| task.status.timestamp).max().map(|time| time.since(self.start))
+            }
+            (true, None) => listed.last_rise(service.id, self.start),
+            (false, None) if counts_programs => serving.last_rise(service.id, self.start),
+            (false, _) => None,
         };
         let serves_in_loop = known.restart_loop().is_some()
             && listens_for_a_while(&self.trial.setup, &after)
@@ -283,7 +290,7 @@ impl Deployed<'_> {
             update: service.update_status.as_ref().map(|status| status.state),
             is_well: is_well(service, self.cluster) && end == End::Converged,
             end,
-            took: time_to_converge(service, store, self.start, !repeats).max(started.unwrap_or_default()),
+            took: time_to_converge(service, store, self.start, !repeats).max(ready.unwrap_or_default()),
             // The tasks of a crash loop are listed as running for a moment.
             fewest: before.map_or(fewest, |before| fewest.min(before.working)),
             down: down.filter(|_| has_gaps),

@@ -154,9 +154,10 @@ pub(crate) fn lifetime(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration>
 pub(crate) fn profiles<'a>(setup: &'a Setup, image: &'a str) -> impl Iterator<Item = &'a ImageProfile> {
     const NO_HOST: HostId = HostId(u32::MAX);
     let usual = setup.images.profile(image, NO_HOST);
-    // Whether a node has the image already does not change what its program does.
+    // Whether a node has the image already only matters if it cannot be pulled.
     let differs = move |own: &&ImageProfile| {
-        !std::ptr::eq(*own, usual) && ImageProfile { cached: usual.cached, ..(*own).clone() } != *usual
+        let cached = if usual.missing { own.cached } else { usual.cached };
+        !std::ptr::eq(*own, usual) && ImageProfile { cached, ..(*own).clone() } != *usual
     };
     [usual].into_iter().chain(setup.hosts.ids().map(|host| setup.images.profile(image, host)).filter(differs))
 }

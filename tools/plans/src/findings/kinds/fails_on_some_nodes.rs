@@ -1,5 +1,5 @@
 //! New tasks fail on some nodes, until the scheduler puts them on others.
-use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, causes, how_often, rollout};
+use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, how_often, rollout};
 use crate::trial::{End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 
 pub(crate) const KIND: Kind = Kind {
@@ -25,5 +25,5 @@ fn find(_: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option
     let (name, often) = (&service.name, how_often(failed.len(), seen.len()));
     let finding = KIND.finding(Some(name), format!("New tasks of {name} fail{nodes}{often}."));
     let end = "In the end all replicas run, on other nodes.".to_owned();
-    Some(finding.because([why, end]).shown_by(first, Proof::TaskFails))
+    Some(finding.because([why, end]))
 }

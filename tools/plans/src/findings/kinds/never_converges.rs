@@ -39,7 +39,14 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
                 None => ("fail, and in the end the restart policy does not replace them", "."),
             };
             let (new, nodes) = (if service.stays() { "" } else { "new " }, rollout::where_tasks_end(seen));
-            let too_late = "Nothing is rolled back: an update only reacts to tasks that fail within its `monitor` period, and as its `failure_action` says.";
+            let update = first.after.as_ref().and_then(|spec| spec.update).unwrap_or_default();
+            let keys = match update.max_failure_ratio_ppb > 0 {
+                true => "`max_failure_ratio` and `failure_action` say",
+                false => "`failure_action` says",
+            };
+            let too_late = format!(
+                "Nothing is rolled back: an update only reacts to tasks that fail within its `monitor` period, and as its {keys}."
+            );
             KIND.finding(Some(name), claim(format!("The {new}tasks of {name}{nodes} {what}{often}"), rest))
                 .because(error.as_deref().map(causes::docker_says))
                 .because(is_unhealthy.then_some(causes::UNHEALTHY))

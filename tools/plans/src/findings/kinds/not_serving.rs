@@ -1,7 +1,7 @@
 //! Tasks run, but their program waits for good or hangs.
 use reports::{counted, plural};
 
-use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, causes, how_often};
+use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, how_often};
 use crate::trial::{Runs, ServiceOutcome, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
@@ -13,15 +13,14 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
-    // Failed requests and an outage are findings of their own.
+    // An outage without end is a finding of its own.
     let is_untold =
-        |run: &&ServiceOutcome| run.not_serving > 0 && run.failed_requests() == 0 && !run.stays_down();
+        |run: &&ServiceOutcome| run.not_serving > 0 && (run.outage().is_zero() || !run.stays_down());
     let affected: Vec<&ServiceOutcome> = seen.iter().copied().filter(is_untold).collect();
     let worst = affected.iter().max_by_key(|run| run.not_serving)?;
     let (idle, all) = (worst.not_serving, counted(worst.kept + worst.replaced + worst.new, "task"));
     let (name, verbs) = (&service.name, plural(idle, "runs but does", "run but do"));
     let text =
         format!("{idle} of {all} of {name} {verbs} not serve{}.", how_often(affected.len(), seen.len()));
-    let finding = KIND.finding(Some(name), text).because(causes::of_idle_program(runs, worst));
-    Some(finding.shown_by(worst, Proof::NotListening))
+    Some(KIND.finding(Some(name), text).because(causes::of_idle_program(runs, worst)))
 }

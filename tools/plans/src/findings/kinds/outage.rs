@@ -80,7 +80,11 @@ pub(super) fn outage(
     finding.times = Some((from, from + worst.outage()));
     finding.requests.clone_from(&worst.requests);
     finding.counts_start = counts_start;
-    Some(finding.shown_by(worst, Proof::of_users(worst)).assumed_if(rollout::lacks_assumed_node(runs, worst)))
+    // No expectation of a scenario can ask whether a program listens.
+    if !counts_start || worst.down.is_some() {
+        finding = finding.shown_by(worst, Proof::of_users(worst));
+    }
+    Some(finding.assumed_if(rollout::lacks_assumed_node(runs, worst)))
 }
 
 /// True if a service has tasks before the deployment, or the users of a service that is removed, and is meant to have tasks
