@@ -214,3 +214,22 @@ fn an_image_that_only_one_node_has() {
         "{said}"
     );
 }
+
+#[test]
+fn old_tasks_that_are_recycled_do_not_outlast_a_paused_update() {
+    let old = "'app:1': { exit: { code: 0, after: 8m } }";
+    let said = plan_of_update("recycled", "", &format!("{old}, 'app:2': {{ missing: true }}"));
+    assert!(said.contains("web 3 of 3 tasks stop") && said.contains("without end"), "{said}");
+    let said = plan_of_update("recycled-if", "", old);
+    assert!(
+        said.contains("web 3 of 3 tasks replaced") && said.contains("web are down until someone acts"),
+        "{said}"
+    );
+}
+
+#[test]
+fn a_one_shot_is_not_a_service_without_tasks() {
+    let keys = "command: sleep 5, deploy: { restart_policy: { condition: on-failure } }";
+    let said = said_of("one-shot", FIRST_PLAN, keys);
+    assert!(said.contains("web runs once and exits"), "{said}");
+}

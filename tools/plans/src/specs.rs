@@ -62,9 +62,8 @@ pub(crate) fn restart_delay(spec: &ServiceSpec) -> SimDuration {
 pub(crate) fn end_of_loop(spec: &ServiceSpec) -> Option<String> {
     let policy = restart_policy(&spec.task);
     let attempts = reports::counted(policy.max_attempts, "attempt");
-    // A replicated job can get new tasks in other slots.
-    let is_counted = !matches!(spec.mode, ServiceMode::ReplicatedJob { .. });
-    (is_counted && policy.max_attempts > 0 && policy.window.is_none_or(|window| window.is_zero()))
+    // A job can get new tasks whose attempts are counted anew.
+    (!spec.mode.is_job() && policy.max_attempts > 0 && policy.window.is_none_or(|window| window.is_zero()))
         .then(|| format!("After {attempts}, the restart policy gives up for good."))
 }
 

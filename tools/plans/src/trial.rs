@@ -104,7 +104,8 @@ impl Trial<'_> {
             cluster.run_for(secs(2));
             cluster.crash(node);
         }
-        let settled = self.converge(&mut cluster, &self.deploy, self.time_to_hang()).unwrap_or(start);
+        let watch = self.time_to_end(&cluster, &self.deploy).max(self.time_to_hang());
+        let settled = self.converge(&mut cluster, &self.deploy, watch).unwrap_or(start);
         let Ahead { fates, last_change } = Ahead::of(self, &cluster, start, settled);
         if let Some(time) = last_change {
             cluster.run_for(time.since(cluster.now()) + self.time_to_listen() + STABLE_PERIOD);
@@ -135,9 +136,8 @@ impl Trial<'_> {
         deploy_stack(cluster, assumed::as_simulated(&self.setup, deploy))
     }
 
-    /// Lets time pass until all services of the stack have their tasks, or the deployment stalls. Returns the time
-    /// from which they had them. They must keep them as long as their programs may take to end, and at least for `watch`.
-    fn converge(&self, cluster: &mut Cluster, deploy: &StackDeploy, watch: SimDuration) -> Option<SimTime> {
+    /// How long programs that are deployed now may take to listen, and to end by themselves.
+    fn time_to_end(&self, cluster: &Cluster, deploy: &StackDeploy) -> SimDuration {
         let specs = deploy.services.iter().map(|create| &create.spec);
         let lifetimes = specs.clone().filter_map(|spec| exits::lifetime(&self.setup, spec));
         let overlaps = specs.clone().filter(|spec| starts_first(spec) && has_been_updated(cluster, spec));
@@ -145,7 +145,13 @@ impl Trial<'_> {
             Some(self.setup.extensions().data_of(&spec.task.container.image)?.after_overlap?.after)
         });
         let lifetimes = lifetimes.chain(overlaps).chain(exits::time_to_fill_host(&self.setup, specs));
-        let stable = STABLE_PERIOD + lifetimes.fold(self.time_to_listen().max(watch), Ord::max);
+        lifetimes.fold(self.time_to_listen(), Ord::max)
+    }
+
+    /// Lets time pass until all services of the stack have had their tasks for longer than `watch`, or the deployment stalls.
+    /// Returns the time from which they had them.
+    fn converge(&self, cluster: &mut Cluster, deploy: &StackDeploy, watch: SimDuration) -> Option<SimTime> {
+        let stable = STABLE_PERIOD + watch;
         // A service that is stuck must not cut short the watch on another one that ends later.
         let timeout = (STALL_TIMEOUT + self.slowest_task_time(deploy)).max(stable);
         let (mut best, mut updated) = (0, 0);

@@ -1,15 +1,15 @@
 //! What becomes of the replicas whose tasks end by themselves.
 //!
 //! A deployment can be over before a loop shows, or in the middle of one that will end. So a copy of the cluster runs ahead,
-//! without requests. The trial follows it to the last change that is not a part of a loop, and so ends in the final state.
+//! without requests. The trial follows it to the last change that is not a repetition, and so ends in the final state.
 use std::collections::BTreeMap;
 
 use scenarios::Cluster;
 use sim_core::internal::{LOOP_LENGTH_MIN, MAX_FAILURES, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{Service, ServiceId, UpdateState};
+use sim_core::model::{Fact, FactRecord, Service, ServiceId, TaskId, UpdateState};
 
-use super::exits::{DELAY_MAX, Fate, differs_by_node, fate, fates};
+use super::exits::{DELAY_MAX, Fate, differs_by_node, fate, fates, lifetime};
 use super::progress::recent_end;
 use super::{TaskEnd, Trial};
 use crate::specs::{restart_delay, runs_once};
@@ -23,7 +23,7 @@ const BAD_NODES_MAX: usize = 4;
 pub(super) struct Ahead {
     /// Only of the services that were followed.
     pub(super) fates: BTreeMap<ServiceId, Vec<Fate>>,
-    /// When the last replica that is not in a loop got its final task or lost it, if that is still to come.
+    /// The latest [`last_change`], if that is still to come.
     pub(super) last_change: Option<SimTime>,
 }
 
@@ -33,13 +33,15 @@ impl Ahead {
         let own = cluster.store().into_iter().flat_map(|store| store.services());
         let own = own.filter(|service| belongs(&service.spec.annotations.labels, &trial.deploy.stack));
         let open: Vec<_> = own.filter(|service| is_open(trial, service, cluster, start, settled)).collect();
-        let times = open.iter().map(|service| time_to_show(trial, service, cluster.now().since(start)));
+        let times = open.iter().map(|service| {
+            time_of_old_tasks(trial, service) + time_to_show(trial, service, cluster.now().since(start))
+        });
         let Some(time) = times.max() else { return Ahead::default() };
         let mut later = cluster.fork_without_traffic();
         later.run_for(time);
-        let changes = open.iter().filter_map(|service| last_change(service.id, &later));
+        let changes = open.iter().filter_map(|service| last_change(service.id, &later, start));
         Ahead {
-            last_change: changes.max().filter(|time| *time > cluster.now() && !trial.is_bad_release),
+            last_change: changes.max().filter(|time| *time > cluster.now()),
             fates: open.iter().map(|service| (service.id, fates(service.id, &later))).collect(),
         }
     }
@@ -56,13 +58,22 @@ fn is_open(
     let update = service.update_status.as_ref().filter(|status| status.started_at >= Some(start));
     restart_delay(&service.spec) <= DELAY_MAX
         && match update.map(|status| status.state) {
-            Some(UpdateState::Paused | UpdateState::RollbackPaused) => !trial.is_bad_release,
+            Some(UpdateState::Paused | UpdateState::RollbackPaused) => {
+                !trial.is_bad_release || !time_of_old_tasks(trial, service).is_zero()
+            }
             Some(UpdateState::Updating | UpdateState::RollbackStarted | UpdateState::RollbackCompleted) => {
                 false
             }
             Some(UpdateState::Completed) | None => recent_end(service, cluster, start, settled)
                 .is_some_and(|end| end != TaskEnd::Completed || !runs_once(&service.spec)),
         }
+}
+
+/// How long the old tasks of a paused update may still run, if they end by themselves too. New ones then replace them.
+fn time_of_old_tasks(trial: &Trial<'_>, service: &Service) -> SimDuration {
+    let is_paused = service.update_status.as_ref().is_some_and(|status| status.state == UpdateState::Paused);
+    let old = service.previous_spec.as_ref().filter(|_| is_paused);
+    old.and_then(|spec| lifetime(&trial.setup, spec)).unwrap_or_default()
 }
 
 /// How long it takes until a loop shows or is over. A task lives at most as long as the trial has watched it.
@@ -74,10 +85,17 @@ fn time_to_show(trial: &Trial<'_>, service: &Service, watched: SimDuration) -> S
     (watched + restart_delay(&service.spec)).times(rounds as u64)
 }
 
-/// When the newest task of a replica that is not in a loop last changed its state.
-fn last_change(service: ServiceId, cluster: &Cluster) -> Option<SimTime> {
-    let replicas = tasks_by_replica(service, cluster.objects());
-    let decided =
-        replicas.iter().filter(|tasks| !matches!(fate(tasks, cluster), Fate::Loops(_) | Fate::Idle));
-    decided.filter_map(|tasks| cluster.store()?.task(*tasks.last()?)?.status.timestamp).max()
+/// When a replica has last got its final task, lost it, or got the first new task of its loop.
+fn last_change(service: ServiceId, cluster: &Cluster, start: SimTime) -> Option<SimTime> {
+    let creation = |record: &FactRecord| {
+        if let Fact::TaskCreated { task, .. } = record.fact { Some((task, record.time)) } else { None }
+    };
+    let recent = cluster.facts().iter().rev().take_while(|record| record.time >= start);
+    let created: BTreeMap<TaskId, SimTime> = recent.filter_map(creation).collect();
+    let change = |tasks: &Vec<TaskId>| match fate(tasks, cluster) {
+        Fate::Loops(_) => tasks.iter().find_map(|task| created.get(task).copied()),
+        Fate::Idle => None,
+        Fate::Lasts | Fate::GivenUp | Fate::Done => cluster.store()?.task(*tasks.last()?)?.status.timestamp,
+    };
+    tasks_by_replica(service, cluster.objects()).iter().filter_map(change).max()
 }

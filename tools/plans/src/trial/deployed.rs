@@ -7,13 +7,13 @@ use scenarios::advice::internal::data_notes;
 use sim_core::internal::{RestartLoop, user_options};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::keys;
-use sim_core::model::{Network, Service, ServiceId, ServiceSpec, TaskId, UpdateState};
+use sim_core::model::{Network, Service, ServiceId, ServiceSpec, Setup, TaskId, UpdateState};
 use sim_core::record::Recording;
 use sim_core::{DataNote, Store};
 
 use super::exits::{
-    Fate, differs_by_node, fates, is_periodic, is_slow_loop, listens_for_a_while, memory_kill, missing_need,
-    nodes_of_ends, profiles, restart_loop, time_to_hang,
+    Fate, differs_by_node, fates, is_periodic, is_slow_loop, lifetime, listens_for_a_while, memory_kill,
+    missing_need, nodes_of_ends, profiles, restart_loop, time_to_hang,
 };
 use super::progress::{
     Counts, Progress, allowed_nodes, eligible_nodes, free_memory, is_well, last_end, recent_end,
@@ -75,6 +75,12 @@ impl Snapshot {
 
     fn desired(&self) -> u64 {
         self.running.len() as u64 + self.idle
+    }
+
+    /// True if none of its tasks works for long, and that is not what they are meant to do.
+    fn is_failing(&self, setup: &Setup) -> bool {
+        let ends = self.working == 0 || lifetime(setup, &self.spec).is_some();
+        ends && !self.completes && !is_slow_loop(setup, &self.spec)
     }
 
     /// The outcome if the deployment has removed the service.
@@ -286,6 +292,7 @@ impl Deployed<'_> {
             has_new_task_run,
             has_slow_loop,
             serves_in_loop,
+            was_failing: before.is_some_and(|before| before.is_failing(&self.trial.setup)),
             was_down: before.is_some_and(|before| before.working == 0),
             update: service.update_status.as_ref().map(|status| status.state),
             is_well: is_well(service, self.cluster) && end == End::Converged,

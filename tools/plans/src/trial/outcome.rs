@@ -74,6 +74,8 @@ pub(crate) struct ServiceOutcome {
     pub(crate) is_well: bool,
     /// True if it existed before the deployment, without a task that worked.
     pub(crate) was_down: bool,
+    /// True if its tasks did not start or soon failed before the deployment.
+    pub(crate) was_failing: bool,
     /// The state of its last update, as docker shows it.
     pub(crate) update: Option<UpdateState>,
     /// The time until it converged.

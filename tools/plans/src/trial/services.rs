@@ -95,6 +95,8 @@ pub(crate) enum Ending {
     /// In that run the update is undone, and the rollback pauses.
     PausedRollback,
     RunsAgain,
+    /// Its new tasks do their work and exit, although it is not a job.
+    RunsOnce,
     /// A new job completes.
     FirstRun,
     /// That of the first run in which a job does not complete.
@@ -111,7 +113,7 @@ impl Ending {
             Ending::Run(end) | Ending::FailedJob(end) => end.name(),
             Ending::PausedRollback => End::Paused.name(),
             Ending::RunsAgain => "runs-again",
-            Ending::FirstRun => End::Converged.name(),
+            Ending::RunsOnce | Ending::FirstRun => End::Converged.name(),
             Ending::Refused { .. } => "refused",
         }
     }
@@ -136,6 +138,9 @@ impl Runs<'_> {
                 && self.of(&name).any(|run| run.after.as_ref().is_some_and(|spec| spec.mode.is_job())) =>
             {
                 Ending::FirstRun
+            }
+            None if self.of(&name).all(|run| run.is_down && run.has_new_task_run && run.stopped == 0) => {
+                Ending::RunsOnce
             }
             None => Ending::Run(End::Converged),
         }

@@ -3,12 +3,12 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use scenarios::Cluster;
-use sim_core::kernel::SimDuration;
 use sim_core::model::Setup;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::RequestUrl;
 use sim_core::record::Keep;
 
+use super::exits::is_slow_loop;
 use super::{Base, Refusal, Trial, start_cluster};
 use crate::inputs::Prepared;
 
@@ -78,7 +78,12 @@ fn simulate(trial: &Trial<'_>, urls: &BTreeMap<String, RequestUrl>) -> Result<Cl
     let pinned = (!pins.is_empty()).then(|| pinned(was, pins));
     for deploy in pinned.iter().chain([was]) {
         trial.deploy(&mut cluster, deploy)?;
-        trial.converge(&mut cluster, deploy, SimDuration::ZERO);
+        let watch = trial.time_to_end(&cluster, deploy);
+        let has_converged = trial.converge(&mut cluster, deploy, watch).is_some();
+        // Tasks that serve most of the time have just ended.
+        if !has_converged && deploy.services.iter().any(|create| is_slow_loop(&trial.setup, &create.spec)) {
+            trial.converge(&mut cluster, deploy, trial.time_to_listen());
+        }
     }
     Ok(cluster)
 }

@@ -7,7 +7,6 @@ use sim_core::model::setup::{Exit, ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec};
 
 use crate::specs::{has_check, runs_once};
-use crate::trial::exits::{is_slow_loop, lifetime};
 use crate::trial::{Action, Outcome, RequestLoss, Runs, ServicePlan, Trial, full_name};
 use crate::words::span;
 
@@ -42,13 +41,9 @@ pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure
     // An image that runs already is neither missing nor broken.
     let running: BTreeSet<&str> = seen.values().filter_map(|run| run.before.as_deref()).map(image).collect();
     let released = |service: &'_ ServicePlan| {
-        let (run, setup) = (seen.get(&full_name(runs, &service.name))?, &runs.prepared.setup);
         // No rollback helps a service whose old tasks fail too.
-        let has_failed = |old: &ServiceSpec| lifetime(setup, old).is_some() && !is_slow_loop(setup, old);
-        let spec = run
-            .after
-            .as_deref()
-            .filter(|_| !run.was_down && !run.before.as_deref().is_some_and(has_failed))?;
+        let spec =
+            seen.get(&full_name(runs, &service.name)).filter(|run| !run.was_failing)?.after.as_deref()?;
         let is_released =
             service.action == Action::Update && !running.contains(image(spec)) && !runs_once(spec);
         is_released.then_some(spec)

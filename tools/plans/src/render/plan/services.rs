@@ -28,6 +28,7 @@ pub(super) fn table(report: &PlanReport, detail: Detail) -> Vec<Block> {
         name: service.name.clone(),
         effect: match report.endings.get(&service.name).filter(|_| !report.refuses_edit) {
             Some(Ending::RunsAgain) => "runs again".to_owned(),
+            Some(Ending::RunsOnce) => "runs once and exits".to_owned(),
             Some(Ending::FirstRun) => "the job runs".to_owned(),
             Some(Ending::FailedJob(End::Stuck(_))) => "the job does not start".to_owned(),
             Some(Ending::FailedJob(_)) => "the job runs and fails".to_owned(),
