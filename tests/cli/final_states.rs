@@ -233,3 +233,20 @@ fn a_one_shot_is_not_a_service_without_tasks() {
     let said = said_of("one-shot", FIRST_PLAN, keys);
     assert!(said.contains("web runs once and exits"), "{said}");
 }
+
+#[test]
+fn few_requests_do_not_turn_one_hanging_task_into_an_outage() {
+    let folder = folder("final-state-few-requests");
+    let stack = "services: { web: { image: 'app:2', ports: ['80:80'], deploy: { replicas: 3 } } }";
+    let images = "images: { 'app:2': { on: { worker-1: { server: { hangs_after: 30s } } } } }";
+    for (name, text) in [("old.yml", &*stack.replace(":2", ":1")), ("new.yml", stack), ("images.yml", images)]
+    {
+        fs::write(folder.join(name), text).expect("written");
+    }
+    for rate in [1, 2] {
+        let line = format!("{UPDATE_PLAN} --images images.yml --managers 1 --workers 2 --load web={rate}/s");
+        let said = run(&folder, &line.split(' ').collect::<Vec<_>>()).stdout;
+        assert!(said.contains("does not serve. ") && said.contains("on, without end"), "{said}");
+        assert!(!said.contains("does not answer") && !said.contains("at times all"), "{said}");
+    }
+}

@@ -106,7 +106,7 @@ impl Trial<'_> {
         }
         let watch = self.time_to_end(&cluster, &self.deploy).max(self.time_to_hang());
         let settled = self.converge(&mut cluster, &self.deploy, watch).unwrap_or(start);
-        let Ahead { fates, last_change } = Ahead::of(self, &cluster, start, settled);
+        let Ahead { fates, last_change, work } = Ahead::of(self, &cluster, start, settled);
         if let Some(time) = last_change {
             cluster.run_for(time.since(cluster.now()) + self.time_to_listen() + STABLE_PERIOD);
         }
@@ -121,6 +121,7 @@ impl Trial<'_> {
             .values_mut()
             .for_each(|own| own.is_unreached = refusal.is_some() && own.before == own.after);
         outcome.refusal = refusal;
+        outcome.work += work;
         if self.keeps_story {
             outcome.story = story(recording, first_fact, start);
             outcome.script = Some((cluster.simulation().view().setup().clone(), cluster.now()));

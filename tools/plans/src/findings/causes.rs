@@ -125,7 +125,7 @@ pub(super) fn of_loss(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutc
         );
     }
     reasons.extend(before_it_listens(runs, seen, way));
-    reasons.extend(of_hang(runs, seen));
+    reasons.extend(of_idle_program(runs, seen).filter(|_| seen.not_serving > 0));
     let mut callers: Vec<String> = Vec::new();
     for way in failing() {
         if let Way::Call(call) = &way.source.way {

@@ -25,6 +25,8 @@ pub(super) struct Ahead {
     pub(super) fates: BTreeMap<ServiceId, Vec<Fate>>,
     /// The latest [`last_change`], if that is still to come.
     pub(super) last_change: Option<SimTime>,
+    /// The events of the copy.
+    pub(super) work: u64,
 }
 
 impl Ahead {
@@ -41,6 +43,7 @@ impl Ahead {
         later.run_for(time);
         let changes = open.iter().filter_map(|service| last_change(service.id, &later, start));
         Ahead {
+            work: later.simulation().events() - cluster.simulation().events(),
             last_change: changes.max().filter(|time| *time > cluster.now()),
             fates: open.iter().map(|service| (service.id, fates(service.id, &later))).collect(),
         }

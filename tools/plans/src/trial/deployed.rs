@@ -355,7 +355,7 @@ impl Deployed<'_> {
         match restart_loop(&fates) {
             kind @ Some(RestartLoop::Crash) if error.is_some() => End::Exits(kind, error),
             _ if has_failed && fates.contains(&Fate::GivenUp) => End::Exits(None, error),
-            kind @ Some(RestartLoop::Completion) => End::Exits(kind, None),
+            kind @ Some(RestartLoop::Completion) if is_updated => End::Exits(kind, None),
             _ if has_converged => End::Converged,
             _ => End::Stuck(Obstacle::of(service, store, self.cluster)),
         }

@@ -8,6 +8,8 @@ use sim_core::model::setup::ProxyKind;
 use sim_core::model::{Fact, Failure, ObjectId, ProxyFailure, ProxyProblem, TrafficId};
 use sim_core::record::Recording;
 
+/// The fewest requests in a row whose failure shows that a service does not answer at all.
+const SERIES_MIN: u64 = 10;
 use super::traffic::{Asked, CLIENT_TIMEOUT, PORT_LOAD, Stream};
 use super::{End, ServiceOutcome};
 use crate::inputs::users::{Source, Way};
@@ -267,7 +269,7 @@ fn loss(
         *loss.causes.entry(one.failure.cause().name()).or_default() += one.count;
     }
     loss.span = (span.start().since(start), span.end().since(start) + secs(1));
-    loss.is_lasting = last + 2 >= seconds.len();
+    loss.is_lasting = last + 2 >= seconds.len() || service.not_serving > 0;
     loss
 }
 
@@ -290,9 +292,11 @@ fn longest_outage(
     // A proxy that chooses at random can hit an ended task a few times in a row.
     let is_random = stream.sender.source.route().is_some_and(|route| route.kind == ProxyKind::Caddy);
     let shortest = if is_random && service.down.is_none() { 3 } else { 1 };
+    // While a task serves, a few failures in a row are only those of the others.
+    let telling = if service.gap().is_none() { SERIES_MIN.div_ceil(stream.rate) as usize } else { 1 };
     let (mut longest, mut place) = (0, 0_usize);
     for run in seconds.split(|second| !is_silent(second)) {
-        if run.len() >= shortest {
+        if run.len() >= telling.max(shortest) {
             let before = place.checked_sub(1).and_then(|place| seconds.get(place));
             longest =
                 longest.max(run.len() as u64 * 1_000 + share(before) + share(seconds.get(place + run.len())));

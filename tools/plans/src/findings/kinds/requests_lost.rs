@@ -1,7 +1,7 @@
 //! More than a few requests to a service fail.
 use super::outage::{is_meant_to_answer, outage};
 use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, causes, how_often};
-use crate::trial::{End, Runs, ServiceOutcome, ServicePlan};
+use crate::trial::{End, RequestLoss, Runs, ServiceOutcome, ServicePlan};
 use crate::words::span;
 
 pub(crate) const KIND: Kind = Kind {
@@ -21,7 +21,9 @@ fn failed_requests(
         return None;
     }
     let is_affected = |run: &&ServiceOutcome| {
-        !run.is_unreached && run.requests.as_ref().is_some_and(|requests| !requests.is_small())
+        // What a task that does not serve loses is only small because the run has ended.
+        let counts = |loss: &RequestLoss| !loss.is_small() || loss.lost > 0 && run.not_serving > 0;
+        !run.is_unreached && run.requests.as_ref().is_some_and(counts)
     };
     let affected: Vec<&ServiceOutcome> = seen.iter().copied().filter(is_affected).collect();
     let worst = affected.iter().max_by_key(|run| run.failed_requests())?;
