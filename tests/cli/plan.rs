@@ -207,9 +207,9 @@ fn an_update_names_its_loops_however_fast_they_are() {
     ] {
         assert!(update.contains(part), "`{part}` is not in {update}");
     }
-    for plan in [update, plan(&[])] {
-        for name in ["tock", "hourly"] {
-            assert!(plan.contains(&format!("The new tasks of {name} exit with code 0, and are")), "{plan}");
-        }
+    // A new service with a long restart delay is a cron job.
+    for (plan, is_hourly_a_loop) in [(update, true), (plan(&[]), false)] {
+        let loops = |name| plan.contains(&format!("The new tasks of {name} exit with code 0, and are"));
+        assert!(loops("tock") && loops("hourly") == is_hourly_a_loop, "{plan}");
     }
 }

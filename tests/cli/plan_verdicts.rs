@@ -252,7 +252,7 @@ fn what_can_never_start_is_a_problem_of_the_run() {
     Change::of("placeholder", "", "image: 'web:VERSION', healthcheck: {test: your-check}").says(
         "PLAN",
         1,
-        &["no task works", "the placeholder `your-check`"],
+        &["no task lasts", "the placeholder `your-check`"],
     );
     Change::of(
         "failing-job",

@@ -2,21 +2,24 @@
 //!
 //! A deployment can be over before a loop shows, or in the middle of one that will end. So a copy of the cluster runs ahead,
 //! without requests. The trial follows it to the last change that is not a repetition, and so ends in the final state.
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use scenarios::Cluster;
-use sim_core::internal::{LOOP_LENGTH_MIN, MAX_FAILURES, tasks_by_replica};
+use sim_core::internal::{LOOP_LENGTH_MIN, MAX_FAILURES, RestartLoop, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{Fact, FactRecord, Service, ServiceId, TaskId, UpdateState};
 
 use super::exits::{DELAY_MAX, Fate, differs_by_node, fate, fates, lifetime};
-use super::progress::recent_end;
+use super::progress::{eligible_nodes, recent_end};
 use super::{TaskEnd, Trial};
-use crate::specs::{restart_delay, runs_once};
+use crate::specs::{restart_delay, restart_policy, runs_once};
 use crate::words::belongs;
 
 /// The most nodes whose failures are waited for, until a task gets one where it lasts.
 const BAD_NODES_MAX: usize = 4;
+/// How often the copy is asked whether its loops are certain.
+const LOOKS: u64 = 16;
 
 /// What a copy of the cluster has shown.
 #[derive(Default)]
@@ -39,8 +42,17 @@ impl Ahead {
             time_of_old_tasks(trial, service) + time_to_show(trial, service, cluster.now().since(start))
         });
         let Some(time) = times.max() else { return Ahead::default() };
-        let mut later = cluster.fork_without_traffic();
-        later.run_for(time);
+        let is_over = |now: &Cluster| {
+            now.now() >= cluster.now() + time
+                || open.iter().all(|service| loops_for_good(trial, service, now, start))
+        };
+        let mut later = Cow::Borrowed(cluster);
+        if !is_over(cluster) {
+            later = Cow::Owned(cluster.fork_without_traffic());
+        }
+        while !is_over(&later) {
+            later.to_mut().run_for(SimDuration::from_nanos(time.as_nanos().div_ceil(LOOKS)));
+        }
         let changes = open.iter().filter_map(|service| last_change(service.id, &later, start));
         Ahead {
             work: later.simulation().events() - cluster.simulation().events(),
@@ -70,6 +82,30 @@ fn is_open(
             Some(UpdateState::Completed) | None => recent_end(service, cluster, start, settled)
                 .is_some_and(|end| end != TaskEnd::Completed || !runs_once(&service.spec)),
         }
+}
+
+/// True if each replica of a service still has its old task, or is in a loop that nothing can end.
+fn loops_for_good(trial: &Trial<'_>, service: &Service, cluster: &Cluster, start: SimTime) -> bool {
+    let (Some(store), spec) = (cluster.store(), &service.spec) else { return false };
+    let may_end = restart_policy(&spec.task).max_attempts > 0
+        || differs_by_node(&trial.setup, spec)
+        || !trial.setup.extensions().needs_of(&spec.task.container.image).is_empty()
+        || service.previous_spec.as_ref().is_some_and(|old| lifetime(&trial.setup, old).is_some());
+    // On another node, a task may find other data or more memory.
+    let may_move = eligible_nodes(service, store, trial.seed).nth(1).is_some();
+    let shortest = if may_move { MAX_FAILURES as usize + LOOP_LENGTH_MIN } else { LOOP_LENGTH_MIN };
+    let is_certain = |tasks: &Vec<TaskId>| {
+        let states = tasks.iter().rev().filter_map(|task| Some(cluster.objects().task(*task)?.state));
+        match fate(tasks, cluster) {
+            Fate::Loops(_) => RestartLoop::of(states).is_some_and(|(_, length)| length >= shortest),
+            Fate::Lasts => tasks
+                .last()
+                .and_then(|task| store.task(*task))
+                .is_some_and(|task| task.meta.created_at < start),
+            Fate::GivenUp | Fate::Done | Fate::Idle => false,
+        }
+    };
+    !may_end && tasks_by_replica(service.id, cluster.objects()).iter().all(is_certain)
 }
 
 /// How long the old tasks of a paused update may still run, if they end by themselves too. New ones then replace them.

@@ -104,6 +104,16 @@ fn is_rollback(state: UpdateState) -> bool {
     )
 }
 
+/// How a service ends.
+struct Conclusion {
+    end: End,
+    fates: Vec<Fate>,
+    /// True if its tasks exit and are restarted on purpose, as those of a cron job are.
+    repeats: bool,
+    /// True if a time without a running task is not an outage.
+    is_meant_to_pause: bool,
+}
+
 /// A cluster after a deployment.
 pub(super) struct Deployed<'a> {
     pub(super) trial: &'a Trial<'a>,
@@ -199,25 +209,10 @@ impl Deployed<'_> {
         });
         let has_new_task_run =
             new_tasks().any(|task| self.cluster.objects().task(task.id).is_some_and(|task| task.has_run));
-        let current_fates =
-            || self.fates.get(&service.id).cloned().unwrap_or_else(|| fates(service.id, self.cluster));
-        let mut end = if is_untouched { End::Converged } else { self.end(service, store, current_fates) };
-        // A service without a port that did not run before may be meant to do its work and exit.
-        let must_last = !(runs_once(&after) || published_ports(&after).is_empty() && old_tasks.is_empty());
-        let is_short = || running.is_empty() || current_fates().contains(&Fate::Done);
-        if must_last && end == End::Converged && task_end == Some(TaskEnd::Completed) && is_short() {
-            end = End::Exits(None, None);
-        }
-        let completes = task_end == Some(TaskEnd::Completed);
-        let did_repeat = before.map(|before| before.completes && restarts_always(&before.spec));
-        let repeats = completes
-            && end == End::Exits(Some(RestartLoop::Completion), None)
-            && is_periodic(&self.trial.setup, &after, did_repeat);
-        if repeats {
-            end = End::Converged;
-        }
-        let has_fates = self.fates.contains_key(&service.id) || matches!(end, End::Exits(..));
-        let fates = if has_fates && !is_untouched && !repeats { current_fates() } else { Vec::new() };
+        let Conclusion { end, fates, repeats, is_meant_to_pause } =
+            self.conclusion(service, &after, before, task_end == Some(TaskEnd::Completed), store);
+        let (end, fates) = if is_untouched { (End::Converged, Vec::new()) } else { (end, fates) };
+        let repeats = repeats && !is_untouched;
         let known = ServiceOutcome { end: end.clone(), fates, ..ServiceOutcome::default() };
         let has_slow_loop = is_slow_loop(&self.trial.setup, &after) && known.restart_loop().is_some();
         let tasks = if has_slow_loop || repeats {
@@ -242,8 +237,6 @@ impl Deployed<'_> {
         let replaced = (gone + idle).min(added);
         let eligible = || eligible_nodes(service, store, self.trial.seed);
         let (fewest, down) = listed.since(service.id, self.start, self.cluster.now());
-        let is_one_shot = completes && !must_last && before.is_some_and(|before| before.completes);
-        let is_meant_to_pause = runs_once(&service.spec) || repeats || is_one_shot;
         let has_gaps = before.is_some() && failing.is_none() && !is_meant_to_pause;
         let counts_programs = known.restart_loop().is_none() && self.may_not_serve(&after);
         let not_listening =
@@ -305,6 +298,46 @@ impl Deployed<'_> {
             ended_on,
             not_serving,
             ..known
+        }
+    }
+
+    /// How a service ends. `completes` says that its new tasks exit with code 0, which may be what they are meant to do.
+    fn conclusion(
+        &self,
+        service: &Service,
+        after: &ServiceSpec,
+        before: Option<&Snapshot>,
+        completes: bool,
+        store: &Store,
+    ) -> Conclusion {
+        let known = self.fates.get(&service.id);
+        let current_fates = || known.cloned().unwrap_or_else(|| fates(service.id, self.cluster));
+        // A service without a port that did not run before may be meant to do its work and exit.
+        let has_run = before.is_some_and(|before| !before.running.is_empty());
+        let must_last = !runs_once(after) && (has_run || !published_ports(after).is_empty());
+        let is_short = || {
+            running_tasks(service.id, store, self.cluster, false).is_empty()
+                || current_fates().contains(&Fate::Done)
+        };
+        let did_repeat = before.map(|before| before.completes && restarts_always(&before.spec));
+        let (end, repeats) = match self.end(service, store, current_fates) {
+            End::Converged if completes && must_last && is_short() => (End::Exits(None, None), false),
+            End::Exits(Some(RestartLoop::Completion), None)
+                if completes && is_periodic(&self.trial.setup, after, did_repeat) =>
+            {
+                (End::Converged, true)
+            }
+            end @ (End::Converged | End::Paused | End::RolledBack | End::Stuck(_) | End::Exits(..)) => {
+                (end, false)
+            }
+        };
+        let has_fates = !repeats && (known.is_some() || matches!(end, End::Exits(..)));
+        let is_one_shot = completes && !must_last && before.is_some_and(|before| before.completes);
+        Conclusion {
+            end,
+            fates: if has_fates { current_fates() } else { Vec::new() },
+            repeats,
+            is_meant_to_pause: runs_once(&service.spec) || repeats || is_one_shot,
         }
     }
 

@@ -7,7 +7,7 @@ use sim_core::model::setup::{Exit, ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec};
 
 use crate::specs::{has_check, runs_once};
-use crate::trial::{Action, Outcome, RequestLoss, Runs, ServicePlan, Trial, full_name};
+use crate::trial::{Action, End, Outcome, RequestLoss, Runs, ServicePlan, Trial, full_name};
 use crate::words::span;
 
 /// What happens to a service in such a case.
@@ -41,9 +41,7 @@ pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure
     // An image that runs already is neither missing nor broken.
     let running: BTreeSet<&str> = seen.values().filter_map(|run| run.before.as_deref()).map(image).collect();
     let released = |service: &'_ ServicePlan| {
-        // No rollback helps a service whose old tasks fail too.
-        let spec =
-            seen.get(&full_name(runs, &service.name)).filter(|run| !run.was_failing)?.after.as_deref()?;
+        let spec = seen.get(&full_name(runs, &service.name))?.after.as_deref()?;
         let is_released =
             service.action == Action::Update && !running.contains(image(spec)) && !runs_once(spec);
         is_released.then_some(spec)
@@ -130,6 +128,10 @@ fn case(
     outcome: &Outcome,
 ) -> Option<WhatIf> {
     let seen = outcome.services.get(&full_name(runs, &service.name))?;
+    // A rollback does not help if the old tasks fail too.
+    if seen.was_failing && seen.end == End::RolledBack {
+        return None;
+    }
     let end = seen.end.name();
     let (took, fewest, requests) = (seen.took, seen.fewest, seen.requests.clone());
     let (service, before) = (service.name.clone(), service.before());
