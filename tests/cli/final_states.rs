@@ -186,12 +186,10 @@ fn tasks_that_miss_a_slow_database() {
 
 #[test]
 fn no_rollback_is_promised_to_a_service_that_is_down() {
-    let keys = "update_config: { failure_action: rollback }";
+    let keys = "update_config: { failure_action: rollback }, rollback_config: { failure_action: continue }";
+    assert!(plan_of_update("was-up", keys, "").contains("rolled back"));
     let said = plan_of_update("was-down", keys, "'app:1': { exit: { code: 1, after: 1s } }");
-    assert!(
-        said.contains("db is down until") && !said.contains("web is rolled") && !said.contains("web is down"),
-        "{said}"
-    );
+    assert!(said.contains("db is down until") && !said.contains("rolled back"), "{said}");
 }
 
 #[test]
