@@ -28,7 +28,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with: { python-version: "3.12" }
-      - run: rustup toolchain install 1.95 --profile minimal && rustup default 1.95
+      - run: rustup toolchain install 1.95 --profile minimal --component llvm-tools && rustup default 1.95
       - run: bash .ci/package
       - uses: actions/upload-artifact@v4
         with: { name: "${{ matrix.os }}", path: target/packages/*, if-no-files-found: error }
