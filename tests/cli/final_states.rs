@@ -248,3 +248,10 @@ fn few_requests_do_not_turn_one_hanging_task_into_an_outage() {
         assert!(!said.contains("does not answer") && !said.contains("at times all"), "{said}");
     }
 }
+
+#[test]
+fn waiting_for_a_new_dependency_is_a_new_outage() {
+    let images = "'app:2': { needs: ['db:5432'] }, db: { server: { listens_after: 60s } }";
+    let said = plan_of_update("new-need", "update_config: { failure_action: continue }", images);
+    assert!(said.contains("PROBLEM web is down for") && said.contains("needs db:5432"), "{said}");
+}

@@ -291,7 +291,9 @@ fn changes_rollout(service: &ServicePlan, runs: &Runs<'_>) -> bool {
     let Some((before, after)) = specs else { return true };
     let (old, new) = (&before.task.container.image, &after.task.container.image);
     let profile = |image| runs.prepared.setup.images.profile(image, HostId(0));
+    let needs = |image| runs.prepared.setup.extensions().needs_of(image);
     service.fields.iter().any(is_for_rollout)
+        || needs(old) != needs(new)
         || runs.prepared.described_images.contains(new) && profile(old) != profile(new)
 }
 
