@@ -1,6 +1,6 @@
 """Runs the `swarm-sim` on the PATH with typical work, for profile-guided optimization of the released binaries.
 
-`.ci/package` has maturin call it. The work differs from the goals, so that those do not measure the training.
+`.ci/package` has maturin call it. Its commands differ from those of the goals.
 """
 
 from __future__ import annotations

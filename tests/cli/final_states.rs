@@ -255,3 +255,11 @@ fn waiting_for_a_new_dependency_is_a_new_outage() {
     let said = plan_of_update("new-need", "update_config: { failure_action: continue }", images);
     assert!(said.contains("PROBLEM web is down for") && said.contains("needs db:5432"), "{said}");
 }
+
+#[test]
+fn waiting_for_a_dependency_that_has_become_slower_is_a_new_outage() {
+    let images =
+        "app: { needs: [{ to: 'db:5432', else: wait }] }, 'db:2': { server: { listens_after: 60s } }";
+    let said = plan_of_update("slower-need", "update_config: { parallelism: 0 }", images);
+    assert!(said.contains("PROBLEM web is down for"), "{said}");
+}

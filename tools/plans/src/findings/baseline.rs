@@ -269,8 +269,10 @@ fn downtime(run: &ServiceOutcome) -> SimDuration {
 fn is_worsened(finding: &ReportedFinding, evidence: &Evidence<'_>, baseline: &Runs<'_>) -> bool {
     let (now, before) = (seen(finding, evidence.runs), seen(finding, baseline));
     let Some(service) = service_of(finding, evidence).filter(|_| !before.is_empty()) else { return true };
-    // A service that the change leaves alone suffers from the change of another one.
-    let causes = if is_touched(service) { std::slice::from_ref(service) } else { evidence.services };
+    // A service that the change leaves alone, or that waits for others, suffers from the change of another one.
+    let waits = !evidence.runs.prepared.setup.extensions().needs_of(&service.image).is_empty();
+    let causes =
+        if is_touched(service) && !waits { std::slice::from_ref(service) } else { evidence.services };
     if !causes.iter().any(|service| changes_rollout(service, evidence.runs)) {
         return false;
     }
