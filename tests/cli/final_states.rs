@@ -263,3 +263,43 @@ fn waiting_for_a_dependency_that_has_become_slower_is_a_new_outage() {
     let said = plan_of_update("slower-need", "update_config: { parallelism: 0 }", images);
     assert!(said.contains("PROBLEM web is down for"), "{said}");
 }
+
+#[test]
+fn tasks_that_wait_for_a_dependency_by_exiting() {
+    let images = "'app:2': { needs: ['db:5432'] }, db: { server: { listens_after: 60s } }";
+    let said = plan_of_update("exits-meanwhile", "update_config: { failure_action: continue }", images);
+    assert!(said.contains("its tasks exit and are restarted until that answers"), "{said}");
+}
+
+#[test]
+fn an_outage_is_compared_with_the_same_measure_of_the_old_files() {
+    let images = "'app:1': {}, 'app:2': { server: { listens_after: 40s } }";
+    let said = plan_of_update("same-measure", "update_config: { parallelism: 0 }", images);
+    assert!(said.contains("web is down for 4") && said.contains("an update takes it down for 2 s."), "{said}");
+}
+
+#[test]
+fn docker_completes_a_bad_release_if_told_to_continue() {
+    let folder = folder("final-state-continues");
+    let stack =
+        "services: { web: { image: 'app:2', deploy: { update_config: { failure_action: continue } } } }";
+    for (name, text) in [("old.yml", &*stack.replace(":2", ":1")), ("new.yml", stack)] {
+        fs::write(folder.join(name), text).expect("written");
+    }
+    let said = run(&folder, &format!("{UPDATE_PLAN} --details").split(' ').collect::<Vec<_>>()).stdout;
+    let row = said.lines().find(|line| line.contains("exits with an error after 1 s"));
+    assert!(row.is_some_and(|row| row.ends_with("completes with failing tasks")), "{said}");
+}
+
+#[test]
+fn scaling_up_takes_until_the_new_programs_listen() {
+    let folder = folder("final-state-scale-up");
+    let stack = "services: { web: { image: app, deploy: { replicas: 2 } } }";
+    let images = "images: { app: { server: { listens_after: 40s } } }";
+    for (name, text) in [("old.yml", &*stack.replace('2', "1")), ("new.yml", stack), ("images.yml", images)] {
+        fs::write(folder.join(name), text).expect("written");
+    }
+    let line = format!("{UPDATE_PLAN} --images images.yml");
+    let said = run(&folder, &line.split(' ').collect::<Vec<_>>()).stdout;
+    assert!(said.contains("It takes 4"), "{said}");
+}

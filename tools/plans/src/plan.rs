@@ -233,6 +233,8 @@ pub fn plan_report(
     basis.load = rates.collect::<BTreeSet<u64>>().into_iter().collect();
     basis.assumes_pull = services.iter().any(|service| has_unknown_pull_time(&prepared, service));
     let what_if = if options.is_for_files { Vec::new() } else { what_if::cases(&runs, &services, true) };
+    let (what_if, what_if_endings): (Vec<_>, _) =
+        what_if.into_iter().map(|case| (case.what_if, case.ending)).unzip();
     let against_bad_release = advice::against_bad_release(&what_if, &evidence, &findings, &files);
     // The story is that of the run which shows the worst finding.
     let seed = findings.iter().find_map(ReportedFinding::seed).filter(|_| !options.is_for_files).unwrap_or(1);
@@ -282,6 +284,7 @@ pub fn plan_report(
         ends: plan.services.iter().map(|service| (service.name.clone(), runs.ends(service))).collect(),
         broken,
         intended: refused::intended(&runs),
+        what_if_endings,
         against_bad_release,
         known_images,
         assumptions,

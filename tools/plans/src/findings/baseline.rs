@@ -304,8 +304,14 @@ fn with_old_settings(finding: &ReportedFinding, baseline: &Runs<'_>) -> Option<S
     if seen(finding, baseline).iter().any(|run| run.end != End::Converged) {
         return None;
     }
-    let worst = seen(finding, baseline).into_iter().max_by_key(|run| (downtime(run), harm(run)))?;
-    let result = match (&worst.requests, downtime(worst)) {
+    // The two figures must measure the same. Docker stops listing a task some seconds before its program ends.
+    let outage = |run: &ServiceOutcome| match run.outage() {
+        _ if finding.counts_start => run.time_without_program,
+        SimDuration::ZERO => downtime(run),
+        outage => outage,
+    };
+    let worst = seen(finding, baseline).into_iter().max_by_key(|run| (outage(run), harm(run)))?;
+    let result = match (&worst.requests, outage(worst)) {
         (_, outage) if !outage.is_zero() => format!("takes it down for {}", span(outage)),
         (None, _) => "always leaves a task running".to_owned(),
         (Some(loss), _) if loss.lost == 0 => "loses no request".to_owned(),

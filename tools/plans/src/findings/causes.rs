@@ -50,10 +50,21 @@ pub(super) fn of_outage(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOu
             span(wait)
         )
     }));
-    let is_idle = seen.requests.is_none() && seen.not_listening.is_some();
-    reasons.extend(of_idle_program(runs, seen).filter(|_| is_idle));
+    if seen.requests.is_none() {
+        let idle = || of_idle_program(runs, seen).filter(|_| seen.not_listening.is_some());
+        reasons.extend(of_passing_exits(seen).or_else(idle));
+    }
     reasons.extend(of_loss(runs, service, seen));
     reasons
+}
+
+/// That new tasks have exited for lack of a dependency, in a deployment that succeeds nevertheless.
+fn of_passing_exits(seen: &ServiceOutcome) -> Option<String> {
+    let need = seen.missing_need.as_ref().filter(|_| seen.end == End::Converged && seen.not_serving == 0)?;
+    Some(format!(
+        "Its program needs {}, so its tasks exit and are restarted until that answers.",
+        plain(need)
+    ))
 }
 
 /// Why a task that runs does not serve.
@@ -125,6 +136,7 @@ pub(super) fn of_loss(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutc
         );
     }
     reasons.extend(before_it_listens(runs, seen, way));
+    reasons.extend(of_passing_exits(seen).filter(|_| seen.requests.is_some()));
     reasons.extend(of_idle_program(runs, seen).filter(|_| seen.not_serving > 0));
     let mut callers: Vec<String> = Vec::new();
     for way in failing() {

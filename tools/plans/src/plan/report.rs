@@ -9,7 +9,7 @@ use crate::findings::accept::Acceptance;
 use crate::findings::{Level, ReportedFinding, ScenarioFile, Setting, Topic, in_short};
 use crate::inputs::shown::{UNKNOWN, listing};
 use crate::plan::{FixedFiles, Plan, Verdict};
-use crate::trial::{Action, Ending, ServicePlan};
+use crate::trial::{Action, Ending, ServicePlan, WhatIf};
 use crate::words::{list, plain};
 
 /// The answer of [`plan_report`](crate::plan_report). All formats are printed from it.
@@ -40,6 +40,8 @@ pub struct PlanReport {
     pub(crate) intended: Vec<ServicePlan>,
     /// The names of the services of an unchanged stack, which was not simulated.
     pub(crate) skipped_services: Vec<String>,
+    /// What becomes of the update in each case of [`Plan::what_if`], in words.
+    pub(crate) what_if_endings: Vec<String>,
     /// The settings with which a service loses no requests if its new image is missing or broken.
     pub(crate) against_bad_release: BTreeMap<String, Vec<Setting>>,
     /// The files with its advice, if they were asked for and any can be written.
@@ -70,6 +72,7 @@ impl PlanReport {
             broken: Vec::new(),
             intended: Vec::new(),
             skipped_services: Vec::new(),
+            what_if_endings: plan.what_if.iter().map(WhatIf::ending).collect(),
             against_bad_release: BTreeMap::new(),
             assumptions: Vec::new(),
             requested: None,

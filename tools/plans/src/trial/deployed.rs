@@ -5,7 +5,7 @@ use std::sync::Arc;
 use scenarios::Cluster;
 use scenarios::advice::internal::data_notes;
 use sim_core::internal::{RestartLoop, user_options};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::keys;
 use sim_core::model::{Network, Service, ServiceId, ServiceSpec, Setup, TaskId, UpdateState};
 use sim_core::record::Recording;
@@ -239,8 +239,7 @@ impl Deployed<'_> {
         let (fewest, down) = listed.since(service.id, self.start, self.cluster.now());
         let has_gaps = before.is_some() && failing.is_none() && !is_meant_to_pause;
         let counts_programs = known.restart_loop().is_none() && self.may_not_serve(&after);
-        let not_listening =
-            counts_programs.then(|| serving.since(service.id, self.start, self.cluster.now()).1);
+        let not_listening = serving.since(service.id, self.start, self.cluster.now()).1.filter(|_| has_gaps);
         let ended_on = (task_end.as_ref().filter(|_| differs_by_node(&self.trial.setup, &after)))
             .map(|end| nodes_of_ends(service.id, end, self.cluster, self.start))
             .unwrap_or_default();
@@ -255,7 +254,7 @@ impl Deployed<'_> {
                 new_tasks().filter_map(|task| task.status.timestamp).max().map(|time| time.since(self.start))
             }
             (true, None) => listed.last_rise(service.id, self.start),
-            (false, None) if counts_programs => serving.last_rise(service.id, self.start),
+            (false, _) if counts_programs && !is_updated => serving.last_rise(service.id, self.start),
             (false, _) => None,
         };
         let serves_in_loop = known.restart_loop().is_some()
@@ -294,7 +293,8 @@ impl Deployed<'_> {
             // The tasks of a crash loop are listed as running for a moment.
             fewest: before.map_or(fewest, |before| fewest.min(before.working)),
             down: down.filter(|_| has_gaps),
-            not_listening: not_listening.flatten().filter(|_| has_gaps),
+            not_listening: not_listening.filter(|_| counts_programs),
+            time_without_program: not_listening.map_or(SimDuration::ZERO, |gap| gap.length),
             ended_on,
             not_serving,
             ..known

@@ -86,6 +86,8 @@ pub(crate) struct ServiceOutcome {
     pub(crate) down: Option<Gap>,
     /// The longest time without a program that serves, if `--images` says that it listens late or hangs.
     pub(crate) not_listening: Option<Gap>,
+    /// The length of that time, whatever `--images` says.
+    pub(crate) time_without_program: SimDuration,
     /// The number of its tasks that run at the end, but whose program still waits for another, or hangs.
     pub(crate) not_serving: u64,
     /// True if none of its tasks ran at the end.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use sim_core::kernel::SimDuration;
 use sim_core::model::setup::{Exit, ImageProfile, ImageSetup};
-use sim_core::model::{HostId, ServiceSpec};
+use sim_core::model::{HostId, ServiceSpec, UpdateState};
 
 use crate::specs::{has_check, runs_once};
 use crate::trial::{Action, End, Outcome, RequestLoss, Runs, ServicePlan, Trial, full_name};
@@ -31,11 +31,18 @@ pub struct WhatIf {
     pub requests: Option<RequestLoss>,
 }
 
+/// A case together with what [`WhatIf`] has no field for.
+pub(crate) struct Case {
+    pub(crate) what_if: WhatIf,
+    /// What becomes of the update, in words.
+    pub(crate) ending: String,
+}
+
 pub(crate) const IMAGE_MISSING: &str = "image-missing";
 pub(crate) const NODE_FAILS: &str = "node-fails";
 
 /// The cases of a bad release, each of which breaks the new images of all services at once, and perhaps of a node that fails.
-pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure: bool) -> Vec<WhatIf> {
+pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure: bool) -> Vec<Case> {
     let is_refused = runs.outcomes.iter().any(|outcome| outcome.refusal.is_some());
     let seen = &runs.outcomes[0].services;
     // An image that runs already is neither missing nor broken.
@@ -126,7 +133,7 @@ fn case(
     service: &ServicePlan,
     runs: &Runs<'_>,
     outcome: &Outcome,
-) -> Option<WhatIf> {
+) -> Option<Case> {
     let seen = outcome.services.get(&full_name(runs, &service.name))?;
     // A rollback does not help if the old tasks fail too.
     if seen.was_failing && seen.end == End::RolledBack {
@@ -135,7 +142,13 @@ fn case(
     let end = seen.end.name();
     let (took, fewest, requests) = (seen.took, seen.fewest, seen.requests.clone());
     let (service, before) = (service.name.clone(), service.before());
-    Some(WhatIf { case, text, service, outcome: end, took, fewest, before, requests })
+    let what_if = WhatIf { case, text, service, outcome: end, took, fewest, before, requests };
+    let ending = match (&seen.end, seen.update) {
+        (End::Exits(..), Some(UpdateState::Completed)) => "completes with failing tasks".to_owned(),
+        (End::Stuck(_), Some(UpdateState::Completed)) => "completes with missing tasks".to_owned(),
+        _ => what_if.ending(),
+    };
+    Some(Case { what_if, ending })
 }
 
 impl WhatIf {

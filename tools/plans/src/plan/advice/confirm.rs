@@ -8,7 +8,7 @@ use super::search::{Found, Impact, impact, is_unmeasured, loss, seeds, tries, un
 use crate::findings::data::is_overlap;
 use crate::findings::{Advice, Evidence, Level, ReportedFinding, Topic};
 use crate::inputs::Prepared;
-use crate::trial::{Runs, ServiceOutcome, WhatIf, what_if};
+use crate::trial::{Runs, ServiceOutcome, what_if};
 
 /// The most runs if a service is behind a proxy. Each has the polls at another time.
 const RUNS_BEHIND_PROXY_MAX: usize = 5;
@@ -94,7 +94,7 @@ struct Trial<'a> {
     /// The findings of the plan.
     known: &'a [ReportedFinding],
     findings: Vec<ReportedFinding>,
-    bad_releases: Vec<WhatIf>,
+    bad_releases: Vec<what_if::Case>,
 }
 
 impl Trial<'_> {
@@ -118,7 +118,11 @@ impl Trial<'_> {
                 (unresolved, unresolved_if(overlaps, now))
             }
             Goal::SurvivesBadRelease => {
-                let cases = self.bad_releases.iter().filter(|case| case.service == remedy.name);
+                let cases = self
+                    .bad_releases
+                    .iter()
+                    .map(|case| &case.what_if)
+                    .filter(|case| case.service == remedy.name);
                 let lost = cases.map(|case| case.requests.as_ref().map_or(u64::MAX, |loss| loss.lost)).max();
                 (unresolved, unresolved_if(lost != Some(0), Impact::default()))
             }

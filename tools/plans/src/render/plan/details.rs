@@ -25,7 +25,7 @@ pub(super) fn of(report: &PlanReport, with_story: bool) -> Vec<Block> {
     };
     table(
         &["what if", "running tasks", "failed requests", "the update"],
-        plan.what_if.iter().map(what_if).collect(),
+        plan.what_if.iter().zip(&report.what_if_endings).map(what_if).collect(),
     );
     let reserved = plan.memory.iter().filter(|node| with_story && node.before + node.after > 0);
     let reserved = reserved.take(SERVICES_MAX).map(|node| {
@@ -51,12 +51,12 @@ fn gibibytes(bytes: i64) -> String {
     format!("{}{fraction} GiB", tenths / 10)
 }
 
-fn what_if(case: &WhatIf) -> Vec<String> {
+fn what_if((case, ending): (&WhatIf, &String)) -> Vec<String> {
     let failed = case.requests.as_ref().map_or("none sent".to_owned(), |requests| match requests.lost {
         0 => "none".to_owned(),
         lost if requests.is_lasting => format!("{} %, without end", lost * 100 / requests.sent.max(1)),
         lost => format!("{} % for {}", (lost * 100).div_ceil(requests.sent.max(1)), span(requests.length())),
     });
     let tasks = format!("{}: {} of {}", case.service, case.fewest, case.before);
-    vec![case.text.clone(), tasks, failed, case.ending()]
+    vec![case.text.clone(), tasks, failed, ending.clone()]
 }
