@@ -275,7 +275,10 @@ fn tasks_that_wait_for_a_dependency_by_exiting() {
 fn an_outage_is_compared_with_the_same_measure_of_the_old_files() {
     let images = "'app:1': {}, 'app:2': { server: { listens_after: 40s } }";
     let said = plan_of_update("same-measure", "update_config: { parallelism: 0 }", images);
-    assert!(said.contains("web is down for 4") && said.contains("an update takes it down for 2 s."), "{said}");
+    assert!(
+        said.contains("web is down for 4") && said.contains("an update takes it down for 2 s."),
+        "{said}"
+    );
 }
 
 #[test]
@@ -302,4 +305,49 @@ fn scaling_up_takes_until_the_new_programs_listen() {
     let line = format!("{UPDATE_PLAN} --images images.yml");
     let said = run(&folder, &line.split(' ').collect::<Vec<_>>()).stdout;
     assert!(said.contains("It takes 4"), "{said}");
+}
+
+/// The plan with details for new images of `web` and of the `db` that it calls.
+fn plan_with_database(name: &str, images: &str) -> String {
+    let folder = folder(&format!("final-state-{name}"));
+    let web = "image: 'app:2', ports: ['80:80'], environment: { DB_HOST: db }, deploy: { replicas: 2 }";
+    let stack = format!("services: {{ web: {{ {web} }}, db: {{ image: 'db:2' }} }}");
+    let images = format!("images: {{ {images} }}");
+    for (name, text) in [("old.yml", stack.replace(":2'", ":1'")), ("new.yml", stack), ("images.yml", images)]
+    {
+        fs::write(folder.join(name), text).expect("written");
+    }
+    let line = format!("{UPDATE_PLAN} --images images.yml --details --managers 1 --workers 1 --load web=5/s");
+    let said = run(&folder, &line.split(' ').collect::<Vec<_>>()).stdout;
+    said.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn a_database_is_down_while_its_caller_cannot_ask() {
+    let images = "app: { needs: ['db:5432'] }, 'db:1': {}, 'db:2': { server: { listens_after: 45s } }";
+    let said = plan_with_database("caller-exits", images);
+    assert!(said.contains("PROBLEM db does not answer for 4") && !said.contains("db restarts"), "{said}");
+}
+
+#[test]
+fn a_bad_release_is_not_hidden_by_that_of_a_dependency() {
+    let images = "app: { needs: [{ to: 'db:5432', else: wait }] }, db: { server: { listens_after: 45s } }";
+    let said = plan_with_database("two-bad-releases", images);
+    assert!(said.contains("app:2 exits with an error after 1 s web: 0 of 2"), "{said}");
+}
+
+#[test]
+fn a_task_on_a_dead_node_does_not_keep_an_update_from_ending() {
+    let folder = folder("final-state-dead-node");
+    let deploy = "replicas: 2, update_config: { order: start-first, parallelism: 0 }";
+    let stack = format!("services: {{ web: {{ image: 'app:2', deploy: {{ {deploy} }} }} }}");
+    for (name, text) in
+        [("old.yml", &*stack.replace(":2", ":1")), ("new.yml", &stack), ("images.yml", "images: { app: {} }")]
+    {
+        fs::write(folder.join(name), text).expect("written");
+    }
+    let line = format!("{UPDATE_PLAN} --images images.yml --details --managers 1 --workers 1");
+    let said = run(&folder, &line.split(' ').collect::<Vec<_>>()).stdout;
+    let row = said.lines().find(|line| line.contains("fails meanwhile"));
+    assert!(row.is_some_and(|row| row.contains("is done after")), "{said}");
 }

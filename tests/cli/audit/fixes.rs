@@ -145,3 +145,29 @@ fn a_migration_is_not_restarted_without_end() {
     let audit = audit_of_web("migration", "", migrate);
     assert_has(&risk(&audit, "not-restarted", "s_migrate")["why_no_fix"], "which a restart would repeat");
 }
+
+#[test]
+fn no_fix_makes_updates_hang() {
+    let mut full = web();
+    full["TaskTemplate"]["Placement"] = json!({ "MaxReplicas": 1 });
+    let hosts: &[&str] = &["m1", "w1", "w2"];
+    let folder = with_file("hangs", "dump.json", &dump(&NODES, &[("web", full.clone(), hosts)]));
+    let audit = audited(&folder, &["dump.json"]);
+    assert!(risks(&audit).iter().any(|risk| risk["code"] == "no-rollback"), "{audit}");
+    assert!(commands(&audit).iter().all(|line| !line.contains("start-first")), "{audit}");
+
+    full["UpdateConfig"] = json!({ "Parallelism": 1, "Order": "start-first" });
+    fs::write(folder.join("dump.json"), dump(&NODES, &[("web", full, hosts)])).expect("written");
+    let said = audited(&folder, &["dump.json"]).to_string();
+    assert!(said.contains("Updates of web hang") && !said.contains("a bad release of web"), "{said}");
+}
+
+#[test]
+fn a_trial_waits_for_old_tasks_that_a_completed_update_still_stops() {
+    let mut web = web();
+    web["UpdateConfig"] = json!({ "Parallelism": 1, "Order": "start-first", "FailureAction": "continue" });
+    let text = dump(&NODES, &[("web", web, &["m1", "w1", "w2"])]);
+    let audit = audited(&with_file("continues", "dump.json", &text), &["dump.json"]);
+    assert_has(&risk(&audit, "no-rollback", "web")["text"], "If a release is bad, web is down");
+    assert!(!audit.to_string().contains("election"), "{audit}");
+}

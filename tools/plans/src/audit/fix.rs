@@ -8,12 +8,13 @@ use scenarios::shell::quote;
 
 use super::Trials;
 use super::events::{Event, Kind};
-use super::harm::{self, Case, Harm};
-use super::remedy::{Change, Remedy, workers_to_promote};
+use super::harm::{self, Case, Cause, Harm};
+use super::remedy::{Change, Reason, Remedy, workers_to_promote};
 use super::rows::{Family, Row};
 use super::sharing::has_only_shared_data;
 use super::trial::{self, Outcome};
-use crate::trial::in_parallel;
+use crate::specs::starts_first;
+use crate::trial::{Base, in_parallel};
 
 /// A remedy that has helped.
 #[derive(Clone, Default)]
@@ -75,12 +76,21 @@ pub(super) fn tried(trials: &Trials<'_>, all: &[Case], row: Row) -> (Vec<Row>, u
     let commanded = || first.changes.iter().filter(|change| change.command().is_some());
     let has_command =
         |name: &Option<String>| name.iter().all(|name| commanded().any(|own| own.service == *name));
-    let parts = [
+    let is_blocked = |name: &Option<String>| !is_helped(name) && attempts.iter().any(|own| own.blocks(name));
+    let mut count = attempts.iter().map(|attempt| attempt.forks).sum();
+    let mut parts = vec![
         Row { fix: confirmed, is_tried: true, ..part(&is_helped) },
-        Row { is_tried: true, ..part(&|name| !is_helped(name) && has_command(name)) },
+        Row { is_tried: true, ..part(&|name| !is_helped(name) && !is_blocked(name) && has_command(name)) },
         part(&|name| !is_helped(name) && !has_command(name)),
     ];
-    let count = attempts.iter().map(|attempt| attempt.forks).sum();
+    let blocked = part(&is_blocked);
+    if (row.remedy, row.cause) == (Remedy::RollbackStartFirst, Cause::NoRollback) {
+        let (rows, more) = tried(trials, all, Row { remedy: Remedy::Rollback, ..blocked });
+        parts.extend(rows);
+        count += more;
+    } else {
+        parts.push(Row { remedy: Remedy::Withheld(Reason::BlocksUpdates), ..blocked });
+    }
     (parts.into_iter().filter(|row| !row.cases.is_empty()).collect(), count)
 }
 
@@ -93,6 +103,8 @@ struct Attempt {
     applied: Outcome,
     /// What all events have done.
     cases: Vec<Case>,
+    /// The services whose next update would hang.
+    blocked: BTreeSet<String>,
     forks: usize,
 }
 
@@ -108,13 +120,26 @@ impl Attempt {
         let events: BTreeSet<usize> =
             of_data.map(|case| case.event).chain(updates).chain(own_events.iter().copied()).collect();
         let (fixed, applied) = trial::prepare(trials.model, &fix.commands());
-        let forks = events.len() + 1;
+        let blocked = blocked_updates(trials, &fixed, &fix);
+        let forks = events.len() + 1 + usize::from(blocked.is_some());
         let cases = in_parallel(Vec::from_iter(events), trials.tick, |index| {
             let mut event = trials.events[index].clone();
             event.services.retain(|name| fix.changes(name));
             harm::cases(trials.model, (index, &event), &trial::run(trials.model, &fixed, &event))
         });
-        Attempt { fix, own_events, applied, cases: cases.concat(), forks }
+        Attempt {
+            fix,
+            own_events,
+            applied,
+            cases: cases.concat(),
+            blocked: blocked.unwrap_or_default(),
+            forks,
+        }
+    }
+
+    /// True if the next update of a service, or of any, would hang.
+    fn blocks(&self, name: &Option<String>) -> bool {
+        name.as_ref().map_or(!self.blocked.is_empty(), |name| self.blocked.contains(name))
     }
 
     /// The worst that a service, or the whole swarm, still suffers in the events of a row.
@@ -153,9 +178,26 @@ impl Attempt {
         let by_events =
             concerning(&self.cases, name).filter(|case| !is_tolerable(case)).map(|case| case.harm);
         let side_effect = by_events.chain(worst).chain(by_commands).find(|harm| harm.is_of_data());
-        let after = if is_applied { after } else { before };
+        let after = if is_applied && !self.blocks(name) { after } else { before };
         Measurement { before: impact(before), after: impact(after), side_effect }
     }
+}
+
+/// The services of a fix that then start new tasks first, and find no node for them. None if there is no such update to try.
+fn blocked_updates(trials: &Trials<'_>, fixed: &Base, fix: &Fix) -> Option<BTreeSet<String>> {
+    let cluster = fixed.fork();
+    let changed = fix.changes.iter().filter_map(|change| cluster.store()?.service_by_name(&change.service));
+    let services: Vec<String> = changed
+        .filter(|service| starts_first(&service.spec))
+        .map(|service| service.name().to_owned())
+        .collect();
+    services.first()?;
+    let event = Event { services, ..Event::of(Kind::Update) };
+    let mut blocked = trial::run(trials.model, fixed, &event).pending;
+    // A replica that had no node before is not the fault of the update.
+    let waiting = trial::pending(&cluster);
+    blocked.retain(|name| event.services.contains(name) && !waiting.contains(name));
+    Some(blocked)
 }
 
 /// The cases of a service, or all.

@@ -58,7 +58,7 @@ pub(super) enum Remedy {
     Withheld(Reason),
 }
 
-/// Why nothing is tried.
+/// Why nothing is advised.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Reason {
     HasData,
@@ -76,6 +76,8 @@ pub(super) enum Reason {
     LosesDataOnRestart,
     /// It needs a pin, and another node may have its data.
     UnclearData,
+    /// It was tried, and the next update found no node for a further task.
+    BlocksUpdates,
     NoneKnown,
 }
 

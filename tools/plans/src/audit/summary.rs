@@ -11,7 +11,7 @@ use super::fix::Fix;
 use super::harm::{self, Case, Harm, Length};
 use super::model::Model;
 use super::rows::{self, Row};
-use super::trial::{self, RATE, REQUEST_TIMEOUT};
+use super::trial::{self, Outcome, RATE, REQUEST_TIMEOUT};
 use super::wording::{self, Wording};
 use super::{Audit, Risk, RiskCase, RiskFix, Trials, scenario};
 use crate::findings::Level;
@@ -227,6 +227,8 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     let hurt: BTreeSet<&String> = of_releases.flat_map(|case| &case.service).collect();
     let tried = of_kind(Kind::BrokenImage).filter(|(index, _)| !trials.outcomes[*index].is_refused);
     let unhurt = tried.flat_map(|(_, event)| &event.services).filter(|name| !hurt.contains(name));
+    let blocked = never_released(trials);
+    let unhurt = unhurt.filter(|name| !blocked.contains(name));
     let pauses = |name: &&String| {
         of_kind(Kind::BrokenImage)
             .any(|(index, _)| trials.outcomes[index].paused.contains(&model.services[*name].id))
@@ -244,10 +246,27 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     fine
 }
 
+/// The services whose bad release has done no harm only because no node could take its first task.
+fn never_released<'a>(trials: &'a Trials<'_>) -> Vec<&'a String> {
+    let releases =
+        trials.events.iter().zip(&trials.outcomes).filter(|(event, _)| event.kind == Kind::BrokenImage);
+    let waiting = |(event, outcome): (&'a Event, &'a Outcome)| {
+        let is_blocked = |name: &&String| {
+            outcome.pending.contains(*name) && outcome.updating.contains(&trials.model.services[*name].id)
+        };
+        event.services.iter().filter(is_blocked).collect::<Vec<_>>()
+    };
+    releases.flat_map(waiting).collect()
+}
+
 fn caveats(trials: &Trials<'_>) -> Vec<String> {
     let model = trials.model;
     let mut caveats: Vec<String> = model.input.stated.ignored.iter().map(|own| own.text.clone()).collect();
     caveats.extend(super::broken::caveats(model));
+    let blocked = model.names().any(never_released(trials));
+    caveats.extend(
+        blocked.map(|names| format!("Updates of {names} hang, because no node can take the new task.")),
+    );
     caveats.extend(super::sharing::caveat(model));
     caveats.extend(unchecked_data(model));
     let unknown = model.input.unknown.all().len();

@@ -81,6 +81,8 @@ pub(super) struct Outcome {
     pub(super) pending: BTreeSet<String>,
     /// The services whose update is paused in the end.
     pub(super) paused: BTreeSet<ServiceId>,
+    /// The services whose update has not ended.
+    pub(super) updating: BTreeSet<ServiceId>,
     /// The services that still want a task of a broken image, and have no health check to keep requests from it.
     pub(super) looping: BTreeSet<String>,
     /// The services with a task that was rejected meanwhile.
@@ -356,8 +358,14 @@ impl<'a> Trial<'a> {
             visits.seconds = self.cluster.requests(visits.source).seconds().map(second).collect();
         }
         let objects = self.cluster.objects();
-        let paused = objects.services().filter(|(_, entry)| entry.update == Some(UpdateState::Paused));
-        self.outcome.paused = paused.map(|(id, _)| id).collect();
+        [self.outcome.paused, self.outcome.updating] =
+            [UpdateState::Paused, UpdateState::Updating].map(|state| {
+                objects
+                    .services()
+                    .filter(|(_, entry)| entry.update == Some(state))
+                    .map(|(id, _)| id)
+                    .collect()
+            });
         let new =
             objects.tasks().filter(|(id, task)| Some(*id) > self.newest && task.state == TaskState::Rejected);
         self.outcome.rejected = new.filter_map(|(_, task)| task.service).collect();

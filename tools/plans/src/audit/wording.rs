@@ -273,7 +273,8 @@ impl<'a> Wording<'a> {
         text.push_str(&self.assumption());
         text.push('.');
         let is_leader = self.model.leader.iter().any(|leader| event.hosts.contains(leader));
-        if is_short && event.kind == Kind::Loss && is_leader {
+        // Two managers or fewer have no quorum without the leader.
+        if is_short && event.kind == Kind::Loss && is_leader && self.model.managers > 2 {
             text.push_str(if self.model.is_assumed {
                 " That time is for a node that is also the leader."
             } else {

@@ -274,7 +274,7 @@ fn loss(
 }
 
 /// The longest time without any answer: whole seconds, and the shares of failed requests in the seconds around them. A
-/// second in which the sender could not ask counts if no task ran.
+/// second in which the sender could not ask counts if no task ran or served.
 fn longest_outage(
     stream: &Stream,
     seconds: &[Second],
@@ -283,7 +283,8 @@ fn longest_outage(
 ) -> SimDuration {
     let is_down = |second: &Second| {
         let middle = second.begins.since(start) + SimDuration::from_millis(500);
-        service.down.is_some_and(|gap| (gap.from..gap.from + gap.length).contains(&middle))
+        let gaps = [service.down, service.not_listening];
+        gaps.iter().flatten().any(|gap| (gap.from..gap.from + gap.length).contains(&middle))
     };
     let is_silent = |second: &Second| second.answered == 0 && (second.failed > 0 || is_down(second));
     let share = |second: Option<&Second>| {

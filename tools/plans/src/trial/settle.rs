@@ -4,7 +4,7 @@ use scenarios::cluster::secs;
 use sim_core::Store;
 use sim_core::internal::{RestartLoop, tasks_by_replica};
 use sim_core::kernel::SimDuration;
-use sim_core::model::{Service, TaskId, TaskState, UpdateState};
+use sim_core::model::{NodeState, Service, TaskId, TaskState, UpdateState};
 
 /// How long a cluster must stay calm before it has settled, besides the time that its programs need.
 pub(crate) const STABLE_PERIOD: SimDuration = secs(3);
@@ -45,6 +45,7 @@ pub(super) struct Activity {
     /// True if a task has no node.
     is_pending: bool,
     is_starting: bool,
+    /// True if a task is told to stop, on a node that can still do so.
     is_stopping: bool,
     /// True if a task whose container is gone is still listed as running.
     has_dead_task: bool,
@@ -57,13 +58,13 @@ impl Activity {
         let mut activity = Activity { is_updating, ..Activity::default() };
         for task in store.tasks_of_service(service.id) {
             let (state, is_wanted) = (task.status.state, task.desired_state <= TaskState::Complete);
-            let is_alive = || {
-                let node = task.node.and_then(|node| store.node(node));
-                node.is_some_and(|node| cluster.simulation().view().runs_task(node.host, task.id))
-            };
+            let node = || task.node.and_then(|node| store.node(node));
+            let is_alive =
+                || node().is_some_and(|node| cluster.simulation().view().runs_task(node.host, task.id));
+            let is_lost = || node().is_none_or(|node| node.status.state == NodeState::Down);
             activity.is_pending |= is_wanted && state <= TaskState::Pending;
             activity.is_starting |= is_wanted && state > TaskState::Pending && state < TaskState::Running;
-            activity.is_stopping |= !is_wanted && state == TaskState::Running;
+            activity.is_stopping |= !is_wanted && state == TaskState::Running && !is_lost();
             activity.has_dead_task |= is_wanted && state == TaskState::Running && !is_alive();
         }
         activity
@@ -75,7 +76,7 @@ impl Activity {
     }
 }
 
-/// True while the managers can still bring up a task or go on with an update. A restart loop of the tasks after `newest` is
+/// True while the managers can still start or stop a task, or go on with an update. A restart loop of the tasks after `newest` is
 /// not waited for.
 pub(crate) fn has_work(store: &Store, cluster: &Cluster, newest: Option<TaskId>) -> bool {
     let is_loop = |tasks: &Vec<TaskId>| {
@@ -89,7 +90,9 @@ pub(crate) fn has_work(store: &Store, cluster: &Cluster, newest: Option<TaskId>)
                 && tasks_by_replica(service.id, cluster.objects()).iter().any(is_loop)
         };
         let activity = Activity::of(service, store, cluster);
+        // An update that is complete may still stop old tasks, one after the other.
         activity.is_updating && !activity.is_pending
+            || activity.is_stopping
             || (activity.is_starting || activity.has_dead_task) && !is_looping()
     })
 }

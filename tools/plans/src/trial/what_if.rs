@@ -6,6 +6,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::setup::{Exit, ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec, UpdateState};
 
+use crate::calls::{self, Directory};
 use crate::specs::{has_check, runs_once};
 use crate::trial::{Action, End, Outcome, RequestLoss, Runs, ServicePlan, Trial, full_name};
 use crate::words::span;
@@ -41,7 +42,7 @@ pub(crate) struct Case {
 pub(crate) const IMAGE_MISSING: &str = "image-missing";
 pub(crate) const NODE_FAILS: &str = "node-fails";
 
-/// The cases of a bad release, each of which breaks the new images of all services at once, and perhaps of a node that fails.
+/// The cases of a bad release of each new image, and perhaps of a node that fails.
 pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure: bool) -> Vec<Case> {
     let is_refused = runs.outcomes.iter().any(|outcome| outcome.refusal.is_some());
     let seen = &runs.outcomes[0].services;
@@ -61,28 +62,70 @@ pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure
     // A broken program fails its health check. Where nothing checks it, only an exit shows.
     let exits =
         |name: &str| specs.iter().any(|spec| image(spec) == name && !has_check(&runs.prepared.setup, spec));
-    let missing = with_broken_images(runs, &specs, |_, image| (image.missing, image.cached) = (true, false));
-    let failing = with_broken_images(runs, &specs, |name, image| {
-        image.health.healthy_after = SimDuration::from_secs(1_000_000);
-        image.exit = exits(name).then_some(Exit { code: 1, after: SimDuration::from_secs(1) });
+    let groups = independent_groups(runs, &specs);
+    let count = groups.iter().max().map_or(0, |last| last + 1);
+    let bad_releases = (0..count).flat_map(|group| {
+        let members = specs.iter().zip(&groups).filter(|(_, own)| **own == group);
+        let images: Vec<&str> = members.map(|(spec, _)| image(spec)).collect();
+        let missing =
+            with_broken_images(runs, &images, |_, image| (image.missing, image.cached) = (true, false));
+        let failing = with_broken_images(runs, &images, |name, image| {
+            image.health.healthy_after = SimDuration::from_secs(1_000_000);
+            image.exit = exits(name).then_some(Exit { code: 1, after: SimDuration::from_secs(1) });
+        });
+        [missing, failing]
     });
     let node = busiest_node(runs, &updated).filter(|_| with_node_failure);
     let lost = node.clone().map(|node| Trial { crash: Some(node), ..runs.trial(1) });
-    let outcomes = runs.all([missing, failing].into_iter().chain(lost).collect());
+    let outcomes = runs.all(bad_releases.chain(lost).collect());
     let mut cases = Vec::new();
-    for (service, spec) in updated.into_iter().zip(&specs) {
-        let name = &service.image;
-        cases.extend(case(IMAGE_MISSING, format!("{name} cannot be pulled"), service, runs, &outcomes[0]));
+    for ((service, spec), group) in updated.into_iter().zip(&specs).zip(groups) {
+        let (name, missing, failing) = (&service.image, &outcomes[2 * group], &outcomes[2 * group + 1]);
+        cases.extend(case(IMAGE_MISSING, format!("{name} cannot be pulled"), service, runs, missing));
         let (kind, words) = match exits(image(spec)) {
             true => ("ends-at-once", "exits with an error after 1 s"),
             false => ("never-healthy", "never becomes healthy"),
         };
-        cases.extend(case(kind, format!("{name} {words}"), service, runs, &outcomes[1]));
-        if let (Some(node), Some(outcome)) = (&node, outcomes.get(2)) {
+        cases.extend(case(kind, format!("{name} {words}"), service, runs, failing));
+        if let (Some(node), Some(outcome)) = (&node, outcomes.get(2 * count)) {
             cases.extend(case(NODE_FAILS, format!("{node} fails meanwhile"), service, runs, outcome));
         }
     }
     cases
+}
+
+/// The number of a group for each of these services. No service calls or needs another one of its group, because the bad
+/// release of either would hide that of the other.
+fn independent_groups(runs: &Runs<'_>, specs: &[&ServiceSpec]) -> Vec<usize> {
+    let services: Vec<_> = runs.prepared.deploy.services.iter().collect();
+    let directory = Directory::of(&services);
+    let mut links: BTreeSet<_> =
+        calls::of(&services).into_iter().map(|call| [call.caller, call.service]).collect();
+    for caller in &services {
+        let needs = runs.prepared.setup.extensions().needs_of(image(&caller.spec));
+        let needs = needs.start.iter().map(|own| &own.need).chain(&needs.health);
+        let needed = needs.filter_map(|need| directory.find(caller, &need.name));
+        links.extend(needed.map(|(own, _)| [caller, own].map(|create| create.spec.annotations.name.clone())));
+    }
+    let mut neighbours = BTreeMap::<&String, Vec<&String>>::new();
+    for [one, other] in &links {
+        neighbours.entry(one).or_default().push(other);
+        neighbours.entry(other).or_default().push(one);
+    }
+    let mut groups = BTreeMap::new();
+    let group = |spec: &&ServiceSpec| {
+        let name = &spec.annotations.name;
+        let taken: BTreeSet<usize> = neighbours
+            .get(name)
+            .into_iter()
+            .flatten()
+            .filter_map(|other| groups.get(*other).copied())
+            .collect();
+        let free = (0..taken.len()).find(|group| !taken.contains(group)).unwrap_or(taken.len());
+        groups.insert(name.clone(), free);
+        free
+    };
+    specs.iter().map(group).collect()
 }
 
 fn image(spec: &ServiceSpec) -> &str {
@@ -91,15 +134,19 @@ fn image(spec: &ServiceSpec) -> &str {
 
 fn with_broken_images<'a>(
     runs: &Runs<'a>,
-    specs: &[&ServiceSpec],
+    images: &[&str],
     fault: impl Fn(&str, &mut ImageProfile),
 ) -> Trial<'a> {
     let mut trial = Trial { is_bad_release: true, ..runs.trial(1) };
     let setup = Arc::make_mut(&mut trial.setup);
-    for name in specs.iter().map(|spec| image(spec)) {
+    for &name in images {
         let mut profile = setup.images.profile(name, HostId(0)).clone();
         fault(name, &mut profile);
         setup.images.listed.insert(name.to_owned(), ImageSetup { profile, ..ImageSetup::default() });
+        // A broken program fails whether or not it finds what it needs.
+        if !setup.extensions().needs_of(name).is_empty() {
+            setup.extensions_mut().needs.insert(name.to_owned(), Default::default());
+        }
     }
     trial
 }

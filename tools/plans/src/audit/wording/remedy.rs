@@ -170,6 +170,9 @@ impl Wording<'_> {
                 let order = self.with_stop_first(&self.those(Service::overlaps_on_data));
                 format!("No command, because {}. {CHECK_COPIES}, and pin {} to that node{order}.", list(&histories), self.form("it", "each"))
             }
+            Remedy::Withheld(Reason::BlocksUpdates) => {
+                "No fix found: after the change that was tried, updates hang, because start-first needs room for one more task.".to_owned()
+            }
             Remedy::Withheld(Reason::NoneKnown) => NONE_KNOWN.to_owned(),
             Remedy::Promote if self.row.is_tried => "No fix found. Promoting workers did not keep the quorum, or harmed data.".to_owned(),
             Remedy::Promote => "No fix tried: no workers can be promoted safely so that the quorum holds.".to_owned(),
