@@ -171,3 +171,25 @@ fn a_trial_waits_for_old_tasks_that_a_completed_update_still_stops() {
     assert_has(&risk(&audit, "no-rollback", "web")["text"], "If a release is bad, web is down");
     assert!(!audit.to_string().contains("election"), "{audit}");
 }
+
+/// The audit of a single replica that fills one of two workers.
+fn audit_of_large_task(test: &str) -> Value {
+    let deploy = "resources: { reservations: { memory: 3g } }, placement: { constraints: [node.role==worker] }, \
+                  restart_policy: { max_attempts: 3 }";
+    let stack = format!("services: {{ api: {{ image: 'acme/api:1', ports: ['80:80'], deploy: {{ {deploy} }} }} }}");
+    let arguments = ["s=s.yml", "--managers", "1", "--workers", "2", "--memory", "4g"];
+    audited(&with_file(test, "s.yml", &stack), &arguments)
+}
+
+#[test]
+fn fixes_that_block_updates_together_say_so() {
+    let audit = audit_of_large_task("conflict");
+    assert_has(&risk(&audit, "single-replica", "s_api")["fix"]["remains"], "Do not combine it");
+}
+
+#[test]
+fn a_fix_that_moves_a_service_is_tried_at_its_new_host() {
+    let audit = audit_of_large_task("moves");
+    let restarted = risk(&audit, "not-restarted", "s_api");
+    assert!(!restarted["fix"].to_string().contains("no request fails"), "{restarted}");
+}

@@ -26,6 +26,8 @@ pub(super) struct Fix {
     pub(super) remains: Option<Harm>,
     /// True if that is a crash loop which is assumed to go on.
     pub(super) is_assumed_to_last: bool,
+    /// The services whose updates hang if they get the fixes of earlier rows too.
+    pub(super) conflicts: Vec<String>,
 }
 
 impl Fix {
@@ -94,6 +96,26 @@ pub(super) fn tried(trials: &Trials<'_>, all: &[Case], row: Row) -> (Vec<Row>, u
     (parts.into_iter().filter(|row| !row.cases.is_empty()).collect(), count)
 }
 
+/// Tries the fix of each row after those of earlier rows for the same services. Returns the number of trials.
+pub(super) fn find_conflicts(trials: &Trials<'_>, rows: &mut [Row]) -> usize {
+    let (mut earlier, mut count) = (Vec::<Change>::new(), 0);
+    let shown = rows.iter_mut().filter(|row| !row.remedy.leaves_data_behind());
+    for fix in shown.filter_map(|row| row.fix.as_mut()) {
+        let mut changes: Vec<Change> = earlier.iter().filter(|own| fix.changes(&own.service)).cloned().collect();
+        let is_repeated = !changes.is_empty();
+        changes.extend(fix.changes.iter().cloned());
+        let may_hang = |own: &Change| own.sets_start_first || trials.model.services[&own.service].starts_first();
+        if is_repeated && changes.iter().any(may_hang) {
+            let both = Fix { changes, ..Fix::default() };
+            let (fixed, _) = trial::prepare(trials.model, &both.commands());
+            fix.conflicts.extend(blocked_updates(trials, &fixed, &both).into_iter().flatten());
+            count += 2;
+        }
+        earlier.extend(fix.changes.iter().filter(|own| !fix.conflicts.contains(&own.service)).cloned());
+    }
+    count
+}
+
 /// A fix that was applied, and the events that followed it.
 struct Attempt {
     fix: Fix,
@@ -121,9 +143,12 @@ impl Attempt {
             of_data.map(|case| case.event).chain(updates).chain(own_events.iter().copied()).collect();
         let (fixed, applied) = trial::prepare(trials.model, &fix.commands());
         let blocked = blocked_updates(trials, &fixed, &fix);
+        let mut events: Vec<(usize, Event)> = events.iter().map(|index| (*index, trials.events[*index].clone())).collect();
+        if fix.promoted.is_empty() {
+            events.extend(own_events.iter().flat_map(|index| at_new_hosts(trials, &fixed, &fix, *index)));
+        }
         let forks = events.len() + 1 + usize::from(blocked.is_some());
-        let cases = in_parallel(Vec::from_iter(events), trials.tick, |index| {
-            let mut event = trials.events[index].clone();
+        let cases = in_parallel(events, trials.tick, |(index, mut event)| {
             event.services.retain(|name| fix.changes(name));
             harm::cases(trials.model, (index, &event), &trial::run(trials.model, &fixed, &event))
         });
@@ -183,6 +208,20 @@ impl Attempt {
     }
 }
 
+/// The event of a host again, at each host to which a fix has moved a service from there. A worker is preferred.
+fn at_new_hosts(trials: &Trials<'_>, fixed: &Base, fix: &Fix, index: usize) -> Vec<(usize, Event)> {
+    let (model, event, cluster) = (trials.model, &trials.events[index], fixed.fork());
+    let is_hit = |host: &String| event.is_of_host() && event.hosts.contains(host);
+    let is_manager = |name: &String| model.hosts.iter().any(|host| host.name == *name && host.is_manager);
+    let new_host = |change: &Change| {
+        let hosts = trial::hosts_of(&cluster, &change.service);
+        let has_left = model.services[&change.service].hosts.iter().any(is_hit) && !hosts.iter().any(is_hit);
+        hosts.into_iter().filter(|_| has_left).min_by_key(is_manager)
+    };
+    let hosts: BTreeSet<String> = fix.changes.iter().filter_map(new_host).collect();
+    hosts.into_iter().map(|host| (index, Event { hosts: vec![host], ..event.clone() })).collect()
+}
+
 /// The services of a fix that then start new tasks first, and find no node for them. None if there is no such update to try.
 fn blocked_updates(trials: &Trials<'_>, fixed: &Base, fix: &Fix) -> Option<BTreeSet<String>> {
     let cluster = fixed.fork();
@@ -194,8 +233,8 @@ fn blocked_updates(trials: &Trials<'_>, fixed: &Base, fix: &Fix) -> Option<BTree
     services.first()?;
     let event = Event { services, ..Event::of(Kind::Update) };
     let mut blocked = trial::run(trials.model, fixed, &event).pending;
-    // A replica that had no node before is not the fault of the update.
-    let waiting = trial::pending(&cluster);
+    // A replica that had no node before the fix is not the fault of the update.
+    let waiting = trial::pending(&trials.model.base.fork());
     blocked.retain(|name| event.services.contains(name) && !waiting.contains(name));
     Some(blocked)
 }

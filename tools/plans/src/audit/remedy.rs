@@ -22,6 +22,7 @@ pub(super) struct Change {
     flags: Vec<String>,
     /// The constraint that keeps it on its node.
     pub(super) pin: Option<String>,
+    pub(super) sets_start_first: bool,
 }
 
 impl Change {
@@ -207,7 +208,8 @@ impl Remedy {
         let order = (self == Remedy::StopFirst || self.adds_stop_first(service)).then_some(STOP_FIRST);
         let flags = [flags.trim()].into_iter().filter(|flags| !flags.is_empty()).chain(order);
         let pin = self.pins(service).then(|| host.constraint.clone());
-        Some(Change { service: name.to_owned(), flags: flags.map(str::to_owned).collect(), pin })
+        let sets_start_first = matches!(self, Remedy::RollbackStartFirst | Remedy::StartFirst);
+        Some(Change { service: name.to_owned(), flags: flags.map(str::to_owned).collect(), pin, sets_start_first })
     }
 
     /// True if the old and the new task of a service would meet on its data with it, unless the old one stops first.

@@ -91,7 +91,7 @@ impl Row {
 pub(super) fn of(trials: &Trials<'_>, cases: &[Case]) -> (Vec<Row>, usize) {
     let model = trials.model;
     let tried = in_parallel(merged(trials, cases), &|| (), |row| fix::tried(trials, cases, row));
-    let count = tried.iter().map(|(_, count)| count).sum();
+    let count: usize = tried.iter().map(|(_, count)| count).sum();
     let mut rows = joined(trials, tried.into_iter().flat_map(|(rows, _)| rows).collect());
     rows.sort_by_cached_key(|row| {
         let (harm, level) = (row.harm(), row.level(model));
@@ -107,6 +107,7 @@ pub(super) fn of(trials: &Trials<'_>, cases: &[Case]) -> (Vec<Row>, usize) {
             Reverse((is_proxy && is_noticed, harm, row.cases.len())),
         )
     });
+    let count = count + fix::find_conflicts(trials, &mut rows);
     (rows, count)
 }
 

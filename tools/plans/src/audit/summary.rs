@@ -62,7 +62,7 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
         trials: trials.events.len() + fix_trials,
         risks,
         fine: fine(trials, cases).iter().map(shown).collect(),
-        caveats: caveats(trials).iter().map(shown).collect(),
+        caveats: caveats(trials, cases).iter().map(shown).collect(),
         assumptions: assumptions(model).iter().map(shown).collect(),
     }
 }
@@ -228,7 +228,8 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     let tried = of_kind(Kind::BrokenImage).filter(|(index, _)| !trials.outcomes[*index].is_refused);
     let unhurt = tried.flat_map(|(_, event)| &event.services).filter(|name| !hurt.contains(name));
     let blocked = never_released(trials);
-    let unhurt = unhurt.filter(|name| !blocked.contains(name));
+    let looping = unseen_loops(trials, cases);
+    let unhurt = unhurt.filter(|name| !blocked.contains(name) && !looping.contains(name));
     let pauses = |name: &&String| {
         of_kind(Kind::BrokenImage)
             .any(|(index, _)| trials.outcomes[index].paused.contains(&model.services[*name].id))
@@ -259,7 +260,16 @@ fn never_released<'a>(trials: &'a Trials<'_>) -> Vec<&'a String> {
     releases.flat_map(waiting).collect()
 }
 
-fn caveats(trials: &Trials<'_>) -> Vec<String> {
+/// The services with users that a bad release leaves in a crash loop, although no request of the trial has failed.
+fn unseen_loops<'a>(trials: &'a Trials<'_>, cases: &[Case]) -> Vec<&'a String> {
+    let looping = trials.outcomes.iter().enumerate().flat_map(|(index, outcome)| {
+        let has_case = move |name: &String| cases.iter().any(|own| own.event == index && own.service.as_ref() == Some(name));
+        outcome.looping.iter().filter(move |name| !has_case(name))
+    });
+    looping.filter(|name| trials.model.services[*name].has_users).collect()
+}
+
+fn caveats(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     let model = trials.model;
     let mut caveats: Vec<String> = model.input.stated.ignored.iter().map(|own| own.text.clone()).collect();
     caveats.extend(super::broken::caveats(model));
@@ -267,6 +277,9 @@ fn caveats(trials: &Trials<'_>) -> Vec<String> {
     caveats.extend(
         blocked.map(|names| format!("Updates of {names} hang, because no node can take the new task.")),
     );
+    caveats.extend(model.names().any(unseen_loops(trials, cases)).map(|names| {
+        format!("A bad release leaves tasks of {names} in a crash loop. No request of the trial failed, but with more traffic some can.")
+    }));
     caveats.extend(super::sharing::caveat(model));
     caveats.extend(unchecked_data(model));
     let unknown = model.input.unknown.all().len();

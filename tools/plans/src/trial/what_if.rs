@@ -40,6 +40,7 @@ pub(crate) struct Case {
 }
 
 pub(crate) const IMAGE_MISSING: &str = "image-missing";
+pub(crate) const ENDS_AT_ONCE: &str = "ends-at-once";
 pub(crate) const NODE_FAILS: &str = "node-fails";
 
 /// The cases of a bad release of each new image, and perhaps of a node that fails.
@@ -83,7 +84,7 @@ pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure
         let (name, missing, failing) = (&service.image, &outcomes[2 * group], &outcomes[2 * group + 1]);
         cases.extend(case(IMAGE_MISSING, format!("{name} cannot be pulled"), service, runs, missing));
         let (kind, words) = match exits(image(spec)) {
-            true => ("ends-at-once", "exits with an error after 1 s"),
+            true => (ENDS_AT_ONCE, "exits with an error after 1 s"),
             false => ("never-healthy", "never becomes healthy"),
         };
         cases.extend(case(kind, format!("{name} {words}"), service, runs, failing));

@@ -135,7 +135,10 @@ impl Wording<'_> {
             _ if gain.is_some() => None,
             _ => Some(if had_requests { "no request fails" } else { "a task runs all the time" }.to_owned()),
         };
-        gain.map(str::to_owned).into_iter().chain(rest).collect::<Vec<_>>().join(", ")
+        let conflict = self.names.any(&fix.conflicts).map(|names| {
+            format!(". Do not combine it with the earlier fixes for {names}: start-first then finds no room, and updates hang")
+        });
+        gain.map(str::to_owned).into_iter().chain(rest).collect::<Vec<_>>().join(", ") + &conflict.unwrap_or_default()
     }
 
     pub(in crate::audit) fn why_no_fix(&self) -> String {

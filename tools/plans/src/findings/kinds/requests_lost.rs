@@ -34,7 +34,9 @@ fn failed_requests(
         false => format!("for {}", span(requests.length())),
     };
     let (name, often) = (&service.name, how_often(affected.len(), seen.len()));
-    let text = format!("{percent} % of the requests to {name} fail {when}{often}.");
+    // A trial sees too few rounds of a restart loop to know the share of the requests that it costs.
+    let share = if worst.restart_loop().is_some() { "Some".to_owned() } else { format!("{percent} % of the") };
+    let text = format!("{share} requests to {name} fail {when}{often}.");
     let mut finding = KIND.finding(Some(name), text);
     finding.reasons = causes::of_loss(runs, service, worst);
     finding.until = causes::until(runs, worst);

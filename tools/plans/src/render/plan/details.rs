@@ -3,7 +3,7 @@ use super::services::SERVICES_MAX;
 use super::{Detail, findings};
 use crate::plan::PlanReport;
 use crate::render::document::{Block, Language};
-use crate::trial::WhatIf;
+use crate::trial::what_if::{ENDS_AT_ONCE, WhatIf};
 use crate::words::span;
 
 /// The details, each part after an empty line.
@@ -52,8 +52,12 @@ fn gibibytes(bytes: i64) -> String {
 }
 
 fn what_if((case, ending): (&WhatIf, &String)) -> Vec<String> {
+    // A trial sees too few rounds of a crash loop to know the share of the requests that it costs.
+    let loops_beside_old_tasks = case.case == ENDS_AT_ONCE && case.fewest > 0 && case.outcome != "rolled-back";
     let failed = case.requests.as_ref().map_or("none sent".to_owned(), |requests| match requests.lost {
+        0 if loops_beside_old_tasks => "none in this run".to_owned(),
         0 => "none".to_owned(),
+        _ if loops_beside_old_tasks => "some".to_owned(),
         lost if requests.is_lasting => format!("{} %, without end", lost * 100 / requests.sent.max(1)),
         lost => format!("{} % for {}", (lost * 100).div_ceil(requests.sent.max(1)), span(requests.length())),
     });
