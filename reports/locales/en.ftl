@@ -643,8 +643,8 @@ story-no-effect = no effect: { $reason }
 story-attempts = { $count } attempts
 story-times = { $count } times
 story-traffic-starts = { $service ->
-    [0] traffic { $sources } starts
-   *[other] traffic { $sources } to { $service } starts
+    [0] requests from { $sources } begin
+   *[other] requests from { $sources } to { $service } begin
   }
 story-requests-fail = { $count ->
     [one] { $service ->
@@ -766,12 +766,12 @@ host-role = { $role }, term { $term }
 host-outside = not in a swarm
 host-listed = listed as { $seen }
 summary-data = Service { $verdict }.
-summary-down = Service { $name } was down for { $down }.
-summary-short = Service { $name } had too few tasks for { $short }.
-summary-short-and-down = Service { $name } had too few tasks for { $short }, and none for { $down }.
+summary-down = { $name } was down for { $down }.
+summary-short = { $name } was short of replicas for { $short }.
+summary-short-and-down = { $name } was short of replicas for { $short }, and down for { $down }.
 summary-more = { $count ->
-    [one] { $count } more service had too few tasks for a while.
-   *[other] { $count } more services had too few tasks for a while.
+    [one] { $count } more service was short of replicas for a while.
+   *[other] { $count } more services were short of replicas for a while.
   }
 summary-requests = { $lost } of { $sent } requests failed.
 
@@ -1932,9 +1932,9 @@ why-refers-to-id = { $exists ->
     [0] the spec refers to that id, so a new { $noun } of the same name would not help until the service is updated with `--{ $noun }-rm` and `--{ $noun }-add`
    *[other] the spec refers to that id, so a new { $noun } of the same name does not help until the service is updated with `--{ $noun }-rm` and `--{ $noun }-add`
   }
-why-no-cluster-volume = { $name } gets no node: it mounts the cluster volume { $volume }, which does not exist
+why-no-cluster-volume = { $name } cannot be scheduled: it mounts the cluster volume { $volume }, which does not exist
 why-create-cluster-volume = a service never creates such a volume: that takes `docker volume create` with a CSI plugin, which is not simulated
-why-no-node = { $name } gets no node: { $filters }
+why-no-node = { $name } cannot be scheduled: { $filters }
 why-fails-filter = { $count ->
     [one] { $names } fails the filter "{ $filter }" ({ $example }{ $detail })
    *[other] { $names } fail the filter "{ $filter }" ({ $example }{ $detail })
@@ -2133,7 +2133,10 @@ seen-never = never true
 seen-ended = the run ended at { $at }
 seen-property = { $name } { $value }
 seen-other-property = expected { $name } { $expected }, saw { $value }
-seen-other-count = expected { $expected }, saw { $count }
+seen-other-count = { $count ->
+    [0] expected { $expected }, saw none
+   *[other] expected { $expected }, saw { $count }
+  }
 seen-none-of = no { $noun }
 seen-exactly = { $min } { $noun }
 seen-at-most = at most { $max } { $noun }
@@ -2455,7 +2458,7 @@ page-welcome-missions = New to Swarm? The missions explain it step by step.
 page-welcome-begin = Show the course
 page-story = What happened
 page-now = now
-page-summary = In the whole run, up to { $end }: { $summary }
+page-summary = Whole run (to { $end }): { $summary }
 page-story-only = The story
 page-every-detail = Every detail
 page-filter = Filter
@@ -3446,15 +3449,15 @@ shell-kubernetes-settings = Kubernetes has `{ $settings }`, as if from the start
 shell-kubernetes-defaults = Kubernetes has its default settings, as if from the start.
 shell-kubernetes-served = A served cluster does not keep its whole past. Use `swarm-sim shell`, or `swarm-sim run SCENARIO --also kubernetes`.
 shell-page = The lab guesses which lines of this page are steps, and on which hosts they run. Compare the prompts with the page.
-shell-page-host = The page is taken to mean { $host }, so this line runs there.
-shell-page-file = The block at line { $name } of the page is taken for this whole file.
+shell-page-host = The page seems to mean { $host }, so this line runs there.
+shell-page-file = The block at line { $name } of the page is assumed to be this whole file.
 shell-page-no-file = The block at line { $name } of the page is neither run nor saved. If it belongs in a file, add it with `nano`.
 shell-page-needs-manager = Only a manager answers this line, so it runs on { $host }, although the page names a worker.
 shell-page-container = The page has a placeholder here. Using the newest container of this host, { $name }.
 shell-page-editor = The lab has not found in the page what to write into { $file }. Type this line again to edit the file.
 shell-joins = { $host } joins now as a worker, since no line of the page does that.
-shell-page-worker = The page is taken to mean the worker token.
-shell-page-manager = The page is taken to mean the manager token.
+shell-page-worker = Assuming that the page means the worker token.
+shell-page-manager = Assuming that the page means the manager token.
 shell-page-swarm = The page takes a swarm for granted, so one is created first.
 shell-filled-in = The page has the placeholder { $name } here. Using this cluster's values instead.
 shell-skipped-placeholder = Skipped: { $name } is a placeholder. Type the line again with a real value.
@@ -3476,7 +3479,7 @@ shell-no-file = Write the file first: `nano FILE`, or `cat > FILE <<EOF`.
 shell-docker-input = `-` reads from a pipe: `echo TEXT | docker secret create NAME -`.
 shell-docker-lacks = Docker has this command, and the lab does not. `{ $name } --help` lists what it has.
 shell-flag-lacks = Docker has { $name }, and the lab does not. Leave it out.
-shell-logged-in = Skipped: you are taken to be logged in to every registry.
+shell-logged-in = Skipped: you are assumed to be logged in to every registry.
 shell-assumed-program = It is assumed that { $image } exists, and that its program keeps running.
 shell-built = Images have no contents here, so no Dockerfile was read. Only { $host } has this one until you push it.
 shell-left = The managers list { $host } as Ready until they miss its heartbeats. `sleep 20` before `docker node rm`.
@@ -3531,7 +3534,7 @@ shell-bridge-service = A bridge network exists on one host only, so no service c
 shell-no-bash = The image { $image } has no bash. Use `sh`.
 shell-page-output = Taken for output, and not run: from `{ $name }` up to the next known command.
 shell-page-inline = Not run, because it stands in the prose: `{ $name }`
-shell-page-comment = Not run, because it is taken for a comment: `{ $name }`
+shell-page-comment = Not run, because it looks like a comment: `{ $name }`
 shell-page-no-host = The lab has not found in the page which host is to go down, and takes the current one.
 shell-page-offered = The page may mean this only as an example or an alternative. It is run all the same.
 shell-page-alone = If the page means other hosts to join here, there are none. `docker-machine create NAME` adds one.
@@ -3591,7 +3594,7 @@ shell-exit-of-refusal = The exit code and the log of this container come from th
 shell-files-of-new-volume = Docker fills a new volume with what the image has in that folder. Images have no files here, so these are missing.
 shell-page-outside = Still outside the swarm: { $names }. If the page means further hosts, type this line there too.
 shell-advertised-name = Docker refuses a host name here, and takes only an address or an interface. The lab uses the address of { $name } instead.
-shell-page-node = No node is called { $name }, so the page is taken to mean { $host }.
+shell-page-node = No node is called { $name }, so { $host } is assumed.
 shell-page-waited = The next line waits up to a minute for the tasks to start, as a reader would.
 shell-several-containers = `docker exec` takes one container, and got several. Choose one, as with `$(docker ps -q -f name=web | head -1)`.
 shell-instead-host = `nslookup NAME` and `dig NAME` look up a name.

@@ -34,7 +34,7 @@ steps:
     see: The users are right.
     prints: [ Hello from web, "curl: (28)" ]
 explain:
-  - Lists show what the nodes have reported. Only a request tests the way that requests take.
+  - Lists show what the nodes have reported. Only a real request tests the network path.
   - To narrow a fault down, change one thing at a time, and note what the failures have in common.
 goal:
   say: Find the cause, and repair it. Keep all four nodes at work, and do not weaken their security more than needed.

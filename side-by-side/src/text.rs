@@ -104,8 +104,9 @@ impl Comparison {
         if self.has_details {
             let words = format!("Assumed for Kubernetes: {assumed}; defaults for the rest. {FROM_SOURCE}");
             paragraph(&mut text, Tone::Faint, &words, columns);
-            let left_out = if left_out.is_empty() { "nothing" } else { &left_out };
-            paragraph(&mut text, Tone::Faint, &format!("Not translated: {left_out}."), columns);
+            if !left_out.is_empty() {
+                paragraph(&mut text, Tone::Faint, &format!("Not translated: {left_out}."), columns);
+            }
             return text;
         }
         let lists = [("Assumed for Kubernetes", assumed), ("Not translated", left_out)];

@@ -170,7 +170,7 @@ impl Comparison {
                 remark,
             });
         }
-        self.try_setting("Shorter outages then cost pods too.", |settings| settings.toleration = Some(short))
+        self.try_setting("Brief outages then evict pods too.", |settings| settings.toleration = Some(short))
     }
 
     /// A new pod that is ready for a moment before it fails counts as a success.

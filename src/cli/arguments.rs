@@ -262,7 +262,7 @@ pub(crate) struct PlanArguments {
     /// What is deployed now, if there is no dump: git:REF, or the old stack file; may be repeated
     #[arg(long, value_name = "FILE", value_delimiter = ',', value_hint = ValueHint::FilePath)]
     pub(crate) was: Vec<String>,
-    /// File with variables for the stack files; may be repeated. Unset ones are taken to stay the same
+    /// File with variables for the stack files; may be repeated. Unset ones are assumed unchanged
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     pub(crate) env_file: Vec<String>,
     /// Shell command that prints the stack file, run for both sides; it gets the files as "$@"
@@ -291,7 +291,7 @@ pub(crate) struct PlanArguments {
     /// A kind of finding that is intended, in all services or in one; may be repeated
     #[arg(long, value_name = "[SERVICE:]KIND", value_delimiter = ',')]
     pub(crate) accept: Vec<plans::Acceptance>,
-    /// Add standing findings in full, the story of a run, and what happens if something else goes wrong
+    /// Add pre-existing findings in full, the story of a run, and what happens if something else goes wrong
     #[arg(long)]
     pub(crate) details: bool,
     /// Output format
@@ -324,7 +324,7 @@ pub(crate) enum FailOn {
     Warning,
     /// Users are affected
     Problem,
-    /// The change brings about a problem that the old files did not have
+    /// The change causes a problem that the old files did not have
     New,
     /// Exit with code 0 whenever a plan could be made
     Never,

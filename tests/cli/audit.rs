@@ -237,7 +237,7 @@ fn a_service_that_gives_up_stays_down_after_the_registry_is_back() {
     let stack = "services: { web: { image: app, ports: ['80:80'], deploy: { restart_policy: { max_attempts: 2 } } } }";
     let audit = audited(&with_file("registry", "s.yml", stack), &["s.yml", "--workers", "0"]);
     let risk = risk(&audit, "not-restarted", "s_web");
-    assert_has(&risk["text"], "while the registry is away, it is down until someone acts");
+    assert_has(&risk["text"], "while the registry is down, it is down until an operator intervenes");
     assert_eq!(risk["fix"]["remains"], "down until the registry is back");
 }
 

@@ -189,7 +189,7 @@ fn leaks_that_fill_a_host_and_a_loop_with_a_long_delay() {
     let said = plan("replicas: 2, update_config: { failure_action: rollback }", "missing: true");
     assert!(said.contains(": 1 service changes and is rolled back."), "{said}");
     let said = plan("", "missing: true");
-    assert!(said.contains("No task of web runs from") && said.contains("without end"), "{said}");
+    assert!(said.contains("No task of web runs from") && said.contains("never recovers"), "{said}");
     let said = plan("", "exit: { code: 1, after: 1s }");
     assert!(said.contains("No task of web runs between its restarts"), "{said}");
     let said = plan("restart_policy: { delay: 2m }", "exit: { code: 1, after: 2s }");

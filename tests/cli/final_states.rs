@@ -83,11 +83,11 @@ fn a_service_without_users_is_down_until_its_program_listens() {
             &format!("'app:2': {{ needs: [{need}] }}, {slow}"),
         );
         assert!(said.contains("db is down for 4") && said.contains("listens 40 s after it starts"), "{said}");
-        assert!(said.contains("web is down for 4") && !said.contains("without end"), "{said}");
+        assert!(said.contains("web is down for 4") && !said.contains("never recovers"), "{said}");
     }
     let chain = "'app:2': { needs: [{ to: 'db:5432', else: wait }], server: { listens_after: 40s } }";
     let said = plan_of_update("chain", "", &format!("{chain}, {slow}"));
-    assert!(said.contains("web is down for") && !said.contains("without end"), "{said}");
+    assert!(said.contains("web is down for") && !said.contains("never recovers"), "{said}");
     let said = plan_of_update("waits-in-vain", "", "'app:2': { needs: [{ to: 'cache:6379', else: wait }] }");
     assert!(said.contains("web is down from") && said.contains("needs cache:6379"), "{said}");
 }
@@ -151,7 +151,7 @@ fn programs_that_hang_or_turn_unhealthy_late() {
     let plan = |name, image: &str| plan_of_update(name, "", &format!("'app:2': {{ {image} }}"));
     let said = plan("hangs", "server: { hangs_after: 4m }");
     assert!(
-        said.contains("web is down from 4 min on, without end.") && said.contains("hangs 4 min after"),
+        said.contains("web is down from 4 min on, and never recovers.") && said.contains("hangs 4 min after"),
         "{said}"
     );
     let said = plan("hangs-on-one", "on: { worker-1: { server: { hangs_after: 1m } } }");
@@ -217,10 +217,11 @@ fn an_image_that_only_one_node_has() {
 fn old_tasks_that_are_recycled_do_not_outlast_a_paused_update() {
     let old = "'app:1': { exit: { code: 0, after: 8m } }";
     let said = plan_of_update("recycled", "", &format!("{old}, 'app:2': {{ missing: true }}"));
-    assert!(said.contains("web 3 of 3 tasks stop") && said.contains("without end"), "{said}");
+    assert!(said.contains("web 3 of 3 tasks stop") && said.contains("never recovers"), "{said}");
     let said = plan_of_update("recycled-if", "", old);
     assert!(
-        said.contains("web 3 of 3 tasks replaced") && said.contains("web are down until someone acts"),
+        said.contains("web 3 of 3 tasks replaced")
+            && said.contains("web are down until an operator intervenes"),
         "{said}"
     );
 }
@@ -244,7 +245,7 @@ fn few_requests_do_not_turn_one_hanging_task_into_an_outage() {
     for rate in [1, 2] {
         let line = format!("{UPDATE_PLAN} --images images.yml --managers 1 --workers 2 --load web={rate}/s");
         let said = run(&folder, &line.split(' ').collect::<Vec<_>>()).stdout;
-        assert!(said.contains("does not serve. ") && said.contains("on, without end"), "{said}");
+        assert!(said.contains("does not serve. ") && said.contains("on, and it never recovers"), "{said}");
         assert!(!said.contains("does not answer") && !said.contains("at times all"), "{said}");
     }
 }

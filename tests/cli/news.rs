@@ -64,7 +64,7 @@ fn the_restart_of_a_single_replica_is_one_line() {
         "{text}"
     );
     assert!(
-        text.contains("If the new image is missing or broken: worker is down until someone acts."),
+        text.contains("If the new image is missing or broken: worker is down until an operator intervenes."),
         "{text}"
     );
     change.says("--details", 1, "PROBLEM No task of worker runs for");

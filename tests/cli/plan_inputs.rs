@@ -175,7 +175,7 @@ fn unknown_values_are_the_same_on_both_sides_and_shown_as_the_file_has_them() {
     let project = Project::new("unknown", &[("stack.yml", UNKNOWN)]);
     let ran = project.plan("stack.yml --was git:HEAD");
     says(&ran, "nothing changes");
-    says(&ran, "Unknown, and taken to stay the same: ADDRESS, CPUS, DATA,");
+    says(&ran, "Unknown, assumed unchanged: ADDRESS, CPUS, DATA,");
     says(&ran, "If ${TAG} and ${TOOL} change, the tasks of");
     let edited = UNKNOWN.replace("/web:", "/shop:").replace("${MEMORY}", "1g").replace(":80'", ":81'");
     project.write(&[("stack.yml", &edited)]);

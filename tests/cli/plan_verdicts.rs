@@ -58,7 +58,7 @@ impl Change {
 fn two_servers_on_one_volume_fail_the_gate_although_the_old_file_had_them() {
     let deploy = "deploy: {update_config: {order: start-first}, restart_policy: {condition: on-failure}}";
     let change = Change::of("overlap", ONE_NODE, &format!("{DATABASE}, {deploy}"));
-    let text = change.says("PLAN", 1, &["damages its data", "exit with code 0", "without end"]);
+    let text = change.says("PLAN", 1, &["damages its data", "exit with code 0", "never recovers"]);
     assert_eq!(text.matches("PROBLEM").count(), 1, "{text}");
     change.says("PLAN --fix", 0, &["stop-first", "No new problem"]);
 }
@@ -71,7 +71,7 @@ fn a_port_that_leaves_the_routing_mesh_closes_on_the_other_nodes() {
         "new.yml",
         &change.read("old.yml").replace("'80:80'", "{target: 80, published: 80, mode: host}"),
     );
-    assert!(!change.says("PLAN", 0, &["Port 80 of app closes on the nodes"]).contains("without end"));
+    assert!(!change.says("PLAN", 0, &["Port 80 of app closes on the nodes"]).contains("never recovers"));
 }
 
 #[test]
@@ -271,7 +271,7 @@ fn an_empty_default_in_a_rule_is_unknown() {
     Change::of("empty-default", "", &format!("image: 'web:VERSION', deploy: {{labels: {labels}}}")).says(
         "PLAN",
         0,
-        &["No new problem", "taken to stay the same: NOT_SET_HERE"],
+        &["No new problem", "assumed unchanged: NOT_SET_HERE"],
     );
 }
 
@@ -491,7 +491,7 @@ fn a_port_that_moves_to_another_service_may_be_refused() {
     change.write("old.yml", &with_other(old.clone(), "image: other"));
     change.write("new.yml", &with_other(old.replace("80:80", "81:80"), "image: other, ports: ['80:80']"));
     let text = change.says("PLAN", 1, &["Docker may refuse", "whether app has given up port 80"]);
-    assert!(!text.contains("cannot be deployed") && !text.contains("without end"), "{text}");
+    assert!(!text.contains("cannot be deployed") && !text.contains("never recovers"), "{text}");
     change.says("PLAN --format json", 1, &["\"runs_by_outcome\": { \"refused\""]);
 }
 

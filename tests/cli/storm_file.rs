@@ -72,7 +72,7 @@ fn a_stack_must_keep_a_replica_and_its_data_and_recover() {
            swarm-sim run storms/2-shop.yaml
 
         Tried all 26 single faults, 26 of 2022 pairs and 8 triples. 2 other checks held in all of them.
-        It has looked for a service that loses its last replica or its data, or does not recover.
+        The search looks for a service that loses its last replica or its data, or does not recover.
         Each fault is repaired. With another placement of the tasks, other hosts can matter.
         With 1 manager and 2 workers, each with 4 CPUs and 8g of memory.
         Known images, with ports and data as in their docs and an assumed time to start: postgres:17
@@ -130,7 +130,7 @@ fn a_service_that_is_only_slow_does_not_count_as_lost() {
         No failure of slow.yaml in all 2 single faults.
 
         2 checks held in all of them.
-        It has looked for a service that loses its last replica or its data, or does not recover.
+        The search looks for a service that loses its last replica or its data, or does not recover.
         Each fault is repaired. With another placement of the tasks, other hosts can matter."#]]
     .assert_eq(&first_lines("--restart-delay 10m"));
     expect![[r#"

@@ -79,7 +79,7 @@ fn a_plan_finds_that_an_upgrade_with_old_flags_never_works() {
     let folder = saved("upgrade", &stack(&[SWARM_MODE], &[]));
     fs::write(folder.join("old.yml"), stack(&[VERSION_2, SWARM_MODE], &[])).expect("written");
     let plan = words(&run(&folder, &["plan", "-c", "stack.yml", "--was", "old.yml"]));
-    assert!(plan.contains("without end") && plan.contains("has been removed in Traefik 3"), "{plan}");
+    assert!(plan.contains("never recovers") && plan.contains("has been removed in Traefik 3"), "{plan}");
 }
 
 #[test]

@@ -33,7 +33,7 @@ pub(super) fn data_troubles(recording: &Recording, locale: Locale) -> Vec<(SimTi
     troubles.iter().map(|trouble| (trouble.since(recording), trouble.verdict(true, locale))).collect()
 }
 
-/// `Service web had too few tasks for 15.9 s.`
+/// `web was short of replicas for 15.9 s.`
 pub(super) fn summary(
     mut services: Vec<(&str, Shortage)>,
     requests: (u64, u64),
@@ -81,8 +81,8 @@ mod tests {
             Locale::ENGLISH,
         );
         let expected = [
-            "Service db was down for 7 s.",
-            "Service web had too few tasks for 10 s, and none for 5 s.",
+            "db was down for 7 s.",
+            "web was short of replicas for 10 s, and down for 5 s.",
             "7 of 100 requests failed.",
         ];
         assert_eq!(said, expected);

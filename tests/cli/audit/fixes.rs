@@ -130,10 +130,7 @@ fn start_first_is_advised_without_a_rollback_if_that_is_enough() {
 fn a_migration_or_a_scheduler_gets_no_second_task() {
     for keys in ["command: [manage, migrate]", "command: celery beat"] {
         let audit = audit_of_web("once", keys, "");
-        assert_has(
-            &risk(&audit, "single-replica", "s_web")["why_no_fix"],
-            "nothing shows that it can run twice",
-        );
+        assert_has(&risk(&audit, "single-replica", "s_web")["why_no_fix"], "two replicas may be unsafe");
         assert!(commands(&audit).iter().all(|line| !line.contains("start-first")), "{keys}");
     }
 }
@@ -176,7 +173,8 @@ fn a_trial_waits_for_old_tasks_that_a_completed_update_still_stops() {
 fn audit_of_large_task(test: &str) -> Value {
     let deploy = "resources: { reservations: { memory: 3g } }, placement: { constraints: [node.role==worker] }, \
                   restart_policy: { max_attempts: 3 }";
-    let stack = format!("services: {{ api: {{ image: 'acme/api:1', ports: ['80:80'], deploy: {{ {deploy} }} }} }}");
+    let stack =
+        format!("services: {{ api: {{ image: 'acme/api:1', ports: ['80:80'], deploy: {{ {deploy} }} }} }}");
     let arguments = ["s=s.yml", "--managers", "1", "--workers", "2", "--memory", "4g"];
     audited(&with_file(test, "s.yml", &stack), &arguments)
 }

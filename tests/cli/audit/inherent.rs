@@ -12,10 +12,10 @@ fn one_node_and_a_service_with_data_take_one_line() {
     expect![[r#"
         1 service of shop on 1 manager and 0 workers: only inherent risks.
 
-        Fine: a cold start takes 7 s; a registry that is away adds no harm.
+        Fine: a cold start takes 7 s; a registry outage adds no harm.
         Inherent in this setup: nothing runs while the only node is down; a bad release interrupts a service
         with data (web).
-        7 trials; times rest on assumed pulls and starts.
+        7 trials; pull and start times are assumed.
         --details shows all causes, commands and assumptions; --scenarios DIR writes the runs.
     "#]]
     .assert_eq(&ran.stdout);

@@ -84,7 +84,7 @@ fn rows_are_ranked_by_level_and_do_not_repeat_each_other() {
     assert!(risks(&audit).is_sorted_by_key(|risk| risk["level"] != "problem"));
     assert_eq!(risk(&audit, "data-in-container", "cache")["level"], "warning");
     assert_eq!(risk(&audit, "tied-to-node", "web"), risk(&audit, "tied-to-node", "db"));
-    assert_has(&risk(&audit, "single-replica", "worker")["cause"], "If the registry is away");
+    assert_has(&risk(&audit, "single-replica", "worker")["cause"], "If the registry is down");
     assert!(!codes_of(&audit, "worker").contains(&"image-not-on-node"));
 }
 
@@ -167,14 +167,14 @@ networks: { edge: { external: true } }";
     let audit = audited(&with_file("simulated", "s.yml", stack), &["s.yml", "--workers", "0"]);
     assert_has(&risk(&audit, "stale-route", "s_web")["why_no_fix"], "No fix tried");
     let release = risk(&audit, "no-rollback", "s_web");
-    assert_has(&release["text"], "until someone acts (assumed: the crash loop goes on)");
+    assert_has(&release["text"], "until an operator intervenes (assumed: the crash loop goes on)");
     assert_eq!(release["cases"][0]["until_assumed"], true);
 
     let text = dump(&["m1:a"], &[("web", web(), &["m1"])]);
     let audit = audited(&with_file("observed", "dump.json", &text), &["dump.json"]);
     assert_eq!(
         risk(&audit, "no-rollback", "web")["text"],
-        "If a release is bad, web is down until someone acts."
+        "If a release is bad, web is down until an operator intervenes."
     );
 }
 

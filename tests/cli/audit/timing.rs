@@ -54,7 +54,7 @@ fn a_service_in_a_crash_loop_is_down_although_it_answers_some_requests() {
         );
         let audit = audited(&with_file("some-answers", "s.yml", &stack), &["s.yml", "--workers", "0"]);
         let release = risk(&audit, "no-rollback", "s_web");
-        assert_has(&release["text"], "web is down until someone acts");
+        assert_has(&release["text"], "web is down until an operator intervenes");
         assert_eq!(release["cases"][0]["sites"], json!(["port 80"]));
     }
 }
@@ -66,7 +66,7 @@ fn a_port_that_fails_on_one_of_many_nodes_fails_for_good() {
     let folder = with_file("one-of-many", "s.yml", stack);
     for workers in ["7", "9", "11"] {
         let audit = audited(&folder, &["s.yml", "--workers", workers]);
-        assert_has(&risk(&audit, "no-rollback", "s_peer")["text"], "fail until someone acts");
+        assert_has(&risk(&audit, "no-rollback", "s_peer")["text"], "fail until an operator intervenes");
     }
 }
 
@@ -109,7 +109,7 @@ fn a_bad_release_lasts_as_long_as_a_task_of_it_is_wanted() {
     let stack = "services: { web: { image: app, ports: ['80:80'], deploy: { replicas: 4 } } }";
     let cluster = ["s.yml", "--managers", "1", "--workers", "2"];
     let audit = audited(&with_file("rare-failures", "s.yml", stack), &cluster);
-    assert_has(&risk(&audit, "no-rollback", "s_web")["text"], "fail until someone acts (assumed");
+    assert_has(&risk(&audit, "no-rollback", "s_web")["text"], "fail until an operator intervenes (assumed");
 
     let checked = stack.replace("deploy:", "healthcheck: { test: [CMD, check], interval: 2s }, deploy:");
     let audit = audited(&with_file("harmless-loop", "s.yml", &checked), &cluster);

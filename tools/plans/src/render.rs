@@ -35,7 +35,7 @@ impl Plan {
 }
 
 impl PlanReport {
-    /// The plan as text, with what is new first. The details add the standing findings in full, the story of a run, and
+    /// The plan as text, with what is new first. The details add the pre-existing findings in full, the story of a run, and
     /// what happens if something else goes wrong.
     #[must_use]
     pub fn to_text(&self, with_details: bool) -> Text {

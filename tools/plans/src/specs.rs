@@ -64,7 +64,7 @@ pub(crate) fn end_of_loop(spec: &ServiceSpec) -> Option<String> {
     let attempts = reports::counted(policy.max_attempts, "attempt");
     // A job can get new tasks whose attempts are counted anew.
     (!spec.mode.is_job() && policy.max_attempts > 0 && policy.window.is_none_or(|window| window.is_zero()))
-        .then(|| format!("After {attempts}, the restart policy gives up for good."))
+        .then(|| format!("After {attempts}, the restart policy gives up permanently."))
 }
 
 /// The memory limit of each task, in bytes.

@@ -72,7 +72,8 @@ pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths:
     };
     let repairs = if base.bounds.are_repaired { "Each fault is repaired." } else { "No fault is repaired." };
     let survival = (!base.survival.is_empty()).then(|| {
-        "It has looked for a service that loses its last replica or its data, or does not recover.".to_owned()
+        "The search looks for a service that loses its last replica or its data, or does not recover."
+            .to_owned()
     });
     let cluster = source.is_stack.then(|| capacity::sentence(&base.scenario.setup));
     let programs = source.is_stack.then(|| {

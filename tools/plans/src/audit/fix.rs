@@ -101,10 +101,12 @@ pub(super) fn find_conflicts(trials: &Trials<'_>, rows: &mut [Row]) -> usize {
     let (mut earlier, mut count) = (Vec::<Change>::new(), 0);
     let shown = rows.iter_mut().filter(|row| !row.remedy.leaves_data_behind());
     for fix in shown.filter_map(|row| row.fix.as_mut()) {
-        let mut changes: Vec<Change> = earlier.iter().filter(|own| fix.changes(&own.service)).cloned().collect();
+        let mut changes: Vec<Change> =
+            earlier.iter().filter(|own| fix.changes(&own.service)).cloned().collect();
         let is_repeated = !changes.is_empty();
         changes.extend(fix.changes.iter().cloned());
-        let may_hang = |own: &Change| own.sets_start_first || trials.model.services[&own.service].starts_first();
+        let may_hang =
+            |own: &Change| own.sets_start_first || trials.model.services[&own.service].starts_first();
         if is_repeated && changes.iter().any(may_hang) {
             let both = Fix { changes, ..Fix::default() };
             let (fixed, _) = trial::prepare(trials.model, &both.commands());
@@ -143,7 +145,8 @@ impl Attempt {
             of_data.map(|case| case.event).chain(updates).chain(own_events.iter().copied()).collect();
         let (fixed, applied) = trial::prepare(trials.model, &fix.commands());
         let blocked = blocked_updates(trials, &fixed, &fix);
-        let mut events: Vec<(usize, Event)> = events.iter().map(|index| (*index, trials.events[*index].clone())).collect();
+        let mut events: Vec<(usize, Event)> =
+            events.iter().map(|index| (*index, trials.events[*index].clone())).collect();
         if fix.promoted.is_empty() {
             events.extend(own_events.iter().flat_map(|index| at_new_hosts(trials, &fixed, &fix, *index)));
         }

@@ -209,7 +209,12 @@ impl Remedy {
         let flags = [flags.trim()].into_iter().filter(|flags| !flags.is_empty()).chain(order);
         let pin = self.pins(service).then(|| host.constraint.clone());
         let sets_start_first = matches!(self, Remedy::RollbackStartFirst | Remedy::StartFirst);
-        Some(Change { service: name.to_owned(), flags: flags.map(str::to_owned).collect(), pin, sets_start_first })
+        Some(Change {
+            service: name.to_owned(),
+            flags: flags.map(str::to_owned).collect(),
+            pin,
+            sets_start_first,
+        })
     }
 
     /// True if the old and the new task of a service would meet on its data with it, unless the old one stops first.

@@ -37,7 +37,7 @@ pub(super) struct Row {
     pub(super) fix: Option<Fix>,
     /// True if its remedy was simulated for each of its services.
     pub(super) is_tried: bool,
-    /// The same outage while the registry is away, if it has the same remedy.
+    /// The same outage while the registry is down, if it has the same remedy.
     pub(super) without_registry: Option<Box<Row>>,
 }
 

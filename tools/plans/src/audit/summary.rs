@@ -222,7 +222,7 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     let needs_registry = rows::news(events, cases).iter().any(|case| events[case.event].lacks_registry);
     // A service that moves without its data is not tried again without the registry.
     let is_open = cases.iter().any(|case| case.harm == Harm::DataLost);
-    fine.extend((!needs_registry && !is_open).then(|| "a registry that is away adds no harm".to_owned()));
+    fine.extend((!needs_registry && !is_open).then(|| "a registry outage adds no harm".to_owned()));
     let of_releases = cases.iter().filter(|case| events[case.event].kind.bad_tag().is_some());
     let hurt: BTreeSet<&String> = of_releases.flat_map(|case| &case.service).collect();
     let tried = of_kind(Kind::BrokenImage).filter(|(index, _)| !trials.outcomes[*index].is_refused);
@@ -236,7 +236,7 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     };
     let (paused, safe): (Vec<&String>, Vec<&String>) = unhurt.partition(pauses);
     fine.extend(model.names().any(safe).map(|safe| format!("a bad release of {safe}")));
-    let but = "but the update stays paused until someone acts";
+    let but = "but the update stays paused until an operator intervenes";
     fine.extend(
         model.names().any(paused).map(|paused| format!("old tasks of {paused} outlast a bad release, {but}")),
     );
@@ -263,7 +263,9 @@ fn never_released<'a>(trials: &'a Trials<'_>) -> Vec<&'a String> {
 /// The services with users that a bad release leaves in a crash loop, although no request of the trial has failed.
 fn unseen_loops<'a>(trials: &'a Trials<'_>, cases: &[Case]) -> Vec<&'a String> {
     let looping = trials.outcomes.iter().enumerate().flat_map(|(index, outcome)| {
-        let has_case = move |name: &String| cases.iter().any(|own| own.event == index && own.service.as_ref() == Some(name));
+        let has_case = move |name: &String| {
+            cases.iter().any(|own| own.event == index && own.service.as_ref() == Some(name))
+        };
         outcome.looping.iter().filter(move |name| !has_case(name))
     });
     looping.filter(|name| trials.model.services[*name].has_users).collect()

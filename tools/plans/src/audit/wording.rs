@@ -125,7 +125,7 @@ impl<'a> Wording<'a> {
             (false, true) => parts.push(format!("the tag of {release} is missing")),
             (false, false) => {}
         }
-        let meanwhile = if self.row.family == Family::Registry { " while the registry is away" } else { "" };
+        let meanwhile = if self.row.family == Family::Registry { " while the registry is down" } else { "" };
         format!("{}{meanwhile}", parts.join(", or "))
     }
 
@@ -288,7 +288,7 @@ impl<'a> Wording<'a> {
             let names: Vec<&str> = row.services().into_iter().map(|(name, _)| name).collect();
             let is_all = names.len() == self.services.len();
             let whom = if is_all { String::new() } else { format!(" for {}", self.names.list(&names)) };
-            text.push_str(&format!(" If the registry is away, the outage lasts{whom} until that is back (assumed: the new node lacks the image)."));
+            text.push_str(&format!(" If the registry is down, the outage lasts{whom} until that is back (assumed: the new node lacks the image)."));
         }
         if let ([(name, _)], false) = (self.services.as_slice(), self.row.family == Family::Data) {
             let callers: Vec<&String> = self.model.services[*name].callers.iter().collect();
@@ -305,7 +305,7 @@ impl<'a> Wording<'a> {
         let it = self.form("it", "them");
         match all.first().filter(|first| all.len() == 1 || first.is_empty()) {
             Some([]) => "There is no other active node".to_owned(),
-            Some(common) => format!("Only there can a task meet {}", list(common)),
+            Some(common) => format!("Only that node satisfies {}", list(common)),
             None => format!("Constraints tie {it} there"),
         }
     }
@@ -359,7 +359,9 @@ fn how_long(length: Length, event: &Event, about: &str, is_assumed: bool) -> Str
         Length::UntilRepair if event.lacks_registry => "until the registry is back".to_owned(),
         Length::UntilRepair if event.zone.is_some() => "until the nodes are back".to_owned(),
         Length::UntilRepair => "until the node is back".to_owned(),
-        Length::Forever if is_assumed => "until someone acts (assumed: the crash loop goes on)".to_owned(),
-        Length::Forever => "until someone acts".to_owned(),
+        Length::Forever if is_assumed => {
+            "until an operator intervenes (assumed: the crash loop goes on)".to_owned()
+        }
+        Length::Forever => "until an operator intervenes".to_owned(),
     }
 }

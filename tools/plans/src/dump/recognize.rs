@@ -126,7 +126,7 @@ pub(crate) fn take_unknown(
     }
     let subjects: Vec<String> = subjects.into_iter().collect();
     let text = format!(
-        "Partly unknown, so not compared with the dump's digests and taken to stay: {}.",
+        "Partly unknown, so not compared with the dump's digests, and assumed unchanged: {}.",
         list(&subjects)
     );
     (!subjects.is_empty()).then_some(Assumption { code: "uncompared-values", subjects, text })

@@ -102,7 +102,7 @@ fn rename_edited(
     };
     rename(objects, &edited.into_iter().map(renamed).collect());
     let text = format!(
-        "The content of {} changes, so the unknown part of the name is taken to change too. Otherwise docker refuses the \
+        "The content of {} changes, so the unknown part of the name is assumed to change too. Otherwise docker refuses the \
          deployment.",
         list(&subjects)
     );
@@ -173,7 +173,7 @@ pub(super) fn adopt(new: &mut Draft, stack: &str, dump: &Dump, unknown: &mut Unk
     dropped.sort();
     dropped.dedup();
     if !dropped.is_empty() {
-        let text = format!("All nodes are taken to meet {}.", list(&dropped));
+        let text = format!("All nodes are assumed to meet {}.", list(&dropped));
         assumptions.push(Assumption { code: "unknown-constraint", subjects: dropped, text });
     }
     assumptions

@@ -36,7 +36,7 @@ pub(crate) fn listing(names: &[String], count: usize, has_before: bool) -> Strin
         more if names.is_empty() => names.push(counted(more as u64, "variable")),
         more => names.push(format!("and {more} more")),
     }
-    format!("Unknown{}: {}", if has_before { ", and taken to stay the same" } else { "" }, names.join(", "))
+    format!("Unknown{}: {}", if has_before { ", assumed unchanged" } else { "" }, names.join(", "))
 }
 
 /// The line about images whose tag is unknown, unless they change anyway.

@@ -183,7 +183,6 @@ fn basis(audit: &Audit) -> Vec<String> {
             false => format!("Judged by their tasks, without requests: {names}."),
         }
     });
-    let trials =
-        format!("{}; times rest on assumed pulls and starts.", counted(audit.trials as u64, "trial"));
+    let trials = format!("{}; pull and start times are assumed.", counted(audit.trials as u64, "trial"));
     std::iter::once(trials).chain(by_tasks).chain(audit.caveats.iter().cloned()).collect()
 }

@@ -72,7 +72,7 @@ impl Checkup {
             .into_iter()
             .filter_map(count)
             .reduce(|all, next| format!("{all}, {next}"));
-        let subject = self.size.map_or("In what this shows".to_owned(), |(nodes, services)| {
+        let subject = self.size.map_or("Partial input".to_owned(), |(nodes, services)| {
             format!("{} on {}", counted(services as u64, "service"), counted(nodes as u64, "node"))
         });
         format!("{subject}: {}.", found.as_deref().unwrap_or("no problem found"))

@@ -27,7 +27,7 @@ pub(super) enum Detail {
     Sentences,
     Reasons,
     Table,
-    /// Standing findings in full, and what happens if something else goes wrong.
+    /// Pre-existing findings in full, and what happens if something else goes wrong.
     Standing,
     Story,
     /// A terminal with `--details`.

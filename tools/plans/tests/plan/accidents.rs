@@ -75,7 +75,7 @@ fn no_node_meets_a_constraint_with_a_typing_error() {
         web("    ports: ['80:80']\n    deploy: {placement: {constraints: [node.labels.disk == ssd]}}\n");
     let case = Case::runs(&right, &[("web", &["w1"])]);
     let plan = case.plan(&right.replace("disk", "disc"));
-    assert!(found(&plan, "outage").text.contains("without end"), "{}", plan.to_text(true));
+    assert!(found(&plan, "outage").text.contains("never recovers"), "{}", plan.to_text(true));
     assert!(found(&plan, "never-converges").nodes.iter().all(|reason| reason.filter == "constraints"));
 }
 

@@ -13,7 +13,7 @@ use crate::databases::is_proxy;
 use crate::inputs::data_nodes::CHECK_COPIES;
 use crate::words::list;
 
-const NONE_KNOWN: &str = "No fix tried: the audit knows no safe one for this.";
+const NONE_KNOWN: &str = "No safe fix is known.";
 
 impl Wording<'_> {
     /// The services of the row that meet a condition.
@@ -138,7 +138,8 @@ impl Wording<'_> {
         let conflict = self.names.any(&fix.conflicts).map(|names| {
             format!(". Do not combine it with the earlier fixes for {names}: start-first then finds no room, and updates hang")
         });
-        gain.map(str::to_owned).into_iter().chain(rest).collect::<Vec<_>>().join(", ") + &conflict.unwrap_or_default()
+        gain.map(str::to_owned).into_iter().chain(rest).collect::<Vec<_>>().join(", ")
+            + &conflict.unwrap_or_default()
     }
 
     pub(in crate::audit) fn why_no_fix(&self) -> String {
@@ -157,13 +158,13 @@ impl Wording<'_> {
             false => NONE_KNOWN.to_owned(),
         };
         match self.row.remedy {
-            Remedy::Withheld(Reason::HasData) => format!("No fix tried: {has} data, so a second task needs a replicated set-up of the program."),
+            Remedy::Withheld(Reason::HasData) => format!("No fix tried: {has} data, so a second task needs replication in the program itself."),
             Remedy::Withheld(Reason::MayMigrateData) => format!("No fix tried: {}", no_rollback()),
             Remedy::Withheld(Reason::IsMigration) => format!("No fix tried: {it} may run a migration, which a restart would repeat."),
             Remedy::Withheld(Reason::DataPerReplica) => {
                 "No fix tried: Swarm cannot pin single replicas. Give each a pinned service and a volume of its own.".to_owned()
             }
-            Remedy::Withheld(Reason::MayRunOnce) => format!("No fix tried: nothing shows that {it} can run twice."),
+            Remedy::Withheld(Reason::MayRunOnce) => format!("No fix tried: two replicas may be unsafe."),
             Remedy::Withheld(Reason::NeedsItsNode) => format!("No fix tried: {has} mounts that other nodes may lack."),
             Remedy::Withheld(Reason::LosesDataOnRestart) => {
                 format!("No fix tried: any update may restart {} empty. Save the data first.", self.form("it", "them"))

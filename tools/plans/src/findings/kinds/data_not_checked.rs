@@ -51,7 +51,7 @@ pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         }
         Some(_) if service.is_cache() => return None,
         _ if is_new_major => {
-            ("A new major version may refuse the files, or convert them for good.", KIND.level)
+            ("A new major version may refuse the files, or convert them irreversibly.", KIND.level)
         }
         None => return None,
         Some((Some((written, own)), _)) if written == own => return None,

@@ -25,7 +25,8 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
             let text = format!(
                 "{name} was not checked: it mounts a cluster volume (CSI), and those are not simulated."
             );
-            let effect = "Its new tasks get no node in the runs, which says nothing about your cluster.";
+            let effect =
+                "Its new tasks cannot be scheduled in the runs, which says nothing about your cluster.";
             return Some(KIND.finding(Some(name), text).because([effect]).at_level(Level::Warning));
         }
         End::Exits(restart_loop, error) => {

@@ -56,14 +56,14 @@ pub(super) fn outage(
         }
         true if worst.restart_loop().is_none() && worst.worst_way().is_some_and(|way| !way.ends_silent) => {
             format!(
-                "{what} for {}{often}, and some requests fail without end.",
+                "{what} for {}{often}, and then only at times: it never recovers.",
                 spans(shortest, worst.outage())
             )
         }
         _ if worst.serves_in_loop => {
             format!("{what} from {} on{often}, except for a while after each restart.", span(from))
         }
-        true => format!("{what} from {} on, without end{often}.", span(from)),
+        true => format!("{what} from {} on, and never recovers{often}.", span(from)),
         false => format!("{what} for {}{often}.", spans(shortest, worst.outage())),
     };
     let mut finding = KIND.finding(Some(name), text);

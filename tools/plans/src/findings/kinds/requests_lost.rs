@@ -30,12 +30,13 @@ fn failed_requests(
     let requests = worst.requests.as_ref()?;
     let percent = (requests.lost * 100).div_ceil(requests.sent.max(1));
     let when = match requests.is_lasting || matches!(worst.end, End::Exits(Some(_), _)) {
-        true => format!("from {} on, without end", span(requests.span.0)),
+        true => format!("from {} on, and it never recovers", span(requests.span.0)),
         false => format!("for {}", span(requests.length())),
     };
     let (name, often) = (&service.name, how_often(affected.len(), seen.len()));
     // A trial sees too few rounds of a restart loop to know the share of the requests that it costs.
-    let share = if worst.restart_loop().is_some() { "Some".to_owned() } else { format!("{percent} % of the") };
+    let share =
+        if worst.restart_loop().is_some() { "Some".to_owned() } else { format!("{percent} % of the") };
     let text = format!("{share} requests to {name} fail {when}{often}.");
     let mut finding = KIND.finding(Some(name), text);
     finding.reasons = causes::of_loss(runs, service, worst);

@@ -10,7 +10,7 @@ use crate::words::span;
 pub(super) fn of(report: &PlanReport, with_story: bool) -> Vec<Block> {
     let (plan, mut blocks) = (&report.plan, Vec::new());
     if report.standing().next().is_some() {
-        let heading = "Standing findings, which the stack had before this change:";
+        let heading = "Pre-existing findings:";
         blocks.extend([Block::Gap, Block::Heading(heading.to_owned())]);
         blocks.extend(findings::blocks(report, report.standing(), Detail::Everything));
     }
@@ -53,12 +53,13 @@ fn gibibytes(bytes: i64) -> String {
 
 fn what_if((case, ending): (&WhatIf, &String)) -> Vec<String> {
     // A trial sees too few rounds of a crash loop to know the share of the requests that it costs.
-    let loops_beside_old_tasks = case.case == ENDS_AT_ONCE && case.fewest > 0 && case.outcome != "rolled-back";
+    let loops_beside_old_tasks =
+        case.case == ENDS_AT_ONCE && case.fewest > 0 && case.outcome != "rolled-back";
     let failed = case.requests.as_ref().map_or("none sent".to_owned(), |requests| match requests.lost {
         0 if loops_beside_old_tasks => "none in this run".to_owned(),
         0 => "none".to_owned(),
         _ if loops_beside_old_tasks => "some".to_owned(),
-        lost if requests.is_lasting => format!("{} %, without end", lost * 100 / requests.sent.max(1)),
+        lost if requests.is_lasting => format!("{} %, never recovers", lost * 100 / requests.sent.max(1)),
         lost => format!("{} % for {}", (lost * 100).div_ceil(requests.sent.max(1)), span(requests.length())),
     });
     let tasks = format!("{}: {} of {}", case.service, case.fewest, case.before);

@@ -210,7 +210,7 @@ pub(super) fn kinds(reports: &[&PlanReport], names_max: usize) -> Block {
         let status = match (finding.is_accepted, finding.is_new) {
             (true, _) => "Accepted",
             (false, true) => "New",
-            (false, false) => "Standing",
+            (false, false) => "Pre-existing",
         };
         let name = match &finding.service {
             Some(service) if reports.len() > 1 => format!("{stack}/{service}"),

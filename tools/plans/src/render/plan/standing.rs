@@ -8,12 +8,12 @@ use crate::plan::PlanReport;
 use crate::trial::{ServicePlan, WhatIf, what_if};
 use crate::words::{distinct, full_list, grouped, list, span};
 
-/// The most kinds of standing findings that one part of the line names.
+/// The most kinds of pre-existing findings that one part of the line names.
 const KINDS_MAX: usize = 3;
 /// From this length on, the time of a rollback is named.
 const SLOW_ROLLBACK: SimDuration = SimDuration::from_secs(300);
 
-/// The standing findings that matter for this change. None if there are none.
+/// The pre-existing findings that matter for this change. None if there are none.
 pub(super) fn line(report: &PlanReport) -> Option<String> {
     let matters = |finding: &&ReportedFinding| finding.level != Level::Note;
     let (passing, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
@@ -191,7 +191,7 @@ impl Ending {
     fn clause(self, names: &[&str]) -> String {
         let (is, names) = (plural(names.len() as u64, "is", "are"), list(names));
         match self {
-            Ending::Down => format!("{names} {is} down until someone acts"),
+            Ending::Down => format!("{names} {is} down until an operator intervenes"),
             Ending::RolledBackLate { minutes } => {
                 let took = span(SimDuration::from_secs(minutes * 60));
                 format!(
@@ -200,7 +200,10 @@ impl Ending {
             }
             Ending::RolledBackAfterOutage => format!("{names} {is} down until Swarm has rolled back"),
             Ending::StopsWithSome { running, of } => {
-                format!("{names} {is} left with {running} of {} until someone acts", counted(of, "task"))
+                format!(
+                    "{names} {is} left with {running} of {} until an operator intervenes",
+                    counted(of, "task")
+                )
             }
             Ending::RolledBack => format!("{names} {is} rolled back, with a task running all the time"),
             Ending::StopsWithAll => format!("the update of {names} stops, and the old tasks keep running"),

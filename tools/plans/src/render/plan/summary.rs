@@ -268,7 +268,7 @@ pub(super) fn unchanged(reports: &[&PlanReport]) -> Option<String> {
     let names: Vec<String> = reports.iter().map(|report| plain(&report.plan.stack)).collect();
     let standing = match reports.iter().map(|report| report.standing().count() as u64).sum() {
         0 => String::new(),
-        count => format!(", with {} (--details)", counted(count, "standing finding")),
+        count => format!(", with {} (--details)", counted(count, "pre-existing finding")),
     };
     (!names.is_empty()).then(|| format!("Unchanged: {}{standing}.", full_list(&names)))
 }
