@@ -34,7 +34,7 @@ pub(super) const RESOURCES: Kind = Kind {
     code: "no-node-resources",
     topic: Topic::WaitingTasks,
     errors: &[ErrorClass::Resources],
-    text: "No node can take the tasks of {services}: too little is left to reserve.",
+    text: "No node can take the tasks of {services}: insufficient resources.",
     causes: &[(
         "The reservation is larger than what other reservations have left of a node. Actual use does not count.",
         "docker service inspect --pretty {service}",
