@@ -81,7 +81,7 @@
 //! | search generated clusters, or faults around your own stack | `cases` |
 //! | test the scheduler or the orchestrators alone, which is much faster | `bench` |
 //!
-//! `docs/property-tests.md` is the guide to property tests, and `examples/own-policy` a crate to copy.
+//! `docs/guides/rust.md` is the guide to property tests, and `examples/own-policy` a crate to copy.
 
 #[cfg(feature = "proptest")]
 pub mod cases;

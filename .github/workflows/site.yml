@@ -1,4 +1,4 @@
-# Publishes the page with the simulator inside, and the docs, to GitHub Pages.
+# Publishes the page with the simulator inside, and the manual, to GitHub Pages.
 name: site
 on:
   push: { branches: [main] }
@@ -15,6 +15,7 @@ jobs:
         with: { node-version: 22 }
       - run: rustup target add wasm32-unknown-unknown
       - run: cargo build --profile web --target wasm32-unknown-unknown -p browser
+      - run: cargo install --locked 'mdbook@^0.5'
       - run: npm ci && npm run site
         working-directory: tools/viewer/web
       - uses: actions/upload-pages-artifact@v4

@@ -1,4 +1,4 @@
-//! Checks that every hand-written conformance case has a test that carries its id, or an explanation in `STATUS.md`.
+//! Checks that every worked conformance case has a test that carries its id, or an explanation in `STATUS.md`.
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -54,9 +54,9 @@ fn automated(prefix: &str) -> BTreeSet<u32> {
     texts.flat_map(|text| numbers(prefix, &text)).collect()
 }
 
-/// Checks that every case of a reference page is either automated or excused, but not both. Returns the number of cases.
+/// Checks that every case of a page in `cases` is either automated or excused, but not both. Returns the number of cases.
 fn check(page: &str, prefixes: &[&str]) -> usize {
-    let page = workspace().join("docs/reference").join(page);
+    let page = workspace().join("conformance/cases").join(page);
     let page = fs::read_to_string(page).expect("the page exists");
     let status = fs::read_to_string(workspace().join("conformance/STATUS.md")).expect("the status exists");
     let mut count = 0;
@@ -77,25 +77,25 @@ fn check(page: &str, prefixes: &[&str]) -> usize {
 
 #[test]
 fn every_case_of_the_scheduler_is_automated_or_has_a_reason_why_not() {
-    assert_eq!(check("scheduler-cases.md", &["SCH"]), 286);
+    assert_eq!(check("scheduler.md", &["SCH"]), 286);
 }
 
 #[test]
 fn every_case_of_the_orchestrators_is_automated_or_has_a_reason_why_not() {
     let prefixes =
         ["DTY", "REP", "RST", "DRN", "INI", "UPD", "GLB", "JOB", "RPR", "CEN", "VEN", "ORP", "SRV"];
-    assert_eq!(check("orchestration-cases.md", &prefixes), 171);
+    assert_eq!(check("orchestration.md", &prefixes), 171);
 }
 
 #[test]
 fn every_case_of_the_network_is_automated_or_has_a_reason_why_not() {
-    assert_eq!(check("networking-cases.md", &["NET", "PORT", "DNS"]), 160);
+    assert_eq!(check("networking.md", &["NET", "PORT", "DNS"]), 160);
 }
 
 #[test]
 fn every_case_of_the_control_plane_is_automated_or_has_a_reason_why_not() {
     let prefixes = ["RAFT", "MGR", "STO", "ROLE", "NODE", "CA", "DSP", "AGT", "EXEC", "CLU"];
-    assert_eq!(check("control-plane-cases.md", &prefixes), 301);
+    assert_eq!(check("control-plane.md", &prefixes), 301);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! A compact model of Kubernetes 1.34 with default settings, for comparisons with Swarm.
 //!
 //! [`run`] is a pure function of a [`Setup`], a seed and an end. Of the Swarm engine it uses only the kernel: the clock, the
-//! queue, random streams and the trace. `docs/reference/kubernetes.md` has the rules.
+//! queue, random streams and the trace. `docs/swarm/kubernetes.md` has the rules.
 //!
 //! Controllers never call each other. Each writes to the [`Store`], which stands for the API server and etcd. Every write is
 //! a [`Fact`], and `watches` says whom it wakes.

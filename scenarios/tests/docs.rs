@@ -4,13 +4,14 @@ use std::path::Path;
 
 use scenarios::{Problem, Scenario, ScenarioOptions};
 
-fn reference() -> String {
-    page("scenario-format.md")
-}
-
 fn page(name: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs").join(name);
     fs::read_to_string(path).expect("the page exists")
+}
+
+/// The reference, and the page with the keys that only programs write.
+fn reference() -> String {
+    page("reference/scenario-format.md") + &page("internals/scenarios.md")
 }
 
 #[test]

@@ -127,7 +127,7 @@ fn every_variant_is_valid() {
 
 #[test]
 fn the_page_has_the_tables_of_the_data_file() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/reference/images.md");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/swarm/images.md");
     let page = std::fs::read_to_string(&path).expect("the page exists");
     let (text, _) = page.split_once(GENERATED).expect("the page has the mark");
     let mut behaviour = "| `like` | ports | starts in | data | `VOLUME` | second writer | reads |\n|---|---|---|---|---|---|---|\n".to_owned();

@@ -1,4 +1,4 @@
-//! A run under Swarm and the same workload under Kubernetes, on one clock. `docs/kubernetes.md` is the manual.
+//! A run under Swarm and the same workload under Kubernetes, on one clock. `docs/guides/kubernetes.md` is the manual.
 //!
 //! ```text
 //! Swarm's recording --translation--> set-up --kubernetes::run--> outcome

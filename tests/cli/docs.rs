@@ -2,46 +2,68 @@
 //!
 //! | block | what the test does |
 //! |---|---|
-//! | `yaml` with a line `name: X` | writes `X.yaml`; if a command has written it already, both must be equal |
+//! | `yaml` with a line `name: X`, or a first line `# X.yml` | writes that file; if a command has written it already, both must be equal |
 //! | `diff` | applies the change to that file |
-//! | `text` that begins with `$ ` | runs the commands and compares their output; `...` stands for any lines |
+//! | `text` that begins with `$ ` | runs the commands in bash and compares their output; `...` stands for any lines |
+#![cfg(unix)]
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
-use crate::common::{folder, run};
+use expect_test::expect_file;
+
+use crate::common::{command, files, finish, folder, run};
+
+/// Ends the output of each command of a session.
+const SEPARATOR: char = '\u{1e}';
+
+fn root() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+}
 
 #[test]
 fn the_readme_shows_real_output() {
-    assert_eq!(follow("README.md"), 1);
+    assert_eq!(follow("README.md"), 3);
 }
 
 #[test]
-fn the_first_scenario_works_step_by_step() {
-    assert_eq!(follow("docs/first-scenario.md"), 5);
-}
-
-#[test]
-fn the_reference_of_the_commands_shows_real_output() {
-    assert!(follow("docs/commands.md") >= 5);
-}
-
-#[test]
-fn the_manual_of_the_comparison_with_kubernetes_shows_real_output() {
-    assert_eq!(follow("docs/also-kubernetes.md"), 3);
-}
-
-#[test]
-fn the_manual_of_storms_shows_real_output() {
-    assert_eq!(follow("docs/storm.md"), 1);
-}
-
-#[test]
-fn the_reference_has_every_command() {
-    let reference = read("docs/commands.md");
-    let (table, _) = reference.split_once("\n## ").expect("sections follow the table");
-    for (name, _) in crate::help::commands() {
-        assert!(table.contains(&format!("`{name}`")), "docs/commands.md lacks `{name}`");
+fn each_guide_opens_with_a_command_and_its_output() {
+    // These two have the tests of their languages.
+    for page in pages("docs/guides").filter(|page| !page.ends_with("rust.md") && !page.ends_with("python.md"))
+    {
+        let text = read(&page);
+        assert!(text.split("```").nth(1).is_some_and(|block| block.starts_with("text\n$ ")), "{page}");
+        follow(&page);
     }
+}
+
+#[test]
+fn the_other_pages_show_real_output() {
+    let parts =
+        files(&root().join("docs")).into_iter().filter(|name| !name.contains('.') && name != "guides");
+    let all = parts.flat_map(|part| pages(&format!("docs/{part}"))).chain(pages("docs"));
+    assert!(all.map(|page| follow(&page)).sum::<usize>() > 15);
+}
+
+/// `UPDATE_EXPECT=1` rewrites the page.
+#[test]
+fn the_reference_of_the_commands_is_the_help() {
+    const MARK: &str = "<!-- The rest is generated from the help of the program. -->\n";
+    let folder = folder("docs-help");
+    let help = |arguments: &[&str]| {
+        let help = run(&folder, arguments).stdout;
+        format!(
+            "\n```text\n{}```\n",
+            help.lines().map(|line| format!("{}\n", line.trim_end())).collect::<String>()
+        )
+    };
+    let text = read("docs/reference/commands.md");
+    let (introduction, _) = text.split_once(MARK).expect("the page has the mark");
+    let mut page = format!("{introduction}{MARK}{}", help(&["--help"]));
+    for (name, _) in crate::help::commands() {
+        page += &format!("\n## `{name}`\n{}", help(&["help", &name]));
+    }
+    expect_file!["../../docs/reference/commands.md"].assert_eq(&page);
 }
 
 #[test]
@@ -53,38 +75,52 @@ fn only_an_ellipsis_skips_lines() {
 }
 
 fn read(page: &str) -> String {
-    fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(page)).expect("the page exists")
+    fs::read_to_string(root().join(page)).expect("the page exists")
 }
 
-/// Follows a page in an empty folder, and returns the number of commands that it has run.
+fn pages(folder: &str) -> impl Iterator<Item = String> + use<> {
+    let (names, folder) = (files(&root().join(folder)), folder.to_owned());
+    names.into_iter().filter(|name| name.ends_with(".md")).map(move |name| format!("{folder}/{name}"))
+}
+
+/// Follows a page in a folder that has only the examples, and returns the number of commands that it has run.
 fn follow(page: &str) -> usize {
     let folder = folder(&page.replace(['/', '.'], "-"));
-    let (mut scenario, mut commands) = (PathBuf::new(), 0);
+    std::os::unix::fs::symlink(root().join("examples"), folder.join("examples")).expect("it can be linked");
+    let (mut file, mut commands) = (PathBuf::new(), 0);
     for block in read(page).split("```").skip(1).step_by(2) {
         match block.split_once('\n').expect("a block has lines") {
             ("yaml", text) => {
-                let name =
-                    text.lines().find_map(|line| line.strip_prefix("name: ")).expect("a scenario has a name");
-                scenario = folder.join(format!("{name}.yaml"));
-                match fs::read_to_string(&scenario) {
-                    Ok(written) => assert_eq!(written, text, "{page} shows another {name}.yaml"),
-                    Err(_) => fs::write(&scenario, text).expect("written"),
+                let Some(name) = file_name(text) else { continue };
+                file = folder.join(&name);
+                match fs::read_to_string(&file) {
+                    Ok(written) => assert_eq!(written, text, "{page} shows another {name}"),
+                    Err(_) => fs::write(&file, text).expect("written"),
                 }
             }
-            ("diff", diff) => apply(diff, &scenario),
+            ("diff", diff) => apply(diff, &file),
             ("text", session) if session.starts_with("$ ") => {
-                for step in format!("\n{session}").split("\n$ ").skip(1) {
-                    let lines: Vec<&str> = step.lines().collect();
-                    let output = execute(&folder, lines[0]);
-                    let is_real = matches(&lines[1..], &output.lines().collect::<Vec<_>>());
-                    assert!(is_real, "{page} shows\n$ {step}\nbut the output is\n{output}");
-                    commands += 1;
+                let session = format!("\n{session}");
+                let steps: Vec<Vec<&str>> =
+                    session.split("\n$ ").skip(1).map(|step| step.lines().collect()).collect();
+                let outputs = execute(&folder, &steps);
+                assert_eq!(outputs.matches(SEPARATOR).count(), steps.len(), "{page}: {outputs}");
+                for (step, output) in steps.iter().zip(outputs.split(SEPARATOR)) {
+                    let is_real = matches(&step[1..], &output.lines().map(str::trim_end).collect::<Vec<_>>());
+                    assert!(is_real, "{page} shows\n$ {}\nbut the output is\n{output}", step.join("\n"));
                 }
+                commands += steps.len();
             }
-            _ => {}
+            (_, text) => assert!(!text.starts_with("$ "), "{page} has a session that is not marked as text"),
         }
     }
     commands
+}
+
+fn file_name(yaml: &str) -> Option<String> {
+    let comment = yaml.lines().next()?.strip_prefix("# ").filter(|name| name.ends_with(".yml"));
+    let of_scenario = || yaml.lines().find_map(|line| Some(format!("{}.yaml", line.strip_prefix("name: ")?)));
+    comment.map(str::to_owned).or_else(of_scenario)
 }
 
 fn apply(diff: &str, file: &Path) {
@@ -96,24 +132,27 @@ fn apply(diff: &str, file: &Path) {
     fs::write(file, text.replace(&old, &without('-'))).expect("written");
 }
 
-/// Runs a line of a session, and returns what a terminal would show.
-fn execute(folder: &Path, line: &str) -> String {
-    match line.split(' ').collect::<Vec<_>>()[..] {
-        ["swarm-sim", ref arguments @ .., ">", file] => {
-            let ran = run(folder, arguments);
-            fs::write(folder.join(file), ran.stdout).expect("written");
-            ran.stderr
+/// Runs the first line of each step, and returns what a terminal would show. The lab shell gets the lines behind its prompts.
+fn execute(folder: &Path, steps: &[Vec<&str>]) -> String {
+    // The simulated client stands in for the real one, which `examples/served/test.sh` tries.
+    let mut script = "exec 2>&1; docker() { swarm-sim ctl docker \"$@\"; }\n".to_owned();
+    for step in steps {
+        script += step[0];
+        if step[0] == "swarm-sim shell" {
+            let typed = step[1..].iter().filter_map(|line| line.strip_prefix("manager1$ "));
+            script += &format!(" --echo <<'END'\n{}\nEND", typed.collect::<Vec<_>>().join("\n"));
         }
-        ["swarm-sim", ref arguments @ ..] => {
-            let ran = run(folder, arguments);
-            ran.stdout + &ran.stderr
-        }
-        ["head", "-3", file] => {
-            let text = fs::read_to_string(folder.join(file)).expect("a command has written the file");
-            text.split_inclusive('\n').take(3).collect()
-        }
-        _ => panic!("the test cannot run `{line}`"),
+        script += &format!("\nprintf '{SEPARATOR}'\n");
     }
+    let program = PathBuf::from(command(folder, &[]).get_program());
+    let path = format!(
+        "{}:{}",
+        program.parent().expect("a folder").display(),
+        std::env::var("PATH").unwrap_or_default()
+    );
+    let mut bash = Command::new("bash");
+    bash.args(["-c", &script]).current_dir(folder).env_clear().env("PATH", path).env("HOME", folder);
+    finish(bash).stdout
 }
 
 /// True if the output has the shown lines, and others only where `...` is shown.

@@ -53,7 +53,8 @@ test_each_path! { in "./tests/testdata/findings" as case => is_seen_in_a_run }
 #[test]
 fn every_kind_has_a_case_or_a_reason() {
     // A test of `plans` keeps this table equal to its list of kinds.
-    let rows = include_str!("../../docs/findings.md").lines().filter_map(|line| line.strip_prefix("| `"));
+    let rows =
+        include_str!("../../docs/reference/findings.md").lines().filter_map(|line| line.strip_prefix("| `"));
     let mut kinds: Vec<&str> = rows.filter_map(|row| row.split('`').next()).collect();
     let cases = files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/testdata/findings"));
     let cases = cases.iter().map(|name| name.trim_end_matches(".txt"));

@@ -1,4 +1,4 @@
-//! The tables of `docs/kubernetes.md` have the figures that the program gives, and those of Kubernetes lie where the
+//! The tables of `docs/swarm/kubernetes-differences.md` have the figures that the program gives, and those of Kubernetes lie where the
 //! recordings put them. `UPDATE_EXPECT=1` rewrites the tables.
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -9,7 +9,7 @@ use sim_core::kernel::SimTime;
 
 use crate::common::{folder, run};
 
-const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/kubernetes.md");
+const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/swarm/kubernetes-differences.md");
 const SEEDS: u64 = 20;
 
 fn scenario(name: &str, change: &str) -> Scenario {

@@ -30,8 +30,8 @@ fn reads(ran: &ProgramOutput, parts: &[&str]) {
 
 /// The mission of the manual.
 fn own_mission() -> String {
-    let page =
-        fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/teaching.md")).expect("it exists");
+    let page = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/reference/missions.md"))
+        .expect("it exists");
     page.split("```yaml\n")
         .nth(1)
         .and_then(|rest| rest.split("```").next())

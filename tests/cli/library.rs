@@ -7,6 +7,9 @@ mod harness;
 mod planted;
 mod wide;
 
+const PAGES: &str =
+    concat!(include_str!("../../docs/guides/rust.md"), include_str!("../../docs/reference/rust.md"));
+
 /// A text without indentation and empty lines.
 fn unindented(text: &str) -> String {
     text.lines().map(str::trim).filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
@@ -14,9 +17,9 @@ fn unindented(text: &str) -> String {
 
 #[test]
 fn every_example_of_the_guide_is_a_test() {
-    let (page, tests) = (include_str!("../../docs/property-tests.md"), include_str!("library/guide.rs"));
+    let tests = include_str!("library/guide.rs");
     let examples: Vec<&str> =
-        page.split("```rust\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
+        PAGES.split("```rust\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
     assert!(examples.len() >= 5);
     for example in examples {
         assert!(unindented(tests).contains(&unindented(example)), "not in guide.rs:\n{example}");

@@ -11,22 +11,6 @@ fn shop(name: &str) -> String {
     path.to_str().expect("the path is text").to_owned()
 }
 
-fn readme() -> String {
-    fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("README.md")).expect("it exists")
-}
-
-#[test]
-fn the_readme_shows_a_real_plan() {
-    let line = "plan -c examples/blog/docker-stack.yml --was examples/blog/deployed.yml";
-    let ran = run(Path::new(env!("CARGO_MANIFEST_DIR")), &line.split(' ').collect::<Vec<_>>());
-    assert_eq!((ran.code, ran.stderr.as_str()), (1, ""));
-    assert!(
-        readme().contains(line) && readme().contains(&ran.stdout),
-        "README.md does not have this plan:\n{}",
-        ran.stdout
-    );
-}
-
 #[test]
 fn the_plan_of_the_shop_has_the_figures_of_real_engines() {
     let (new, old, images) = (shop("docker-stack.yml"), shop("deployed.yml"), shop("images.yml"));

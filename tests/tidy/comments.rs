@@ -37,7 +37,7 @@ struct Page {
 
 fn page(name: &str) -> Page {
     let text =
-        fs::read_to_string(workspace().join(format!("docs/reference/{name}.md"))).expect("the page exists");
+        fs::read_to_string(workspace().join(format!("docs/swarm/{name}.md"))).expect("the page exists");
     let headings = text.lines().filter_map(|line| line.strip_prefix("### ").or(line.strip_prefix("## ")));
     let number = |heading: &str| heading.split(' ').next().map(|word| word.trim_end_matches('.').to_owned());
     Page { numbers: headings.filter_map(number).collect(), text }
@@ -69,7 +69,8 @@ fn unresolved(citation: &str, pages: &BTreeMap<&str, Page>) -> Vec<String> {
 #[test]
 fn every_citation_resolves() {
     let pages: BTreeMap<&str, Page> = PAGES.into_iter().map(|name| (name, page(name))).collect();
-    let decisions = fs::read_to_string(workspace().join("docs/decisions.md")).expect("the page exists");
+    let decisions =
+        fs::read_to_string(workspace().join("docs/internals/decisions.md")).expect("the page exists");
     let decisions = decisions.to_lowercase();
     let (mut wrong, mut count) = (String::new(), 0);
     for Source { path, text } in

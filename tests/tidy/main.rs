@@ -1,5 +1,6 @@
 //! Design rules that a compiler does not know: who may import whom, how long a file may be.
 mod comments;
+mod manual;
 mod modules;
 mod paths;
 mod released_forms;

@@ -1,6 +1,6 @@
 //! The limits of all input, whether it comes from a file, a command line or the Engine API.
 //!
-//! Input above a limit is refused before it takes much time or memory. `docs/limits.md` has the same list, which a test
+//! Input above a limit is refused before it takes much time or memory. `docs/reference/limits.md` has the same list, which a test
 //! checks. The module uses nothing else of this crate; it is here because this is the lowest crate that reads input.
 use std::fmt;
 use std::io::{self, Read};
@@ -232,12 +232,12 @@ mod tests {
 
     #[test]
     fn the_documentation_lists_exactly_these_limits() {
-        let page = include_str!("../../../docs/limits.md");
+        let page = include_str!("../../../docs/reference/limits.md");
         let rows = page.lines().skip_while(|line| !line.starts_with("|--")).skip(1);
         let rows: Vec<&str> = rows.take_while(|line| line.starts_with('|')).collect();
         let row = |limit: &Limit| format!("| {} | {} | {} |", limit.what, limit.max_text(), limit.help);
         let expected = ALL.iter().map(row).collect::<Vec<_>>().join("\n");
-        assert!(rows.join("\n") == expected, "the table in docs/limits.md must be:\n{expected}");
+        assert!(rows.join("\n") == expected, "the table in docs/reference/limits.md must be:\n{expected}");
     }
 
     #[test]

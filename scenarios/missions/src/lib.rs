@@ -1,6 +1,6 @@
 //! Missions: a learner predicts, does, sees, and then reaches a goal unaided.
 //!
-//! A mission is one YAML file, which `docs/teaching.md` describes. [`course`] has those that are built in. A solution is a
+//! A mission is one YAML file, which `docs/reference/missions.md` describes. [`course`] has those that are built in. A solution is a
 //! text of lines for the [lab shell](scenarios_core::lab), and [`Mission::check`] tries it with [`RUNS`] seeds.
 //!
 //! | file | task |

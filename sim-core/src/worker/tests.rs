@@ -1,6 +1,6 @@
 //! Text tests of the agent with a scripted dispatcher, unit tests, and random fault sequences.
 //!
-//! Some cases of `control-plane-cases.md` need more than an agent and are not covered here: AGT-006 (a starting node
+//! Some cases of `cases/control-plane.md` need more than an agent and are not covered here: AGT-006 (a starting node
 //! gives up after several sessions), the root CA half of AGT-003 (there are no certificates here), the secrets,
 //! configs and volumes of AGT-010, the raw database of AGT-013, the failing controller resolution of EXEC-001 and the
 //! temporary errors of EXEC-009 (nothing in the model fails in these ways). AGT-001 holds by construction: an agent

@@ -1,4 +1,4 @@
-//! The examples of `docs/property-tests.md`.
+//! The examples of `docs/guides/rust.md` and `docs/reference/rust.md`.
 use std::error::Error;
 
 use proptest::prelude::*;
@@ -6,6 +6,22 @@ use swarm_sim::bench::placement::{SchedulerUnderTest, nothing_is_spent_twice, sc
 use swarm_sim::cases::{ClusterCases, FaultKind};
 use swarm_sim::policy::{NodeView, PlacementPolicy, Rank, TaskView};
 use swarm_sim::{Cluster, Harness, secs};
+
+use super::PAGES;
+
+mod first {
+    use swarm_sim::cases::{ClusterCases, FaultKind};
+    use swarm_sim::{Harness, secs};
+
+    #[test]
+    fn a_lost_worker_is_replaced() -> Result<(), Box<dyn std::error::Error>> {
+        let harness =
+            Harness::new().eventually("app-1 heals", secs(60), |swarm| swarm.service("app-1").is_complete());
+        let cases = ClusterCases::new().workers(1..=3).faults(&[FaultKind::Crash]);
+        cases.service_options(&[]).spare_managers().check(&harness)?;
+        Ok(())
+    }
+}
 
 #[test]
 fn the_first_property_fails_as_the_page_shows() {
@@ -19,7 +35,7 @@ fn the_first_property_fails_as_the_page_shows() {
         .check(&harness);
 
     let found = outcome.expect_err("Swarm needs longer to notice a crash").to_string();
-    assert!(include_str!("../../../docs/property-tests.md").contains(&found), "{found}");
+    assert!(PAGES.contains(&found), "{found}");
 }
 
 #[test]
@@ -68,7 +84,7 @@ fn a_cluster_as_a_value() -> Result<(), Box<dyn Error>> {
     });
     let failure = outcome.expect_err("two replicas stop at once");
 
-    assert!(include_str!("../../../docs/property-tests.md").contains(&failure.to_string()), "{failure}");
+    assert!(PAGES.contains(&failure.to_string()), "{failure}");
     Ok(())
 }
 
@@ -92,7 +108,7 @@ fn a_policy_explains_itself() -> Result<(), Box<dyn Error>> {
     swarm.run_for(secs(5));
     let explanation = swarm.explain("web.2")?;
 
-    assert!(include_str!("../../../docs/property-tests.md").contains(&explanation), "{explanation}");
+    assert!(PAGES.contains(&explanation), "{explanation}");
     Ok(())
 }
 

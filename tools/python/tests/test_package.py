@@ -1,5 +1,6 @@
 """The package as its users see it."""
 
+import doctest
 import subprocess
 from pathlib import Path
 from typing import Any
@@ -222,3 +223,10 @@ def test_a_plan_takes_files_that_override_the_first(stack: Path) -> None:
     override.write_text("services: { web: { deploy: { resources: { reservations: { cpus: '0.01' } } } } }")
     assert plan(stack, cpus=1).verdict == "warning"
     assert plan(stack, cpus=1, compose_file=override).verdict == "fine"
+
+
+def test_the_guide_shows_real_results(monkeypatch: pytest.MonkeyPatch) -> None:
+    root = Path(__file__).parents[3]
+    monkeypatch.chdir(root)
+    failed, attempted = doctest.testfile(str(root / "docs/guides/python.md"), module_relative=False)
+    assert (failed, attempted) == (0, 6)

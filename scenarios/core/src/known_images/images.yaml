@@ -1,4 +1,4 @@
-# The known images. docs/reference/images.md explains them, and its tables are generated from this file.
+# The known images. docs/swarm/images.md explains them, and its tables are generated from this file.
 #
 #   names     the repositories that are this image; default: the name of the entry
 #   sources   the image's own docs and Dockerfile

@@ -134,8 +134,12 @@ pub fn sentence<'a>(
         let more = images.split_off(NAMED_MAX).len();
         images.push(format!("and {more} more"));
     }
-    (!images.is_empty())
-        .then(|| format!("Known images, with ports and data as in their docs and an assumed time to start: {}.", images.join(", ")))
+    (!images.is_empty()).then(|| {
+        format!(
+            "Known images, with ports and data as in their docs and an assumed time to start: {}.",
+            images.join(", ")
+        )
+    })
 }
 
 fn usage<'a>(reference: &'a str, services: &'a [&'a ServiceSpec]) -> Usage<'a> {

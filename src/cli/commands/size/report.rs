@@ -110,7 +110,7 @@ impl Search<'_> {
         self.attempts[place].updates.iter().filter_map(line).collect()
     }
 
-    /// `docs/sweeps.md` lists the keys.
+    /// `docs/reference/formats.md` lists the keys.
     pub(super) fn to_json(&self, place: usize) -> Value {
         let update = |(service, end): &(String, UpdateEnd)| match end {
             UpdateEnd::Finishes(_) => json!({ "service": service, "end": "finishes", "error": null }),

@@ -26,7 +26,7 @@ impl Checkup {
         markdown::comment([usize::MAX, 20, 0].into_iter().map(|explained| self.document(explained)))
     }
 
-    /// One JSON object. `docs/doctor.md` lists its keys.
+    /// One JSON object. `docs/reference/formats.md` lists its keys.
     #[must_use]
     pub fn to_json(&self) -> Value {
         let worst = self.diagnoses.iter().map(|own| own.level).max();

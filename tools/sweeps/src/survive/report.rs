@@ -155,7 +155,7 @@ impl Survival {
         if lines.is_empty() { lines } else { lines + "\n" }
     }
 
-    /// The same for programs. `docs/sweeps.md` lists the keys.
+    /// The same for programs. `docs/reference/formats.md` lists the keys.
     #[doc(hidden)]
     #[must_use]
     pub fn to_json(&self) -> Value {

@@ -226,7 +226,7 @@ test('on a phone the lesson, the view and the terminal take turns', async () => 
   expect(errors).toEqual([]);
 });
 
-const own = readFileSync(join(ROOT, 'docs/teaching.md'), 'utf8').split('```yaml\n')[1]?.split('```')[0] ?? '';
+const own = readFileSync(join(ROOT, 'docs/reference/missions.md'), 'utf8').split('```yaml\n')[1]?.split('```')[0] ?? '';
 
 test('`open` begins with the mission of a file', async () => {
   const file = join(mkdtempSync(join(tmpdir(), 'swarm-sim-')), 'own.yaml');

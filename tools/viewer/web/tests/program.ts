@@ -76,7 +76,7 @@ export async function serve(...words: string[]): Promise<{ address: string; stop
   return { address, stop: () => void child.kill() };
 }
 
-const TYPES: Record<string, string> = { '.html': 'text/html', '.js': 'text/javascript', '.xz': 'application/octet-stream' };
+const TYPES: Record<string, string> = { '.html': 'text/html', '.css': 'text/css', '.js': 'text/javascript', '.xz': 'application/octet-stream' };
 
 /** Serves a folder, as any static host does. */
 export async function serveFolder(folder: string): Promise<{ address: string; stop: () => void }> {

@@ -1,6 +1,6 @@
 /** The web site: the engine in the browser gives the same runs as the program, and has the terminal, the views and the missions. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
@@ -97,4 +97,27 @@ test('the engine in the tab keeps its cluster between lines', async () => {
 test('a visitor downloads at most 2.7 MB', () => {
   const sizes = ['index.html', 'engine.js', 'engine.xz'].map((name) => gzipSync(readFileSync(join(site, name))).length);
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(2_700_000);
+});
+
+test('every link and anchor of the manual leads somewhere', () => {
+  const manual = join(site, 'docs');
+  const pages = readdirSync(manual, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.html') && name !== '404.html');
+  const texts = new Map(pages.map((name) => [join(manual, name), readFileSync(join(manual, name), 'utf8')]));
+  const broken = [...texts].flatMap(([page, text]) =>
+    [...text.matchAll(/<(?:a|img) [^>]*(?:href|src)="(?![a-z]+:)([^"#]*)#?([^"]*)"/g)]
+      .filter(([, path, anchor]) => {
+        const file = path ? join(dirname(page), path) : page;
+        return !existsSync(file) || (anchor && !texts.get(file)?.includes(`id="${decodeURIComponent(anchor)}"`));
+      })
+      .map(([link]) => `${page}: ${link}`),
+  );
+  expect(broken).toEqual([]);
+  expect(pages.length).toBeGreaterThan(60);
+});
+
+test('the search of the manual finds a guide', async () => {
+  const page = await browser.newPage();
+  await page.goto(`${served.address}docs/?search=task%20pending`);
+  await page.getByRole('link', { name: /Diagnose a cluster/ }).and(page.locator('[href*=highlight]')).first().waitFor();
+  await page.close();
 });

@@ -13,7 +13,7 @@ pub(crate) const KIND: Kind = Kind {
     level: Level::Problem,
     topic: Topic::Data,
     meaning: &[
-        "two tasks write at once to data that [does not allow for that](reference/volumes.md#3-what-an-image-says-about-its-data)",
+        "two tasks write at once to data that [does not allow for that](../swarm/volumes.md#3-what-an-image-says-about-its-data)",
         "A warning for a cache",
     ],
     find: |evidence| deployed::each(evidence, find),

@@ -19,7 +19,7 @@ pub(crate) const KIND: Kind = Kind {
     level: Level::Warning,
     topic: Topic::Reachability,
     meaning: &[
-        "tasks behind `dnsrr` or `tasks.NAME` are replaced, and nginx or HAProxy [keeps their old addresses](reference/proxies.md#4-nginx-and-haproxy)",
+        "tasks behind `dnsrr` or `tasks.NAME` are replaced, and nginx or HAProxy [keeps their old addresses](../swarm/proxies.md#4-nginx-and-haproxy)",
     ],
     find,
 };

@@ -9,7 +9,7 @@ use crate::trial::{NodeReason, RequestLoss, ServicePlan, WhatIf};
 use crate::words::distinct;
 
 impl Plan {
-    /// The plan as one JSON object. `docs/plans.md` lists its keys.
+    /// The plan as one JSON object. `docs/reference/formats.md` lists its keys.
     #[must_use]
     pub fn to_json(&self) -> Value {
         PlanReport::of(self.clone()).to_json()
