@@ -245,7 +245,6 @@ fn a_cluster_that_is_formed_by_commands_gets_its_nodes_as_they_join() {
               any small cluster; hosts join when they have joined the swarm, and at once; a DaemonSet with a Service
               (agent); `swarm leave` is `kubeadm reset`, and neither drains the node; defaults for the rest. Its kubelet
               and kube-proxy follow the source code, not recordings.
-            Not translated: nothing.
         "#]],
     );
 }
@@ -372,7 +371,6 @@ fn what_has_not_ended_is_said_at_the_end() {
               which are tainted; a Deployment with a Service (web); running pods stay when a label changes, as a node
               affinity has it (web); `budget: { max_unavailable: 0 }` for all workloads; defaults for the rest. Its
               kubelet and kube-proxy follow the source code, not recordings.
-            Not translated: nothing.
         "#]],
     );
 }

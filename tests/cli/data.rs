@@ -38,7 +38,7 @@ fn assert_says(output: &str, parts: &[&str]) {
 fn a_folder_of_the_host_is_left_behind_unless_it_is_shared() {
     let keys = "volumes: ['/srv/pg:/var/lib/postgresql/data']";
     let known = update("folder", "postgres:16.1", "postgres:16.2", keys);
-    assert_says(&known, &["db may start on another node than its data in the host path /srv/pg"]);
+    assert_says(&known, &["db may start on a different node from its data in the host path /srv/pg"]);
     assert_eq!(known.matches("Known images").count(), 1, "{known}");
     assert_says(&update("folder", "own:1", "own:2", keys), &["db may start on another node"]);
     let first = output("folder", &[("new.yml", &stack("postgres:16", keys))], &["plan", "-c", "new.yml"]);

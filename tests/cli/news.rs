@@ -104,7 +104,7 @@ fn a_danger_to_data_is_new_if_the_task_is_replaced() {
     let old = "services:\n  db:\n    image: postgres:16.3\n    environment: {POSTGRES_PASSWORD: x}\n    \
                volumes: ['data:/var/lib/postgresql/data']\nvolumes: {data: {}, other: {}}\n";
     let change = Change::new("unpinned", old, &old.replace("16.3", "16.4"));
-    change.says("--fail-on new", 1, "PROBLEM db may start on another node than its data");
+    change.says("--fail-on new", 1, "PROBLEM db may start on a different node from its data");
     assert!(Change::new("renamed", old, &old.replace("['data:", "['other:")).is_new("starts-without-data"));
     let unchanged = Change::new("unchanged", old, old);
     unchanged.says("--fail-on change", 0, "nothing changes");

@@ -196,7 +196,7 @@ fn unknown_values_are_the_same_on_both_sides_and_shown_as_the_file_has_them() {
 fn an_empty_default_is_unknown_where_it_is_invalid() {
     let stack = "services:\n  web:\n    image: ${OWNER-}/web:1\n    environment: ['A=${A:-}']\n";
     let project = Project::new("default", &[("stack.yml", stack)]);
-    says(&project.plan("stack.yml --was git:HEAD"), "stay the same: OWNER (");
+    says(&project.plan("stack.yml --was git:HEAD"), "assumed unchanged: OWNER (");
 }
 
 #[test]
@@ -235,7 +235,7 @@ fn placeholders_are_unknown_unless_only_the_new_file_has_them() {
     let project = Project::new("placeholders", &[("stack.yml", stack), ("plain.yml", WEB)]);
     let ran = project.write(&[("stack.yml", &stack.replace("=1", "=2"))]).plan("stack.yml --was git:HEAD");
     says(&ran, "environment.A__B__C changed");
-    says(&ran, "stay the same: __COUNT__, {{image}}.");
+    says(&ran, "assumed unchanged: __COUNT__, {{image}}.");
     assert!(finding(&project.json("stack.yml --was plain.yml"), "refused").is_some());
 }
 
@@ -245,7 +245,7 @@ fn a_placeholder_that_may_be_a_part_of_a_secret_is_not_named() {
                  environment:\n      PASSWORD: pa{{hunter3}}\n      VERSION: v{{tag}}\n";
     let project = Project::new("secret-placeholders", &[("stack.yml", stack)]);
     let project = project.write(&[("stack.yml", &stack.replace("v{{", "w{{"))]);
-    says(&project.plan("stack.yml --was git:HEAD"), "stay the same: {{tag}}, and 3 more.");
+    says(&project.plan("stack.yml --was git:HEAD"), "assumed unchanged: {{tag}}, and 3 more.");
     for format in ["text", "markdown", "json", "sarif"] {
         let said = project.plan(&format!("stack.yml --was git:HEAD --details --format {format}")).stdout;
         assert!(!said.is_empty() && !said.to_lowercase().contains("hunter"), "{said}");

@@ -376,7 +376,7 @@ fn data_is_followed_through_a_stop_a_new_name_and_the_global_mode() {
     );
     let renamed = Change::of("renamed", top, &on_its_node("replicas: 1"));
     renamed.write("new.yml", &renamed.read("new.yml").replace("app:", "pg:"));
-    renamed.says("PLAN --prune", 1, &["PROBLEM pg starts on another node than the data that app has"]);
+    renamed.says("PLAN --prune", 1, &["PROBLEM pg starts on a different node from the data that app has"]);
 }
 
 #[test]

@@ -92,7 +92,7 @@ fn a_scenario_must_meet_its_expectations_and_faults_aim_at_its_update() {
         One fault is enough to break pair.yaml.
 
         1. line 7, always from 5s to 60s, service web: alive at least 1: expected at least 1 task alive, saw
-           0 at 33.250 s
+           none at 33.250 s
            if:    at 32 s, during an update: the container of web.1 is killed
            why:   no replica of web serves; its update has not finished; the update waits for web.2#2, which
                   starts when the old web.2#1 on worker-2 has stopped, at 91.892 s at the latest

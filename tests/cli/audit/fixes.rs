@@ -147,14 +147,14 @@ fn a_migration_is_not_restarted_without_end() {
 fn no_fix_makes_updates_hang() {
     let mut full = web();
     full["TaskTemplate"]["Placement"] = json!({ "MaxReplicas": 1 });
-    let hosts: &[&str] = &["m1", "w1", "w2"];
-    let folder = with_file("hangs", "dump.json", &dump(&NODES, &[("web", full.clone(), hosts)]));
+    let (nodes, hosts): (_, &[&str]) = (["m1:a"], &["m1"]);
+    let folder = with_file("hangs", "dump.json", &dump(&nodes, &[("web", full.clone(), hosts)]));
     let audit = audited(&folder, &["dump.json"]);
     assert!(risks(&audit).iter().any(|risk| risk["code"] == "no-rollback"), "{audit}");
     assert!(commands(&audit).iter().all(|line| !line.contains("start-first")), "{audit}");
 
     full["UpdateConfig"] = json!({ "Parallelism": 1, "Order": "start-first" });
-    fs::write(folder.join("dump.json"), dump(&NODES, &[("web", full, hosts)])).expect("written");
+    fs::write(folder.join("dump.json"), dump(&nodes, &[("web", full, hosts)])).expect("written");
     let said = audited(&folder, &["dump.json"]).to_string();
     assert!(said.contains("Updates of web hang") && !said.contains("a bad release of web"), "{said}");
 }

@@ -165,7 +165,7 @@ fn a_row_says_if_no_fix_was_tried_and_if_its_length_is_assumed() {
         traefik.enable=true, 'traefik.http.routers.web.rule=Host(`a.example`)', traefik.http.services.web.loadbalancer.server.port=80] } } }
 networks: { edge: { external: true } }";
     let audit = audited(&with_file("simulated", "s.yml", stack), &["s.yml", "--workers", "0"]);
-    assert_has(&risk(&audit, "stale-route", "s_web")["why_no_fix"], "No fix tried");
+    assert_has(&risk(&audit, "stale-route", "s_web")["why_no_fix"], "No safe fix is known");
     let release = risk(&audit, "no-rollback", "s_web");
     assert_has(&release["text"], "until an operator intervenes (assumed: the crash loop goes on)");
     assert_eq!(release["cases"][0]["until_assumed"], true);

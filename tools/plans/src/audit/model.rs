@@ -92,7 +92,7 @@ pub(super) struct Service {
     pub(super) is_judged: bool,
     pub(super) is_proxy: bool,
     pub(super) has_data: bool,
-    /// True if a new task could start on another node than its volume or folder.
+    /// True if a new task could start on a different node from its volume or folder.
     pub(super) can_leave_data: bool,
     /// Where it runs and ran, if the dump does not show that its node is the one with its data.
     pub(super) unclear_data: Option<String>,

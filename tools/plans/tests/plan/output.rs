@@ -96,8 +96,8 @@ fn a_new_image_for_a_single_replica() {
             No new problem. It takes 11 s (assumed pull and start times).
             As with any update: api restarts (one replica; down at least as long as it takes to start). Tried:
             with start-first, no request to api fails. (--details, --fix)
-            If the new image is missing or broken: api is down until an operator intervenes. Tried: with a health check
-            and start-first, api then loses no request.
+            If the new image is missing or broken: api is down until an operator intervenes. Tried: with a
+            health check and start-first, api then loses no request.
 
             Based on cluster.json, 20 runs. Assumed: pulls take 5 s (--details).
         "#]],
@@ -127,8 +127,8 @@ fn several_stacks() {
         No new problem. It takes 11 s (assumed pull and start times).
         As with any update: api restarts (one replica; down at least as long as it takes to start). Tried:
         with start-first, no request to api fails. (--details, --fix)
-        If the new image is missing or broken: api is down until an operator intervenes. Tried: with a health check
-        and start-first, api then loses no request.
+        If the new image is missing or broken: api is down until an operator intervenes. Tried: with a
+        health check and start-first, api then loses no request.
 
         Unchanged: wiki.
 
@@ -207,10 +207,10 @@ fn an_update_that_loses_requests() {
         <details><summary>Details</summary>
 
         ```text
-          what if                                      running tasks   failed requests     the update
+          what if                                      running tasks   failed requests        the update
           shop/api:1.5 cannot be pulled                api: 0 of 1     98 %, never recovers   pauses
           shop/api:1.5 exits with an error after 1 s   api: 0 of 1     98 %, never recovers   pauses
-          w2 fails meanwhile                           api: 0 of 1     100 % for 34 s      never ends
+          w2 fails meanwhile                           api: 0 of 1     100 % for 34 s         never ends
 
         The run with seed 13, with the deployment at 10s:
 
@@ -286,7 +286,7 @@ fn a_scale_by_hand_that_is_undone() {
 
               ~ web   5 of 8 tasks stopped   deploy.replicas  8 -> 3
 
-            WARNING  37 % of the requests to web fail from 5 s on, and never recovers. [docker-stack.yml:3]
+            WARNING  37 % of the requests to web fail from 5 s on, and it never recovers. [docker-stack.yml:3]
 
             WARNING  This undoes the last change of web, which may have been made by hand: deploy.replicas
               goes back from 8 to 3. [docker-stack.yml:3]

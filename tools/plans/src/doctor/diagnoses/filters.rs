@@ -152,7 +152,7 @@ pub(super) fn explain(
 ) -> Option<()> {
     let (case, service, host) = (group.case, group.service(), nearest.host);
     let (spec, node) = (case.spec(service.name())?, case.hostname(&nearest.node));
-    let mut cause = format!("The nearest node is {node}: {}.", nearest.details.join("; "));
+    let mut cause = format!("The closest match is {node}: {}.", nearest.details.join("; "));
     let is_in_own_way = service.is_updating() && starts_first(spec) && group.members[0].1.working().is_some();
     let reserves = |own: &TaskRecord<'_>| {
         own.runs() && own.task.spec.resources.reservations.iter().any(|own| *own != Default::default())

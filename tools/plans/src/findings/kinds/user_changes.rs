@@ -8,7 +8,7 @@ pub(crate) const KIND: Kind = Kind {
     level: Level::Warning,
     topic: Topic::Settings,
     meaning: &[
-        "a service with data in a local volume or host path gets another `user` than root, who may not own the files",
+        "a service with data in a local volume or host path gets a new non-root `user`, who may not own the files",
     ],
     find: |evidence| deployed::each(evidence, find),
 };

@@ -17,7 +17,7 @@ pub(crate) const KIND: Kind = Kind {
     level: Level::Warning,
     topic: Topic::Data,
     meaning: &[
-        "a task may start on another node than its local volume or host path, because nothing pins it, its node takes no tasks, or a new constraint or name moves it",
+        "a task may start on a different node from its local volume or host path, because nothing pins it, its node takes no tasks, or a new constraint or name moves it",
         "A problem if a volume has declared data, the task is replaced, and the nodes are known",
     ],
     find: |evidence| deployed::each(evidence, |service| find(service, evidence.runs)),
@@ -202,7 +202,7 @@ fn unpinned(
     Some((finding.at_level(level).assumed_if(!is_known), is_known && origin.is_some() && starts))
 }
 
-/// `db may start on another node than its data in the volume data`.
+/// `db may start on a different node from its data in the volume data`.
 fn starts_elsewhere(
     service: &Deployed<'_>,
     kept: &Kept<'_>,
@@ -212,7 +212,7 @@ fn starts_elsewhere(
     let other = origin.and_then(|own| own.other.as_ref());
     let data = other.map_or("its data".to_owned(), |other| format!("the data that {other} has"));
     let starts = if is_certain { "starts" } else { "may start" };
-    format!("{} {starts} on another node than {data} in {}", service.name, kept.place)
+    format!("{} {starts} on a different node from {data} in {}", service.name, kept.place)
 }
 
 /// That a service has run on several nodes, and what to do then.
