@@ -186,7 +186,9 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
                 Harm::Errors(Length::Forever)
             }
             // A few requests in a row can all meet the one replica that is lost.
-            (true, Some(length @ Length::Seconds(_))) if has_no_gap && !event.hosts.is_empty() => {
+            (true, Some(length @ Length::Seconds(_)))
+                if has_no_gap && (!event.hosts.is_empty() || event.kind == Kind::MissingImage) =>
+            {
                 Harm::Errors(length)
             }
             _ => observed,
