@@ -2269,8 +2269,8 @@ tie-running = { $count ->
   }
 tie-leaves-data = { $service } moves to another node and leaves its data behind
 tie-keeps-data = { $service } stays on the node that has its data
-tie-hit = a fault hits { $service }
-tie-not-hit = no fault hits { $service }
+tie-hit = a fault ends a task of { $service }
+tie-not-hit = no fault ends a task of { $service }
 without-entry = Without line { $line }, at { $at }: { $text }
 without-same = no difference in failed requests, downtime, expectations, or the tasks and data at the end
 without-command-fails = `{ $line }` fails: { $error }

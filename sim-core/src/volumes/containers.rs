@@ -1,4 +1,6 @@
 //! What a container mounts, from its creation until its removal (spec volumes 1, 2).
+use std::fmt;
+
 use super::objects::{VolumeKey, is_same_driver};
 use super::storage::{cleaned, relative};
 use super::uses::{DataUse, uses_of};
@@ -8,7 +10,7 @@ use crate::model::spec::{Mount, MountKind};
 use crate::model::{DataCertainty, DataCopy, DataEvent, HostId, Storage, Task, TaskId, Volume, VolumeSpec};
 
 /// The file system of a container.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub(super) struct ContainerMounts {
     host: HostId,
     is_standalone: bool,
@@ -20,6 +22,17 @@ pub(super) struct ContainerMounts {
     pub(super) uses: Vec<DataUse>,
     /// True while a process has its data open.
     pub(super) is_open: bool,
+}
+
+/// This text is a part of the state hash.
+impl fmt::Debug for ContainerMounts {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        // Whether a container has a service follows from its task.
+        let ContainerMounts { host, is_standalone: _, own, mounts, uses, is_open } = self;
+        let mut text = f.debug_struct("ContainerMounts");
+        text.field("host", host).field("own", own).field("mounts", mounts).field("uses", uses);
+        text.field("is_open", is_open).finish()
+    }
 }
 
 /// One mount of a container.

@@ -164,7 +164,7 @@ impl Wording<'_> {
             Remedy::Withheld(Reason::DataPerReplica) => {
                 "No fix tried: Swarm cannot pin single replicas. Give each a pinned service and a volume of its own.".to_owned()
             }
-            Remedy::Withheld(Reason::MayRunOnce) => format!("No fix tried: two replicas may be unsafe."),
+            Remedy::Withheld(Reason::MayRunOnce) => "No fix tried: two replicas may be unsafe.".to_owned(),
             Remedy::Withheld(Reason::NeedsItsNode) => format!("No fix tried: {has} mounts that other nodes may lack."),
             Remedy::Withheld(Reason::LosesDataOnRestart) => {
                 format!("No fix tried: any update may restart {} empty. Save the data first.", self.form("it", "them"))
