@@ -40,15 +40,15 @@ fn a_folder_of_the_host_is_left_behind_unless_it_is_shared() {
     let known = update("folder", "postgres:16.1", "postgres:16.2", keys);
     assert_says(&known, &["db may start on a different node from its data in the host path /srv/pg"]);
     assert_eq!(known.matches("Known images").count(), 1, "{known}");
-    assert_says(&update("folder", "own:1", "own:2", keys), &["db may start on another node"]);
+    assert_says(&update("folder", "own:1", "own:2", keys), &["db may start on a different node"]);
     let first = output("folder", &[("new.yml", &stack("postgres:16", keys))], &["plan", "-c", "new.yml"]);
-    assert_says(&first, &["db may start on another node", "If all nodes share the path"]);
+    assert_says(&first, &["db may start on a different node", "If all nodes share the path"]);
 }
 
 #[test]
 fn the_advice_names_the_node_that_has_the_data() {
     let moved = update("pin", "postgres:16.1", "postgres:16.2", POSTGRES);
-    assert_says(&moved, &["than its data in the volume shop_dd", "to the node that has the data now"]);
+    assert_says(&moved, &["from its data in the volume shop_dd", "to the node that has the data now"]);
     let pinned = stack("postgres:16", &format!("{POSTGRES}, {PINNED}"));
     let pinned = plan("pin", &stack("postgres:16", POSTGRES), &pinned);
     assert_says(&pinned, &["The new constraint may move db", "copy the data first"]);

@@ -143,8 +143,8 @@ fn a_finding_is_a_problem_once_its_nodes_are_known() {
         &["(on the assumed nodes)", "x-swarm-sim: {managers: 1"],
     );
     let change = Change::of("stated", "x-swarm-sim: {managers: 1, workers: 2}", DATABASE);
-    change.says("PLAN", 1, &["PROBLEM app may start on another node", "1 manager and 2 workers,"]);
-    assert!(!change.says("PLAN --workers 0", 0, &[]).contains("another node"));
+    change.says("PLAN", 1, &["PROBLEM app may start on a different node", "1 manager and 2 workers,"]);
+    assert!(!change.says("PLAN --workers 0", 0, &[]).contains("different node"));
     change.says("audit new.yml", 1, &["1 manager and 2 workers"]);
 }
 
@@ -334,7 +334,7 @@ fn a_second_replica_of_a_database_puts_its_data_at_risk() {
         &format!("{DATABASE}, deploy: {{replicas: 1}}"),
     );
     change.write("new.yml", &change.read("new.yml").replace("replicas: 1", "replicas: 2"));
-    change.says("PLAN", 1, &["PROBLEM app may start on another node", "Each node has its own copy"]);
+    change.says("PLAN", 1, &["PROBLEM app may start on a different node", "Each node has its own copy"]);
 }
 
 #[test]
