@@ -191,3 +191,13 @@ fn a_fix_that_moves_a_service_is_tried_at_its_new_host() {
     let restarted = risk(&audit, "not-restarted", "s_api");
     assert!(!restarted["fix"].to_string().contains("no request fails"), "{restarted}");
 }
+
+#[test]
+fn a_fix_is_not_blamed_for_updates_that_hang_without_it() {
+    let deploy = "replicas: 3, placement: { max_replicas_per_node: 1 }, update_config: { order: start-first }, \
+                  restart_policy: { condition: none }";
+    let stack = format!("services: {{ web: {{ image: nginx, ports: ['80:80'], deploy: {{ {deploy} }} }} }}");
+    let arguments = ["s=s.yml", "--managers", "1", "--workers", "2"];
+    let audit = audited(&with_file("hangs-anyway", "s.yml", &stack), &arguments);
+    assert_has(&risk(&audit, "not-restarted", "s_web")["fix"]["text"], "condition: any");
+}

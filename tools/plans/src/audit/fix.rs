@@ -236,9 +236,12 @@ fn blocked_updates(trials: &Trials<'_>, fixed: &Base, fix: &Fix) -> Option<BTree
     services.first()?;
     let event = Event { services, ..Event::of(Kind::Update) };
     let mut blocked = trial::run(trials.model, fixed, &event).pending;
-    // A replica that had no node before the fix is not the fault of the update.
-    let waiting = trial::pending(&trials.model.base.fork());
-    blocked.retain(|name| event.services.contains(name) && !waiting.contains(name));
+    blocked.retain(|name| event.services.contains(name));
+    if !blocked.is_empty() {
+        // What finds no node without the fix either is not its fault.
+        let waiting = trial::run(trials.model, &trials.model.base, &event).pending;
+        blocked.retain(|name| !waiting.contains(name));
+    }
     Some(blocked)
 }
 
