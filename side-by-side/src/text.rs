@@ -251,6 +251,9 @@ impl Comparison {
 
     /// The label of a row, and the legend that it needs.
     fn label(&self, metric: &Metric) -> (String, Option<String>) {
+        if metric.measure == Measure::TimeToHeal && self.lacks_in_update(&metric.subject) {
+            return ("replica missing".to_owned(), None);
+        }
         let (label, hosts) = (metric.measure.names().1.to_owned(), self.hosts(&metric.subject));
         let names = on_one_line(&hosts.join("/"));
         match metric.measure == Measure::PerNode && (1..=metrics::NODES_LISTED_MAX).contains(&hosts.len()) {

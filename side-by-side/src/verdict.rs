@@ -140,17 +140,21 @@ impl Comparison {
         source.map_or(&metric.subject, |source| &source.service)
     }
 
+    /// True if the longest lack of a replica, under either system, comes from an update. Nothing has to heal then.
+    pub(crate) fn lacks_in_update(&self, service: &str) -> bool {
+        [&self.swarm, &self.kubernetes].iter().any(|side| {
+            let run = side.services.get(service);
+            run.is_some_and(|run| {
+                run.longest_lack(side.ended).is_some_and(|(from, _)| run.is_updated_at(from))
+            })
+        })
+    }
+
     /// What the first or the second system does, in the words of a metric.
     fn predicate(&self, metric: &Metric, system: usize, name: &str) -> String {
         let (side, value) = [(&self.swarm, &metric.swarm), (&self.kubernetes, &metric.kubernetes)][system];
         let run = side.services.get(&metric.subject);
         let (desired, updates) = run.map_or((0, 0), |run| (run.desired.last(), run.updates.len()));
-        let is_in_update = |side: &&Side| {
-            let run = side.services.get(&metric.subject);
-            run.is_some_and(|run| {
-                run.longest_lack(side.ended).is_some_and(|(from, _)| run.is_updated_at(from))
-            })
-        };
         let is_scaled_down = |run: &ServiceRun| {
             run.longest_lack(side.ended).is_some_and(|(from, to)| {
                 run.desired.at(to) < run.desired.at(from) && run.serving.at(to) <= run.serving.at(from)
@@ -166,9 +170,7 @@ impl Comparison {
             (Measure::TimeToHeal, Value::Time(_)) if run.is_some_and(is_scaled_down) => {
                 format!("lacks a replica{of} for {value}, until fewer are wanted")
             }
-            (Measure::TimeToHeal, Value::Time(_))
-                if [&self.swarm, &self.kubernetes].iter().any(is_in_update) =>
-            {
+            (Measure::TimeToHeal, Value::Time(_)) if self.lacks_in_update(&metric.subject) => {
                 format!("lacks a replica{of} for {value}")
             }
             (Measure::TimeToHeal, Value::Time(_)) => format!("heals {name} in {value}"),

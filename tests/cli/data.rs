@@ -165,7 +165,10 @@ fn survive_size_and_compare_count_data_and_proxies() {
         &said("size db.yml --workers 2"),
         &["Not even 2 workers can reach", "Data is left behind if a host fails"],
     );
-    assert_says(&said("size proxy.yml --workers 2"), &["Cut off whenever", "Without reservations", "99.86"]);
+    assert_says(
+        &said("size proxy.yml --workers 2"),
+        &["Unreachable whenever", "have no reservations", "99.86"],
+    );
     assert_says(
         &said("compare one.yml proxy.yml --seeds 0..6"),
         &["stack_proxy is down for", "stays down stack_web is down for", "keeps a task"],

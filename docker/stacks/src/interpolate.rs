@@ -1,4 +1,6 @@
 //! Interpolates `$NAME` and `${NAME}` in values, with the rules and the quirks of the docker client.
+use std::cell::RefCell;
+
 use crate::error::{ErrorDetail, ErrorKind};
 use crate::go;
 use crate::source::Fault;
@@ -72,13 +74,23 @@ pub(crate) fn interpolate(node: &mut Node, path: &Path<'_>, variables: Variables
                 detail: Some(ErrorDetail::Quotation(quotation)),
             };
             let place = || path.joined(|_| "[]".to_owned());
-            let new = substitute(text, variables, &|_| None).map_err(|template| {
+            let last_name = RefCell::new(String::new());
+            let lookup = |name: &str| {
+                name.clone_into(&mut last_name.borrow_mut());
+                variables(name)
+            };
+            let new = substitute(text, &lookup, &|_| None).map_err(|template| {
                 let (place, quoted) = (place(), go::quoted(&template));
                 let message = format!(
                     "invalid interpolation format for {place}: {quoted}; you may need to escape any $ with another $"
                 );
-                let is_missing = template != *text;
-                fault(message, quoted, if is_missing { "set the variable in the environment of the client" } else { HELP })
+                // Without braces, the name may be a part of a password.
+                let help = match last_name.take() {
+                    _ if template == *text => HELP.to_owned(),
+                    name if text.contains(&format!("${{{name}")) => format!("set the environment variable {name}"),
+                    _ => "set the environment variable that it requires".to_owned(),
+                };
+                fault(message, quoted, &help)
             })?;
             if new != *text {
                 node.value = cast(new, &place()).map_err(|problem| {

@@ -155,8 +155,9 @@ fn no_fix_makes_updates_hang() {
 
     full["UpdateConfig"] = json!({ "Parallelism": 1, "Order": "start-first" });
     fs::write(folder.join("dump.json"), dump(&nodes, &[("web", full, hosts)])).expect("written");
-    let said = audited(&folder, &["dump.json"]).to_string();
-    assert!(said.contains("Updates of web hang") && !said.contains("a bad release of web"), "{said}");
+    let audit = audited(&folder, &["dump.json"]);
+    assert_eq!(risk(&audit, "update-hangs", "web")["text"], "If web is updated, the update hangs.");
+    assert!(!audit.to_string().contains("a bad release of web"), "{audit}");
 }
 
 #[test]
@@ -199,5 +200,50 @@ fn a_fix_is_not_blamed_for_updates_that_hang_without_it() {
     let stack = format!("services: {{ web: {{ image: nginx, ports: ['80:80'], deploy: {{ {deploy} }} }} }}");
     let arguments = ["s=s.yml", "--managers", "1", "--workers", "2"];
     let audit = audited(&with_file("hangs-anyway", "s.yml", &stack), &arguments);
-    assert_has(&risk(&audit, "not-restarted", "s_web")["fix"]["text"], "condition: any");
+    let fix = &risk(&audit, "not-restarted", "s_web")["fix"];
+    assert_has(&fix["text"], "condition: any");
+    assert_eq!(fix["remains"], "it comes back after the restart");
+}
+
+/// The audit of services with a published port each, given their `deploy` keys, on one manager and some workers of 8 GiB.
+fn audit_of_deployments(test: &str, workers: &str, services: &[(&str, &str)]) -> Value {
+    let service = |(port, (name, deploy)): (u16, &(&str, &str))| {
+        format!("  {name}: {{ image: 'acme/{name}:1', ports: ['{port}:80'], deploy: {{ {deploy} }} }}\n")
+    };
+    let stack = format!("services:\n{}", (80..).zip(services).map(service).collect::<String>());
+    let arguments = ["s=s.yml", "--managers", "1", "--workers", workers, "--memory", "8g"];
+    audited(&with_file(test, "s.yml", &stack), &arguments)
+}
+
+const LARGE: &str = "resources: { reservations: { memory: 5g } }";
+
+#[test]
+fn no_fix_takes_the_last_room_of_another_service() {
+    let web = format!("{LARGE}, update_config: {{ order: start-first }}");
+    let audit = audit_of_deployments("last-room", "2", &[("api", LARGE), ("web", &web)]);
+    assert!(commands(&audit).iter().all(|line| !line.contains("--replicas")), "{audit}");
+    let reason = &risk(&audit, "single-replica", "s_api")["why_no_fix"];
+    assert_has(reason, "updates of web hang");
+    assert_has(reason, "tasks of web can be left without a node");
+
+    let audit = audit_of_deployments("enough-room", "4", &[("api", LARGE), ("web", &web)]);
+    assert_has(&risk(&audit, "single-replica", "s_web")["fix"]["text"], "replicas: 2");
+}
+
+#[test]
+fn no_promotion_takes_the_spare_workers_of_a_service() {
+    let web = ("web", "placement: { constraints: [node.role != manager] }");
+    let audit = audit_of_deployments("spare-workers", "3", &[web]);
+    assert!(commands(&audit).iter().all(|line| !line.contains("promote")), "{audit}");
+    assert!(audit.to_string().contains("tasks of web can be left without a node"), "{audit}");
+}
+
+#[test]
+fn a_service_on_the_only_manager_is_helped_by_promotions_which_are_given_once() {
+    let web = ("web", "placement: { constraints: [node.role == manager] }");
+    let audit = audit_of_deployments("only-manager", "2", &[web]);
+    let fix = &risk(&audit, "tied-to-node", "s_web")["fix"];
+    assert_eq!(fix["text"], "promote 2 workers");
+    assert_has(&fix["remains"], "down for up to");
+    assert_eq!(commands(&audit).iter().filter(|line| line.contains("promote")).count(), 2);
 }

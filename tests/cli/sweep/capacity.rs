@@ -234,7 +234,7 @@ fn a_scenario_that_needs_a_variable_comes_with_a_hint() {
 #[test]
 fn size_and_survive_both_name_data_in_an_anonymous_volume() {
     let folder = with_stack("anonymous-data", "services: {cache: {image: 'redis:7'}}");
-    assert!(said(&folder, "size s.yml", 0).contains("still count as up: anonymous-data_cache"));
+    assert!(said(&folder, "size s.yml", 0).contains("can start without its data: anonymous-data_cache"));
     assert_eq!(json(&folder, "size s.yml")["without_data"][0], "anonymous-data_cache");
     assert!(
         json(&folder, "survive s.yml --workers 1 --seeds 0..1")["services"][0]["without_data"].is_object()

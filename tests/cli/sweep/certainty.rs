@@ -99,7 +99,7 @@ fn assumed_labels_are_named() {
     ] {
         let said = printed(&folder, arguments);
         assert_eq!(
-            said.matches("is assumed to have the node labels which the stack asks for: disk=ssd on ").count(),
+            said.matches("are assumed to satisfy the constraints of the stack: disk=ssd on ").count(),
             1,
             "{said}"
         );

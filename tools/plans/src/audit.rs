@@ -10,6 +10,7 @@ mod fix;
 mod harm;
 mod model;
 mod remedy;
+mod room;
 mod rows;
 mod scenario;
 mod sharing;
@@ -177,7 +178,7 @@ pub struct RiskCase {
     pub zone: Option<String>,
     /// The service. None for a lost quorum.
     pub service: Option<String>,
-    /// The harm, for programs: `data-damaged`, `data-lost`, `two-writers`, `down`, `errors` or `no-quorum`.
+    /// The harm, for programs: `data-damaged`, `data-lost`, `two-writers`, `down`, `errors`, `no-quorum` or `update-hangs`.
     pub harm: &'static str,
     /// The length of an outage that ends by itself.
     pub seconds: Option<u64>,

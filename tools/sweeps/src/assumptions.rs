@@ -48,7 +48,6 @@ pub fn assumed_labels(scenario: &Scenario) -> Option<String> {
         count => format!("{label} on {count} nodes"),
     };
     let labels = printable(&hosts.iter().map(describe).collect::<Vec<_>>().join("; "));
-    (!hosts.is_empty()).then(|| {
-        format!("The cluster is assumed to have the node labels which the stack asks for: {labels}.")
-    })
+    (!hosts.is_empty())
+        .then(|| format!("Nodes are assumed to satisfy the constraints of the stack: {labels}."))
 }

@@ -77,9 +77,9 @@ pub fn compare_losses(names: [&str; 2], scenarios: [&Scenario; 2]) -> String {
             table.row([printable(service), one.to_string(), other.to_string()]);
         }
     }
-    let tried = format!("Each host was lost with {}", counted(SEEDS, "seed"));
+    let tried = format!("The loss of each host was tried with {}", counted(SEEDS, "seed"));
     match table.is_empty() {
-        true => format!("{tried}: no service that both have fares clearly better with one of them.\n"),
+        true => format!("{tried}: the services in common are affected about equally.\n"),
         false => format!("{table}\n{tried}, and the cluster had two minutes to recover.\n"),
     }
 }

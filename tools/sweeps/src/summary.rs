@@ -277,7 +277,8 @@ impl Summary {
         } else {
             ""
         };
-        format!("\nThe worst run of each{}:\n{few}{more}{pipe}", printable(&order))
+        let each = if self.cells.len() > 1 { " of each setting" } else { "" };
+        format!("\nThe worst run{each}{}:\n{few}{more}{pipe}", printable(&order))
     }
 
     /// Every expectation and metric of every cell, with its distribution and confidence intervals.

@@ -65,7 +65,7 @@ impl Search<'_> {
                 None => format!("Not even {workers} can run all tasks.{reasons}"),
             };
         };
-        let weakest = format!("{weakest} has the lowest availability, only {}", percent(*weakest_part));
+        let weakest = format!("{weakest} is available only {} of the time", percent(*weakest_part));
         if self.is_enough(shown) {
             let warning = if *weakest_part < target { format!(" But {weakest}.") } else { String::new() };
             let except = if shown.waiting().next().is_some() { ", except for updates" } else { "" };
@@ -155,18 +155,18 @@ fn remarks(last: &Attempt, counts_limits: bool) -> String {
     };
     add(without_data, &|names| {
         format!(
-            "Data is left behind if a host fails: {names}.\n  That counts as down for the hour, but the data does not \
-             come back by itself. `swarm-sim audit` tries what helps."
+            "Data is left behind if a host fails: {names}.\n  This counts as an hour of downtime, although the data does not \
+             come back by itself. `swarm-sim audit` tries fixes."
         )
     });
     let others: Vec<String> =
         without_some_data.iter().filter(|name| !without_data.contains(name)).cloned().collect();
     add(&others, &|names| {
         format!(
-            "A replica can start without its data, and still count as up: {names}.\n  That data is in no mount of the service, or other replicas keep theirs."
+            "A replica can start without its data: {names}.\n  This does not count as downtime, because the service mounts no volume for it, or other replicas keep theirs."
         )
     });
-    add(without_proxy, &|names| format!("Cut off whenever the host of the proxy fails: {names}."));
+    add(without_proxy, &|names| format!("Unreachable whenever the host of the proxy fails: {names}."));
     let specs = known_images::services_of(&last.scenario.setup);
     let resources = |spec: &ServiceSpec| spec.task.resources.clone().unwrap_or_default();
     let unreserved: Vec<&ServiceSpec> = specs
@@ -181,7 +181,9 @@ fn remarks(last: &Attempt, counts_limits: bool) -> String {
     };
     let names: Vec<String> = unreserved.iter().map(|spec| spec.annotations.name.clone()).collect();
     add(&names, &|names| {
-        format!("Without reservations, these fit on any host, whatever they need: {names}.{offer}")
+        format!(
+            "These services have no reservations, so their CPU and memory are not counted: {names}.{offer}"
+        )
     });
     let is_assumed = |spec: &&ServiceSpec| {
         let is_label = |key: &str| key.starts_with("node.labels.") || key == "node.hostname";

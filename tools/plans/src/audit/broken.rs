@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::dead::{Death, Symptom};
 use super::model::{Model, Site};
-use super::{Risk, RiskCase, RiskFix, scenario, trial};
+use super::{Risk, RiskCase, RiskFix, room, scenario, trial};
 use crate::doctor::{Diagnosis, Repair, Topic};
 use crate::findings::causes::{UNHEALTHY, of_unseen_kill};
 use crate::findings::{Level, ReportedFinding};
@@ -129,6 +129,49 @@ pub(super) fn caveats(model: &Model) -> Vec<String> {
             .map(|list| format!("No requests were sent to {list}: the rule or the proxy is not simulated.")),
     ];
     sentences.into_iter().flatten().collect()
+}
+
+/// The row of those of these services whose update finds no node.
+pub(super) fn hanging_updates(model: &Model, services: Vec<String>) -> Option<Risk> {
+    services.first()?;
+    let (hanging, outcome) = room::hanging_updates(model, &model.base, services);
+    let first = hanging.first()?;
+    let text = |style: Names<'_>, names: &[&String]| {
+        format!(
+            "If {} {} updated, the update hangs.",
+            style.list(names),
+            plural(names.len() as u64, "is", "are")
+        )
+    };
+    let case = |name: &String| RiskCase {
+        event: "update",
+        harm: "update-hangs",
+        ..case(name, Vec::new(), text(model.names(), &[name]))
+    };
+    let names: Vec<&String> = hanging.iter().collect();
+    let is_assumed = names.iter().any(|name| model.input.assumes_nodes_of(&model.services[*name].spec));
+    let starts_first = names.iter().all(|name| model.services[*name].starts_first());
+    let cause = format!(
+        "{} node can take the new task{}.",
+        if starts_first { "With start-first, the old task keeps its place, and no" } else { "No" },
+        if is_assumed { " (on the assumed nodes)" } else { "" }
+    );
+    let or =
+        if starts_first { ", or use order: stop-first, which takes each replica down first" } else { "" };
+    let code = "update-hangs";
+    let scenario =
+        scenario::of_hanging_update(model, (code, &plain(&text(Names(None), &[first]))), &outcome, first);
+    Some(Risk {
+        level: Level::Warning,
+        why_no_fix: format!("Not tried: add a node that can take the task{or}."),
+        ..risk(
+            scenario,
+            model,
+            code,
+            (text(model.names(), &names), cause),
+            hanging.iter().map(case).collect(),
+        )
+    })
 }
 
 /// A stack that cannot be deployed.

@@ -9,11 +9,12 @@ use scenarios::shell::quote;
 use super::Trials;
 use super::events::{Event, Kind};
 use super::harm::{self, Case, Cause, Harm};
+use super::model::Model;
 use super::remedy::{Change, Reason, Remedy, workers_to_promote};
+use super::room::Shortage;
 use super::rows::{Family, Row};
 use super::sharing::has_only_shared_data;
 use super::trial::{self, Outcome};
-use crate::specs::starts_first;
 use crate::trial::{Base, in_parallel};
 
 /// A remedy that has helped.
@@ -26,8 +27,8 @@ pub(super) struct Fix {
     pub(super) remains: Option<Harm>,
     /// True if that is a crash loop which is assumed to go on.
     pub(super) is_assumed_to_last: bool,
-    /// The services whose updates hang if they get the fixes of earlier rows too.
-    pub(super) conflicts: Vec<String>,
+    /// What it costs together with the fixes of earlier rows.
+    pub(super) conflicts: Shortage,
 }
 
 impl Fix {
@@ -37,8 +38,18 @@ impl Fix {
         self.changes.iter().filter_map(Change::command).chain(promotions).collect()
     }
 
-    fn changes(&self, service: &str) -> bool {
+    pub(super) fn changes(&self, service: &str) -> bool {
         self.changes.iter().any(|change| change.service == service)
+    }
+
+    pub(super) fn pins(&self, service: &str) -> bool {
+        self.changes.iter().any(|change| change.service == service && change.pin.is_some())
+    }
+
+    /// True if other services may have fewer nodes to go to afterwards.
+    pub(super) fn takes_room(&self, model: &Model) -> bool {
+        self.changes.iter().any(|change| change.takes_room)
+            || !self.promoted.is_empty() && model.services.values().any(|own| own.asks_for_role("worker"))
     }
 }
 
@@ -78,7 +89,8 @@ pub(super) fn tried(trials: &Trials<'_>, all: &[Case], row: Row) -> (Vec<Row>, u
     let commanded = || first.changes.iter().filter(|change| change.command().is_some());
     let has_command =
         |name: &Option<String>| name.iter().all(|name| commanded().any(|own| own.service == *name));
-    let is_blocked = |name: &Option<String>| !is_helped(name) && attempts.iter().any(|own| own.blocks(name));
+    let blocking = |name: &Option<String>| attempts.iter().rfind(|own| own.blocks(name));
+    let is_blocked = |name: &Option<String>| !is_helped(name) && blocking(name).is_some();
     let mut count = attempts.iter().map(|attempt| attempt.forks).sum();
     let mut parts = vec![
         Row { fix: confirmed, is_tried: true, ..part(&is_helped) },
@@ -91,29 +103,39 @@ pub(super) fn tried(trials: &Trials<'_>, all: &[Case], row: Row) -> (Vec<Row>, u
         parts.extend(rows);
         count += more;
     } else {
-        parts.push(Row { remedy: Remedy::Withheld(Reason::BlocksUpdates), ..blocked });
+        let mut shortage = Shortage::default();
+        for attempt in subjects.iter().filter(|name| is_blocked(name)).filter_map(blocking) {
+            shortage.updates.extend(attempt.shortage.updates.iter().cloned());
+            shortage.tasks.extend(attempt.shortage.tasks.iter().cloned());
+        }
+        parts.push(Row { remedy: Remedy::Withheld(Reason::NoRoom), shortage, ..blocked });
     }
     (parts.into_iter().filter(|row| !row.cases.is_empty()).collect(), count)
 }
 
-/// Tries the fix of each row after those of earlier rows for the same services. Returns the number of trials.
-pub(super) fn find_conflicts(trials: &Trials<'_>, rows: &mut [Row]) -> usize {
-    let (mut earlier, mut count) = (Vec::<Change>::new(), 0);
+/// Tries the fix of each row after those of earlier rows, where they may compete for room. Returns the number of trials.
+pub(super) fn find_conflicts(trials: &Trials<'_>, all: &[Case], rows: &mut [Row]) -> usize {
+    let (model, mut earlier, mut count) = (trials.model, Fix::default(), 0);
     let shown = rows.iter_mut().filter(|row| !row.remedy.leaves_data_behind());
     for fix in shown.filter_map(|row| row.fix.as_mut()) {
-        let mut changes: Vec<Change> =
-            earlier.iter().filter(|own| fix.changes(&own.service)).cloned().collect();
-        let is_repeated = !changes.is_empty();
-        changes.extend(fix.changes.iter().cloned());
-        let may_hang =
-            |own: &Change| own.sets_start_first || trials.model.services[&own.service].starts_first();
-        if is_repeated && changes.iter().any(may_hang) {
-            let both = Fix { changes, ..Fix::default() };
-            let (fixed, _) = trial::prepare(trials.model, &both.commands());
-            fix.conflicts.extend(blocked_updates(trials, &fixed, &both).into_iter().flatten());
-            count += 2;
+        let mut both = earlier.clone();
+        both.changes.extend(fix.changes.iter().cloned());
+        both.promoted.extend(fix.promoted.iter().filter(|node| !earlier.promoted.contains(node)).cloned());
+        let may_hang = |own: &Change| {
+            (own.sets_start_first || model.services[&own.service].starts_first())
+                && earlier.changes(&own.service)
+                && fix.changes(&own.service)
+        };
+        let competes = fix.takes_room(model) && !earlier.commands().is_empty()
+            || earlier.takes_room(model) && fix.changes.iter().any(|own| own.sets_start_first);
+        if competes || both.changes.iter().any(may_hang) {
+            let (fixed, _) = trial::prepare(model, &both.commands());
+            fix.conflicts = Shortage::after(trials, all, &fixed, &both);
+            count += 1 + fix.conflicts.forks;
         }
-        earlier.extend(fix.changes.iter().filter(|own| !fix.conflicts.contains(&own.service)).cloned());
+        if fix.conflicts.is_empty() {
+            earlier = both;
+        }
     }
     count
 }
@@ -127,8 +149,7 @@ struct Attempt {
     applied: Outcome,
     /// What all events have done.
     cases: Vec<Case>,
-    /// The services whose next update would hang.
-    blocked: BTreeSet<String>,
+    shortage: Shortage,
     forks: usize,
 }
 
@@ -144,30 +165,27 @@ impl Attempt {
         let events: BTreeSet<usize> =
             of_data.map(|case| case.event).chain(updates).chain(own_events.iter().copied()).collect();
         let (fixed, applied) = trial::prepare(trials.model, &fix.commands());
-        let blocked = blocked_updates(trials, &fixed, &fix);
+        let shortage = Shortage::after(trials, all, &fixed, &fix);
         let mut events: Vec<(usize, Event)> =
             events.iter().map(|index| (*index, trials.events[*index].clone())).collect();
         if fix.promoted.is_empty() {
             events.extend(own_events.iter().flat_map(|index| at_new_hosts(trials, &fixed, &fix, *index)));
         }
-        let forks = events.len() + 1 + usize::from(blocked.is_some());
+        let forks = events.len() + 1 + shortage.forks;
         let cases = in_parallel(events, trials.tick, |(index, mut event)| {
             event.services.retain(|name| fix.changes(name));
             harm::cases(trials.model, (index, &event), &trial::run(trials.model, &fixed, &event))
         });
-        Attempt {
-            fix,
-            own_events,
-            applied,
-            cases: cases.concat(),
-            blocked: blocked.unwrap_or_default(),
-            forks,
-        }
+        Attempt { fix, own_events, applied, cases: cases.concat(), shortage, forks }
     }
 
-    /// True if the next update of a service, or of any, would hang.
+    /// True if the change of a service, or the whole fix, is to blame for a shortage.
     fn blocks(&self, name: &Option<String>) -> bool {
-        name.as_ref().map_or(!self.blocked.is_empty(), |name| self.blocked.contains(name))
+        let Some(name) = name else { return !self.shortage.is_empty() };
+        let takes_room = self.fix.changes.iter().any(|own| own.service == *name && own.takes_room);
+        // A change that leaves its own service short of room is dropped first, and the others are tried again.
+        let is_of_others = || self.shortage.services().all(|own| !self.fix.changes(own));
+        self.shortage.services().any(|own| own == name || takes_room && is_of_others())
     }
 
     /// The worst that a service, or the whole swarm, still suffers in the events of a row.
@@ -189,9 +207,9 @@ impl Attempt {
     ) -> Measurement<Option<Harm>, Harm> {
         let worst = self.worst(row, name);
         let no_quorum = self.cases.iter().map(|case| case.harm).find(|harm| *harm == Harm::NoQuorum);
-        let (before, after) = match name {
-            Some(_) => (concerning(&row.cases, name).map(|case| case.harm).max(), worst),
-            None => (Some(Harm::NoQuorum), no_quorum),
+        let (before, after) = match name.is_none() && row.cause == Cause::NoQuorum {
+            true => (Some(Harm::NoQuorum), no_quorum),
+            false => (concerning(&row.cases, name).map(|case| case.harm).max(), worst),
         };
         let is_applied = !self.applied.is_refused && name.iter().all(|name| self.fix.changes(name));
         let by_commands = (trials.model.services.iter())
@@ -223,26 +241,6 @@ fn at_new_hosts(trials: &Trials<'_>, fixed: &Base, fix: &Fix, index: usize) -> V
     };
     let hosts: BTreeSet<String> = fix.changes.iter().filter_map(new_host).collect();
     hosts.into_iter().map(|host| (index, Event { hosts: vec![host], ..event.clone() })).collect()
-}
-
-/// The services of a fix that then start new tasks first, and find no node for them. None if there is no such update to try.
-fn blocked_updates(trials: &Trials<'_>, fixed: &Base, fix: &Fix) -> Option<BTreeSet<String>> {
-    let cluster = fixed.fork();
-    let changed = fix.changes.iter().filter_map(|change| cluster.store()?.service_by_name(&change.service));
-    let services: Vec<String> = changed
-        .filter(|service| starts_first(&service.spec))
-        .map(|service| service.name().to_owned())
-        .collect();
-    services.first()?;
-    let event = Event { services, ..Event::of(Kind::Update) };
-    let mut blocked = trial::run(trials.model, fixed, &event).pending;
-    blocked.retain(|name| event.services.contains(name));
-    if !blocked.is_empty() {
-        // What finds no node without the fix either is not its fault.
-        let waiting = trial::run(trials.model, &trials.model.base, &event).pending;
-        blocked.retain(|name| !waiting.contains(name));
-    }
-    Some(blocked)
 }
 
 /// The cases of a service, or all.

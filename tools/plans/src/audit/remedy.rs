@@ -3,6 +3,7 @@ use std::collections::BTreeSet;
 
 use scenarios::advice::internal::has_socket;
 use scenarios::shell::quote;
+use sim_core::model::constraint::Operator;
 use sim_core::model::spec::MountKind;
 use sim_core::model::{Availability, ServiceMode, UpdateOrder};
 
@@ -23,6 +24,8 @@ pub(super) struct Change {
     /// The constraint that keeps it on its node.
     pub(super) pin: Option<String>,
     pub(super) sets_start_first: bool,
+    /// True if it adds or moves tasks that reserve something of their node.
+    pub(super) takes_room: bool,
 }
 
 impl Change {
@@ -77,8 +80,8 @@ pub(super) enum Reason {
     LosesDataOnRestart,
     /// It needs a pin, and another node may have its data.
     UnclearData,
-    /// It was tried, and the next update found no node for a further task.
-    BlocksUpdates,
+    /// It was tried, and a task found no node afterwards.
+    NoRoom,
     NoneKnown,
 }
 
@@ -125,6 +128,7 @@ impl Remedy {
             Cause::Tied if !service.has_data && service.reads_its_node() => {
                 Remedy::Withheld(Reason::NeedsItsNode)
             }
+            Cause::Tied if service.needs_more_managers() => Remedy::Promote,
             Cause::Tied if service.loosened().0.is_empty() => more_tasks(Remedy::Withheld(Reason::NoneKnown)),
             Cause::Tied => more_tasks(Remedy::Loosen),
             Cause::SingleReplica | Cause::NoImage | Cause::NoRoom if is_single => {
@@ -214,6 +218,8 @@ impl Remedy {
             flags: flags.map(str::to_owned).collect(),
             pin,
             sets_start_first,
+            takes_room: matches!(self, Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread)
+                && service.reserves(),
         })
     }
 
@@ -266,6 +272,28 @@ impl Service {
     pub(super) fn overlaps_on_data(&self) -> bool {
         let rollback = self.spec.rollback.unwrap_or_default().order;
         self.has_data && (self.starts_first() || rollback == UpdateOrder::StartFirst)
+    }
+
+    /// True if its tasks reserve resources or a port of their node.
+    fn reserves(&self) -> bool {
+        self.has_host_port()
+            || self.spec.task.resources.as_ref().is_some_and(|own| own.reservations.is_some())
+    }
+
+    /// True if a constraint admits only nodes with this role.
+    pub(super) fn asks_for_role(&self, role: &str) -> bool {
+        self.spec.task.constraints().iter().any(|own| {
+            own.key().eq_ignore_ascii_case("node.role")
+                && own.value().eq_ignore_ascii_case(role) == (own.operator() == Operator::Equal)
+        })
+    }
+
+    /// True if it may move, and only the role of manager ties it. A global service would get further tasks.
+    fn needs_more_managers(&self) -> bool {
+        self.asks_for_role("manager")
+            && self.loosened().0.is_empty()
+            && !self.has_data
+            && self.spec.mode != ServiceMode::Global
     }
 
     /// Why two of its tasks should not run at once, if they do not already.

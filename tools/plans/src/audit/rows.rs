@@ -10,6 +10,7 @@ use super::fix::{self, Fix};
 use super::harm::{Case, Cause, Harm, Length};
 use super::model::{Model, Service};
 use super::remedy::{Reason, Remedy};
+use super::room::Shortage;
 use crate::findings::Level;
 use crate::trial::in_parallel;
 
@@ -37,6 +38,8 @@ pub(super) struct Row {
     pub(super) fix: Option<Fix>,
     /// True if its remedy was simulated for each of its services.
     pub(super) is_tried: bool,
+    /// What its remedy has cost, if it is withheld for that.
+    pub(super) shortage: Shortage,
     /// The same outage while the registry is down, if it has the same remedy.
     pub(super) without_registry: Option<Box<Row>>,
 }
@@ -107,7 +110,7 @@ pub(super) fn of(trials: &Trials<'_>, cases: &[Case]) -> (Vec<Row>, usize) {
             Reverse((is_proxy && is_noticed, harm, row.cases.len())),
         )
     });
-    let count = count + fix::find_conflicts(trials, &mut rows);
+    let count = count + fix::find_conflicts(trials, cases, &mut rows);
     (rows, count)
 }
 
@@ -181,8 +184,8 @@ fn merged(trials: &Trials<'_>, all: &[Case]) -> Vec<Row> {
         rows.entry((family, cause, remedy, rests_on_assumption, kind)).or_default().push(case.clone());
     }
     let row = |((family, cause, remedy, rests_on_assumption, _), cases)| {
-        let (fix, is_tried, without_registry) = (None, false, None);
-        Row { family, cause, remedy, rests_on_assumption, cases, fix, is_tried, without_registry }
+        let (fix, is_tried, shortage, without_registry) = (None, false, Shortage::default(), None);
+        Row { family, cause, remedy, rests_on_assumption, cases, fix, is_tried, shortage, without_registry }
     };
     rows.into_iter().map(row).collect()
 }
@@ -201,7 +204,9 @@ fn joined(trials: &Trials<'_>, rows: Vec<Row>) -> Vec<Row> {
     let hosts = |row: &Row| -> BTreeSet<&String> {
         row.cases.iter().flat_map(|case| &trials.events[case.event].hosts).collect()
     };
-    let is_stuck = |row: &Row| row.cause == Cause::Tied && matches!(row.remedy, Remedy::Withheld(_));
+    let is_stuck = |row: &Row| {
+        row.cause == Cause::Tied && matches!(row.remedy, Remedy::Withheld(_)) && row.shortage.is_empty()
+    };
     let shares_hosts = |known: &Row, row: &Row| {
         is_stuck(known) && is_stuck(row) && known.family == row.family && hosts(known) == hosts(row)
     };

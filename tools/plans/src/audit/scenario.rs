@@ -1,6 +1,7 @@
 //! The scenario that shows a case: the cluster, the users and steps of its trial, and the harm as an expectation.
 use scenarios::edit::yaml;
 use serde_json::{Value, json};
+use sim_core::kernel::SimTime;
 
 use super::events::{Step, bad_image};
 use super::harm::{Case, Harm, Proof};
@@ -24,12 +25,9 @@ pub(super) fn of_case(trials: &Trials<'_>, case: &Case, name: &str, about: &str)
         .filter(|name| event.kind.bad_tag().is_some() && alone.is_none_or(|alone| alone == *name))
         .map(|name| bad_image(&model.services[name].spec.task.container.image, event.kind))
         .collect();
-    for (index, (time, step)) in outcome.timeline.iter().enumerate() {
-        timeline.extend(released.is_none_or(|own| own == index).then(|| match step {
-            Step::Fault(fault) => json!({ "at": time.to_string(), "fault": fault }),
-            Step::Docker(line) => json!({ "at": time.to_string(), "docker": line }),
-        }));
-    }
+    let steps =
+        outcome.timeline.iter().enumerate().filter(|(index, _)| released.is_none_or(|own| own == *index));
+    timeline.extend(steps.map(|(_, step)| entry(step)));
     let whole = [at(0), at(outcome.length)];
     let expectation = match &case.proof {
         Proof::Data if case.harm == Harm::TwoWriters => {
@@ -60,6 +58,25 @@ pub(super) fn of_case(trials: &Trials<'_>, case: &Case, name: &str, about: &str)
     };
     let end = at(outcome.length + REQUEST_TIMEOUT.as_secs() as usize + 1);
     write(model, (name, about), &bad_images, timeline, &end, &[expectation])
+}
+
+/// The scenario of a trial in which the update of a service does not end.
+pub(super) fn of_hanging_update(
+    model: &Model,
+    title: (&str, &str),
+    outcome: &Outcome,
+    service: &str,
+) -> String {
+    let end = format!("{}s", outcome.start + outcome.length as u64);
+    let expectation = json!({ "at": end, "service": service, "update": "updating", "pending": { "min": 1 } });
+    write(model, title, &[], outcome.timeline.iter().map(entry).collect(), &end, &[expectation])
+}
+
+fn entry((time, step): &(SimTime, Step)) -> Value {
+    match step {
+        Step::Fault(fault) => json!({ "at": time.to_string(), "fault": fault }),
+        Step::Docker(line) => json!({ "at": time.to_string(), "docker": line }),
+    }
 }
 
 /// The scenario in which nothing happens but this timeline.

@@ -29,12 +29,15 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
     let is_first = |row: &&Row| row.harm().is_of_data() && row.level(model) == Level::Problem;
     let (first, rest) = rows.split_at(rows.iter().take_while(is_first).count());
     let (problems, rest) = rest.split_at(rest.partition_point(|row| row.level(model) == Level::Problem));
-    let (broken, doubtful) =
-        super::broken::risks(model).into_iter().partition(|risk| risk.level == Level::Problem);
-    let (mut risks, mut pins) = (super::broken::diagnoses(model), BTreeMap::new());
+    let waiting: Vec<String> = never_released(trials).into_iter().cloned().collect();
+    let forks = trials.events.len() + fix_trials + usize::from(!waiting.is_empty());
+    let broken =
+        super::broken::risks(model).into_iter().chain(super::broken::hanging_updates(model, waiting));
+    let (broken, doubtful) = broken.partition(|risk| risk.level == Level::Problem);
+    let (mut risks, mut earlier) = (super::broken::diagnoses(model), Earlier::default());
     for (rows, broken) in [(first, broken), (problems, doubtful), (rest, Vec::new())] {
         for row in rows {
-            risks.push(risk(trials, row, (risks.len() + 1, &mut pins)));
+            risks.push(risk(trials, row, (risks.len() + 1, &mut earlier)));
         }
         risks.extend(broken);
     }
@@ -59,7 +62,7 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
         workers: model.setup.hosts.len() - model.managers,
         without_requests: services.iter().filter(|name| !visited.contains(name)).cloned().collect(),
         services,
-        trials: trials.events.len() + fix_trials,
+        trials: forks,
         risks,
         fine: fine(trials, cases).iter().map(shown).collect(),
         caveats: caveats(trials, cases).iter().map(shown).collect(),
@@ -67,11 +70,18 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
     }
 }
 
-/// The number of the row whose commands pin each service.
-type Pins = BTreeMap<String, usize>;
+/// The numbers of the rows whose commands pin each service, and promote each node.
+#[derive(Default)]
+struct Earlier {
+    pins: BTreeMap<String, usize>,
+    promotions: BTreeMap<String, usize>,
+}
 
-/// A fix without the pins of earlier rows, which docker would add a second time, and the numbers of those rows.
-fn without_earlier_pins(fix: &Fix, (number, pins): (usize, &mut Pins)) -> (Fix, BTreeSet<usize>) {
+/// A fix without the pins and promotions of earlier rows, and the numbers of those rows.
+fn without_earlier(
+    fix: &Fix,
+    (number, Earlier { pins, promotions }): (usize, &mut Earlier),
+) -> (Fix, BTreeSet<usize>) {
     let (mut fix, mut earlier) = (fix.clone(), BTreeSet::new());
     for change in fix.changes.iter_mut().filter(|change| change.pin.is_some()) {
         let first = *pins.entry(change.service.clone()).or_insert(number);
@@ -80,15 +90,20 @@ fn without_earlier_pins(fix: &Fix, (number, pins): (usize, &mut Pins)) -> (Fix, 
             earlier.insert(first);
         }
     }
+    fix.promoted.retain(|node| {
+        let first = *promotions.entry(node.clone()).or_insert(number);
+        earlier.extend((first != number).then_some(first));
+        first == number
+    });
     (fix, earlier)
 }
 
-fn risk(trials: &Trials<'_>, row: &Row, place: (usize, &mut Pins)) -> Risk {
+fn risk(trials: &Trials<'_>, row: &Row, place: (usize, &mut Earlier)) -> Risk {
     let (model, wording) = (trials.model, Wording::new(trials, row, trials.model.names()));
     let fix = row.fix.as_ref().map(|fix| {
         let has_commands = !row.remedy.leaves_data_behind();
         let (mut shown, earlier) =
-            if has_commands { without_earlier_pins(fix, place) } else { Default::default() };
+            if has_commands { without_earlier(fix, place) } else { Default::default() };
         if model.is_assumed {
             let pins = shown.changes.iter_mut().filter_map(|change| change.pin.as_mut());
             pins.for_each(|pin| "node.hostname==NODE".clone_into(pin));
@@ -96,8 +111,10 @@ fn risk(trials: &Trials<'_>, row: &Row, place: (usize, &mut Pins)) -> Risk {
         }
         let numbers: Vec<String> = earlier.iter().map(usize::to_string).collect();
         let rows = plural(numbers.len() as u64, "row", "rows");
-        let after =
-            (!numbers.is_empty()).then(|| format!(" (run the commands of {rows} {} first)", list(&numbers)));
+        let after = (!numbers.is_empty()).then(|| match shown.commands().is_empty() {
+            true => format!(" (as in {rows} {})", list(&numbers)),
+            false => format!(" (run the commands of {rows} {} first)", list(&numbers)),
+        });
         RiskFix {
             text: wording.remedy(Some(fix)) + &after.unwrap_or_default(),
             remains: wording.remains(fix),
@@ -252,10 +269,7 @@ fn never_released<'a>(trials: &'a Trials<'_>) -> Vec<&'a String> {
     let releases =
         trials.events.iter().zip(&trials.outcomes).filter(|(event, _)| event.kind == Kind::BrokenImage);
     let waiting = |(event, outcome): (&'a Event, &'a Outcome)| {
-        let is_blocked = |name: &&String| {
-            outcome.pending.contains(*name) && outcome.updating.contains(&trials.model.services[*name].id)
-        };
-        event.services.iter().filter(is_blocked).collect::<Vec<_>>()
+        event.services.iter().filter(|name| outcome.hangs(trials.model, name)).collect::<Vec<_>>()
     };
     releases.flat_map(waiting).collect()
 }
@@ -275,10 +289,6 @@ fn caveats(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     let model = trials.model;
     let mut caveats: Vec<String> = model.input.stated.ignored.iter().map(|own| own.text.clone()).collect();
     caveats.extend(super::broken::caveats(model));
-    let blocked = model.names().any(never_released(trials));
-    caveats.extend(
-        blocked.map(|names| format!("Updates of {names} hang, because no node can take the new task.")),
-    );
     caveats.extend(model.names().any(unseen_loops(trials, cases)).map(|names| {
         format!("A bad release leaves tasks of {names} in a crash loop. No request of the trial failed, but with more traffic some can.")
     }));

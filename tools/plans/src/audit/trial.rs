@@ -91,6 +91,13 @@ pub(super) struct Outcome {
     pub(super) is_refused: bool,
 }
 
+impl Outcome {
+    /// True if the update of a service has not ended, and one of its tasks finds no node.
+    pub(super) fn hangs(&self, model: &Model, name: &String) -> bool {
+        self.pending.contains(name) && self.updating.contains(&model.services[name].id)
+    }
+}
+
 struct Trial<'a> {
     model: &'a Model,
     cluster: Cluster,

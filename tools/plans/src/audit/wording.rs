@@ -10,6 +10,7 @@ use super::Trials;
 use super::events::{Event, Kind};
 use super::harm::{Case, Cause, Harm, Length, Proof};
 use super::model::{Model, Service, Site};
+use super::room::Shortage;
 use super::rows::{Family, Row};
 use crate::findings::Level;
 use crate::words::{NAMES_MAX, Names, list, list_with, span};
@@ -312,10 +313,6 @@ impl<'a> Wording<'a> {
 
     /// What a cause rests on in an assumed cluster, in parentheses.
     fn assumption(&self) -> String {
-        let wants_manager = |service: &Service| {
-            let constraints = service.spec.task.constraints();
-            constraints.iter().any(|own| own.key() == "node.role" && own.value() == "manager")
-        };
         let moves = matches!(self.row.cause, Cause::LocalVolume | Cause::HostPath | Cause::HostPort);
         if self.services.iter().any(|(name, _)| self.model.input.uncertain.contains(*name)) {
             " (assumed, as the replicas are unknown)".to_owned()
@@ -326,7 +323,7 @@ impl<'a> Wording<'a> {
         } else if self.model.is_assumed
             && !self.model.input.has_stated_nodes
             && moves
-            && self.members().any(wants_manager)
+            && self.members().any(|own| own.asks_for_role("manager"))
         {
             format!(" (assumed: {})", counted(self.model.managers as u64, "manager"))
         } else {
@@ -338,7 +335,14 @@ impl<'a> Wording<'a> {
     pub(super) fn case(&self, case: &Case) -> String {
         let is_of_quorum = case.service.is_some() && self.row.cause == Cause::NoQuorum;
         let cause = if is_of_quorum { Cause::Unknown } else { self.row.cause };
-        let row = Row { cause, cases: vec![case.clone()], fix: None, without_registry: None, ..*self.row };
+        let row = Row {
+            cause,
+            cases: vec![case.clone()],
+            fix: None,
+            shortage: Shortage::default(),
+            without_registry: None,
+            ..*self.row
+        };
         Wording { services: row.services(), row: &row, ..*self }.text()
     }
 }

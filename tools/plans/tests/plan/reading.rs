@@ -63,7 +63,7 @@ fn an_outage_that_follows_from_a_failed_update_is_a_part_of_that_finding() {
     let text = read(&report, false);
     assert_eq!(text.matches("PROBLEM").count(), 1, "{text}");
     assert_eq!(report.to_markdown().matches("**Problem**").count(), 1);
-    says(&text, "1 of 1 task stops, no new one lasts");
+    says(&text, "1 of 1 task stops, no new one stays up");
     says(&text, "db does not answer from 1 s on, and never recovers. postgres:17 exits");
     found(&report.plan, "outage");
 }

@@ -139,7 +139,7 @@ impl Survival {
         };
         let mut lines: String = self.services.iter().filter_map(data).collect();
         if !lines.is_empty() {
-            lines += "A folder of a host is assumed not to be shared, unless the scenario lists it in `shared_folders`.\n";
+            lines += "Host paths are assumed not to be shared, unless the scenario lists them in `shared_folders`.\n";
         }
         let mut behind: BTreeMap<&[String], Vec<String>> = BTreeMap::new();
         for service in self.services.iter().filter(|service| !service.proxies.is_empty()) {

@@ -4,10 +4,12 @@ use std::collections::BTreeSet;
 use reports::counted;
 
 use super::{Wording, how_long};
+use crate::audit::events::Kind;
 use crate::audit::fix::Fix;
 use crate::audit::harm::{Cause, Harm};
 use crate::audit::model::Service;
 use crate::audit::remedy::{Reason, Remedy};
+use crate::audit::room::Shortage;
 use crate::audit::rows::Family;
 use crate::databases::is_proxy;
 use crate::inputs::data_nodes::CHECK_COPIES;
@@ -122,7 +124,7 @@ impl Wording<'_> {
             (_, Remedy::Volume | Remedy::Hostname) => Some("data from after the change is kept"),
             (Family::Data, _) if self.row.harm() == Harm::DataLost => Some("no data lost"),
             (Family::Data, _) => Some("one writer at a time"),
-            (_, Remedy::Promote) => Some("the quorum holds"),
+            (_, Remedy::Promote) if self.row.cause == Cause::NoQuorum => Some("the quorum holds"),
             _ => None,
         };
         let time = |length| how_long(length, self.event(), "up to", fix.is_assumed_to_last);
@@ -133,13 +135,27 @@ impl Wording<'_> {
             Some(Harm::Down(length)) => Some(format!("down {}", time(length))),
             Some(Harm::Errors(length)) => Some(format!("some requests fail {}", time(length))),
             _ if gain.is_some() => None,
+            _ if self.services.iter().any(|(_, case)| self.events[case.event].kind == Kind::ColdStart) => {
+                Some(format!("{} back after the restart", self.form("it comes", "they come")))
+            }
             _ => Some(if had_requests { "no request fails" } else { "a task runs all the time" }.to_owned()),
         };
-        let conflict = self.names.any(&fix.conflicts).map(|names| {
-            format!(". Do not combine it with the earlier fixes for {names}: start-first then finds no room, and updates hang")
+        let conflict = (!fix.conflicts.is_empty()).then(|| {
+            format!(". Do not combine it with the earlier fixes: {}", self.shortage(&fix.conflicts))
         });
         gain.map(str::to_owned).into_iter().chain(rest).collect::<Vec<_>>().join(", ")
             + &conflict.unwrap_or_default()
+    }
+
+    fn shortage(&self, shortage: &Shortage) -> String {
+        let updates = self.names.any(&shortage.updates);
+        let updates =
+            updates.map(|names| format!("updates of {names} hang, because start-first finds no room"));
+        let tasks = self
+            .names
+            .any(&shortage.tasks)
+            .map(|names| format!("tasks of {names} can be left without a node"));
+        updates.into_iter().chain(tasks).collect::<Vec<_>>().join(", and ")
     }
 
     pub(in crate::audit) fn why_no_fix(&self) -> String {
@@ -174,10 +190,11 @@ impl Wording<'_> {
                 let order = self.with_stop_first(&self.those(Service::overlaps_on_data));
                 format!("No command, because {}. {CHECK_COPIES}, and pin {} to that node{order}.", list(&histories), self.form("it", "each"))
             }
-            Remedy::Withheld(Reason::BlocksUpdates) => {
-                "No fix found: after the change that was tried, updates hang, because start-first needs room for one more task.".to_owned()
+            Remedy::Withheld(Reason::NoRoom) => {
+                format!("No fix found: after the change that was tried, {}. More workers may help.", self.shortage(&self.row.shortage))
             }
             Remedy::Withheld(Reason::NoneKnown) => NONE_KNOWN.to_owned(),
+            Remedy::Promote if self.row.is_tried && self.row.cause == Cause::Tied => failure(),
             Remedy::Promote if self.row.is_tried => "No fix found. Promoting workers did not keep the quorum, or harmed data.".to_owned(),
             Remedy::Promote => "No fix tried: no workers can be promoted safely so that the quorum holds.".to_owned(),
             Remedy::Volume | Remedy::Hostname => format!("Not confirmed by a trial: {}.", self.remedy(None)),

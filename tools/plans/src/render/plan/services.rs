@@ -70,7 +70,7 @@ impl ServicePlan {
         }
         if !self.converges && self.stopped > 0 && self.replaced + self.new == 0 {
             let stop = plural(self.stopped, "stops", "stop");
-            return format!("{} of {} {stop}, no new one lasts", self.stopped, counted(all, "task"));
+            return format!("{} of {} {stop}, no new one stays up", self.stopped, counted(all, "task"));
         }
         if !self.converges && all + self.new == 0 {
             return "no task lasts".to_owned();
