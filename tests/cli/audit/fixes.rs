@@ -247,3 +247,22 @@ fn a_service_on_the_only_manager_is_helped_by_promotions_which_are_given_once() 
     assert_has(&fix["remains"], "down for up to");
     assert_eq!(commands(&audit).iter().filter(|line| line.contains("promote")).count(), 2);
 }
+
+#[test]
+fn room_is_also_checked_after_the_next_release() {
+    let stack = format!(
+        "services:
+  api:
+    image: acme/api:1
+    ports: ['81:80']
+    deploy: {{ {LARGE}, restart_policy: {{ condition: on-failure, max_attempts: 1 }} }}
+  web:
+    image: acme/web:1
+    ports: ['80:80']
+    deploy: {{ {LARGE}, restart_policy: {{ condition: none }}, placement: {{ constraints: [node.role == worker] }} }}"
+    );
+    let arguments = ["s=s.yml", "--managers", "3", "--workers", "2", "--memory", "8g"];
+    let audit = audited(&with_file("next-release", "s.yml", &stack), &arguments);
+    let fix = &risk(&audit, "single-replica", "s_api")["fix"];
+    assert_has(&fix["remains"], "earlier fixes: tasks of web can be left without a node");
+}

@@ -10,7 +10,7 @@ use super::Trials;
 use super::events::{Event, Kind};
 use super::harm::{self, Case, Cause, Harm};
 use super::model::Model;
-use super::remedy::{Change, Reason, Remedy, workers_to_promote};
+use super::remedy::{Change, Remedy, workers_to_promote};
 use super::room::Shortage;
 use super::rows::{Family, Row};
 use super::sharing::has_only_shared_data;
@@ -108,7 +108,7 @@ pub(super) fn tried(trials: &Trials<'_>, all: &[Case], row: Row) -> (Vec<Row>, u
             shortage.updates.extend(attempt.shortage.updates.iter().cloned());
             shortage.tasks.extend(attempt.shortage.tasks.iter().cloned());
         }
-        parts.push(Row { remedy: Remedy::Withheld(Reason::NoRoom), shortage, ..blocked });
+        parts.push(Row { is_tried: true, shortage, ..blocked });
     }
     (parts.into_iter().filter(|row| !row.cases.is_empty()).collect(), count)
 }
@@ -129,7 +129,7 @@ pub(super) fn find_conflicts(trials: &Trials<'_>, all: &[Case], rows: &mut [Row]
         let competes = fix.takes_room(model) && !earlier.commands().is_empty()
             || earlier.takes_room(model) && fix.changes.iter().any(|own| own.sets_start_first);
         if competes || both.changes.iter().any(may_hang) {
-            let (fixed, _) = trial::prepare(model, &both.commands());
+            let (fixed, _) = trial::prepare(model, &model.base, &both.commands());
             fix.conflicts = Shortage::after(trials, all, &fixed, &both);
             count += 1 + fix.conflicts.forks;
         }
@@ -164,7 +164,7 @@ impl Attempt {
         });
         let events: BTreeSet<usize> =
             of_data.map(|case| case.event).chain(updates).chain(own_events.iter().copied()).collect();
-        let (fixed, applied) = trial::prepare(trials.model, &fix.commands());
+        let (fixed, applied) = trial::prepare(trials.model, &trials.model.base, &fix.commands());
         let shortage = Shortage::after(trials, all, &fixed, &fix);
         let mut events: Vec<(usize, Event)> =
             events.iter().map(|index| (*index, trials.events[*index].clone())).collect();
@@ -229,15 +229,18 @@ impl Attempt {
     }
 }
 
-/// The event of a host again, at each host to which a fix has moved a service from there. A worker is preferred.
+/// The event of a host again, at each host to which a fix has moved or spread a service from there. A worker is preferred.
 fn at_new_hosts(trials: &Trials<'_>, fixed: &Base, fix: &Fix, index: usize) -> Vec<(usize, Event)> {
     let (model, event, cluster) = (trials.model, &trials.events[index], fixed.fork());
     let is_hit = |host: &String| event.is_of_host() && event.hosts.contains(host);
     let is_manager = |name: &String| model.hosts.iter().any(|host| host.name == *name && host.is_manager);
     let new_host = |change: &Change| {
         let hosts = trial::hosts_of(&cluster, &change.service);
-        let has_left = model.services[&change.service].hosts.iter().any(is_hit) && !hosts.iter().any(is_hit);
-        hosts.into_iter().filter(|_| has_left).min_by_key(is_manager)
+        let old = &model.services[&change.service].hosts;
+        let has_left = !hosts.iter().any(is_hit);
+        let new =
+            hosts.into_iter().filter(|host| old.iter().any(is_hit) && (has_left || !old.contains(host)));
+        new.min_by_key(is_manager)
     };
     let hosts: BTreeSet<String> = fix.changes.iter().filter_map(new_host).collect();
     hosts.into_iter().map(|host| (index, Event { hosts: vec![host], ..event.clone() })).collect()

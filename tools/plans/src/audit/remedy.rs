@@ -80,8 +80,6 @@ pub(super) enum Reason {
     LosesDataOnRestart,
     /// It needs a pin, and another node may have its data.
     UnclearData,
-    /// It was tried, and a task found no node afterwards.
-    NoRoom,
     NoneKnown,
 }
 

@@ -2,7 +2,7 @@
 use std::collections::BTreeSet;
 
 use super::Trials;
-use super::events::{Event, Kind};
+use super::events::{Event, Kind, update_line};
 use super::fix::Fix;
 use super::harm::{self, Case, Harm, Length};
 use super::model::Model;
@@ -23,6 +23,7 @@ pub(super) struct Shortage {
 
 impl Shortage {
     /// Tries the updates of a cluster with a fix. If that takes up room, it also tries each loss and drain again.
+    /// A service that the fix pins waits for its node on purpose.
     pub(super) fn after(trials: &Trials<'_>, all: &[Case], fixed: &Base, fix: &Fix) -> Self {
         let (model, cluster, takes_room) = (trials.model, fixed.fork(), fix.takes_room(trials.model));
         let judged = || model.services.iter().filter(|(_, own)| own.is_judged).map(|(name, _)| name);
@@ -43,13 +44,29 @@ impl Shortage {
         }
         if takes_room {
             shortage.tasks = &trial::pending(&cluster) - &trial::pending(&model.base.fork());
-            shortage.add_stranded(trials, all, fixed, fix);
+            let stranded = shortage.stranded(trials, all, fixed);
+            shortage.tasks.extend(stranded);
+            shortage.tasks.retain(|name| !fix.pins(name));
+        }
+        // The next release places the tasks of the fix anew.
+        let added = fix.changes.iter().filter(|change| change.takes_room);
+        let updates: Vec<String> = added.map(|change| update_line(&change.service, "--force")).collect();
+        if shortage.is_empty() && !updates.is_empty() {
+            let mut after_updates = |base: &Base| {
+                shortage.forks += 1;
+                shortage.stranded(trials, all, &trial::prepare(model, base, &updates).0)
+            };
+            let mut stranded = after_updates(fixed);
+            stranded.retain(|name| !fix.pins(name));
+            if !stranded.is_empty() {
+                shortage.tasks = &stranded - &after_updates(&model.base);
+            }
         }
         shortage
     }
 
-    /// Adds the services that now wait for a node while one is away. A pin does that on purpose.
-    fn add_stranded(&mut self, trials: &Trials<'_>, all: &[Case], fixed: &Base, fix: &Fix) {
+    /// The services that stay down for lack of a node while one is away, and do not in `all` the first cases.
+    fn stranded(&mut self, trials: &Trials<'_>, all: &[Case], fixed: &Base) -> BTreeSet<String> {
         let model = trials.model;
         let is_of_nodes = |(_, event): &(usize, &Event)| {
             matches!(event.kind, Kind::Loss | Kind::Drain) && !event.lacks_registry
@@ -64,9 +81,9 @@ impl Shortage {
             let outcome = trial::run(model, fixed, event);
             let cases = harm::cases(model, (index, event), &outcome).into_iter();
             let names = cases.filter(|case| is_lasting(case) && is_new(case)).filter_map(|case| case.service);
-            names.filter(|name| outcome.pending.contains(name) && !fix.pins(name)).collect::<Vec<_>>()
+            names.filter(|name| outcome.pending.contains(name)).collect::<Vec<_>>()
         });
-        self.tasks.extend(stranded.concat());
+        stranded.into_iter().flatten().collect()
     }
 
     pub(super) fn services(&self) -> impl Iterator<Item = &String> {

@@ -204,9 +204,7 @@ fn joined(trials: &Trials<'_>, rows: Vec<Row>) -> Vec<Row> {
     let hosts = |row: &Row| -> BTreeSet<&String> {
         row.cases.iter().flat_map(|case| &trials.events[case.event].hosts).collect()
     };
-    let is_stuck = |row: &Row| {
-        row.cause == Cause::Tied && matches!(row.remedy, Remedy::Withheld(_)) && row.shortage.is_empty()
-    };
+    let is_stuck = |row: &Row| row.cause == Cause::Tied && matches!(row.remedy, Remedy::Withheld(_));
     let shares_hosts = |known: &Row, row: &Row| {
         is_stuck(known) && is_stuck(row) && known.family == row.family && hosts(known) == hosts(row)
     };

@@ -342,6 +342,7 @@ fn assumptions(model: &Model) -> Vec<String> {
         ));
     }
     assumptions.push("Nodes have only the images of their own tasks, and a pull takes 5 s unless the inputs say otherwise.".to_owned());
+    assumptions.push("The times of a fix are those of one run with that fix alone.".to_owned());
     let mut specs: Vec<ServiceSpec> =
         model.services.values().map(|service| (*service.spec).clone()).collect();
     for ServiceSpec { annotations, .. } in &mut specs {

@@ -134,8 +134,8 @@ pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
 }
 
 /// Runs docker commands on a fork, and lets it settle. Returns the fork, and what the commands have done.
-pub(super) fn prepare(model: &Model, commands: &[String]) -> (Base, Outcome) {
-    let mut trial = Trial::new(model, &model.base);
+pub(super) fn prepare(model: &Model, base: &Base, commands: &[String]) -> (Base, Outcome) {
+    let mut trial = Trial::new(model, base);
     trial.apply(commands.iter().cloned().map(Step::Docker).collect());
     trial.settle(&Event::of(Kind::Nothing), &[]);
     trial.watch(model.warm_up);

@@ -174,6 +174,9 @@ impl Wording<'_> {
             false => NONE_KNOWN.to_owned(),
         };
         match self.row.remedy {
+            _ if !self.row.shortage.is_empty() => {
+                format!("No fix found. This was tried: {}. Then {}. More workers may help.", self.remedy(None), self.shortage(&self.row.shortage))
+            }
             Remedy::Withheld(Reason::HasData) => format!("No fix tried: {has} data, so a second task needs replication in the program itself."),
             Remedy::Withheld(Reason::MayMigrateData) => format!("No fix tried: {}", no_rollback()),
             Remedy::Withheld(Reason::IsMigration) => format!("No fix tried: {it} may run a migration, which a restart would repeat."),
@@ -190,15 +193,12 @@ impl Wording<'_> {
                 let order = self.with_stop_first(&self.those(Service::overlaps_on_data));
                 format!("No command, because {}. {CHECK_COPIES}, and pin {} to that node{order}.", list(&histories), self.form("it", "each"))
             }
-            Remedy::Withheld(Reason::NoRoom) => {
-                format!("No fix found: after the change that was tried, {}. More workers may help.", self.shortage(&self.row.shortage))
-            }
             Remedy::Withheld(Reason::NoneKnown) => NONE_KNOWN.to_owned(),
             Remedy::Promote if self.row.is_tried && self.row.cause == Cause::Tied => failure(),
             Remedy::Promote if self.row.is_tried => "No fix found. Promoting workers did not keep the quorum, or harmed data.".to_owned(),
             Remedy::Promote => "No fix tried: no workers can be promoted safely so that the quorum holds.".to_owned(),
             Remedy::Volume | Remedy::Hostname => format!("Not confirmed by a trial: {}.", self.remedy(None)),
-            Remedy::StartFirst if self.row.cause == Cause::NoRollback && self.row.is_tried => format!("No fix found: start-first did not help, and {}", no_rollback()),
+            Remedy::StartFirst if self.row.cause == Cause::NoRollback && self.row.is_tried => format!("No fix found: start-first is not enough, and {}", no_rollback()),
             Remedy::Pin | Remedy::StopFirst | Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread | Remedy::Restart | Remedy::Rollback | Remedy::RollbackStartFirst | Remedy::StartFirst => failure(),
         }
     }
