@@ -124,3 +124,27 @@ fn a_bad_release_lasts_as_long_as_a_task_of_it_is_wanted() {
     );
     assert_has(&risk(&audit, "slow-rollback", "s_web")["text"], "web is down for ");
 }
+
+#[test]
+fn a_task_that_loses_its_room_while_the_registry_is_down_waits_for_the_node() {
+    let stack = "
+services:
+  api:
+    image: httpd
+    ports: ['81:80']
+    deploy:
+      restart_policy: { delay: 60s }
+      resources: { reservations: { memory: 4g } }
+      placement: { constraints: [node.role == worker] }
+  web:
+    image: nginx
+    ports: ['80:80']
+    deploy:
+      replicas: 2
+      resources: { reservations: { memory: 3g } }
+      placement: { constraints: [node.role == worker] }";
+    let arguments = ["s=s.yml", "--managers", "3", "--workers", "2", "--memory", "8g"];
+    let audit = audited(&with_file("room-without-registry", "s.yml", stack), &arguments);
+    let text = &risk(&audit, "no-room", "s_api")["text"];
+    assert_has(text, "while the registry is down, it is down until the node is back");
+}

@@ -172,14 +172,16 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
             (requests, tasks) => requests.or(tasks),
         };
         let Some((observed, proof)) = worst else { continue };
-        let waits_for_host =
-            outcome.pending.contains(name) || service.eligible.iter().all(|host| event.hosts.contains(host));
         // A program that is restarted again and again gets requests each time, unless a health check keeps them away.
         let is_looping = outcome.looping.contains(name);
-        // The host does not come back in this event, and the registry is not the reason.
-        let is_host_missing = event.lacks_registry && event.kind == Kind::Loss && waits_for_host;
+        // The host does not come back in this event, so what waits for it outlasts the outage of the registry.
+        let is_host_missing =
+            event.lacks_registry && event.kind == Kind::Loss && observed.length() == Some(Length::Forever);
+        let is_tied = service.eligible.iter().all(|host| event.hosts.contains(host));
+        let lacks_room = is_host_missing && outcome.pending.contains(name);
         let harm = match (matches!(observed, Harm::Down(_)), observed.length()) {
-            (_, Some(Length::Forever)) if is_host_missing => continue,
+            (true, _) if lacks_room && !is_tied => Harm::Down(Length::UntilRepair),
+            _ if lacks_room || is_host_missing && is_tied => continue,
             // No old task is left, and the new ones only take turns.
             (true, Some(Length::Seconds(_))) if is_looping && !has_no_gap => Harm::Down(Length::Forever),
             (_, Some(Length::Seconds(_))) if is_looping && service.retries_forever() => {
@@ -197,7 +199,7 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
         let is_short = harm.seconds().is_some();
         // An update is what plans are for, and no setting keeps a service up while all hosts are off.
         let is_expected = event.kind == Kind::Update || event.kind == Kind::ColdStart && is_short;
-        let cause = cause(name, service, harm, event, outcome);
+        let cause = if lacks_room { Cause::NoRoom } else { cause(name, service, harm, event, outcome) };
         if cause == Cause::NoImage || !is_expected && (data.is_none() || !is_short || service.is_proxy) {
             let sites = sites.iter().filter(|(_, outage)| outage.harm.class() == harm.class());
             cases.push(Case {

@@ -239,7 +239,10 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     let needs_registry = rows::news(events, cases).iter().any(|case| events[case.event].lacks_registry);
     // A service that moves without its data is not tried again without the registry.
     let is_open = cases.iter().any(|case| case.harm == Harm::DataLost);
-    fine.extend((!needs_registry && !is_open).then(|| "a registry outage adds no harm".to_owned()));
+    fine.extend(
+        (!needs_registry && !is_open)
+            .then(|| "a registry outage adds no downtime to a node failure or cold start".to_owned()),
+    );
     let of_releases = cases.iter().filter(|case| events[case.event].kind.bad_tag().is_some());
     let hurt: BTreeSet<&String> = of_releases.flat_map(|case| &case.service).collect();
     let tried = of_kind(Kind::BrokenImage).filter(|(index, _)| !trials.outcomes[*index].is_refused);

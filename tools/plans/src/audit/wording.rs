@@ -211,7 +211,24 @@ impl<'a> Wording<'a> {
     fn length(&self, length: Length) -> String {
         let is_uniform = self.row.cases.iter().all(|case| case.harm == self.row.harm());
         let is_assumed = self.row.cases.iter().any(|case| case.is_assumed_to_last);
-        how_long(length, self.event(), if is_uniform { "about" } else { "up to" }, is_assumed)
+        self.how_long(length, if is_uniform { "about" } else { "up to" }, is_assumed)
+    }
+
+    /// `is_assumed` says that no trial has shown an outage to last.
+    fn how_long(&self, length: Length, about: &str, is_assumed: bool) -> String {
+        let event = self.event();
+        match length {
+            Length::Seconds(seconds) => format!("for {about} {}", span(SimDuration::from_secs(seconds))),
+            Length::UntilRepair if event.lacks_registry && self.row.cause != Cause::NoRoom => {
+                "until the registry is back".to_owned()
+            }
+            Length::UntilRepair if event.zone.is_some() => "until the nodes are back".to_owned(),
+            Length::UntilRepair => "until the node is back".to_owned(),
+            Length::Forever if is_assumed => {
+                "until an operator intervenes (assumed: the crash loop goes on)".to_owned()
+            }
+            Length::Forever => "until an operator intervenes".to_owned(),
+        }
     }
 
     pub(super) fn cause(&self) -> String {
@@ -354,18 +371,4 @@ pub(super) fn zone(event: &Event) -> Option<String> {
 
 fn any_of<S: AsRef<str>>(names: &[S]) -> String {
     if names.len() <= NAMES_MAX { list_with(names, "or") } else { format!("any of {}", list(names)) }
-}
-
-/// `is_assumed` says that no trial has shown an outage to last.
-fn how_long(length: Length, event: &Event, about: &str, is_assumed: bool) -> String {
-    match length {
-        Length::Seconds(seconds) => format!("for {about} {}", span(SimDuration::from_secs(seconds))),
-        Length::UntilRepair if event.lacks_registry => "until the registry is back".to_owned(),
-        Length::UntilRepair if event.zone.is_some() => "until the nodes are back".to_owned(),
-        Length::UntilRepair => "until the node is back".to_owned(),
-        Length::Forever if is_assumed => {
-            "until an operator intervenes (assumed: the crash loop goes on)".to_owned()
-        }
-        Length::Forever => "until an operator intervenes".to_owned(),
-    }
 }

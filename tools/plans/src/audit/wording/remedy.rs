@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 
 use reports::counted;
 
-use super::{Wording, how_long};
+use super::Wording;
 use crate::audit::events::Kind;
 use crate::audit::fix::Fix;
 use crate::audit::harm::{Cause, Harm};
@@ -127,7 +127,7 @@ impl Wording<'_> {
             (_, Remedy::Promote) if self.row.cause == Cause::NoQuorum => Some("the quorum holds"),
             _ => None,
         };
-        let time = |length| how_long(length, self.event(), "up to", fix.is_assumed_to_last);
+        let time = |length| self.how_long(length, "up to", fix.is_assumed_to_last);
         let had_requests = self.services.iter().all(|(name, _)| {
             self.model.sites.iter().any(|site| site.service == *name || site.entry == *name)
         });
