@@ -77,9 +77,9 @@ fn a_stack_is_updated_and_loses_a_node_in_both() {
         Swarm heals blog_app in 22.6 s; Kubernetes heals it in 350.7 s.
         No figures for blog_proxy: the model of Kubernetes lacks proxies and their routes.
 
-                                     Swarm   Kubernetes
-          time to heal   blog_app   22.6 s      350.7 s
-          time to heal   blog_db     7.6 s        5.6 s
+                                        Swarm   Kubernetes
+          time to heal      blog_app   22.6 s      350.7 s
+          replica missing   blog_db     7.6 s        5.6 s
 
                  Swarm                                          Kubernetes 1.34
            76 s  docker service update --detach --force blog_app (and 2 more)

@@ -423,7 +423,10 @@ fn the_weakest_service_is_the_one_with_the_lowest_availability() {
     let enough = answer("99.9%", "3");
     assert!(enough.starts_with("1 worker is enough. But size-weakest_db is available only 99.5"), "{enough}");
     let too_few = answer("99.999%", "1");
-    assert!(too_few.starts_with("Not even 1 worker") && too_few.contains("db has the lowest"), "{too_few}");
+    assert!(
+        too_few.starts_with("Not even 1 worker") && too_few.contains("db is available only"),
+        "{too_few}"
+    );
 }
 
 #[test]

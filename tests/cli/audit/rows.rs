@@ -73,8 +73,11 @@ fn rows_are_ranked_by_level_and_do_not_repeat_each_other() {
         spec
     };
     let image = |image: &str| json!({ "TaskTemplate": { "ContainerSpec": { "Image": image } } });
+    let mut files = web();
+    files["TaskTemplate"]["ContainerSpec"]["Mounts"] =
+        json!([{ "Type": "volume", "Source": "files", "Target": "/files" }]);
     let services: [(&str, Value, &[&str]); 4] = [
-        ("web", on_manager(web()), &["m1"]),
+        ("web", on_manager(files), &["m1"]),
         ("db", on_manager(database()), &["m1"]),
         ("cache", image("redis:7"), &["w1"]),
         ("worker", image("worker"), &["w2"]),
