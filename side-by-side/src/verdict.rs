@@ -31,7 +31,14 @@ impl Comparison {
             let clause = |(place, metric): (usize, &&Metric)| {
                 let is_repeated =
                     is_single && system == 1 || place > 0 && differences[place - 1].subject == metric.subject;
-                self.predicate(metric, system, if is_repeated { "it" } else { &metric.subject })
+                let predicate =
+                    self.predicate(metric, system, if is_repeated { "it" } else { &metric.subject });
+                // Requests to another service than those of the sentence were not lost by what it says.
+                let service = self.service_of(metric);
+                match metric.measure == Measure::RequestsLost && services().any(|name| name != service) {
+                    true => format!("{predicate} to {service} in the whole run"),
+                    false => predicate,
+                }
             };
             phrases::joined(&differences.iter().enumerate().map(clause).collect::<Vec<_>>(), "and")
         });

@@ -266,3 +266,32 @@ fn room_is_also_checked_after_the_next_release() {
     let fix = &risk(&audit, "single-replica", "s_api")["fix"];
     assert_has(&fix["remains"], "earlier fixes: tasks of web can be left without a node");
 }
+
+#[test]
+fn a_promotion_does_not_pin_a_service_whose_volume_follows_it() {
+    let stack = "
+services:
+  web:
+    image: acme/web:1
+    ports: ['80:80']
+    volumes: ['files:/files']
+    deploy: { placement: { constraints: [node.role == manager] } }
+  app: { image: acme/app:1, ports: ['81:80'], volumes: ['more:/files'] }
+volumes: { files: { driver: rexray/dobs }, more: { driver: rexray/dobs } }";
+    let audit =
+        audited(&with_file("plugin", "s.yml", stack), &["s=s.yml", "--managers", "1", "--workers", "2"]);
+    assert!(commands(&audit).iter().any(|line| line.contains("promote")), "{audit}");
+    assert!(commands(&audit).iter().all(|line| !line.contains("--constraint-add")), "{audit}");
+}
+
+#[test]
+fn a_row_without_room_also_says_why_there_is_no_rollback() {
+    let stack = "
+services:
+  web: { image: acme/web:1, ports: ['80:80'], environment: { DB_HOST: x }, deploy: { placement: { max_replicas_per_node: 1 } } }";
+    let audit =
+        audited(&with_file("no-rollback", "s.yml", stack), &["s=s.yml", "--managers", "1", "--workers", "0"]);
+    let reason = &risk(&audit, "no-rollback", "s_web")["why_no_fix"];
+    assert_has(reason, "updates of web hang");
+    assert_has(reason, "a rollback is not advised");
+}

@@ -64,6 +64,8 @@ pub(super) struct Model {
     pub(super) unreachable: Vec<(ReportedFinding, String)>,
     /// The time that programs need to listen, and then proxies to find them, in whole seconds.
     pub(super) warm_up: SimDuration,
+    /// The longest interval at which a proxy asks for the tasks of its routes.
+    pub(super) poll: Option<SimDuration>,
 }
 
 pub(super) struct Host {
@@ -205,6 +207,7 @@ impl Model {
             settled_at: cluster.now().as_nanos() / 1_000_000_000,
             leader,
             warm_up,
+            poll,
         };
         for site in &sites {
             model.services.entry(site.service.clone()).and_modify(|own| own.has_users |= own.is_exiting);

@@ -54,10 +54,10 @@ pub(super) fn paths_that_look_shared<'a>(
     places(setup, spec).filter(|(storage, path)| looks_shared(setup, *storage, path)).map(|(_, path)| path)
 }
 
-/// True if a service writes only to places that all nodes have.
+/// True if a service writes only to places that all nodes have, or that follow its task.
 pub(super) fn has_only_shared_data(setup: &Setup, spec: &ServiceSpec) -> bool {
     let is_shared = |(storage, source): (Storage, String)| {
-        matches!(storage, Storage::SharedFolder | Storage::NetworkShare)
+        matches!(storage, Storage::SharedFolder | Storage::NetworkShare | Storage::Plugin)
             || looks_shared(setup, storage, &source)
     };
     places(setup, spec).next().is_some() && places(setup, spec).all(is_shared)

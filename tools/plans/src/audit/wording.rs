@@ -299,6 +299,17 @@ impl<'a> Wording<'a> {
                 " That time includes the election of a new leader."
             });
         }
+        let is_routed = |(name, case): &(&str, &Case)| {
+            case.sites.iter().any(|site| self.model.sites[*site].entry != *name)
+        };
+        if let Some(poll) =
+            self.model.poll.filter(|poll| is_short && !poll.is_zero() && self.services.iter().any(is_routed))
+        {
+            text.push_str(&format!(
+                " The proxy polls every {}, so the time can vary by that much.",
+                span(poll)
+            ));
+        }
         if self.services.len() > 1 && self.row.cause == Cause::Tied {
             text.extend(self.sites_behind_proxy().map(|sites| format!(" So {sites} down, too.")));
         }

@@ -132,6 +132,9 @@ impl Wording<'_> {
             self.model.sites.iter().any(|site| site.service == *name || site.entry == *name)
         });
         let rest = match fix.remains {
+            Some(Harm::Down(length)) if self.row.cause == Cause::NoQuorum => {
+                Some(format!("but a service is down {}", time(length)))
+            }
             Some(Harm::Down(length)) => Some(format!("down {}", time(length))),
             Some(Harm::Errors(length)) => Some(format!("some requests fail {}", time(length))),
             _ if gain.is_some() => None,
@@ -174,8 +177,10 @@ impl Wording<'_> {
             false => NONE_KNOWN.to_owned(),
         };
         match self.row.remedy {
-            _ if !self.row.shortage.is_empty() => {
-                format!("No fix found. This was tried: {}. Then {}. More workers may help.", self.remedy(None), self.shortage(&self.row.shortage))
+            remedy if !self.row.shortage.is_empty() => {
+                let lacks_rollback = remedy == Remedy::StartFirst && self.row.cause == Cause::NoRollback;
+                let rest = if lacks_rollback { format!(" Also, {}", no_rollback()) } else { String::new() };
+                format!("No fix found. This was tried: {}. Then {}.{rest}", self.remedy(None), self.shortage(&self.row.shortage))
             }
             Remedy::Withheld(Reason::HasData) => format!("No fix tried: {has} data, so a second task needs replication in the program itself."),
             Remedy::Withheld(Reason::MayMigrateData) => format!("No fix tried: {}", no_rollback()),
