@@ -33,7 +33,7 @@ pub use self::obstacle::NodeReason;
 pub(crate) use self::obstacle::Obstacle;
 pub(crate) use self::obstacle::filter_detail;
 pub(crate) use self::outcome::{End, Gap, Outcome, ServiceOutcome, TaskEnd};
-use self::progress::{Progress, node_memory};
+use self::progress::{Headway, Progress, node_memory};
 pub(crate) use self::progress::{eligible_nodes, free_memory, is_well, working};
 pub(crate) use self::refusal::{Refusal, deploy_stack};
 pub use self::requests::RequestLoss;
@@ -155,18 +155,14 @@ impl Trial<'_> {
         let stable = STABLE_PERIOD + watch;
         // A service that is stuck must not cut short the watch on another one that ends later.
         let timeout = (STALL_TIMEOUT + self.slowest_task_time(deploy)).max(stable);
-        let (mut best, mut updated) = (0, 0);
+        let mut headway = Headway::default();
         let look = || {
             cluster.run_for(secs(1));
             let Some(store) = cluster.store() else { return Look { timeout, ..Look::default() } };
             let own =
                 store.services().filter(|service| belongs(&service.spec.annotations.labels, &deploy.stack));
             let all: Vec<Progress> = own.map(|service| Progress::of(service, store, cluster)).collect();
-            let up_to_date: u64 = all.iter().map(|progress| progress.up_to_date).sum();
-            let earlier = std::mem::replace(&mut updated, all.iter().map(|progress| progress.updated).sum());
-            let has_progress =
-                up_to_date > best || updated != earlier || all.iter().any(|progress| progress.awaits_timer);
-            best = up_to_date.max(best);
+            let has_progress = headway.is_made(&all);
             let has_converged = all.iter().all(Progress::has_converged);
             let timeout =
                 timeout + all.iter().map(|progress| progress.inherited_delay).max().unwrap_or_default();

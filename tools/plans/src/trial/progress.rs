@@ -26,10 +26,9 @@ pub(super) struct Progress {
     /// Those of them that have the current spec.
     pub(super) up_to_date: u64,
     pub(super) desired: u64,
-    /// The replicas that its update has dealt with, whether or not their new tasks last.
-    pub(super) updated: u64,
+    step: UpdateStep,
     /// True if its update sits out its delay or its monitoring period.
-    pub(super) awaits_timer: bool,
+    awaits_timer: bool,
     /// The longest restart delay that a task of a rollback may take over from one that has failed.
     pub(super) inherited_delay: SimDuration,
     /// True if a task is starting or stopping, or an update is in progress.
@@ -50,7 +49,11 @@ impl Progress {
             delays.filter_map(|task| restart_policy(&task.spec).delay).filter(|delay| *delay <= DELAY_MAX);
         let mut progress = Progress {
             inherited_delay: delays.max().unwrap_or_default(),
-            updated: update.as_ref().map_or(0, |update| update.slots_done),
+            step: UpdateStep {
+                service: service.id,
+                is_rollback,
+                slots: update.as_ref().map(|update| (update.slots_done, update.slots)),
+            },
             awaits_timer: update.is_some_and(|update| {
                 matches!(update.phase, UpdatePhase::Monitoring { .. })
                     || update.workers.iter().any(|worker| matches!(worker, SlotWaits::Delay { .. }))
@@ -87,6 +90,46 @@ impl Progress {
 
     pub(super) fn has_converged(&self) -> bool {
         self.is_paused || !self.is_busy && self.ready >= self.desired
+    }
+}
+
+/// How far the update of a service is.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct UpdateStep {
+    service: ServiceId,
+    is_rollback: bool,
+    /// The replicas that it has dealt with, whether or not their new tasks last, and all that it has to.
+    slots: Option<(u64, u64)>,
+}
+
+/// Tells whether a deployment gets on. An update whose new tasks fail beside the old ones starts over forever, which does not count.
+#[derive(Default)]
+pub(super) struct Headway {
+    most_up_to_date: u64,
+    /// The steps since then.
+    seen: BTreeSet<UpdateStep>,
+    /// The current ones, each with whether it is new.
+    current: BTreeMap<UpdateStep, bool>,
+}
+
+impl Headway {
+    /// Takes a further look at all services.
+    pub(super) fn is_made(&mut self, all: &[Progress]) -> bool {
+        let up_to_date = all.iter().map(|progress| progress.up_to_date).sum();
+        let mut is_made = up_to_date > self.most_up_to_date;
+        let mut earlier = std::mem::take(&mut self.current);
+        if is_made {
+            self.most_up_to_date = up_to_date;
+            self.seen.clear();
+            earlier.clear();
+        }
+        for Progress { step, awaits_timer, .. } in all {
+            let is_first = self.seen.insert(*step);
+            let is_new = is_first || earlier.get(step) == Some(&true);
+            is_made |= is_first || is_new && *awaits_timer;
+            self.current.insert(*step, is_new);
+        }
+        is_made
     }
 }
 

@@ -326,3 +326,15 @@ volumes: {data: {}, other: {}}
         plan.to_text(true)
     );
 }
+
+/// The advice that is tried is `start-first`. With a broken image, that update starts over whenever a new task fails.
+#[test]
+fn a_trial_ends_although_its_update_starts_over_forever() {
+    let old = web("    environment: {DB_HOST: db}
+    ports: ['80:80']
+    deploy: {replicas: 2, update_config: {failure_action: continue}, restart_policy: {condition: on-failure}}
+");
+    let new = newer(&old) + "    healthcheck: {test: [CMD, check], interval: 3s, start_period: 20s}\n";
+    let text = Case::was(&old).plan(&new).to_text(false);
+    assert!(text.contains("If the new image is missing or broken: web is down"), "{text}");
+}
