@@ -335,6 +335,6 @@ fn a_trial_ends_although_its_update_starts_over_forever() {
     deploy: {replicas: 2, update_config: {failure_action: continue}, restart_policy: {condition: on-failure}}
 ");
     let new = newer(&old) + "    healthcheck: {test: [CMD, check], interval: 3s, start_period: 20s}\n";
-    let text = Case::was(&old).plan(&new).to_text(false);
+    let text = Case::was(&old).images("  shop/web: {server: {listens_after: 8s}}").plan(&new).to_text(false);
     assert!(text.contains("If the new image is missing or broken: web is down"), "{text}");
 }
