@@ -336,5 +336,5 @@ fn a_trial_ends_although_its_update_starts_over_forever() {
 ");
     let new = newer(&old) + "    healthcheck: {test: [CMD, check], interval: 3s, start_period: 20s}\n";
     let text = Case::was(&old).images("  shop/web: {server: {listens_after: 8s}}").plan(&new).to_text(false);
-    assert!(text.contains("If the new image is missing or broken: web is down"), "{text}");
+    assert!(text.to_string().contains("If the new image is missing or broken: web is down"), "{text}");
 }
