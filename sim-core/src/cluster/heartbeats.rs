@@ -65,7 +65,7 @@ impl SimulatedCluster {
 
     /// The followers of a leader that answer its next heartbeat before this time.
     fn answering_followers(&self, id: HostId, next: SimTime, effects: &Effects) -> Vec<(RaftId, HostId)> {
-        let leader = self.undisturbed_manager(id).filter(|_| self.quiet.looks_ahead);
+        let leader = self.undisturbed_manager(id).filter(|manager| self.quiet.looks_ahead && manager.leads());
         let Some(leader) = leader.filter(|_| effects.addresses.listed(id).is_none()) else {
             return Vec::new();
         };

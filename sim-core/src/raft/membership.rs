@@ -67,9 +67,9 @@ impl Members {
 
     /// The highest index that a majority has stored.
     pub(super) fn quorum_index(&self) -> u64 {
-        let mut stored: Vec<u64> = self.0.values().map(|progress| progress.matched).collect();
-        stored.sort_unstable_by(|a, b| b.cmp(a));
-        stored.get(self.quorum() - 1).copied().unwrap_or(0)
+        let stored = || self.0.values().map(|progress| progress.matched);
+        let is_with_majority = |index: &u64| stored().filter(|own| own >= index).count() >= self.quorum();
+        stored().filter(is_with_majority).max().unwrap_or(0)
     }
 
     /// Whether a majority has answered since the last check.
@@ -106,17 +106,20 @@ impl<P: EntryPayload> Raft<P> {
         if self.advance_commit() {
             self.broadcast_append();
         } else {
-            for peer in self.peers() {
-                self.send_entries(peer);
-            }
+            self.for_each_peer(|raft, peer| _ = raft.send_entries(peer));
         }
         if self.transferee.is_some_and(|transferee| !self.members.contains(transferee)) {
             self.transferee = None;
         }
     }
 
-    /// The other members, in ascending order, in which every broadcast goes out.
-    pub(super) fn peers(&self) -> Vec<RaftId> {
-        self.members.ids().filter(|id| *id != self.id).collect()
+    /// Acts for each other member, in ascending order, in which every broadcast goes out.
+    pub(super) fn for_each_peer(&mut self, mut act: impl FnMut(&mut Self, RaftId)) {
+        let mut last = None;
+        let next = |raft: &Self, last| raft.members.ids().find(|id| Some(*id) > last && *id != raft.id);
+        while let Some(peer) = next(self, last) {
+            act(self, peer);
+            last = Some(peer);
+        }
     }
 }

@@ -73,19 +73,17 @@ impl<P: EntryPayload> Raft<P> {
     }
 
     pub(super) fn broadcast_append(&mut self) {
-        for peer in self.peers() {
-            self.send_append(peer);
-        }
+        self.for_each_peer(Self::send_append);
     }
 
     /// Sends a heartbeat to every peer. Its commit index never exceeds what the peer has stored.
     pub(super) fn broadcast_heartbeat(&mut self) {
-        for peer in self.peers() {
-            let progress = self.members.progress_mut(peer).expect("peers are members");
-            let commit = progress.matched.min(self.log.commit);
+        self.for_each_peer(|raft, peer| {
+            let progress = raft.members.progress_mut(peer).expect("peers are members");
+            let commit = progress.matched.min(raft.log.commit);
             progress.sent_commit = commit;
-            self.send(peer, Body::Heartbeat { commit });
-        }
+            raft.send(peer, Body::Heartbeat { commit });
+        });
     }
 
     /// Sends the next entries, or an empty append that passes on the commit index.

@@ -30,7 +30,7 @@ pub(super) const SMALL: usize = 96;
 #[derive(Clone, Debug)]
 pub(super) struct Wheel {
     start: SimTime,
-    /// The buckets of level 0, then those of level 1, and so on.
+    /// The buckets of level 0, then those of level 1, and so on. A queue with few events never has any.
     buckets: Vec<Vec<Key>>,
     /// For each level, a bit for each bucket that is not empty.
     occupied: [u64; LEVELS],
@@ -40,8 +40,7 @@ pub(super) struct Wheel {
 
 impl Wheel {
     pub(super) fn new() -> Self {
-        let buckets = vec![Vec::new(); LEVELS * DIGITS];
-        Wheel { start: SimTime::ZERO, buckets, occupied: [0; LEVELS], levels: 0 }
+        Wheel { start: SimTime::ZERO, buckets: Vec::new(), occupied: [0; LEVELS], levels: 0 }
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -64,6 +63,9 @@ impl Wheel {
         let level = (differing | 1).ilog2() / DIGIT_BITS;
         let digit = (time >> (level * DIGIT_BITS)) as usize % DIGITS;
         let level = level as usize;
+        if self.buckets.len() <= level * DIGITS {
+            self.buckets.resize_with((level + 1) * DIGITS, Vec::new);
+        }
         self.buckets[level * DIGITS + digit].push(key);
         self.occupied[level] |= 1 << digit;
         self.levels |= 1 << level;
@@ -103,7 +105,7 @@ impl Wheel {
 
     /// Drops all keys that are not live, and frees their memory.
     pub(super) fn retain(&mut self, live: impl Fn(&Key) -> bool) {
-        for level in 0..LEVELS {
+        for level in 0..self.buckets.len() / DIGITS {
             for digit in 0..DIGITS {
                 let bucket = &mut self.buckets[level * DIGITS + digit];
                 bucket.retain(&live);
