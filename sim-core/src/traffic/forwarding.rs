@@ -17,9 +17,11 @@ use crate::model::{FactId, Failure, HostId, ObjectId, ProxyFailure, ProxyProblem
 use crate::proxy::{Action, Destination, Forward, Owner, Upstream};
 
 /// Where a hop goes.
-#[derive(Clone, Debug)]
+#[derive(Clone, Copy, Debug)]
 pub(super) struct Hop {
-    pub(super) upstream: Upstream,
+    /// The index of its upstream in the route of its request.
+    upstream: usize,
+    pub(super) port: u16,
     pub(super) connect_timeout: SimDuration,
 }
 
@@ -28,7 +30,7 @@ pub(super) struct Hop {
 pub(super) struct Forwarding {
     /// The route as it was when the request arrived. Retries do not see later polls.
     route: Option<Forward>,
-    /// The upstreams of its hops.
+    /// The upstreams of its hops that could not connect.
     tried: Vec<usize>,
     /// The hop in flight.
     hop: Option<RequestId>,
@@ -38,6 +40,12 @@ pub(super) struct Forwarding {
     known: ProxyFailure,
     /// The last failure at the proxy or behind it.
     failed: Option<(FailedAttempt, ProxyFailure)>,
+}
+
+impl Forwarding {
+    fn upstream(&self, hop: Option<Hop>) -> &Upstream {
+        &self.route.as_ref().expect("hops follow a route").upstreams[hop.expect("it is a hop").upstream]
+    }
 }
 
 impl TrafficRequest {
@@ -142,16 +150,13 @@ impl TrafficEngine {
                 None => self.refuse_at_proxy(id, ProxyProblem::AllFailed, owner.as_ref()),
             };
         };
-        let hop =
-            Hop { upstream: route.upstreams[chosen].clone(), connect_timeout: route.policy.connect_timeout };
-        forwarding.tried.push(chosen);
+        let hop = Hop {
+            upstream: chosen,
+            port: route.upstreams[chosen].port,
+            connect_timeout: route.policy.connect_timeout,
+        };
         let attempt = TrafficRequest::new(source, ClientKey { task: Some(task), number: 0 }, Some(id), now);
-        let hop = self.requests.insert(TrafficRequest {
-            tree: Some(tree),
-            entry,
-            hop: Some(Box::new(hop)),
-            ..attempt
-        });
+        let hop = self.requests.insert(TrafficRequest { tree: Some(tree), entry, hop: Some(hop), ..attempt });
         self.forwarding(id).hop = Some(hop);
         self.enters(hop, cluster);
     }
@@ -164,8 +169,11 @@ impl TrafficEngine {
         from: HostId,
         cluster: &mut impl ClusterView,
     ) {
+        let TrafficRequest { hop, parent, .. } = *self.requests.open(id);
+        let Upstream { destination, owner, .. } =
+            self.forwarding(parent.expect("a hop has a request")).upstream(hop);
+        let (destination, changed_by) = (destination.clone(), owner.as_ref().map(|owner| owner.changed_by));
         let request = self.requests.open(id);
-        let Upstream { destination, owner, .. } = request.hop.as_ref().expect("it is a hop").upstream.clone();
         let (failure, entry) = (Failure::Unreachable, Some(from));
         match destination {
             Destination::Task { task, host, network, address } => {
@@ -205,7 +213,7 @@ impl TrafficEngine {
             Destination::Elsewhere { task, .. } => {
                 let target = task.map(|(task, host)| Target { task, host, address: Ipv4Addr::UNSPECIFIED });
                 let failure = if target.is_some() { failure } else { Failure::NoAddress };
-                let because = owner.map_or(FactId::START, |owner| owner.changed_by);
+                let because = changed_by.unwrap_or(FactId::START);
                 self.hang_with(id, FailedAttempt::new(failure, because, entry, target));
             }
         }
@@ -251,7 +259,9 @@ impl TrafficEngine {
         if hop.connected {
             return self.answer_with_error(id, failed);
         }
-        proxy.could_not_connect(now, route, *forwarding.tried.last().expect("the hop had an upstream"));
+        let upstream = hop.hop.expect("it is a hop").upstream;
+        proxy.could_not_connect(now, route, upstream);
+        forwarding.tried.push(upstream);
         self.send_hop(id, cluster);
     }
 
@@ -265,7 +275,7 @@ impl TrafficEngine {
         if let Some(inner) = hop.proxy_failure(failed) {
             return (failed, inner);
         }
-        let Upstream { destination, owner, .. } = &hop.hop.as_ref().expect("it is a hop").upstream;
+        let Upstream { destination, owner, .. } = &self.forwarding(id).upstream(hop.hop).clone();
         let (network, problem) = match *destination {
             Destination::Elsewhere { network, problem, .. } => (Some(network), Some(problem)),
             Destination::Task { .. } | Destination::VirtualIp { .. } | Destination::Name(_) => (None, None),

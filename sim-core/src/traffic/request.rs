@@ -62,7 +62,7 @@ pub(super) struct TrafficRequest {
     /// Set if a service behind the program failed, so that the answer will be an error. Boxed, because requests are moved often.
     pub(super) upstream: Option<Box<FailedAttempt>>,
     /// Set if a proxy has sent it, for the request `parent`.
-    pub(super) hop: Option<Box<Hop>>,
+    pub(super) hop: Option<Hop>,
     /// Set once it has arrived at a proxy.
     pub(super) forwarding: Option<Box<Forwarding>>,
 }
@@ -116,7 +116,7 @@ impl TrafficRequest {
 
     /// The port of the container at which it arrives.
     pub(super) fn port_at(&self, plan: &Plan, target: Target, cluster: &impl ClusterView) -> Option<u16> {
-        self.hop.as_ref().map_or_else(|| port_at(plan, target, cluster), |hop| Some(hop.upstream.port))
+        self.hop.as_ref().map_or_else(|| port_at(plan, target, cluster), |hop| Some(hop.port))
     }
 
     /// The failure if the backend's machine is gone. That machine may be the entry node itself.

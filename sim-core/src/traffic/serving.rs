@@ -38,7 +38,7 @@ impl TrafficEngine {
         let target = Target { task, ..target };
         request.target = Some(target);
         let (source, connected, entry) = (request.source, request.connected, request.entry);
-        let port = request.hop.as_ref().map(|hop| hop.upstream.port);
+        let port = request.hop.map(|hop| hop.port);
         let server = self.servers.get(task).expect("a container has a process");
         // A program that finishes its requests also takes one that was already on its way over a kept connection.
         if let Some((_, because)) = server.closed.filter(|(on_stop, _)| !connected || *on_stop == OnStop::Die)
