@@ -68,7 +68,12 @@ pub(crate) enum Column {
 /// The columns of all rows, with their names.
 pub(crate) fn columns(rows: &[Row]) -> Vec<(String, Column)> {
     fn names<'a, T: 'a>(of: impl Iterator<Item = &'a BTreeMap<String, T>>) -> BTreeSet<&'a String> {
-        of.flat_map(BTreeMap::keys).collect()
+        // Nearly all rows have the same names as the one before.
+        let (mut names, mut last) = (BTreeSet::new(), None::<&BTreeMap<String, T>>);
+        for row in of.filter(|row| last.replace(row).is_none_or(|last| !last.keys().eq(row.keys()))) {
+            names.extend(row.keys());
+        }
+        names
     }
     let mut columns = vec![(
         "seed".to_owned(),
