@@ -69,6 +69,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         ..arguments.nodes.flags()
     });
     options.writes_scenarios = arguments.scenarios.is_some();
+    options.omits_details = arguments.format == PlanFormat::Text && !arguments.details;
     options.accept.clone_from(&arguments.accept);
     options.images = arguments.images.as_deref().map(read_images).transpose()?;
     if stacks.iter().any(|stack| stack.is_guessed) || stacks.len() > 1 {

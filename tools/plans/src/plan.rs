@@ -16,8 +16,8 @@ use sim_core::model::HostId;
 use sim_core::model::setup::{OnStop, Ties, image_name};
 
 pub use self::fix::{AppliedAdvice, FixedFiles, fix};
-pub(crate) use self::report::merged;
 pub use self::report::{PlanReport, PlanSet};
+pub(crate) use self::report::{is_calm, merged};
 use crate::assumption::Assumption;
 use crate::error::PlanError;
 use crate::findings::accept::{Acceptance, Accepted};
@@ -141,6 +141,9 @@ pub struct PlanOptions {
     /// True to write a scenario for each finding that a run shows.
     #[doc(hidden)]
     pub writes_scenarios: bool,
+    /// True to leave out the runs for what only the details show. Such a report may only be printed as text without details.
+    #[doc(hidden)]
+    pub omits_details: bool,
 }
 
 impl Default for PlanOptions {
@@ -153,6 +156,7 @@ impl Default for PlanOptions {
             inputs: Inputs::default(),
             accept: Vec::new(),
             writes_scenarios: false,
+            omits_details: false,
         }
     }
 }
@@ -232,12 +236,15 @@ pub fn plan_report(
         runs.outcomes[0].services.values().filter_map(|service| Some(service.requests.as_ref()?.rate));
     basis.load = rates.collect::<BTreeSet<u64>>().into_iter().collect();
     basis.assumes_pull = services.iter().any(|service| has_unknown_pull_time(&prepared, service));
-    let what_if = if options.is_for_files { Vec::new() } else { what_if::cases(&runs, &services, true) };
+    let has_details = !options.is_for_files && !options.omits_details;
+    let tells_of_bad_release = has_details || !options.is_for_files && is_calm(&findings);
+    let what_if =
+        if tells_of_bad_release { what_if::cases(&runs, &services, has_details) } else { Vec::new() };
     let (what_if, what_if_endings): (Vec<_>, _) =
         what_if.into_iter().map(|case| (case.what_if, case.ending)).unzip();
     let against_bad_release = advice::against_bad_release(&what_if, &evidence, &findings, &files);
     // The story is that of the run which shows the worst finding.
-    let seed = findings.iter().find_map(ReportedFinding::seed).filter(|_| !options.is_for_files).unwrap_or(1);
+    let seed = findings.iter().find_map(ReportedFinding::seed).filter(|_| has_details).unwrap_or(1);
     let again =
         runs.all((seed > 1).then(|| Trial { keeps_story: true, ..runs.trial(seed) }).into_iter().collect());
     let told = again.first().unwrap_or(&runs.outcomes[0]);

@@ -160,6 +160,13 @@ impl PlanReport {
     }
 }
 
+/// True if no problem is news. Only then does a plan go on to what a bad release would do.
+pub(crate) fn is_calm(findings: &[ReportedFinding]) -> bool {
+    !findings
+        .iter()
+        .any(|finding| is_news(finding) && !finding.is_accepted && finding.level == Level::Problem)
+}
+
 /// True for a finding that is printed in full.
 fn is_news(finding: &ReportedFinding) -> bool {
     finding.is_new || finding.topic() == Some(Topic::Refusal)

@@ -31,7 +31,23 @@ const TIMES: &str = "  shop/web: {pull: 12s, server: {listens_after: 3s}}
 ";
 
 fn check(case: &Case, text: &str, expected: Expect) {
-    expected.assert_eq(&case.report(text).to_text(false).to_string());
+    let printed = case.report(text).to_text(false).to_string();
+    expected.assert_eq(&printed);
+    assert_eq!(case.clone().without_details().report(text).to_text(false).to_string(), printed);
+}
+
+#[test]
+fn a_plan_without_details_tries_only_the_cases_that_it_prints() {
+    let stack = |version: &str| STACK.replace("postgres:16", &format!("postgres:{version}"));
+    let cases = |case: &Case, version: &str| -> Vec<&str> {
+        case.plan(&stack(version)).what_if.iter().map(|case| case.case).collect()
+    };
+    let whole = Case::runs(STACK, PLACES);
+    let screen = whole.clone().without_details();
+    assert_eq!(cases(&whole, "16.4"), ["image-missing", "ends-at-once", "node-fails"]);
+    assert_eq!(cases(&screen, "16.4"), ["image-missing", "ends-at-once"]);
+    // This version cannot read the data, which is all that the plan tells.
+    assert!(cases(&screen, "17.0").is_empty());
 }
 
 #[test]

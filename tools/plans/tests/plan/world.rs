@@ -27,6 +27,7 @@ pub(crate) struct Case {
     load: BTreeMap<String, u64>,
     prune: bool,
     is_tolerant: bool,
+    omits_details: bool,
 }
 
 pub(crate) fn files(texts: &[&str]) -> Vec<StackFile> {
@@ -73,6 +74,12 @@ impl Case {
         self
     }
 
+    /// Makes only the runs for the text without details.
+    pub(crate) fn without_details(mut self) -> Self {
+        self.omits_details = true;
+        self
+    }
+
     /// What happens if this file is deployed.
     pub(crate) fn plan(&self, text: &str) -> Plan {
         self.try_plan(text).unwrap_or_else(|error| panic!("{error}"))
@@ -113,6 +120,7 @@ impl Case {
             now: None,
         };
         let mut options = PlanOptions::default();
+        options.omits_details = self.omits_details;
         if self.is_tolerant {
             options.inputs = plans::Inputs::tolerant();
         }

@@ -4,7 +4,7 @@ use reports::{counted, plural};
 use super::{Detail, findings, standing};
 use crate::findings::{Level, ReportedFinding, Topic, kinds};
 use crate::inputs::stated::HOW_TO_STATE;
-use crate::plan::PlanReport;
+use crate::plan::{PlanReport, is_calm};
 use crate::render::document::Block;
 use crate::trial::{Action, End, Ending, ServicePlan};
 use crate::words::{full_list, list, plain, shortened, span, spans};
@@ -118,7 +118,7 @@ impl PlanReport {
         let accepted: Vec<&ReportedFinding> =
             self.findings.iter().filter(|finding| finding.is_accepted).collect();
         let accepted = (!accepted.is_empty()).then(|| format!("Accepted: {}.", standing::by_kind(&accepted)));
-        let is_calm = self.news().all(|finding| finding.level != Level::Problem);
+        let is_calm = is_calm(&self.findings);
         let summary =
             (is_calm && self.plan.changes()).then(|| self.summary()).filter(|line| !line.is_empty());
         let bad_release = standing::bad_release(self).filter(|_| is_calm);
