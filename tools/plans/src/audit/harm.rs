@@ -180,7 +180,13 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
         let is_tied = service.eligible.iter().all(|host| event.hosts.contains(host));
         let lacks_room = is_host_missing && outcome.pending.contains(name);
         let harm = match (matches!(observed, Harm::Down(_)), observed.length()) {
-            (true, _) if lacks_room && !is_tied => Harm::Down(Length::UntilRepair),
+            (true, _) if lacks_room && !is_tied => {
+                if outcome.up_with_hosts.contains(name) {
+                    Harm::Down(Length::UntilRepair)
+                } else {
+                    observed
+                }
+            }
             _ if lacks_room || is_host_missing && is_tied => continue,
             // No old task is left, and the new ones only take turns.
             (true, Some(Length::Seconds(_))) if is_looping && !has_no_gap => Harm::Down(Length::Forever),

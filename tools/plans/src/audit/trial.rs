@@ -79,6 +79,8 @@ pub(super) struct Outcome {
     pub(super) leaderless: u64,
     /// The services with a task that had no node then.
     pub(super) pending: BTreeSet<String>,
+    /// The services that are up once the lost hosts are back too. Only tried if a task has no node after an outage of the registry.
+    pub(super) up_with_hosts: BTreeSet<String>,
     /// The services whose update is paused in the end.
     pub(super) paused: BTreeSet<ServiceId>,
     /// The services whose update has not ended.
@@ -129,6 +131,17 @@ pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
         trial.outcome.repaired_at = Some(trial.outcome.length);
         trial.apply(repairs);
         trial.outcome.is_healthy = trial.settle(event, if event.lacks_registry { lost } else { &[] });
+    }
+    if event.lacks_registry
+        && !lost.is_empty()
+        && !trial.outcome.is_healthy
+        && !trial.outcome.pending.is_empty()
+    {
+        let mut later = Trial::new(model, &Base::new(trial.cluster.fork()));
+        later.apply(vec![event.restart()]);
+        later.settle(event, &[]);
+        trial.outcome.up_with_hosts =
+            model.services.keys().filter(|name| later.is_up(name)).cloned().collect();
     }
     trial.finish()
 }
