@@ -24,6 +24,17 @@ pub(crate) fn starts_first(spec: &ServiceSpec) -> bool {
     spec.update.unwrap_or_default().order == UpdateOrder::StartFirst
 }
 
+/// True if a constraint is about the role of nodes.
+pub(crate) fn is_about_role(constraint: &Constraint) -> bool {
+    constraint.key().eq_ignore_ascii_case("node.role")
+}
+
+/// True if a constraint admits only nodes with this role.
+pub(crate) fn asks_for_role(constraint: &Constraint, role: &str) -> bool {
+    is_about_role(constraint)
+        && constraint.value().eq_ignore_ascii_case(role) == (constraint.operator() == Operator::Equal)
+}
+
 /// True if a constraint asks for one node by its hostname or ID.
 pub(crate) fn names_node(constraint: &Constraint) -> bool {
     constraint.operator() == Operator::Equal

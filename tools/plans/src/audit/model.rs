@@ -125,7 +125,7 @@ impl Service {
     }
 
     pub(super) fn has_constraint(&self, key: &str) -> bool {
-        self.spec.task.constraints().iter().any(|constraint| constraint.key() == key)
+        self.spec.task.constraints().iter().any(|constraint| constraint.key().eq_ignore_ascii_case(key))
     }
 
     /// Its constraints as they are written.

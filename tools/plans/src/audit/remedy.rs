@@ -3,13 +3,13 @@ use std::collections::BTreeSet;
 
 use scenarios::advice::internal::has_socket;
 use scenarios::shell::quote;
-use sim_core::model::constraint::Operator;
 use sim_core::model::spec::MountKind;
 use sim_core::model::{Availability, ServiceMode, UpdateOrder};
 
 use super::events::{Event, Kind, update_line};
 use super::harm::{Case, Cause};
 use super::model::{Host, Model, Service};
+use crate::specs::asks_for_role;
 
 /// The most managers that are advised.
 const MANAGERS_MAX: usize = 7;
@@ -280,10 +280,7 @@ impl Service {
 
     /// True if a constraint admits only nodes with this role.
     pub(super) fn asks_for_role(&self, role: &str) -> bool {
-        self.spec.task.constraints().iter().any(|own| {
-            own.key().eq_ignore_ascii_case("node.role")
-                && own.value().eq_ignore_ascii_case(role) == (own.operator() == Operator::Equal)
-        })
+        self.spec.task.constraints().iter().any(|own| asks_for_role(own, role))
     }
 
     /// True if it may move, and only the role of manager ties it. A global service would get further tasks.
@@ -316,9 +313,11 @@ impl Service {
     /// The constraints that name nodes or their labels, and whether it needs a new one for managers without them.
     pub(super) fn loosened(&self) -> (Vec<&String>, bool) {
         let is_general = |text: &&String| {
-            ["node.role", "node.platform"].iter().any(|key| text.trim_start().starts_with(key))
+            ["node.role", "node.platform"]
+                .iter()
+                .any(|key| text.trim_start().to_ascii_lowercase().starts_with(key))
         };
-        let (kept, dropped): (Vec<&String>, Vec<&String>) = self.constraints().iter().partition(is_general);
-        (dropped, has_socket(&self.spec) && kept.iter().all(|text| !text.contains("node.role")))
+        let dropped = self.constraints().iter().filter(|text| !is_general(text)).collect();
+        (dropped, has_socket(&self.spec) && !self.has_constraint("node.role"))
     }
 }

@@ -6,7 +6,7 @@ use sim_core::model::{Constraint, ServiceSpec};
 use super::deployed::{self, Deployed};
 use super::places::{Kept, is_same_volume};
 use crate::inputs::data_nodes::{DataNodes, REMOVED_NODE};
-use crate::specs::replicas;
+use crate::specs::{is_about_role, replicas};
 use crate::trial::{Runs, ServiceOutcome};
 use crate::words::{belongs, key, plain};
 
@@ -112,9 +112,7 @@ impl<'a> Deployed<'a> {
     fn known(&self, spec: &ServiceSpec, nodes: &BTreeSet<String>) -> Option<Nodes> {
         let prepared = self.prepared;
         let is_decided = |own: &Constraint| {
-            own.key().eq_ignore_ascii_case("node.role")
-                || prepared.basis.cluster.is_some()
-                || prepared.stated.decides(own)
+            is_about_role(own) || prepared.basis.cluster.is_some() || prepared.stated.decides(own)
         };
         (prepared.knows_nodes() && spec.task.constraints().iter().all(is_decided)).then(|| {
             let hostnames: BTreeMap<&String, &str> =

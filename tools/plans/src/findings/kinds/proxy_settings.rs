@@ -5,12 +5,13 @@ use scenarios::suggest::closest;
 use sim_core::internal::traefik::{ENABLE, Spelling};
 use sim_core::model::ProxyProblem;
 use sim_core::model::command::ServiceCreate;
-use sim_core::model::constraint::{Constraint, Operator};
+use sim_core::model::constraint::Constraint;
 use sim_core::model::setup::{ProxyKind, SwarmPart};
 use sim_core::proxy::Notice;
 
 use crate::findings::reach::{self, Layout, Proxy, full_name, is_private, mentions, networks, variable};
 use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim, commands};
+use crate::specs::asks_for_role;
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {
@@ -221,10 +222,7 @@ impl Case<'_> {
     fn on_worker(&self) -> Option<Flaw> {
         let wants = |service: &ServiceCreate, role: &str| {
             let is_for = |constraint: &Constraint| {
-                let is_equal = constraint.operator() == Operator::Equal;
-                constraint.key() == "node.role"
-                    && !self.layout.is_unknown(constraint.value())
-                    && constraint.value().eq_ignore_ascii_case(role) == is_equal
+                !self.layout.is_unknown(constraint.value()) && asks_for_role(constraint, role)
             };
             service.spec.task.constraints().iter().any(is_for)
         };
