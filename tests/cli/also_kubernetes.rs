@@ -190,3 +190,10 @@ fn mistakes_are_explained() {
         help: give one scenario, and perhaps one list of changes, such as `kubernetes.toleration=30s`
     "#]].assert_eq(&errors.concat());
 }
+
+#[test]
+fn the_verdict_does_not_blame_one_service_for_the_requests_to_another() {
+    let ran = run(&folder("also-two-services"), &[&["run", "rolling-update-defaults"], &ALSO[..]].concat());
+    let verdict = "Swarm updates web in 11.7 s and loses 132 requests from of-one to one in the whole run;";
+    assert!(ran.stdout.contains(verdict), "{ran:?}");
+}

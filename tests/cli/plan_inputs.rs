@@ -479,3 +479,10 @@ fn no_finding_prints_a_value_that_is_a_part_of_a_name() {
         "{said}"
     );
 }
+
+#[test]
+fn a_run_names_the_required_variable_that_is_missing() {
+    let project = Project::new("required", &[("stack.yml", "services: { a: { image: 'a:${A_TAG:?}' } }")]);
+    let ran = run(&project.0, &["run", "stack.yml"]);
+    assert!(ran.code == 2 && ran.stderr.contains("help: set the environment variable A_TAG\n"), "{ran:?}");
+}

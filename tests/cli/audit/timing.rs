@@ -148,3 +148,11 @@ services:
     let text = &risk(&audit, "no-room", "s_api")["text"];
     assert_has(text, "while the registry is down, it is down until the node is back");
 }
+
+#[test]
+fn a_time_behind_a_proxy_says_how_much_its_polls_can_add() {
+    let stack = include_str!("../../../examples/blog/deployed.yml");
+    let audit = audited(&with_file("polls", "s.yml", stack), &["blog=s.yml"]);
+    let cause = &risk(&audit, "stale-route", "blog_app")["cause"];
+    assert_has(cause, "The proxy polls every 15 s, so the time can vary by that much.");
+}
