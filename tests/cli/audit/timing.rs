@@ -156,3 +156,53 @@ fn a_time_behind_a_proxy_says_how_much_its_polls_can_add() {
     let cause = &risk(&audit, "stale-route", "blog_app")["cause"];
     assert_has(cause, "The proxy polls every 15 s, so the time can vary by that much.");
 }
+
+#[test]
+fn of_two_services_that_compete_for_room_without_the_registry_one_waits_for_the_node() {
+    let stack = "
+services:
+  api:
+    image: api:1
+    ports: ['81:80']
+    deploy:
+      restart_policy: { condition: on-failure, delay: 10s, window: 60s }
+      resources: { reservations: { memory: 600M } }
+  back:
+    image: back:1
+    ports: ['82:80']
+    deploy: { restart_policy: { delay: 20s }, resources: { reservations: { memory: 700M } } }
+  last:
+    image: app:1
+    ports: ['84:80']
+    deploy:
+      replicas: 2
+      restart_policy: { delay: 20s, max_attempts: 10 }
+      resources: { reservations: { memory: 600M } }
+  more: { image: 'more:1', ports: ['83:80'], deploy: { resources: { reservations: { memory: 700M } } } }
+  web:
+    image: app:1
+    ports: ['80:80']
+    deploy:
+      replicas: 2
+      restart_policy: { delay: 1s, window: 60s }
+      resources: { reservations: { memory: 400M } }";
+    let arguments = ["s=s.yml", "--managers", "1", "--workers", "2", "--memory", "2g"];
+    let audit = audited(&with_file("competing-for-room", "s.yml", stack), &arguments);
+    let text = &risk(&audit, "no-room", "s_back")["text"];
+    assert_has(text, "while the registry is down, it is down until the node is back");
+}
+
+#[test]
+fn the_key_of_a_constraint_may_have_capitals() {
+    let advice = |key: &str| {
+        let stack = format!(
+            "services: {{ a: {{ image: a, deploy: {{ placement: {{ constraints: ['{key} == worker'] }} }} }} }}"
+        );
+        let audit = audited(
+            &with_file("capitals", "s.yml", &stack),
+            &["s=s.yml", "--managers", "3", "--workers", "1"],
+        );
+        risk(&audit, "tied-to-node", "s_a")["fix"].to_string().to_lowercase()
+    };
+    assert_eq!(advice("Node.Role"), advice("node.role"));
+}

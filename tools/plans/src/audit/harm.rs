@@ -178,16 +178,12 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
         let is_host_missing =
             event.lacks_registry && event.kind == Kind::Loss && observed.length() == Some(Length::Forever);
         let is_tied = service.eligible.iter().all(|host| event.hosts.contains(host));
-        let lacks_room = is_host_missing && outcome.pending.contains(name);
+        let waits_for_host = is_host_missing && outcome.well_with_hosts.contains(name);
+        let lacks_room = waits_for_host && outcome.pending.contains(name);
         let harm = match (matches!(observed, Harm::Down(_)), observed.length()) {
-            (true, _) if lacks_room && !is_tied => {
-                if outcome.up_with_hosts.contains(name) {
-                    Harm::Down(Length::UntilRepair)
-                } else {
-                    observed
-                }
-            }
-            _ if lacks_room || is_host_missing && is_tied => continue,
+            (true, _) if lacks_room && !is_tied => Harm::Down(Length::UntilRepair),
+            // The loss of the host alone tells of it, or the service that it waits for does.
+            _ if waits_for_host || is_host_missing && is_tied => continue,
             // No old task is left, and the new ones only take turns.
             (true, Some(Length::Seconds(_))) if is_looping && !has_no_gap => Harm::Down(Length::Forever),
             (_, Some(Length::Seconds(_))) if is_looping && service.retries_forever() => {
@@ -377,6 +373,9 @@ fn cause(name: &str, service: &Service, harm: Harm, event: &Event, outcome: &Out
             if service.has_host_port() && task_outage(name, outcome).is_none_or(|own| own.harm < harm) =>
         {
             Cause::HostPort
+        }
+        Harm::Down(Length::Forever) if event.lacks_registry && outcome.pending.contains(name) => {
+            Cause::NoRoom
         }
         Harm::Down(Length::Forever) if !restarts_always(&service.spec) => Cause::NotRestarted,
         Harm::Down(Length::UntilRepair) if event.lacks_registry => Cause::NoImage,

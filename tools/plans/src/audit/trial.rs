@@ -43,6 +43,7 @@ pub(super) struct Second {
 }
 
 /// The requests to a site.
+#[derive(Clone)]
 pub(super) struct Visits {
     /// Its index in the model.
     pub(super) site: usize,
@@ -77,10 +78,10 @@ pub(super) struct Outcome {
     pub(super) has_quorum: bool,
     /// The seconds without a leader.
     pub(super) leaderless: u64,
-    /// The services with a task that had no node then.
+    /// The services with a task that had no node then. After an outage of the registry, those that still have one.
     pub(super) pending: BTreeSet<String>,
-    /// The services that are up once the lost hosts are back too. Only tried if a task has no node after an outage of the registry.
-    pub(super) up_with_hosts: BTreeSet<String>,
+    /// The services that are well once the lost hosts are back too, if the end of a registry's outage was not enough.
+    pub(super) well_with_hosts: BTreeSet<String>,
     /// The services whose update is paused in the end.
     pub(super) paused: BTreeSet<ServiceId>,
     /// The services whose update has not ended.
@@ -132,16 +133,11 @@ pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
         trial.apply(repairs);
         trial.outcome.is_healthy = trial.settle(event, if event.lacks_registry { lost } else { &[] });
     }
-    if event.lacks_registry
-        && !lost.is_empty()
-        && !trial.outcome.is_healthy
-        && !trial.outcome.pending.is_empty()
-    {
-        let mut later = Trial::new(model, &Base::new(trial.cluster.fork()));
-        later.apply(vec![event.restart()]);
-        later.settle(event, &[]);
-        trial.outcome.up_with_hosts =
-            model.services.keys().filter(|name| later.is_up(name)).cloned().collect();
+    if event.lacks_registry {
+        trial.outcome.pending = pending(&trial.cluster);
+        if !lost.is_empty() && !trial.outcome.is_healthy {
+            trial.outcome.well_with_hosts = trial.well_with_hosts(event);
+        }
     }
     trial.finish()
 }
@@ -290,6 +286,20 @@ impl<'a> Trial<'a> {
         };
         let looks = LOOKS_MAX + 2 * delay.as_secs() as usize;
         settle(STABLE_PERIOD, std::iter::repeat_with(look).take(looks)).is_some()
+    }
+
+    /// The services that are up and answer on a fork in which the hosts of an event come back.
+    fn well_with_hosts(&self, event: &Event) -> BTreeSet<String> {
+        let mut later = Trial::new(self.model, &Base::new(self.cluster.fork()));
+        later.outcome.visits.clone_from(&self.outcome.visits);
+        later.apply(vec![event.restart()]);
+        later.settle(event, &[]);
+        let is_well = |name: &&String| {
+            let mut own =
+                later.outcome.visits.iter().filter(|own| self.model.sites[own.site].service == **name);
+            later.is_up(name) && own.all(|own| later.is_answered(own.source))
+        };
+        self.model.services.keys().filter(is_well).cloned().collect()
     }
 
     /// Finds the crash loops that a broken image leaves. They may fail only one request in a hundred, so that is waited for.
