@@ -4,6 +4,7 @@ use std::fs;
 use serde_json::json;
 
 use super::{assert_has, audited, risk, with_file};
+use crate::common::run;
 
 #[test]
 fn a_service_whose_tasks_keep_exiting_is_not_judged_as_if_it_lasted() {
@@ -205,4 +206,24 @@ fn the_key_of_a_constraint_may_have_capitals() {
         risk(&audit, "tied-to-node", "s_a")["fix"].to_string().to_lowercase()
     };
     assert_eq!(advice("Node.Role"), advice("node.role"));
+}
+
+#[test]
+fn an_outage_of_the_registry_lasts_until_slow_restarts_have_given_up_or_found_the_image() {
+    let text = |policy: &str, other_image: &str| {
+        let stack = format!(
+            "
+services:
+  back: {{ image: 'app:1', ports: ['82:80'], deploy: {{ restart_policy: {policy} }} }}
+  other: {{ image: '{other_image}', deploy: {{ placement: {{ constraints: [node.role == worker] }} }} }}"
+        );
+        let folder = with_file("slow-restarts", "s.yml", &stack);
+        let ran = run(&folder, &["audit", "s=s.yml", "--managers", "3", "--workers", "1", "--details"]);
+        ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ")
+    };
+    let beginning = "If the node of back fails while the registry is down, it is down";
+    let gives_up = text("{ delay: 60s, max_attempts: 5 }", "other:1");
+    assert!(gives_up.contains(&format!("{beginning} until an operator intervenes")), "{gives_up}");
+    let finds_image = text("{ delay: 30s }", "app:1");
+    assert!(finds_image.contains(&format!("{beginning} for ")), "{finds_image}");
 }

@@ -6,6 +6,7 @@ use scenarios::Cluster;
 use scenarios::advice::internal::data_notes;
 use scenarios::cluster::{millis, secs};
 use scenarios::edit::yaml::inline;
+use sim_core::internal::MAX_FAILURES;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{NodeRole, NodeState, ServiceId, TaskId, TaskState, TrafficId, UpdateState};
 use sim_core::record::Keep;
@@ -13,9 +14,9 @@ use sim_core::traffic::Counts;
 use sim_core::{DataNote, Store};
 
 use super::events::{Event, Kind, Step};
-use super::model::Model;
-use crate::specs::{has_check, restart_delay};
-use crate::trial::exits::DELAY_MAX;
+use super::model::{Model, Service};
+use crate::specs::{has_check, restart_delay, restart_policy};
+use crate::trial::exits::{BAD_NODES_MAX, DELAY_MAX};
 use crate::trial::settle::{Look, STABLE_PERIOD, has_work, settle};
 use crate::trial::{Base, Cause, failure_causes, start_cluster, through_nodes};
 
@@ -184,6 +185,22 @@ pub(super) fn bring_up(cluster: &mut Cluster) {
     settle(STABLE_PERIOD, std::iter::repeat_with(look).take(LOOKS_MAX));
 }
 
+/// How long tasks that cannot pull their image may be rejected until one gets a node that has it, or the restart policy gives up.
+fn time_without_image(service: &Service, lost: &[String]) -> SimDuration {
+    let time_of = |attempts: u64| {
+        let each = restart_delay(&service.spec).min(DELAY_MAX) + STABLE_PERIOD;
+        each.times(attempts.min(DELAY_MAX.as_secs()) + 2).min(DELAY_MAX)
+    };
+    let limit = restart_policy(&service.spec.task).max_attempts;
+    let until_given_up = if limit > 0 { time_of(limit) } else { SimDuration::ZERO };
+    if service.hosts_with_image.iter().all(|host| lost.contains(host)) {
+        return until_given_up;
+    }
+    // The scheduler avoids a node after several failures there.
+    let failures = u64::from(MAX_FAILURES) * service.eligible.len().min(BAD_NODES_MAX) as u64;
+    until_given_up.max(time_of(failures)).max(LONG_OBSERVATION_TIME)
+}
+
 fn newest_task(cluster: &Cluster) -> Option<TaskId> {
     cluster.objects().tasks().map(|(id, _)| id).max()
 }
@@ -275,16 +292,23 @@ impl<'a> Trial<'a> {
             self.watch_second();
             let is_idle = !self.is_busy(lost, expects_leader, newest);
             let lacks_registry = event.lacks_registry && self.outcome.repaired_at.is_none();
-            let may_end = is_idle
-                && expects_leader
-                && !event.hosts.is_empty()
-                && (self.fails_with_tasks() || lacks_registry && self.may_find_image(lost));
-            let observed = if may_end { LONG_OBSERVATION_TIME.max(usual) } else { usual };
+            let may_change = is_idle && expects_leader && !event.hosts.is_empty();
+            let mut observed = usual;
+            if may_change && self.fails_with_tasks() {
+                observed = observed.max(LONG_OBSERVATION_TIME);
+            }
+            if may_change && lacks_registry {
+                let down = model.services.iter().filter(|(name, service)| self.is_missed(name, service));
+                observed =
+                    down.map(|(_, service)| time_without_image(service, lost)).fold(observed, Ord::max);
+            }
             let is_well = is_idle && expects_leader && self.is_healthy();
             // The first look comes after a second.
             Look { is_idle, is_well, has_progress: !is_idle, timeout: observed.saturating_sub(secs(1)) }
         };
-        let looks = LOOKS_MAX + 2 * delay.as_secs() as usize;
+        let searches = model.services.values().filter(|_| event.lacks_registry);
+        let search = searches.map(|service| time_without_image(service, lost)).max().unwrap_or_default();
+        let looks = LOOKS_MAX + (delay.times(2) + search).as_secs() as usize;
         settle(STABLE_PERIOD, std::iter::repeat_with(look).take(looks)).is_some()
     }
 
@@ -332,13 +356,10 @@ impl<'a> Trial<'a> {
         }
     }
 
-    /// True if a service is down, and its next task could go to a node that has its image.
-    fn may_find_image(&self, lost: &[String]) -> bool {
-        self.model.services.iter().any(|(name, service)| {
-            let wanted = self.cluster.objects().service(service.id).map_or(0, |own| own.counts.wanted);
-            let has_host = service.hosts_with_image.iter().any(|host| !lost.contains(host));
-            service.is_judged && wanted > 0 && has_host && !self.is_up(name)
-        })
+    /// True if a service is down, and the managers still want a task of it.
+    fn is_missed(&self, name: &str, service: &Service) -> bool {
+        let wanted = self.cluster.objects().service(service.id).map_or(0, |own| own.counts.wanted);
+        service.is_judged && wanted > 0 && !self.is_up(name)
     }
 
     fn is_busy(&self, lost: &[String], expects_leader: bool, newest: Option<TaskId>) -> bool {

@@ -10,14 +10,12 @@ use sim_core::internal::{LOOP_LENGTH_MIN, MAX_FAILURES, RestartLoop, tasks_by_re
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{Fact, FactRecord, Service, ServiceId, TaskId, UpdateState};
 
-use super::exits::{DELAY_MAX, Fate, differs_by_node, fate, fates, lifetime};
+use super::exits::{BAD_NODES_MAX, DELAY_MAX, Fate, differs_by_node, fate, fates, lifetime};
 use super::progress::{eligible_nodes, recent_end};
 use super::{TaskEnd, Trial};
 use crate::specs::{restart_delay, restart_policy, runs_once};
 use crate::words::belongs;
 
-/// The most nodes whose failures are waited for, until a task gets one where it lasts.
-const BAD_NODES_MAX: usize = 4;
 /// How often the copy is asked whether its loops are certain.
 const LOOKS: u64 = 16;
 
