@@ -288,12 +288,14 @@ impl<'a> Trial<'a> {
         let delay = delays.max().unwrap_or_default();
         // A task that is rejected during its delay is replaced only after it, and its successor waits again.
         let usual = if event.lacks_registry { usual.max(delay + STABLE_PERIOD) } else { usual };
+        let mut observed = usual;
         let look = || {
             self.watch_second();
             let is_idle = !self.is_busy(lost, expects_leader, newest);
             let lacks_registry = event.lacks_registry && self.outcome.repaired_at.is_none();
             let may_change = is_idle && expects_leader && !event.hosts.is_empty();
-            let mut observed = usual;
+            // It never shrinks during a wait, or the trial would end just when a service has come back.
+            observed = if is_idle { observed } else { usual };
             if may_change && self.fails_with_tasks() {
                 observed = observed.max(LONG_OBSERVATION_TIME);
             }
