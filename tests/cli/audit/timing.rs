@@ -197,7 +197,7 @@ services:
 fn the_key_of_a_constraint_may_have_capitals() {
     let advice = |key: &str| {
         let stack = format!(
-            "services: {{ a: {{ image: a, deploy: {{ placement: {{ constraints: ['{key} == worker'] }} }} }} }}"
+            "services: {{ a: {{ image: a, ports: ['80:80'], deploy: {{ placement: {{ constraints: ['{key} == worker'] }} }} }} }}"
         );
         let audit = audited(
             &with_file("capitals", "s.yml", &stack),
