@@ -4,7 +4,7 @@ use scenarios::lab::{Lab, PLAYGROUND, Printed};
 use scenarios::shell::quote;
 use stacks::Client;
 
-const CASES: &str = include_str!("../../shell/testdata/expressions.txt");
+const CASES: &str = include_str!("../../sim-core/shell/testdata/expressions.txt");
 
 /// A lab with a swarm.
 fn lab() -> Lab {

@@ -10,7 +10,7 @@ struct Rule {
 }
 
 const READERS: &[&str] =
-    &["sim-core/src", "reports/src", "side-by-side/src", "tools/plans/src", "tools/sweeps/src"];
+    &["sim-core/src", "reports/src", "reports/side-by-side/src", "tools/plans/src", "tools/sweeps/src"];
 
 const RULES: &[Rule] = &[
     Rule {
@@ -41,7 +41,7 @@ const RULES: &[Rule] = &[
         instead: "`FaultKind`, `Event` and the trait `Faults`",
     },
     Rule {
-        folders: &["reports/src", "side-by-side/src", "sim-core/src/invariants"],
+        folders: &["reports/src", "reports/side-by-side/src", "sim-core/src/invariants"],
         names: &["ExtendedFact", ".extended_facts("],
         except: &[],
         instead: "`Event` and the trait `Events`",

@@ -1,4 +1,4 @@
-/** The comparison of a report that was made with `--also kubernetes`. `side-by-side/src/json/page.rs` writes it. */
+/** The comparison of a report that was made with `--also kubernetes`. `reports/side-by-side/src/json/page.rs` writes it. */
 import type { Steps } from '../data';
 
 export const SYSTEMS = { both: '', swarm: 'Swarm', kubernetes: 'Kubernetes' };
