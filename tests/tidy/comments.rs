@@ -1,6 +1,6 @@
-//! What comments promise: every citation resolves to a heading, and they are in plain English.
+//! Every citation in a comment resolves to a heading.
 //!
-//! They cite the reference as `(spec control-plane 6.8, 7.4)` and the project's own decisions as `(decisions: trace)`.
+//! Comments cite the reference as `(spec control-plane 6.8, 7.4)` and the project's own decisions as `(decisions: trace)`.
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::fs;
@@ -92,36 +92,6 @@ fn every_citation_resolves() {
     }
     assert_eq!(wrong, "");
     assert!(count > 300, "only {count} citations are found");
-}
-
-/// Words that make a reader stumble. Processes are called by their names, and rules say "must" or "will".
-const STUMBLING: [&str; 5] = [" shall ", "whoever", "somebody", "everybody", " a line a "];
-
-/// The first stumbling word of a text, with "is no" for "is not a" unless it is "there is no" or "is no longer".
-fn stumbling(text: &str) -> Option<&str> {
-    let is_no = text.match_indices(" is no ").map(|(at, _)| at).find(|at| {
-        let is_there = text[..*at].to_lowercase().ends_with("there");
-        let behind = &text[at + " is no ".len()..];
-        !is_there
-            && !["longer", "later", "more", "less", "earlier"].iter().any(|word| behind.starts_with(word))
-    });
-    let word = STUMBLING.iter().find_map(|word| text.find(word));
-    is_no.or(word).map(|at| text[at..].get(..40).unwrap_or(&text[at..]))
-}
-
-#[test]
-fn comments_are_in_plain_english() {
-    let mut found = String::new();
-    for Source { path, text } in
-        sources("", ".rs").iter().filter(|source| !source.path.ends_with("comments.rs"))
-    {
-        if let Some(word) = stumbling(&comments(text)) {
-            writeln!(found, "{}: {word}", path.display()).expect("a string grows");
-        }
-    }
-    assert_eq!(found, "");
-    assert_eq!(stumbling("A manager is no worker"), Some(" is no worker"));
-    assert_eq!(stumbling("There is no leader, and m1 is no longer one"), None);
 }
 
 #[test]

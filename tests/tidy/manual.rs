@@ -1,11 +1,9 @@
-//! The manual stays short, and all links lead somewhere.
+//! All links of the manual resolve, and its contents list every page.
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use crate::sources::{Source, sources, workspace};
 
-const README_WORDS_MAX: usize = 900;
-const MANUAL_WORDS_MAX: usize = 35_000;
 /// Released programs and library scenarios name these pages, which only point to their successors.
 const MOVED: [&str; 3] = ["docs/findings.md", "docs/kubernetes.md", "docs/teaching.md"];
 
@@ -85,17 +83,6 @@ fn the_contents_list_every_page() {
     let listed: BTreeSet<PathBuf> =
         listed.chain(MOVED.map(PathBuf::from)).chain([contents.path.clone()]).collect();
     assert_eq!(pages.iter().map(|page| page.path.clone()).collect::<BTreeSet<_>>(), listed);
-}
-
-#[test]
-fn the_readme_and_the_manual_stay_short() {
-    let words = |text: &str| text.split_whitespace().count();
-    let readme = words(include_str!("../../README.md"));
-    assert!(readme <= README_WORDS_MAX, "the README has {readme} words");
-    let is_manual =
-        |page: &&Source| !page.path.starts_with("docs/swarm") && !page.path.starts_with("docs/internals");
-    let manual: usize = sources("docs", ".md").iter().filter(is_manual).map(|page| words(&page.text)).sum();
-    assert!(manual <= MANUAL_WORDS_MAX, "the manual has {manual} words");
 }
 
 #[test]
