@@ -1,5 +1,18 @@
 //! A deterministic discrete-event simulation of a Docker Swarm cluster.
 //!
+//! | to find | start at, below `src` |
+//! |---|---|
+//! | the virtual clock | [`kernel::SimTime`], [`kernel::EventQueue`], and the event loop of [`Simulation`] |
+//! | nodes | `node.rs`, and their agents in `worker/agent.rs` |
+//! | Raft | `raft.rs`, which replicates the [`Store`] |
+//! | the scheduler | `manager/scheduler.rs`; [`policy`] extends it |
+//! | the reconciler, which SwarmKit calls orchestrator | `manager/orchestrator/replicated.rs` |
+//! | rolling updates | `manager/orchestrator/update.rs` |
+//! | the routing mesh | `mesh.rs`, which `gossip.rs` keeps up to date |
+//! | metrics | [`metrics`] |
+//!
+//! ARCHITECTURE.md in the repository explains how they work together.
+//!
 //! A run is a pure function of a cluster, a list of stimuli and a seed: equal inputs give equal bytes on every
 //! machine. The crate reads neither clock nor files nor environment, and its state contains no floats.
 //!
