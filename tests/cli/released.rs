@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use crate::common::{files, folder, run};
 
 /// The releases after the first, oldest first.
-const PINNED: [&str; 1] = ["f7024f69"];
+const PINNED: [&str; 2] = ["f7024f69", "73a179de"];
 
 fn compat() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/compat")

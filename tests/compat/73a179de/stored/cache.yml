@@ -1,0 +1,1 @@
+services: { cache: { image: "example/cache:1" } }

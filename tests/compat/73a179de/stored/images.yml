@@ -1,0 +1,2 @@
+images:
+  "example/web:2": { exit: { after: 1s, code: 1 } }

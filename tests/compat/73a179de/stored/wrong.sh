@@ -1,0 +1,1 @@
+docker service scale web=9
