@@ -75,7 +75,12 @@ fn what_comes_from_a_link_sees_no_files() {
 fn the_page_begins_in_the_chosen_language() {
     let served = Served::with("open-korean", &["worker-failure", "--lang", "ko"]);
     let (_, page) = served.ask("GET /", &format!("Host: {}\r\n", served.host), "");
-    assert_eq!(page.matches(r#""lang":"ko""#).count(), 2, "of the page, and of its first run");
+    let (_, data) =
+        page.split_once(r#"<script type="application/json" id="data">"#).expect("the page has data");
+    let (data, _) = data.split_once("</script>").expect("the element ends");
+    let data: serde_json::Value = serde_json::from_str(data).expect("it is JSON");
+    assert_eq!(data["first"]["lang"], "ko");
+    assert_eq!(data["first"]["run"]["lang"], "ko");
 }
 
 #[test]

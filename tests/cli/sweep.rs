@@ -271,12 +271,32 @@ fn stacks_are_compared_service_by_service() {
     }
     let ran = run(&folder, &["compare", "--stack", "one/stack.yml", "other/stack.yml", "--seeds", "0..6"]);
     assert!(ran.stdout.contains("tasks desired (stack_my_web)"), "{}{}", ran.stdout, ran.stderr);
+}
+
+#[test]
+fn a_scenario_is_not_read_as_a_stack_file() {
+    let folder = folder("scenario-as-stack");
     fs::write(folder.join("scenario.yml"), UPDATE).expect("the folder is there");
     let wrong = run(&folder, &["run", "--stack", "scenario.yml"]);
     assert!(wrong.code == 2 && wrong.stderr.contains("is a scenario, not a stack file"), "{}", wrong.stderr);
-    let slow =
-        run(&folder, &["run", "--stack", "one/stack.yml", "--set", "settings.pull=30s", "--no-advice"]);
-    assert!(slow.stdout.contains("\n   30."), "{}{}", slow.stdout, slow.stderr);
+}
+
+#[test]
+fn settings_apply_to_a_stack_file() {
+    let folder = folder("stack-settings");
+    fs::write(folder.join("stack.yml"), "services: { web: { image: app } }\n").expect("the folder is there");
+    let running_at = |until: &str| {
+        let ran = run(
+            &folder,
+            &["run", "stack.yml", "--set", "settings.pull=30s", "--until", until, "--format", "json"],
+        );
+        let json: serde_json::Value = serde_json::from_str(&ran.stdout).expect("it is JSON");
+        let metrics = json["metrics"].as_array().expect("a run has metrics");
+        metrics.iter().find(|metric| metric["name"] == "tasks_running").expect("it is measured")["value"]
+            .clone()
+    };
+    assert_eq!(running_at("29s"), 0, "the image is still being pulled");
+    assert_eq!(running_at("35s"), 1);
 }
 
 #[test]
