@@ -37,7 +37,9 @@ pub(crate) fn values<'a>(words: &'a [String], key: &'a str) -> impl Iterator<Ite
 
 /// Runs every command of `testdata/<file>` and compares its output with the file.
 pub(crate) fn check(file: &str, mut run: impl FnMut(&Command<'_>) -> String) {
-    let path = format!("{}/testdata/{file}", env!("CARGO_MANIFEST_DIR"));
+    // Both `sim-core` and the package in its folder `unit-tests` build this file.
+    let engine = env!("CARGO_MANIFEST_DIR").trim_end_matches("unit-tests");
+    let path = format!("{engine}/testdata/{file}");
     let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
     let mut actual = String::new();
     let mut lines = text.lines().peekable();

@@ -18,7 +18,7 @@ type Layers = &'static [&'static [&'static str]];
 /// The crates of the workspace.
 const CRATES: Layers = &[
     &["sim-derive", "docker-api", "shell", "effort", "tidy"],
-    &["sim-core", "stacks"],
+    &["sim-core", "sim-core-tests", "stacks"],
     &["reports", "docker-commands", "kubernetes"],
     &["side-by-side"],
     &["scenarios-core"],
