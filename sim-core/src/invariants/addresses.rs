@@ -1,14 +1,15 @@
 //! No address and no port of the routing mesh has two holders, and no task gets past NEW without its
 //! addresses (spec networking 11, I1 to I3).
 //!
-//! There is one exception, as in SwarmKit: a service whose allocation has failed still lists the virtual IPs that the
-//! allocator has released (decisions: addresses of a service that cannot be allocated).
-use std::net::Ipv4Addr;
+//! The one exception, which SwarmKit has too, is in [`stale`].
+mod stale;
 
+use self::stale::{Address, StaleVirtualIps, virtual_ips};
 use super::Invariant;
 use crate::cluster::SimulatedCluster;
 use crate::kernel::SortedSet;
-use crate::model::{EndpointMode, NetworkAttachment, NetworkId, PublishMode, Service, ServiceId, TaskState};
+use crate::model::{NetworkAttachment, PublishMode, TaskState};
+use crate::raft::Term;
 use crate::store::Store;
 
 /// Checks stores in sweeps. Managers with equal chains have equal stores, and a store that has not changed
@@ -17,11 +18,8 @@ use crate::store::Store;
 pub(super) struct Addresses {
     /// Chains of the stores that were in order when one had last changed.
     in_order: SortedSet<u64>,
-    /// The virtual IPs that were given away while their service waited for its allocation. A rollback keeps them.
-    released: ReleasedAddresses,
+    stale: StaleVirtualIps,
 }
-
-type ReleasedAddresses = SortedSet<(ServiceId, NetworkId, u32)>;
 
 impl Invariant for Addresses {
     fn sweep(&mut self, cluster: &SimulatedCluster) -> Result<(), String> {
@@ -29,9 +27,10 @@ impl Invariant for Addresses {
             return Ok(());
         }
         let mut in_order = SortedSet::new();
-        for store in cluster.managers().map(|(_, manager)| manager.store()) {
+        for (_, manager) in cluster.managers() {
+            let store = manager.store();
             if in_order.insert(store.chain()) && !self.in_order.contains(&store.chain()) {
-                check(store, &mut self.released)?;
+                check(store, manager.raft().term(), &mut self.stale)?;
             }
         }
         self.in_order = in_order;
@@ -39,25 +38,7 @@ impl Invariant for Addresses {
     }
 }
 
-/// True if the spec of a service asks for a virtual IP that it does not have.
-fn lacks_virtual_ip(service: &Service, store: &Store) -> bool {
-    let given = || service.endpoint.iter().flat_map(|endpoint| &endpoint.virtual_ips);
-    let lacks = |network: NetworkId| given().all(|entry| entry.network != network);
-    let is_round_robin =
-        service.spec.endpoint.as_ref().is_some_and(|spec| spec.mode == EndpointMode::DnsRoundRobin);
-    let lacks_ingress = || store.networks().any(|network| network.spec.ingress && lacks(network.id));
-    !is_round_robin
-        && (service.spec.task.networks.iter().any(|request| lacks(request.network))
-            || service.spec.publishes_ingress_port() && lacks_ingress())
-}
-
-/// The virtual IPs that the store lists for a service.
-fn virtual_ips(service: &Service) -> impl Iterator<Item = (NetworkId, Ipv4Addr)> {
-    let entries = service.endpoint.iter().flat_map(|endpoint| &endpoint.virtual_ips);
-    entries.filter_map(|entry| Some((entry.network, entry.address?)))
-}
-
-fn check(store: &Store, released: &mut ReleasedAddresses) -> Result<(), String> {
+fn check(store: &Store, term: Term, stale: &mut StaleVirtualIps) -> Result<(), String> {
     let alive = || store.tasks().filter(|task| !task.status.state.is_terminal());
     let of_tasks = alive().flat_map(|task| &task.networks);
     let of_nodes = store.nodes().flat_map(|node| &node.attachments);
@@ -69,23 +50,12 @@ fn check(store: &Store, released: &mut ReleasedAddresses) -> Result<(), String> 
     let gateways = store.networks().flat_map(|network| {
         network.allocated.iter().flatten().map(|allocated| (network.id, allocated.gateway))
     });
-    let held = attached.chain(of_services).chain(gateways);
-    let mut held: Vec<_> = held.map(|(network, address)| (network, address.to_bits())).collect();
-    held.sort_unstable();
-    for holders in held.chunk_by(|left, right| left == right).filter(|holders| holders.len() > 1) {
-        let (network, bits) = holders[0];
-        let address = Ipv4Addr::from_bits(bits);
-        let mut former_holders = 0;
-        for service in store.services() {
-            let entry = (service.id, network, bits);
-            if virtual_ips(service).any(|listed| listed == (network, address))
-                && (released.contains(&entry) || lacks_virtual_ip(service, store))
-            {
-                released.insert(entry);
-                former_holders += 1;
-            }
-        }
-        if holders.len() > former_holders + 1 {
+    let mut held: Vec<Address> = attached.chain(of_services).chain(gateways).collect();
+    held.sort_unstable_by_key(|(network, address)| (*network, address.to_bits()));
+    stale.observe(store, term, &held);
+    for holders in held.chunk_by(|left, right| left == right) {
+        if holders.len() > 1 && !stale.explain(holders[0], holders.len(), store, term) {
+            let (network, address) = holders[0];
             return Err(format!("{address} is held twice on {network:?}"));
         }
     }
@@ -114,15 +84,50 @@ mod tests {
 
     use super::*;
     use crate::kernel::SimTime;
-    use crate::model::{FactId, Network, NetworkId, NetworkSpec, Task, TaskId, TaskSpec};
+    use crate::model::spec::NetworkAttachmentConfig;
+    use crate::model::*;
     use crate::store::{Ids, Transaction};
 
     /// Checks a store with two tasks in these states and with these addresses on one network.
     fn judged(first: (TaskState, Option<u8>), second: (TaskState, Option<u8>)) -> Result<(), String> {
+        check_objects(&[first, second], None, Term(1), &mut StaleVirtualIps::default())
+    }
+
+    /// A service that lists 10.0.0.2, but asks for a network that does not exist.
+    fn unallocated_service() -> Service {
+        let request = NetworkAttachmentConfig {
+            network: NetworkId(1),
+            aliases: Vec::new(),
+            driver_options: Labels::default(),
+        };
+        let spec = ServiceSpec {
+            annotations: Annotations::default(),
+            task: Arc::new(TaskSpec { networks: vec![request], ..TaskSpec::default() }),
+            mode: ServiceMode::Replicated { replicas: 1 },
+            update: None,
+            rollback: None,
+            endpoint: None,
+        };
+        let virtual_ips = vec![VirtualIp { network: NetworkId(0), address: Some([10, 0, 0, 2].into()) }];
+        let endpoint = Endpoint { virtual_ips, ..Endpoint::default() };
+        Service { endpoint: Some(Arc::new(endpoint)), ..Service::new(ServiceId(0), Arc::new(spec)) }
+    }
+
+    /// Checks a store with these tasks, and with the unallocated service if it has a version.
+    fn check_objects(
+        tasks: &[(TaskState, Option<u8>)],
+        service_version: Option<u64>,
+        term: Term,
+        stale: &mut StaleVirtualIps,
+    ) -> Result<(), String> {
         let (mut store, mut ids) = (Store::default(), Ids::default());
-        let mut transaction = Transaction::new(&mut store, &mut ids, SimTime::ZERO, 1, FactId(0));
+        let version = service_version.unwrap_or(1);
+        let mut transaction = Transaction::new(&mut store, &mut ids, SimTime::ZERO, version, FactId(0));
+        if service_version.is_some() {
+            transaction.create_service(unallocated_service()).expect("it is the only service");
+        }
         let network = Arc::new(Network::new(NetworkId(0), NetworkSpec::default()));
-        for (number, (state, address)) in [first, second].into_iter().enumerate() {
+        for (number, (state, address)) in tasks.iter().copied().enumerate() {
             let id = TaskId(u32::try_from(number).expect("two tasks"));
             let mut task = Task::new(id, Arc::new(TaskSpec::default()), SimTime::ZERO);
             task.status.state = state;
@@ -132,7 +137,25 @@ mod tests {
             });
             transaction.create_task(task).expect("the ids differ");
         }
-        check(transaction.store(), &mut SortedSet::new())
+        check(transaction.store(), term, stale)
+    }
+
+    #[test]
+    fn two_tasks_may_share_a_stale_virtual_ip_only_after_the_allocator_has_read_its_service_again() {
+        let task = |address| (TaskState::Running, Some(address));
+        let mut stale = StaleVirtualIps::default();
+        assert_eq!(check_objects(&[], Some(1), Term(1), &mut stale), Ok(()));
+        assert_eq!(check_objects(&[], Some(2), Term(2), &mut stale), Ok(()));
+        assert_eq!(check_objects(&[task(2)], Some(2), Term(2), &mut stale), Ok(()));
+
+        let may_share = |address, service_version, term| {
+            check_objects(&[task(address); 2], service_version, Term(term), &mut stale.clone()).is_ok()
+        };
+        assert!(!may_share(2, Some(2), 2), "nothing has released the address of the first task");
+        assert!(may_share(2, Some(2), 3), "a new leader");
+        assert!(may_share(2, Some(3), 2), "the service was changed");
+        assert!(may_share(2, None, 2), "the service was removed");
+        assert!(!may_share(3, Some(3), 3), "the service has never had this address");
     }
 
     #[test]

@@ -70,6 +70,8 @@ enum Item {
     Service(ServiceId),
     /// At the start of a leadership: ports that the swarm is to choose are allocated again.
     FirstService(ServiceId),
+    /// A service whose allocation has failed before.
+    RetriedService(ServiceId),
     /// All tasks that are pending now.
     PendingTasks,
     /// Plans the failed allocations again if a retry is due.
@@ -133,6 +135,7 @@ impl Allocator {
             Item::Node(id) => one(self.attach_node(id, store)),
             Item::Service(id) => one(self.allocate_service(id, store, cause, false)),
             Item::FirstService(id) => one(self.allocate_service(id, store, cause, true)),
+            Item::RetriedService(id) => one(self.retry_service(id, store, cause)),
             Item::PendingTasks => {
                 let pending = self.pending_tasks.clone();
                 let steps = self.allocate_tasks(&pending, store);
@@ -166,7 +169,7 @@ impl Allocator {
         let networks = std::mem::take(&mut self.unallocated_networks).into_iter();
         let services = std::mem::take(&mut self.unallocated_services).into_iter();
         let plan = networks.map(|(id, cause)| (Item::Network(id), cause));
-        let plan = plan.chain(services.map(|(id, cause)| (Item::Service(id), cause)));
+        let plan = plan.chain(services.map(|(id, cause)| (Item::RetriedService(id), cause)));
         let plan: Vec<_> = plan.chain([(Item::UnallocatedTasks, context.cause())]).collect();
         plan.into_iter().rev().for_each(|item| self.agenda.push_front(item));
     }
@@ -271,7 +274,7 @@ impl StateDigest for Item {
         let (kind, id) = match self {
             Item::Network(id) => (0, id.0),
             Item::Node(id) => (1, id.0),
-            Item::Service(id) => (2, id.0),
+            Item::Service(id) | Item::RetriedService(id) => (2, id.0),
             Item::NewIngress(id) => (8, id.0),
             Item::FirstService(id) => (3, id.0),
             Item::PendingTasks => (4, 0),

@@ -63,6 +63,28 @@ impl Allocator {
             let ports = ports::with_host_ports(service);
             return Some(AllocatorStep::Service(id, Arc::new(Endpoint { spec, ports, ..endpoint })));
         }
+        self.allocate_endpoint(service, cause)
+    }
+
+    /// Retries a failed allocation. SwarmKit retries its copy in memory, which has lost the virtual IPs and ports that the
+    /// failure released. The store still lists them, but they may have new holders by now (spec networking 3.4).
+    pub(super) fn retry_service(
+        &mut self,
+        id: ServiceId,
+        store: &Store,
+        cause: FactId,
+    ) -> Option<AllocatorStep> {
+        let service = store.service(id)?;
+        if self.is_service_allocated(service, false) || !self.holdings.has_released_virtual_ips(service) {
+            return self.allocate_service(id, store, cause, false);
+        }
+        let without_allocations = Service { endpoint: Some(Arc::default()), ..Service::clone(service) };
+        self.allocate_endpoint(&without_allocations, cause)
+    }
+
+    /// Gives a service its ports and virtual IPs. None if that fails or changes nothing.
+    fn allocate_endpoint(&mut self, service: &Service, cause: FactId) -> Option<AllocatorStep> {
+        let id = service.id;
         self.released |= service.spec.endpoint.is_none() && service.endpoint.is_some();
         match self.holdings.allocate_service(service, self.ingress) {
             Ok(endpoint) if service.endpoint.as_deref() == Some(&endpoint) => None,

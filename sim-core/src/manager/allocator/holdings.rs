@@ -125,6 +125,12 @@ impl Holdings {
         !(wanted_ports || given_ports) || ports::are_allocated(service, starting)
     }
 
+    /// True if the stored service lists virtual IPs that a failed allocation has released.
+    pub(super) fn has_released_virtual_ips(&self, service: &Service) -> bool {
+        let lists_some = service.endpoint.as_ref().is_some_and(|endpoint| !endpoint.virtual_ips.is_empty());
+        lists_some && !self.services.contains(&service.id)
+    }
+
     /// Gives a service ports and virtual addresses, and releases those that it no longer needs.
     pub(super) fn allocate_service(
         &mut self,
@@ -172,7 +178,8 @@ impl Holdings {
                 || service.spec.task.networks.iter().any(|request| request.network == network)
         };
         let mut allocated = Vec::new();
-        for entry in networks {
+        let mut remaining = networks.into_iter();
+        while let Some(entry) = remaining.next() {
             if !wanted(entry.network) {
                 self.free_virtual_ip(entry);
                 continue;
@@ -180,7 +187,7 @@ impl Holdings {
             match self.take_virtual_ip(entry) {
                 Ok(entry) => allocated.push(entry),
                 Err(error) => {
-                    allocated.into_iter().for_each(|known| self.free_virtual_ip(known));
+                    allocated.into_iter().chain(remaining).for_each(|known| self.free_virtual_ip(known));
                     self.services.remove(&service.id);
                     return Err(error);
                 }
