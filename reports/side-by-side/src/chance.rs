@@ -6,84 +6,110 @@ use reports::{on_one_line, phrases};
 use sim_core::kernel::SimTime;
 
 use crate::sides::ServiceRun;
+use crate::words::System;
 use crate::{Comparison, Measure, Metric, Value};
 
 impl Comparison {
-    /// A sentence about the services whose figures differ because only one system had replicas where a fault struck, or had to pull.
-    pub(crate) fn luck(&self) -> Option<String> {
-        let noticed =
-            self.metrics.iter().filter(|metric| is_placement(metric.measure) && self.is_telling(metric));
-        let services: BTreeSet<&str> = noticed.map(|metric| self.service_of(metric)).collect();
-        let parts = [(1, "Swarm"), (0, "Kubernetes")].map(|(spared, system)| {
-            let names: Vec<String> = services
-                .iter()
-                .filter(|name| self.spared(name) == Some(spared))
-                .map(|name| (*name).to_owned())
-                .collect();
-            (!names.is_empty()).then(|| format!("only {system} had replicas of {}", phrases::list(names)))
-        });
-        let parts = parts.into_iter().flatten().reduce(|one, other| format!("{one}, and {other}"));
-        let hits =
-            parts.map(|parts| format!("Placement decides, not healing: on the affected hosts, {parts}."));
-        let shares = [(0, "Swarm"), (1, "Kubernetes")].map(|(own, system)| {
-            let is_met_alone = |name: &&&str| {
-                self.spared(name).is_none()
-                    && self.hits(name).is_some_and(|times| !times[own].is_subset(&times[1 - own]))
-            };
-            let names: Vec<String> =
-                services.iter().filter(is_met_alone).map(|name| (*name).to_owned()).collect();
-            names.first()?;
-            Some(format!("one of the faults or drains met {} only under {system}", phrases::list(names)))
-        });
-        let shares = shares.into_iter().flatten().reduce(|one, other| format!("{one}, and {other}"));
-        let shares = shares.map(|parts| format!("Placement plays a part: {parts}."));
-        let racing = self.failing_updates().filter(|name| self.kubernetes.services[*name].fails_in_update);
-        let racing: Vec<String> = racing.cloned().collect();
-        let race = (!racing.is_empty()).then(|| {
-            let names = phrases::list(racing);
-            format!("Timing decides how far Kubernetes gets with the failing version of {names}: `compare` tries many seeds.")
-        });
-        let sentences: Vec<String> =
-            hits.into_iter().chain(shares).chain(self.lone_pulls()).chain(race).collect();
+    /// A caveat about the figures that differ by chance: only one system had replicas where a fault struck, only one had to
+    /// pull an image, or timing decided how far a failing update got. `None` if there are no such figures.
+    pub(crate) fn placement_caveat(&self) -> Option<String> {
+        let differing = self
+            .metrics
+            .iter()
+            .filter(|metric| depends_on_placement(metric.measure) && self.is_significant(metric));
+        let services: BTreeSet<&str> = differing.map(|metric| self.service_of(metric)).collect();
+        let mut sentences = Vec::new();
+        sentences.extend(self.spared_sentence(&services));
+        sentences.extend(self.unequal_hits_sentence(&services));
+        sentences.extend(self.lone_pulls());
+        sentences.extend(self.failing_update_sentence());
         (!sentences.is_empty()).then(|| on_one_line(&sentences.join(" ")))
+    }
+
+    /// A sentence about the `services` that had replicas on the affected hosts in only one system.
+    fn spared_sentence(&self, services: &BTreeSet<&str>) -> Option<String> {
+        let mut clauses = Vec::new();
+        for system in System::BOTH {
+            let hit =
+                services.iter().copied().filter(|name| self.spared_system(name) == Some(system.other()));
+            if let Some(names) = list_if_any(hit) {
+                clauses.push(format!("only {} had replicas of {names}", system.name()));
+            }
+        }
+        let clauses = clauses.join(", and ");
+        (!clauses.is_empty())
+            .then(|| format!("Placement decides, not healing: on the affected hosts, {clauses}."))
+    }
+
+    /// A sentence about the `services` that neither system was spared for, but that some fault hit in only one of them.
+    fn unequal_hits_sentence(&self, services: &BTreeSet<&str>) -> Option<String> {
+        let mut clauses = Vec::new();
+        for system in System::BOTH {
+            let has_extra_hit = |name: &str| {
+                let times = self.hit_times(name, system).zip(self.hit_times(name, system.other()));
+                times.is_some_and(|(times, other_times)| !times.is_subset(&other_times))
+            };
+            let hit = services
+                .iter()
+                .copied()
+                .filter(|name| self.spared_system(name).is_none() && has_extra_hit(name));
+            if let Some(names) = list_if_any(hit) {
+                clauses.push(format!("one of the faults or drains met {names} only under {}", system.name()));
+            }
+        }
+        (!clauses.is_empty()).then(|| format!("Placement plays a part: {}.", clauses.join(", and ")))
+    }
+
+    /// A sentence about the services whose new version began to fail while Kubernetes was still rolling it out.
+    fn failing_update_sentence(&self) -> Option<String> {
+        let failing = self.failing_updates().filter(|name| self.kubernetes.services[*name].fails_in_update);
+        let names = list_if_any(failing.map(String::as_str))?;
+        Some(format!(
+            "Timing decides how far Kubernetes gets with the failing version of {names}: `compare` tries many seeds."
+        ))
     }
 
     /// A sentence for each system that does worse because only it had to pull an image.
     #[doc(hidden)]
     #[must_use]
     pub fn lone_pulls(&self) -> Vec<String> {
-        let pulls = [(0, "Swarm"), (1, "Kubernetes")].map(|(own, system)| {
+        let mut sentences = Vec::new();
+        for system in System::BOTH {
             let slowed = self
                 .metrics
                 .iter()
-                .filter(|metric| self.is_telling(metric) && self.pulls_alone(metric) == Some(own));
-            let names: BTreeSet<String> = slowed.map(|metric| self.service_of(metric).to_owned()).collect();
-            names.first()?;
-            Some(format!(
-                "Only {system} has moved {} to a node that had to pull the image.",
-                phrases::list(names)
-            ))
-        });
-        pulls.into_iter().flatten().map(|sentence| on_one_line(&sentence)).collect()
+                .filter(|metric| self.is_significant(metric) && self.slowed_by_pull(metric) == Some(system));
+            let services: BTreeSet<&str> = slowed.map(|metric| self.service_of(metric)).collect();
+            if let Some(names) = list_if_any(services) {
+                let system = system.name();
+                let sentence =
+                    format!("Only {system} has moved {names} to a node that had to pull the image.");
+                sentences.push(on_one_line(&sentence));
+            }
+        }
+        sentences
     }
 
-    /// The system that does worse, if only that has pulled an image after the first deployment, and the pull can explain it.
-    pub(crate) fn pulls_alone(&self, metric: &Metric) -> Option<usize> {
-        let (service, store) = (self.service_of(metric), &self.outcome.store);
-        let pulls = [&self.swarm, &self.kubernetes]
-            .map(|side| side.services.get(service).is_some_and(|run| run.last_pull > run.first_complete()));
-        if pulls[0] == pulls[1] {
-            return None;
-        }
-        let (system, pull) = (usize::from(pulls[1]), store[store.find(service)?].spec.template.program.pull?);
-        let values = [&metric.swarm, &metric.kubernetes];
-        let explains = match (values[system], values[1 - system]) {
-            (Value::Time(own), other @ Value::Time(less)) => {
-                own > less && (*own < *less + pull || !Value::Time(own.saturating_sub(pull)).differs(other))
+    /// The system that alone has pulled an image after the first deployment, if the pull can explain its worse `metric`.
+    pub(crate) fn slowed_by_pull(&self, metric: &Metric) -> Option<System> {
+        let service = self.service_of(metric);
+        let system = only_system(System::BOTH.map(|system| {
+            self.side(system)
+                .services
+                .get(service)
+                .is_some_and(|run| run.last_pull > run.first_fully_serving())
+        }))?;
+        let store = &self.outcome.store;
+        let pull_time = store[store.find(service)?].spec.template.program.pull?;
+        let explains = match (metric.value(system), metric.value(system.other())) {
+            (&Value::Time(time), &Value::Time(other_time)) => {
+                let without_pull = Value::Time(time.saturating_sub(pull_time));
+                time > other_time
+                    && (time < other_time + pull_time || !without_pull.differs(&Value::Time(other_time)))
             }
             // While other replicas serve, a pull costs no request.
-            (Value::Count(own), Value::Count(less)) if metric.measure == Measure::RequestsLost => {
-                own > less && [&self.swarm, &self.kubernetes][system].services[service].was_down()
+            (Value::Count(lost), Value::Count(other_lost)) if metric.measure == Measure::RequestsLost => {
+                lost > other_lost && self.side(system).services[service].was_down()
             }
             _ => false,
         };
@@ -95,24 +121,28 @@ impl Comparison {
     #[must_use]
     pub fn hit_in_one<'a>(&'a self, metric: &'a Metric) -> Option<&'a str> {
         Some(self.service_of(metric))
-            .filter(|service| is_placement(metric.measure) && self.spared(service).is_some())
+            .filter(|service| depends_on_placement(metric.measure) && self.spared_system(service).is_some())
     }
 
-    /// The system that had no replica of a service on the hosts that failed or were drained, if the other one had. It has
-    /// lacked none, except in updates.
-    pub(crate) fn spared(&self, service: &str) -> Option<usize> {
-        let [swarm, kubernetes] = self.hits(service)?.map(|times| !times.is_empty());
-        let (system, sides) = (usize::from(swarm), [&self.swarm, &self.kubernetes]);
-        let [run, other] = [system, 1 - system].map(|system| &sides[system].services[service]);
-        let longest = |run: &ServiceRun| run.longest_lack(self.swarm.ended).map(|(from, to)| to.since(from));
+    /// The system that had no replica of `service` on the hosts that failed or were drained, while the other system had.
+    /// `None` if it has lost a replica all the same, outside of updates.
+    pub(crate) fn spared_system(&self, service: &str) -> Option<System> {
+        let [swarm_hits, kubernetes_hits] = System::BOTH.map(|system| self.hit_times(service, system));
+        let system = only_system([swarm_hits?.is_empty(), kubernetes_hits?.is_empty()])?;
+        let run = &self.side(system).services[service];
+        let other_run = &self.side(system.other()).services[service];
+        let longest =
+            |run: &ServiceRun| run.longest_shortfall(self.swarm.ended).map(|(from, to)| to.since(from));
         // A container that is killed, or fails by itself, has tested both.
         let mut losses = run.lost.0.iter().filter(|(_, lost)| *lost > 0);
-        let is_unhurt = losses.all(|(time, _)| run.is_updated_at(*time)) && longest(run) <= longest(other);
-        (swarm != kubernetes && is_unhurt).then_some(system)
+        let is_unhurt =
+            losses.all(|(time, _)| run.is_updating_at(*time)) && longest(run) <= longest(other_run);
+        is_unhurt.then_some(system)
     }
 
-    /// For each system, the times at which a fault or a drain has met a service. A host on which it fails counts from the start.
-    fn hits(&self, service: &str) -> Option<[BTreeSet<SimTime>; 2]> {
+    /// The times at which a fault or a drain hit a replica of `service` under `system`. A host on which its program fails
+    /// counts as a hit at time zero. `None` if it never ran, or if its placement is no matter of chance.
+    fn hit_times(&self, service: &str, system: System) -> Option<BTreeSet<SimTime>> {
         // Nothing chooses the nodes of a global service, and a pod that a budget keeps on its node is not there by chance.
         let store = &self.outcome.store;
         if store.find(service).is_some_and(|id| store[id].spec.kind == Kind::DaemonSet)
@@ -120,19 +150,34 @@ impl Comparison {
         {
             return None;
         }
-        let [swarm, kubernetes] = [(0, &self.swarm), (1, &self.kubernetes)].map(|(system, side)| {
-            let run = side.services.get(service).filter(|run| run.starts > 0)?;
-            let mut times =
-                run.hits(self.translation.hits.iter().map(|(time, hosts)| (*time, hosts[system])));
-            let mut bad_hosts = self.translation.bad_hosts.get(service).into_iter().flatten();
-            times.extend(bad_hosts.any(|host| run.containers.contains_key(host)).then_some(SimTime::ZERO));
-            Some(times)
-        });
-        Some([swarm?, kubernetes?])
+        let run = self.side(system).services.get(service).filter(|run| run.starts > 0)?;
+        let disruptions =
+            self.translation.disruptions.iter().map(|(time, hosts)| (*time, system.pick(*hosts)));
+        let mut times = run.hit_times(disruptions);
+        let mut bad_hosts = self.translation.bad_hosts.get(service).into_iter().flatten();
+        if bad_hosts.any(|host| run.containers.contains_key(host)) {
+            times.insert(SimTime::ZERO);
+        }
+        Some(times)
     }
 }
 
+/// The system for which a condition holds, if it holds for exactly one.
+fn only_system(holds: [bool; 2]) -> Option<System> {
+    match holds {
+        [true, false] => Some(System::Swarm),
+        [false, true] => Some(System::Kubernetes),
+        [true, true] | [false, false] => None,
+    }
+}
+
+/// The names as a phrase such as `api and web`, or `None` if there are none.
+fn list_if_any<'a>(names: impl IntoIterator<Item = &'a str>) -> Option<String> {
+    let names: Vec<String> = names.into_iter().map(str::to_owned).collect();
+    (!names.is_empty()).then(|| phrases::list(names))
+}
+
 /// True if a measure depends on whether a fault meets a replica.
-fn is_placement(measure: Measure) -> bool {
+fn depends_on_placement(measure: Measure) -> bool {
     !matches!(measure, Measure::TimeToUpdate | Measure::PerNode)
 }

@@ -8,7 +8,7 @@ use sim_core::Recording;
 use sim_core::internal::RunInput;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::{ServiceEntry, keys};
-use sim_core::model::{self, Setup, UpdateState};
+use sim_core::model::{self, Setup, TaskId, UpdateState};
 
 use crate::translation::{EXTENSION_MAX, Translation};
 
@@ -26,8 +26,8 @@ pub enum End {
 }
 
 impl End {
-    /// The time, for a scenario with this recording. It is never before the end of the recording. `record` runs the
-    /// scenario under Swarm up to a later time.
+    /// When the comparison of a scenario with this recording ends, which is never before the end of the recording.
+    /// `record` runs the scenario under Swarm up to a later time.
     #[must_use]
     pub fn time(
         self,
@@ -41,58 +41,72 @@ impl End {
         let translation = Translation::new(&RunInput::from(Arc::new(setup.clone())), recording);
         let limit = recording.ended + EXTENSION_MAX;
         let mut last = last_reaction(translation.setup, recording.census.names().seed(), limit);
-        let is_updating = |service: &ServiceEntry| {
-            !service.removed
-                && matches!(service.update, Some(UpdateState::Updating | UpdateState::RollbackStarted))
-        };
-        let lacks_replicas = losses(recording).any(|(_, lost)| lost > 0);
-        let is_job = |recording: &Recording, task| {
-            let service = recording.census.task(task).and_then(|own| recording.census.service(own.service?));
-            service.is_some_and(|own| own.mode.is_job() || translation.run_once.contains(&own.name))
-        };
-        let is_working =
-            recording.census.tasks().any(|(id, task)| !task.state.is_terminal() && is_job(recording, id));
-        if lacks_replicas
-            || is_working
-            || recording.census.services().any(|(_, service)| is_updating(service))
-        {
-            let longer = record(limit);
-            let update = longer
-                .facts
-                .iter()
-                .rfind(|record| matches!(record.fact, model::Fact::ServiceUpdateStatus { .. }));
-            let healed = losses(&longer)
-                .filter(|(time, lost)| *lost == 0 && *time + QUIET < limit)
-                .map(|(time, _)| time);
-            let completion = longer.facts.iter().rfind(|record| {
-                matches!(record.fact, model::Fact::Container { task, event: model::ContainerEvent::Exited { code: 0 }, .. } if is_job(&longer, task))
-            });
-            last = healed
-                .chain(update.into_iter().chain(completion).map(|record| record.time))
-                .fold(last, SimTime::max);
+        if is_swarm_busy(recording, &translation.run_once) {
+            last = last.max(last_swarm_reaction(&record(limit), &translation.run_once, limit));
         }
-        after(last, recording.ended)
+        extended_end(last, recording.ended)
     }
 }
 
-/// For each service that has lacked replicas, the last change of their number.
-fn losses(recording: &Recording) -> impl Iterator<Item = (SimTime, u64)> {
-    let all = recording.measurements.iter().filter(|own| own.kind().name == keys::REPLICAS_LOST);
-    all.filter_map(|own| own.history.last().copied())
+/// True if Swarm still lacks replicas, runs a job or updates a service at the end of the recording.
+fn is_swarm_busy(recording: &Recording, run_once: &BTreeSet<String>) -> bool {
+    let census = &recording.census;
+    let is_updating = |service: &ServiceEntry| {
+        !service.removed
+            && matches!(service.update, Some(UpdateState::Updating | UpdateState::RollbackStarted))
+    };
+    final_lost_replicas(recording).any(|(_, lost)| lost > 0)
+        || census.tasks().any(|(id, task)| !task.state.is_terminal() && is_job(recording, run_once, id))
+        || census.services().any(|(_, service)| is_updating(service))
 }
 
-/// The end of a run that was planned up to one time, and has its last reaction at another.
-pub(crate) fn after(last: SimTime, planned: SimTime) -> SimTime {
+/// When Swarm last healed a service for good, changed the status of an update, or completed a task of a job.
+fn last_swarm_reaction(recording: &Recording, run_once: &BTreeSet<String>, limit: SimTime) -> SimTime {
+    let is_progress = |fact: &model::Fact| {
+        if let model::Fact::Container { task, event: model::ContainerEvent::Exited { code: 0 }, .. } = fact {
+            is_job(recording, run_once, *task)
+        } else {
+            matches!(fact, model::Fact::ServiceUpdateStatus { .. })
+        }
+    };
+    let last_progress = recording.facts.iter().rfind(|record| is_progress(&record.fact));
+    let mut last = last_progress.map_or(SimTime::ZERO, |record| record.time);
+    for (since, lost) in final_lost_replicas(recording) {
+        if lost == 0 && since + QUIET < limit {
+            last = last.max(since);
+        }
+    }
+    last
+}
+
+/// True if `task` belongs to a job, or to one of the services that `run_once`.
+fn is_job(recording: &Recording, run_once: &BTreeSet<String>, task: TaskId) -> bool {
+    let service = recording.census.task(task).and_then(|task| recording.census.service(task.service?));
+    service.is_some_and(|service| service.mode.is_job() || run_once.contains(&service.name))
+}
+
+/// For each service that has lacked replicas: when their number last changed, and how many it lacks at the end.
+fn final_lost_replicas(recording: &Recording) -> impl Iterator<Item = (SimTime, u64)> {
+    let measurements = recording.measurements.iter();
+    measurements
+        .filter(|measurement| measurement.kind().name == keys::REPLICAS_LOST)
+        .filter_map(|measurement| measurement.history.last().copied())
+}
+
+/// The `planned` end of a run, or a multiple of 10 s shortly after its `last` reaction if that is not earlier. The run is
+/// extended by at most [`EXTENSION_MAX`].
+pub(crate) fn extended_end(last: SimTime, planned: SimTime) -> SimTime {
     let rounded = SimTime::from_secs((last.since(SimTime::ZERO).as_secs() + 15) / 10 * 10);
     if last < planned { planned } else { rounded.min(planned + EXTENSION_MAX) }
 }
 
-/// The time of the last fact that is more than another round of a crash loop.
+/// Runs Kubernetes up to `limit`, and returns the time of its last fact that is more than another round of a crash loop.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other facts follow from these")]
 pub(crate) fn last_reaction(mut setup: kubernetes::Setup, seed: u64, limit: SimTime) -> SimTime {
     setup.traffic.clear();
     let outcome = kubernetes::run(&setup, seed, limit);
-    let (mut last, mut were_ready) = (SimTime::ZERO, BTreeSet::new());
+    let mut last = SimTime::ZERO;
+    let mut were_ready = BTreeSet::new();
     for record in &outcome.facts {
         let is_reaction = match &record.fact {
             Fact::Node(node, NodeEvent::Ready(true)) => {

@@ -25,11 +25,11 @@ fn value(value: &Value) -> Json {
     }
 }
 
-fn system(system: System) -> &'static str {
+fn system(system: Option<System>) -> &'static str {
     match system {
-        System::Both => "both",
-        System::Swarm => "swarm",
-        System::Kubernetes => "kubernetes",
+        None => "both",
+        Some(System::Swarm) => "swarm",
+        Some(System::Kubernetes) => "kubernetes",
     }
 }
 
@@ -66,7 +66,8 @@ impl Comparison {
             |line| json!({ "at_ns": line.at.as_nanos(), "system": system(line.system), "text": line.text }),
         );
         let metrics = self.metrics.iter().map(|metric| {
-            let (swarm, kubernetes) = (value(&metric.swarm), value(&metric.kubernetes));
+            let swarm = value(&metric.swarm);
+            let kubernetes = value(&metric.kubernetes);
             let mut object = json!({ "metric": metric.measure.names().0, "subject": metric.subject, "swarm": swarm, "kubernetes": kubernetes });
             if metric.measure == crate::Measure::PerNode {
                 object["nodes"] = json!(self.hosts(&metric.subject));
@@ -77,7 +78,7 @@ impl Comparison {
             let effects = trial.effects.iter().map(|(metric, before)| {
                 json!({ "metric": metric.measure.names().0, "subject": metric.subject, "before": value(before), "after": value(&metric.kubernetes) })
             });
-            json!({ "change": trial.change, "effects": effects.collect::<Json>(), "text": self.trial_words(trial) })
+            json!({ "change": trial.change, "effects": effects.collect::<Json>(), "text": self.describe_trial(trial) })
         });
         let serving = |side: &Side| -> Json {
             let step = |(time, count): &(SimTime, u64)| json!([time.as_nanos(), count]);
@@ -92,8 +93,8 @@ impl Comparison {
             "trace_hash": format!("{:016x}", self.outcome.trace_hash),
             "verdict": self.verdict(),
             "withheld": withheld.map(|(text, subjects)| json!({ "text": text, "subjects": subjects })).collect::<Json>(),
-            "has_all_faults": self.translation.gaps.spares_all_services(),
-            "warning": self.second_writers(),
+            "has_all_faults": self.translation.gaps.withholds_no_service(),
+            "warning": self.second_writer_warning(),
             "story": story.collect::<Json>(),
             "metrics": metrics.collect::<Json>(),
             "trials": trials.collect::<Json>(),
@@ -105,7 +106,7 @@ impl Comparison {
         })
     }
 
-    /// The state of a pod is that of its container, whatever the API believes.
+    /// The history of each pod and of each node, indexed by id. A pod has the state of its container, whatever the API believes.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no state")]
     fn states(&self) -> (Vec<History>, Vec<History>) {
         let store = &self.outcome.store;
@@ -150,8 +151,10 @@ impl Comparison {
         (pods, nodes)
     }
 
+    /// The values of the keys `pods` and `nodes`.
     fn histories(&self) -> (Json, Json) {
-        let (store, (pods, nodes)) = (&self.outcome.store, self.states());
+        let store = &self.outcome.store;
+        let (pods, nodes) = self.states();
         let node_name = |node: NodeId| &store[node].spec.name;
         let pods = store.pods().zip(pods).map(|((id, pod), history)| {
             json!({

@@ -5,9 +5,8 @@
 //!         |                                                         |
 //!         +------------> sides: the same series and events <--------+
 //!                                      |
-//!                         acted, story, metrics, trials, chance, verdict, why --> text, json
+//!                       unmodelled, story, metrics, trials, chance, verdict, why --> text, json
 //! ```
-mod acted;
 mod chance;
 mod horizon;
 mod json;
@@ -19,6 +18,7 @@ mod story;
 mod text;
 mod translation;
 mod trials;
+mod unmodelled;
 mod verdict;
 mod why;
 mod words;
@@ -32,14 +32,15 @@ use sim_core::internal::RunInput;
 use sim_core::kernel::SimTime;
 use sim_core::model::{HostId, ObjectId, Setup};
 
-use self::acted::Search;
 pub use self::horizon::End;
 pub use self::metrics::{Measure, Metric, Value};
 pub use self::settings::Settings;
 use self::sides::Side;
 use self::translation::Translation;
 use self::trials::Trial;
+use self::unmodelled::GapFinder;
 pub use self::why::{Explanation, UnknownSubject};
+use self::words::System;
 
 /// Both runs, and what can be said about them.
 #[derive(Debug)]
@@ -58,26 +59,34 @@ pub struct Comparison {
     has_details: bool,
 }
 
+/// The run of one translation under Kubernetes, and the series and events of both systems.
+struct Runs {
+    swarm: Side,
+    kubernetes: Side,
+    outcome: Outcome,
+}
+
 impl Comparison {
     /// Runs under Kubernetes what a recording of this set-up has, with the same seed and up to the same time. The facts of
     /// the recording must have been kept. The [`Settings`] are those in the user data of the set-up.
     #[must_use]
     pub fn new(setup: &Setup, recording: &Recording, end: End) -> Self {
-        let (seed, input) = (recording.census.names().seed(), &RunInput::from(Arc::new(setup.clone())));
+        let seed = recording.census.names().seed();
+        let input = &RunInput::from(Arc::new(setup.clone()));
         let mut translation = Translation::new(input, recording);
         let run = |translation: &Translation| {
             let outcome = kubernetes::run(&translation.setup, seed, recording.ended);
-            (
-                Side::of_swarm(input, recording, translation),
-                Side::of_kubernetes(translation, &outcome),
-                outcome,
-            )
+            let swarm = Side::of_swarm(input, recording, translation);
+            let kubernetes = Side::of_kubernetes(translation, &outcome);
+            Runs { swarm, kubernetes, outcome }
         };
-        let (mut swarm, mut kubernetes, mut outcome) = run(&translation);
-        if translation.align_requests([&swarm, &kubernetes]) {
-            (swarm, kubernetes, outcome) = run(&translation);
+        let mut runs = run(&translation);
+        // Only a first run shows when and where Kubernetes can answer requests.
+        if translation.align_requests([&runs.swarm, &runs.kubernetes]) {
+            runs = run(&translation);
         }
-        translation.gaps = Search {
+        let Runs { swarm, kubernetes, outcome } = runs;
+        translation.gaps = GapFinder {
             input,
             recording,
             translation: &translation,
@@ -129,9 +138,9 @@ impl Comparison {
     /// One metric of the service or source with this name.
     #[must_use]
     pub fn metric(&self, measure: Measure, subject: &str) -> Option<&Metric> {
-        let of_source = |measure| matches!(measure, Measure::RequestsSent | Measure::RequestsLost);
+        let is_about_requests = |measure| matches!(measure, Measure::RequestsSent | Measure::RequestsLost);
         let first = self.metrics.partition_point(|metric| {
-            (of_source(metric.measure), &*metric.subject) < (of_source(measure), subject)
+            (is_about_requests(metric.measure), &*metric.subject) < (is_about_requests(measure), subject)
         });
         self.metrics[first..]
             .iter()
@@ -143,6 +152,11 @@ impl Comparison {
     #[must_use]
     pub fn containers_on(&self, host: HostId) -> u64 {
         self.kubernetes.services.values().filter_map(|run| run.containers.get(&host.index())).sum()
+    }
+
+    /// The series and events of the run under `system`.
+    fn side(&self, system: System) -> &Side {
+        system.pick([&self.swarm, &self.kubernetes])
     }
 
     /// The names of the hosts whose containers [`Measure::PerNode`] counts.

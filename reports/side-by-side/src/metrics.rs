@@ -4,9 +4,9 @@ use std::fmt;
 
 use sim_core::kernel::{SimDuration, SimTime};
 
-use crate::sides::{ServiceRun, Side, Update};
+use crate::sides::{Interval, ServiceRun, Side, Update};
 use crate::translation::Gaps;
-use crate::words::span;
+use crate::words::{System, span};
 
 /// With more nodes, only the lowest and the highest count are printed.
 pub(crate) const NODES_LISTED_MAX: usize = 10;
@@ -41,7 +41,7 @@ pub enum Measure {
     PerNode,
     /// The requests that a source has sent.
     RequestsSent,
-    /// Those that failed.
+    /// The requests of a source that failed.
     RequestsLost,
 }
 
@@ -92,7 +92,7 @@ pub enum Value {
 }
 
 impl Value {
-    /// The same value, with the numbers of [`Value::PerNode`] in ascending order.
+    /// A copy in which the numbers of [`Value::PerNode`] are in ascending order.
     #[must_use]
     pub fn regardless_of_order(&self) -> Value {
         let mut value = self.clone();
@@ -105,12 +105,12 @@ impl Value {
     /// True if another value differs by more than timers and random choices of a backend can explain.
     pub(crate) fn differs(&self, other: &Value) -> bool {
         match (self, other) {
-            (Value::Time(one), Value::Time(other)) => {
-                let difference = one.max(other).saturating_sub(*one.min(other));
-                difference >= NOTICEABLE && difference.times(10) > *one.max(other)
+            (Value::Time(left), Value::Time(right)) => {
+                let difference = left.max(right).saturating_sub(*left.min(right));
+                difference >= NOTICEABLE && difference.times(10) > *left.max(right)
             }
-            (Value::Count(one), Value::Count(other)) => {
-                one.abs_diff(*other) * 5 > *one.max(other) || *one.min(other) < 20 && one != other
+            (Value::Count(left), Value::Count(right)) => {
+                left.abs_diff(*right) * 5 > *left.max(right) || *left.min(right) < 20 && left != right
             }
             (Value::PerNode(_), Value::PerNode(_)) => self.spread() != other.spread(),
             _ => self != other,
@@ -130,8 +130,8 @@ impl fmt::Display for Value {
             Value::Count(count) => write!(f, "{count}"),
             Value::Time(time) => f.write_str(&span(*time)),
             Value::PerNode(counts) if counts.len() > NODES_LISTED_MAX => {
-                let (lowest, highest) =
-                    (counts.iter().min().unwrap_or(&0), counts.iter().max().unwrap_or(&0));
+                let lowest = counts.iter().min().unwrap_or(&0);
+                let highest = counts.iter().max().unwrap_or(&0);
                 write!(f, "{lowest} to {highest}")
             }
             Value::PerNode(counts) if counts.is_empty() => f.write_str("none"),
@@ -162,6 +162,17 @@ pub struct Metric {
     pub kubernetes: Value,
 }
 
+impl Metric {
+    pub(crate) fn value(&self, system: System) -> &Value {
+        system.pick([&self.swarm, &self.kubernetes])
+    }
+
+    /// True if `other` has the same value as this metric under each system.
+    pub(crate) fn has_values_of(&self, other: &Metric) -> bool {
+        self.swarm == other.swarm && self.kubernetes == other.kubernetes
+    }
+}
+
 /// The hosts that have run a container of a service in either system.
 pub(crate) fn hosts_of(sides: [&Side; 2], name: &str) -> BTreeSet<usize> {
     sides
@@ -171,69 +182,103 @@ pub(crate) fn hosts_of(sides: [&Side; 2], name: &str) -> BTreeSet<usize> {
         .collect()
 }
 
+/// The metrics of each service, and then of each source of requests. What `gaps` withholds is not simulated for Kubernetes.
 pub(crate) fn of(swarm: &Side, kubernetes: &Side, gaps: &Gaps) -> Vec<Metric> {
-    use Measure::{
-        Completions, Created, Downtime, FewestServing, MostAtOnce, PerNode, ReplicaTimeLost, RequestsLost,
-        RequestsSent, ServingAtEnd, Starts, TimeToHeal, TimeToUpdate,
-    };
-    let (sides, empty, mut metrics) = ([swarm, kubernetes], ServiceRun::default(), Vec::new());
-    let mut add = |measure, name: &String, value: &dyn Fn(&Side) -> Option<Value>| {
-        let is_withheld =
-            if measure >= RequestsSent { gaps.has_source(name) } else { gaps.has_service(name) };
-        let values = [value(swarm), value(kubernetes).filter(|_| !is_withheld)];
+    let mut metrics = Vec::new();
+    let mut add = |measure, subject: &str, values: [Option<Value>; 2]| {
         let [swarm, kubernetes] = values.map(|value| value.unwrap_or(Value::NotSimulated));
-        metrics.push(Metric { measure, subject: name.clone(), swarm, kubernetes });
+        metrics.push(Metric { measure, subject: subject.to_owned(), swarm, kubernetes });
     };
-    for name in sides.iter().flat_map(|side| side.services.keys()).collect::<BTreeSet<_>>() {
-        let (runs, hosts) =
-            (|| sides.iter().filter_map(|side| side.services.get(name)), hosts_of(sides, name));
-        let measures: &[Measure] = if runs().any(|run| run.is_job) {
-            &[Completions, Created]
-        } else if runs().any(|run| run.update.is_some()) {
-            &[
-                TimeToUpdate,
-                TimeToHeal,
-                FewestServing,
-                Downtime,
-                ReplicaTimeLost,
-                MostAtOnce,
-                Created,
-                Starts,
-                ServingAtEnd,
-                PerNode,
-            ]
-        } else {
-            &[TimeToHeal, FewestServing, Downtime, ReplicaTimeLost, Created, Starts, ServingAtEnd, PerNode]
-        };
-        for measure in measures.iter().copied() {
-            add(measure, name, &|side| {
-                // Swarm may not have got as far as creating it.
-                let run = side.services.get(name).or(std::ptr::eq(side, swarm).then_some(&empty))?;
-                run.measure(measure, side.ended, &hosts)
-            });
+    let never_created = ServiceRun::default();
+    let services: BTreeSet<&String> = swarm.services.keys().chain(kubernetes.services.keys()).collect();
+    for name in services {
+        let hosts = hosts_of([swarm, kubernetes], name);
+        let swarm_run = swarm.services.get(name).unwrap_or(&never_created);
+        let kubernetes_run = kubernetes.services.get(name).filter(|_| !gaps.withholds_service(name));
+        for &measure in measures_of([swarm, kubernetes], name) {
+            let swarm_value = swarm_run.measure(measure, swarm.ended, &hosts);
+            let kubernetes_value =
+                kubernetes_run.and_then(|run| run.measure(measure, kubernetes.ended, &hosts));
+            add(measure, name, [swarm_value, kubernetes_value]);
         }
     }
-    for name in swarm.sources.keys() {
-        add(RequestsSent, name, &|side| Some(Value::Count(side.sources.get(name)?.sent)));
-        add(RequestsLost, name, &|side| Some(Value::Count(side.sources.get(name)?.lost.values().sum())));
+    for (name, swarm_run) in &swarm.sources {
+        let runs = [Some(swarm_run), kubernetes.sources.get(name).filter(|_| !gaps.withholds_source(name))];
+        add(Measure::RequestsSent, name, runs.map(|run| Some(Value::Count(run?.sent))));
+        add(Measure::RequestsLost, name, runs.map(|run| Some(Value::Count(run?.lost.values().sum()))));
     }
     metrics
 }
 
+/// The measures that apply to a service, which depend on whether it is a job or was updated in either system.
+fn measures_of(sides: [&Side; 2], service: &str) -> &'static [Measure] {
+    use Measure::{
+        Completions, Created, Downtime, FewestServing, MostAtOnce, PerNode, ReplicaTimeLost, ServingAtEnd,
+        Starts, TimeToHeal, TimeToUpdate,
+    };
+    let runs = || sides.iter().filter_map(|side| side.services.get(service));
+    if runs().any(|run| run.is_job) {
+        &[Completions, Created]
+    } else if runs().any(|run| run.update.is_some()) {
+        &[
+            TimeToUpdate,
+            TimeToHeal,
+            FewestServing,
+            Downtime,
+            ReplicaTimeLost,
+            MostAtOnce,
+            Created,
+            Starts,
+            ServingAtEnd,
+            PerNode,
+        ]
+    } else {
+        &[TimeToHeal, FewestServing, Downtime, ReplicaTimeLost, Created, Starts, ServingAtEnd, PerNode]
+    }
+}
+
 impl ServiceRun {
     /// The beginning and the end of the longest time in which a replica was lacking.
-    pub(crate) fn longest_lack(&self, end: SimTime) -> Option<(SimTime, SimTime)> {
-        let steps: Vec<_> = self.lost.steps(end).filter(|(.., lost)| *lost > 0).collect();
-        let stretches =
-            steps.chunk_by(|one, next| one.1 == next.0).map(|steps| (steps[0].0, steps[steps.len() - 1].1));
-        stretches.max_by_key(|(from, to)| to.since(*from))
+    pub(crate) fn longest_shortfall(&self, end: SimTime) -> Option<(SimTime, SimTime)> {
+        let lacking: Vec<_> = self.lost.intervals(end).filter(|lost| lost.value > 0).collect();
+        lacking
+            .chunk_by(|previous, next| previous.to == next.from)
+            .map(|adjacent| (adjacent[0].from, adjacent[adjacent.len() - 1].to))
+            .max_by_key(|(from, to)| to.since(*from))
     }
 
-    fn measure(&self, measure: Measure, end: SimTime, hosts: &BTreeSet<usize>) -> Option<Value> {
-        let lacking = || self.lost.steps(end).filter(|(.., lost)| *lost > 0);
-        let sum = |spans: &mut dyn Iterator<Item = SimDuration>| {
-            Value::Time(spans.fold(SimDuration::ZERO, |sum, span| sum + span))
+    /// The fewest replicas that served after the service had come up, while any were wanted.
+    fn fewest_serving(&self, end: SimTime) -> u64 {
+        let most = self.serving.0.iter().map(|(_, serving)| *serving).max().unwrap_or(0);
+        let is_starting = |serving: &Interval| serving.value < most.min(self.desired.at(serving.from));
+        let later = self.serving.intervals(end).skip_while(is_starting);
+        let wanted = later.filter(|serving| self.desired.at(serving.from) > 0);
+        wanted.map(|serving| serving.value).min().unwrap_or(0)
+    }
+
+    /// The total time in which replicas were lacking and none served.
+    fn downtime(&self, end: SimTime) -> SimDuration {
+        let outages = self
+            .serving
+            .intervals(end)
+            .filter(|serving| serving.value == 0 && self.lost.at(serving.from) > 0);
+        let length = |Interval { from, to, .. }| {
+            // An outage also ends when the lost replicas are no longer wanted.
+            let later = &self.lost.0[self.lost.0.partition_point(|(time, _)| *time <= from)..];
+            let unwanted = later.iter().take_while(|(time, _)| *time < to).find(|(_, lost)| *lost == 0);
+            unwanted.map_or(to, |(time, _)| *time).since(from)
         };
+        outages.fold(SimDuration::ZERO, |total, outage| total + length(outage))
+    }
+
+    /// The time for which each replica was lacking, added up.
+    fn replica_time_lost(&self, end: SimTime) -> SimDuration {
+        let lacking = self.lost.intervals(end).filter(|lost| lost.value > 0);
+        lacking.fold(SimDuration::ZERO, |total, lost| total + lost.to.since(lost.from).times(lost.value))
+    }
+
+    /// The value of `measure` for a run up to `end`. `None` for the measures of requests, which belong to a source.
+    fn measure(&self, measure: Measure, end: SimTime, hosts: &BTreeSet<usize>) -> Option<Value> {
         let has_never_served = self.serving.0.is_empty() && !self.desired.0.is_empty();
         Some(match measure {
             Measure::TimeToHeal | Measure::Downtime | Measure::ReplicaTimeLost if has_never_served => {
@@ -241,32 +286,11 @@ impl ServiceRun {
             }
             Measure::TimeToHeal if self.lost.last() > 0 => Value::Unfinished,
             Measure::TimeToHeal => {
-                Value::Time(self.longest_lack(end).map(|(from, to)| to.since(from)).unwrap_or_default())
+                Value::Time(self.longest_shortfall(end).map(|(from, to)| to.since(from)).unwrap_or_default())
             }
-            Measure::FewestServing => {
-                let most = self.serving.0.iter().map(|(_, serving)| *serving).max().unwrap_or(0);
-                let is_starting = |(from, _, serving): &(SimTime, SimTime, u64)| {
-                    *serving < most.min(self.desired.at(*from))
-                };
-                let later = self.serving.steps(end).skip_while(is_starting);
-                let wanted = later.filter(|(from, ..)| self.desired.at(*from) > 0);
-                Value::Count(wanted.map(|(.., serving)| serving).min().unwrap_or(0))
-            }
-            Measure::Downtime => {
-                let without_any = self
-                    .serving
-                    .steps(end)
-                    .filter(|(from, _, serving)| *serving == 0 && self.lost.at(*from) > 0);
-                sum(&mut without_any.map(|(from, to, _)| {
-                    let later = &self.lost.0[self.lost.0.partition_point(|(time, _)| *time <= from)..];
-                    let unwanted =
-                        later.iter().take_while(|(time, _)| *time < to).find(|(_, lost)| *lost == 0);
-                    unwanted.map_or(to, |(time, _)| *time).since(from)
-                }))
-            }
-            Measure::ReplicaTimeLost => {
-                sum(&mut lacking().map(|(from, to, lost)| to.since(from).times(lost)))
-            }
+            Measure::FewestServing => Value::Count(self.fewest_serving(end)),
+            Measure::Downtime => Value::Time(self.downtime(end)),
+            Measure::ReplicaTimeLost => Value::Time(self.replica_time_lost(end)),
             Measure::TimeToUpdate => match self.update {
                 None => Value::NoUpdate,
                 Some(Update::Unfinished) => Value::Unfinished,

@@ -28,11 +28,15 @@ struct Overridden {
 }
 
 impl Settings {
-    /// Those in the user data of a set-up, or else the defaults.
+    /// The settings in the user data of a set-up, or else the defaults.
     #[must_use]
     pub fn of(setup: &Setup) -> Self {
         let annex = &setup.extensions().annex;
-        annex.get().copied().or_else(|| annex.get().map(|both: &Overridden| both.now)).unwrap_or_default()
+        annex
+            .get()
+            .copied()
+            .or_else(|| annex.get().map(|overridden: &Overridden| overridden.now))
+            .unwrap_or_default()
     }
 
     /// Makes these the settings of a set-up.
@@ -41,10 +45,14 @@ impl Settings {
         setup.extensions_mut().annex = UserData::new(Overridden { before, now: self });
     }
 
-    /// Those that a set-up had before any [`Settings::override_in`].
+    /// The settings that a set-up had before any [`Settings::override_in`].
     #[must_use]
     pub fn before_overrides(setup: &Setup) -> Self {
-        setup.extensions().annex.get::<Overridden>().map_or_else(|| Settings::of(setup), |both| both.before)
+        setup
+            .extensions()
+            .annex
+            .get::<Overridden>()
+            .map_or_else(|| Settings::of(setup), |overridden| overridden.before)
     }
 
     /// Overrides in a workload what is set.

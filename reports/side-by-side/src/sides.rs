@@ -18,7 +18,7 @@ const LAST_STOP: SimDuration = SimDuration::from_secs(1);
 /// A sentence names at most this many nodes.
 const NODES_NAMED_MAX: usize = 4;
 
-/// One run.
+/// The run of one system, with its services and sources of requests by name.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Side {
     pub(crate) services: BTreeMap<String, ServiceRun>,
@@ -28,12 +28,19 @@ pub(crate) struct Side {
     pub(crate) ended: SimTime,
 }
 
-/// Every change of a number. It begins at zero.
+/// A step function over time: every change of a number, with its new value. It begins at zero.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Series(pub(crate) Vec<(SimTime, u64)>);
 
+/// A span of time in which a [`Series`] is constant.
+pub(crate) struct Interval {
+    pub(crate) from: SimTime,
+    pub(crate) to: SimTime,
+    pub(crate) value: u64,
+}
+
 impl Series {
-    /// Of several values at one instant, the last one counts.
+    /// Appends a change. Of several values at one instant, the last one counts.
     pub(crate) fn set(&mut self, time: SimTime, value: u64) {
         self.0.pop_if(|(last, _)| *last == time);
         if self.last() != value {
@@ -49,7 +56,7 @@ impl Series {
         self.0[..self.0.partition_point(|(since, _)| *since <= time)].last().map_or(0, |(_, value)| *value)
     }
 
-    /// The lowest value from one time until before another.
+    /// The lowest value in `from..to`.
     pub(crate) fn lowest(&self, from: SimTime, to: SimTime) -> u64 {
         let later = &self.0[self.0.partition_point(|(since, _)| *since <= from)..];
         later
@@ -59,10 +66,10 @@ impl Series {
             .fold(self.at(from), u64::min)
     }
 
-    /// The spans in which it is constant, each with its value.
-    pub(crate) fn steps(&self, end: SimTime) -> impl Iterator<Item = (SimTime, SimTime, u64)> {
+    /// The intervals between the changes, from the first change until `end`.
+    pub(crate) fn intervals(&self, end: SimTime) -> impl Iterator<Item = Interval> {
         let ends = self.0.iter().skip(1).map(|(time, _)| *time).chain([end]);
-        self.0.iter().zip(ends).map(|((from, value), to)| (*from, to, *value))
+        self.0.iter().zip(ends).map(|(&(from, value), to)| Interval { from, to, value })
     }
 }
 
@@ -92,10 +99,29 @@ pub(crate) struct ServiceRun {
     pub(crate) containers: BTreeMap<usize, u64>,
     /// Its latest update.
     pub(crate) update: Option<Update>,
-    /// The host of each container that has started or ended, for sentences about the past.
-    changes: Vec<(SimTime, usize, bool)>,
+    /// Every start and end of a container, in order of time.
+    changes: Vec<ContainerChange>,
     /// The spans of all updates.
     pub(crate) updates: Vec<(SimTime, SimTime)>,
+}
+
+/// The start or the end of a container.
+#[derive(Clone, Copy, Debug)]
+struct ContainerChange {
+    time: SimTime,
+    host: usize,
+    is_start: bool,
+}
+
+impl ContainerChange {
+    /// Updates a count of running containers.
+    fn apply(self, count: &mut u64) {
+        *count = if self.is_start { *count + 1 } else { count.saturating_sub(1) };
+    }
+
+    fn delta(self) -> i64 {
+        if self.is_start { 1 } else { -1 }
+    }
 }
 
 /// How an update went.
@@ -114,16 +140,16 @@ pub(crate) struct SourceRun {
     /// The service that its requests are meant for.
     pub(crate) service: String,
     pub(crate) sent: u64,
-    /// The lost ones, by the second in which they were sent.
+    /// How many requests were lost, by the second in which they were sent.
     pub(crate) lost: BTreeMap<u64, u64>,
-    /// Why they were lost, by the same seconds, unless the story says so anyway.
+    /// How many requests were lost, by second and reason. The reason is empty if other lines of the story give it.
     pub(crate) reasons: BTreeMap<(u64, &'static str), u64>,
     /// When the source stops sending.
     pub(crate) ends: SimTime,
 }
 
 impl SourceRun {
-    /// The most frequent reason from one second until before another.
+    /// The most frequent reason for losses in the seconds `from..to`.
     fn main_reason(&self, from: u64, to: u64) -> &'static str {
         let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
         for ((_, reason), lost) in self.reasons.range((from, "")..(to, "")) {
@@ -131,13 +157,33 @@ impl SourceRun {
         }
         counts.into_iter().max_by_key(|(_, lost)| *lost).map_or("", |(reason, _)| reason)
     }
+
+    /// A sentence for each stretch of time in which this source lost requests.
+    fn loss_events(&self, name: &str, run_end: SimTime) -> Vec<(SimTime, Sentence)> {
+        let losses: Vec<(u64, u64)> = self.lost.iter().map(|(second, lost)| (*second, *lost)).collect();
+        let mut events = Vec::new();
+        for stretch in losses.chunk_by(|(previous, _), (next, _)| next - previous <= LOSS_GAP_SECONDS) {
+            let from = stretch[0].0;
+            let to = stretch[stretch.len() - 1].0 + 1;
+            let lost = reports::counted(stretch.iter().map(|(_, lost)| lost).sum(), "request");
+            let is_over = SimTime::from_secs(to + 1) < self.ends.min(run_end);
+            let end = if is_over { "" } else { ", to its end" };
+            let reason = self.main_reason(from, to);
+            let sentence = Sentence::new(name, Verb("loses", "lose"), format!(" requests{reason}"))
+                .with_weight(Weight::Helpful)
+                .or_alone(format!("traffic {name} loses {lost} in {} s{end}{reason}", to - from));
+            // Requests that were sent just before a fault are lost to it too.
+            events.push((SimTime::from_secs(from + 1).min(run_end), sentence));
+        }
+        events
+    }
 }
 
 impl ServiceRun {
-    fn count_container(&mut self, time: SimTime, host: usize, runs: bool) {
-        let count = self.containers.entry(host).or_default();
-        *count = if runs { *count + 1 } else { count.saturating_sub(1) };
-        self.changes.push((time, host, runs));
+    fn count_container(&mut self, time: SimTime, host: usize, is_start: bool) {
+        let change = ContainerChange { time, host, is_start };
+        change.apply(self.containers.entry(host).or_default());
+        self.changes.push(change);
     }
 
     fn count_existing(&mut self, time: SimTime, exists: bool) {
@@ -151,25 +197,27 @@ impl ServiceRun {
     }
 
     fn end_update(&mut self, time: SimTime, update: Update) {
-        self.updates.last_mut().into_iter().for_each(|(_, ended)| *ended = time.min(*ended));
+        if let Some((_, ended)) = self.updates.last_mut() {
+            *ended = time.min(*ended);
+        }
         self.update = Some(update);
     }
 
     /// True if more containers have run at once than there were replicas.
     pub(crate) fn had_surplus(&self) -> bool {
         let mut running = 0_u64;
-        self.changes.iter().any(|(time, _, runs)| {
-            running = if *runs { running + 1 } else { running.saturating_sub(1) };
-            *runs && running > self.desired.at(*time)
+        self.changes.iter().any(|change| {
+            change.apply(&mut running);
+            change.is_start && running > self.desired.at(change.time)
         })
     }
 
     /// The most containers that each host has run at once.
-    pub(crate) fn peaks(&self) -> BTreeMap<usize, u64> {
+    pub(crate) fn peak_containers(&self) -> BTreeMap<usize, u64> {
         let mut counts = BTreeMap::<usize, (u64, u64)>::new();
-        for (_, host, runs) in &self.changes {
-            let (count, peak) = counts.entry(*host).or_default();
-            *count = if *runs { *count + 1 } else { count.saturating_sub(1) };
+        for change in &self.changes {
+            let (count, peak) = counts.entry(change.host).or_default();
+            change.apply(count);
             *peak = (*peak).max(*count);
         }
         counts.into_iter().map(|(host, (_, peak))| (host, peak)).collect()
@@ -178,26 +226,30 @@ impl ServiceRun {
     /// The hosts that run a container just before a time.
     pub(crate) fn hosts_at(&self, time: SimTime) -> BTreeSet<usize> {
         let mut counts = BTreeMap::<usize, i64>::new();
-        for (_, host, runs) in self.changes.iter().take_while(|(at, ..)| *at < time) {
-            *counts.entry(*host).or_default() += if *runs { 1 } else { -1 };
+        for change in self.changes.iter().take_while(|change| change.time < time) {
+            *counts.entry(change.host).or_default() += change.delta();
         }
         counts.into_iter().filter(|(_, count)| *count > 0).map(|(host, _)| host).collect()
     }
 
-    /// The times at which one of these hosts ran a container. They are in order of time.
-    pub(crate) fn hits(&self, hits: impl Iterator<Item = (SimTime, usize)>) -> BTreeSet<SimTime> {
-        let (mut changes, mut counts) = (self.changes.iter().peekable(), BTreeMap::<usize, i64>::new());
-        let is_met = |(time, host): &(SimTime, usize)| {
-            while let Some((_, own, runs)) = changes.next_if(|(at, ..)| at < time) {
-                *counts.entry(*own).or_default() += if *runs { 1 } else { -1 };
+    /// The times of the `disruptions` whose host ran a container of this service. They must come in order of time.
+    pub(crate) fn hit_times(&self, disruptions: impl Iterator<Item = (SimTime, usize)>) -> BTreeSet<SimTime> {
+        let mut changes = self.changes.iter().peekable();
+        let mut counts = BTreeMap::<usize, i64>::new();
+        let mut times = BTreeSet::new();
+        for (time, host) in disruptions {
+            while let Some(change) = changes.next_if(|change| change.time < time) {
+                *counts.entry(change.host).or_default() += change.delta();
             }
-            counts.get(host).is_some_and(|count| *count > 0)
-        };
-        hits.filter(is_met).map(|(time, _)| time).collect()
+            if counts.get(&host).is_some_and(|count| *count > 0) {
+                times.insert(time);
+            }
+        }
+        times
     }
 
     /// When all replicas have first served.
-    pub(crate) fn first_complete(&self) -> Option<SimTime> {
+    pub(crate) fn first_fully_serving(&self) -> Option<SimTime> {
         self.serving
             .0
             .iter()
@@ -210,23 +262,30 @@ impl ServiceRun {
         !self.is_job && (self.serving.0.is_empty() || self.serving.0.iter().any(|(_, serving)| *serving == 0))
     }
 
-    pub(crate) fn is_updated_at(&self, time: SimTime) -> bool {
+    /// True if an update was under way at `time`, or had ended at most [`LAST_STOP`] before.
+    pub(crate) fn is_updating_at(&self, time: SimTime) -> bool {
         let begun = &self.updates[..self.updates.partition_point(|(began, _)| *began <= time)];
         begun.last().is_some_and(|(_, ended)| time <= *ended + LAST_STOP)
     }
 
+    /// When the update that is under way began. `None` if there is none.
     fn update_began(&self) -> Option<SimTime> {
         self.updates.last().filter(|(_, ended)| *ended == SimTime::FAR_FUTURE).map(|(began, _)| *began)
     }
 
-    /// The moments outside of updates from which all replicas serve, with where they run.
-    fn complete(&self, name: &str, host_name: &dyn Fn(usize) -> String) -> Vec<(SimTime, Sentence)> {
-        let (mut changes, mut hosts) = (self.changes.iter().peekable(), BTreeMap::<usize, u64>::new());
-        let (mut events, mut before) = (Vec::new(), 0);
+    /// A sentence for each moment outside of updates from which all replicas serve, with where they run.
+    fn all_serving_events(
+        &self,
+        name: &str,
+        host_name: &dyn Fn(usize) -> String,
+    ) -> Vec<(SimTime, Sentence)> {
+        let mut changes = self.changes.iter().peekable();
+        let mut hosts = BTreeMap::<usize, u64>::new();
+        let mut events = Vec::new();
+        let mut before = 0;
         for (time, serving) in self.serving.0.iter().copied() {
-            while let Some((_, host, runs)) = changes.next_if(|(at, ..)| *at <= time) {
-                let count = hosts.entry(*host).or_default();
-                *count = if *runs { *count + 1 } else { count.saturating_sub(1) };
+            while let Some(change) = changes.next_if(|change| change.time <= time) {
+                change.apply(hosts.entry(change.host).or_default());
             }
             let update = self.updates[..self.updates.partition_point(|(began, _)| *began <= time)].last();
             let is_complete = serving > 0 && serving == self.desired.at(time) && serving != before;
@@ -241,7 +300,7 @@ impl ServiceRun {
                     _ => format!(", on {}", phrases::list(used.into_iter().map(host_name))),
                 };
                 let weight = if events.is_empty() { Weight::Minor } else { Weight::Main };
-                let sentence = Sentence::new(name, HAS, " all replicas serving").weighing(weight);
+                let sentence = Sentence::new(name, HAS, " all replicas serving").with_weight(weight);
                 events
                     .push((time, sentence.or_alone(format!("{name}: {serving} of {serving} serve{place}"))));
             }
@@ -251,6 +310,7 @@ impl ServiceRun {
 }
 
 impl Side {
+    /// The run of the service with this name, which is added if it is new.
     fn service(&mut self, name: &str) -> &mut ServiceRun {
         if !self.services.contains_key(name) {
             self.services.insert(name.to_owned(), ServiceRun::default());
@@ -268,27 +328,13 @@ impl Side {
     /// Adds the events that follow from the numbers, and puts all in order.
     fn finish(mut self, host_name: &dyn Fn(usize) -> String) -> Self {
         for (name, service) in self.services.iter().filter(|(_, service)| !service.is_job) {
-            self.events.extend(service.complete(name, host_name));
+            self.events.extend(service.all_serving_events(name, host_name));
             if service.update_began().is_some() && service.desired.last() > 0 {
                 self.events.push((self.ended, Sentence::new(name, IS, " still being updated")));
             }
         }
         for (name, source) in &self.sources {
-            let seconds: Vec<(u64, u64)> =
-                source.lost.iter().map(|(second, lost)| (*second, *lost)).collect();
-            for stretch in seconds.chunk_by(|one, next| next.0 - one.0 <= LOSS_GAP_SECONDS) {
-                let (from, to) = (stretch[0].0, stretch[stretch.len() - 1].0 + 1);
-                let (lost, seconds) = (stretch.iter().map(|(_, lost)| lost).sum(), to - from);
-                let is_over = SimTime::from_secs(to + 1) < source.ends.min(self.ended);
-                let (end, lost) =
-                    (if is_over { "" } else { ", to its end" }, reports::counted(lost, "request"));
-                let reason = source.main_reason(from, to);
-                let sentence = Sentence::new(name, Verb("loses", "lose"), format!(" requests{reason}"))
-                    .weighing(Weight::Helpful);
-                let alone = format!("traffic {name} loses {lost} in {seconds} s{end}{reason}");
-                // Requests that were sent just before a fault are lost to it too.
-                self.events.push((SimTime::from_secs(from + 1).min(self.ended), sentence.or_alone(alone)));
-            }
+            self.events.extend(source.loss_events(name, self.ended));
         }
         self.events.sort_by_key(|(time, _)| *time);
         self

@@ -5,9 +5,9 @@
 mod commands;
 mod faults;
 mod gaps;
-mod leeway;
 mod nodes;
 mod notes;
+mod open_choices;
 mod template;
 mod ties;
 mod traffic;
@@ -26,13 +26,13 @@ use sim_core::model::setup::{Start, Stimulus};
 use sim_core::model::{Availability, CommandId, Fact, HostId, NodeId, NodeRole, Setup};
 
 pub(crate) use self::gaps::Gaps;
-pub(crate) use self::leeway::EXTENSION_MAX;
-use self::leeway::Leeway;
 pub(crate) use self::notes::Notes;
+pub(crate) use self::open_choices::EXTENSION_MAX;
+use self::open_choices::OpenChoices;
 use self::workload::Service;
 pub(crate) use self::workload::{may_give_up, ports};
 use crate::Settings;
-use crate::words::{Line, System, Weight};
+use crate::words::{Line, Weight};
 
 const NETWORKS: &str = "overlay networks, because all pods share one network";
 /// Neither system notices a link or a disk that is faster than this.
@@ -50,18 +50,20 @@ pub(crate) struct Translation {
     pub(crate) inputs: Vec<Line>,
     /// The commands that have become steps.
     pub(crate) commands: BTreeSet<CommandId>,
+    /// What the translation had to assume.
     pub(crate) assumed: Notes,
+    /// What the scenario has and the translation lacks.
     pub(crate) left_out: Notes,
     /// What gets no figures.
     pub(crate) gaps: Gaps,
     /// The services that write to a volume or to a folder of their host.
     pub(crate) writers: BTreeSet<String>,
     /// The Deployments whose data cannot simply follow a pod to another node.
-    pub(crate) bound: BTreeSet<String>,
+    pub(crate) bound_to_node: BTreeSet<String>,
     /// The services that run once, and have become Jobs.
     pub(crate) run_once: BTreeSet<String>,
     /// Each host that fails or is drained: when, and its index under Swarm and under Kubernetes.
-    pub(crate) hits: Vec<(SimTime, [usize; 2])>,
+    pub(crate) disruptions: Vec<(SimTime, [usize; 2])>,
     /// True if each step has waited until both systems had settled, as for a stack file.
     pub(crate) is_paced: bool,
     /// The hosts on which the program of a service fails, unlike on the others.
@@ -70,6 +72,7 @@ pub(crate) struct Translation {
     pub(crate) counted_from: BTreeMap<String, u64>,
 }
 
+/// Replays the inputs of a recording, and appends their counterparts to `output`.
 struct Translator<'a> {
     swarm: &'a RunInput,
     recording: &'a Recording,
@@ -79,36 +82,39 @@ struct Translator<'a> {
     reason: Arc<str>,
     /// Each host as it is now.
     nodes: Vec<NodeSpec>,
-    leeway: Leeway,
+    choices: OpenChoices,
     /// True if control-plane nodes have their taint.
     has_taints: bool,
+    /// The first role and availability of each node that joins during the run.
     joiners: BTreeMap<NodeId, (NodeRole, Availability)>,
     /// The hosts that have had more than one node.
     rejoined: BTreeSet<HostId>,
     /// The hosts whose engine does not run.
     down: BTreeSet<HostId>,
-    /// Those of them that were Down from the start, and the addresses that hosts have taken.
+    /// The hosts that have been Down since the start. Their nodes are cordoned until they come up.
     never_up: BTreeSet<HostId>,
+    /// The addresses that hosts have adopted during the run.
     addresses: BTreeMap<HostId, Ipv4Addr>,
     /// The hosts that have left the swarm.
     left: BTreeSet<HostId>,
-    /// True once a swarm exists, and once it locks the managers that restart.
+    /// True once a swarm exists.
     has_swarm: bool,
-    locks: bool,
+    /// True if managers are locked after a restart.
+    has_autolock: bool,
     services: BTreeMap<String, Service>,
     /// The services with data on the disk of their node.
     has_local_data: BTreeSet<String>,
     /// Where the steps up to a time have put the pods.
     placement: Option<(SimTime, kubernetes::Store)>,
-    done: Translation,
+    output: Translation,
 }
 
 impl Translation {
     pub(crate) fn new(swarm: &RunInput, recording: &Recording) -> Self {
-        Leeway::choose(recording, |leeway| Translation::with(swarm, recording, leeway))
+        OpenChoices::choose(recording, |choices| Translation::with(swarm, recording, choices))
     }
 
-    fn with(swarm: &RunInput, recording: &Recording, leeway: Leeway) -> Self {
+    fn with(swarm: &RunInput, recording: &Recording, choices: OpenChoices) -> Self {
         let mut translator = Translator {
             swarm,
             recording,
@@ -116,7 +122,7 @@ impl Translation {
             now: SimTime::ZERO,
             reason: "the cluster has it from the start".into(),
             nodes: Vec::new(),
-            leeway,
+            choices,
             has_taints: false,
             joiners: nodes::joiners(recording),
             rejoined: BTreeSet::new(),
@@ -125,40 +131,48 @@ impl Translation {
             addresses: BTreeMap::new(),
             left: BTreeSet::new(),
             has_swarm: swarm.start != Start::Empty,
-            locks: swarm.settings.cluster.auto_lock,
+            has_autolock: swarm.settings.cluster.auto_lock,
             services: BTreeMap::new(),
             has_local_data: BTreeSet::new(),
             placement: None,
-            done: Translation::default(),
+            output: Translation::default(),
         };
-        translator.done.is_paced = translator.settings.loses_counterpart;
+        translator.output.is_paced = translator.settings.loses_counterpart;
         translator.break_ties_like_swarm();
-        translator.begin_nodes();
-        translator.begin_faults();
-        translator.begin_services();
-        translator.follow();
-        translator.name_the_rest();
-        translator.stress_taints();
-        translator.done.inputs.sort_by_key(|input| input.at);
-        translator.done
+        translator.translate_initial_nodes();
+        translator.translate_initial_faults();
+        translator.translate_initial_services();
+        translator.translate_facts();
+        translator.note_remaining_inputs();
+        translator.highlight_taints();
+        translator.output.inputs.sort_by_key(|input| input.at);
+        translator.output
     }
 }
 
 impl Translator<'_> {
-    fn step(&mut self, action: Action) {
-        self.done.setup.steps.push((self.now, action));
-        self.done.reasons.push(Arc::clone(&self.reason));
+    /// Appends a step for Kubernetes, with the current time and reason.
+    fn add_step(&mut self, action: Action) {
+        self.output.setup.steps.push((self.now, action));
+        self.output.reasons.push(Arc::clone(&self.reason));
     }
 
-    fn input(&mut self, at: SimTime, tone: Tone, text: &str) {
+    /// Adds a command, a fault or a source of requests to the story.
+    fn add_story_input(&mut self, at: SimTime, tone: Tone, text: &str) {
         let text = on_one_line(text);
-        self.done.inputs.push(Line { at, system: System::Both, tone, text, weight: Weight::Main });
+        self.output.inputs.push(Line { at, system: None, tone, text, weight: Weight::Main });
     }
 
-    fn follow(&mut self) {
+    /// Notes that a host fails or is drained now, in both systems.
+    fn note_disruption(&mut self, host: HostId) {
+        self.output.disruptions.push((self.now, [nodes::node_of(host).0; 2]));
+    }
+
+    /// Translates the commands, faults, joins and sources of requests of the recording, in order.
+    fn translate_facts(&mut self) {
         for (at, is_repair, words) in phrases::faults(self.recording) {
             let (tone, word) = if is_repair { (Tone::Good, "repair") } else { (Tone::Fault, "fault") };
-            self.input(at, tone, &format!("{word}: {words}"));
+            self.add_story_input(at, tone, &format!("{word}: {words}"));
         }
         for record in &self.recording.facts {
             self.now = record.time;
@@ -174,41 +188,43 @@ impl Translator<'_> {
         }
     }
 
-    /// The longest way from one host to another.
-    fn latency(&self) -> SimDuration {
-        let (links, settings) = (self.swarm.links.iter(), &self.swarm.settings);
+    /// The highest one-way latency between two hosts, with jitter.
+    fn max_latency(&self) -> SimDuration {
+        let links = self.swarm.links.iter();
+        let settings = &self.swarm.settings;
         links
             .map(|link| link.latency + link.jitter)
             .fold(settings.latency_same_zone.max(settings.latency_between_zones), SimDuration::max)
     }
 
-    /// Names what the recording has no fact for.
-    fn name_the_rest(&mut self) {
+    /// Adds notes about the inputs that the recording has no fact for: unsent commands, settings, links and disks.
+    fn note_remaining_inputs(&mut self) {
         let swarm: &Setup = self.swarm;
         let listed = swarm.timeline.iter().filter(|entry| entry.at <= self.recording.ended).map(|entry| {
             if let Stimulus::Commands { commands, .. } = &entry.stimulus { commands.len() } else { 0 }
         });
         let sent = self.recording.facts.iter().filter(|record| matches!(record.fact, Fact::Command { .. }));
         if listed.sum::<usize>() > sent.count() {
-            self.done.left_out.stress("commands that Swarm's client never got to", "");
+            self.output.left_out.highlight("commands that Swarm's client never got to", "");
         }
-        let (settings, standard) = (&swarm.settings, sim_core::model::setup::Settings::default());
-        if settings.cluster != standard.cluster || settings.scheduler != standard.scheduler {
-            self.done.left_out.stress("the settings of the swarm, such as its heartbeat", "");
+        let settings = &swarm.settings;
+        let defaults = sim_core::model::setup::Settings::default();
+        if settings.cluster != defaults.cluster || settings.scheduler != defaults.scheduler {
+            self.output.left_out.highlight("the settings of the swarm, such as its heartbeat", "");
         }
-        if self.latency() > DELAY_MAX || swarm.links.iter().any(|link| link.loss != Default::default()) {
-            self.no_fault("slow and lossy links");
-        } else if self.latency() > standard.latency_between_zones || !swarm.links.is_empty() {
-            self.done.left_out.add("the latency of links", "");
+        if self.max_latency() > DELAY_MAX || swarm.links.iter().any(|link| link.loss != Default::default()) {
+            self.withhold_all("slow and lossy links");
+        } else if self.max_latency() > defaults.latency_between_zones || !swarm.links.is_empty() {
+            self.output.left_out.add("the latency of links", "");
         }
-        if settings.ties != standard.ties {
-            self.done.left_out.add("how Swarm chooses among equal nodes", "");
+        if settings.ties != defaults.ties {
+            self.output.left_out.add("how Swarm chooses among equal nodes", "");
         }
         if settings.persist_max > DELAY_MAX {
-            self.no_fault("slow disks");
+            self.withhold_all("slow disks");
         }
         for key in self.settings.keys() {
-            self.done.assumed.stress(&format!("`{key}` for all workloads"), "");
+            self.output.assumed.highlight(&format!("`{key}` for all workloads"), "");
         }
     }
 }

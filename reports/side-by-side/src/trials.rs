@@ -43,14 +43,20 @@ impl Comparison {
         }
         // Any change of timing would alter how far a failing version gets. Only one setting is a remedy for that.
         let remedies = match self.failing_updates().next() {
-            Some(_) => vec![self.min_ready()],
-            None => vec![self.toleration(), self.min_ready(), self.budget(), self.pre_stop(), self.room()],
+            Some(_) => vec![self.try_min_ready()],
+            None => vec![
+                self.try_toleration(),
+                self.try_min_ready(),
+                self.try_budget(),
+                self.try_pre_stop(),
+                self.try_stop_first(),
+            ],
         };
-        self.trials = [self.without_repair()].into_iter().chain(remedies).flatten().collect();
+        self.trials = [self.try_without_repair()].into_iter().chain(remedies).flatten().collect();
         self
     }
 
-    fn has(&self, is_wanted: impl Fn(&Fact) -> bool) -> bool {
+    fn has_fact(&self, is_wanted: impl Fn(&Fact) -> bool) -> bool {
         self.outcome.facts.iter().any(|record| is_wanted(&record.fact))
     }
 
@@ -64,7 +70,7 @@ impl Comparison {
         let end = match self.end {
             End::AsPlanned => self.ended(),
             End::WhenSettled => {
-                horizon::after(horizon::last_reaction(setup.clone(), self.seed, limit), self.ended())
+                horizon::extended_end(horizon::last_reaction(setup.clone(), self.seed, limit), self.ended())
             }
         };
         let outcome = kubernetes::run(&setup, self.seed, end);
@@ -80,7 +86,7 @@ impl Comparison {
         let is_overtaken = |metric: &Metric| {
             let update = side.services.get(self.service_of(metric)).and_then(|run| run.updates.last());
             translation.is_paced
-                && update.is_some_and(|(_, ended)| translation.hits.iter().any(|(at, _)| at < ended))
+                && update.is_some_and(|(_, ended)| translation.disruptions.iter().any(|(at, _)| at < ended))
         };
         let tried = metrics::of(&self.swarm, &side, &translation.gaps);
         let is_stuck = |metric: &Metric| {
@@ -103,7 +109,7 @@ impl Comparison {
         (tried.into_iter().filter(|metric| !is_overtaken(metric)).filter_map(effect).collect(), unfinished)
     }
 
-    /// Changes all workloads. `None` if that changes nothing.
+    /// Runs Kubernetes again after `apply` has changed all workloads. `None` if no reported metric changes.
     fn try_change(&self, change: String, remark: &str, apply: impl Fn(&mut Workload)) -> Option<Trial> {
         let mut setup = self.translation.setup.clone();
         for (_, action) in &mut setup.steps {
@@ -126,10 +132,10 @@ impl Comparison {
         self.try_change(change, remark, |workload| settings.apply(workload))
     }
 
-    /// What the waiting is for: the same run if no host came back.
-    fn without_repair(&self) -> Option<Trial> {
-        let was_in_time = self.has(|fact| matches!(fact, Fact::Node(_, NodeEvent::Ready(true))))
-            && !self.has(|fact| matches!(fact, Fact::Pod(_, PodEvent::Deleting(Deletion::Taint))));
+    /// Tries the run without any host coming back, if one came back before pods were evicted. It shows how long healing would take.
+    fn try_without_repair(&self) -> Option<Trial> {
+        let was_in_time = self.has_fact(|fact| matches!(fact, Fact::Node(_, NodeEvent::Ready(true))))
+            && !self.has_fact(|fact| matches!(fact, Fact::Pod(_, PodEvent::Deleting(Deletion::Taint))));
         if !was_in_time
             || self.end == End::AsPlanned
             || self.translation.setup.nodes.iter().any(|node| node.is_off)
@@ -150,15 +156,18 @@ impl Comparison {
         })
     }
 
-    fn toleration(&self) -> Option<Trial> {
+    /// Tries a toleration of 30 s if a node was tainted, unless that could give data a second writer.
+    fn try_toleration(&self) -> Option<Trial> {
         let short = SimDuration::from_secs(30);
         let is_longer = self.workloads().any(|workload| workload.template.toleration > short);
-        if !is_longer || !self.has(|fact| matches!(fact, Fact::Node(_, NodeEvent::Tainted(true)))) {
+        if !is_longer || !self.has_fact(|fact| matches!(fact, Fact::Node(_, NodeEvent::Tainted(true)))) {
             return None;
         }
         // The pod of a DaemonSet is never evicted.
-        let evicted =
-            self.workloads().filter(|workload| workload.kind != Kind::DaemonSet).map(|own| own.name.clone());
+        let evicted = self
+            .workloads()
+            .filter(|workload| workload.kind != Kind::DaemonSet)
+            .map(|workload| workload.name.clone());
         let writers: BTreeSet<String> =
             evicted.filter(|name| self.translation.writers.contains(name)).collect();
         if !writers.is_empty() {
@@ -173,8 +182,9 @@ impl Comparison {
         self.try_setting("Brief outages then evict pods too.", |settings| settings.toleration = Some(short))
     }
 
-    /// A new pod that is ready for a moment before it fails counts as a success.
-    fn min_ready(&self) -> Option<Trial> {
+    /// Tries a `minReadySeconds` that outlasts the failing pods of an update. Without it, a pod that is ready for a moment before it
+    /// fails counts as a success.
+    fn try_min_ready(&self) -> Option<Trial> {
         let store = &self.outcome.store;
         let lifetime = |fact: &Fact| {
             let Fact::Container(pod, ContainerEvent::Exited(_)) = fact else { return None };
@@ -187,16 +197,17 @@ impl Comparison {
         is_longer.then(|| self.try_setting("", |settings| settings.min_ready = Some(wait)))?
     }
 
-    fn budget(&self) -> Option<Trial> {
-        let drains = self.has(|fact| matches!(fact, Fact::Pod(_, PodEvent::Deleting(Deletion::Drain))));
+    /// Tries a PodDisruptionBudget of one unavailable pod, if a drain has evicted pods without any budget.
+    fn try_budget(&self) -> Option<Trial> {
+        let drains = self.has_fact(|fact| matches!(fact, Fact::Pod(_, PodEvent::Deleting(Deletion::Drain))));
         let budget = Some(Budget::MaxUnavailable(Amount::Pods(1)));
         let is_new = self.workloads().all(|workload| workload.budget.is_none());
         (drains && is_new)
             .then(|| self.try_setting("The drain takes longer.", |settings| settings.budget = budget))?
     }
 
-    /// The stop signal does not wait for kube-proxy.
-    fn pre_stop(&self) -> Option<Trial> {
+    /// Tries a `preStop` sleep if requests were lost to terminating pods: the stop signal does not wait for kube-proxy.
+    fn try_pre_stop(&self) -> Option<Trial> {
         let mut losses = self.outcome.tallies.iter().flat_map(|tally| tally.lost.keys());
         let sleep = SimDuration::from_secs(5);
         let is_longer = self.workloads().all(|workload| workload.template.pre_stop < sleep);
@@ -204,8 +215,8 @@ impl Comparison {
         (races && is_longer).then(|| self.try_setting("", |settings| settings.pre_stop = Some(sleep)))?
     }
 
-    /// An update that adds a pod first is stuck if that fits nowhere.
-    fn room(&self) -> Option<Trial> {
+    /// Tries `maxUnavailable: 1` for the workloads whose update is stuck because the surge pod fits nowhere.
+    fn try_stop_first(&self) -> Option<Trial> {
         let store = &self.outcome.store;
         let stuck = store
             .pods()
@@ -215,8 +226,8 @@ impl Comparison {
         let change = "With `maxUnavailable: 1`, which is `--update-order stop-first`".to_owned();
         self.try_change(change, "", |workload| {
             if names.contains(&&workload.name) {
-                (workload.max_surge, workload.max_unavailable) =
-                    (Some(Amount::Pods(0)), Some(Amount::Pods(1)));
+                workload.max_surge = Some(Amount::Pods(0));
+                workload.max_unavailable = Some(Amount::Pods(1));
             }
         })
     }

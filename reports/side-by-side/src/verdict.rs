@@ -2,6 +2,7 @@
 use reports::{counted, on_one_line, phrases};
 
 use crate::sides::{ServiceRun, Side};
+use crate::words::System;
 use crate::{Comparison, Measure, Metric, Value};
 
 /// What users of a service notice.
@@ -13,7 +14,7 @@ const MAIN: [Measure; 6] = [
     Measure::Completions,
     Measure::RequestsLost,
 ];
-/// What is said if none of those differs.
+/// The measures that the verdict falls back on if none of [`MAIN`] differs.
 const LESSER: [Measure; 4] = [Measure::FewestServing, Measure::Starts, Measure::Created, Measure::PerNode];
 const DIFFERENCES_MAX: usize = 3;
 /// Fewer requests are lost or saved by the random choice of a backend.
@@ -24,27 +25,12 @@ impl Comparison {
     #[must_use]
     pub fn verdict(&self) -> String {
         let differences = self.differences();
-        let services =
-            || differences.iter().filter(|own| own.measure != Measure::RequestsLost).map(|own| &own.subject);
-        let is_single = services().all(|name| Some(name) == services().next());
-        let [swarm, kubernetes] = [0, 1].map(|system| {
-            let clause = |(place, metric): (usize, &&Metric)| {
-                let is_repeated =
-                    is_single && system == 1 || place > 0 && differences[place - 1].subject == metric.subject;
-                let predicate =
-                    self.predicate(metric, system, if is_repeated { "it" } else { &metric.subject });
-                // Requests to another service than those of the sentence were not lost by what it says.
-                let service = self.service_of(metric);
-                match metric.measure == Measure::RequestsLost && services().any(|name| name != service) {
-                    true => format!("{predicate} to {service} in the whole run"),
-                    false => predicate,
-                }
-            };
-            phrases::joined(&differences.iter().enumerate().map(clause).collect::<Vec<_>>(), "and")
-        });
-        match self.luck() {
-            _ if !differences.is_empty() => on_one_line(&format!("Swarm {swarm}; Kubernetes {kubernetes}.")),
-            Some(luck) => luck,
+        if !differences.is_empty() {
+            let [swarm, kubernetes] = System::BOTH.map(|system| self.clauses(&differences, system));
+            return on_one_line(&format!("Swarm {swarm}; Kubernetes {kubernetes}."));
+        }
+        match self.placement_caveat() {
+            Some(caveat) => caveat,
             None if self.metrics.is_empty() => "There is no service to compare.".to_owned(),
             None if !self.has_figures() => {
                 "Not comparable: no service has figures under Kubernetes.".to_owned()
@@ -56,49 +42,73 @@ impl Comparison {
         }
     }
 
+    /// The half of the verdict that is about `system`: `heals web in 20 s and loses 7 requests`.
+    fn clauses(&self, differences: &[&Metric], system: System) -> String {
+        let about_services = differences.iter().filter(|metric| metric.measure != Measure::RequestsLost);
+        let services: Vec<&str> = about_services.map(|metric| metric.subject.as_str()).collect();
+        let is_single = services.iter().all(|name| *name == services[0]);
+        let mut clauses = Vec::new();
+        for (index, metric) in differences.iter().enumerate() {
+            let is_repeated = is_single && system == System::Kubernetes
+                || index > 0 && differences[index - 1].subject == metric.subject;
+            let predicate = self.predicate(metric, system, if is_repeated { "it" } else { &metric.subject });
+            // Requests to another service than those of the sentence were not lost by what it says.
+            let service = self.service_of(metric);
+            if metric.measure == Measure::RequestsLost && services.iter().any(|name| *name != service) {
+                clauses.push(format!("{predicate} to {service} in the whole run"));
+            } else {
+                clauses.push(predicate);
+            }
+        }
+        phrases::joined(&clauses, "and")
+    }
+
+    /// True if any metric has a value under Kubernetes.
     pub(crate) fn has_figures(&self) -> bool {
         self.metrics.iter().any(|metric| metric.kubernetes != Value::NotSimulated)
     }
 
+    /// The metric of `measure` that differs most, apart from those that chance explains or that repeat one of `chosen`.
+    fn largest_difference(&self, measure: Measure, chosen: &[&Metric]) -> Option<&Metric> {
+        let all =
+            self.metrics.iter().filter(|metric| metric.measure == measure && self.is_significant(metric));
+        // A service that ends with too few replicas has not healed, and a single replica is down until it has.
+        let is_new = |metric: &&Metric| {
+            !matches!(metric.measure, Measure::TimeToHeal | Measure::Downtime)
+                || !chosen.iter().any(|earlier| {
+                    earlier.measure == Measure::ServingAtEnd && earlier.subject == metric.subject
+                })
+        };
+        let is_fair = |metric: &&Metric| {
+            // A pull may explain only a part of the lost requests.
+            self.hit_in_one(metric).is_none()
+                && (metric.measure == Measure::RequestsLost || self.slowed_by_pull(metric).is_none())
+        };
+        all.filter(is_new).filter(is_fair).rev().max_by_key(|metric| distance(metric))
+    }
+
     /// The metrics that the verdict is about.
     pub(crate) fn differences(&self) -> Vec<&Metric> {
-        let largest = |measure: &Measure, chosen: &[&Metric]| {
-            let all =
-                self.metrics.iter().filter(|metric| metric.measure == *measure && self.is_telling(metric));
-            // A service that ends with too few replicas has not healed, and a single replica is down until it has.
-            let is_new = |metric: &&Metric| {
-                !matches!(metric.measure, Measure::TimeToHeal | Measure::Downtime)
-                    || !chosen
-                        .iter()
-                        .any(|own| own.measure == Measure::ServingAtEnd && own.subject == metric.subject)
-            };
-            let is_fair = |metric: &&Metric| {
-                // A pull may explain only a part of the lost requests.
-                self.hit_in_one(metric).is_none()
-                    && (metric.measure == Measure::RequestsLost || self.pulls_alone(metric).is_none())
-            };
-            all.filter(is_new).filter(is_fair).rev().max_by_key(|metric| distance(metric))
-        };
         let mut chosen: Vec<&Metric> = Vec::new();
-        for measure in &MAIN {
-            chosen.extend(largest(measure, &chosen));
+        for measure in MAIN {
+            chosen.extend(self.largest_difference(measure, &chosen));
         }
-        let has_said = !chosen.is_empty() || self.luck().is_some();
-        if !has_said || chosen.last().is_some_and(|metric| self.keeps_failing(&metric.subject)) {
-            chosen.extend(LESSER.iter().find_map(|measure| largest(measure, &[])));
+        let has_verdict = !chosen.is_empty() || self.placement_caveat().is_some();
+        if !has_verdict || chosen.last().is_some_and(|metric| self.keeps_failing(&metric.subject)) {
+            chosen.extend(LESSER.into_iter().find_map(|measure| self.largest_difference(measure, &[])));
         }
         chosen.truncate(DIFFERENCES_MAX);
         chosen
     }
 
     /// True if a metric differs, and not merely by chance or because another one does.
-    pub(crate) fn is_telling(&self, metric: &Metric) -> bool {
+    pub(crate) fn is_significant(&self, metric: &Metric) -> bool {
         let Metric { measure, subject, swarm, kubernetes } = metric;
         let lacking = |side: &Side| {
             side.services.get(subject).map_or(0, |run| run.desired.last().saturating_sub(run.serving.last()))
         };
-        let (keeps_failing, is_job) =
-            (self.keeps_failing(subject), self.metric(Measure::Completions, subject).is_some());
+        let keeps_failing = self.keeps_failing(subject);
+        let is_job = self.metric(Measure::Completions, subject).is_some();
         *kubernetes != Value::NotSimulated
             && match measure {
                 Measure::ServingAtEnd => {
@@ -120,10 +130,10 @@ impl Comparison {
                     most_lost(&self.swarm) != most_lost(&self.kubernetes) && swarm.differs(kubernetes)
                 }
                 Measure::Downtime => {
-                    let is_healing = |own: &Metric| (&own.swarm, &own.kubernetes) == (swarm, kubernetes);
+                    let time_to_heal = self.metric(Measure::TimeToHeal, subject);
                     !keeps_failing
                         && swarm.differs(kubernetes)
-                        && !self.metric(Measure::TimeToHeal, subject).is_some_and(is_healing)
+                        && !time_to_heal.is_some_and(|healing| healing.has_values_of(metric))
                 }
                 Measure::TimeToUpdate | Measure::Completions => swarm.differs(kubernetes),
                 Measure::ReplicaTimeLost | Measure::MostAtOnce | Measure::RequestsSent => false,
@@ -134,13 +144,15 @@ impl Comparison {
     pub(crate) fn failing_updates(&self) -> impl Iterator<Item = &String> {
         let failing =
             self.kubernetes.services.iter().filter(|(_, run)| run.keeps_failing && run.update.is_some());
-        failing.map(|(name, _)| name).filter(|name| !self.translation.gaps.has_service(name))
+        failing.map(|(name, _)| name).filter(|name| !self.translation.gaps.withholds_service(name))
     }
 
+    /// True if `service` ends in a crash loop under Kubernetes.
     pub(crate) fn keeps_failing(&self, service: &str) -> bool {
         self.kubernetes.services.get(service).is_some_and(|run| run.keeps_failing)
     }
 
+    /// The service that a metric is about. For a source of requests, that is the service which they are sent to.
     pub(crate) fn service_of<'a>(&'a self, metric: &'a Metric) -> &'a str {
         let source =
             self.swarm.sources.get(&metric.subject).filter(|_| metric.measure >= Measure::RequestsSent);
@@ -148,27 +160,28 @@ impl Comparison {
     }
 
     /// True if the longest lack of a replica, under either system, comes from an update. Nothing has to heal then.
-    pub(crate) fn lacks_in_update(&self, service: &str) -> bool {
+    pub(crate) fn is_shortfall_from_update(&self, service: &str) -> bool {
         [&self.swarm, &self.kubernetes].iter().any(|side| {
             let run = side.services.get(service);
             run.is_some_and(|run| {
-                run.longest_lack(side.ended).is_some_and(|(from, _)| run.is_updated_at(from))
+                run.longest_shortfall(side.ended).is_some_and(|(from, _)| run.is_updating_at(from))
             })
         })
     }
 
-    /// What the first or the second system does, in the words of a metric.
-    fn predicate(&self, metric: &Metric, system: usize, name: &str) -> String {
-        let (side, value) = [(&self.swarm, &metric.swarm), (&self.kubernetes, &metric.kubernetes)][system];
+    /// What `system` does according to a metric, such as `heals web in 20 s`. `name` is the name of the service, or `it`.
+    fn predicate(&self, metric: &Metric, system: System, name: &str) -> String {
+        let side = self.side(system);
+        let value = metric.value(system);
         let run = side.services.get(&metric.subject);
         let (desired, updates) = run.map_or((0, 0), |run| (run.desired.last(), run.updates.len()));
         let is_scaled_down = |run: &ServiceRun| {
-            run.longest_lack(side.ended).is_some_and(|(from, to)| {
+            run.longest_shortfall(side.ended).is_some_and(|(from, to)| {
                 run.desired.at(to) < run.desired.at(from) && run.serving.at(to) <= run.serving.at(from)
             })
         };
         let of = if name == "it" { String::new() } else { format!(" of {name}") };
-        let unit = ["task", "pod"][system];
+        let unit = system.pick(["task", "pod"]);
         match (metric.measure, value) {
             (_, Value::NeverServed) => format!("never gets {name} to serve"),
             (Measure::TimeToHeal, Value::Time(time)) if time.is_zero() => {
@@ -177,7 +190,7 @@ impl Comparison {
             (Measure::TimeToHeal, Value::Time(_)) if run.is_some_and(is_scaled_down) => {
                 format!("lacks a replica{of} for {value}, until fewer are wanted")
             }
-            (Measure::TimeToHeal, Value::Time(_)) if self.lacks_in_update(&metric.subject) => {
+            (Measure::TimeToHeal, Value::Time(_)) if self.is_shortfall_from_update(&metric.subject) => {
                 format!("lacks a replica{of} for {value}")
             }
             (Measure::TimeToHeal, Value::Time(_)) => format!("heals {name} in {value}"),
@@ -231,8 +244,8 @@ impl Comparison {
 /// How far the two values are apart, in their own unit. If one is not a number, that is the maximum.
 fn distance(metric: &Metric) -> u64 {
     match (&metric.swarm, &metric.kubernetes) {
-        (Value::Time(one), Value::Time(other)) => one.as_nanos().abs_diff(other.as_nanos()),
-        (Value::Count(one), Value::Count(other)) => one.abs_diff(*other),
+        (Value::Time(swarm), Value::Time(kubernetes)) => swarm.as_nanos().abs_diff(kubernetes.as_nanos()),
+        (Value::Count(swarm), Value::Count(kubernetes)) => swarm.abs_diff(*kubernetes),
         _ => u64::MAX,
     }
 }

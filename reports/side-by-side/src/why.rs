@@ -15,7 +15,7 @@ use crate::sides::Narrator;
 use crate::words::{clock, time};
 
 /// Of a long history, this many first and last lines are shown.
-const ENDS: usize = 12;
+const HEAD_AND_TAIL_LINES: usize = 12;
 /// A workload lists this many groups of pods.
 const GROUPS_MAX: usize = 10;
 
@@ -53,12 +53,13 @@ impl Explanation {
         for line in self.summary.iter().flat_map(|sentence| wrap(sentence, columns.max(40) - 2)) {
             text.plain(format!("  {line}\n"));
         }
-        let (mut table, count) = (Table::new().indent(2).align_right(0..1), self.history.len());
+        let mut table = Table::new().indent(2).align_right(0..1);
+        let count = self.history.len();
         for (number, (at, sentence)) in self.history.iter().enumerate() {
-            if number < ENDS || number + ENDS >= count {
+            if number < HEAD_AND_TAIL_LINES || number + HEAD_AND_TAIL_LINES >= count {
                 table.toned_row(vec![(Tone::Faint, clock(*at)), (Tone::Plain, sentence.clone())]);
-            } else if number == ENDS {
-                table.row([String::new(), format!("({} more)", count - 2 * ENDS)]);
+            } else if number == HEAD_AND_TAIL_LINES {
+                table.row([String::new(), format!("({} more)", count - 2 * HEAD_AND_TAIL_LINES)]);
             }
         }
         if count > 0 {
@@ -68,7 +69,7 @@ impl Explanation {
         text
     }
 
-    /// The same for programs, with the whole history.
+    /// The answer as JSON for programs, with the whole history.
     #[must_use]
     pub fn json(&self) -> Json {
         let history: Json =
@@ -131,6 +132,7 @@ impl Comparison {
         lines
     }
 
+    /// The summary of a pod, and the facts for its history.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts are not about a pod")]
     fn explain_pod(&self, id: PodId) -> (Vec<String>, Vec<&FactRecord>) {
         let store = &self.outcome.store;
@@ -160,16 +162,21 @@ impl Comparison {
         (summary, facts)
     }
 
-    /// What follows the name of a pod. `facts` has at least those of its container.
+    /// The state of a pod as a predicate: `is terminating on w1`. `facts` must include the facts of its container.
     fn state(&self, id: PodId, facts: &[&FactRecord]) -> String {
-        let (store, pod) = (&self.outcome.store, &self.outcome.store[id]);
+        let store = &self.outcome.store;
+        let pod = &self.outcome.store[id];
         let mut events = facts.iter().rev().filter_map(|record| {
-            if let Fact::Container(own, event) = record.fact { (own == id).then_some(event) } else { None }
+            if let Fact::Container(subject, event) = record.fact {
+                (subject == id).then_some(event)
+            } else {
+                None
+            }
         });
         let container = events.find(|event| !matches!(event, ContainerEvent::Serves(_)));
         let Some(node) = pod.node.map(|node| &store[node]).filter(|_| !pod.is_gone) else {
             return match &pod.unschedulable {
-                _ if pod.is_gone => self.end_of(id).to_owned(),
+                _ if pod.is_gone => self.why_gone(id).to_owned(),
                 Some(message) => format!("is Pending: {}", message.trim_end_matches('.')),
                 None => "is Pending: the scheduler has not seen it yet".to_owned(),
             };
@@ -219,7 +226,7 @@ impl Comparison {
         }
     }
 
-    fn end_of(&self, pod: PodId) -> &'static str {
+    fn why_gone(&self, pod: PodId) -> &'static str {
         match self.outcome.store[pod].deleted.map(|fact| &self.outcome.facts[fact.0 as usize].fact) {
             Some(Fact::Pod(_, PodEvent::Deleting(Deletion::Taint))) => {
                 "is gone: it was evicted from a lost node"
@@ -232,8 +239,10 @@ impl Comparison {
         }
     }
 
+    /// The summary of a workload, and the facts for its history.
     fn explain_workload(&self, id: WorkloadId) -> (Vec<String>, Vec<&FactRecord>) {
-        let (store, workload) = (&self.outcome.store, &self.outcome.store[id]);
+        let store = &self.outcome.store;
+        let workload = &self.outcome.store[id];
         let ready = store
             .pods_of(id)
             .filter(|pod| store[*pod].is_active() && store[*pod].ready_since.is_some())
@@ -252,6 +261,19 @@ impl Comparison {
                 counted(workload.desired, "pod")
             ),
         }];
+        summary.extend(self.pod_states(id));
+        let is_about = |fact: &Fact| {
+            use WorkloadEvent::{Applied, Deleted, Failed};
+            matches!(fact, Fact::Workload(subject, Applied | Deleted | Failed | WorkloadEvent::Progress(Progress::ProgressDeadlineExceeded)) if *subject == id)
+                || matches!(fact, Fact::Set(set, SetEvent::Revision(_)) if store[*set].workload == id)
+                || matches!(fact, Fact::Pod(pod, PodEvent::Deleting(Deletion::Taint | Deletion::Drain)) if store.owner(*pod) == id)
+        };
+        (summary, self.facts(is_about))
+    }
+
+    /// A sentence for each group of a workload's pods that are in the same state. Ready pods come last.
+    fn pod_states(&self, id: WorkloadId) -> Vec<String> {
+        let store = &self.outcome.store;
         let mut containers: BTreeMap<PodId, Vec<&FactRecord>> =
             store.pods_of(id).map(|pod| (pod, Vec::new())).collect();
         for record in &self.outcome.facts {
@@ -261,26 +283,25 @@ impl Comparison {
         }
         let mut groups: BTreeMap<(bool, String), Vec<String>> = BTreeMap::new();
         for (pod, facts) in &containers {
-            let is_well = store[*pod].is_active() && store[*pod].ready_since.is_some();
-            groups.entry((is_well, self.state(*pod, facts))).or_default().push(store.pod_name(*pod));
+            let is_ready = store[*pod].is_active() && store[*pod].ready_since.is_some();
+            groups.entry((is_ready, self.state(*pod, facts))).or_default().push(store.pod_name(*pod));
         }
         let more = groups.values().skip(GROUPS_MAX).map(Vec::len).sum::<usize>();
+        let mut sentences = Vec::new();
         for ((_, state), pods) in groups.into_iter().take(GROUPS_MAX) {
             let each = if pods.len() > 1 { "Each of " } else { "" };
-            summary.push(format!("{each}{} {state}.", phrases::list(pods)));
+            sentences.push(format!("{each}{} {state}.", phrases::list(pods)));
         }
-        summary.extend((more > 0).then(|| format!("There are {more} more.")));
-        let is_about = |fact: &Fact| {
-            use WorkloadEvent::{Applied, Deleted, Failed};
-            matches!(fact, Fact::Workload(own, Applied | Deleted | Failed | WorkloadEvent::Progress(Progress::ProgressDeadlineExceeded)) if *own == id)
-                || matches!(fact, Fact::Set(set, SetEvent::Revision(_)) if store[*set].workload == id)
-                || matches!(fact, Fact::Pod(pod, PodEvent::Deleting(Deletion::Taint | Deletion::Drain)) if store.owner(*pod) == id)
-        };
-        (summary, self.facts(is_about))
+        if more > 0 {
+            sentences.push(format!("There are {more} more."));
+        }
+        sentences
     }
 
+    /// The summary of a node, and the facts for its history.
     fn explain_node(&self, id: NodeId) -> (Vec<String>, Vec<&FactRecord>) {
-        let (store, node) = (&self.outcome.store, &self.outcome.store[id]);
+        let store = &self.outcome.store;
+        let node = &self.outcome.store[id];
         let state = match (node.exists, node.is_ready) {
             (false, _) => "not in the cluster",
             (true, true) => "listed as Ready",
@@ -298,7 +319,7 @@ impl Comparison {
             false => format!("It has {}.", phrases::list(node.pods.iter().map(|pod| store.pod_name(*pod)))),
         });
         let is_about = |fact: &Fact| {
-            matches!(fact, Fact::Node(own, _) if *own == id)
+            matches!(fact, Fact::Node(subject, _) if *subject == id)
                 || matches!(fact, Fact::Container(pod, ContainerEvent::Lost) if store[*pod].node == Some(id))
                 || (matches!(fact, Fact::Brake(..)) && !node.is_ready)
         };

@@ -2,7 +2,7 @@
 use reports::Tone;
 use sim_core::kernel::{SimDuration, SimTime};
 
-/// `15.9 s`, or `300 s` if the tenths are zero.
+/// Formats a duration as `15.9 s`, or as `300 s` if the tenths are zero.
 pub(crate) fn span(span: SimDuration) -> String {
     let tenths = (span.as_millis() + 50) / 100;
     match tenths % 10 {
@@ -11,7 +11,7 @@ pub(crate) fn span(span: SimDuration) -> String {
     }
 }
 
-/// The same for a moment.
+/// Formats a moment as the seconds since the start of the run: `15.9 s` or `300 s`.
 pub(crate) fn time(time: SimTime) -> String {
     span(time.since(SimTime::ZERO))
 }
@@ -27,7 +27,7 @@ pub(crate) fn clock(time: SimTime) -> String {
     format!("{}.{} s", tenths / 10, tenths % 10)
 }
 
-/// The beginning of a predicate, for one subject and for several.
+/// The beginning of a predicate, in the singular and in the plural.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Verb(pub(crate) &'static str, pub(crate) &'static str);
 
@@ -47,10 +47,11 @@ pub(crate) enum Weight {
     Minor,
     /// The brief story has it if there is room.
     Helpful,
+    /// Even the briefest story has it.
     Main,
 }
 
-/// A sentence. Those with the same verb and rest can be joined.
+/// A sentence of the story. Sentences with the same `verb` and `rest` can be joined into one with several subjects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Sentence {
     pub(crate) subject: String,
@@ -67,10 +68,11 @@ impl Sentence {
         Sentence { subject: subject.into(), verb, rest: rest.into(), alone: None, weight: Weight::Main }
     }
 
-    pub(crate) fn weighing(self, weight: Weight) -> Self {
+    pub(crate) fn with_weight(self, weight: Weight) -> Self {
         Sentence { weight, ..self }
     }
 
+    /// Sets the wording for when the sentence is not joined with others.
     pub(crate) fn or_alone(self, alone: String) -> Self {
         Sentence { alone: Some(alone), ..self }
     }
@@ -85,21 +87,50 @@ impl std::fmt::Display for Sentence {
     }
 }
 
-/// Whom a line is about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+/// One of the two systems that are compared. In any pair of values, Swarm's comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum System {
-    /// A command, a fault or a source of requests.
-    Both,
     Swarm,
     Kubernetes,
+}
+
+impl System {
+    pub(crate) const BOTH: [System; 2] = [System::Swarm, System::Kubernetes];
+
+    pub(crate) fn name(self) -> &'static str {
+        self.pick(["Swarm", "Kubernetes"])
+    }
+
+    pub(crate) fn other(self) -> System {
+        match self {
+            System::Swarm => System::Kubernetes,
+            System::Kubernetes => System::Swarm,
+        }
+    }
+
+    /// The value of a pair that belongs to this system.
+    pub(crate) fn pick<T>(self, [swarm, kubernetes]: [T; 2]) -> T {
+        match self {
+            System::Swarm => swarm,
+            System::Kubernetes => kubernetes,
+        }
+    }
 }
 
 /// A line of the story.
 #[derive(Clone, Debug)]
 pub(crate) struct Line {
     pub(crate) at: SimTime,
-    pub(crate) system: System,
+    /// `None` for an input, which both systems get.
+    pub(crate) system: Option<System>,
     pub(crate) tone: Tone,
     pub(crate) text: String,
     pub(crate) weight: Weight,
+}
+
+impl Line {
+    /// True for a command, a fault or a source of requests, and false for the reaction of a system.
+    pub(crate) fn is_input(&self) -> bool {
+        self.system.is_none()
+    }
 }

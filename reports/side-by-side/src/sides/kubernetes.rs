@@ -18,13 +18,15 @@ use crate::words::{HAS, Sentence, Weight};
 struct Counts {
     desired: u64,
     serving: u64,
-    /// The pods that are stopping and still accept connections, and those that get the requests of the Service.
+    /// The pods that are stopping and still accept connections.
     draining: BTreeSet<PodId>,
+    /// The pods that get the requests of the Service.
     ready: BTreeSet<PodId>,
     /// The lost nodes on which a DaemonSet had a pod, until it counts them again.
     stranded: BTreeSet<NodeId>,
     /// How many of the desired replicas have served.
     reached: u64,
+    /// The set of pods of its latest revision.
     current: Option<SetId>,
     /// True if its latest update is a `rollout undo`.
     is_undone: bool,
@@ -32,6 +34,7 @@ struct Counts {
     applied: SimTime,
 }
 
+/// Builds a [`Side`] by replaying the facts of a run in order.
 struct Reader<'a> {
     translation: &'a Translation,
     outcome: &'a Outcome,
@@ -85,14 +88,15 @@ impl Side {
         }
         let narrator = Narrator::new(translation, outcome);
         for record in &outcome.facts {
-            if reader.is_in_story(record) {
-                let (time, mut sentence) = (reader.beginning(record), narrator.sentence(record));
-                if let (Some(sentence), Fact::Container(_, ContainerEvent::Started)) =
-                    (&mut sentence, &record.fact)
-                {
+            if reader.is_in_story(record)
+                && let Some(mut sentence) = narrator.sentence(record)
+            {
+                // Of the starts of a container, the story has only the restarts.
+                if matches!(record.fact, Fact::Container(_, ContainerEvent::Started)) {
                     sentence.rest = " again, on the same node".to_owned();
                 }
-                reader.side.events.extend(sentence.map(|own| (time, own.weighing(weight(&record.fact)))));
+                let time = reader.beginning(record);
+                reader.side.events.push((time, sentence.with_weight(weight(&record.fact))));
             }
             reader.count(record);
         }
@@ -133,6 +137,12 @@ fn weight(fact: &Fact) -> Weight {
     }
 }
 
+/// Adds `item` to `set` or removes it. Returns true if that has changed the set.
+fn set_membership<T: Ord>(set: &mut BTreeSet<T>, item: T, is_member: bool) -> bool {
+    if is_member { set.insert(item) } else { set.remove(&item) }
+}
+
+/// The behaviour of a pod's image on the node of the pod.
 fn program_of(store: &Store, pod: PodId) -> &Program {
     let template = store.template(pod);
     store[pod].node.and_then(|node| template.program_on.get(&node)).unwrap_or(&template.program)
@@ -143,7 +153,8 @@ impl Reader<'_> {
         self.side.service(&self.outcome.store[workload].spec.name)
     }
 
-    /// When what a fact tells began. With `Recreate`, a new revision appears only after the old pods have ended.
+    /// The time at which the story shows a fact. With `Recreate`, that of a new revision is the time of its command, because
+    /// the revision appears only after the old pods have ended.
     fn beginning(&self, record: &FactRecord) -> SimTime {
         let Fact::Set(set, SetEvent::Revision(_)) = record.fact else { return record.time };
         let id = self.outcome.store[set].workload;
@@ -200,110 +211,142 @@ impl Reader<'_> {
         }
     }
 
+    /// Updates the counts and series with one fact.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no count")]
     fn count(&mut self, record: &FactRecord) {
-        let (store, time) = (&self.outcome.store, record.time);
-        if let Fact::Workload(id, event) = record.fact {
-            self.run(id).is_job = matches!(store[id].spec.kind, Kind::Job(_));
-            if event == WorkloadEvent::Applied {
-                self.workloads.entry(id).or_default().applied = time;
-            } else if let WorkloadEvent::Desired(desired) = event {
-                let counts = self.workloads.entry(id).or_default();
-                counts.desired = desired;
-                counts.stranded.retain(|node| self.lost_nodes.contains(node));
-                self.sample(id, time);
-            }
-        } else if let Fact::Node(node, event @ (NodeEvent::Drained | NodeEvent::Cordoned(false))) =
-            record.fact
-        {
-            _ = if event == NodeEvent::Drained {
-                self.drained_nodes.insert(node)
-            } else {
-                self.drained_nodes.remove(&node)
-            };
-        } else if let Fact::Node(node, NodeEvent::Ready(is_ready)) = record.fact {
-            _ = if is_ready { self.lost_nodes.remove(&node) } else { self.lost_nodes.insert(node) };
-            for pod in self.daemons.get(&node).into_iter().flatten().filter(|_| !is_ready) {
-                self.workloads.entry(store.owner(*pod)).or_default().stranded.insert(node);
-            }
-        } else if let Fact::Node(node, NodeEvent::Deleted) = record.fact {
-            self.lost_nodes.remove(&node);
-            let freed = self
-                .workloads
-                .iter_mut()
-                .filter_map(|(id, counts)| counts.stranded.remove(&node).then_some(*id));
-            freed.collect::<Vec<_>>().into_iter().for_each(|id| self.sample(id, time));
-        } else if let Fact::Set(set, SetEvent::Revision(revision)) = record.fact {
-            let id = store[set].workload;
-            let steps = &self.translation.setup.steps;
-            let step = self
-                .outcome
-                .chain(record.id)
-                .find_map(|cause| if let Fact::Step(step) = cause.fact { Some(step) } else { None });
-            let counts = self.workloads.entry(id).or_default();
-            counts.current = Some(set);
-            counts.is_undone =
-                step.is_some_and(|step| matches!(steps[step].1, Action::Kubectl(Command::Undo(_))));
-            if revision > 1 {
-                let began = self.beginning(record);
-                self.run(id).begin_update(began);
-                self.sample(id, time);
-            }
-        } else if let Fact::Pod(pod, event) = &record.fact {
-            if matches!(event, PodEvent::Deleting(_))
-                && self.deleted.insert(*pod)
-                && !store.template(*pod).pre_stop.is_zero()
-            {
-                self.begin_stop(time, *pod, true);
-            } else if let PodEvent::Endpoint(state) = event {
-                let counts = self.workloads.entry(store.owner(*pod)).or_default();
-                _ = if *state == Some(Endpoint::Ready) {
-                    counts.ready.insert(*pod)
-                } else {
-                    counts.ready.remove(pod)
-                };
-                if !counts.draining.is_empty() {
-                    self.sample(store.owner(*pod), time);
-                }
-            }
-            let active = self.active_by_set.entry(store[*pod].set).or_default();
-            if *event == PodEvent::Created {
-                active.insert(*pod);
-            } else if matches!(event, PodEvent::Deleting(_) | PodEvent::Finished(_) | PodEvent::Gone)
-                && active.remove(pod)
-                && active.is_empty()
-            {
-                self.sample(store.owner(*pod), time);
-            }
-            let has_ended =
-                matches!(event, PodEvent::Gone | PodEvent::Finished(_)) && self.ended.insert(*pod);
-            let (owner, is_bound) = (store.owner(*pod), matches!(event, PodEvent::Bound(_)));
-            match store[*pod].node {
-                Some(node) if store[owner].spec.kind != Kind::DaemonSet => {
-                    let pods = self.movable.entry(node).or_default();
-                    *pods = *pods + u64::from(is_bound) - u64::from(has_ended);
-                }
-                Some(node) if is_bound => _ = self.daemons.entry(node).or_default().insert(*pod),
-                Some(node) if has_ended => {
-                    self.daemons.entry(node).or_default().remove(pod);
-                    self.sample(owner, time);
-                }
-                Some(_) | None => {}
-            }
-            let run = self.run(store.owner(*pod));
-            run.was_protected |= *event == PodEvent::EvictionRefused;
-            run.created += u64::from(*event == PodEvent::Created);
-            run.completions += u64::from(*event == PodEvent::Finished(true));
-            if has_ended || *event == PodEvent::Created {
-                run.count_existing(time, !has_ended);
-            }
-        } else if let Fact::Container(pod, event) = record.fact {
-            self.container(time, pod, event);
+        let time = record.time;
+        match &record.fact {
+            Fact::Workload(id, event) => self.count_workload(time, *id, *event),
+            Fact::Node(node, event) => self.count_node(time, *node, *event),
+            Fact::Set(set, SetEvent::Revision(revision)) => self.count_revision(record, *set, *revision > 1),
+            Fact::Pod(pod, event) => self.count_pod(time, *pod, event),
+            Fact::Container(pod, event) => self.count_container(time, *pod, *event),
+            _ => {}
         }
     }
 
-    fn container(&mut self, time: SimTime, pod: PodId, event: ContainerEvent) {
+    fn count_workload(&mut self, time: SimTime, id: WorkloadId, event: WorkloadEvent) {
+        self.run(id).is_job = matches!(self.outcome.store[id].spec.kind, Kind::Job(_));
+        if event == WorkloadEvent::Applied {
+            self.workloads.entry(id).or_default().applied = time;
+        } else if let WorkloadEvent::Desired(desired) = event {
+            let counts = self.workloads.entry(id).or_default();
+            counts.desired = desired;
+            counts.stranded.retain(|node| self.lost_nodes.contains(node));
+            self.sample(id, time);
+        }
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other events change no count")]
+    fn count_node(&mut self, time: SimTime, node: NodeId, event: NodeEvent) {
+        match event {
+            NodeEvent::Drained => _ = self.drained_nodes.insert(node),
+            NodeEvent::Cordoned(false) => _ = self.drained_nodes.remove(&node),
+            NodeEvent::Ready(true) => _ = self.lost_nodes.remove(&node),
+            NodeEvent::Ready(false) => {
+                self.lost_nodes.insert(node);
+                for pod in self.daemons.get(&node).into_iter().flatten() {
+                    self.workloads.entry(self.outcome.store.owner(*pod)).or_default().stranded.insert(node);
+                }
+            }
+            NodeEvent::Deleted => {
+                self.lost_nodes.remove(&node);
+                let mut changed = Vec::new();
+                for (id, counts) in &mut self.workloads {
+                    if counts.stranded.remove(&node) {
+                        changed.push(*id);
+                    }
+                }
+                for id in changed {
+                    self.sample(id, time);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Makes `set` the current revision of its workload.
+    fn count_revision(&mut self, record: &FactRecord, set: SetId, is_update: bool) {
+        let id = self.outcome.store[set].workload;
+        let steps = &self.translation.setup.steps;
+        let mut causes = self.outcome.chain(record.id);
+        let step = causes.find_map(|cause| if let Fact::Step(step) = cause.fact { Some(step) } else { None });
+        let counts = self.workloads.entry(id).or_default();
+        counts.current = Some(set);
+        counts.is_undone =
+            step.is_some_and(|step| matches!(steps[step].1, Action::Kubectl(Command::Undo(_))));
+        if is_update {
+            let began = self.beginning(record);
+            self.run(id).begin_update(began);
+            self.sample(id, record.time);
+        }
+    }
+
+    fn count_pod(&mut self, time: SimTime, pod: PodId, event: &PodEvent) {
+        self.track_endpoint(time, pod, event);
+        self.track_active_pods(time, pod, event);
+        let has_ended = matches!(event, PodEvent::Gone | PodEvent::Finished(_)) && self.ended.insert(pod);
+        if has_ended || matches!(event, PodEvent::Bound(_)) {
+            self.track_pods_on_node(time, pod, !has_ended);
+        }
+        let run = self.run(self.outcome.store.owner(pod));
+        run.was_protected |= *event == PodEvent::EvictionRefused;
+        run.created += u64::from(*event == PodEvent::Created);
+        run.completions += u64::from(*event == PodEvent::Finished(true));
+        if has_ended || *event == PodEvent::Created {
+            run.count_existing(time, !has_ended);
+        }
+    }
+
+    /// Follows whether a pod gets the requests of its Service. With a `preStop` hook, it begins to stop when it is deleted.
+    fn track_endpoint(&mut self, time: SimTime, pod: PodId, event: &PodEvent) {
         let store = &self.outcome.store;
-        let (id, node) = (store.owner(pod), store[pod].node.map_or(0, |node| node.0));
+        let is_newly_deleted = matches!(event, PodEvent::Deleting(_)) && self.deleted.insert(pod);
+        if is_newly_deleted && !store.template(pod).pre_stop.is_zero() {
+            self.begin_stop(time, pod, true);
+        } else if let PodEvent::Endpoint(state) = event {
+            let counts = self.workloads.entry(store.owner(pod)).or_default();
+            set_membership(&mut counts.ready, pod, *state == Some(Endpoint::Ready));
+            if !counts.draining.is_empty() {
+                self.sample(store.owner(pod), time);
+            }
+        }
+    }
+
+    /// Maintains `active_by_set`. When a set loses its last pod, an update may be complete.
+    fn track_active_pods(&mut self, time: SimTime, pod: PodId, event: &PodEvent) {
+        let store = &self.outcome.store;
+        let active = self.active_by_set.entry(store[pod].set).or_default();
+        if *event == PodEvent::Created {
+            active.insert(pod);
+        } else if matches!(event, PodEvent::Deleting(_) | PodEvent::Finished(_) | PodEvent::Gone)
+            && active.remove(&pod)
+            && active.is_empty()
+        {
+            self.sample(store.owner(pod), time);
+        }
+    }
+
+    /// Maintains `movable` and `daemons` when a pod arrives on its node, or ends there.
+    fn track_pods_on_node(&mut self, time: SimTime, pod: PodId, arrives: bool) {
+        let store = &self.outcome.store;
+        let Some(node) = store[pod].node else { return };
+        let owner = store.owner(pod);
+        if store[owner].spec.kind != Kind::DaemonSet {
+            let pods = self.movable.entry(node).or_default();
+            *pods = if arrives { *pods + 1 } else { *pods - 1 };
+        } else if arrives {
+            self.daemons.entry(node).or_default().insert(pod);
+        } else {
+            self.daemons.entry(node).or_default().remove(&pod);
+            self.sample(owner, time);
+        }
+    }
+
+    fn count_container(&mut self, time: SimTime, pod: PodId, event: ContainerEvent) {
+        let store = &self.outcome.store;
+        let id = store.owner(pod);
+        let node = store[pod].node.map_or(0, |node| node.0);
         if event == ContainerEvent::Started {
             self.started.insert(pod);
             self.stopping.remove(&pod);
@@ -311,13 +354,13 @@ impl Reader<'_> {
             self.run(id).count_container(time, node, true);
         } else if matches!(event, ContainerEvent::Exited(_) | ContainerEvent::Stopped | ContainerEvent::Lost)
         {
-            let (has_failed, run) =
-                (!self.deleted.contains(&pod) && event != ContainerEvent::Lost, self.run(id));
+            let has_failed = !self.deleted.contains(&pod) && event != ContainerEvent::Lost;
+            let run = self.run(id);
             run.count_container(time, node, false);
             run.fails_in_update |= has_failed && run.update_began().is_some();
         } else if event == ContainerEvent::Signalled {
-            let answers_on = program_of(store, pod).on_signal == OnSignal::KeepsServing;
-            self.begin_stop(time, pod, answers_on);
+            let keeps_answering = program_of(store, pod).on_signal == OnSignal::KeepsServing;
+            self.begin_stop(time, pod, keeps_answering);
         } else if event == ContainerEvent::Pulling {
             self.run(id).last_pull = Some(time);
         } else if let ContainerEvent::BackOff(_) = event {
@@ -333,14 +376,14 @@ impl Reader<'_> {
     }
 
     /// A pod leaves its Service. If it goes on answering, it still has its host port, and gets requests while no other is ready.
-    fn begin_stop(&mut self, time: SimTime, pod: PodId, answers_on: bool) {
+    fn begin_stop(&mut self, time: SimTime, pod: PodId, keeps_answering: bool) {
         let store = &self.outcome.store;
-        if answers_on && !store.template(pod).host_ports.is_empty() {
+        if keeps_answering && !store.template(pod).host_ports.is_empty() {
             return;
         }
         let Counts { draining, ready, .. } = self.workloads.entry(store.owner(pod)).or_default();
         ready.remove(&pod);
-        if !answers_on {
+        if !keeps_answering {
             draining.remove(&pod);
         } else if self.serving.contains(&pod) && self.deleted.contains(&pod) {
             draining.insert(pod);
@@ -351,7 +394,7 @@ impl Reader<'_> {
 
     fn set_serving(&mut self, time: SimTime, pod: PodId, serves: bool) {
         let store = &self.outcome.store;
-        if if serves { self.serving.insert(pod) } else { self.serving.remove(&pod) } {
+        if set_membership(&mut self.serving, pod, serves) {
             let of_set = self.serving_by_set.entry(store[pod].set).or_default();
             for count in [of_set, &mut self.workloads.entry(store.owner(pod)).or_default().serving] {
                 *count = if serves { *count + 1 } else { *count - 1 };
@@ -360,6 +403,8 @@ impl Reader<'_> {
         self.sample(store.owner(pod), time);
     }
 
+    /// Appends the current counts of a workload to its series.
+    ///
     /// Pods have no slots, so a replica is lost if fewer serve than have served before. Surplus pods do not count.
     fn sample(&mut self, id: WorkloadId, time: SimTime) {
         // A DaemonSet gives up a lost node. As with a global service, its replica counts as lacking all the same.
@@ -379,30 +424,29 @@ impl Reader<'_> {
         let draining = if counts.ready.is_empty() { counts.draining.len() as u64 } else { 0 };
         let serving = (counts.serving + draining).min(wanted);
         counts.reached = counts.reached.max(serving).min(wanted);
-        let Counts { desired, reached, current, is_undone, .. } = *counts;
+        let Counts { desired, reached, .. } = *counts;
+        let run = self.run(id);
+        run.desired.set(time, desired);
+        run.serving.set(time, serving);
+        run.lost.set(time, reached - serving);
+        self.end_update_if_complete(id, time);
+    }
+
+    /// Ends the update of a workload once enough new pods serve and no old pod is active.
+    fn end_update_if_complete(&mut self, id: WorkloadId, time: SimTime) {
+        let Some(began) = self.run(id).update_began() else { return };
+        let Counts { desired, current, is_undone, .. } = self.workloads[&id];
         // Old pods stay until the new ones have been ready for `minReadySeconds`.
         let mut old = self.outcome.store[id].sets.iter().filter(|set| Some(**set) != current);
         let are_all_new = current.and_then(|set| self.serving_by_set.get(&set)).copied().unwrap_or(0)
             >= desired
             && old.all(|set| self.active_by_set.get(set).is_none_or(BTreeSet::is_empty));
-        let run = self.run(id);
-        run.desired.set(time, desired);
-        run.serving.set(time, serving);
-        run.lost.set(time, reached - serving);
-        if let Some(began) = run.update_began().filter(|_| are_all_new && desired > 0) {
-            run.end_update(
-                time,
-                if is_undone { Update::RolledBack } else { Update::Took(time.since(began)) },
-            );
-            let name = &self.outcome.store[id].spec.name;
-            self.side.events.push((
-                time,
-                Sentence::new(
-                    name,
-                    HAS,
-                    if is_undone { " completed the rollback" } else { " only new replicas" },
-                ),
-            ));
+        if !are_all_new || desired == 0 {
+            return;
         }
+        let update = if is_undone { Update::RolledBack } else { Update::Took(time.since(began)) };
+        self.run(id).end_update(time, update);
+        let rest = if is_undone { " completed the rollback" } else { " only new replicas" };
+        self.side.events.push((time, Sentence::new(&self.outcome.store[id].spec.name, HAS, rest)));
     }
 }

@@ -14,7 +14,7 @@ use sim_core::kernel::SimTime;
 use crate::translation::Translation;
 use crate::words::{EXITS, HAS, IS, NO_ENTRY, PULLS, STOPS_WITH_HOST, Sentence, Verb, span};
 
-/// What follows a sentence about lost requests.
+/// The reason that ends a sentence about lost requests, with its colon.
 pub(super) fn reason_of(loss: Loss) -> &'static str {
     match loss {
         Loss::EntryLost => NO_ENTRY,
@@ -27,6 +27,7 @@ pub(super) fn reason_of(loss: Loss) -> &'static str {
     }
 }
 
+/// Turns the facts of a run under Kubernetes into sentences.
 pub(crate) struct Narrator<'a> {
     translation: &'a Translation,
     outcome: &'a Outcome,
@@ -78,7 +79,7 @@ impl<'a> Narrator<'a> {
         }
     }
 
-    /// The nodes on which `kubectl drain` still waits at the end.
+    /// A sentence for each node on which `kubectl drain` still waits at the end.
     pub(crate) fn unfinished_drains(&self) -> impl Iterator<Item = Sentence> {
         let mut nodes = BTreeSet::new();
         for record in &self.outcome.facts {
@@ -103,13 +104,14 @@ impl<'a> Narrator<'a> {
 
     /// A workload as it was last applied by a time.
     fn applied(&self, id: WorkloadId, time: SimTime) -> &'a Workload {
-        let (last, steps) = (&*self.outcome.store[id].spec, &self.translation.setup.steps);
+        let last = &*self.outcome.store[id].spec;
+        let steps = &self.translation.setup.steps;
         let mut earlier = steps[..steps.partition_point(|(at, _)| *at <= time)].iter().rev();
-        let own = earlier.find_map(|(_, action)| {
+        let applied = earlier.find_map(|(_, action)| {
             let Action::Kubectl(Command::Apply(workload)) = action else { return None };
             (workload.name == last.name).then_some(&**workload)
         });
-        own.unwrap_or(last)
+        applied.unwrap_or(last)
     }
 
     fn node(&self, id: NodeId, event: NodeEvent, time: SimTime) -> Option<Sentence> {
@@ -127,7 +129,9 @@ impl<'a> Narrator<'a> {
             NodeEvent::Tainted(false) => " no longer tainted".to_owned(),
             NodeEvent::Cordoned(true) => " cordoned".to_owned(),
             NodeEvent::Cordoned(false) => " uncordoned".to_owned(),
-            NodeEvent::Drained if store.workloads().any(|(_, own)| own.spec.kind == Kind::DaemonSet) => {
+            NodeEvent::Drained
+                if store.workloads().any(|(_, workload)| workload.spec.kind == Kind::DaemonSet) =>
+            {
                 " drained: pods of DaemonSets stay".to_owned()
             }
             NodeEvent::Drained => " drained".to_owned(),
@@ -166,10 +170,8 @@ impl<'a> Narrator<'a> {
                 Some(Sentence::new(&spec.name, IS, " updated: the old pod ends first (Recreate)"))
             }
             SetEvent::Revision(_) if spec.kind == Kind::DaemonSet => {
-                let (surge, unavailable) = (
-                    spec.max_surge.unwrap_or(Amount::Pods(0)),
-                    spec.max_unavailable.unwrap_or(Amount::Pods(1)),
-                );
+                let surge = spec.max_surge.unwrap_or(Amount::Pods(0));
+                let unavailable = spec.max_unavailable.unwrap_or(Amount::Pods(1));
                 Some(Sentence::new(
                     &spec.name,
                     IS,

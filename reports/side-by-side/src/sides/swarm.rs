@@ -11,8 +11,8 @@ use sim_core::model::details::ErrorKind;
 use sim_core::model::setup::{Start, SwarmPart};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{
-    BackendEvent, ContainerEvent, Fact, FactRecord, FailureCause, HostId, NodeId, NodeState, ServiceId,
-    ServiceMode, ServiceSpec, Setup, TaskId, TaskSpec, TaskState, UpdateState,
+    BackendEvent, CommandId, ContainerEvent, Fact, FactRecord, FailureCause, HostId, NodeId, NodeState,
+    ServiceId, ServiceMode, ServiceSpec, Setup, TaskId, TaskSpec, TaskState, TrafficId, UpdateState,
 };
 use sim_core::record::Existence;
 
@@ -20,7 +20,7 @@ use super::{ServiceRun, Side, SourceRun, Update};
 use crate::translation::Translation;
 use crate::words::{EXITS, IS, NO_ENTRY, PULLS, STOPS_WITH_HOST, Sentence, Verb, Weight, span};
 
-/// What follows a sentence about lost requests.
+/// The reason that ends a sentence about lost requests, with its colon.
 fn reason_of(cause: FailureCause) -> &'static str {
     match cause {
         // The lines about the node say it.
@@ -36,11 +36,13 @@ fn reason_of(cause: FailureCause) -> &'static str {
 /// The times from which the swarm has no leader for longer than an election takes.
 fn without_leader(setup: &Setup, recording: &Recording) -> Vec<SimTime> {
     const ELECTION_MAX: SimDuration = SimDuration::from_secs(30);
-    let first = setup.hosts.iter().find(|(_, host)| host.part == SwarmPart::Manager).map(|(id, _)| id);
-    let (mut leader, mut lost, mut times) =
-        (first.filter(|_| setup.start == Start::Settled), None, Vec::new());
+    let first_manager =
+        setup.hosts.iter().find(|(_, host)| host.part == SwarmPart::Manager).map(|(id, _)| id);
+    let mut leader = first_manager.filter(|_| setup.start == Start::Settled);
+    let mut leaderless_since = None;
+    let mut times = Vec::new();
     for record in &recording.facts {
-        let ends = recording.census.fault(record).is_some_and(|fault| {
+        let stops_leader = recording.census.fault(record).is_some_and(|fault| {
             let stops = matches!(
                 fault,
                 FaultKind::Crash { .. }
@@ -52,15 +54,27 @@ fn without_leader(setup: &Setup, recording: &Recording) -> Vec<SimTime> {
         });
         if let Fact::Leadership { host, active: true } = record.fact {
             leader = Some(host);
-            times.extend(lost.take().filter(|since| record.time.since(*since) > ELECTION_MAX));
-        } else if ends || matches!(record.fact, Fact::Leadership { host, .. } if leader == Some(host)) {
-            (leader, lost) = (None, Some(record.time));
+            times.extend(leaderless_since.take().filter(|since| record.time.since(*since) > ELECTION_MAX));
+        } else if stops_leader || matches!(record.fact, Fact::Leadership { host, .. } if leader == Some(host))
+        {
+            leader = None;
+            leaderless_since = Some(record.time);
         }
     }
-    times.extend(lost.filter(|since| recording.ended.since(*since) > ELECTION_MAX));
+    times.extend(leaderless_since.filter(|since| recording.ended.since(*since) > ELECTION_MAX));
     times
 }
 
+/// The first time from `start` on at which a service lacks no replica.
+fn first_whole_from(run: &ServiceRun, start: SimTime) -> Option<SimTime> {
+    // A global service does not wait for the replica of a lost node.
+    let is_whole = |time: &SimTime| run.lost.at(*time) == 0 || run.serving.at(*time) >= run.desired.at(*time);
+    let changes = [&run.lost, &run.serving, &run.desired].into_iter().flat_map(|series| &series.0);
+    let later = changes.map(|(since, _)| *since).filter(|since| *since > start);
+    later.chain([start]).filter(is_whole).min()
+}
+
+/// Builds a [`Side`] by replaying the facts of a recording in order.
 struct Reader<'a> {
     setup: &'a Setup,
     recording: &'a Recording,
@@ -71,14 +85,14 @@ struct Reader<'a> {
     ended: BTreeSet<TaskId>,
     /// The tasks whose container was lost with its host, and to which requests may still be sent.
     lost: BTreeSet<TaskId>,
-    /// The tasks of replicated jobs among them that the managers still count on.
+    /// The lost tasks of replicated jobs that the managers still count on, by host.
     lost_jobs: BTreeMap<HostId, BTreeSet<TaskId>>,
     /// When the latest task of each service has become Running and listens.
     last_running: BTreeMap<ServiceId, SimTime>,
     /// For the latest update of each service: what its tasks are made from, and the last task before it.
     updates: BTreeMap<ServiceId, (&'a TaskSpec, Option<TaskId>)>,
     last_created: Option<TaskId>,
-    has_led: bool,
+    has_had_leader: bool,
 }
 
 impl Side {
@@ -95,33 +109,14 @@ impl Side {
             last_running: BTreeMap::new(),
             updates: BTreeMap::new(),
             last_created: None,
-            has_led: setup.start != Start::Empty,
+            has_had_leader: setup.start != Start::Empty,
         };
         reader.read_series();
         stopping::discount(&mut reader.side, setup, recording);
-        reader.adopt(setup);
+        reader.count_initial_containers(setup);
         for record in &recording.facts {
-            if let Fact::Traffic { traffic } = record.fact
-                && let Some((source, tally)) =
-                    setup.traffic.get(traffic.0 as usize).zip(recording.tallies.get(traffic.0 as usize))
-            {
-                let first =
-                    SimTime::from_secs(translation.counted_from.get(&source.name).copied().unwrap_or(0));
-                let seconds = || tally.seconds().filter(|(time, _)| *time >= first);
-                let mut run = SourceRun {
-                    service: source.service.clone(),
-                    sent: seconds().map(|(_, counts)| counts.sent).sum(),
-                    ends: record.time + source.lasts,
-                    ..SourceRun::default()
-                };
-                for (time, counts) in seconds().filter(|(_, counts)| counts.failed() > 0) {
-                    let second = time.since(SimTime::ZERO).as_secs();
-                    run.lost.insert(second, counts.failed());
-                    run.reasons.extend(
-                        FailureCause::ALL.map(|cause| ((second, reason_of(cause)), counts.failed_by(cause))),
-                    );
-                }
-                reader.side.sources.insert(source.name.clone(), run);
+            if let Fact::Traffic { traffic } = record.fact {
+                reader.read_source(setup, traffic, record.time);
             } else if let Some(sentence) = reader.read(record) {
                 reader.side.events.push((record.time, sentence));
             }
@@ -135,6 +130,27 @@ impl Side {
 }
 
 impl<'a> Reader<'a> {
+    /// Sums up the requests of a source that `began` to send.
+    fn read_source(&mut self, input: &RunInput, id: TrafficId, began: SimTime) {
+        let Some(source) = input.traffic.get(id.0 as usize) else { return };
+        let Some(tally) = self.recording.tallies.get(id.0 as usize) else { return };
+        let first = SimTime::from_secs(self.translation.counted_from.get(&source.name).copied().unwrap_or(0));
+        let mut run =
+            SourceRun { service: source.service.clone(), ends: began + source.lasts, ..SourceRun::default() };
+        for (time, counts) in tally.seconds().filter(|(time, _)| *time >= first) {
+            run.sent += counts.sent;
+            if counts.failed() > 0 {
+                let second = time.since(SimTime::ZERO).as_secs();
+                run.lost.insert(second, counts.failed());
+                for cause in FailureCause::ALL {
+                    run.reasons.insert((second, reason_of(cause)), counts.failed_by(cause));
+                }
+            }
+        }
+        self.side.sources.insert(source.name.clone(), run);
+    }
+
+    /// Copies the desired, serving and lost replicas of each service from the metrics of the recording.
     fn read_series(&mut self) {
         for measurement in &self.recording.measurements {
             let [Label::Service(id)] = measurement.labels[..] else { continue };
@@ -155,7 +171,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Counts the containers that run from the start.
-    fn adopt(&mut self, setup: &Setup) {
+    fn count_initial_containers(&mut self, setup: &Setup) {
         let created = |record: &FactRecord| {
             if let Fact::TaskCreated { task, .. } = record.fact { Some(task) } else { None }
         };
@@ -165,17 +181,19 @@ impl<'a> Reader<'a> {
             for task in service.tasks.iter().filter(|task| task.state == TaskState::Running) {
                 run.count_container(SimTime::ZERO, task.host.0 as usize, true);
                 run.count_existing(SimTime::ZERO, true);
-                (run.created, run.starts) = (run.created + 1, run.starts + 1);
+                run.created += 1;
+                run.starts += 1;
             }
         }
         let old =
             self.recording.census.tasks().take_while(|(id, _)| first_new.is_none_or(|first| *id < first));
         for (id, task) in old {
             self.last_created = Some(id);
-            match task.state.is_terminal() && task.ended.is_none() {
-                true => self.ended.insert(id),
-                false => self.running.insert(id, false).is_none(),
-            };
+            if task.state.is_terminal() && task.ended.is_none() {
+                self.ended.insert(id);
+            } else {
+                self.running.insert(id, false);
+            }
         }
     }
 
@@ -193,9 +211,11 @@ impl<'a> Reader<'a> {
         Some(spec)
     }
 
+    /// Updates the counts with one fact, and returns the sentence to add to the story, if any.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the story leaves most facts out")]
     fn read(&mut self, record: &FactRecord) -> Option<Sentence> {
-        let (census, time) = (&self.recording.census, record.time);
+        let census = &self.recording.census;
+        let time = record.time;
         match &record.fact {
             Fact::Container { task, host, event } => self.container(time, *task, *host, *event),
             Fact::TaskCreated { task, service, desired, .. } => {
@@ -207,27 +227,11 @@ impl<'a> Reader<'a> {
             Fact::TaskRemoved { task } => self.task_state(time, *task, TaskState::Shutdown, ""),
             Fact::ServiceUpdateStatus { service, to, .. } => self.update(time, *service, (*to)?),
             Fact::NodeStatus { node, from, to, .. } => {
-                let rest = match (from, to) {
-                    (NodeState::Ready, NodeState::Down) => " Down: three heartbeats missed",
-                    (_, NodeState::Down) => " Down: no session with the leader",
-                    (NodeState::Down, NodeState::Ready) => " Ready",
-                    _ => return None,
-                };
-                let origin =
-                    self.recording.origins.nearest(record.id).and_then(|origin| self.recording.fact(origin));
-                let is_left = origin.is_some_and(|origin| matches!(origin.fact, Fact::Command { .. }));
-                let rest = if is_left && *to == NodeState::Down { " Down" } else { rest };
-                let weight = if *to == NodeState::Ready { Weight::Minor } else { Weight::Main };
-                self.side
-                    .events
-                    .push((time, Sentence::new(census.node_name(*node), IS, rest).weighing(weight)));
-                if *to == NodeState::Down {
-                    self.tell_of_waiting_jobs(time, *node);
-                }
+                self.report_node_status(record, *node, *from, *to);
                 None
             }
             Fact::Leadership { host, active: true }
-                if std::mem::replace(&mut self.has_led, true) && time > SimTime::ZERO =>
+                if std::mem::replace(&mut self.has_had_leader, true) && time > SimTime::ZERO =>
             {
                 let fault = self.recording.fault_behind(record.id).map(|origin| &*origin.kind);
                 let is_loss = matches!(
@@ -237,32 +241,60 @@ impl<'a> Reader<'a> {
                 let rule = if is_loss { ": managers wait 10 to 20 s for a leader" } else { "" };
                 Some(
                     Sentence::new(census.names().host(*host), IS, format!(" elected{rule}"))
-                        .weighing(Weight::Helpful),
+                        .with_weight(Weight::Helpful),
                 )
             }
             Fact::Backends { event: BackendEvent::Removed | BackendEvent::Disabled, tasks, .. } => {
                 let task = tasks.iter().find(|task| self.lost.remove(task))?;
                 let host = census.node_name(census.task(*task)?.node?);
-                Some(Sentence::new(host, IS, " dropped from the mesh by gossip").weighing(Weight::Helpful))
+                Some(Sentence::new(host, IS, " dropped from the mesh by gossip").with_weight(Weight::Helpful))
             }
             Fact::Answer { command, .. } if self.translation.commands.contains(command) => {
-                let mut errors = self.recording.command_details(*command).errors.iter();
-                let error = errors.find(|error| {
-                    matches!(error.kind, ErrorKind::Unavailable | ErrorKind::TimedOut | ErrorKind::Other)
-                })?;
-                let is_without_effect = self.recording.command_details(*command).changes.is_empty();
-                let reason = error.description.split(". ").next().unwrap_or_default();
-                is_without_effect
-                    .then(|| Sentence::new("a command", Verb("fails", "fail"), format!(": {reason}")))
+                self.command_failure(*command)
             }
             _ => None,
         }
     }
 
+    /// Adds a sentence to the story if a node goes Down or comes back.
+    fn report_node_status(&mut self, record: &FactRecord, node: NodeId, from: NodeState, to: NodeState) {
+        let recording = self.recording;
+        let is_by_command = || {
+            let origin = recording.origins.nearest(record.id).and_then(|origin| recording.fact(origin));
+            origin.is_some_and(|origin| matches!(origin.fact, Fact::Command { .. }))
+        };
+        let rest = match (from, to) {
+            (_, NodeState::Down) if is_by_command() => " Down",
+            (NodeState::Ready, NodeState::Down) => " Down: three heartbeats missed",
+            (_, NodeState::Down) => " Down: no session with the leader",
+            (NodeState::Down, NodeState::Ready) => " Ready",
+            _ => return,
+        };
+        let weight = if to == NodeState::Ready { Weight::Minor } else { Weight::Main };
+        let sentence = Sentence::new(recording.census.node_name(node), IS, rest).with_weight(weight);
+        self.side.events.push((record.time, sentence));
+        if to == NodeState::Down {
+            self.report_waiting_jobs(record.time, node);
+        }
+    }
+
+    /// A sentence for a command that has changed nothing because the managers could not serve it.
+    fn command_failure(&self, command: CommandId) -> Option<Sentence> {
+        let details = self.recording.command_details(command);
+        let error = details.errors.iter().find(|error| {
+            matches!(error.kind, ErrorKind::Unavailable | ErrorKind::TimedOut | ErrorKind::Other)
+        })?;
+        let reason = error.description.split(". ").next().unwrap_or_default();
+        details
+            .changes
+            .is_empty()
+            .then(|| Sentence::new("a command", Verb("fails", "fail"), format!(": {reason}")))
+    }
+
     /// Swarm replaces the task of a job only when that has ended, and on a lost node it cannot end.
-    fn tell_of_waiting_jobs(&mut self, time: SimTime, node: NodeId) {
-        let (census, rest) =
-            (&self.recording.census, " not replaced: a job waits up to 24 h for a Down node");
+    fn report_waiting_jobs(&mut self, time: SimTime, node: NodeId) {
+        let census = &self.recording.census;
+        let rest = " not replaced: a job waits up to 24 h for a Down node";
         let tasks =
             census.node(node).and_then(|node| self.lost_jobs.remove(&node.host)).into_iter().flatten();
         self.side.events.extend(tasks.map(|task| (time, Sentence::new(census.task_name(task), IS, rest))));
@@ -277,7 +309,7 @@ impl<'a> Reader<'a> {
     ) -> Option<Sentence> {
         let census = &self.recording.census;
         let say = |verb, rest: &str| Some(Sentence::new(census.task_name(task), verb, rest));
-        let minor = |sentence: Sentence| sentence.weighing(Weight::Minor);
+        let minor = |sentence: Sentence| sentence.with_weight(Weight::Minor);
         match event {
             ContainerEvent::Started => {
                 let service = census.task(task)?.service?;
@@ -330,6 +362,7 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Counts a new task. It has a sentence unless it belongs to the first deployment or to an update.
     fn created(
         &mut self,
         record: &FactRecord,
@@ -337,7 +370,8 @@ impl<'a> Reader<'a> {
         service: ServiceId,
         desired: TaskState,
     ) -> Option<Sentence> {
-        let (time, run) = (record.time, self.run_of(task)?);
+        let time = record.time;
+        let run = self.run_of(task)?;
         run.created += 1;
         run.count_existing(time, true);
         if run.starts == 0 || run.update_began().is_some() {
@@ -345,7 +379,7 @@ impl<'a> Reader<'a> {
         }
         let name = self.recording.census.task_name(task);
         if desired != TaskState::Ready {
-            return Some(Sentence::new(name, IS, " created").weighing(Weight::Minor));
+            return Some(Sentence::new(name, IS, " created").with_weight(Weight::Minor));
         }
         let policy = self.spec(service, time)?.task.restart;
         let delay = policy.and_then(|policy| policy.delay).unwrap_or(DEFAULT_RESTART_DELAY);
@@ -353,9 +387,10 @@ impl<'a> Reader<'a> {
         let cause = self.recording.fact(record.cause).map(|cause| &cause.fact);
         let waits = !delay.is_zero() && !matches!(cause, Some(Fact::NodeAvailability { .. }));
         let wait = if waits { format!(": restart delay of {}", span(delay)) } else { String::new() };
-        Some(Sentence::new(name, IS, format!(" replaced{wait}")).weighing(Weight::Helpful))
+        Some(Sentence::new(name, IS, format!(" replaced{wait}")).with_weight(Weight::Helpful))
     }
 
+    /// Counts a change of a task's state. It has a sentence if the task is Pending or rejected with an error.
     fn task_state(&mut self, time: SimTime, task: TaskId, state: TaskState, error: &str) -> Option<Sentence> {
         let census = &self.recording.census;
         if state.is_terminal() && self.ended.insert(task) {
@@ -365,15 +400,19 @@ impl<'a> Reader<'a> {
         if state == TaskState::Running {
             self.serves_from(census.task(task)?.service?, time);
         }
-        let word = [(TaskState::Pending, "Pending"), (TaskState::Rejected, "rejected")]
-            .into_iter()
-            .find(|(own, _)| *own == state)?
-            .1;
+        let word = if state == TaskState::Pending {
+            "Pending"
+        } else if state == TaskState::Rejected {
+            "rejected"
+        } else {
+            return None;
+        };
         // A successor often waits until its predecessor has made room.
-        let is_passing = state == TaskState::Pending && census.task(task)?.has_run;
-        let weight = if is_passing { Weight::Helpful } else { Weight::Main };
-        (!error.is_empty())
-            .then(|| Sentence::new(census.task_name(task), IS, format!(" {word}: {error}")).weighing(weight))
+        let is_temporary = state == TaskState::Pending && census.task(task)?.has_run;
+        let weight = if is_temporary { Weight::Helpful } else { Weight::Main };
+        (!error.is_empty()).then(|| {
+            Sentence::new(census.task_name(task), IS, format!(" {word}: {error}")).with_weight(weight)
+        })
     }
 
     /// A change during the last step of an update clears its status. It is complete all the same if no old task is left.
@@ -381,24 +420,28 @@ impl<'a> Reader<'a> {
         let census = &self.recording.census;
         let mut oldest = BTreeMap::new();
         for task in self.running.keys() {
-            oldest.entry(census.task(*task).and_then(|own| own.service)).or_insert(*task);
+            oldest.entry(census.task(*task).and_then(|entry| entry.service)).or_insert(*task);
         }
         for (service, (_, last_old)) in std::mem::take(&mut self.updates) {
-            let is_cleared = census.service(service).is_some_and(|own| own.update.is_none());
+            let is_cleared = census.service(service).is_some_and(|entry| entry.update.is_none());
             if is_cleared && oldest.get(&Some(service)).is_some_and(|task| Some(*task) > last_old) {
                 self.update(self.recording.ended, service, UpdateState::Completed);
             }
         }
     }
 
+    /// Notes that a task of `service` does not serve before `time`.
     fn serves_from(&mut self, service: ServiceId, time: SimTime) {
         let latest = self.last_running.entry(service).or_default();
         *latest = time.max(*latest);
     }
 
+    /// Begins or ends the update of a service when its status changes to `state`.
     fn update(&mut self, time: SimTime, service: ServiceId, state: UpdateState) -> Option<Sentence> {
-        let (spec, served) = (self.spec(service, time)?, self.last_running.get(&service).copied());
-        let (name, update) = (&spec.annotations.name, spec.update.unwrap_or_default());
+        let spec = self.spec(service, time)?;
+        let served = self.last_running.get(&service).copied();
+        let name = &spec.annotations.name;
+        let update = spec.update.unwrap_or_default();
         let run = self.side.service(name);
         let (verb, rest) = match state {
             UpdateState::Updating => {
@@ -418,14 +461,7 @@ impl<'a> Reader<'a> {
                 let began = run.update_began()?;
                 // Swarm calls an update complete whether its programs serve or not.
                 let listens = served.unwrap_or(began).max(began);
-                // A global service does not wait for the replica of a lost node.
-                let is_whole = |time: &SimTime| {
-                    run.lost.at(*time) == 0 || run.serving.at(*time) >= run.desired.at(*time)
-                };
-                let changes =
-                    [&run.lost, &run.serving, &run.desired].into_iter().flat_map(|series| &series.0);
-                let later = changes.map(|(since, _)| *since).filter(|since| *since > listens);
-                let served = later.chain([listens]).filter(is_whole).min()?;
+                let served = first_whole_from(run, listens)?;
                 if served > self.recording.ended {
                     return None;
                 }
@@ -439,8 +475,8 @@ impl<'a> Reader<'a> {
             }
             UpdateState::RollbackStarted => {
                 // The rollback of a scale does not update any task.
-                let before = self.recording.specs.until(name, time).rev().find(|own| *own != spec);
-                if before.is_some_and(|own| own.task == spec.task && own.mode != spec.mode) {
+                let before = self.recording.specs.until(name, time).rev().find(|earlier| *earlier != spec);
+                if before.is_some_and(|earlier| earlier.task == spec.task && earlier.mode != spec.mode) {
                     return None;
                 }
                 self.updates.remove(&service);
@@ -454,6 +490,6 @@ impl<'a> Reader<'a> {
             }
         };
         let weight = if state == UpdateState::Updating { Weight::Helpful } else { Weight::Main };
-        Some(Sentence::new(name, verb, rest).weighing(weight))
+        Some(Sentence::new(name, verb, rest).with_weight(weight))
     }
 }

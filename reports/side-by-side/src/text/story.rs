@@ -2,7 +2,7 @@
 use reports::{Text, Tone, counted, width};
 use sim_core::kernel::SimTime;
 
-use super::{GAP, hanging};
+use super::{GAP, wrap_hanging};
 use crate::Comparison;
 use crate::words::{Line, System, Weight, rounded, time};
 
@@ -14,30 +14,31 @@ const BRIEF_ROWS_MAX: usize = 12;
 
 /// The rows of each moment of a story.
 struct Layout<'a> {
-    /// The width of the times, and that of each column if there are two.
+    /// The width of the times.
     indent: usize,
+    /// The width of each system's column. `None` if both share one.
     column: Option<usize>,
     moments: Vec<(&'a [Line], Vec<String>)>,
 }
 
 impl<'a> Layout<'a> {
-    fn new(lines: &'a [Line], columns: usize, has_two: bool) -> Self {
+    fn new(lines: &'a [Line], columns: usize, wants_two_columns: bool) -> Self {
         let shown = &lines[..lines.len().min(LINES_MAX)];
         let indent = shown.iter().map(|line| time(shown_at(line)).len()).max().unwrap_or(0) + 2;
         let room = columns - indent - 2;
-        let column = (has_two && columns >= TWO_COLUMNS_MIN).then_some((room - GAP) / 2);
-        let is_alike = |one: &Line, next: &Line| {
-            shown_at(one) == shown_at(next) && one.system != System::Both && next.system != System::Both
+        let column = (wants_two_columns && columns >= TWO_COLUMNS_MIN).then_some((room - GAP) / 2);
+        let is_same_moment = |previous: &Line, next: &Line| {
+            shown_at(previous) == shown_at(next) && !previous.is_input() && !next.is_input()
         };
         let rows = |moment: &[Line]| match column {
-            _ if moment[0].system == System::Both => vec![cut(&moment[0].text, room)],
+            _ if moment[0].is_input() => vec![truncate(&moment[0].text, room)],
             Some(column) => two_columns(moment, column),
             None => moment.iter().flat_map(|line| one_column(line, room)).collect(),
         };
         Layout {
             indent,
             column,
-            moments: shown.chunk_by(is_alike).map(|moment| (moment, rows(moment))).collect(),
+            moments: shown.chunk_by(is_same_moment).map(|moment| (moment, rows(moment))).collect(),
         }
     }
 
@@ -46,9 +47,11 @@ impl<'a> Layout<'a> {
     }
 
     fn write(&self, text: &mut Text) {
-        let (indent, mut latest) = (self.indent, None);
+        let indent = self.indent;
+        let mut latest = None;
         if let Some(column) = self.column {
-            let (before, version) = (indent + 2, kubernetes::VERSION);
+            let before = indent + 2;
+            let version = kubernetes::VERSION;
             text.push(
                 Tone::Heading,
                 format!("{:before$}{:column$}{:GAP$}Kubernetes {version}", "", "Swarm", ""),
@@ -74,11 +77,13 @@ impl Comparison {
         let services = self.differences().into_iter().map(|metric| self.service_of(metric)).collect();
         let stories = match self.has_details {
             true => vec![self.story()],
-            false => [Weight::Helpful, Weight::Main].map(|least| self.brief_story(&services, least)).into(),
+            false => [Weight::Helpful, Weight::Main]
+                .map(|min_weight| self.brief_story(&services, min_weight))
+                .into(),
         };
-        let mut layouts = stories
-            .iter()
-            .flat_map(|lines| [true, false].map(|has_two| (lines, Layout::new(lines, columns, has_two))));
+        let mut layouts = stories.iter().flat_map(|lines| {
+            [true, false].map(|wants_two_columns| (lines, Layout::new(lines, columns, wants_two_columns)))
+        });
         let fitting = layouts.find(|(_, layout)| self.has_details || layout.height() <= BRIEF_ROWS_MAX);
         let (lines, layout) = fitting.unwrap_or_else(|| {
             let lines = &stories[stories.len() - 1];
@@ -89,22 +94,23 @@ impl Comparison {
             (lines, layout)
         });
         layout.write(text);
-        let untold = lines.len() - layout.moments.iter().map(|(moment, _)| moment.len()).sum::<usize>();
-        if let Some(last) = lines.last().filter(|_| untold > 0) {
-            let (more, until) = (counted(untold as u64, "more line"), time(shown_at(last)));
-            let place = if self.has_details { ", which --format json has" } else { "" };
-            text.push(Tone::Faint, format!("{:1$}  and {more} until {until}{place}\n", "", layout.indent));
+        let omitted = lines.len() - layout.moments.iter().map(|(moment, _)| moment.len()).sum::<usize>();
+        if let Some(last) = lines.last().filter(|_| omitted > 0) {
+            let more = counted(omitted as u64, "more line");
+            let until = time(shown_at(last));
+            let hint = if self.has_details { ", which --format json has" } else { "" };
+            text.push(Tone::Faint, format!("{:1$}  and {more} until {until}{hint}\n", "", layout.indent));
         }
     }
 }
 
-/// Inputs keep their tenths of a second.
+/// The time that is printed for a line. Reactions are rounded to seconds, while inputs keep their tenths.
 fn shown_at(line: &Line) -> SimTime {
-    if line.system == System::Both { line.at } else { rounded(line.at) }
+    if line.is_input() { line.at } else { rounded(line.at) }
 }
 
-/// A line that has at most so many columns.
-fn cut(line: &str, columns: usize) -> String {
+/// Shortens a line to at most `columns` characters, with `...` at the cut.
+fn truncate(line: &str, columns: usize) -> String {
     if line.chars().count() <= columns {
         line.to_owned()
     } else {
@@ -113,20 +119,20 @@ fn cut(line: &str, columns: usize) -> String {
 }
 
 fn two_columns(moment: &[Line], column: usize) -> Vec<String> {
-    let [left, right] = [System::Swarm, System::Kubernetes].map(|system| {
-        let lines = moment.iter().filter(|line| line.system == system);
-        lines.flat_map(|line| hanging(&line.text, column)).collect::<Vec<String>>()
+    let [left, right] = System::BOTH.map(|system| {
+        let lines = moment.iter().filter(|line| line.system == Some(system));
+        lines.flat_map(|line| wrap_hanging(&line.text, column)).collect::<Vec<String>>()
     });
     let row = |number: usize| {
-        let (left, right) =
-            (left.get(number).map_or("", String::as_str), right.get(number).map_or("", String::as_str));
+        let left = left.get(number).map_or("", String::as_str);
+        let right = right.get(number).map_or("", String::as_str);
         format!("{left}{}{right}", " ".repeat(column.saturating_sub(width(left)) + GAP)).trim_end().to_owned()
     };
     (0..left.len().max(right.len())).map(row).collect()
 }
 
 fn one_column(line: &Line, room: usize) -> Vec<String> {
-    let system = if line.system == System::Swarm { "swarm" } else { "k8s" };
-    let rows = hanging(&line.text, room - 7).into_iter().enumerate();
+    let system = if line.system == Some(System::Swarm) { "swarm" } else { "k8s" };
+    let rows = wrap_hanging(&line.text, room - 7).into_iter().enumerate();
     rows.map(|(number, row)| format!("{:7}{row}", if number == 0 { system } else { "" })).collect()
 }

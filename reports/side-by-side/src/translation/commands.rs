@@ -1,4 +1,5 @@
-//! Docker commands become commands of kubectl.
+//! Docker commands become commands of kubectl. Each `*_command` method for a family of commands returns true if the story
+//! shows the command.
 use kubernetes::setup::{Action, Command};
 use reports::{Tone, phrases};
 use sim_core::model::command::{
@@ -12,7 +13,7 @@ use super::Translator;
 use super::nodes::node_of;
 
 /// A command that a client has sent.
-struct Sent<'a> {
+struct SentCommand<'a> {
     host: HostId,
     line: &'a str,
     details: &'a CommandDetails,
@@ -22,7 +23,7 @@ struct Sent<'a> {
     is_from_manager: bool,
 }
 
-impl Sent<'_> {
+impl SentCommand<'_> {
     /// True if the command is valid as far as it concerns this object.
     fn counts_for(&self, kind: ObjectKind, name: &str) -> bool {
         !self.is_rejected
@@ -38,8 +39,10 @@ impl Sent<'_> {
 }
 
 impl Translator<'_> {
+    /// Translates the command that a client on `host` has sent, and adds it to the story unless it only reads or is skipped.
     pub(super) fn command(&mut self, id: CommandId, host: HostId, line: &str) {
-        let (swarm, recording) = (self.swarm, self.recording);
+        let swarm = self.swarm;
+        let recording = self.recording;
         let Some(command) = recording.census.names().command(id) else { return };
         let details = recording.command_details(id);
         let node = &self.nodes[node_of(host).0];
@@ -53,44 +56,47 @@ impl Translator<'_> {
             .errors
             .iter()
             .any(|error| !lacks_leader(error.kind) || error.reason.is_some() || !is_from_manager);
-        let (sent, steps) =
-            (Sent { host, line, details, is_rejected, is_from_manager }, self.done.setup.steps.len());
+        let sent = SentCommand { host, line, details, is_rejected, is_from_manager };
+        let steps_before = self.output.setup.steps.len();
         self.reason = phrases::typed(line).into();
         self.addresses.extend(swarm.extensions().adopted_addresses.get(&id).map(|address| (host, *address)));
         let is_shown = match (swarm.command(id).extended.as_deref(), command) {
             (Some(ExtendedCommand::UpdateNode { node, spec }), _) if !is_rejected => {
                 let Some(host) = self.host_of(node, host) else { return };
-                let own = self.nodes[node_of(host).0]
+                let old_labels = self.nodes[node_of(host).0]
                     .labels
                     .keys()
                     .filter_map(|key| key.strip_prefix("node.labels."));
                 let labels = LabelChange {
                     add: spec.annotations.labels.clone(),
-                    remove: own.map(str::to_owned).collect(),
+                    remove: old_labels.map(str::to_owned).collect(),
                 };
-                let (role, availability) = (Some(spec.desired_role), Some(spec.availability));
+                let role = Some(spec.desired_role);
+                let availability = Some(spec.availability);
                 self.change_node(host, &NodeChange { role, availability, labels });
                 true
             }
-            (Some(ExtendedCommand::Volume(_)), _) => self.no_command("`docker volume`"),
+            (Some(ExtendedCommand::Volume(_)), _) => self.skip_command("`docker volume`"),
             (Some(ExtendedCommand::Local(_)), _) => {
-                self.no_command("`docker run`, bridge networks and images")
+                self.skip_command("`docker run`, bridge networks and images")
             }
             (_, DockerCommand::Service(command)) => self.service_command(command, &sent),
             (_, DockerCommand::Stack(command)) => self.stack_command(command, &sent),
             (_, DockerCommand::Node(command)) => self.node_command(command, &sent),
             (_, DockerCommand::Swarm(command)) => self.swarm_command(command, &sent),
             (_, DockerCommand::Container(command)) => self.container_command(command, &sent),
-            (_, DockerCommand::Network(_)) => self.no_command("`docker network`"),
-            (_, DockerCommand::File(_)) => self.no_command("`docker secret` and `docker config`"),
+            (_, DockerCommand::Network(_)) => self.skip_command("`docker network`"),
+            (_, DockerCommand::File(_)) => self.skip_command("`docker secret` and `docker config`"),
             (_, DockerCommand::Info | DockerCommand::FormattedInfo(_) | DockerCommand::Version(_))
             | (_, DockerCommand::ContainerList { .. }) => false,
         };
-        self.done.commands.extend((self.done.setup.steps.len() > steps).then_some(id));
+        if self.output.setup.steps.len() > steps_before {
+            self.output.commands.insert(id);
+        }
         if is_shown {
-            self.input(self.now, Tone::Command, &phrases::typed(line));
-            if is_rejected && steps == self.done.setup.steps.len() {
-                self.done.left_out.stress(
+            self.add_story_input(self.now, Tone::Command, &phrases::typed(line));
+            if is_rejected && steps_before == self.output.setup.steps.len() {
+                self.output.left_out.highlight(
                     "commands that Swarm has rejected",
                     &format!("at {}", crate::words::time(self.now)),
                 );
@@ -98,14 +104,14 @@ impl Translator<'_> {
         }
     }
 
-    /// Returns false: the story does not show the command.
-    fn no_command(&mut self, what: &str) -> bool {
-        self.done.left_out.add(what, "");
+    /// Notes that a kind of command is not translated. Returns false: the story does not show it.
+    fn skip_command(&mut self, what: &str) -> bool {
+        self.output.left_out.add(what, "");
         false
     }
 
-    /// The name of the service that a command names by its name or id.
-    fn service_named(&self, name: &str, sent: &Sent<'_>) -> Option<String> {
+    /// The name of the service that a command names by its name or id. `None` if it is unknown, or the command was rejected for it.
+    fn service_named(&self, name: &str, sent: &SentCommand<'_>) -> Option<String> {
         let census = &self.recording.census;
         let by_id = || {
             let mut services = census.services();
@@ -113,19 +119,21 @@ impl Translator<'_> {
                 .find(|(id, _)| id.text(census.names().seed()).starts_with(name))
                 .map(|(_, service)| &service.name)
         };
-        let own = self.services.get_key_value(name).map(|(name, _)| name).or_else(by_id)?;
-        let counts = sent.counts_for(ObjectKind::Service, name) || sent.counts_for(ObjectKind::Service, own);
-        (counts && self.services.contains_key(own)).then(|| own.clone())
+        let full_name = self.services.get_key_value(name).map(|(name, _)| name).or_else(by_id)?;
+        let counts =
+            sent.counts_for(ObjectKind::Service, name) || sent.counts_for(ObjectKind::Service, full_name);
+        (counts && self.services.contains_key(full_name)).then(|| full_name.clone())
     }
 
-    fn create(&mut self, create: &ServiceCreate, sent: &Sent<'_>) {
+    fn create(&mut self, create: &ServiceCreate, sent: &SentCommand<'_>) {
         let mut spec = create.spec.clone();
         if spec.annotations.name.is_empty() {
+            // Swarm has made up a name, which is found by the id in its answer.
             let id = sent.details.changes.iter().find_map(|change| change.id.as_deref());
             let census = &self.recording.census;
             let mut services = census.services();
-            let created =
-                services.find(|(own, _)| id.is_some_and(|id| own.is_text(census.names().seed(), id)));
+            let created = services
+                .find(|(service_id, _)| id.is_some_and(|id| service_id.is_text(census.names().seed(), id)));
             let Some((_, service)) = created else { return };
             spec.annotations.name.clone_from(&service.name);
         } else if !sent.counts_for(ObjectKind::Service, &spec.annotations.name) {
@@ -135,13 +143,13 @@ impl Translator<'_> {
         self.deploy(spec, has_strategy, !create.networks.is_empty());
     }
 
-    fn service_command(&mut self, command: &ServiceCommand, sent: &Sent<'_>) -> bool {
+    fn service_command(&mut self, command: &ServiceCommand, sent: &SentCommand<'_>) -> bool {
         match command {
             ServiceCommand::Create(create) | ServiceCommand::Replace(create) => self.create(create, sent),
             ServiceCommand::Update { service, changes, .. } => {
                 let Some(name) = self.service_named(service, sent) else { return true };
-                let (mut spec, mut has_strategy) =
-                    (self.services[&name].spec.clone(), self.services[&name].has_strategy);
+                let mut spec = self.services[&name].spec.clone();
+                let mut has_strategy = self.services[&name].has_strategy;
                 let mut has_networks = false;
                 for change in changes {
                     use UpdateConfigChange::{Order, Parallelism};
@@ -149,7 +157,10 @@ impl Translator<'_> {
                     if matches!(change, SpecChange::Networks { .. }) {
                         has_networks = true;
                     } else if change.apply(&mut spec, &|_| None).is_err() {
-                        self.lacks("a change that only fits what Swarm has made of a service", &name);
+                        self.withhold_service(
+                            "a change that only fits what Swarm has made of a service",
+                            &name,
+                        );
                     }
                 }
                 self.deploy(spec, has_strategy, has_networks);
@@ -165,8 +176,10 @@ impl Translator<'_> {
             }
             ServiceCommand::Rollback { service, .. } => {
                 // Swarm has no previous spec left after a rollback of its own, but Kubernetes may have one.
-                let sent = Sent { is_rejected: !sent.is_from_manager, ..*sent };
-                self.service_named(service, &sent).into_iter().for_each(|name| self.undo(&name));
+                let sent = SentCommand { is_rejected: !sent.is_from_manager, ..*sent };
+                if let Some(name) = self.service_named(service, &sent) {
+                    self.undo(&name);
+                }
             }
             ServiceCommand::Remove { services } => {
                 let names = services.iter().filter_map(|service| self.service_named(service, sent)).collect();
@@ -183,18 +196,18 @@ impl Translator<'_> {
     fn remove(&mut self, names: Vec<String>) {
         for name in names {
             self.services.remove(&name);
-            self.step(Action::Kubectl(Command::Delete(name)));
+            self.add_step(Action::Kubectl(Command::Delete(name)));
         }
     }
 
-    fn services_of_stack(&self, stack: &str, sent: &Sent<'_>) -> Vec<String> {
+    fn services_of_stack(&self, stack: &str, sent: &SentCommand<'_>) -> Vec<String> {
         let belongs = |name: &&String| {
-            self.services[*name].spec.annotations.labels.get(STACK_LABEL).is_some_and(|own| own == stack)
+            self.services[*name].spec.annotations.labels.get(STACK_LABEL).is_some_and(|label| label == stack)
         };
         self.services.keys().filter(belongs).filter_map(|name| self.service_named(name, sent)).collect()
     }
 
-    fn stack_command(&mut self, command: &StackCommand, sent: &Sent<'_>) -> bool {
+    fn stack_command(&mut self, command: &StackCommand, sent: &SentCommand<'_>) -> bool {
         match command {
             StackCommand::Deploy(deploy) => {
                 if deploy.prune {
@@ -225,7 +238,7 @@ impl Translator<'_> {
         true
     }
 
-    fn node_command(&mut self, command: &NodeCommand, sent: &Sent<'_>) -> bool {
+    fn node_command(&mut self, command: &NodeCommand, sent: &SentCommand<'_>) -> bool {
         let role = |role| Some(NodeChange { role: Some(role), ..NodeChange::default() });
         let (nodes, change) = match command {
             NodeCommand::Update { node, change } => (std::slice::from_ref(node), Some(change.clone())),
@@ -252,27 +265,27 @@ impl Translator<'_> {
         true
     }
 
-    fn swarm_command(&mut self, command: &SwarmCommand, sent: &Sent<'_>) -> bool {
+    fn swarm_command(&mut self, command: &SwarmCommand, sent: &SentCommand<'_>) -> bool {
         if let SwarmCommand::Init { change, .. } | SwarmCommand::Update(change) = command
             && sent.details.errors.is_empty()
         {
-            self.locks = change.auto_lock.unwrap_or(self.locks);
+            self.has_autolock = change.auto_lock.unwrap_or(self.has_autolock);
         }
-        if let SwarmCommand::Init { advertise: Some(own), .. }
-        | SwarmCommand::Join { advertise: Some(own), .. } = command
+        if let SwarmCommand::Init { advertise: Some(advertised), .. }
+        | SwarmCommand::Join { advertise: Some(advertised), .. } = command
             && sent.details.errors.is_empty()
-            && !self.leads_to(&own.text, sent.host)
+            && !self.may_be_address_of(&advertised.text, sent.host)
         {
-            self.no_fault("nodes that advertise a wrong address");
+            self.withhold_all("nodes that advertise a wrong address");
         }
         match command {
             SwarmCommand::Leave { .. } if sent.details.errors.is_empty() => self.leave(sent.host),
             SwarmCommand::Leave { .. } => {}
-            SwarmCommand::Init { force_new_cluster: true, .. } => self.no_fault("`--force-new-cluster`"),
+            SwarmCommand::Init { force_new_cluster: true, .. } => self.withhold_all("`--force-new-cluster`"),
             SwarmCommand::Init { .. }
                 if sent.details.errors.is_empty() && std::mem::replace(&mut self.has_swarm, true) =>
             {
-                self.no_fault("a second swarm");
+                self.withhold_all("a second swarm");
             }
             // The node follows from its fact.
             SwarmCommand::Init { .. } | SwarmCommand::Join { .. } => return false,
@@ -281,31 +294,31 @@ impl Translator<'_> {
             | SwarmCommand::Unlock { .. }
             | SwarmCommand::JoinToken { .. }
             | SwarmCommand::Ca { .. } => {
-                return self.no_command("the settings, tokens and keys of the swarm");
+                return self.skip_command("the settings, tokens and keys of the swarm");
             }
         }
         true
     }
 
     /// False for an IP address, perhaps with a port, that a host does not have.
-    fn leads_to(&self, text: &str, host: HostId) -> bool {
+    fn may_be_address_of(&self, text: &str, host: HostId) -> bool {
         let address = text.split(':').next().and_then(|address| address.parse().ok());
-        address.zip(self.swarm.hosts.get(host)).is_none_or(|(address, own)| {
-            *self.addresses.get(&host).unwrap_or(&own.address) == address
-                || own.other_addresses.contains(&address)
+        address.zip(self.swarm.hosts.get(host)).is_none_or(|(address, setup)| {
+            *self.addresses.get(&host).unwrap_or(&setup.address) == address
+                || setup.other_addresses.contains(&address)
         })
     }
 
-    fn container_command(&mut self, command: &ContainerCommand, sent: &Sent<'_>) -> bool {
+    fn container_command(&mut self, command: &ContainerCommand, sent: &SentCommand<'_>) -> bool {
         match command {
             ContainerCommand::Latest { .. } | ContainerCommand::Logs { .. } => return false,
-            ContainerCommand::Remove { force: false, .. } => return self.no_command("`docker rm`"),
+            ContainerCommand::Remove { force: false, .. } => return self.skip_command("`docker rm`"),
             _ if !sent.details.errors.is_empty() => {}
             ContainerCommand::Kill { containers }
             | ContainerCommand::Act { containers, .. }
             | ContainerCommand::Remove { containers, .. } => {
-                let is_gentle = matches!(command, ContainerCommand::Act { .. });
-                containers.iter().for_each(|container| self.kill_container(container, is_gentle));
+                let is_graceful = matches!(command, ContainerCommand::Act { .. });
+                containers.iter().for_each(|container| self.kill_container(container, is_graceful));
             }
         }
         true

@@ -22,7 +22,7 @@ impl Gaps {
     }
 
     pub(crate) fn withhold(&mut self, service: &str, reason: &str) {
-        if !self.services.names(service) {
+        if !self.services.mentions(service) {
             self.services.add(reason, service);
         }
     }
@@ -32,50 +32,56 @@ impl Gaps {
     }
 
     pub(crate) fn withhold_requests(&mut self, source: &str, reason: &str) {
-        if !self.sources.names(source) {
+        if !self.sources.mentions(source) {
             self.sources.add(reason, source);
         }
     }
 
     /// True if no service has figures, whatever it does.
-    pub(crate) fn is_total(&self) -> bool {
+    pub(crate) fn withholds_all(&self) -> bool {
         !self.all.is_empty()
     }
 
     /// True if all services have figures.
-    pub(crate) fn spares_all_services(&self) -> bool {
+    pub(crate) fn withholds_no_service(&self) -> bool {
         self.all.is_empty() && self.services.is_empty()
     }
 
     /// True if a service has a reason of its own.
-    pub(crate) fn names(&self, service: &str) -> bool {
-        self.services.names(service)
+    pub(crate) fn has_reason_for(&self, service: &str) -> bool {
+        self.services.mentions(service)
     }
 
-    pub(crate) fn has_service(&self, name: &str) -> bool {
-        self.is_total() || self.services.names(name)
+    pub(crate) fn withholds_service(&self, name: &str) -> bool {
+        self.withholds_all() || self.services.mentions(name)
     }
 
-    pub(crate) fn has_source(&self, name: &str) -> bool {
-        self.is_total() || self.sources.names(name) || self.dependent.contains(name)
+    pub(crate) fn withholds_source(&self, name: &str) -> bool {
+        self.withholds_all() || self.sources.mentions(name) || self.dependent.contains(name)
     }
 
     /// A sentence for each reason, with the services or sources that it is about.
     pub(crate) fn sentences(&self) -> Vec<(String, BTreeSet<String>)> {
-        if self.is_total() {
+        if self.withholds_all() {
             let lacking = phrases::joined(&self.all.phrases(true), "and");
             return vec![(
                 format!("Not comparable: the model of Kubernetes lacks {lacking}."),
                 BTreeSet::new(),
             )];
         }
-        let services = self.services.iter().map(|note| ("", note));
-        let sources = self.sources.iter().filter(|(_, names)| !names.is_subset(&self.dependent));
-        let all = services.chain(sources.map(|note| ("traffic ", note)));
-        let sentence = |(kind, (reason, names)): (&str, (&str, &BTreeSet<String>))| {
+        let sentence = |prefix: &str, reason: &str, names: &BTreeSet<String>| {
             let list = phrases::list(names.iter().cloned());
-            (on_one_line(&format!("No figures for {kind}{list}: {reason}.")), names.clone())
+            (on_one_line(&format!("No figures for {prefix}{list}: {reason}.")), names.clone())
         };
-        all.map(sentence).collect()
+        let mut sentences = Vec::new();
+        for (reason, services) in self.services.iter() {
+            sentences.push(sentence("", reason, services));
+        }
+        for (reason, sources) in self.sources.iter() {
+            if !sources.is_subset(&self.dependent) {
+                sentences.push(sentence("traffic ", reason, sources));
+            }
+        }
+        sentences
     }
 }

@@ -24,23 +24,23 @@ pub(super) fn node_of(host: HostId) -> NodeId {
 
 /// The label for the key of a constraint or preference. `None` if nodes have no such label.
 pub(super) fn label_of(key: &str) -> Option<String> {
-    let own = ["node.labels.", "engine.labels."]
+    let custom = ["node.labels.", "engine.labels."]
         .into_iter()
         .find_map(|prefix| model::constraint::label_name(key, prefix).map(|name| format!("{prefix}{name}")));
     let built_in = [ROLE, "node.hostname", "node.platform.os", "node.platform.arch"];
-    own.or_else(|| built_in.into_iter().find(|known| known.eq_ignore_ascii_case(key)).map(str::to_owned))
+    custom.or_else(|| built_in.into_iter().find(|known| known.eq_ignore_ascii_case(key)).map(str::to_owned))
 }
 
 pub(super) fn resources(resources: &model::Resources) -> Resources {
     let millicores = resources.nano_cpus.unsigned_abs().div_ceil(1_000_000);
-    let mut own = Resources::new(millicores, resources.memory_bytes.unsigned_abs());
+    let mut converted = Resources::new(millicores, resources.memory_bytes.unsigned_abs());
     for generic in &resources.generic {
-        *own.extended.entry(generic.kind().to_owned()).or_default() += match generic {
+        *converted.extended.entry(generic.kind().to_owned()).or_default() += match generic {
             GenericResource::Discrete { value, .. } => value.unsigned_abs(),
             GenericResource::Named { .. } => 1,
         };
     }
-    own
+    converted
 }
 
 /// The nodes that are created during a run, each with its first role and availability.
@@ -62,20 +62,28 @@ pub(super) fn joiners(recording: &Recording) -> BTreeMap<model::NodeId, (NodeRol
 }
 
 impl Translator<'_> {
-    pub(super) fn begin_nodes(&mut self) {
+    /// True if the cluster, with the nodes that join later, has too few workers to keep pods off its control plane.
+    fn is_small_cluster(&self) -> bool {
         let is_formed = self.swarm.start != Start::Empty;
-        let first = self.swarm.hosts.values().filter(|host| is_formed && host.part != SwarmPart::None);
-        let first = first.map(|host| (host.part == SwarmPart::Manager, host.availability));
+        let initial = self.swarm.hosts.values().filter(|host| is_formed && host.part != SwarmPart::None);
+        let initial = initial.map(|host| (host.part == SwarmPart::Manager, host.availability));
         let later = self
             .joiners
             .iter()
             .filter(|(node, _)| self.recording.census.node(**node).is_some_and(|node| node.number == 1));
         let later = later.map(|(_, (role, availability))| (*role == NodeRole::Manager, *availability));
         let (managers, workers): (Vec<_>, Vec<_>) =
-            first.chain(later).partition(|(is_manager, _)| *is_manager);
-        let has_tasks = managers.iter().any(|(_, availability)| *availability == Availability::Active);
-        let is_small = workers.is_empty() || has_tasks && workers.len() < WORKERS_MIN.max(managers.len());
-        self.has_taints = !is_small && !self.leeway.lifts_taints;
+            initial.chain(later).partition(|(is_manager, _)| *is_manager);
+        let managers_run_tasks =
+            managers.iter().any(|(_, availability)| *availability == Availability::Active);
+        workers.is_empty() || managers_run_tasks && workers.len() < WORKERS_MIN.max(managers.len())
+    }
+
+    /// Creates a node for each host, and decides whether the control plane is tainted.
+    pub(super) fn translate_initial_nodes(&mut self) {
+        let is_formed = self.swarm.start != Start::Empty;
+        let is_small = self.is_small_cluster();
+        self.has_taints = !is_small && !self.choices.lifts_taints;
         for (id, host) in self.swarm.hosts.iter() {
             let mut spec = self.node(host, host.part == SwarmPart::Manager, host.availability);
             spec.joins_later = !is_formed || host.part == SwarmPart::None;
@@ -83,21 +91,25 @@ impl Translator<'_> {
             self.down.extend(spec.is_off.then_some(id));
             self.nodes.push(spec);
         }
-        self.done.setup.nodes.clone_from(&self.nodes);
+        self.output.setup.nodes.clone_from(&self.nodes);
         match self.has_taints {
-            true => self.done.assumed.add(TAINTS, ""),
-            false if is_small => self.done.assumed.add("managers run pods too, as in any small cluster", ""),
-            false => self.done.assumed.stress("managers run pods too, because the workers lack room", ""),
+            true => self.output.assumed.add(TAINTS, ""),
+            false if is_small => {
+                self.output.assumed.add("managers run pods too, as in any small cluster", "")
+            }
+            false => {
+                self.output.assumed.highlight("managers run pods too, because the workers lack room", "")
+            }
         }
         let zones: BTreeSet<&String> = self.nodes.iter().filter_map(|node| node.labels.get(ZONE)).collect();
         if zones.len() > 1 {
             let source = if self.swarm.zones.len() > 1 { "zones are" } else { "the label `zone` is" };
-            self.done.assumed.add(&format!("{source} `{ZONE}`"), "");
+            self.output.assumed.add(&format!("{source} `{ZONE}`"), "");
         }
     }
 
-    /// The taint matters if Swarm has used a manager for a service whose pods do not tolerate it.
-    pub(super) fn stress_taints(&mut self) {
+    /// Highlights the note about taints if Swarm has used a manager for a service whose pods do not tolerate them.
+    pub(super) fn highlight_taints(&mut self) {
         let census = &self.recording.census;
         let is_kept_off = |record: &FactRecord| {
             let Fact::Container { task, host, .. } = record.fact else { return None };
@@ -108,11 +120,11 @@ impl Translator<'_> {
             )
         };
         if self.recording.facts.iter().any(|record| is_kept_off(record) == Some(true)) {
-            self.done.assumed.stress(TAINTS, "");
+            self.output.assumed.highlight(TAINTS, "");
         }
     }
 
-    /// Values are in lower case, because Swarm's constraints ignore case.
+    /// The node for a host. The values of its labels are in lower case, because Swarm's constraints ignore case.
     fn node(&self, host: &HostSetup, is_manager: bool, availability: Availability) -> NodeSpec {
         let mut spec = NodeSpec::new(&host.name, resources(&host.resources));
         let built_in = [
@@ -125,13 +137,15 @@ impl Translator<'_> {
             spec.labels
                 .extend(labels.iter().map(|(key, value)| (format!("{prefix}{key}"), value.to_lowercase())));
         }
-        (spec.site, spec.is_cordoned) = (host.zone.0, availability != Availability::Active);
+        spec.site = host.zone.0;
+        spec.is_cordoned = availability != Availability::Active;
         self.set_role_and_zone(&mut spec, is_manager);
         spec
     }
 
     fn set_role_and_zone(&self, spec: &mut NodeSpec, is_manager: bool) {
-        (spec.is_control_plane, spec.is_tainted) = (is_manager, is_manager && self.has_taints);
+        spec.is_control_plane = is_manager;
+        spec.is_tainted = is_manager && self.has_taints;
         spec.labels.insert(ROLE.to_owned(), if is_manager { "manager" } else { "worker" }.to_owned());
         let of_scenario =
             self.swarm.zones.get(model::ZoneId(spec.site)).filter(|_| self.swarm.zones.len() > 1);
@@ -141,7 +155,7 @@ impl Translator<'_> {
         };
     }
 
-    /// A host joins when it has joined the swarm.
+    /// Lets a host join Kubernetes at the moment at which it has become `node` of the swarm.
     pub(super) fn join(&mut self, node: model::NodeId, host: HostId) {
         let (Some(setup), id) = (self.swarm.hosts.get(host), node_of(host)) else { return };
         let Some((role, availability)) = self.joiners.get(&node).copied() else { return };
@@ -155,26 +169,26 @@ impl Translator<'_> {
             setup.name,
             if role == NodeRole::Manager { "manager" } else { "worker" }
         );
-        self.input(self.now, reports::Tone::Command, &words);
+        self.add_story_input(self.now, reports::Tone::Command, &words);
         self.reason = words.into();
-        self.step(Action::Join(id, Arc::new(self.nodes[id.0].clone())));
-        self.done.assumed.add("hosts join when they have joined the swarm, and at once", "");
+        self.add_step(Action::Join(id, Arc::new(self.nodes[id.0].clone())));
+        self.output.assumed.add("hosts join when they have joined the swarm, and at once", "");
     }
 
     /// Leaving ends the containers and the kubelet. The node stays until it is removed.
     pub(super) fn leave(&mut self, host: HostId) {
         self.left.insert(host);
-        self.done.hits.push((self.now, [node_of(host).0; 2]));
-        self.step(Action::PowerOff(node_of(host)));
-        self.done.assumed.stress("`swarm leave` is `kubeadm reset`, and neither drains the node", "");
+        self.note_disruption(host);
+        self.add_step(Action::PowerOff(node_of(host)));
+        self.output.assumed.highlight("`swarm leave` is `kubeadm reset`, and neither drains the node", "");
     }
 
     /// The host of a node that a command names.
-    pub(super) fn host_of(&self, node: &NodeReference, own: HostId) -> Option<HostId> {
+    pub(super) fn host_of(&self, node: &NodeReference, client_host: HostId) -> Option<HostId> {
         let named =
             |name: &str| self.swarm.hosts.iter().find(|(_, host)| host.hostname() == name).map(|(id, _)| id);
         match node {
-            NodeReference::Own => Some(own),
+            NodeReference::Own => Some(client_host),
             NodeReference::Nth { hostname, .. } => self.swarm.host(hostname),
             NodeReference::Name(name) => named(name).or_else(|| {
                 let census = &self.recording.census;
@@ -186,6 +200,7 @@ impl Translator<'_> {
         }
     }
 
+    /// Translates `docker node update`: first the labels and the role, then the availability.
     pub(super) fn change_node(&mut self, host: HostId, change: &NodeChange) {
         let id = node_of(host);
         let mut spec = self.nodes[id.0].clone();
@@ -200,7 +215,7 @@ impl Translator<'_> {
         spec.labels.extend(added);
         let is_manager = change.role.map_or(spec.is_control_plane, |role| role == NodeRole::Manager);
         if is_manager != spec.is_control_plane {
-            self.done.assumed.add("a node joins and leaves the control plane at once", "");
+            self.output.assumed.add("a node joins and leaves the control plane at once", "");
         }
         self.set_role_and_zone(&mut spec, is_manager);
         if spec != self.nodes[id.0] {
@@ -210,29 +225,30 @@ impl Translator<'_> {
                     && service.template.selects(before)
                     && !service.template.selects(&spec.labels)
                 {
-                    self.done
+                    self.output
                         .assumed
-                        .stress("running pods stay when a label changes, as a node affinity has it", name);
+                        .highlight("running pods stay when a label changes, as a node affinity has it", name);
                 }
             }
             self.nodes[id.0] = spec.clone();
-            self.step(Action::Kubectl(Command::ChangeNode(id, Arc::new(spec))));
+            self.add_step(Action::Kubectl(Command::ChangeNode(id, Arc::new(spec))));
         }
         if change.availability == Some(Availability::Drain) {
-            self.done.hits.push((self.now, [id.0; 2]));
+            self.note_disruption(host);
         }
-        let command = change.availability.map(|availability| match availability {
-            Availability::Active => Command::Uncordon(id),
-            Availability::Pause => Command::Cordon(id),
-            Availability::Drain => Command::Drain(id),
-        });
-        command.into_iter().for_each(|command| self.step(Action::Kubectl(command)));
+        if let Some(availability) = change.availability {
+            self.add_step(Action::Kubectl(match availability {
+                Availability::Active => Command::Uncordon(id),
+                Availability::Pause => Command::Cordon(id),
+                Availability::Drain => Command::Drain(id),
+            }));
+        }
     }
 
-    /// A host that has joined again has a new node, and the one that is removed is its old one.
+    /// Deletes the node of `host`, unless the host has joined again and runs: then Swarm only removes its old node.
     pub(super) fn remove_node(&mut self, host: HostId) {
         if !self.rejoined.contains(&host) || self.left.contains(&host) || self.down.contains(&host) {
-            self.step(Action::Kubectl(Command::DeleteNode(node_of(host))));
+            self.add_step(Action::Kubectl(Command::DeleteNode(node_of(host))));
         }
     }
 }

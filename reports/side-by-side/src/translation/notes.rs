@@ -9,7 +9,7 @@ struct Note {
     remark: String,
     names: BTreeSet<String>,
     /// True if it can decide a figure of this run. The others are details.
-    is_stressed: bool,
+    is_highlighted: bool,
 }
 
 /// Remarks in the order in which they first came up.
@@ -23,17 +23,18 @@ impl Notes {
     }
 
     /// Adds a remark that every reader has to see.
-    pub(crate) fn stress(&mut self, remark: &str, name: &str) {
-        self.note(remark, name).is_stressed = true;
+    pub(crate) fn highlight(&mut self, remark: &str, name: &str) {
+        self.note(remark, name).is_highlighted = true;
     }
 
+    /// Finds or adds the note with this remark, and adds `name` to it unless that is empty.
     fn note(&mut self, remark: &str, name: &str) -> &mut Note {
-        let place = self.0.iter().position(|known| known.remark == remark).unwrap_or_else(|| {
-            self.0.push(Note { remark: remark.to_owned(), names: BTreeSet::new(), is_stressed: false });
+        let index = self.0.iter().position(|known| known.remark == remark).unwrap_or_else(|| {
+            self.0.push(Note { remark: remark.to_owned(), names: BTreeSet::new(), is_highlighted: false });
             self.0.len() - 1
         });
-        self.0[place].names.extend(Some(name.to_owned()).filter(|name| !name.is_empty()));
-        &mut self.0[place]
+        self.0[index].names.extend(Some(name.to_owned()).filter(|name| !name.is_empty()));
+        &mut self.0[index]
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -41,7 +42,7 @@ impl Notes {
     }
 
     /// True if a remark is about this name.
-    pub(crate) fn names(&self, name: &str) -> bool {
+    pub(crate) fn mentions(&self, name: &str) -> bool {
         self.0.iter().any(|note| note.names.contains(name))
     }
 
@@ -55,6 +56,6 @@ impl Notes {
             true => on_one_line(remark),
             false => on_one_line(&format!("{remark} ({})", phrases::list(names.iter().cloned()))),
         };
-        self.0.iter().filter(|note| with_details || note.is_stressed).map(phrase).collect()
+        self.0.iter().filter(|note| with_details || note.is_highlighted).map(phrase).collect()
     }
 }

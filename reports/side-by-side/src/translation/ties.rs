@@ -13,8 +13,9 @@ use super::nodes::node_of;
 impl Translator<'_> {
     /// From each fault or change on, pods aim at the placement that Swarm has reached by the next one.
     pub(super) fn break_ties_like_swarm(&mut self) {
-        let (census, goals) = (&self.recording.census, Arc::make_mut(&mut self.done.setup.tie_breaker));
-        let mut count = |service: &str, host, since: SimTime, change: i32| {
+        let census = &self.recording.census;
+        let goals = Arc::make_mut(&mut self.output.setup.tie_breaker);
+        let mut adjust_goal = |service: &str, host, since: SimTime, change: i32| {
             let steps = goals.entry(service.to_owned()).or_default().entry(node_of(host)).or_default();
             let pods = steps.last().map_or(0, |(_, pods): &(_, u32)| *pods).saturating_add_signed(change);
             // A service can take the name of one that was changed later.
@@ -24,11 +25,13 @@ impl Translator<'_> {
         };
         for service in &self.swarm.initial.existing.services {
             for task in service.tasks.iter().filter(|task| task.state == TaskState::Running) {
-                count(&service.create.spec.annotations.name, task.host, SimTime::ZERO, 1);
+                adjust_goal(&service.create.spec.annotations.name, task.host, SimTime::ZERO, 1);
             }
         }
-        let (mut command, mut disturbed) = (SimTime::ZERO, SimTime::ZERO);
-        let (mut updated, mut retired) = (BTreeMap::new(), BTreeSet::new());
+        let mut last_command = SimTime::ZERO;
+        let mut last_disruption = SimTime::ZERO;
+        let mut last_updates = BTreeMap::new();
+        let mut retired = BTreeSet::new();
         for record in &self.recording.facts {
             #[expect(clippy::wildcard_enum_match_arm, reason = "other facts move no replica")]
             let change = match record.fact {
@@ -38,16 +41,19 @@ impl Translator<'_> {
                 }
                 // Kubernetes gets a command when it is sent.
                 Fact::Command { .. } => {
-                    command = record.time;
+                    last_command = record.time;
                     None
                 }
-                Fact::ServiceUpdated { service } => updated.insert(service, command).and(None),
+                Fact::ServiceUpdated { service } => {
+                    last_updates.insert(service, last_command);
+                    None
+                }
                 Fact::NodeAvailability { .. } => {
-                    disturbed = disturbed.max(command);
+                    last_disruption = last_disruption.max(last_command);
                     None
                 }
                 _ => {
-                    disturbed = census.fault(record).map_or(disturbed, |_| record.time);
+                    last_disruption = census.fault(record).map_or(last_disruption, |_| record.time);
                     None
                 }
             };
@@ -56,10 +62,11 @@ impl Translator<'_> {
                 && let Some((id, node)) = task.service.zip(task.node.and_then(|node| census.node(node)))
                 && let Some(service) = census.service(id)
             {
-                let since = updated.get(&id).map_or(disturbed, |own| disturbed.max(*own));
-                count(&service.name, node.host, since, change);
+                let since =
+                    last_updates.get(&id).map_or(last_disruption, |updated| last_disruption.max(*updated));
+                adjust_goal(&service.name, node.host, since, change);
             }
         }
-        self.done.assumed.add("among equal nodes, a pod goes where Swarm has a replica", "");
+        self.output.assumed.add("among equal nodes, a pod goes where Swarm has a replica", "");
     }
 }

@@ -11,11 +11,12 @@ use super::Translator;
 use super::nodes::node_of;
 
 /// A request that takes this long can be lost when its container stops.
-const SLOW: SimDuration = SimDuration::from_millis(200);
+const SLOW_REQUEST: SimDuration = SimDuration::from_millis(200);
 /// How often a connection and its request pass a link: two round trips, of two hops each.
-const PASSES: u64 = 8;
+const LINK_CROSSINGS: u64 = 8;
 
 impl Translator<'_> {
+    /// Adds a source of requests to the story, and translates it unless the model lacks something that it depends on.
     pub(super) fn traffic(&mut self, id: TrafficId) {
         let Some(source) = self.swarm.traffic.get(id.0 as usize) else { return };
         let load = match source.load {
@@ -29,7 +30,7 @@ impl Translator<'_> {
             Load::Constant(_) | Load::Poisson(_) | Load::OnDemand => "requests".to_owned(),
         };
         let text = format!("traffic {}: {load} to {}:{}", source.name, source.service, source.port);
-        self.input(self.now, Tone::Command, &text);
+        self.add_story_input(self.now, Tone::Command, &text);
         let origin = match &source.origin {
             setup::Origin::Outside { through, check } => {
                 Origin::Outside(through.iter().copied().map(node_of).collect(), *check)
@@ -37,28 +38,29 @@ impl Translator<'_> {
             setup::Origin::Tasks { service } => Origin::Pods(service.clone()),
             setup::Origin::Calls { .. } => return,
         };
-        if let Some(obstacle) = self.obstacle(source, id) {
-            self.done
+        if let Some(missing_feature) = self.missing_feature(source, id) {
+            self.output
                 .gaps
-                .withhold_requests(&source.name, &format!("the model of Kubernetes lacks {obstacle}"));
-            return self.done.left_out.add(obstacle, &source.name);
+                .withhold_requests(&source.name, &format!("the model of Kubernetes lacks {missing_feature}"));
+            return self.output.left_out.add(missing_feature, &source.name);
         }
         let specs = || self.recording.specs.until(&source.service, SimTime::FAR_FUTURE);
-        let is_headless = specs()
-            .any(|spec| spec.endpoint.as_ref().is_some_and(|own| own.mode == EndpointMode::DnsRoundRobin));
+        let is_headless = specs().any(|spec| {
+            spec.endpoint.as_ref().is_some_and(|endpoint| endpoint.mode == EndpointMode::DnsRoundRobin)
+        });
         if matches!(origin, Origin::Pods(_)) && (is_headless || source.address.starts_with("tasks.")) {
-            self.done.assumed.add("DNS follows the endpoints as fast as kube-proxy does", &source.name);
+            self.output.assumed.add("DNS follows the endpoints as fast as kube-proxy does", &source.name);
         }
         if matches!(origin, Origin::Pods(_)) {
-            self.done.left_out.add(super::NETWORKS, "");
+            self.output.left_out.add(super::NETWORKS, "");
         }
         let span = self.now..self.now + source.lasts;
         let mut traffic = Traffic::new(&source.service, source.port, origin, source.load.clone(), span);
         traffic.client = source.client;
         traffic.retransmission =
             self.swarm.client_networks.get(&source.name).copied().unwrap_or_default().retransmission;
-        self.done.setup.traffic.push(traffic);
-        self.done.sources.push(source.name.clone());
+        self.output.setup.traffic.push(traffic);
+        self.output.sources.push(source.name.clone());
     }
 
     /// True unless a single replica could serve all sources of a service in time, even four standard deviations above their mean.
@@ -71,11 +73,14 @@ impl Translator<'_> {
             Load::Users { users, .. } => users.into(),
             Load::OnDemand => u64::MAX,
         };
-        let all = self.swarm.traffic.iter().filter(|other| other.service == source.service).map(in_progress);
-        let peak =
-            || Some(all.fold(0, u64::saturating_add)).map(|mean| mean.saturating_add(4 * (mean.isqrt() + 1)));
-        server.at_once.is_some_and(|at_once| peak() > Some(at_once.into()))
-            || (slowdown > 1 && server.takes.longest().times(slowdown) >= source.client.timeout.min(SLOW))
+        let sources = self.swarm.traffic.iter().filter(|other| other.service == source.service);
+        let peak = || {
+            let mean = sources.map(in_progress).fold(0, u64::saturating_add);
+            mean.saturating_add(4 * (mean.isqrt() + 1))
+        };
+        server.at_once.is_some_and(|at_once| peak() > u64::from(at_once))
+            || (slowdown > 1
+                && server.takes.longest().times(slowdown) >= source.client.timeout.min(SLOW_REQUEST))
     }
 
     /// True if the tasks that send the requests do not always share a network with those that answer them.
@@ -84,14 +89,15 @@ impl Translator<'_> {
         let networks = |name| {
             let specs = self.recording.specs.until(name, SimTime::FAR_FUTURE);
             specs
-                .map(|spec| spec.task.networks.iter().map(|own| own.network).collect())
+                .map(|spec| spec.task.networks.iter().map(|attachment| attachment.network).collect())
                 .collect::<BTreeSet<BTreeSet<_>>>()
         };
-        let others = networks(&source.service);
-        networks(sender).iter().any(|own| others.iter().any(|other| own.is_disjoint(other)))
+        let server_networks = networks(&source.service);
+        networks(sender).iter().any(|client| server_networks.iter().any(|server| client.is_disjoint(server)))
     }
 
-    fn obstacle(&self, source: &setup::Traffic, id: TrafficId) -> Option<&'static str> {
+    /// The first feature that decides the outcome of a source and that the model of Kubernetes lacks.
+    fn missing_feature(&self, source: &setup::Traffic, id: TrafficId) -> Option<&'static str> {
         let specs = || self.recording.specs.until(&source.service, SimTime::FAR_FUTURE);
         let images = || specs().map(|spec| &spec.task.container.image);
         let hosts = || self.swarm.images.listed.values().flat_map(|image| image.on.keys().copied());
@@ -99,13 +105,13 @@ impl Translator<'_> {
             hosts().map(move |host| self.swarm.images.profile(image, host)).chain([self.profile(image)])
         };
         let servers = || images().flat_map(|image| profiles(image.as_str())).map(|profile| &profile.server);
-        let patience = source.client.timeout.min(source.client.connect_timeout);
+        let timeout = source.client.timeout.min(source.client.connect_timeout);
         let is_inside = matches!(source.origin, setup::Origin::Tasks { .. });
         let mut ports = specs().flat_map(|spec| &spec.endpoint).flat_map(|endpoint| &endpoint.ports);
         let clients = self.swarm.client_networks.get(&source.name).copied().unwrap_or_default();
         let has_losses =
-            self.recording.tallies.get(id.0 as usize).is_some_and(|own| own.total().failed() > 0);
-        let obstacles = [
+            self.recording.tallies.get(id.0 as usize).is_some_and(|tally| tally.total().failed() > 0);
+        let features = [
             (self.is_isolated(source), "isolation by overlay networks"),
             (
                 has_losses && (clients.address.is_some() || clients.addresses.is_some()),
@@ -120,7 +126,7 @@ impl Translator<'_> {
             ),
             (is_inside && source.client.kept_connections > 0, "connections that containers keep open"),
             (
-                has_losses && self.latency().times(PASSES) >= patience,
+                has_losses && self.max_latency().times(LINK_CROSSINGS) >= timeout,
                 "the latency of links, which exceeds the timeout",
             ),
             (source.client.keeps_addresses, "requests of clients that cache addresses"),
@@ -133,6 +139,6 @@ impl Translator<'_> {
                 "requests to a port that Swarm chooses",
             ),
         ];
-        obstacles.into_iter().find(|(applies, _)| *applies).map(|(_, obstacle)| obstacle)
+        features.into_iter().find(|(applies, _)| *applies).map(|(_, missing_feature)| missing_feature)
     }
 }

@@ -27,7 +27,7 @@ pub(super) struct Service {
     pin: Option<Requirement>,
 }
 
-/// The TCP ports that a service publishes in one mode.
+/// The fixed ports that a service publishes in one mode. Of ingress ports, only TCP counts.
 pub(crate) fn ports(spec: &ServiceSpec, mode: PublishMode) -> Vec<Port> {
     let all = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
     let tcp = all.filter(|port| port.protocol == TransportProtocol::Tcp || mode == PublishMode::Host);
@@ -50,7 +50,7 @@ fn runs_once(spec: &ServiceSpec, template: &Template) -> bool {
             || policy.condition == RestartCondition::OnFailure && exit.code == 0)
 }
 
-/// Swarm counts the attempts of each task that runs at a time, and `backoffLimit` the failures of all of them.
+/// The Job for a service. Swarm counts the attempts of each concurrent task, and `backoffLimit` the failures of all of them.
 fn job(spec: &ServiceSpec, completions: u64, parallelism: u64) -> JobSpec {
     let mut job = JobSpec::new(completions, parallelism);
     let retries = spec.task.restart.and_then(|policy| match policy.condition {
@@ -66,8 +66,36 @@ fn job(spec: &ServiceSpec, completions: u64, parallelism: u64) -> JobSpec {
     job
 }
 
+/// The kind of workload for a service. `None` for a job on every node, which Kubernetes lacks.
+fn kind_of(spec: &ServiceSpec, runs_once: bool) -> Option<Kind> {
+    match spec.mode {
+        ServiceMode::Replicated { replicas } if runs_once => Some(Kind::Job(job(spec, replicas, replicas))),
+        ServiceMode::Replicated { replicas } => Some(Kind::Deployment(replicas)),
+        ServiceMode::Global if !runs_once => Some(Kind::DaemonSet),
+        ServiceMode::ReplicatedJob { max_concurrent, total_completions } => {
+            Some(Kind::Job(job(spec, total_completions, max_concurrent)))
+        }
+        ServiceMode::Global | ServiceMode::GlobalJob => None,
+    }
+}
+
+/// What a service has become, for the notes: `a Deployment with a NodePort Service`.
+fn describe(workload: &Workload, spec: &ServiceSpec) -> String {
+    let is_headless =
+        spec.endpoint.as_ref().is_some_and(|endpoint| endpoint.mode == EndpointMode::DnsRoundRobin);
+    let service = match workload.has_service {
+        false => "",
+        true if spec.publishes_ingress_port() => " with a NodePort Service",
+        true if !workload.template.host_ports.is_empty() => " with a `hostPort`",
+        true if is_headless => " with a headless Service",
+        true => " with a Service",
+    };
+    format!("a {}{service}", workload.kind.name())
+}
+
 impl Translator<'_> {
-    pub(super) fn begin_services(&mut self) {
+    /// Deploys the services that Swarm has from the start.
+    pub(super) fn translate_initial_services(&mut self) {
         let initial = &self.swarm.initial;
         for service in &initial.existing.services {
             let is_updating =
@@ -75,7 +103,10 @@ impl Translator<'_> {
             if is_updating
                 || service.tasks.iter().any(|task| task.older.is_some() && task.state == TaskState::Running)
             {
-                self.lacks("updates that began before the run", &service.create.spec.annotations.name);
+                self.withhold_service(
+                    "updates that began before the run",
+                    &service.create.spec.annotations.name,
+                );
             }
         }
         let existing = initial
@@ -87,9 +118,9 @@ impl Translator<'_> {
             existing.chain(initial.services.iter().map(|service| (&service.spec, false)))
         {
             self.deploy(spec.clone(), spec.update.is_some(), has_networks);
-            self.done
+            self.output
                 .assumed
-                .stress("services that Swarm has from the start are created at 0 s, and placed anew", "");
+                .highlight("services that Swarm has from the start are created at 0 s, and placed anew", "");
         }
     }
 
@@ -101,50 +132,33 @@ impl Translator<'_> {
         template.affinity.extend(pin.clone());
         let template = Arc::new(template);
         let runs_once = runs_once(&spec, &template);
-        let kind = match spec.mode {
-            ServiceMode::Replicated { replicas } if runs_once => Kind::Job(job(&spec, replicas, replicas)),
-            ServiceMode::Replicated { replicas } => Kind::Deployment(replicas),
-            ServiceMode::Global if !runs_once => Kind::DaemonSet,
-            ServiceMode::ReplicatedJob { max_concurrent, total_completions } => {
-                Kind::Job(job(&spec, total_completions, max_concurrent))
-            }
-            ServiceMode::Global | ServiceMode::GlobalJob => {
-                return self.lacks("jobs that run on every node", &name);
-            }
+        let Some(kind) = kind_of(&spec, runs_once) else {
+            return self.withhold_service("jobs that run on every node", &name);
         };
         if let Some(known) = self.services.get(&name)
-            && (runs_once || self.done.run_once.contains(&name))
+            && (runs_once || self.output.run_once.contains(&name))
         {
             // Kubernetes would run the whole Job again, and Swarm only what has changed.
             if known.spec.mode == spec.mode && known.spec.task == spec.task {
                 return;
             }
-            self.done
+            self.output
                 .gaps
                 .withhold(&name, "a service that runs once is a Job, and a Job cannot be updated or scaled");
         }
         if runs_once {
-            self.done.run_once.insert(name.clone());
-            self.done.assumed.stress("what runs once is a Job", &name);
+            self.output.run_once.insert(name.clone());
+            self.output.assumed.highlight("what runs once is a Job", &name);
         }
         let mut workload = Workload::new(&name, kind, template);
         workload.has_service = !matches!(kind, Kind::Job(_)) || spec.publishes_ingress_port();
         workload.node_ports = ports(&spec, PublishMode::Ingress);
-        let is_headless =
-            spec.endpoint.as_ref().is_some_and(|endpoint| endpoint.mode == EndpointMode::DnsRoundRobin);
-        let service = match workload.has_service {
-            false => "",
-            true if spec.publishes_ingress_port() => " with a NodePort Service",
-            true if !workload.template.host_ports.is_empty() => " with a `hostPort`",
-            true if is_headless => " with a headless Service",
-            true => " with a Service",
-        };
-        self.done.assumed.add(&format!("a {}{service}", kind.name()), &name);
+        self.output.assumed.add(&describe(&workload, &spec), &name);
         self.set_strategy(&mut workload, &spec, has_strategy);
-        self.name_what_is_missing(&spec, kind);
-        self.name_restarts(&spec, &workload);
+        self.note_untranslated_settings(&spec, kind);
+        self.note_restart_policy(&spec, &workload);
         if has_networks {
-            self.done.left_out.add(super::NETWORKS, "");
+            self.output.left_out.add(super::NETWORKS, "");
         }
         self.settings.apply(&mut workload);
         let template = Arc::clone(&workload.template);
@@ -154,10 +168,11 @@ impl Translator<'_> {
             false => Some((known.spec.task, known.template)),
         });
         self.services.insert(name, Service { spec, has_strategy, template, previous, before, pin });
-        self.step(Action::Kubectl(Command::Apply(Arc::new(workload))));
+        self.add_step(Action::Kubectl(Command::Apply(Arc::new(workload))));
     }
 
-    /// A volume on a node would keep the successor of a single pod there. A term that is added earlier would begin a rollout.
+    /// The affinity term that keeps a single pod with a local volume on its node, as the volume would. It is only added with
+    /// an update of the template, because adding it earlier would begin a rollout.
     fn pin(&mut self, spec: &ServiceSpec) -> Option<Requirement> {
         let name = &spec.annotations.name;
         let is_single =
@@ -173,30 +188,33 @@ impl Translator<'_> {
         let seed = self.recording.census.names().seed();
         let (_, store) = &*self
             .placement
-            .get_or_insert_with(|| (self.now, kubernetes::run(&self.done.setup, seed, self.now).store));
+            .get_or_insert_with(|| (self.now, kubernetes::run(&self.output.setup, seed, self.now).store));
         let node = store
             .pods_of(store.find(name)?)
             .find_map(|pod| store[pod].node.filter(|_| store[pod].is_active()))?;
-        self.done.assumed.add("from its first update on, a local volume keeps its pod on its node", name);
+        self.output.assumed.add("from its first update on, a local volume keeps its pod on its node", name);
         let hostname = self.nodes[node.0].labels.get("node.hostname")?;
         Some(Requirement::new("node.hostname", true, vec![hostname.clone()]))
     }
 
-    /// Swarm undoes the last change of any kind. `rollout undo` only does that for a change of the template.
+    /// Translates `docker service rollback`. Swarm undoes the last change of any kind, and `rollout undo` only that of a template.
     pub(super) fn undo(&mut self, name: &str) {
         let Some(service) = self.services.get_mut(name) else { return };
-        let (before, has_strategy) = (service.before.replace(service.spec.clone()), service.has_strategy);
+        let before = service.before.replace(service.spec.clone());
+        let has_strategy = service.has_strategy;
         match before {
             Some(before) if before.task == service.spec.task => {
                 let remark = "the rollback reverses the last change as in Swarm, where `rollout undo` would restore an earlier pod template";
-                service.previous.iter().for_each(|_| self.done.assumed.stress(remark, name));
+                if service.previous.is_some() {
+                    self.output.assumed.highlight(remark, name);
+                }
                 return self.deploy(before, has_strategy, false);
             }
             Some(ServiceSpec { mode: mode @ ServiceMode::Replicated { replicas }, .. })
                 if mode != service.spec.mode =>
             {
                 service.spec.mode = mode;
-                self.step(Action::Kubectl(Command::Scale(name.to_owned(), replicas)));
+                self.add_step(Action::Kubectl(Command::Scale(name.to_owned(), replicas)));
             }
             Some(_) | None => {}
         }
@@ -211,21 +229,24 @@ impl Translator<'_> {
             .existing
             .services
             .iter()
-            .any(|own| own.create.spec.annotations.name == name && own.previous.is_some())
+            .any(|service| service.create.spec.annotations.name == name && service.previous.is_some())
         {
-            self.lacks("revisions from before the run", name);
+            self.withhold_service("revisions from before the run", name);
         }
-        self.done.assumed.add("the rollback of a template is `rollout undo`", name);
-        self.step(Action::Kubectl(Command::Undo(name.to_owned())));
+        self.output.assumed.add("the rollback of a template is `rollout undo`", name);
+        self.add_step(Action::Kubectl(Command::Undo(name.to_owned())));
     }
 
+    /// Translates the order, parallelism and delay of updates. Kubernetes keeps its default strategy unless the user has set one,
+    /// or a surge pod would compete with an old pod for data, a port or a node.
     fn set_strategy(&mut self, workload: &mut Workload, spec: &ServiceSpec, has_strategy: bool) {
-        let (update, template) = (spec.update.unwrap_or_default(), &workload.template);
-        let is_writer = self.done.writers.contains(&workload.name);
+        let update = spec.update.unwrap_or_default();
+        let template = &workload.template;
+        let is_writer = self.output.writers.contains(&workload.name);
         let is_exclusive = is_writer || template.is_one_per_node || !template.host_ports.is_empty();
         if is_writer && workload.kind == Kind::Deployment(1) && update.order == UpdateOrder::StopFirst {
             workload.recreates = true;
-            self.done.assumed.add("a single replica with data has the strategy `Recreate`", &workload.name);
+            self.output.assumed.add("a single replica with data has the strategy `Recreate`", &workload.name);
         } else if has_strategy || is_exclusive && matches!(workload.kind, Kind::Deployment(_)) {
             let at_once =
                 if update.parallelism == 0 { Amount::Percent(100) } else { Amount::Pods(update.parallelism) };
@@ -233,33 +254,36 @@ impl Translator<'_> {
                 UpdateOrder::StopFirst => (Amount::Pods(0), at_once),
                 UpdateOrder::StartFirst => (at_once, Amount::Pods(0)),
             };
-            (workload.max_surge, workload.max_unavailable) = (Some(surge), Some(unavailable));
+            workload.max_surge = Some(surge);
+            workload.max_unavailable = Some(unavailable);
             let remark = format!(
                 "{} is `maxSurge: {surge}` with `maxUnavailable: {unavailable}`",
                 update.order.name()
             );
-            self.done.assumed.add(&remark, &workload.name);
+            self.output.assumed.add(&remark, &workload.name);
         }
         if !update.delay.is_zero() && self.settings.min_ready.is_none() {
             workload.min_ready = update.delay;
-            self.done.assumed.stress(
+            self.output.assumed.highlight(
 &format!("the update delay is `minReadySeconds` of {}, which old pods also wait for after the last step", span(update.delay)),
                 &workload.name,
             );
         }
     }
 
-    /// Swarm has no periodic or one-off services. People make them with the restart policy.
-    fn name_restarts(&mut self, spec: &ServiceSpec, workload: &Workload) {
-        let (name, container, exit) = (&workload.name, &spec.task.container, workload.template.program.exit);
+    /// Adds notes about a restart policy that imitates a periodic or one-off service, which Swarm does not have.
+    fn note_restart_policy(&mut self, spec: &ServiceSpec, workload: &Workload) {
+        let name = &workload.name;
+        let container = &spec.task.container;
+        let exit = workload.template.program.exit;
         let delay =
             spec.task.restart.and_then(|policy| policy.delay).filter(|delay| *delay != DEFAULT_RESTART_DELAY);
         let is_job = matches!(workload.kind, Kind::Job(_));
         if !is_job && exit.is_some_and(|exit| exit.code == 0 && (delay.is_some() || exit.after.as_secs() > 0))
         {
-            self.lacks("CronJobs, for programs that succeed and are started again", name);
+            self.withhold_service("CronJobs, for programs that succeed and are started again", name);
         } else if delay.is_some() {
-            self.done.left_out.stress("the restart delay", name);
+            self.output.left_out.highlight("the restart delay", name);
         }
         let has_command = !container.command.is_empty() || !container.args.is_empty();
         let condition = spec.task.restart.map_or(RestartCondition::Any, |policy| policy.condition);
@@ -268,12 +292,14 @@ impl Translator<'_> {
             && (condition == RestartCondition::None
                 || condition == RestartCondition::OnFailure && has_command)
         {
-            self.done.assumed.stress("what may be meant to run once keeps running in both systems", name);
+            self.output
+                .assumed
+                .highlight("what may be meant to run once keeps running in both systems", name);
         }
     }
 
-    /// Names the settings of updates and restarts that differ from docker's defaults, and have no counterpart.
-    fn name_what_is_missing(&mut self, spec: &ServiceSpec, kind: Kind) {
+    /// Notes the settings of updates and restarts that differ from docker's defaults, and have no counterpart.
+    fn note_untranslated_settings(&mut self, spec: &ServiceSpec, kind: Kind) {
         let update = spec.update.unwrap_or_default();
         let all_ports = || spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
         let missing = [
@@ -288,7 +314,7 @@ impl Translator<'_> {
             (all_ports().any(|port| port.published_port == 0), "published ports that Swarm chooses"),
         ];
         for (_, what) in missing.into_iter().filter(|(is_set, _)| *is_set) {
-            self.done.left_out.add(what, &spec.annotations.name);
+            self.output.left_out.add(what, &spec.annotations.name);
         }
     }
 }

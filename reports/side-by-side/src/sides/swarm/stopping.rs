@@ -16,45 +16,48 @@ use crate::translation::ports;
 /// A slot, or the host of a global service.
 type Replica = (u32, Option<HostId>);
 
-/// The container of a task. What has not happened is in the far future.
-struct Life<'a> {
+/// The moments in the life of a task's container. What has not happened is in the far future.
+struct Lifetime<'a> {
     spec: &'a ServiceSpec,
     profile: &'a ImageProfile,
     host: HostId,
     replica: Replica,
-    listens: SimTime,
-    is_healthy: SimTime,
+    listens_from: SimTime,
+    healthy_from: SimTime,
     /// When it is taken out of the load balancer, or is told to stop.
     retires: SimTime,
     /// When it ends or hangs.
     ends: SimTime,
 }
 
-impl<'a> Life<'a> {
-    /// That of a container which runs from the start.
+impl<'a> Lifetime<'a> {
+    /// The lifetime of a container that serves from time zero on and never ends.
     fn new(input: &'a RunInput, recording: &'a Recording, task: TaskId, created: SimTime) -> Option<Self> {
         let census = &recording.census;
-        let own = census.task(task)?;
-        let (host, name) = (census.node(own.node?)?.host, &census.service(own.service?)?.name);
+        let entry = census.task(task)?;
+        let host = census.node(entry.node?)?.host;
+        let name = &census.service(entry.service?)?.name;
         let Existence::Present(spec) = recording.specs.at(name, created) else { return None };
-        Some(Life {
+        Some(Lifetime {
             spec,
             profile: input.images.profile(&spec.task.container.image, host),
             host,
-            replica: (own.slot.0, Some(host).filter(|_| own.slot.0 == 0)),
-            listens: SimTime::ZERO,
-            is_healthy: SimTime::ZERO,
+            replica: (entry.slot.0, Some(host).filter(|_| entry.slot.0 == 0)),
+            listens_from: SimTime::ZERO,
+            healthy_from: SimTime::ZERO,
             retires: SimTime::FAR_FUTURE,
             ends: SimTime::FAR_FUTURE,
         })
     }
 
+    /// Makes the container start at `time`. With a health check, it is not healthy until a fact says so.
     fn start(&mut self, time: SimTime) {
-        let (own, server) = (self.spec.task.container.health.as_ref(), &self.profile.server);
-        self.listens = time + server.listens_after;
+        let service_check = self.spec.task.container.health.as_ref();
+        let server = &self.profile.server;
+        self.listens_from = time + server.listens_after;
         self.ends = server.hangs_after.map_or(self.ends, |age| time + age);
-        if HealthConfig::merged(own, self.profile.health.check.as_ref()).is_some() {
-            self.is_healthy = SimTime::FAR_FUTURE;
+        if HealthConfig::merged(service_check, self.profile.health.check.as_ref()).is_some() {
+            self.healthy_from = SimTime::FAR_FUTURE;
         }
     }
 
@@ -64,7 +67,8 @@ impl<'a> Life<'a> {
     }
 }
 
-fn lives<'a>(input: &'a RunInput, recording: &'a Recording) -> Vec<Life<'a>> {
+/// The lifetimes of all containers of a run.
+fn lifetimes<'a>(input: &'a RunInput, recording: &'a Recording) -> Vec<Lifetime<'a>> {
     let created = recording.facts.iter().filter_map(|record| {
         if let Fact::TaskCreated { task, .. } = record.fact { Some((task, record.time)) } else { None }
     });
@@ -72,71 +76,95 @@ fn lives<'a>(input: &'a RunInput, recording: &'a Recording) -> Vec<Life<'a>> {
     let old = recording.census.tasks().filter(|(id, task)| {
         !created.contains_key(id) && task.has_run && (!task.state.is_terminal() || task.ended.is_some())
     });
-    let mut lives: BTreeMap<TaskId, Life<'a>> =
-        old.filter_map(|(id, _)| Some((id, Life::new(input, recording, id, SimTime::ZERO)?))).collect();
+    let mut lifetimes: BTreeMap<TaskId, Lifetime<'a>> =
+        old.filter_map(|(id, _)| Some((id, Lifetime::new(input, recording, id, SimTime::ZERO)?))).collect();
     for record in &recording.facts {
         let time = record.time;
         if let Fact::Backends { event: BackendEvent::Disabled, host, tasks, .. } = &record.fact {
             for task in tasks.iter() {
-                if let Some(life) =
-                    lives.get_mut(task).filter(|life| life.host == *host && !life.has_host_port())
+                if let Some(lifetime) = lifetimes
+                    .get_mut(task)
+                    .filter(|lifetime| lifetime.host == *host && !lifetime.has_host_port())
                 {
-                    life.retires = life.retires.min(time);
+                    lifetime.retires = lifetime.retires.min(time);
                 }
             }
         }
         let Fact::Container { task, event, .. } = record.fact else { continue };
         if event == ContainerEvent::Started
-            && let Some(mut life) = created.remove(&task).and_then(|at| Life::new(input, recording, task, at))
+            && let Some(mut lifetime) =
+                created.remove(&task).and_then(|at| Lifetime::new(input, recording, task, at))
         {
-            life.start(time);
-            lives.insert(task, life);
+            lifetime.start(time);
+            lifetimes.insert(task, lifetime);
         }
-        let Some(life) = lives.get_mut(&task) else { continue };
-        let answers_on = || input.program(&life.spec.task.container.image).on_stop == OnStop::KeepServing;
-        if event == ContainerEvent::StopSignal && !(life.has_host_port() && answers_on()) {
-            life.retires = life.retires.min(time);
+        let Some(lifetime) = lifetimes.get_mut(&task) else { continue };
+        let keeps_answering =
+            || input.program(&lifetime.spec.task.container.image).on_stop == OnStop::KeepServing;
+        if event == ContainerEvent::StopSignal && !(lifetime.has_host_port() && keeps_answering()) {
+            lifetime.retires = lifetime.retires.min(time);
         } else if event == ContainerEvent::Healthy {
-            life.is_healthy = life.is_healthy.min(time);
+            lifetime.healthy_from = lifetime.healthy_from.min(time);
         } else if matches!(event, ContainerEvent::Exited { .. } | ContainerEvent::Lost) {
-            life.ends = life.ends.min(time);
+            lifetime.ends = lifetime.ends.min(time);
         }
     }
-    lives.into_values().collect()
+    lifetimes.into_values().collect()
+}
+
+/// How the numbers of a replica's active and retired containers change at one moment.
+struct Change {
+    time: SimTime,
+    replica: Replica,
+    active: i64,
+    retired: i64,
 }
 
 /// Takes the replicas whose only serving containers are stopping out of the series of each service.
 pub(super) fn discount(side: &mut Side, input: &RunInput, recording: &Recording) {
-    let mut changes = BTreeMap::<&str, Vec<(SimTime, Replica, [i64; 2])>>::new();
-    for Life { spec, replica, listens, is_healthy, retires, ends, .. } in lives(input, recording) {
-        let (from, own) = (listens.max(is_healthy), changes.entry(&spec.annotations.name).or_default());
-        if from < ends {
-            let steps = [(from, [1, 0]), (retires.clamp(from, ends), [-1, 1]), (ends, [0, -1])];
-            own.extend(steps.map(|(time, change)| (time, replica, change)));
+    let mut changes_by_service = BTreeMap::<&str, Vec<Change>>::new();
+    for lifetime in lifetimes(input, recording) {
+        let Lifetime { spec, replica, retires, ends, .. } = lifetime;
+        let changes = changes_by_service.entry(&spec.annotations.name).or_default();
+        let serves_from = lifetime.listens_from.max(lifetime.healthy_from);
+        if serves_from < ends {
+            changes.push(Change { time: serves_from, replica, active: 1, retired: 0 });
+            changes.push(Change { time: retires.clamp(serves_from, ends), replica, active: -1, retired: 1 });
+            changes.push(Change { time: ends, replica, active: 0, retired: -1 });
         }
     }
-    for (name, mut changes) in changes {
-        changes.sort_by_key(|(time, ..)| *time);
-        let (mut containers, mut stopping) = (BTreeMap::<Replica, [i64; 2]>::new(), Series::default());
-        for (time, replica, change) in changes.into_iter().take_while(|(time, ..)| *time <= recording.ended) {
-            let only_stops = |[active, retired]: [i64; 2]| u64::from(active == 0 && retired > 0);
-            let counts = containers.entry(replica).or_default();
-            let before = only_stops(*counts);
-            *counts = [counts[0] + change[0], counts[1] + change[1]];
-            stopping.set(time, stopping.last() + only_stops(*counts) - before);
-        }
-        subtract(side.service(name), &stopping);
+    for (name, changes) in changes_by_service {
+        subtract(side.service(name), &stopping_replicas(changes, recording.ended));
     }
 }
 
+/// How many replicas have a retired container but no active one, over time.
+fn stopping_replicas(mut changes: Vec<Change>, end: SimTime) -> Series {
+    changes.sort_by_key(|change| change.time);
+    let mut containers = BTreeMap::<Replica, (i64, i64)>::new();
+    let mut stopping = Series::default();
+    for change in changes.into_iter().take_while(|change| change.time <= end) {
+        let (active, retired) = containers.entry(change.replica).or_default();
+        let was_stopping = *active == 0 && *retired > 0;
+        *active += change.active;
+        *retired += change.retired;
+        let is_stopping = *active == 0 && *retired > 0;
+        stopping.set(change.time, stopping.last() + u64::from(is_stopping) - u64::from(was_stopping));
+    }
+    stopping
+}
+
+/// Takes the `stopping` replicas out of `run.serving`, and counts them as lost as far as they are still wanted.
 fn subtract(run: &mut ServiceRun, stopping: &Series) {
-    let (all, lost) = (std::mem::take(&mut run.serving), std::mem::take(&mut run.lost));
-    let series = [&all, &lost, &run.desired, stopping];
-    let mut times: Vec<SimTime> = series.iter().flat_map(|own| &own.0).map(|(time, _)| *time).collect();
+    let answering = std::mem::take(&mut run.serving);
+    let lost = std::mem::take(&mut run.lost);
+    let series = [&answering, &lost, &run.desired, stopping];
+    let mut times: Vec<SimTime> = series.iter().flat_map(|series| &series.0).map(|(time, _)| *time).collect();
     times.sort_unstable();
     for time in times {
-        let (desired, serving) = (run.desired.at(time), all.at(time).saturating_sub(stopping.at(time)));
+        let desired = run.desired.at(time);
+        let serving = answering.at(time).saturating_sub(stopping.at(time));
         run.serving.set(time, serving);
-        run.lost.set(time, lost.at(time) + all.at(time).min(desired) - serving.min(desired));
+        run.lost.set(time, lost.at(time) + answering.at(time).min(desired) - serving.min(desired));
     }
 }

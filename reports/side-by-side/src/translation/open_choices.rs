@@ -6,32 +6,39 @@ use sim_core::kernel::SimDuration;
 
 use super::Translation;
 
-/// Enough for a toleration of 300 s, or a progress deadline of 600 s, after a change of leader.
+/// The longest time that a run goes on beyond its planned end. It is enough for a toleration of 300 s, or a progress deadline
+/// of 600 s, after a change of leader.
 pub(crate) const EXTENSION_MAX: SimDuration = SimDuration::from_secs(900);
 
-/// The defaults that are given up.
+/// The defaults of Kubernetes that a translation gives up, so that its pods find room.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Leeway {
+pub(super) struct OpenChoices {
     /// Control-plane nodes have no taint.
     pub(super) lifts_taints: bool,
     /// A limit without a reservation comes with a request of zero.
     pub(super) requests_nothing: bool,
 }
 
-impl Leeway {
+impl OpenChoices {
     /// The translation that leaves the fewest pods without a node, and among those the one with the most defaults.
-    pub(super) fn choose(recording: &Recording, translate: impl Fn(Leeway) -> Translation) -> Translation {
-        let judge = |(lifts_taints, requests_nothing)| {
-            let translation = translate(Leeway { lifts_taints, requests_nothing });
-            (pods_without_room(&translation, recording), translation)
-        };
-        let mut best = judge((false, false));
-        for leeway in [(false, true), (true, false), (true, true)] {
-            if best.0 > 0 {
-                best = std::cmp::min_by_key(best, judge(leeway), |(pods, _)| *pods);
+    pub(super) fn choose(
+        recording: &Recording,
+        translate: impl Fn(OpenChoices) -> Translation,
+    ) -> Translation {
+        let mut best = translate(OpenChoices::default());
+        let mut fewest_pending = pods_without_room(&best, recording);
+        for (lifts_taints, requests_nothing) in [(false, true), (true, false), (true, true)] {
+            if fewest_pending == 0 {
+                break;
+            }
+            let translation = translate(OpenChoices { lifts_taints, requests_nothing });
+            let pending = pods_without_room(&translation, recording);
+            if pending < fewest_pending {
+                best = translation;
+                fewest_pending = pending;
             }
         }
-        best.1
+        best
     }
 }
 
@@ -41,7 +48,8 @@ fn pods_without_room(translation: &Translation, recording: &Recording) -> usize 
     setup.traffic.clear();
     let end = setup.steps.last().map_or(recording.ended, |(last, _)| *last + EXTENSION_MAX);
     let outcome = kubernetes::run(&setup, recording.census.names().seed(), end);
-    let (mut waiting, mut late) = (std::collections::BTreeMap::new(), 0);
+    let mut waiting = std::collections::BTreeMap::new();
+    let mut late = 0;
     for record in &outcome.facts {
         if let Fact::Pod(pod, PodEvent::Unschedulable(_)) = record.fact {
             waiting.entry(pod).or_insert(record.time);
