@@ -154,7 +154,7 @@ impl Bench {
         self.scheduler()?.explain_now(self.store.task(task)?, self.now(), &self.store)
     }
 
-    /// The same if a placement policy decides; None without one.
+    /// Where the placement policy would place a task now if no other task were waiting. None without a policy or such a task.
     #[must_use]
     pub fn explain_policy_now(&self, task: TaskId) -> Option<PolicyExplanation> {
         self.scheduler()?.explain_policy_now(self.store.task(task)?, self.now(), &self.store)

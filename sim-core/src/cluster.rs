@@ -167,7 +167,7 @@ impl SimulatedCluster {
             .collect();
         let Some(dispatcher) = self.managers().find_map(|(_, manager)| manager.dispatcher()) else { return };
         let seen = prefetched.iter().map(|(host, node, seen)| seen ^ dispatcher.prefetch(*host, *node));
-        std::hint::black_box(seen.fold(0, |all, one| all ^ one));
+        std::hint::black_box(seen.fold(0, |all, bits| all ^ bits));
     }
 
     fn fire(&mut self, id: HostId, generation: u32, timer: Timer, cause: FactId, effects: &mut Effects) {

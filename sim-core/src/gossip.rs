@@ -400,7 +400,7 @@ impl<V: Payload> Gossip<V> {
         std::mem::swap(&mut self.changes, room);
     }
 
-    /// The other observations of peers since the last call.
+    /// Takes the [`Notice`]s that peers have made since the last call.
     pub fn take_notices(&mut self) -> Vec<(SimTime, Notice)> {
         std::mem::take(&mut self.notices)
     }

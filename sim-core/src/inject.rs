@@ -25,7 +25,7 @@ pub(crate) fn stimulate(cluster: &mut SimulatedCluster, entry: usize, effects: &
     match action {
         Action::Commands { host, commands } => {
             if let Some((host, address)) =
-                host.zip(commands.iter().find_map(|one| setup.command(one.id).address))
+                host.zip(commands.iter().find_map(|command| setup.command(command.id).address))
             {
                 effects.addresses.set_next(host, address);
                 effects.addresses.take_next(host);

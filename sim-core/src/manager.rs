@@ -87,7 +87,7 @@ pub(crate) struct ManagerResources {
     pub(crate) sabotage: Sabotage,
     #[digest(value = settings.leadership)]
     pub(crate) settings: LoopSettings,
-    /// None while the manager leads: its dispatcher holds them then.
+    /// The heartbeat periods. None while the manager leads, because its dispatcher holds them then.
     pub(crate) periods: Option<HeartbeatPeriods>,
 }
 
@@ -233,7 +233,8 @@ impl Manager {
         start_raft: impl FnOnce(RaftId, Config, &Disk<StoreEntry>, Stream) -> Raft<StoreEntry>,
     ) -> Self {
         let ManagerDisk { raft_id, raft: disk, election, resources } = disk;
-        let (own, config) = (resources.node, Config { sabotage: resources.sabotage, ..Config::default() });
+        let (own_node, config) =
+            (resources.node, Config { sabotage: resources.sabotage, ..Config::default() });
         let mut manager = Manager {
             host,
             resources,
@@ -244,7 +245,7 @@ impl Manager {
             store: Store::default(),
             members: SortedMap::new(),
             removed: SortedSet::new(),
-            transport: Transport::new(own),
+            transport: Transport::new(own_node),
             forwarding: Forwarding::default(),
             health_checks: SortedMap::new(),
             pending_send: None,

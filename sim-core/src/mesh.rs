@@ -106,7 +106,7 @@ impl Mesh {
     pub(crate) fn attach(&mut self, task: TaskId, mut networks: Vec<AttachedNetwork>) {
         networks.iter().filter(|network| !network.node_local).for_each(|network| self.join(network));
         // Names are resolved in this order.
-        networks.sort_by(|one, other| (one.internal, &one.name).cmp(&(other.internal, &other.name)));
+        networks.sort_by(|left, right| (left.internal, &left.name).cmp(&(right.internal, &right.name)));
         let container = Container { networks, ..Container::default() };
         let container = match self.containers.last_key_value() {
             Some((_, last)) if container.is_unconnected() && last.is_unconnected() => last.clone(),

@@ -180,7 +180,7 @@ impl Net {
         self.data_link_by(from, to, Heading::To(SwarmPort::Data))
     }
 
-    /// The same if firewalls see these packets with this heading.
+    /// Like [`Self::data_link`], for packets between containers that firewalls see with this `heading`.
     #[inline(always)]
     pub(crate) fn data_link_by(&self, from: HostId, to: HostId, heading: Heading) -> Result<Link, FactId> {
         if from == to {
@@ -242,7 +242,8 @@ impl Net {
         self.overlays.between(&self.topology, from, to, heading).fact()
     }
 
-    /// The same, or else the last fault of this kind that was healed after a fact.
+    /// The fault that blocks or delays packets with this heading between two hosts, or else the last such fault that was healed
+    /// after the fact `since`.
     pub(crate) fn fault_since(
         &self,
         from: HostId,

@@ -131,8 +131,8 @@ impl SwarmNode {
     /// Reads the memory that a heartbeat needs. Returns the id and a meaningless number that depends on the rest.
     pub(crate) fn prefetch(&self) -> Option<(NodeId, u64)> {
         let (node, seen) = self.agent.as_ref()?.prefetch();
-        let own = self.generations.process() ^ u32::from(self.changes_swarm);
-        Some((node, seen ^ u64::from(own) ^ self.ended_by.map_or(0, |fact| fact.0)))
+        let bits = self.generations.process() ^ u32::from(self.changes_swarm);
+        Some((node, seen ^ u64::from(bits) ^ self.ended_by.map_or(0, |fact| fact.0)))
     }
 
     pub(crate) fn identity(&self) -> Option<Identity> {

@@ -75,7 +75,7 @@ pub struct Clients {
     call_limit: SimDuration,
     /// By the number of their answer.
     waiting: SortedMap<u64, Client>,
-    /// The next poll of each of them.
+    /// The next poll of each waiting client.
     polls: SortedSet<(SimTime, u64)>,
     /// Who waits for each service, now or later.
     by_service: SortedSet<(ServiceId, u64)>,
@@ -194,8 +194,8 @@ impl Clients {
         if self.waiting.values().any(|client| client.command == command) {
             return ClientState::Waiting;
         }
-        let ends = self.over.iter().filter(|one| one.command == command);
-        let mut ends = ends.filter_map(|one| one.end.as_ref().map(|(_, end)| end));
+        let ends = self.over.iter().filter(|progress| progress.command == command);
+        let mut ends = ends.filter_map(|progress| progress.end.as_ref().map(|(_, end)| end));
         ends.find_map(|end| match end {
             ProgressEnd::Failed(text) => Some(ClientState::Failed(text)),
             ProgressEnd::Lost => Some(ClientState::Lost),
@@ -207,15 +207,15 @@ impl Clients {
     /// The lines that the client of a command has shown in the waits that are over.
     #[must_use]
     pub fn shown(&self, command: CommandId) -> String {
-        let ended = self.over.iter().filter(|one| one.command == command);
-        ended.flat_map(|one| &one.lines).map(|line| format!("{line}\n")).collect()
+        let ended = self.over.iter().filter(|progress| progress.command == command);
+        ended.flat_map(|progress| &progress.lines).map(|line| format!("{line}\n")).collect()
     }
 
     /// The waits of a command's client as they stand after all polls before `now`, in order. The last one has no end if
     /// the client still waits.
     #[must_use]
     pub fn waits_of(&self, command: CommandId, now: SimTime, seed: u64) -> Vec<ServiceProgress> {
-        let over = self.over.iter().filter(|one| one.command == command).cloned().collect();
+        let over = self.over.iter().filter(|progress| progress.command == command).cloned().collect();
         let mut only = Clients { over, ..Clients::empty(self.call_limit) };
         for (number, client) in self.waiting.iter().filter(|(_, client)| client.command == command) {
             only.add(*number, client.clone());
@@ -262,7 +262,7 @@ impl Clients {
             while let Some(wait) = client.waits.front_mut() {
                 let reach = (&client.reach, client.since);
                 let Some((at, end)) = wait.look_before(time, reach, self.call_limit, seed) else { break };
-                self.over.push(progress(client.command, wait, Some((at, wait.told(end)))));
+                self.over.push(progress(client.command, wait, Some((at, wait.with_printed_error(end)))));
                 client.waits.pop_front();
                 client.waits.front_mut().into_iter().for_each(|next| next.begin_looking(at));
             }

@@ -55,7 +55,7 @@ pub struct Recorder {
     specs: SpecHistory,
     /// Empty unless facts are kept.
     reachability: ReachabilityHistory,
-    /// Likewise.
+    /// Empty unless facts are kept.
     networks: networks::NetworkHistory,
     /// Waiting clients, if facts are kept or [`Recorder::follow_clients`] was called.
     clients: Option<Clients>,

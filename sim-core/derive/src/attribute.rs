@@ -24,9 +24,9 @@ pub(crate) enum Part {
 impl Part {
     /// Reads the attributes of a field or a type, of which at most one may be `#[digest(...)]`.
     pub(crate) fn of(attributes: &[Attribute]) -> Result<Part> {
-        let mut own = attributes.iter().filter(|attribute| attribute.path().is_ident("digest"));
-        let Some(attribute) = own.next() else { return Ok(Part::Whole) };
-        if let Some(second) = own.next() {
+        let mut digest_attributes = attributes.iter().filter(|attribute| attribute.path().is_ident("digest"));
+        let Some(attribute) = digest_attributes.next() else { return Ok(Part::Whole) };
+        if let Some(second) = digest_attributes.next() {
             return Err(Error::new_spanned(second, "there is a `#[digest(...)]` already: keep one of them"));
         }
         attribute.parse_args_with(parse)

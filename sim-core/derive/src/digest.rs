@@ -58,7 +58,9 @@ fn of_fields(input: &DeriveInput, tag: Option<&TokenStream>, bounds: &mut Vec<Ty
         Data::Enum(data) => {
             let mut arms = TokenStream::new();
             for (position, variant) in data.variants.iter().enumerate() {
-                if let Some(attribute) = variant.attrs.iter().find(|one| one.path().is_ident("digest")) {
+                if let Some(attribute) =
+                    variant.attrs.iter().find(|attribute| attribute.path().is_ident("digest"))
+                {
                     return Err(Error::new_spanned(
                         attribute,
                         "put `#[digest(...)]` before a field of the variant",
@@ -128,24 +130,24 @@ fn body(fields: &Fields, generics: &Generics, bounds: &mut Vec<Type>) -> Result<
 }
 
 /// Adds one part. An error in a digest points to the type of the field.
-fn statement(part: &Part, own: &TokenStream, ty: Option<&Type>) -> TokenStream {
+fn statement(part: &Part, field: &TokenStream, ty: Option<&Type>) -> TokenStream {
     match part {
         Part::Skipped | Part::Tag(_) => TokenStream::new(),
         Part::Whole => {
-            let span = ty.map_or_else(|| own.span(), |ty| ty.span());
-            quote_spanned!(span=> crate::kernel::StateDigest::digest(#own, __digest);)
+            let span = ty.map_or_else(|| field.span(), |ty| ty.span());
+            quote_spanned!(span=> crate::kernel::StateDigest::digest(#field, __digest);)
         }
         Part::Value(value) => quote!(crate::kernel::StateDigest::digest(&(#value), __digest);),
         Part::List(items) => {
             let items = each(items);
             quote! {
-                crate::kernel::StateDigest::digest(&#own.len(), __digest);
+                crate::kernel::StateDigest::digest(&#field.len(), __digest);
                 #items
             }
         }
-        Part::Items(items) => each(&items.clone().unwrap_or_else(|| quote!(#own.iter()))),
+        Part::Items(items) => each(&items.clone().unwrap_or_else(|| quote!(#field.iter()))),
         Part::Debug(value) => {
-            let value = value.as_ref().unwrap_or(own);
+            let value = value.as_ref().unwrap_or(field);
             quote!(__digest.debug(&(#value));)
         }
     }

@@ -39,7 +39,7 @@ pub(crate) fn implementation(input: &DeriveInput) -> Result<TokenStream> {
             }
         }
     });
-    let own = words.map(|_| quote!(visitor(key, crate::model::fact::FactValue::Text(self.word()));));
+    let visit_word = words.map(|_| quote!(visitor(key, crate::model::fact::FactValue::Text(self.word()));));
     Ok(quote! {
         #word
 
@@ -50,7 +50,7 @@ pub(crate) fn implementation(input: &DeriveInput) -> Result<TokenStream> {
             }
 
             fn visit<'a>(&'a self, key: &'static str, visitor: &mut crate::model::fact::FactVisitor<'_, 'a>) {
-                #own
+                #visit_word
                 self.visit_fields(visitor);
             }
 
@@ -67,7 +67,7 @@ struct Arm {
     subject: TokenStream,
     /// The pattern of all fields that are shown.
     all: TokenStream,
-    /// The calls for them.
+    /// The calls that visit the shown fields.
     statements: TokenStream,
 }
 

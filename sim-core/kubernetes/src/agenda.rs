@@ -147,7 +147,7 @@ pub(crate) struct Ticker {
 }
 
 impl Ticker {
-    /// With this period, and once at this time.
+    /// A ticker with this `period`, whose phase is such that `tick` is one of its ticks.
     pub(crate) fn new(tick: SimTime, period: SimDuration) -> Self {
         let period = period.as_nanos().max(1);
         Ticker { phase: tick.as_nanos() % period, period }

@@ -17,7 +17,7 @@ pub enum Fact {
     Start,
     /// The step with this index was taken.
     Step(usize),
-    /// That step changed nothing.
+    /// A step was refused, and changed nothing.
     Refused(Refusal),
     /// The control plane gained or lost the majority of its members.
     Majority(bool),
@@ -228,8 +228,8 @@ impl StateDigest for Fact {
 pub struct SetStatus {
     /// Pods that are not terminating and have not ended.
     pub active: u64,
-    /// Those of them that are ready.
+    /// Active pods that are ready.
     pub ready: u64,
-    /// Those that have been ready for `minReadySeconds`.
+    /// Active pods that have been ready for `minReadySeconds`.
     pub available: u64,
 }

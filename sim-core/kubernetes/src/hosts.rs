@@ -87,12 +87,12 @@ impl Hosts {
         [Place::Node(node), Place::Site(self[node].site)]
     }
 
-    fn is_open(&self, one: &[Place], other: &[Place]) -> bool {
+    fn is_open(&self, near_end: &[Place], far_end: &[Place]) -> bool {
         let is_cut = |from: &[Place], to: &[Place]| {
             let pairs = from.iter().flat_map(|from| to.iter().map(move |to| (*from, *to)));
             pairs.filter_map(|pair| self.links.get(&pair)).max().is_some_and(|(_, is_cut)| *is_cut)
         };
-        !is_cut(one, other) && !is_cut(other, one)
+        !is_cut(near_end, far_end) && !is_cut(far_end, near_end)
     }
 
     /// True if the second machine answers the first one.

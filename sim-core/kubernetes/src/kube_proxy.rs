@@ -27,7 +27,7 @@ type Rules = Rc<[Rule]>;
 /// The proxies of all nodes. They follow only the Services that get requests.
 #[derive(Debug)]
 pub(crate) struct KubeProxies {
-    /// The names of these Services, each with the index of its rule.
+    /// The names of the Services that get requests, each with the index of its rule.
     services: BTreeMap<String, usize>,
     /// The rules for what the API has, unless it has changed since.
     latest: Option<Rules>,

@@ -26,7 +26,7 @@ struct Drain {
     cause: FactId,
     /// The pods that are not gone yet.
     pods: Vec<PodId>,
-    /// Those whose eviction has been refused.
+    /// The pods whose eviction has been refused.
     refused: BTreeSet<PodId>,
     next_attempt: SimTime,
 }

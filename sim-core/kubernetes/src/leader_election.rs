@@ -10,7 +10,7 @@ use crate::store::{NodeId, Store};
 const RETRY_PERIOD: SimDuration = SimDuration::from_secs(2);
 /// The longest time between two reads.
 const JITTERED_PERIOD: SimDuration = SimDuration::from_millis(4_400);
-/// The others take the lease when they have seen no change for this long.
+/// Another candidate takes the lease when it has seen no renewal for this long.
 const LEASE_DURATION: SimDuration = SimDuration::from_secs(15);
 /// A leader that cannot renew its lease for this long ends.
 const RENEW_DEADLINE: SimDuration = SimDuration::from_secs(10);

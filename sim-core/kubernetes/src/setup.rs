@@ -159,9 +159,9 @@ pub enum Action {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Victim {
-    /// That of this active pod, counted from 0 in order of creation.
+    /// The container of the nth active pod, counted from 0 in order of creation.
     Nth(usize),
-    /// The one on this node.
+    /// The container on this node.
     On(NodeId),
 }
 

@@ -22,24 +22,26 @@ pub fn check_bindings(setup: &Setup, outcome: &Outcome) {
             places.remove(&pod);
         }
         let Fact::Pod(pod, PodEvent::Bound(node)) = record.fact else { continue };
-        let (spec, own) = (&setup.nodes[node.0], store.template(pod));
+        let (spec, template) = (&setup.nodes[node.0], store.template(pod));
         let others: Vec<PodId> =
             places.iter().filter(|(_, place)| **place == node).map(|(pod, _)| *pod).collect();
-        let all = || others.iter().map(|other| store.template(*other)).chain([own]);
+        let all = || others.iter().map(|other| store.template(*other)).chain([template]);
         let is_daemon = store[store.owner(pod)].spec.kind == Kind::DaemonSet;
         let rules = [
             ("cordon", is_daemon || !cordoned.contains(&node)),
-            ("taint", !lost.contains(&node) && (!spec.is_tainted || own.tolerates_control_plane)),
-            ("affinity", own.affinity.is_empty() || spec.labels.contains_key("ssd")),
+            ("taint", !lost.contains(&node) && (!spec.is_tainted || template.tolerates_control_plane)),
+            ("affinity", template.affinity.is_empty() || spec.labels.contains_key("ssd")),
             (
                 "host port",
-                own.host_ports.is_empty() || all().filter(|other| !other.host_ports.is_empty()).count() == 1,
+                template.host_ports.is_empty()
+                    || all().filter(|other| !other.host_ports.is_empty()).count() == 1,
             ),
             ("cpu", all().map(|other| other.requests.cpu).sum::<u64>() <= spec.capacity.cpu),
             ("memory", all().map(|other| other.requests.memory).sum::<u64>() <= spec.capacity.memory),
             (
                 "anti-affinity",
-                !own.is_one_per_node || others.iter().all(|other| store.owner(*other) != store.owner(pod)),
+                !template.is_one_per_node
+                    || others.iter().all(|other| store.owner(*other) != store.owner(pod)),
             ),
             ("once", places.insert(pod, node).is_none()),
         ];

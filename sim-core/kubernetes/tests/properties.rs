@@ -64,10 +64,10 @@ fn storm(members: usize, bits: [u16; 3], steps: &[Step]) -> (Script, u64) {
     }
     let side = |other| if members == 0 { Place::ControlPlane } else { Place::Node(NodeId(other)) };
     let mut now = 0;
-    for (pause, kind, one, other) in steps.iter().copied() {
-        let (node, name) = (NodeId(one), ["web", "agent", "batch"][other % 3].to_owned());
+    for (pause, kind, first, second) in steps.iter().copied() {
+        let (node, name) = (NodeId(first), ["web", "agent", "batch"][second % 3].to_owned());
         let image = |name: &str, bits| {
-            Command::SetTemplate(name.to_owned(), template(&format!("{name}:{}", other % 3), features(bits)))
+            Command::SetTemplate(name.to_owned(), template(&format!("{name}:{}", second % 3), features(bits)))
         };
         let action = match kind {
             0 | 1 => Action::PowerOff(node),
@@ -75,17 +75,17 @@ fn storm(members: usize, bits: [u16; 3], steps: &[Step]) -> (Script, u64) {
             3 | 4 => Action::Start(node),
             5 => Action::Freeze(node),
             6 => Action::Thaw(node),
-            7 | 8 => Action::Cut(Place::Node(node), side(other)),
-            9 => Action::Heal(Place::Node(node), side(other)),
+            7 | 8 => Action::Cut(Place::Node(node), side(second)),
+            9 => Action::Heal(Place::Node(node), side(second)),
             10 | 11 => Action::KillContainer(name, Victim::On(node)),
             12 => Action::KillLeader,
             13 => Action::Kubectl(Command::Drain(node)),
             14 => Action::Kubectl(Command::Uncordon(node)),
-            15 => Action::Kubectl(Command::Scale("web".to_owned(), (one + other) as u64)),
+            15 => Action::Kubectl(Command::Scale("web".to_owned(), (first + second) as u64)),
             16 => Action::Kubectl(image("web", bits[0])),
             17 => Action::Kubectl(image("agent", bits[1])),
             18 => Action::Kubectl(Command::Undo("web".to_owned())),
-            _ => Action::Kubectl(Command::DeletePod(format!("{name}-{}", one + 1))),
+            _ => Action::Kubectl(Command::DeletePod(format!("{name}-{}", first + 1))),
         };
         now += pause;
         script = script.at(now, action);
@@ -106,7 +106,7 @@ fn check_convergence(outcome: &Outcome, schedulable: u64) {
     assert!(store.nodes().all(|(_, node)| node.is_ready && node.no_execute.is_none()));
     let serves = |pod: PodId| {
         let last = outcome.facts.iter().rfind(
-            |record| matches!(record.fact, Fact::Container(own, ContainerEvent::Serves(_)) if own == pod),
+            |record| matches!(record.fact, Fact::Container(subject, ContainerEvent::Serves(_)) if subject == pod),
         );
         last.is_some_and(|record| record.fact == Fact::Container(pod, ContainerEvent::Serves(true)))
     };

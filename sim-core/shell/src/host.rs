@@ -73,11 +73,11 @@ pub enum Stop<I> {
 /// What follows a round of a loop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Round {
-    /// Nothing.
+    /// The loop ends.
     Last,
-    /// Another one.
+    /// Another round of the loop.
     Next,
-    /// The same commands for ever, because the shell is as it was before.
+    /// The loop would repeat its commands for ever, because the shell is as it was before.
     Same,
 }
 

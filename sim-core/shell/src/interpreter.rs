@@ -176,8 +176,10 @@ fn pipeline<H: Host>(host: &mut H, pipeline: &Pipeline) -> Outcome<H> {
 fn command<H: Host>(host: &mut H, command: &Command) -> Outcome<H> {
     host.spend(Work::Command)?;
     let (sinks, first_buffer) = (host.execution().sinks, host.execution().buffers.len());
-    let reads =
-        command.redirections.iter().any(|one| matches!(one, Redirection::Read(_) | Redirection::Text(_)));
+    let reads = command
+        .redirections
+        .iter()
+        .any(|redirection| matches!(redirection, Redirection::Read(_) | Redirection::Text(_)));
     let unread = reads.then(|| host.execution().input.take());
     let mut files = Files::default();
     let outcome = match redirect(host, command, &mut files) {
@@ -200,7 +202,7 @@ fn command<H: Host>(host: &mut H, command: &Command) -> Outcome<H> {
 /// The files that the redirections of a command name.
 #[derive(Default)]
 struct Files {
-    /// That of standard input.
+    /// The file from which standard input is read.
     read: Option<String>,
     /// Each with true if the command appends to it.
     written: Vec<(String, bool)>,

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Which shell runs a script. Each has the extensions of the one before.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Dialect {
-    /// `sh`, which may be any of them, or `dash`. What they do differently is refused.
+    /// `sh`, which may be any shell, or `dash`. What shells do differently is refused.
     #[default]
     Posix,
     /// The `ash` of BusyBox: `echo -e`, `[[`, `==`, `let`, `++`, `&>` and `$RANDOM`.
@@ -18,7 +18,7 @@ pub enum Dialect {
 pub struct Scope {
     /// The variables that have a value.
     pub variables: BTreeMap<String, String>,
-    /// The names of those that programs see.
+    /// The names of the exported variables, which programs see.
     pub exported: BTreeSet<String>,
     /// `$1`, `$2` and so on.
     pub arguments: Vec<String>,
@@ -37,7 +37,7 @@ pub struct Scope {
 }
 
 impl Scope {
-    /// That of a shell that has just started with these environment variables.
+    /// The scope of a shell that has just started with these environment variables.
     #[must_use]
     pub fn new(environment: BTreeMap<String, String>, dialect: Dialect) -> Self {
         Scope {
@@ -84,7 +84,7 @@ pub struct Execution {
     ///
     /// [`Round::Same`]: crate::host::Round::Same
     pub readings: u64,
-    /// The readings that have affected more than that.
+    /// How many of the `readings` have affected more than what is printed.
     pub decisions: u64,
     /// True once `test` has compared two texts.
     pub has_compared: bool,

@@ -100,7 +100,7 @@ pub fn agrees_with_reference(scene: &Scene, settings: &LoopSettings) -> Result<(
 /// # Errors
 /// The first event after which the stores differ.
 pub fn does_not_depend_on_the_seed(scene: &Scene, seeds: [u64; 2]) -> Result<(), TestCaseError> {
-    let [one, other] = seeds.map(|seed| {
+    let [first, second] = seeds.map(|seed| {
         let mut sums = Vec::new();
         let settings = LoopSettings { seed, ..LoopSettings::default() };
         let played = always(scene, &settings, |store| {
@@ -109,7 +109,7 @@ pub fn does_not_depend_on_the_seed(scene: &Scene, seeds: [u64; 2]) -> Result<(),
         });
         played.map(|()| sums)
     });
-    prop_assert_eq!(one?, other?);
+    prop_assert_eq!(first?, second?);
     Ok(())
 }
 

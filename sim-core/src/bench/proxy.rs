@@ -103,13 +103,14 @@ impl ProxyBench {
 
         let mut traffic =
             TrafficEngine::new(&crate::model::RunInput::shared(self.setup.clone()), &mut Streams::new(0));
-        let (own, (setup, spec)) = (TaskId::from_index(self.tasks.len()), &self.proxy);
-        traffic.follow(SimTime::ZERO, HOST, FactId::START, &start(own, &spec.container.image));
-        let proxy = RunningProxy::new((own, HOST), (SimTime::ZERO, FactId::START), setup, &spec.container, 0);
-        traffic.proxies.insert(own, proxy);
+        let (proxy_task, (setup, spec)) = (TaskId::from_index(self.tasks.len()), &self.proxy);
+        traffic.follow(SimTime::ZERO, HOST, FactId::START, &start(proxy_task, &spec.container.image));
+        let proxy =
+            RunningProxy::new((proxy_task, HOST), (SimTime::ZERO, FactId::START), setup, &spec.container, 0);
+        traffic.proxies.insert(proxy_task, proxy);
         let (mut replay, mut list) = (ProxyReplay::default(), Vec::new());
         for (at, happening) in script {
-            serve(&mut traffic, at, own, &mut replay);
+            serve(&mut traffic, at, proxy_task, &mut replay);
             match happening {
                 Happening::Start(place) => {
                     let order = start(TaskId::from_index(place), &place.to_string());
@@ -122,7 +123,7 @@ impl ProxyBench {
                 Happening::Poll(asked) => {
                     let (services, resolve) = (&[self.listing(asked)], &|_: &str| (Vec::new(), None));
                     let seen = Surroundings { services, is_attached: &|_| true, resolve };
-                    let facts = traffic.proxies.get_mut(&own).map(|proxy| proxy.polled(at, Ok(seen)));
+                    let facts = traffic.proxies.get_mut(&proxy_task).map(|proxy| proxy.polled(at, Ok(seen)));
                     for fact in facts.unwrap_or_default() {
                         if let ProxyFact::Lists { tasks, .. } = fact {
                             list = tasks.iter().map(|task| task.index()).collect();
@@ -133,7 +134,7 @@ impl ProxyBench {
                 Happening::Traffic => traffic.begin(at, TrafficId(0), FactId::START),
             }
         }
-        serve(&mut traffic, SimTime::FAR_FUTURE, own, &mut replay);
+        serve(&mut traffic, SimTime::FAR_FUTURE, proxy_task, &mut replay);
         replay.tally = traffic.tallies().map(|(_, tally)| tally.clone()).next().unwrap_or_default();
         replay
     }

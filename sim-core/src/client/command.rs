@@ -110,7 +110,7 @@ pub(crate) struct Output {
     pub stdout: String,
     /// Standard error.
     pub stderr: String,
-    /// The same as values.
+    /// The errors, changes and log lines of the output, as values for programs.
     pub details: CommandDetails,
 }
 

@@ -37,9 +37,9 @@ const MOUNT_LENGTH: usize = 15;
 /// Which containers are listed.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Selection {
-    /// Also those without a process.
+    /// True if containers without a process are listed too.
     pub(super) all: bool,
-    /// Only this many, the newest ones, whatever their state.
+    /// Lists only this many of the newest containers, whatever their state.
     pub(super) last: Option<usize>,
 }
 
@@ -74,7 +74,9 @@ pub(super) fn container_table(
             spec.mounts.iter().map(|mount| cut(mount.source.clone(), MOUNT_LENGTH)).collect();
         let is_local = |mount: &&Mount| mount.kind == MountKind::Volume;
         let networks: Vec<&str> = match &container.standalone {
-            Some(own) => own.connections.iter().map(|one| one.request.network.as_str()).collect(),
+            Some(standalone) => {
+                standalone.connections.iter().map(|connection| connection.request.network.as_str()).collect()
+            }
             None => container.task.networks.iter().map(|attachment| attachment.network.name()).collect(),
         };
         table.add([
@@ -134,12 +136,12 @@ fn all_ports(container: &ContainerListing) -> String {
     };
     let exposed = usual_ports(&container.task.spec.container.image).iter();
     let has_own = container.state == ContainerState::Running
-        && container.standalone.as_ref().is_none_or(|own| !own.shares_host());
+        && container.standalone.as_ref().is_none_or(|standalone| !standalone.shares_host());
     let exposed = exposed.filter(|port| has_own && !is_published(**port));
-    let own = container.standalone.iter().flat_map(|own| &own.ports);
-    let at_address: Vec<_> = own.filter(|one| !one.address.is_unspecified()).collect();
+    let bindings = container.standalone.iter().flat_map(|standalone| &standalone.ports);
+    let at_address: Vec<_> = bindings.filter(|host_port| !host_port.address.is_unspecified()).collect();
     let mut everywhere = container.ports.clone();
-    everywhere.retain(|port| at_address.iter().all(|one| one.port != *port));
+    everywhere.retain(|port| at_address.iter().all(|host_port| host_port.port != *port));
     let published = Some(ports(&everywhere)).filter(|text| !text.is_empty());
     let at_address = at_address.iter().map(|HostPort { address, port }| {
         format!("{address}:{}->{}/{}", port.published_port, port.target_port, port.protocol.name())

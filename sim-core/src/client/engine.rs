@@ -73,13 +73,13 @@ pub(super) fn joined(role: NodeRole) -> String {
 /// The error when a manager is told to leave without `--force` (spec control-plane 8.5). `nodes` is the leader's
 /// list, or empty if it did not arrive in time. A manager that is still starting does not ask for the list. The
 /// quorum is only mentioned if the leader can reach the manager that is about to leave.
-pub(super) fn leave_warning(serves: bool, own: Option<NodeId>, nodes: &[NodeListing]) -> String {
+pub(super) fn leave_warning(serves: bool, own_node: Option<NodeId>, nodes: &[NodeListing]) -> String {
     let mut text =
         "You are attempting to leave the swarm on a node that is participating as a manager. ".to_owned();
     let is_reached = |node: &NodeListing| node.manager.is_some_and(|manager| manager.reachable);
     let reachable = nodes.iter().filter(|node| is_reached(node)).count();
     let unreachable = nodes.iter().filter(|node| node.manager.is_some()).count() - reachable;
-    let is_own_reached = nodes.iter().any(|node| Some(node.node.id) == own && is_reached(node));
+    let is_own_reached = nodes.iter().any(|node| Some(node.node.id) == own_node && is_reached(node));
     if !serves {
         text.push_str("Doing so may lose the consensus of your cluster. ");
     } else if is_own_reached && loses_quorum(reachable, unreachable) {

@@ -68,7 +68,7 @@ impl EngineError {
         EngineError { reason: Some(reason), ..self }
     }
 
-    /// The same error with the message `CONTEXT: MESSAGE`.
+    /// Prefixes the message of the error, which becomes `CONTEXT: MESSAGE`.
     pub(crate) fn with_context(self, context: impl fmt::Display) -> Self {
         EngineError { message: format!("{context}: {}", self.message), ..self }
     }

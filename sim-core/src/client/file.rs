@@ -48,7 +48,7 @@ pub(super) fn file_table(
     view: DisplayContext,
 ) -> Result<String, String> {
     let mut files: Vec<&Arc<File>> = files.iter().collect();
-    files.sort_indirect_by(|one, other| natural_order(one.name(), other.name()));
+    files.sort_indirect_by(|left, right| natural_order(left.name(), right.name()));
     let columns = columns(kind);
     let mut table = TextTable::new(columns, columns.len() - 1);
     let age = |time: SimTime| format!("{} ago", human_duration(view.now.since(time)));

@@ -51,8 +51,8 @@ pub fn full_command(image: &str, entrypoint: &[String], arguments: &[String]) ->
         return [entrypoint, arguments].concat();
     };
     let own_arguments = if arguments.is_empty() { *own_arguments } else { &[] };
-    let own = own_entrypoint.iter().chain(own_arguments).map(|word| (*word).to_owned());
-    own.chain(arguments.iter().cloned()).collect()
+    let image_words = own_entrypoint.iter().chain(own_arguments).map(|word| (*word).to_owned());
+    image_words.chain(arguments.iter().cloned()).collect()
 }
 
 pub(super) fn command_of(spec: &ContainerSpec) -> Vec<String> {

@@ -64,7 +64,7 @@ pub struct ContainerEndpoint {
     pub network: String,
     /// Its id; empty if the engine does not know the network now.
     pub network_id: String,
-    /// The address of the container, with its subnet and the gateway of that.
+    /// The address of the container, its subnet, and the subnet's gateway.
     pub address: Option<(Ipv4Addr, Subnet, Ipv4Addr)>,
     /// Further names of the container.
     pub aliases: Vec<String>,
@@ -80,7 +80,7 @@ impl ContainerDetails {
     /// Docker's name of its state.
     #[must_use]
     pub fn state(&self) -> &'static str {
-        match (self.standalone.as_ref().map(|own| own.phase), self.container.started_at) {
+        match (self.standalone.as_ref().map(|standalone| standalone.phase), self.container.started_at) {
             (Some(Phase::Restarting(_)), _) => "restarting",
             (_, None) => "created",
             _ if self.runs() => "running",
@@ -90,7 +90,7 @@ impl ContainerDetails {
 
     /// The part of the engine's answer to `inspect` that is simulated.
     pub(crate) fn json(&self) -> Json {
-        let (container, own) = (&self.container, self.standalone.as_deref());
+        let (container, standalone) = (&self.container, self.standalone.as_deref());
         let spec = &container.task.spec.container;
         let time = |time: Option<SimTime>| time.map_or(NEVER.to_owned(), timestamp);
         let number = |number: i64| Json::Number(number.to_string());
@@ -103,19 +103,29 @@ impl ContainerDetails {
             .set("Dead", false)
             .set("ExitCode", number(container.exited.map_or(0, |(_, code)| code.into())))
             .set("StartedAt", time(container.started_at))
-            .set("FinishedAt", time(own.map_or(container.exited, |own| own.exited).map(|(time, _)| time)))
+            .set(
+                "FinishedAt",
+                time(
+                    standalone.map_or(container.exited, |standalone| standalone.exited).map(|(time, _)| time),
+                ),
+            )
             .set_some("Health", container.health.map(|status| Object::new().set("Status", status)));
-        let restart = own.map(|own| own.spec.restart).unwrap_or_default();
+        let restart = standalone.map(|standalone| standalone.spec.restart).unwrap_or_default();
         let most = if let ContainerRestart::OnFailure(most) = restart { most } else { 0 };
-        let mode = own.and_then(|own| own.spec.networks.first()).map_or("bridge", |first| &first.network);
+        let mode = standalone
+            .and_then(|standalone| standalone.spec.networks.first())
+            .map_or("bridge", |first| &first.network);
         let host_config = Object::new()
             .set("NetworkMode", mode)
-            .set("PortBindings", bindings(own.map_or(&self.ports, |own| &own.spec.ports), &[], requested))
+            .set(
+                "PortBindings",
+                bindings(standalone.map_or(&self.ports, |standalone| &standalone.spec.ports), &[], requested),
+            )
             .set(
                 "RestartPolicy",
                 Object::new().set("Name", restart.name()).set("MaximumRetryCount", u64::from(most)),
             )
-            .set("AutoRemove", own.is_some_and(|own| own.spec.auto_remove))
+            .set("AutoRemove", standalone.is_some_and(|standalone| standalone.spec.auto_remove))
             .set("ReadonlyRootfs", ContainerOptions::of(spec).read_only)
             .set_some("Init", ContainerOptions::of(spec).init);
         let texts = |words: &[String]| words.iter().collect::<Json>();
@@ -140,9 +150,15 @@ impl ContainerDetails {
                 .set("Destination", &mount.target)
                 .set("RW", !mount.read_only)
         };
-        let networks =
-            self.endpoints.iter().fold(Object::map(), |all, one| all.set(&one.network, one.json()));
-        let on_bridge = self.endpoints.iter().find(|one| one.network == "bridge").and_then(|one| one.address);
+        let networks = self
+            .endpoints
+            .iter()
+            .fold(Object::map(), |all, endpoint| all.set(&endpoint.network, endpoint.json()));
+        let on_bridge = self
+            .endpoints
+            .iter()
+            .find(|endpoint| endpoint.network == "bridge")
+            .and_then(|endpoint| endpoint.address);
         let exposed = if self.runs() { usual_ports(&spec.image) } else { &[] };
         let settings = Object::new()
             .set("Ports", bindings(&self.ports, exposed, bound))
@@ -157,7 +173,7 @@ impl ContainerDetails {
             .set("State", state)
             .set("Image", format!("sha256:{}", self.image_id))
             .set("Name", format!("/{}", container.name))
-            .set("RestartCount", u64::from(own.map_or(0, |own| own.restart_count())))
+            .set("RestartCount", u64::from(standalone.map_or(0, |standalone| standalone.restart_count())))
             .set("HostConfig", host_config)
             .set("Mounts", spec.mounts.iter().map(mount).collect::<Json>())
             .set("Config", config)
@@ -181,23 +197,26 @@ impl ContainerEndpoint {
 }
 
 /// A port as `HostConfig` has it: what the user has left open is empty.
-fn requested(one: &HostPort) -> Vec<[String; 2]> {
-    let address =
-        Some(one.address).filter(|address| !address.is_unspecified()).map(|address| address.to_string());
-    let port = Some(one.port.published_port).filter(|port| *port > 0).map(|port| port.to_string());
+fn requested(host_port: &HostPort) -> Vec<[String; 2]> {
+    let address = Some(host_port.address)
+        .filter(|address| !address.is_unspecified())
+        .map(|address| address.to_string());
+    let port = Some(host_port.port.published_port).filter(|port| *port > 0).map(|port| port.to_string());
     vec![[address, port].map(Option::unwrap_or_default)]
 }
 
 /// The addresses at which a port is bound, each with the number of the port.
-fn bound(one: &HostPort) -> Vec<[String; 2]> {
-    let addresses =
-        [one.address.to_string()].into_iter().chain(one.address.is_unspecified().then(|| "::".to_owned()));
-    addresses.map(|address| [address, one.port.published_port.to_string()]).collect()
+fn bound(host_port: &HostPort) -> Vec<[String; 2]> {
+    let addresses = [host_port.address.to_string()]
+        .into_iter()
+        .chain(host_port.address.is_unspecified().then(|| "::".to_owned()));
+    addresses.map(|address| [address, host_port.port.published_port.to_string()]).collect()
 }
 
 /// The ports of the host by the port of the container to which they lead, and the ports that it only exposes.
 fn bindings(ports: &[HostPort], exposed: &[u16], ends: fn(&HostPort) -> Vec<[String; 2]>) -> Object {
-    let key = |one: &HostPort| format!("{}/{}", one.port.target_port, one.port.protocol.name());
+    let key =
+        |host_port: &HostPort| format!("{}/{}", host_port.port.target_port, host_port.port.protocol.name());
     let mut keys: Vec<String> =
         ports.iter().map(key).chain(exposed.iter().map(|port| format!("{port}/tcp"))).collect();
     keys.sort();
@@ -206,7 +225,7 @@ fn bindings(ports: &[HostPort], exposed: &[u16], ends: fn(&HostPort) -> Vec<[Str
         let binding =
             |[address, port]: [String; 2]| Object::new().set("HostIp", address).set("HostPort", port).into();
         let bound: Vec<Json> =
-            ports.iter().filter(|one| key(one) == *wanted).flat_map(ends).map(binding).collect();
+            ports.iter().filter(|host_port| key(host_port) == *wanted).flat_map(ends).map(binding).collect();
         all.set(wanted, if bound.is_empty() { Json::Null } else { Json::List(bound) })
     })
 }
@@ -216,7 +235,7 @@ pub(crate) fn inspected(objects: Vec<Json>, format: &InspectFormat) -> Result<St
     match format {
         InspectFormat::Template(_) if objects.is_empty() => Ok("\n".to_owned()),
         InspectFormat::Template(template) => {
-            objects.iter().map(|one| Ok(filled(template, one)? + "\n")).collect()
+            objects.iter().map(|object| Ok(filled(template, object)? + "\n")).collect()
         }
         InspectFormat::CompactJson => Ok(Json::List(objects).compact() + "\n"),
         InspectFormat::Json | InspectFormat::Pretty => Ok(format!("{}\n", Json::List(objects))),

@@ -3,8 +3,8 @@ use std::cmp::Ordering;
 
 /// Compares two names. Digits come before other characters. Of two equal numbers, the one with fewer leading zeros
 /// comes first.
-pub(super) fn natural_order(one: &str, other: &str) -> Ordering {
-    pieces(one).cmp(pieces(other))
+pub(super) fn natural_order(left: &str, right: &str) -> Ordering {
+    pieces(left).cmp(pieces(right))
 }
 
 /// A part of a name. Variants and fields are declared in the order in which they are compared.
@@ -15,7 +15,7 @@ enum Piece<'a> {
 }
 
 fn pieces(name: &str) -> impl Iterator<Item = Piece<'_>> {
-    name.as_bytes().chunk_by(|one, next| one.is_ascii_digit() && next.is_ascii_digit()).map(|run| {
+    name.as_bytes().chunk_by(|previous, next| previous.is_ascii_digit() && next.is_ascii_digit()).map(|run| {
         let zeros = run.iter().take_while(|byte| **byte == b'0').count();
         match run[0] {
             b'0'..=b'9' => Piece::Number { length: run.len() - zeros, digits: &run[zeros..], zeros },
@@ -33,7 +33,7 @@ mod tests {
     #[test]
     fn numbers_in_names_are_compared_by_value() {
         let mut names = ["web.10", "web.2", "web", "a", "10", "9x", "web.02", "web.1", "Web.1", "web.1a"];
-        names.sort_by(|one, other| natural_order(one, other));
+        names.sort_by(|left, right| natural_order(left, right));
         assert_eq!(names, ["9x", "10", "Web.1", "a", "web", "web.1", "web.1a", "web.2", "web.02", "web.10"]);
     }
 

@@ -38,11 +38,11 @@ struct Row {
     created_at: SimTime,
 }
 
-/// The swarm's networks and those of the client's own engine as a list. `own` is the engine's node, if it is in a
+/// The swarm's networks and those of the client's own engine as a list. `own_node` is the engine's node, if it is in a
 /// swarm.
 pub(crate) fn network_table(
     networks: &[Arc<Network>],
-    own: Option<NodeId>,
+    own_node: Option<NodeId>,
     bridges: &[Arc<Bridge>],
     listing: &Listing,
     view: DisplayContext,
@@ -58,7 +58,7 @@ pub(crate) fn network_table(
         created_at: network.meta.created_at,
     });
     let is_new = |row: &Row| !networks.iter().any(|network| network.name() == row.name);
-    let local = local_networks(own, bridges, view.seed).into_iter().map(|network| Row {
+    let local = local_networks(own_node, bridges, view.seed).into_iter().map(|network| Row {
         is_custom: network.created_at.is_some() || network.summary.name == GATEWAY_NETWORK,
         id: network.summary.id,
         name: network.summary.name,
@@ -70,7 +70,7 @@ pub(crate) fn network_table(
     });
     let local = local.filter(|row| is_new(row) && admits(listing, row));
     let mut rows: Vec<Row> = of_swarm.chain(local).collect();
-    rows.sort_indirect_by(|one, other| natural_order(&one.name, &other.name));
+    rows.sort_indirect_by(|left, right| natural_order(&left.name, &right.name));
     let id = |row: &Row| if listing.no_trunc { row.id.clone() } else { short(&row.id).to_owned() };
     let mut table = TextTable::new(&COLUMNS, USUAL_COLUMNS);
     for row in rows {

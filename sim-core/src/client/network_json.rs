@@ -168,11 +168,17 @@ pub(crate) struct LocalNetwork {
     pub(super) created_at: Option<SimTime>,
 }
 
-/// The predefined networks of an engine, and those of its users. `own` is its node, if it is in a swarm. Their ids differ
+/// The predefined networks of an engine, and those of its users. `own_node` is its node, if it is in a swarm. Their ids differ
 /// between engines.
-pub(crate) fn local_networks(own: Option<NodeId>, bridges: &[Arc<Bridge>], seed: u64) -> Vec<LocalNetwork> {
-    let present = LOCAL_NETWORKS.into_iter().filter(|(name, _)| own.is_some() || *name != GATEWAY_NETWORK);
-    let taken: Vec<Subnet> = bridges.iter().flat_map(|one| &one.subnets).map(|(subnet, _)| *subnet).collect();
+pub(crate) fn local_networks(
+    own_node: Option<NodeId>,
+    bridges: &[Arc<Bridge>],
+    seed: u64,
+) -> Vec<LocalNetwork> {
+    let present =
+        LOCAL_NETWORKS.into_iter().filter(|(name, _)| own_node.is_some() || *name != GATEWAY_NETWORK);
+    let taken: Vec<Subnet> =
+        bridges.iter().flat_map(|bridge| &bridge.subnets).map(|(subnet, _)| *subnet).collect();
     let predefined = |(name, driver): (&str, &str)| {
         let (subnet, options): (Option<Subnet>, &[(&str, &str)]) = match name {
             "bridge" => (Some(BRIDGE_SUBNET), &BRIDGE_OPTIONS),
@@ -180,7 +186,7 @@ pub(crate) fn local_networks(own: Option<NodeId>, bridges: &[Arc<Bridge>], seed:
             _ => (None, &[]),
         };
         let summary = NetworkSummary {
-            id: hex_id(seed, name, &[own.map_or(0, |node| u64::from(node.0) + 1)]),
+            id: hex_id(seed, name, &[own_node.map_or(0, |node| u64::from(node.0) + 1)]),
             name: name.to_owned(),
             subnets: subnet.into_iter().map(|subnet| (subnet, nth(subnet, 1))).collect(),
             ..NetworkSummary::default()
@@ -197,14 +203,14 @@ pub(crate) fn local_networks(own: Option<NodeId>, bridges: &[Arc<Bridge>], seed:
     present.map(predefined).chain(bridges.iter().map(of_user)).collect()
 }
 
-/// One of them by its name, its id, or a unique prefix of its id.
+/// Finds a local network of an engine by its name, its id, or a unique prefix of its id.
 pub(crate) fn find_local_network(
     reference: &str,
-    own: Option<NodeId>,
+    own_node: Option<NodeId>,
     bridges: &[Arc<Bridge>],
     seed: u64,
 ) -> Option<LocalNetwork> {
-    let mut networks = local_networks(own, bridges, seed);
+    let mut networks = local_networks(own_node, bridges, seed);
     if networks.iter().any(|network| network.summary.name == reference) {
         networks.retain(|network| network.summary.name == reference);
     } else {
@@ -322,13 +328,17 @@ fn is_on(container: &ContainerListing, driver: &str) -> bool {
 
 /// The addresses of the containers of tasks on the default bridge: one after the other, around those of standalone ones.
 pub(crate) fn bridge_addresses(containers: &[ContainerListing]) -> Vec<(TaskId, Ipv4Addr)> {
-    let connections = containers.iter().flat_map(|one| &one.standalone).flat_map(|one| &one.connections);
-    let taken: SortedSet<Ipv4Addr> = connections.filter_map(|one| Some(one.address?.0)).collect();
+    let connections = containers
+        .iter()
+        .flat_map(|container| &container.standalone)
+        .flat_map(|standalone| &standalone.connections);
+    let taken: SortedSet<Ipv4Addr> =
+        connections.filter_map(|connection| Some(connection.address?.0)).collect();
     let free = (2..).map(|place| nth(BRIDGE_SUBNET, place)).filter(|address| !taken.contains(address));
-    let of_tasks = oldest_first(containers, |one| {
-        one.standalone.is_none() && (one.task.networks.is_empty() || is_on(one, "bridge"))
+    let of_tasks = oldest_first(containers, |container| {
+        container.standalone.is_none() && (container.task.networks.is_empty() || is_on(container, "bridge"))
     });
-    of_tasks.into_iter().map(|one| one.task.id).zip(free).collect()
+    of_tasks.into_iter().map(|container| container.task.id).zip(free).collect()
 }
 
 /// The containers on a network of the engine itself. Those on the swarm's overlay networks reach the world through one of
@@ -338,8 +348,9 @@ fn attached_locally(network: &NetworkSummary, engine: &EngineNetworks, seed: u64
     if let (GATEWAY_NETWORK, &[(subnet, _)]) = (name, &network.subnets[..]) {
         let ingress = (!engine.joined.is_empty())
             .then(|| ("ingress-sbox".to_owned(), "gateway_ingress-sbox".to_owned()));
-        let containers =
-            oldest_first(&engine.containers, |one| is_on(one, "overlay")).into_iter().map(|container| {
+        let containers = oldest_first(&engine.containers, |container| is_on(container, "overlay"))
+            .into_iter()
+            .map(|container| {
                 let sandbox = &hex_id(seed, "sandbox", &[u64::from(container.task.id.0)])[..SHORT_ID];
                 (container.task.id.container_id(seed), format!("gateway_{sandbox}"))
             });
@@ -353,10 +364,10 @@ fn attached_locally(network: &NetworkSummary, engine: &EngineNetworks, seed: u64
         bridge_addresses(&engine.containers).into_iter().filter(|_| name == "bridge").collect();
     let endpoint = |container: &ContainerListing| {
         let (address, subnet) = match &container.standalone {
-            Some(own) => own
+            Some(standalone) => standalone
                 .connections
                 .iter()
-                .find(|one| one.request.network == name)?
+                .find(|connection| connection.request.network == name)?
                 .address
                 .map(|(address, subnet, _)| (address, subnet))?,
             None => (*of_tasks.get(&container.task.id)?, BRIDGE_SUBNET),
@@ -370,9 +381,9 @@ fn containers_json(attached: &Attached, network: &str, seed: u64) -> Object {
     attached.iter().fold(Object::map(), |object, (id, endpoint)| {
         let [a, b, c, d] = endpoint.address.octets();
         // A load balancer has the same name on every host.
-        let own =
+        let salt =
             (id.starts_with("lb-") || id == "ingress-sbox").then_some(u64::from(endpoint.address.to_bits()));
-        let endpoint_id = hex_id(seed, &format!("endpoint {network} {id}"), own.as_slice());
+        let endpoint_id = hex_id(seed, &format!("endpoint {network} {id}"), salt.as_slice());
         let endpoint = Object::new()
             .set("Name", &endpoint.name)
             .set("EndpointID", endpoint_id)

@@ -35,15 +35,15 @@ const MANAGER_PORT: u16 = 2377;
 /// The nodes as a list. An asterisk marks the node of the client's own engine.
 pub(crate) fn node_table(
     nodes: &[NodeListing],
-    own: Option<NodeId>,
+    own_node: Option<NodeId>,
     listing: &Listing,
     view: DisplayContext,
 ) -> Result<String, String> {
     let mut nodes: Vec<&NodeListing> = nodes.iter().collect();
-    nodes.sort_indirect_by(|one, other| natural_order(one.node.hostname(), other.node.hostname()));
+    nodes.sort_indirect_by(|left, right| natural_order(left.node.hostname(), right.node.hostname()));
     let mut table = TextTable::new(&COLUMNS, USUAL_COLUMNS);
     for NodeListing { node, manager } in nodes {
-        let (id, is_own) = (node.id.text(view.seed), Some(node.id) == own);
+        let (id, is_own) = (node.id.text(view.seed), Some(node.id) == own_node);
         table.add([
             format!("{id} {}", if is_own { '*' } else { ' ' }).into(),
             node.hostname().into(),

@@ -295,7 +295,7 @@ fn of_file(command: &FileCommand) -> Vec<Ask> {
 /// Replaces `self` in filters by the id of the client's own node.
 fn own_node_resolved(filters: &Filters, seed: u64, host: &dyn OwnHost) -> Filters {
     let resolved = |(key, value): &(String, String)| match host.own_node() {
-        Some(own) if key == "node" && value == OWN => (key.clone(), own.text(seed)),
+        Some(own_node) if key == "node" && value == OWN => (key.clone(), own_node.text(seed)),
         Some(_) | None => (key.clone(), value.clone()),
     };
     filters.iter().map(resolved).collect()
@@ -304,7 +304,7 @@ fn own_node_resolved(filters: &Filters, seed: u64, host: &dyn OwnHost) -> Filter
 /// Resolves a node for a command that supports `self`.
 fn resolved(node: &NodeReference, host: &dyn OwnHost) -> NodeQuery {
     match (node, host.own_node()) {
-        (NodeReference::Own, Some(own)) => NodeQuery::Id(own),
+        (NodeReference::Own, Some(own_node)) => NodeQuery::Id(own_node),
         (NodeReference::Own | NodeReference::Name(_) | NodeReference::Nth { .. }, _) => literal(node, host),
     }
 }

@@ -14,9 +14,9 @@ const REGISTRY_PORT: u16 = 5_000;
 /// The ports on which a program listens.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Listening {
-    /// These, which may be none.
+    /// Exactly the listed ports, which may be none.
     On(Vec<u16>),
-    /// Those of its image, if nothing has told it otherwise.
+    /// The usual ports of its image, because nothing has configured others.
     AsUsual,
     Unknown,
 }

@@ -36,7 +36,7 @@ pub(crate) fn service_table(
     view: DisplayContext,
 ) -> Result<String, String> {
     let mut services: Vec<&ServiceListing> = services.iter().collect();
-    services.sort_indirect_by(|one, other| natural_order(one.service.name(), other.service.name()));
+    services.sort_indirect_by(|left, right| natural_order(left.service.name(), right.service.name()));
     let id = |service: &Service| short(&service.id.text(view.seed)).to_owned();
     let mut table = TextTable::new(&COLUMNS, COLUMNS.len());
     for listed in services {

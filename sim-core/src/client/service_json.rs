@@ -25,7 +25,7 @@ pub(super) fn service_json(details: &ServiceDetails, view: DisplayContext) -> Js
     service_json_with(&details.service, &details.networks, true, view).into()
 }
 
-/// The same, with or without the defaults of its spec.
+/// A service as the engine's API returns it. With `defaults`, the defaults of its spec are filled in.
 pub(super) fn service_json_with(
     service: &Service,
     networks: &BTreeMap<NetworkId, Arc<Network>>,

@@ -22,7 +22,9 @@ pub(super) fn join_command(
     view: DisplayContext,
 ) -> String {
     let token = swarm.cluster.join_token(role, view.seed);
-    let Some(manager) = swarm.own.as_ref().filter(|own| own.manager.is_some()) else { return String::new() };
+    let Some(manager) = swarm.own.as_ref().filter(|listing| listing.manager.is_some()) else {
+        return String::new();
+    };
     let role = role.name().to_lowercase();
     let address = address.unwrap_or_else(|| manager_address(&manager.node));
     format!(

@@ -43,9 +43,9 @@ pub(crate) fn first_tasks(
     let candidates = candidates(&tasks.tasks, max).into_iter();
     let mut rows: Vec<(String, &Arc<Task>)> =
         candidates.map(|task| (task_name(task, tasks, listing, view), task)).collect();
-    let order = |(one_name, one): &(String, &Arc<Task>), (other_name, other): &(String, &Arc<Task>)| {
-        let newest_first = (other.meta.created_at, other.id).cmp(&(one.meta.created_at, one.id));
-        natural_order(one_name, other_name).then(newest_first)
+    let order = |(left_name, left): &(String, &Arc<Task>), (right_name, right): &(String, &Arc<Task>)| {
+        let newest_first = (right.meta.created_at, right.id).cmp(&(left.meta.created_at, left.id));
+        natural_order(left_name, right_name).then(newest_first)
     };
     if max < rows.len() {
         rows.select_nth_unstable_by(max, order);

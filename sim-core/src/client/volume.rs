@@ -101,7 +101,7 @@ pub(crate) fn prune_filter(filters: &[(String, String)]) -> Result<impl Fn(&Volu
 
 /// Volumes as a list, or the error of its template.
 pub(super) fn volume_table(mut volumes: Vec<&Volume>, listing: &Listing) -> Result<String, String> {
-    volumes.sort_indirect_by(|one, other| natural_order(&one.spec.name, &other.spec.name));
+    volumes.sort_indirect_by(|left, right| natural_order(&left.spec.name, &right.spec.name));
     if listing.quiet && listing.format.is_none() {
         return Ok(volumes.iter().map(|volume| format!("{}\n", volume.spec.name)).collect());
     }

@@ -32,16 +32,16 @@ impl SimulatedCluster {
     }
 
     /// The managers through which the gossip of a host finds the others.
-    pub(super) fn gossip_seeds(&self, own: HostId, effects: &Effects) -> Vec<HostId> {
+    pub(super) fn gossip_seeds(&self, local_host: HostId, effects: &Effects) -> Vec<HostId> {
         let mut managers = self.manager_hosts();
-        managers.retain(|host| *host != own && !effects.addresses.is_lost_in_gossip(*host));
-        if effects.addresses.is_lost_in_gossip(own) { Vec::new() } else { managers }
+        managers.retain(|host| *host != local_host && !effects.addresses.is_lost_in_gossip(*host));
+        if effects.addresses.is_lost_in_gossip(local_host) { Vec::new() } else { managers }
     }
 
     /// True if gossip does not connect a host with the others: it advertises a foreign address, or all managers do.
-    pub(super) fn is_alone_in_gossip(&self, own: HostId, effects: &Effects) -> bool {
+    pub(super) fn is_alone_in_gossip(&self, local_host: HostId, effects: &Effects) -> bool {
         let is_found = |host: &HostId| !effects.addresses.is_lost_in_gossip(*host);
         let all_are_found = effects.addresses.all_gossip();
-        !(all_are_found || is_found(&own) && self.manager_hosts().iter().any(is_found))
+        !(all_are_found || is_found(&local_host) && self.manager_hosts().iter().any(is_found))
     }
 }

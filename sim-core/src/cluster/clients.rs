@@ -165,7 +165,7 @@ impl SimulatedCluster {
             swarm,
             networking: effects
                 .infrastructure
-                .networking(host.node.identity().map(|own| own.cluster))
+                .networking(host.node.identity().map(|identity| identity.cluster))
                 .clone(),
             registries: Arc::clone(&effects.registries),
         };

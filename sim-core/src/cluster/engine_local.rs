@@ -30,11 +30,11 @@ impl<'a> HostView<'a> {
     #[must_use]
     pub fn containers(self) -> Vec<ContainerDetails> {
         let mut listed = self.cluster.all_containers(self.host, self.effects);
-        listed.sort_by_key(|one| std::cmp::Reverse((one.times.created_at, one.task.id)));
-        listed.iter().map(|one| self.cluster.details(self.host, one, self.effects)).collect()
+        listed.sort_by_key(|container| std::cmp::Reverse((container.times.created_at, container.task.id)));
+        listed.iter().map(|container| self.cluster.details(self.host, container, self.effects)).collect()
     }
 
-    /// A container by its name, its id, or the beginning of that.
+    /// A container by its name, its id, or a prefix of its id.
     #[must_use]
     pub fn container(self, reference: &str) -> Option<ContainerDetails> {
         let listed = self.cluster.find_listing(self.host, reference, self.effects)?;
@@ -64,7 +64,7 @@ impl<'a> HostView<'a> {
         self.cluster.images_on(self.host, self.effects)
     }
 
-    /// An image by its name, its id, or the beginning of that.
+    /// An image by its name, its id, or a prefix of its id.
     #[must_use]
     pub fn image(self, reference: &str) -> Option<HostImage> {
         self.cluster.find_image(self.host, reference, self.effects)

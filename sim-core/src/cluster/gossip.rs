@@ -148,7 +148,7 @@ impl SimulatedCluster {
         gossip.take_notices();
         let mut news = std::mem::take(&mut self.gossip_bridge.spare);
         gossip.swap_changes(&mut news);
-        let mut told: Vec<BackendChange> = Vec::new();
+        let mut backend_changes: Vec<BackendChange> = Vec::new();
         let mut changes = news.drain(..).peekable();
         while let Some((_, host, change)) = changes.next() {
             let cause = self.cause_of(host, &change, effects);
@@ -162,15 +162,15 @@ impl SimulatedCluster {
             if self.setup.sabotage.is(Defect::ReviveBackends) {
                 mesh.handle(&RecordEvent { previous: event.current, current: event.previous });
             }
-            mesh.move_backend_changes(&mut told);
+            mesh.move_backend_changes(&mut backend_changes);
             // Changes that one node receives for one reason become one fact.
             let is_continued = changes.peek().is_some_and(|(_, next, change)| {
                 *next == host && self.cause_of(*next, change, effects) == cause
             });
             if !is_continued {
-                self.update_traffic(host, cause, &told, effects.now());
-                networks::record_backends(host, cause, &told, effects);
-                told.clear();
+                self.update_traffic(host, cause, &backend_changes, effects.now());
+                networks::record_backends(host, cause, &backend_changes, effects);
+                backend_changes.clear();
             }
         }
         drop(changes);

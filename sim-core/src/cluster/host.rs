@@ -37,13 +37,13 @@ impl Host {
     /// Reads the memory that a heartbeat needs. Returns the node and a meaningless number that depends on the rest.
     pub(crate) fn prefetch(&self) -> Option<(NodeId, u64)> {
         let (node, seen) = self.node.prefetch()?;
-        let own = [
+        let flags = [
             self.frozen.is_some(),
             self.clients.are_held(),
             self.listed_as_manager,
             self.node.manager.is_some(),
         ];
-        Some((node, own.into_iter().fold(seen, |seen, flag| seen ^ u64::from(flag))))
+        Some((node, flags.into_iter().fold(seen, |seen, flag| seen ^ u64::from(flag))))
     }
 
     /// Ends the engine process, or the whole machine.

@@ -56,17 +56,17 @@ pub(super) fn record_backends(
     changes: &[BackendChange],
     effects: &mut Effects,
 ) -> FactId {
-    let mut told = because;
-    let same = |one: &BackendChange, other: &BackendChange| {
-        (one.network, one.service, one.event) == (other.network, other.service, other.event)
+    let mut last_fact = because;
+    let same = |left: &BackendChange, right: &BackendChange| {
+        (left.network, left.service, left.event) == (right.network, right.service, right.event)
     };
     for group in changes.chunk_by(same) {
         let BackendChange { network, service, event, .. } = group[0];
         let tasks = effects.list(group.iter().map(|change| change.task));
         let fact = Fact::Backends { host, network, service, event, tasks };
-        told = effects.because(because, |effects| effects.fact(fact));
+        last_fact = effects.because(because, |effects| effects.fact(fact));
     }
-    told
+    last_fact
 }
 
 fn carry_out(mesh: &mut Mesh, host: HostId, order: NetworkOrder) {

@@ -112,7 +112,7 @@ impl SimulatedCluster {
             sockets.push(Socket { protocol, port, address: Ipv4Addr::UNSPECIFIED, program: "" });
         }
         for container in self.running(id, effects) {
-            let shares_host = container.endpoints.iter().any(|one| one.network == "host");
+            let shares_host = container.endpoints.iter().any(|endpoint| endpoint.network == "host");
             for &port in exposed_ports(&container.container.image).iter().filter(|_| shares_host) {
                 let (protocol, address) = (TransportProtocol::Tcp, Ipv4Addr::UNSPECIFIED);
                 sockets.push(Socket { protocol, port, address, program: "container" });
@@ -132,23 +132,29 @@ impl SimulatedCluster {
 
     /// The containers of a host whose process runs.
     fn running(&self, host: HostId, effects: &Effects) -> impl Iterator<Item = ContainerDetails> {
-        let listed =
-            self.all_containers(host, effects).into_iter().filter(|one| one.state == ContainerState::Running);
-        listed.map(|one| self.details(host, &one, effects)).collect::<Vec<_>>().into_iter()
+        let listed = self
+            .all_containers(host, effects)
+            .into_iter()
+            .filter(|container| container.state == ContainerState::Running);
+        listed.map(|container| self.details(host, &container, effects)).collect::<Vec<_>>().into_iter()
     }
 
     fn running_one(&self, host: HostId, id: TaskId, effects: &Effects) -> Option<ContainerDetails> {
         let mut listed = self.all_containers(host, effects).into_iter();
-        let found = listed.find(|one| one.task.id == id && one.state == ContainerState::Running)?;
+        let found =
+            listed.find(|container| container.task.id == id && container.state == ContainerState::Running)?;
         Some(self.details(host, &found, effects))
     }
 
     /// The addresses that the name server in a container gives for a name. Empty if it does not know the name.
     pub(super) fn resolve_in(&self, host: HostId, id: TaskId, name: &str) -> Vec<Ipv4Addr> {
-        let own = self.standalones.containers.get(&id);
+        let standalone = self.standalones.containers.get(&id);
         let name = name.trim_end_matches('.');
-        let on_bridge = own.iter().flat_map(|own| &own.connections).filter(|one| one.overlay.is_none()).map(
-            |connection| {
+        let on_bridge = standalone
+            .iter()
+            .flat_map(|standalone| &standalone.connections)
+            .filter(|connection| connection.overlay.is_none())
+            .map(|connection| {
                 let (network, links) = (&connection.request.network, &connection.request.links);
                 let linked = links
                     .iter()
@@ -158,13 +164,13 @@ impl SimulatedCluster {
                 let Some(name) = linked.or((network != "bridge").then_some(name)) else { return Vec::new() };
                 let name = name.strip_suffix(&format!(".{network}")).unwrap_or(name);
                 let bearers = self.standalones.on(host).filter(|other| other.runs()).filter_map(|other| {
-                    let shared = other.connections.iter().find(|one| one.request.network == *network)?;
+                    let shared =
+                        other.connections.iter().find(|connection| connection.request.network == *network)?;
                     let mut names = self.names_on(other, shared).into_iter().chain([other.name.clone()]);
                     names.any(|known| known.eq_ignore_ascii_case(name)).then_some(shared.address?.0)
                 });
                 bearers.collect()
-            },
-        );
+            });
         let on_overlay = self.host(host).mesh.addresses(id, name).map(|(_, addresses)| addresses);
         on_bridge.chain(on_overlay).find(|addresses| !addresses.is_empty()).unwrap_or_default()
     }
@@ -172,7 +178,8 @@ impl SimulatedCluster {
     /// What a packet to an address meets.
     pub(super) fn probe(&self, from: Origin, address: Ipv4Addr, port: Port, effects: &Effects) -> Reach {
         let sender = from.container.and_then(|id| self.running_one(from.host, id, effects));
-        let sender = sender.filter(|one| one.endpoints.iter().all(|endpoint| endpoint.network != "host"));
+        let sender =
+            sender.filter(|container| container.endpoints.iter().all(|endpoint| endpoint.network != "host"));
         if address.is_loopback() || address.is_unspecified() {
             return match sender {
                 Some(sender) => self.answer_of(from.host, &sender, port, SimDuration::ZERO, effects),
@@ -185,7 +192,9 @@ impl SimulatedCluster {
         let shared = sender.iter().flat_map(|sender| &sender.endpoints).find(is_inside);
         let overlay = shared.and_then(|shared| {
             let mut attached = sender.iter().flat_map(|sender| &sender.container.task.networks);
-            attached.find(|one| one.network.is_overlay() && one.network.name() == shared.network)
+            attached.find(|attachment| {
+                attachment.network.is_overlay() && attachment.network.name() == shared.network
+            })
         });
         if let Some(attachment) = overlay {
             // Each host has the gateway's address on its own bridge of the network.
@@ -215,8 +224,11 @@ impl SimulatedCluster {
                 Reach::Silent(Silence::NoRoute)
             }
             (Some(_), _) => {
-                let has = |one: &ContainerDetails| {
-                    one.endpoints.iter().any(|own| own.address.is_some_and(|own| own.0 == address))
+                let has = |container: &ContainerDetails| {
+                    container
+                        .endpoints
+                        .iter()
+                        .any(|endpoint| endpoint.address.is_some_and(|assigned| assigned.0 == address))
                 };
                 match self.running(from.host, effects).find(has) {
                     Some(target) => self.answer_of(from.host, &target, port, SimDuration::ZERO, effects),
@@ -280,19 +292,25 @@ impl SimulatedCluster {
         let Some((protocol, number)) = port else { return Reach::Host { host: to, round_trip } };
         let backends = target.mesh.backends_of_port(protocol, number);
         if let Some(service) = backends.first().map(|first| first.service) {
-            let reach = |one: &KnownBackend| {
-                let inside = self.host(one.host).mesh.ingress_target_port(one.task, protocol, number);
-                self.probe_endpoint(to, one.into(), Some((protocol, inside.unwrap_or(number))), effects)
+            let reach = |backend: &KnownBackend| {
+                let inside = self.host(backend.host).mesh.ingress_target_port(backend.task, protocol, number);
+                self.probe_endpoint(to, backend.into(), Some((protocol, inside.unwrap_or(number))), effects)
             };
-            let backends = backends.iter().filter(|one| !one.disabled).map(reach).collect();
+            let backends = backends.iter().filter(|backend| !backend.disabled).map(reach).collect();
             return Reach::Balancer { entry: to, service, backends };
         }
         for container in self.running(to, effects) {
-            let mut bound = container.ports.iter().filter(|one| is_local || !one.address.is_loopback());
-            let inside = bound.find(|one| (one.port.protocol, one.port.published_port) == (protocol, number));
+            let mut bound =
+                container.ports.iter().filter(|host_port| is_local || !host_port.address.is_loopback());
+            let inside = bound.find(|host_port| {
+                (host_port.port.protocol, host_port.port.published_port) == (protocol, number)
+            });
             let usual = || exposed_ports(&container.container.image).contains(&number);
-            let shares_host = container.endpoints.iter().any(|one| one.network == "host") && usual();
-            if let Some(inside) = inside.map(|one| one.port.target_port).or(shares_host.then_some(number)) {
+            let shares_host =
+                container.endpoints.iter().any(|endpoint| endpoint.network == "host") && usual();
+            if let Some(inside) =
+                inside.map(|host_port| host_port.port.target_port).or(shares_host.then_some(number))
+            {
                 let reach = self.answer_of(to, &container, Some((protocol, inside)), round_trip, effects);
                 // At the loopback address, docker-proxy accepts a connection before it tries the container.
                 let is_proxied = is_local && !shares_host && protocol == TransportProtocol::Tcp;
@@ -325,10 +343,12 @@ impl SimulatedCluster {
             return match port {
                 None => Reach::Host { host: from, round_trip: SimDuration::ZERO },
                 Some(_) => {
-                    let backends =
-                        mesh.backends(network).filter(|one| one.service == service && !one.disabled);
-                    let backends =
-                        backends.map(|one| self.probe_endpoint(from, (&one).into(), port, effects)).collect();
+                    let backends = mesh
+                        .backends(network)
+                        .filter(|backend| backend.service == service && !backend.disabled);
+                    let backends = backends
+                        .map(|backend| self.probe_endpoint(from, (&backend).into(), port, effects))
+                        .collect();
                     Reach::Balancer { entry: from, service, backends }
                 }
             };
@@ -388,7 +408,9 @@ impl SimulatedCluster {
         let has_begun = effects.now() >= self.traffic.listens_from(task).unwrap_or(since);
         let usual = exposed_ports(&spec.image);
         let listens = |number: u16| match listening(spec) {
-            _ if details.standalone.as_ref().is_some_and(|own| own.spec.is_interpreted) => false,
+            _ if details.standalone.as_ref().is_some_and(|standalone| standalone.spec.is_interpreted) => {
+                false
+            }
             Listening::On(ports) => ports.contains(&number) || !ports.is_empty() && server.ports.is_some(),
             Listening::AsUsual if details.standalone.is_some() && server.ports.is_none() => {
                 usual.is_empty() || usual.contains(&number)

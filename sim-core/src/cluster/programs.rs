@@ -78,7 +78,7 @@ enum Finding {
 }
 
 impl Programs {
-    /// No programs yet, or `None` if the set-up gives no reason to follow them.
+    /// An empty table of programs, or `None` if no image of the set-up has needs or uses memory.
     pub(super) fn of(setup: &RunInput) -> Option<Shared<Programs>> {
         let mut programs = setup.programs.values();
         programs.any(|program| !program.needs.is_empty() || !program.memory.is_none()).then(Shared::default)

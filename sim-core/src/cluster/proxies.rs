@@ -71,7 +71,8 @@ impl SimulatedCluster {
             return;
         }
         let Some(store) = View::new(self).store() else { return };
-        let versions = store.services().fold((0, 0), |(count, sum), one| (count + 1, sum + one.meta.version));
+        let versions =
+            store.services().fold((0, 0), |(count, sum), service| (count + 1, sum + service.meta.version));
         if std::mem::replace(&mut self.service_events.versions, versions) != versions {
             self.notify_proxies(None, effects);
         }
@@ -200,8 +201,8 @@ impl SimulatedCluster {
             let service = match destinations.first() {
                 Some(Destination::Task { task, .. }) => store.service(store.task(*task)?.service?),
                 Some(Destination::VirtualIp { address, .. }) => store.services().find(|service| {
-                    let mut own = service.endpoint.iter().flat_map(|endpoint| &endpoint.virtual_ips);
-                    own.any(|ip| ip.address == Some(*address))
+                    let mut virtual_ips = service.endpoint.iter().flat_map(|endpoint| &endpoint.virtual_ips);
+                    virtual_ips.any(|ip| ip.address == Some(*address))
                 }),
                 Some(Destination::Name(_) | Destination::Elsewhere { .. }) | None => {
                     store.service_by_name(name.strip_prefix("tasks.").unwrap_or(name))

@@ -50,7 +50,7 @@ enum Awaited {
     Pull(SimTime, Box<LocalCommand>),
     /// A process of the container has started. Then the client prints this line.
     Start(TaskId, String),
-    /// The same for a client that then stays attached.
+    /// A process of the container has started. Then the client stays attached.
     Attach(TaskId),
     /// The container has ended, and the client prints its output.
     Output(TaskId),
@@ -61,7 +61,9 @@ enum Awaited {
 impl Standalones {
     /// The containers that a host has.
     pub(super) fn on(&self, host: HostId) -> impl Iterator<Item = &Arc<Standalone>> {
-        self.containers.values().filter(move |one| one.host == host && one.phase != Phase::Removed)
+        self.containers
+            .values()
+            .filter(move |container| container.host == host && container.phase != Phase::Removed)
     }
 
     /// The bridge networks that users have created on a host.
@@ -70,8 +72,8 @@ impl Standalones {
     }
 
     fn forget_removed(&mut self) {
-        let removed = self.containers.values().filter(|one| one.phase == Phase::Removed);
-        let removed: Vec<TaskId> = removed.map(|one| one.id).collect();
+        let removed = self.containers.values().filter(|container| container.phase == Phase::Removed);
+        let removed: Vec<TaskId> = removed.map(|container| container.id).collect();
         for id in &removed[..removed.len().saturating_sub(REMOVED_MAX)] {
             self.containers.remove(id);
         }
@@ -101,7 +103,7 @@ impl SimulatedCluster {
     }
 
     fn standalone_ids(&self, host: HostId) -> Vec<TaskId> {
-        self.standalones.on(host).map(|one| one.id).collect()
+        self.standalones.on(host).map(|container| container.id).collect()
     }
 }
 
@@ -113,17 +115,18 @@ fn wake_at(time: SimTime, effects: &mut Effects) {
 /// A run without such containers and networks has the hash that it always had.
 impl StateDigest for Standalones {
     fn digest(&self, digest: &mut Digest) {
-        for one in self.containers.values() {
-            let addresses: Vec<_> = one.connections.iter().map(|connection| connection.address).collect();
+        for container in self.containers.values() {
+            let addresses: Vec<_> =
+                container.connections.iter().map(|connection| connection.address).collect();
             digest.debug(&(
-                one.id,
-                one.host,
-                &one.name,
-                one.phase,
-                one.exited,
-                one.restarts,
+                container.id,
+                container.host,
+                &container.name,
+                container.phase,
+                container.exited,
+                container.restarts,
                 addresses,
-                &one.ports,
+                &container.ports,
             ));
         }
         self.bridges.iter().for_each(|bridge| digest.debug(&(&bridge.id, &bridge.subnets)));

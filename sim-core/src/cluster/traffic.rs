@@ -100,7 +100,7 @@ impl SimulatedCluster {
         }
     }
 
-    /// Freezes and resumes the programs on machines together with them.
+    /// Freezes and resumes programs when their machines are frozen or resumed.
     pub(crate) fn traffic_follows_machines(&mut self, effects: &Effects) {
         if !self.traffic.is_planned() {
             return;

@@ -138,7 +138,8 @@ impl<'a> View<'a> {
     pub fn managers_of_other_swarms(&self) -> Vec<Vec<HostId>> {
         let shown = self.shown_swarm();
         let mut others: SortedMap<LogId, Vec<HostId>> = SortedMap::new();
-        for (host, manager) in self.cluster.managers().filter(|(_, one)| Some(one.log_id()) != shown) {
+        for (host, manager) in self.cluster.managers().filter(|(_, manager)| Some(manager.log_id()) != shown)
+        {
             others.entry(manager.log_id()).or_default().push(host);
         }
         others.into_values().collect()
@@ -218,7 +219,8 @@ impl<'a> View<'a> {
         manager.scheduler()?.explain_now(manager.store().task(task)?, now, manager.store())
     }
 
-    /// The same for a cluster with a placement policy; `None` without one.
+    /// Where the placement policy would place this task now if no other task were waiting. `None` without a policy, a leader
+    /// or the task.
     #[must_use]
     pub fn explain_policy_now(&self, task: TaskId, now: SimTime) -> Option<PolicyExplanation> {
         let manager = self.leading_manager()?;

@@ -116,7 +116,7 @@ impl FaultRecord {
     }
 }
 
-/// These know the faults of the enum [`Fault`]. [`ObjectIndex::extended_fault`] has the others.
+/// Lookups for the faults of the enum [`Fault`]. [`ObjectIndex::extended_fault`] has the other faults.
 impl Origins {
     /// The fault that a fact leads back to, if any. This is the nearest one: the repair, if a fault caused a repair.
     #[must_use]
@@ -168,7 +168,7 @@ impl Names {
         self.fault_name(&fault.into())
     }
 
-    /// The same with other words for its hosts, its task or its link (`between az1 and [az2, az3]`), so that one
+    /// A fault in words, with `target` for its hosts, its task or its link (`between az1 and [az2, az3]`), so that one
     /// description can stand for several faults.
     #[must_use]
     pub fn fault_on(&self, fault: &Fault, target: &str) -> String {

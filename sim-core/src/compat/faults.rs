@@ -130,7 +130,7 @@ pub enum ExtendedFault {
     FreeDisk { hosts: Vec<HostId> },
     /// A firewall drops packets that [`SwarmPort`](super::SwarmPort) has no name for.
     Block(Firewall),
-    /// It lets them pass again.
+    /// A firewall lets the packets pass that it has dropped since [`Self::Block`].
     Unblock(Firewall),
 }
 

@@ -49,7 +49,7 @@ impl Setup {
         self.zones.hidden.as_deref().or(self.hosts.hidden.as_deref()).unwrap_or(&NONE)
     }
 
-    /// Its extensions, for changing them.
+    /// Mutable access to the extensions of the set-up.
     pub fn extensions_mut(&mut self) -> &mut Extensions {
         let copy = self.hosts.hidden.take();
         Arc::make_mut(self.zones.hidden.get_or_insert_with(|| copy.unwrap_or_default()))

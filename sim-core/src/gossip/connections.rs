@@ -98,8 +98,8 @@ impl<V: Payload> Gossip<V> {
     ) {
         match message {
             StreamMessage::PushPull(state) => {
-                let own = Arc::new(self.peers.get(to).expect("it was addressed").full_state());
-                self.reply(to, from, dialled, StreamMessage::PushPullReply(own), links);
+                let local_state = Arc::new(self.peers.get(to).expect("it was addressed").full_state());
+                self.reply(to, from, dialled, StreamMessage::PushPullReply(local_state), links);
                 self.step(to, links, |peer, rng, effects| peer.merge(&state, rng, effects));
             }
             StreamMessage::PushPullReply(state) => self.step(to, links, |peer, rng, effects| {

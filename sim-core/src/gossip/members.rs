@@ -119,7 +119,7 @@ impl Members {
         members
     }
 
-    /// The same members from the point of view of this peer, in a random order of its own.
+    /// A copy of the member list for the peer `own`, in a new random probe order.
     pub(super) fn known_to(&self, own: PeerId, random: &mut Stream) -> Self {
         let mut members = Members { own, ..self.clone() };
         random.shuffle(&mut members.order);
@@ -160,11 +160,11 @@ impl Members {
 
     /// Records that this peer itself is alive, with this incarnation.
     pub(super) fn set_self(&mut self, now: SimTime, host: HostId, incarnation: u32, random: &mut Stream) {
-        let own = self.own;
-        if self.by_id.get(own).is_none() {
-            self.insert(own, PeerView::new(host, 0, PeerStatus::Dead, now), random);
+        let own_id = self.own;
+        if self.by_id.get(own_id).is_none() {
+            self.insert(own_id, PeerView::new(host, 0, PeerStatus::Dead, now), random);
         }
-        self.set(now, own, incarnation, PeerStatus::Alive);
+        self.set(now, own_id, incarnation, PeerStatus::Alive);
     }
 
     /// Handles the rumor that a peer did not answer a probe.

@@ -85,7 +85,7 @@ pub(super) struct PeerRng {
 /// The hosts that receive a tick.
 pub(super) type Recipients = [Option<HostId>; GOSSIP_PEERS];
 
-/// The same records for several hosts.
+/// One batch of records that is sent to several hosts.
 #[derive(Clone, Debug)]
 pub(super) struct Multicast<V> {
     pub(super) network: NetworkId,

@@ -60,17 +60,19 @@ impl<V: Payload> Gossip<V> {
     /// True if an exchange between two peers would tell neither of them anything new.
     pub(super) fn know_the_same(
         &self,
-        one: PeerId,
-        other: PeerId,
+        caller: PeerId,
+        callee: PeerId,
         purpose: &Purpose,
         links: &impl Links,
     ) -> bool {
-        let (Some(one), Some(other)) = (self.peers.get(one), self.peers.get(other)) else { return false };
-        self.answers_at_once(one.host, other.host, links)
+        let (Some(caller), Some(callee)) = (self.peers.get(caller), self.peers.get(callee)) else {
+            return false;
+        };
+        self.answers_at_once(caller.host, callee.host, links)
             && match purpose {
-                Purpose::PushPull => one.sees_the_same(other),
+                Purpose::PushPull => caller.sees_the_same(callee),
                 Purpose::BulkSync { networks, .. } => {
-                    networks.iter().all(|network| one.tables.sum(*network) == other.tables.sum(*network))
+                    networks.iter().all(|network| caller.tables.sum(*network) == callee.tables.sum(*network))
                 }
                 Purpose::Ping => false,
             }

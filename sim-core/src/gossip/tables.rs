@@ -32,7 +32,7 @@ struct Joined<V> {
     in_sync: bool,
     /// When the tombstones of deleted records are dropped.
     tombstones: SortedMap<VersionId, SimTime>,
-    /// The same in order of time.
+    /// The entries of `tombstones`, ordered by the time at which they are dropped.
     expiries: SortedSet<(SimTime, VersionId)>,
     /// Sum over the hashes of all records, to compare the state of two peers quickly.
     sum: u64,
@@ -136,12 +136,12 @@ impl<V: Payload> Tables<V> {
     /// networking 8.1). They are only created when they matter: here, and when such a record comes back.
     pub(super) fn join(&mut self, now: SimTime, network: NetworkId, versions: &mut Versions<V>) -> u64 {
         self.network_clock += 1;
-        let (own, version) = (self.own, self.network_clock);
-        self.group_mut(network).join(own, version);
+        let (own_id, version) = (self.own, self.network_clock);
+        self.group_mut(network).join(own_id, version);
         if !self.joined.contains_key(&network) {
             self.joined.insert(network, Joined::new(false));
-            versions.join(own, network);
-            for (key, value) in versions.live_records(own, network) {
+            versions.join(own_id, network);
+            for (key, value) in versions.live_records(own_id, network) {
                 self.put_own((network, key), value, Some(now + TOMBSTONE_LIFE), versions);
             }
         }
@@ -158,9 +158,9 @@ impl<V: Payload> Tables<V> {
     /// Leaves a network and drops its records. Returns the version of this event.
     pub(super) fn leave(&mut self, now: SimTime, network: NetworkId, versions: &mut Versions<V>) -> u64 {
         self.network_clock += 1;
-        let (own, version) = (self.own, self.network_clock);
+        let (own_id, version) = (self.own, self.network_clock);
         let until = now + LEFT_NETWORK_LIFE;
-        self.group_mut(network).leave(own, version, until);
+        self.group_mut(network).leave(own_id, version, until);
         self.expires(Some(until));
         self.leave_table(network, versions);
         version

@@ -194,9 +194,9 @@ impl Dispatcher {
 impl ControlLoop for Dispatcher {
     fn start(&mut self, context: &mut Context<'_>) {
         // A host that left and joined again has several nodes; the last one is in use.
-        let own = context.store.nodes().filter(|node| node.host == context.effects.host());
+        let local_nodes = context.store.nodes().filter(|node| node.host == context.effects.host());
         self.leads_by = context.cause();
-        self.leader = own.last().map(|node| node.id);
+        self.leader = local_nodes.last().map(|node| node.id);
         if let Some(cluster) = context.store.cluster() {
             let period = cluster.spec.heartbeat_period;
             let default = ClusterSpec::default().heartbeat_period;

@@ -15,7 +15,7 @@ use crate::store::{ObjectChange, Store, StoreError, Transaction};
 
 /// The status message of a rejected task (spec orchestration 15).
 const REJECTED_MESSAGE: &str = "task rejected by constraint enforcer";
-/// Also used if a reservation is not met.
+/// The error of a rejected task, also if it is a reservation that is not met.
 const REJECTED_ERR: &str = "assigned node no longer meets constraints";
 
 /// The constraint enforcer of a leading manager.

@@ -150,8 +150,8 @@ impl Manager {
     ) {
         let Some(leadership) = &mut self.leadership else { return };
         effects.set_epoch(self.epoch);
-        let own = leadership.proposal.is_some_and(|(own, _)| own == index);
-        if own && !self.resources.sabotage.is(Defect::KeepLock) {
+        let is_own_proposal = leadership.proposal.is_some_and(|(proposed, _)| proposed == index);
+        if is_own_proposal && !self.resources.sabotage.is(Defect::KeepLock) {
             leadership.proposal = None;
             leadership.loops.committed(changes, causes, &self.store, effects);
         } else {

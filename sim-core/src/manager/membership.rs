@@ -168,16 +168,16 @@ impl Manager {
 
     /// The member that should lead next: the reachable one with the lowest id.
     pub(super) fn active_peer(&self) -> Option<RaftId> {
-        let own = self.raft.id();
-        self.members.keys().copied().filter(|id| *id != own && self.transport.is_active(*id)).min()
+        let own_id = self.raft.id();
+        self.members.keys().copied().filter(|id| *id != own_id && self.transport.is_active(*id)).min()
     }
 
     /// Transfers leadership to a reachable member: to another one each time, since one may be unable to lead. False if
     /// there is none.
     fn hand_over(&mut self, effects: &mut Effects) -> bool {
-        let (own, offered) = (self.raft.id(), self.membership.offered);
+        let (own_id, offered) = (self.raft.id(), self.membership.offered);
         let others = self.members.keys().copied();
-        let others = others.filter(|id| *id != own && offered.is_some_and(|offered| *id > offered));
+        let others = others.filter(|id| *id != own_id && offered.is_some_and(|offered| *id > offered));
         let next = others.filter(|id| self.transport.is_active(*id)).min();
         let Some(target) = next.or_else(|| self.active_peer()) else { return false };
         self.membership.offered = Some(target);

@@ -64,7 +64,7 @@ impl Manager {
                 }
             },
             Request::JoinRaft { cluster, .. }
-                if self.store.cluster().is_some_and(|own| own.id != cluster) =>
+                if self.store.cluster().is_some_and(|current| current.id != cluster) =>
             {
                 reply.refuse(Status::new(StatusCode::Unavailable, FOREIGN_CERTIFICATE), effects);
             }

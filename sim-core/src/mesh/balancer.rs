@@ -128,8 +128,8 @@ impl LoadBalancer {
     fn share(&mut self, record: &Arc<EndpointRecord>) {
         let task = record.id.task;
         let has_address = |destination: &Destination| destination.record.address == record.address;
-        let own = self.place_of(task).filter(|place| has_address(&self.destinations[*place]));
-        let place = own.or_else(|| self.destinations.iter().rposition(has_address));
+        let place_of_task = self.place_of(task).filter(|place| has_address(&self.destinations[*place]));
+        let place = place_of_task.or_else(|| self.destinations.iter().rposition(has_address));
         let place = place.expect("a known address has a destination");
         let destination = &mut self.destinations[place];
         let number = destination.number;
@@ -285,7 +285,7 @@ fn records<'a>(
     latest.chain(earlier.values().flatten().map(|(record, disabled)| (record, *disabled)))
 }
 
-/// The same in order of their tasks.
+/// The records of all backends in order of their tasks, and whether they are disabled.
 fn in_order<'a>(
     destinations: &'a [Destination],
     earlier: &'a SortedMap<u32, Vec<Backend>>,

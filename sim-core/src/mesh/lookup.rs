@@ -15,7 +15,11 @@ impl Mesh {
     #[must_use]
     pub(crate) fn addresses(&self, task: TaskId, name: &str) -> Option<(NetworkId, Vec<Ipv4Addr>)> {
         let tried = self.containers.get(&task)?.networks.iter().filter(|network| !network.ingress);
-        resolver::find(name, tried.filter_map(|one| Some((one.network, self.networks.get(&one.network)?))))
+        resolver::find(
+            name,
+            tried
+                .filter_map(|attachment| Some((attachment.network, self.networks.get(&attachment.network)?))),
+        )
     }
 
     /// Resolves a name for a container that is attached to all networks of this node but ingress.
@@ -68,7 +72,9 @@ impl Mesh {
     #[must_use]
     pub(crate) fn is_attached(&self, task: TaskId, network: NetworkId) -> bool {
         let container = self.containers.get(&task);
-        container.is_some_and(|container| container.networks.iter().any(|one| one.network == network))
+        container.is_some_and(|container| {
+            container.networks.iter().any(|attachment| attachment.network == network)
+        })
     }
 
     /// The task of this node whose container currently has an address, on any network.

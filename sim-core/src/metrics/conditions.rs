@@ -11,14 +11,14 @@ pub struct Conditions<'a> {
 }
 
 impl<'a> Conditions<'a> {
-    /// Those at the end of an instant.
+    /// The conditions after all faults and repairs up to and including `time`.
     #[must_use]
     pub fn at(time: SimTime, objects: &'a ObjectIndex) -> Self {
         let all = objects.faults.all();
         Conditions { faults: &all[..all.partition_point(|fault| fault.time <= time)], objects }
     }
 
-    /// Those just before an event.
+    /// The conditions just before `event`.
     #[must_use]
     pub fn before(event: FactId, objects: &'a ObjectIndex) -> Self {
         Conditions { faults: objects.faults.before(event), objects }
@@ -103,7 +103,7 @@ impl<'a> Conditions<'a> {
                 [from, to].iter().any(|place| matches!(place, Place::Host(host) if is_worker(host)))
             });
         let is_slow = |slow: &&AppliedFault| {
-            let is_in_force = |host: &HostId| self.around(*host).iter().any(|own| own.id == slow.id);
+            let is_in_force = |host: &HostId| self.around(*host).iter().any(|fault| fault.id == slow.id);
             matches!(*slow.kind, FaultKind::SlowDisk { .. }) && slow.kind.hosts().iter().any(is_in_force)
         };
         spares_managers.then(|| self.faults.iter().rfind(is_slow))?

@@ -8,7 +8,7 @@ use crate::traffic::Tally;
 /// The harm in a run without some commands and faults. Services are given by name, since ids can differ between runs.
 #[derive(Clone, Debug)]
 pub struct Counterfactual {
-    /// Their facts in the recorded run, in order.
+    /// The facts of the omitted commands and faults in the recorded run, in order.
     pub without: Vec<FactId>,
     /// The requests of each source.
     pub tallies: Vec<Tally>,

@@ -139,7 +139,7 @@ impl Names {
         self.fault_name_on(fault, &target)
     }
 
-    /// The same with other words for its hosts, its task or its link.
+    /// A fault in words, with `target` for its hosts, its task or its link.
     pub(crate) fn fault_name_on(&self, fault: &FaultKind, target: &str) -> String {
         match fault {
             FaultKind::Crash { .. } => format!("crash of {target}"),

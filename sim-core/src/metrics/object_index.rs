@@ -185,7 +185,7 @@ impl ObjectIndex {
         self.containers.of_service(service)
     }
 
-    /// The same for the containers of all services on a host.
+    /// Number of containers of all services whose processes really run on a host, whatever the managers believe.
     #[must_use]
     pub fn alive_on_host(&self, host: HostId) -> u64 {
         self.containers.on_host(host)

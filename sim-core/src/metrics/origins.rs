@@ -24,7 +24,7 @@ struct Origin {
 struct Numbers {
     /// Each has `BLOCK` numbers, or one that stands for them all.
     blocks: Vec<Box<[u32]>>,
-    /// Those that do not fill a block yet.
+    /// The latest numbers, which do not fill a block yet.
     rest: Vec<u32>,
 }
 

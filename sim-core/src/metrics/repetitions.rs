@@ -60,7 +60,7 @@ impl Repetitions {
         self.spans.get(&service).into_iter().flat_map(SortedMap::values).cloned()
     }
 
-    /// True if a time is in one of these spans.
+    /// True if `time` is in a span in which tasks of `service` are left out.
     #[must_use]
     pub fn covers(&self, service: ServiceId, time: SimTime) -> bool {
         let span = self.spans.get(&service).and_then(|spans| spans.range(..=time).next_back());

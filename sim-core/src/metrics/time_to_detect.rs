@@ -31,8 +31,8 @@ impl Metric for TimeToDetect {
         let Event::Core(&Fact::NodeStatus { node, to: NodeState::Down, .. }) = record.fact else { return };
         let failed =
             context.objects.node(node).map(|node| node.host).filter(|host| self.failed.contains(host));
-        let own = || Conditions::before(record.id, context.objects).latest(Some(failed?));
-        if let Some(fault) = context.fault_behind(record.id).or_else(own)
+        let fault_of_host = || Conditions::before(record.id, context.objects).latest(Some(failed?));
+        if let Some(fault) = context.fault_behind(record.id).or_else(fault_of_host)
             && let Some(fault) = context.blamed(fault, record.id)
             && self.detected.insert((fault.time, node))
         {

@@ -44,7 +44,7 @@ impl TimeToLead {
         let mut absences: Vec<_> = conditions.managers().filter_map(absence).collect();
         absences.sort_unstable();
         let decisive = *absences.get(conditions.managers().count().checked_sub(1)? / 2)?;
-        let decisive = absence(leader).map_or(decisive, |own| own.min(decisive));
+        let decisive = absence(leader).map_or(decisive, |leader_absence| leader_absence.min(decisive));
         let is_new = self.leader.is_none_or(|(_, took_over)| took_over < decisive.0);
         // After a promotion or demotion, the same faults count against another majority.
         (is_new && context.objects.changed_roles.is_empty()).then_some(decisive)

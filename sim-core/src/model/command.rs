@@ -89,7 +89,7 @@ pub enum ContainerCommand {
     Act {
         /// Names or ids.
         containers: Vec<String>,
-        /// What is done to each of them.
+        /// What is done to each container.
         action: ContainerAction,
     },
     /// `docker rm`.

@@ -126,7 +126,7 @@ impl DockerError {
         DockerError { reason, ..DockerError::of_client(ErrorKind::NotFound, message) }
     }
 
-    /// The same error, printed as `CONTEXT: ERROR`.
+    /// Prefixes the printed error, which becomes `CONTEXT: ERROR`.
     pub(crate) fn with_context(self, context: impl fmt::Display) -> Self {
         DockerError { printed: format!("{context}: {}", self.printed), ..self }
     }
@@ -198,14 +198,14 @@ pub enum ErrorReason {
     VolumeMissing {
         /// The name.
         name: String,
-        /// The other hosts that had one. Only `docker volume rm` tells them.
+        /// The other hosts that had a volume of this name. Only `docker volume rm` fills this in.
         elsewhere: Vec<HostId>,
     },
     /// A volume cannot be removed, because containers mount it.
     VolumeInUse {
         /// Its name.
         name: String,
-        /// The tasks of these containers.
+        /// The tasks whose containers use the volume.
         tasks: Vec<TaskId>,
     },
 }

@@ -79,13 +79,13 @@ impl FaultLog {
         self.0.get(self.before(id).len()).filter(|fault| fault.id == id)
     }
 
-    /// Those that came before an event.
+    /// The faults that were applied before the fact `id`.
     #[must_use]
     pub fn before(&self, id: FactId) -> &[AppliedFault] {
         &self.0[..self.0.partition_point(|fault| fault.id < id)]
     }
 
-    /// All of them.
+    /// All applied faults, in order.
     #[must_use]
     pub fn all(&self) -> &[AppliedFault] {
         &self.0

@@ -61,7 +61,7 @@ pub struct NodeExplanation {
     pub verdicts: Vec<FilterVerdict>,
     /// Recent failures of this version of the service on the node.
     pub recent_failures: u32,
-    /// The same number as the ranking uses it: zero below five.
+    /// The recent failures as the ranking counts them: zero below five.
     pub ranked_failures: u32,
     /// Active tasks of the service on the node.
     pub tasks_of_service: u32,
@@ -152,7 +152,7 @@ impl Explanations {
         &self.given
     }
 
-    /// The same for decisions with a placement policy.
+    /// All explanations of a placement policy so far, in the order of the decisions.
     pub(crate) fn given_of_policy(&self) -> &[PolicyExplanation] {
         &self.given_of_policy
     }

@@ -9,7 +9,7 @@ pub enum LogOnFullDisk {
     /// The next write fails halfway. The manager repairs its log as soon as there is space.
     #[default]
     Repairable,
-    /// The same, but the manager never reads that log again, as in older engines.
+    /// The next write fails halfway, and the manager can never read its log again, as in older engines.
     Irreparable,
     /// The space that the log has reserved lasts as long as the disk is full.
     Spared,

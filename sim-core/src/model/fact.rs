@@ -323,14 +323,14 @@ pub struct RequestsFailed {
     pub via: Option<TrafficId>,
     /// Number of requests.
     pub count: u64,
-    /// When the first of them was sent.
+    /// When the first of the failed requests was sent.
     pub first_sent: SimTime,
-    /// When the last of them was sent.
+    /// When the last of the failed requests was sent.
     pub last_sent: SimTime,
     /// The node to which they were sent; for requests from inside the swarm, the node that sent them.
     #[digest(value = number(entry))]
     pub entry: Option<HostId>,
-    /// The task that was to answer them, if one was chosen.
+    /// The task that was to answer the requests, if one was chosen.
     #[digest(value = number(task))]
     pub task: Option<TaskId>,
     /// The host of this task, as the sending node knew it.

@@ -50,7 +50,7 @@ pub(crate) enum Heading {
 /// How a registry can be reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RegistryState {
-    /// As usual.
+    /// The registry works normally.
     Well,
     /// Each question takes this much longer.
     Slow(SimDuration),

@@ -16,7 +16,7 @@ pub enum FileKind {
 }
 
 impl FileKind {
-    /// Both of them.
+    /// Both kinds: secrets and configs.
     pub const ALL: [FileKind; 2] = [FileKind::Secret, FileKind::Config];
 
     /// Docker's name: `secret`.
@@ -41,7 +41,7 @@ impl FileKind {
 /// A secret or config as the user wants it.
 #[derive(Clone, PartialEq, Eq)]
 pub struct FileSpec {
-    /// Which of the two it is.
+    /// Whether it is a secret or a config.
     pub kind: FileKind,
     /// Name and labels.
     pub annotations: Annotations,

@@ -22,7 +22,7 @@ pub struct RunInput {
     pub(crate) timeline: Vec<(SimTime, Action)>,
     /// By full image reference or by image name.
     pub(crate) programs: BTreeMap<String, ImageBehaviour>,
-    /// What is the same for all images without an entry.
+    /// The behaviour of all images without an entry in `programs`.
     pub(crate) plain_program: ImageBehaviour,
     pub(crate) commands: SortedMap<CommandId, CommandOptions>,
     /// By the name of a source of requests: the network of its clients, and what they ask a proxy for.

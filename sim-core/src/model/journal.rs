@@ -56,11 +56,11 @@ pub struct Wait {
 pub enum WaitKind {
     /// A heartbeat of the node, which is overdue.
     Heartbeat(NodeId),
-    /// That the node registers with a new leader.
+    /// The registration of the node with a new leader.
     Registration(NodeId),
     /// The restart delay of this replacement.
     RestartDelay(TaskId),
-    /// That the task stops which this one replaces.
+    /// The stop of the old task that this task replaces.
     OldTask(TaskId),
     /// The delay between two slots of an update.
     UpdateDelay(ServiceId),
@@ -76,7 +76,7 @@ pub struct PlacementDecision {
     pub time: SimTime,
     /// The task, or all tasks of a group that found no node.
     pub tasks: Vec<TaskId>,
-    /// The first of them, whose spec they share.
+    /// The first of `tasks`, whose spec they all share.
     pub task: Arc<Task>,
     /// What was decided.
     pub verdict: Verdict,

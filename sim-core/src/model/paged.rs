@@ -97,13 +97,16 @@ mod tests {
 
     #[test]
     fn a_clone_does_not_see_what_the_other_writes() {
-        let mut one = PagedMap::default();
-        one.put(TaskId(3), Some("three"));
-        one.put(TaskId(200), Some("two hundred"));
-        let mut other = one.clone();
+        let mut original = PagedMap::default();
+        original.put(TaskId(3), Some("three"));
+        original.put(TaskId(200), Some("two hundred"));
+        let mut other = original.clone();
         *other.get_mut(TaskId(3)).expect("it is there") = "trois";
         other.put(TaskId(200), None);
-        assert_eq!(one.iter().collect::<Vec<_>>(), [(TaskId(3), &"three"), (TaskId(200), &"two hundred")]);
+        assert_eq!(
+            original.iter().collect::<Vec<_>>(),
+            [(TaskId(3), &"three"), (TaskId(200), &"two hundred")]
+        );
         assert_eq!((other.values().collect::<Vec<_>>(), other.len()), (vec![&"trois"], 1));
     }
 }

@@ -37,7 +37,7 @@ pub(crate) struct Program {
 pub(crate) struct Window {
     pub(crate) since: SimTime,
     pub(crate) until: SimTime,
-    /// Only this many, the last ones.
+    /// How many lines are wanted, counted from the end.
     pub(crate) lines: usize,
     /// Each command is a step, and so are each [`BYTES_PER_STEP`] bytes of text.
     pub(crate) steps: usize,

@@ -16,9 +16,9 @@ pub fn escape_options(options: impl IntoIterator<Item = (String, String)>) -> La
 /// The options of the user among stored ones.
 #[must_use]
 pub fn user_options(stored: &Labels) -> Labels {
-    let own = |(name, value): (&String, &String)| {
+    let unescape = |(name, value): (&String, &String)| {
         let name = if name.starts_with(PREFIX) { name.strip_prefix(ESCAPE)? } else { name };
         Some((name.to_owned(), value.clone()))
     };
-    stored.iter().filter_map(own).collect()
+    stored.iter().filter_map(unescape).collect()
 }

@@ -25,7 +25,7 @@ pub enum UpdateState {
 }
 
 impl UpdateState {
-    /// All of them, in the order of their numbers.
+    /// All states of an update, in the order of their numbers.
     pub const ALL: [UpdateState; 6] = [
         UpdateState::Updating,
         UpdateState::Paused,
@@ -86,7 +86,7 @@ pub struct Service {
     /// The spec before the last update, for a rollback.
     #[digest(skip = "added with `spec`")]
     pub previous_spec: Option<Arc<ServiceSpec>>,
-    /// Version of that spec.
+    /// Version of `previous_spec`.
     pub previous_spec_version: Option<u64>,
     /// How far an update is.
     #[digest(debug = (update_status, job_status, endpoint))]

@@ -115,7 +115,7 @@ pub enum ContainerRestart {
     OnFailure(u32),
     /// After every end but a stop by hand, and whenever the engine starts.
     Always,
-    /// The same, but a container that was stopped by hand stays so when the engine starts.
+    /// Like [`Self::Always`], but a container that was stopped by hand stays stopped when the engine starts.
     UnlessStopped,
 }
 
@@ -161,7 +161,7 @@ pub struct Bridge {
 }
 
 impl Bridge {
-    /// True if a reference is its name, its id, or the beginning of that.
+    /// True if a reference is its name, its id, or a prefix of its id.
     pub(crate) fn is(&self, reference: &str) -> bool {
         self.spec.name == reference || reference.len() >= 3 && self.id.starts_with(reference)
     }
@@ -192,7 +192,7 @@ pub struct Standalone {
     pub exits: u32,
     /// How often its restart policy has started it since a user did.
     pub(crate) restarts: u32,
-    /// Those of them up to the last start of its engine, which docker does not count.
+    /// The part of `restarts` up to the last start of its engine, which docker does not count.
     pub(crate) uncounted: u32,
     /// What its interpreted programs have printed.
     pub output: Vec<(SimTime, String)>,
@@ -231,14 +231,14 @@ pub struct Connection {
     pub request: NetworkRequest,
     /// The network, if it is one of the swarm and the container has a process.
     pub overlay: Option<Arc<Network>>,
-    /// Its address, with the subnet and the gateway of that, while it has a process.
+    /// The address of the container, its subnet, and the subnet's gateway, while the container has a process.
     pub address: Option<(Ipv4Addr, Subnet, Ipv4Addr)>,
 }
 
 impl Standalone {
     /// True if it is on the network of its host.
     pub(crate) fn shares_host(&self) -> bool {
-        self.connections.iter().any(|one| one.request.network == "host")
+        self.connections.iter().any(|connection| connection.request.network == "host")
     }
 
     /// True while its process runs.

@@ -116,7 +116,7 @@ impl SwarmExtras {
         self.store_with(spec.log_driver(), spec);
     }
 
-    /// The same with another log driver.
+    /// Replaces the settings of a swarm and its log driver. Defaults are not stored.
     pub(crate) fn store_with(&self, log_driver: Option<Driver>, spec: &mut ClusterSpec) {
         let (defaults, mut driver) = (SwarmExtras::default().options(), log_driver.unwrap_or_default());
         driver.options = escape_options(driver.options);

@@ -96,7 +96,7 @@ pub fn check(text: &str) -> Result<(), TemplateError> {
 }
 
 impl<'a> TemplateValues<'a> {
-    /// The same text for all values.
+    /// Values that give `text` for every placeholder except the labels.
     #[must_use]
     pub fn same(text: &'a str, service_labels: &'a Labels) -> Self {
         TemplateValues {

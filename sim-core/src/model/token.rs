@@ -78,7 +78,7 @@ pub(crate) fn digest_of_token(token: &str) -> &str {
     token.rsplit('-').nth(1).unwrap_or_default()
 }
 
-/// The same part of the swarm's own tokens.
+/// The part of a swarm's join tokens that stands for its root certificate.
 pub(crate) fn digest_of_swarm(swarm: ClusterId, seed: u64) -> String {
     digest_of_token(&join_token(swarm, NodeRole::Worker, 0, seed)).to_owned()
 }

@@ -35,7 +35,7 @@ enum ActiveFault {
 struct Way {
     /// The active faults, in the order in which they occurred, each with its fact.
     troubles: Vec<(FactId, ActiveFault)>,
-    /// All of them combined.
+    /// The combined effect of the active faults.
     overlay: Overlay,
 }
 
@@ -171,9 +171,9 @@ impl Overlay {
 }
 
 /// The sum of two losses, attributed to the second one.
-fn more(one: Option<(Ppm, FactId)>, other: Option<(Ppm, FactId)>) -> Option<(Ppm, FactId)> {
-    let sum = |(rate, fact): (Ppm, FactId)| (Ppm(rate.0 + one.map_or(0, |(sum, _)| sum.0)), fact);
-    other.map(sum).or(one)
+fn more(first: Option<(Ppm, FactId)>, second: Option<(Ppm, FactId)>) -> Option<(Ppm, FactId)> {
+    let sum = |(rate, fact): (Ppm, FactId)| (Ppm(rate.0 + first.map_or(0, |(sum, _)| sum.0)), fact);
+    second.map(sum).or(first)
 }
 
 /// Adds up all faults that affect a pair of hosts.

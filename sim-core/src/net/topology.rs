@@ -67,12 +67,12 @@ impl Topology {
     }
 
     /// Sets the link between two zones, or between the hosts of one.
-    pub(crate) fn connect(&mut self, one: ZoneId, other: ZoneId, link: Link) {
+    pub(crate) fn connect(&mut self, first: ZoneId, second: ZoneId, link: Link) {
         self.is_constant &= link.is_constant();
-        if one == other {
-            self.inside[one.index()] = link;
+        if first == second {
+            self.inside[first.index()] = link;
         } else {
-            self.zones.update_edge(NodeIndex::new(one.index()), NodeIndex::new(other.index()), link);
+            self.zones.update_edge(NodeIndex::new(first.index()), NodeIndex::new(second.index()), link);
         }
     }
 

@@ -46,8 +46,8 @@ impl SwarmNode {
             )
         });
         let advertised = given.advertise.as_ref().map(|given| self.life.resolve(given, effects));
-        let own = (origin != Origin::Joining).then(|| self.life.address_of(host, effects));
-        self.life.addresses.fixed = advertised.map(|advertised| advertised.address).or(own);
+        let host_address = (origin != Origin::Joining).then(|| self.life.address_of(host, effects));
+        self.life.addresses.fixed = advertised.map(|advertised| advertised.address).or(host_address);
         self.life.addresses.advertises = advertised.filter(|advertised| advertised.leads_to != Some(host));
         effects.addresses.set_lost_in_gossip(host, self.life.addresses.advertises.is_some());
         if origin != Origin::Member {
@@ -90,7 +90,7 @@ impl SwarmNode {
 impl Life {
     /// The address that other nodes are to use.
     pub(super) fn advertised_address(&self, effects: &Effects) -> IpAddr {
-        self.addresses.advertises.map_or(self.address_of(self.host, effects), |own| own.address)
+        self.addresses.advertises.map_or(self.address_of(self.host, effects), |advertised| advertised.address)
     }
 
     /// Why the engine cannot choose the address that other nodes are to use, if it has several.

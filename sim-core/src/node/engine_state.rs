@@ -104,23 +104,28 @@ impl EngineState {
             });
         let addresses: Arc<[Ipv4Addr]> = addresses.collect();
         let log = |task: Arc<Task>| {
-            let own = self.standalone.iter().find(|own| own.id == task.id);
+            let standalone = self.standalone.iter().find(|standalone| standalone.id == task.id);
             let of_node =
                 || self.nodes.iter().find(|(_, node)| Some(*node) == task.node).map(|(host, _)| *host);
-            let host = own.map(|own| own.host).or_else(of_node);
+            let host = standalone.map(|standalone| standalone.host).or_else(of_node);
             let source = host.map_or(LogSource::Command(Program::default()), |host| {
                 let listed = self.setup.images.profile(&task.spec.container.image, host).logs.clone();
                 let program = || Program { hosts: Arc::clone(&addresses), ..self.program(&task, host, seed) };
-                let known = own.and_then(|own| own.known_output()).map(LogSource::Lines);
+                let known = standalone.and_then(|standalone| standalone.known_output()).map(LogSource::Lines);
                 // The command of `docker run` replaces the program that the scenario describes.
-                let listed = listed.filter(|_| own.is_none() || task.spec.container.args.is_empty());
+                let listed = listed.filter(|_| standalone.is_none() || task.spec.container.args.is_empty());
                 listed.map(LogSource::Image).or(known).unwrap_or_else(|| LogSource::Command(program()))
             });
             let was_there = task.status.state == TaskState::Running;
             let of_task =
                 || effects.history.container_times(task.id).or(was_there.then(ContainerTimes::at_start));
-            let times = own.map(|own| ContainerTimes::of(own)).or_else(of_task);
-            ContainerLog { task, times, earlier: own.map_or(Vec::new(), |own| own.earlier.clone()), source }
+            let times = standalone.map(|standalone| ContainerTimes::of(standalone)).or_else(of_task);
+            ContainerLog {
+                task,
+                times,
+                earlier: standalone.map_or(Vec::new(), |standalone| standalone.earlier.clone()),
+                source,
+            }
         };
         tasks.into_iter().map(log).collect()
     }
@@ -136,7 +141,8 @@ impl EngineState {
             let file = self.files.iter().find(|file| Some(file.id) == reference.file)?;
             Some((reference.path(kind)?, String::from_utf8_lossy(&file.spec.data).into_owned()))
         };
-        let files = FileKind::ALL.map(|kind| spec.files(kind).iter().filter_map(move |one| file(kind, one)));
+        let files = FileKind::ALL
+            .map(|kind| spec.files(kind).iter().filter_map(move |reference| file(kind, reference)));
         let short_id = || task.id.container_id(seed)[..12].to_owned();
         Program {
             command: [&spec.command[..], &spec.args].concat(),
@@ -153,13 +159,15 @@ impl EngineState {
 /// The names under which a task finds the virtual addresses of a service.
 fn names_for(task: &Task, service: &Service) -> Vec<(String, Ipv4Addr)> {
     let mut names = Vec::new();
-    for own in task.networks.iter().filter(|own| !own.network.spec.ingress) {
+    for attachment in task.networks.iter().filter(|attachment| !attachment.network.spec.ingress) {
         let mut virtual_ips = service.endpoint.iter().flat_map(|endpoint| &endpoint.virtual_ips);
-        let Some(address) = virtual_ips.find(|ip| ip.network == own.network.id).and_then(|ip| ip.address)
+        let Some(address) =
+            virtual_ips.find(|ip| ip.network == attachment.network.id).and_then(|ip| ip.address)
         else {
             continue;
         };
-        let attachments = service.spec.task.networks.iter().filter(|other| other.network == own.network.id);
+        let attachments =
+            service.spec.task.networks.iter().filter(|other| other.network == attachment.network.id);
         let aliases = attachments.flat_map(|attachment| &attachment.aliases);
         names.extend(aliases.chain([&service.spec.annotations.name]).map(|name| (name.clone(), address)));
     }

@@ -32,7 +32,7 @@ pub(crate) struct Life {
     pub(super) manager: ManagerPhase,
     /// The time until which a stopped manager is still shutting down.
     pub(super) manager_ends: SimTime,
-    /// Random numbers for the duration of that shutdown.
+    /// Random numbers for the duration of a manager's shutdown.
     pub(super) ending: Stream,
     pub(super) addresses: OwnAddresses,
     /// The key with which a user has unlocked the manager of this engine process.
@@ -142,7 +142,7 @@ impl Life {
         self.described_agent(node, Arc::new(describe(self.host_setup(self.host))), local_manager, managers)
     }
 
-    /// The same with the description of its host, which it shares with the store.
+    /// A new agent with the given description of its host, which it shares with the store.
     pub(super) fn described_agent(
         &mut self,
         node: NodeId,

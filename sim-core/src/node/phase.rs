@@ -127,7 +127,7 @@ impl Components {
         matches!(self, Components::Failed { restart: Some(_), .. })
     }
 
-    /// They start, for the first time or once more.
+    /// Marks the components as starting, for the first time or once more.
     pub(super) fn start(&mut self) {
         if let Components::Failed { error, .. } = self {
             *self = Components::Starting { error: Some(std::mem::take(error)) };

@@ -81,7 +81,7 @@ pub struct NodeView<'a> {
     pub(crate) service: Option<ServiceId>,
     pub(crate) is_eligible: bool,
     pub(crate) recent_failures: u32,
-    /// The same number as SwarmKit's ranking uses it: zero below five.
+    /// The recent failures as SwarmKit's ranking counts them: zero below five.
     pub(crate) ranked_failures: u32,
     /// For each placement preference, the tasks of the service in this node's branch.
     pub(crate) tasks_of_branches: Vec<u32>,

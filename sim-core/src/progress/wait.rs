@@ -161,7 +161,7 @@ impl Wait {
     }
 
     /// The end of a wait, with the error as the client prints it.
-    pub(super) fn told(&self, mut end: ProgressEnd) -> ProgressEnd {
+    pub(super) fn with_printed_error(&self, mut end: ProgressEnd) -> ProgressEnd {
         if let ProgressEnd::Failed(text) = &mut end
             && self.awaited.is_scaled
         {

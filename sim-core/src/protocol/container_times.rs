@@ -66,7 +66,7 @@ impl ContainerIndex {
 }
 
 impl ContainerTimes {
-    /// Those of a container that belongs to no service.
+    /// The times of a container that belongs to no service.
     pub(crate) fn of(container: &crate::model::standalone::Standalone) -> Self {
         let ended_at = container.exited.filter(|_| !container.runs()).map(|(time, _)| time);
         ContainerTimes {

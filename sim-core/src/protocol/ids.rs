@@ -7,7 +7,7 @@ use crate::store::Ids;
 /// The next free ids.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct IdSource {
-    /// Those of the objects in the store.
+    /// The next ids for the objects in the store.
     pub(crate) objects: Ids,
     calls: u64,
     sessions: u64,

@@ -103,13 +103,13 @@ impl Infrastructure {
     /// The fault that drops some packets between two hosts in either direction. Each is given with its zone.
     pub(crate) fn block(
         &self,
-        one: [Place; 2],
-        other: [Place; 2],
+        near_end: [Place; 2],
+        far_end: [Place; 2],
         drops: &dyn Fn(Packets) -> bool,
     ) -> Option<FactId> {
-        let ways = one
+        let ways = near_end
             .into_iter()
-            .flat_map(|one| other.into_iter().flat_map(move |other| [(one, other), (other, one)]));
+            .flat_map(|near| far_end.into_iter().flat_map(move |far| [(near, far), (far, near)]));
         let blocks = ways.filter_map(|way| self.firewalls.get(&way)).flatten();
         blocks.filter(|(_, packets)| drops(*packets)).map(|(fact, _)| *fact).min()
     }

@@ -191,7 +191,8 @@ impl Reviewer {
         for (index, create) in services.iter().enumerate() {
             let mut ports = create.spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
             let mesh = ports.any(|port| port.publish_mode == PublishMode::Ingress).then_some(INGRESS);
-            let names = mesh.into_iter().chain(create.networks.iter().map(|one| one.network.as_str()));
+            let names =
+                mesh.into_iter().chain(create.networks.iter().map(|attachment| attachment.network.as_str()));
             let address = |name: &str| {
                 let id = NetworkId::from_index(known.len());
                 let network = known.entry(name.to_owned()).or_insert_with(|| network(id, name));
@@ -209,10 +210,10 @@ impl Reviewer {
             let owner = Owner { id, spec, changed_by: FactId::START };
             listed.push(ListedService { owner, virtual_ips: addresses, tasks: vec![task] });
         }
-        let own: Vec<NetworkId> = networks.iter().filter_map(|name| Some(known.get(name)?.id)).collect();
+        let attached: Vec<NetworkId> = networks.iter().filter_map(|name| Some(known.get(name)?.id)).collect();
         let surroundings = Surroundings {
             services: &listed,
-            is_attached: &|network| own.contains(&network),
+            is_attached: &|network| attached.contains(&network),
             resolve: &|_| (Vec::new(), None),
         };
         let routing = self.0.read(&surroundings, &mut Stream::named(0, "review"));

@@ -152,18 +152,20 @@ impl Routing {
             return Action::Refuse(ProxyProblem::NoEntryPoint, None);
         }
         let mut is_redirected = false;
-        let mut found = best(self.routes.iter(), url, &|own| own == port);
+        let mut found = best(self.routes.iter(), url, &|route_port| route_port == port);
         if found.is_some_and(|(route, verdict)| route.redirects && verdict == Verdict::Yes) {
             is_redirected = true;
             // If the entry points are unknown, a route that redirects is taken to be on the first port only.
             let is_everywhere = |route: &Route| route.redirects && route.ports.is_none();
             let others = self.routes.iter().filter(|route| !is_everywhere(route));
-            found = best(others, url, &|own| own != port).or(found.filter(|(route, _)| is_everywhere(route)));
+            found = best(others, url, &|route_port| route_port != port)
+                .or(found.filter(|(route, _)| is_everywhere(route)));
         }
         match found {
             Some((route, Verdict::Yes)) => route.action.clone(),
             Some((_, Verdict::Unknown | Verdict::No)) => Action::Refuse(ProxyProblem::NotSimulated, None),
-            None => match best(self.missing.iter(), url, &|own| (own == port) != is_redirected) {
+            None => match best(self.missing.iter(), url, &|route_port| (route_port == port) != is_redirected)
+            {
                 Some((route, Verdict::Yes)) => route.action.clone(),
                 Some(_) | None => Action::Refuse(ProxyProblem::NoRoute, None),
             },
@@ -177,8 +179,9 @@ fn best<'a>(
     url: &RequestUrl,
     is_port: &dyn Fn(u16) -> bool,
 ) -> Option<(&'a Route, Verdict)> {
-    let listens =
-        |route: &&Route| route.ports.as_ref().is_none_or(|ports| ports.iter().any(|own| is_port(*own)));
+    let listens = |route: &&Route| {
+        route.ports.as_ref().is_none_or(|ports| ports.iter().any(|route_port| is_port(*route_port)))
+    };
     let judged = routes.rev().filter(listens).map(|route| (route, route.rule.judge(url)));
     judged.filter(|(_, verdict)| *verdict != Verdict::No).max_by_key(|(route, _)| route.priority)
 }

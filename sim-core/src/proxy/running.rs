@@ -141,7 +141,7 @@ impl RunningProxy {
     fn adopt(&mut self, routing: Routing, facts: &mut Vec<ProxyFact>) {
         let proxy = self.task;
         for (service, problem, name) in
-            routing.notices.iter().filter(|one| !self.routing.notices.contains(*one))
+            routing.notices.iter().filter(|notice| !self.routing.notices.contains(*notice))
         {
             facts.push(ProxyFact::Notices {
                 proxy,

@@ -75,7 +75,7 @@ impl Traefik {
         let ports = self.options.ports_of(field(router, "entrypoints"));
         let ports = ports.filter(|ports| !ports.is_empty()).or_else(|| self.options.ports());
         let name = service.split('@').next().unwrap_or(service);
-        let meant = labels.all(Section::Services).find(|(own, _)| own.eq_ignore_ascii_case(name));
+        let meant = labels.all(Section::Services).find(|(defined, _)| defined.eq_ignore_ascii_case(name));
         let target = meant.and_then(|(_, fields)| port_of(fields));
         Some(RoutedRequest { url: rule.example()?, ports, target })
     }
@@ -109,8 +109,8 @@ impl Traefik {
             routing.notice(Some(owner), ProxyProblem::NotSimulated, rule);
         }
         let mut policy = Policy::in_turn(self.options.dial_timeout);
-        let own = field(&router.fields, "middlewares");
-        let mut pending: Vec<&str> = values::items(own).collect();
+        let middlewares = field(&router.fields, "middlewares");
+        let mut pending: Vec<&str> = values::items(middlewares).collect();
         pending.extend(self.options.middlewares_on(route.ports.as_deref()));
         let mut seen = SortedSet::new();
         while let Some(name) = pending.pop() {
@@ -231,7 +231,7 @@ impl Proxy for Traefik {
 
 /// A function in the rule of a router. Only Traefik 2 takes lists of hosts and paths.
 fn matcher(name: &str, arguments: &[&str], takes_lists: bool) -> Option<Rule> {
-    let one = |argument: &&str| match name {
+    let rule_for = |argument: &&str| match name {
         "host" | "hostheader" => (!argument.is_empty()).then(|| Rule::Host(argument.to_ascii_lowercase())),
         "path" | "pathprefix" if !argument.starts_with('/') => None,
         "path" | "pathprefix" if argument.contains('{') => Some(Rule::Unknown),
@@ -257,6 +257,6 @@ fn matcher(name: &str, arguments: &[&str], takes_lists: bool) -> Option<Rule> {
         | "pathregexp"
         | options::TEMPLATE => Some(Rule::Unknown),
         _ if arguments.len() > 1 && !takes_lists => None,
-        _ => arguments.iter().map(one).collect::<Option<_>>().map(Rule::Any),
+        _ => arguments.iter().map(rule_for).collect::<Option<_>>().map(Rule::Any),
     }
 }

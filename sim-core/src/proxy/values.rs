@@ -38,8 +38,8 @@ pub(super) fn flags(container: &ContainerSpec) -> Vec<(String, String)> {
 
 /// The variables of a container that begin with a prefix, without it and in lower case, each with its value.
 pub(super) fn variables(container: &ContainerSpec, prefix: &str) -> Vec<(String, String)> {
-    let own = container.env.iter().filter_map(|variable| variable.strip_prefix(prefix)?.split_once('='));
-    own.map(|(name, value)| (name.to_ascii_lowercase(), value.to_owned())).collect()
+    let prefixed = container.env.iter().filter_map(|variable| variable.strip_prefix(prefix)?.split_once('='));
+    prefixed.map(|(name, value)| (name.to_ascii_lowercase(), value.to_owned())).collect()
 }
 
 pub(super) fn boolean(text: &str) -> Option<bool> {

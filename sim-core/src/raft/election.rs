@@ -187,9 +187,9 @@ impl<P: EntryPayload> Raft<P> {
         self.reset(self.term);
         self.leader = Some(self.id);
         self.role = Role::Leader;
-        let own = self.members.progress_mut(self.id).expect("only a member campaigns");
-        own.become_replicate();
-        own.recent_active = true;
+        let own_progress = self.members.progress_mut(self.id).expect("only a member campaigns");
+        own_progress.become_replicate();
+        own_progress.recent_active = true;
         // There may be a configuration change somewhere in the log. Instead of searching for it, the leader accepts
         // no new one until everything older is applied.
         self.pending_conf_index = self.log.last_index();

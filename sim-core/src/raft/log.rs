@@ -106,7 +106,7 @@ impl<P: EntryPayload> Log<P> {
         for candidate in (1..=index).rev() {
             match self.term_at(candidate) {
                 None => return (candidate, None),
-                Some(own) if own <= term => return (candidate, Some(own)),
+                Some(local_term) if local_term <= term => return (candidate, Some(local_term)),
                 Some(_) => {}
             }
         }

@@ -68,7 +68,8 @@ impl Members {
     /// The highest index that a majority has stored.
     pub(super) fn quorum_index(&self) -> u64 {
         let stored = || self.0.values().map(|progress| progress.matched);
-        let is_with_majority = |index: &u64| stored().filter(|own| own >= index).count() >= self.quorum();
+        let is_with_majority =
+            |index: &u64| stored().filter(|matched| matched >= index).count() >= self.quorum();
         stored().filter(is_with_majority).max().unwrap_or(0)
     }
 

@@ -38,7 +38,7 @@ pub(crate) struct Ready<P: EntryPayload> {
 pub(crate) struct Persist<P: EntryPayload> {
     pub(crate) hard_state: Option<HardState>,
     pub(crate) snapshot: Option<Snapshot<P>>,
-    /// They replace the entries on the disk from the index of the first one on.
+    /// New entries, which replace the entries on the disk from the index of the first one on.
     pub(crate) entries: Vec<Entry<P>>,
     /// Whether the driver waits for the disk. A new commit index alone is written without waiting.
     pub(crate) must_sync: bool,

@@ -84,11 +84,12 @@ impl<P: EntryPayload> Disk<P> {
     /// Rewrites the log so that this member is the only one (spec control-plane 5.6). Uncommitted entries are dropped. Changes that
     /// remove all others, and one that adds the member if the others had removed it, count as committed. Returns the
     /// removed members. The member campaigns once it has applied the changes.
-    pub(crate) fn force_new_cluster(&mut self, own: RaftId, member: P::Member) -> Vec<RaftId> {
+    pub(crate) fn force_new_cluster(&mut self, own_id: RaftId, member: P::Member) -> Vec<RaftId> {
         let HardState { term, commit, .. } = self.hard_state;
         self.entries.truncate(commit + 1);
         let mut others = self.committed_members();
-        let changes = if others.remove(&own) { None } else { Some(ConfChange::AddNode { id: own, member }) };
+        let changes =
+            if others.remove(&own_id) { None } else { Some(ConfChange::AddNode { id: own_id, member }) };
         let removals = others.iter().map(|id| ConfChange::RemoveNode { id: *id });
         // This member is added first, because the last voter cannot be removed.
         for change in changes.into_iter().chain(removals) {

@@ -17,7 +17,7 @@ pub struct Omission {
 }
 
 impl Omission {
-    /// Those that some facts of a run have recorded.
+    /// The omission of the commands and faults that `facts` have recorded.
     #[must_use]
     pub fn of(facts: &[FactId], recording: &Recording) -> Self {
         let command = |id: &FactId| {
@@ -57,7 +57,9 @@ impl Omission {
 
     fn changes(&self, index: usize, action: &Action) -> bool {
         match action {
-            Action::Commands { commands, .. } => commands.iter().any(|own| self.commands.contains(&own.id)),
+            Action::Commands { commands, .. } => {
+                commands.iter().any(|command| self.commands.contains(&command.id))
+            }
             Action::Fault { ends, .. } => self.faults.contains(&ends.unwrap_or(index)),
             Action::Traffic(_) | Action::Note(_) | Action::Omitted => false,
         }
@@ -65,7 +67,7 @@ impl Omission {
 }
 
 impl Counterfactual {
-    /// Those of a run. None if its causes were not checked.
+    /// The counterfactuals of a run. None if its causes were not checked.
     #[must_use]
     pub fn all(recording: &Recording) -> Option<&[Counterfactual]> {
         recording.census.counterfactuals.as_deref()

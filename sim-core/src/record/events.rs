@@ -46,7 +46,7 @@ pub trait Events {
     /// All kept events, in order.
     fn events(&self) -> impl Iterator<Item = EventRecord<'_>>;
 
-    /// Those that have no [`Fact`], which are few: all but [`Event::Core`], [`Event::Fault`] and [`Event::Note`].
+    /// The few events that have no [`Fact`]: all but [`Event::Core`], [`Event::Fault`] and [`Event::Note`].
     fn further_events(&self) -> impl Iterator<Item = EventRecord<'_>>;
 
     /// The nearest fault or repair in the chain of causes of a fact, which may be the fact itself.

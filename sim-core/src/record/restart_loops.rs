@@ -15,9 +15,9 @@ pub type Replica = (ServiceId, Slot, Option<NodeId>);
 /// Consecutive tasks of one replica that have ended by themselves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RestartLoop {
-    /// They have failed or were rejected.
+    /// The tasks have failed or were rejected.
     Crash,
-    /// They have exited with code 0.
+    /// The tasks have exited with code 0.
     Completion,
 }
 

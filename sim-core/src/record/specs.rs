@@ -101,7 +101,7 @@ impl SpecHistory {
         self.present_with_ids(time).map(|(_, spec)| spec)
     }
 
-    /// The same, each with the id of its service.
+    /// The specs of all services that existed at a time, each with the id of its service.
     pub fn present_with_ids(&self, time: SimTime) -> impl Iterator<Item = (ServiceId, &ServiceSpec)> {
         self.versions.iter().filter_map(move |(service, versions)| {
             let latest = versions.iter().rfind(|version| version.since <= time)?;

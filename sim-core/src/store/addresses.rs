@@ -8,11 +8,11 @@ use crate::model::{Network, NetworkAttachment};
 pub struct AddressUse {
     /// The addresses that can be given out: all but the gateway, and the first and the last one of each subnet.
     pub usable: u64,
-    /// Those of the load balancers of nodes.
+    /// The addresses held by the load balancers of nodes.
     pub nodes: u64,
-    /// Those of services.
+    /// The addresses held by services as virtual IPs.
     pub virtual_ips: u64,
-    /// Those of tasks that have not ended.
+    /// The addresses held by tasks that have not ended.
     pub tasks: u64,
 }
 

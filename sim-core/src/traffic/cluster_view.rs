@@ -24,7 +24,7 @@ pub(crate) trait ClusterView {
         self.way(entry, target.host)
     }
 
-    /// The same in the other direction.
+    /// The link from a backend back to the entry node, or the fault that cuts it.
     fn link_back(&self, target: Target, entry: HostId) -> Result<Link, FactId> {
         self.way(target.host, entry)
     }

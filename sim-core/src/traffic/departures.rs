@@ -40,7 +40,7 @@ pub(super) struct Departure {
 pub(super) struct Departures {
     #[digest(value = at_node.len())]
     at_node: SortedMap<(HostId, BackendPath), Departure>,
-    /// The same, regardless of the node.
+    /// The fact of the latest departure for each path, on whatever node.
     #[digest(value = anywhere.len())]
     anywhere: SortedMap<BackendPath, FactId>,
 }

@@ -19,7 +19,7 @@ pub struct Flow {
     pub entry: Option<HostId>,
     /// The task that it was sent to from there.
     pub backend: Option<TaskId>,
-    /// The task to which that one passed it on as a proxy.
+    /// The task to which a proxy passed the request on.
     pub upstream: Option<TaskId>,
     /// Why it failed. `None` if it was answered.
     pub failure: Option<Failure>,
@@ -37,9 +37,9 @@ pub struct Flow {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Flows {
-    /// Their number, by the second in which they were sent and their way.
+    /// The number of requests, by the second in which they were sent and their way.
     pub counts: SortedMap<(u64, Flow), u64>,
-    /// The number of those that a load balancer had to send elsewhere, by that second and the task that gave no answer.
+    /// The number of requests that a load balancer had to send elsewhere, by their second and the task that gave no answer.
     #[doc(hidden)]
     pub unanswered: SortedMap<(u64, TaskId), u64>,
     /// The time from which none is missing.

@@ -13,7 +13,7 @@ const BURST: u64 = 6;
 /// The source address of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum ClientAddress {
-    /// That of a container.
+    /// The address of a task's container.
     Task(TaskId),
     /// One of the numbered addresses of an external source.
     External(TrafficId, u32),

@@ -41,8 +41,8 @@ impl TrafficEngine {
             let server = self.servers.get(*task)?;
             let AnnouncedState::Ready(because) = server.announced else { return None };
             // A client only resolves names on its own networks.
-            let leads = |(network, one): &&(NetworkId, BackendPath)| {
-                one == path && client.is_none_or(|client| cluster.is_attached(entry, client, *network))
+            let leads = |(network, known_path): &&(NetworkId, BackendPath)| {
+                known_path == path && client.is_none_or(|client| cluster.is_attached(entry, client, *network))
             };
             let (network, _) = server.paths.iter().find(leads)?;
             (!cluster.knows_backend_on(entry, *network, *task)).then_some((server.host, because))

@@ -38,10 +38,10 @@ impl Seconds {
     fn add(&mut self, second: usize) -> &mut Counts {
         if second < self.earlier.len() {
             // Other seconds may share its counts.
-            let (own, counts) = (self.distinct.len(), *self.get(second));
-            self.earlier[second] = index(own);
+            let (new_index, counts) = (self.distinct.len(), *self.get(second));
+            self.earlier[second] = index(new_index);
             self.distinct.push(counts);
-            return &mut self.distinct[own];
+            return &mut self.distinct[new_index];
         }
         while second >= self.len() {
             if self.recent.len() == 2 * RECENT {

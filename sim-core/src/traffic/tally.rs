@@ -21,7 +21,7 @@ const CAUSES: usize = FailureCause::ALL.len();
 pub struct Counts {
     /// Requests sent in this period.
     pub sent: u64,
-    /// Those that were answered.
+    /// Requests of this period that were answered.
     pub answered: u64,
     #[digest(items)]
     failed: [u64; CAUSES],
@@ -40,26 +40,26 @@ impl Counts {
         numbers
     }
 
-    /// Those of the answered that were late by [`LATE_AFTER`] or more, because of retransmissions, retries, slow links,
+    /// Answered requests that were late by [`LATE_AFTER`] or more, because of retransmissions, retries, slow links,
     /// queues or frozen hosts.
     #[must_use]
     pub fn late(&self) -> u64 {
         self.late
     }
 
-    /// Those that failed, for whatever cause.
+    /// The number of requests that failed, for whatever cause.
     #[must_use]
     pub fn failed(&self) -> u64 {
         self.failed.iter().sum()
     }
 
-    /// Those that failed for one cause.
+    /// The number of requests that failed for `cause`.
     #[must_use]
     pub fn failed_by(&self, cause: FailureCause) -> u64 {
         self.failed[cause as usize]
     }
 
-    /// Those that have neither been answered nor failed yet.
+    /// The number of requests that have neither been answered nor failed yet.
     #[must_use]
     pub fn under_way(&self) -> u64 {
         self.sent - self.answered - self.failed()
@@ -259,7 +259,7 @@ mod tests {
         tally.failed(times[1], FailureCause::Reset, None);
         let seconds: Vec<(u64, u64, u64)> = tally
             .seconds()
-            .map(|(begins, one)| (begins.as_nanos() / 1_000_000_000, one.sent, one.under_way()))
+            .map(|(begins, counts)| (begins.as_nanos() / 1_000_000_000, counts.sent, counts.under_way()))
             .collect();
         assert_eq!(seconds, [(1, 2, 1), (2, 0, 0), (3, 0, 0), (4, 1, 1)]);
         assert_eq!(tally.between(SimTime::from_secs(1), SimTime::from_secs(2)).failed(), 1);

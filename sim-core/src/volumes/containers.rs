@@ -93,7 +93,7 @@ impl Volumes {
     ) {
         self.remove_container(task.id, true, site.now);
         let behaviour = site.setup.program(&task.spec.container.image).data.as_ref();
-        self.takes_part |= behaviour.is_some_and(|own| own.applies_to(&task.spec.container));
+        self.takes_part |= behaviour.is_some_and(|data| data.applies_to(&task.spec.container));
         let certainty = if behaviour.is_some() { DataCertainty::Declared } else { DataCertainty::Likely };
         let own = DataCopy::new(Storage::Container, Some(site.host), &task.id.container_id(site.seed), 0);
         let mut container = ContainerMounts {
@@ -187,11 +187,11 @@ impl Volumes {
 
     /// Removes the containers of all tasks on a host, and leaves their volumes.
     pub(crate) fn forget_containers(&mut self, host: HostId, now: SimTime) {
-        let own = self
+        let on_host = self
             .containers
             .iter()
             .filter(|(_, container)| container.host == host && !container.is_standalone);
-        for task in own.map(|(task, _)| *task).collect::<Vec<_>>() {
+        for task in on_host.map(|(task, _)| *task).collect::<Vec<_>>() {
             self.remove_container(task, false, now);
         }
     }

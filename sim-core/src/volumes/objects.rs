@@ -28,7 +28,7 @@ pub(crate) struct VolumeError {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Problem {
-    /// With the other hosts that have it, as far as they are known.
+    /// The host has no such volume. Lists the other hosts that have it, as far as they are known.
     Missing(Vec<HostId>),
     /// The ids of the containers that mount it, and their tasks.
     InUse(Vec<String>, Vec<TaskId>),
@@ -230,8 +230,8 @@ impl Volumes {
 }
 
 /// True for two names of one driver. The name of a plugin may lack its tag.
-pub(super) fn is_same_driver(one: &str, other: &str) -> bool {
-    one.trim_end_matches(":latest") == other.trim_end_matches(":latest")
+pub(super) fn is_same_driver(left: &str, right: &str) -> bool {
+    left.trim_end_matches(":latest") == right.trim_end_matches(":latest")
 }
 
 fn has_driver(setup: &Setup, host: HostId, driver: &str) -> bool {

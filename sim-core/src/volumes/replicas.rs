@@ -95,7 +95,7 @@ pub struct ReplicaData<'a> {
     pub service: &'a str,
     /// The latest task that has written to it.
     pub task: TaskId,
-    /// The copy of that task.
+    /// The copy of the data that `task` has.
     pub copy: &'a DataCopy,
     /// What has become of the data.
     pub state: DataState,
@@ -114,8 +114,8 @@ impl Volumes {
     /// The data of the replicas of all services that have had this name.
     pub fn replicas_of<'a>(&'a self, service: &'a str) -> impl Iterator<Item = ReplicaData<'a>> {
         let first = ReplicaKey { service: service.into(), member: Member::Slot(0), set: DataSet::OfImage(0) };
-        let own = self.replicas.range(first..).take_while(move |(key, _)| *key.service == *service);
-        own.map(|(key, replica)| self.described(key, replica))
+        let of_service = self.replicas.range(first..).take_while(move |(key, _)| *key.service == *service);
+        of_service.map(|(key, replica)| self.described(key, replica))
     }
 
     /// The worst that has become of the data of a service. `None` if no task of it has had data.

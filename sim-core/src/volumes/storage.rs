@@ -37,21 +37,21 @@ impl Volumes {
 fn place_of_volume(spec: &VolumeSpec) -> (Storage, String) {
     let option = |name: &str| spec.options.get(name).map_or("", String::as_str);
     let (kind, device) = (option("type"), option("device"));
-    let own = |storage| (storage, spec.name.clone());
+    let named_after_volume = |storage| (storage, spec.name.clone());
     if spec.driver.contains(LOCAL_PLUGIN) && !option("mountpoint").is_empty() {
         (Storage::HostPath, cleaned(option("mountpoint")))
     } else if !spec.driver.is_empty() && spec.driver != LOCAL_DRIVER {
-        own(Storage::Plugin)
+        named_after_volume(Storage::Plugin)
     } else if NETWORK_FILE_SYSTEMS.contains(&kind) {
         (Storage::NetworkShare, share(device, option("o")))
     } else if kind == "tmpfs" {
-        own(Storage::Container)
+        named_after_volume(Storage::Container)
     } else if device.starts_with('/') {
         (Storage::HostPath, cleaned(device))
     } else if spec.name.is_empty() || spec.labels.contains_key(ANONYMOUS_LABEL) {
-        own(Storage::AnonymousVolume)
+        named_after_volume(Storage::AnonymousVolume)
     } else {
-        own(Storage::NamedVolume)
+        named_after_volume(Storage::NamedVolume)
     }
 }
 

@@ -28,7 +28,7 @@ const SYSTEM_FOLDERS: [&str; 14] = [
     "/var/log",
     "/var/run",
 ];
-/// Folders within those, below which people do keep data.
+/// Exceptions within the system folders, below which people do keep data.
 const DATA_FOLDERS: [&str; 2] = ["/usr/local", "/var/lib/docker/volumes"];
 /// Places of a host that hold no data for certain.
 const WITHOUT_DATA: [&str; 4] = ["/proc", "/sys", "/etc/localtime", "/etc/timezone"];

@@ -123,7 +123,7 @@ impl Agent {
     pub(crate) fn handle(&mut self, message: RpcMessage, effects: &mut Effects) {
         match message {
             RpcMessage::Item { call, item: StreamItem::Session(message) } => {
-                if self.session.told(call, &message, effects) {
+                if self.session.on_session_message(call, &message, effects) {
                     self.executor.configure(&message.node.attachments, effects);
                 }
             }

@@ -68,7 +68,7 @@ type Tasks = SortedMap<TaskId, Box<TaskManager>>;
 struct Provided {
     /// The networks on which the node has an address for its load balancer.
     networks: SortedSet<NetworkId>,
-    /// The same as objects.
+    /// The objects of the networks in `networks`.
     #[digest(skip = "follows from `networks`")]
     attached: Vec<Arc<crate::model::Network>>,
     /// The removed networks that are in the way of these.
@@ -320,7 +320,7 @@ impl Executor {
         self.images.used.iter()
     }
 
-    /// Removes some of them.
+    /// Removes the images from the host whose name `is_meant` accepts.
     pub(crate) fn remove_images(&mut self, is_meant: impl Fn(&str) -> bool) {
         self.images.remove(is_meant);
     }

@@ -66,7 +66,7 @@ pub(crate) struct Session {
     #[digest(debug)]
     description: Arc<NodeDescription>,
     remotes: Remotes,
-    /// They are large and only needed when a session ends.
+    /// The random streams. They are shared, because they are large and only needed when a session ends.
     streams: Shared<AgentStreams>,
     /// The last id that a dispatcher assigned. It is sent when the session is opened again.
     #[digest(value = id.map_or(0, |id| id.0))]
@@ -224,7 +224,12 @@ impl Session {
 
     /// Handles a session message from the dispatcher. The first one confirms the registration. False if the message
     /// belongs to an earlier session.
-    pub(super) fn told(&mut self, call: CallId, message: &SessionMessage, effects: &mut Effects) -> bool {
+    pub(super) fn on_session_message(
+        &mut self,
+        call: CallId,
+        message: &SessionMessage,
+        effects: &mut Effects,
+    ) -> bool {
         match self.phase {
             Phase::Opening { peer, call: opening, limit } if opening == call => {
                 limit.cancel(effects);

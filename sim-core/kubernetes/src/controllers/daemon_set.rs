@@ -49,8 +49,10 @@ pub(super) fn sync(store: &mut Store, id: WorkloadId, rng: &mut Stream) -> Optio
 fn survey(store: &mut Store, id: WorkloadId, set: SetId) -> Vec<(NodeId, Daemons)> {
     let template = store[set].template.clone();
     let mut nodes: Vec<(NodeId, Daemons)> = Vec::new();
-    for (node, own) in store.nodes() {
-        let should_run = own.exists && template.selects(&own.spec.labels) && !is_repelled(own, &template);
+    for (node, stored_node) in store.nodes() {
+        let should_run = stored_node.exists
+            && template.selects(&stored_node.spec.labels)
+            && !is_repelled(stored_node, &template);
         nodes.push((node, Daemons { should_run, ..Daemons::default() }));
     }
     for pod in store.pods_of(id).collect::<Vec<_>>() {

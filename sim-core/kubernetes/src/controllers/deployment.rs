@@ -33,8 +33,13 @@ pub(super) fn sync(store: &mut Store, id: WorkloadId) -> Option<SimTime> {
 fn counts(store: &Store, id: WorkloadId) -> Vec<SetCounts> {
     let new = store.current_set(id);
     let counts = |set: &SetId| {
-        let own = &store[*set];
-        SetCounts::new(own.size, own.status.available, Some(*set) == new, own.sized_for.1)
+        let replica_set = &store[*set];
+        SetCounts::new(
+            replica_set.size,
+            replica_set.status.available,
+            Some(*set) == new,
+            replica_set.sized_for.1,
+        )
     };
     store[id].sets.iter().map(counts).collect()
 }

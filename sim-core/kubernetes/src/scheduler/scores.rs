@@ -82,7 +82,7 @@ impl Scores {
         }
     }
 
-    /// Those of some nodes that have the highest total.
+    /// The `nodes` that share the highest total score.
     pub(super) fn highest(&self, store: &Store, nodes: Vec<NodeId>) -> Vec<NodeId> {
         let raw = self.raw_spread(&nodes);
         let (lowest, highest) = (raw.iter().flatten().min(), raw.iter().flatten().max());

@@ -30,7 +30,7 @@ pub struct Workload {
     pub deadline: SimDuration,
     /// True if a Service selects its pods.
     pub has_service: bool,
-    /// The ports of that Service on every node.
+    /// The ports that its Service opens on every node.
     pub node_ports: Vec<Port>,
     /// Its PodDisruptionBudget.
     pub budget: Option<Budget>,
@@ -106,7 +106,7 @@ impl JobSpec {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Amount {
-    /// So many.
+    /// An absolute number of pods.
     Pods(u64),
     /// A percentage of the replicas.
     Percent(u64),
@@ -269,7 +269,7 @@ pub struct Probes {
     pub startup_failures: u64,
     /// The period of the readiness and the liveness probe. Default 10 s.
     pub period: SimDuration,
-    /// Their `failureThreshold`. Default 3.
+    /// The `failureThreshold` of the readiness and the liveness probe. Default 3.
     pub failures: u64,
 }
 

@@ -113,11 +113,11 @@ pub struct PodSet {
     pub status: SetStatus,
     /// Its pods that have not ended.
     pub pods: BTreeSet<PodId>,
-    /// How many of them are active.
+    /// The number of its active pods.
     pub(crate) active: u64,
-    /// How many of those each node has.
+    /// The number of its active pods on each node.
     pub(crate) crowds: BTreeMap<NodeId, u32>,
-    /// Those that are ready: since when, and through which fact.
+    /// For each ready pod: since when it is ready, and through which fact.
     pub(crate) ready: BTreeSet<(SimTime, FactId)>,
     /// The replicas of its Deployment, and these with the surge, when that last set its size.
     pub(crate) sized_for: (u64, u64),

@@ -8,10 +8,10 @@ use crate::syntax::{assignment, is_name};
 
 /// The commands that only a shell has.
 pub const BUILTINS: [&str; 9] = [":", "[[", "break", "continue", "eval", "exit", "export", "let", "unset"];
-/// Those that are also programs.
+/// The built-in commands that also exist as programs.
 pub const UTILITIES: [&str; 7] = ["[", "echo", "false", "printf", "seq", "test", "true"];
 
-/// Runs one of these commands, or else one of the host.
+/// Runs one of the [`BUILTINS`] or [`UTILITIES`], or else a command of the host.
 pub(super) fn run<H: Host>(host: &mut H, name: &str, arguments: &[&str]) -> Outcome<H> {
     let usage = |host: &mut H, usage| host.report(Problem::Usage { name, usage }).map(|()| MISUSE);
     if matches!(name, "[[" | "let") || matches!(name, "[" | "test") && arguments.contains(&"==") {

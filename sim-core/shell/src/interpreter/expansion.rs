@@ -130,7 +130,7 @@ fn variable<H: Host>(host: &mut H, name: &str) -> Outcome<H, Option<String>> {
         (_, Ok(number @ 1..)) => scope.arguments.get(number - 1).cloned(),
         _ => host.variable(name),
     };
-    if value.is_none() && SHELL_VARIABLES.split(' ').any(|own| own == name) {
+    if value.is_none() && SHELL_VARIABLES.split(' ').any(|variable| variable == name) {
         return refuse(host, &format!("${name}"));
     }
     host.spend(Work::Text(value.as_ref().map_or(0, String::len))).map(|()| value)

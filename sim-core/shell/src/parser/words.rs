@@ -5,7 +5,7 @@ use crate::syntax::{Part, Word, first_token, is_name};
 /// What becomes of `$` and backquotes.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum Mode {
-    /// They begin expansions.
+    /// `$` and backquotes begin expansions.
     #[default]
     Script,
     /// Variables stay as text, and substitutions are refused.

@@ -50,7 +50,7 @@ impl<'a> Life<'a> {
         Self::on(plan, Bench::new(&CONTROL_LOOPS, &LoopSettings::default()))
     }
 
-    /// The same with a placement policy.
+    /// A new life whose scheduler uses a placement policy: services and nodes exist, and the loops are running.
     #[must_use]
     pub fn with_policy(plan: &'a LifePlan, policy: impl Into<SharedPolicy>) -> Self {
         let mut bench = Bench::new(&CONTROL_LOOPS, &LoopSettings::default());

@@ -74,15 +74,15 @@ pub enum PlannedChange {
 /// How the tasks of an image behave.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ImageKind {
-    /// They run forever.
+    /// Tasks run forever.
     Good,
-    /// They fail at their start.
+    /// Tasks fail at their start.
     Fails,
-    /// They cannot be prepared.
+    /// Tasks cannot be prepared.
     Missing,
-    /// They fail three seconds after their start.
+    /// Tasks fail three seconds after their start.
     Ends,
-    /// They take half a minute to prepare.
+    /// Tasks take half a minute to prepare.
     Slow,
 }
 

@@ -332,10 +332,10 @@ fn explanation(counters: &Counters) -> String {
     let mut failed: Vec<(usize, usize)> = counters.iter().map(|(filter, nodes)| (*filter, *nodes)).collect();
     failed.sort_by_key(|(filter, nodes)| (std::cmp::Reverse(*nodes), *filter));
     let parts = failed.into_iter().map(|(filter, nodes)| {
-        let one = nodes == 1;
-        let on = if one { "on 1 node".to_owned() } else { format!("on {nodes} nodes") };
+        let is_singular = nodes == 1;
+        let on = if is_singular { "on 1 node".to_owned() } else { format!("on {nodes} nodes") };
         match filter {
-            0 if one => "1 node not available for new tasks".to_owned(),
+            0 if is_singular => "1 node not available for new tasks".to_owned(),
             0 => format!("{nodes} nodes not available for new tasks"),
             1 => format!("insufficient resources {on}"),
             2 => format!("scheduling constraints not satisfied {on}"),

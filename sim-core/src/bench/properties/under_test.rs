@@ -104,7 +104,7 @@ the service is {wants:?}",
             for write in passes.iter().flatten() {
                 let task = reference.task(write.task).clone();
                 if let Err(error) = &write.result {
-                    let is_allowed = |node: &&NodeId| task.node.is_none_or(|own| own == **node);
+                    let is_allowed = |node: &&NodeId| task.node.is_none_or(|assigned| assigned == **node);
                     let mut allowed = reference.nodes.keys().filter(is_allowed);
                     if let Some(node) = allowed.find(|node| reference.fails(**node, task.service).is_none()) {
                         let (service, node) = (task.service, scene_node(*node));

@@ -21,7 +21,10 @@ pub(super) fn scene_node(node: NodeId) -> String {
 }
 
 pub(super) fn node(store: &Store, id: NodeId) -> String {
-    let name = store.node(id).and_then(|node| node.description.as_ref()).map(|own| own.hostname.clone());
+    let name = store
+        .node(id)
+        .and_then(|node| node.description.as_ref())
+        .map(|description| description.hostname.clone());
     name.filter(|name| !name.is_empty()).unwrap_or_else(|| scene_node(id))
 }
 

@@ -22,12 +22,13 @@ impl CommandRun {
 
     /// Removes the containers that have no process.
     pub(super) fn prune(&mut self, containers: &[ContainerListing]) {
-        let stopped =
-            containers.iter().filter(|one| one.state != ContainerState::Running && !one.is_restarting());
+        let stopped = containers
+            .iter()
+            .filter(|container| container.state != ContainerState::Running && !container.is_restarting());
         let seed = self.seed;
-        self.waiting.extend(
-            stopped.map(|one| HostRequest::RemoveContainer(one.task.id.container_id(seed), false).into()),
-        );
+        self.waiting.extend(stopped.map(|container| {
+            HostRequest::RemoveContainer(container.task.id.container_id(seed), false).into()
+        }));
         self.stdout.extend((!self.waiting.is_empty()).then_some("Deleted Containers:\n"));
     }
 

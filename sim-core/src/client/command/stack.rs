@@ -154,10 +154,10 @@ impl CommandRun {
                     self.errors.push(DockerError::missing(ObjectKind::Network, missing, error));
                     return Some(Vec::new());
                 }
-                let own = |network: &&Arc<Network>| {
+                let is_in_stack = |network: &&Arc<Network>| {
                     network.spec.annotations.labels.get(STACK_LABEL) == Some(&deploy.stack)
                 };
-                let of_swarm = run.networks.iter().filter(own).map(|network| network.name());
+                let of_swarm = run.networks.iter().filter(is_in_stack).map(|network| network.name());
                 let known: Vec<&str> =
                     of_swarm.chain(local::of_stack(&self.bridges, &deploy.stack)).collect();
                 let new = deploy.networks.iter().filter(|spec| !known.contains(&&*spec.annotations.name));
@@ -399,7 +399,7 @@ fn stack_table(services: &[ServiceListing], listing: &Listing) -> Result<String,
         *stacks.entry(labels.get(STACK_LABEL).map_or("", String::as_str)).or_default() += 1;
     }
     let mut stacks: Vec<(&str, u64)> = stacks.into_iter().collect();
-    stacks.sort_indirect_by(|(one, _), (other, _)| natural_order(one, other));
+    stacks.sort_indirect_by(|(left, _), (right, _)| natural_order(left, right));
     let mut table = TextTable::new(&COLUMNS, COLUMNS.len());
     for (name, services) in stacks {
         table.add([name.into(), services.to_string().into()]);

@@ -46,14 +46,14 @@ impl SimulatedCluster {
         let image = &program.task.spec.container.image;
         let behaviour = &setup.images.profile(image, host).health;
         let needs = &setup.program(image).needs.health;
-        let own =
+        let program_result =
             checks.of_program(behaviour, age, program.start.working_since.map(|since| now.since(since)));
         effects.set_cause(program.started_by);
-        let result = match own {
+        let result = match program_result {
             CheckResult::Passes if !needs.is_empty() => {
                 self.check_needs(task, needs, checks.has_passed(), effects)
             }
-            CheckResult::Passes | CheckResult::Fails | CheckResult::TimesOut => own,
+            CheckResult::Passes | CheckResult::Fails | CheckResult::TimesOut => program_result,
         };
         let (takes, verdict) = checks.count(result, age);
         self.programs_mut().get_mut(task).checks = Some(checks);

@@ -46,7 +46,7 @@ impl SimulatedCluster {
         let host = program.host;
         // These two are in the container's own `/etc/hosts`.
         let hostname = View::new(self).expanded(host, &program.task, &program.task.spec.container.hostname);
-        if ["localhost", &hostname].iter().any(|own| own.eq_ignore_ascii_case(&need.name)) {
+        if ["localhost", &hostname].iter().any(|local_name| local_name.eq_ignore_ascii_case(&need.name)) {
             return need.port.map_or(Ok(()), |port| self.accepts(task, port, effects));
         }
         let Some((network, addresses)) = self.host(host).mesh.addresses(task, &need.name) else {
@@ -96,8 +96,11 @@ impl SimulatedCluster {
         // Another container may have got the address in the meantime.
         let holder = view.holder(target.host, target.address);
         drop(view);
-        if let Some(own) = self.standalones.containers.get(&target.task).filter(|own| own.runs()) {
-            let server = &self.setup.images.profile(&own.spec.task.container.image, own.host).server;
+        if let Some(standalone) =
+            self.standalones.containers.get(&target.task).filter(|standalone| standalone.runs())
+        {
+            let server =
+                &self.setup.images.profile(&standalone.spec.task.container.image, standalone.host).server;
             let has_port = server.has_port((TransportProtocol::Tcp, port));
             return if has_port { Ok(()) } else { Err(lack(Absence::WrongPort, false, None)) };
         }
@@ -148,8 +151,13 @@ impl SimulatedCluster {
 
     /// How a service has a name that a client looks up: as its own, as an alias, or as a host name.
     fn bearer(&self, service: &Service, name: &str, client: &Task, store: &Store) -> Option<Bearer> {
-        let overlays =
-            || client.networks.iter().map(|own| &own.network).filter(|network| network.is_overlay());
+        let overlays = || {
+            client
+                .networks
+                .iter()
+                .map(|attachment| &attachment.network)
+                .filter(|network| network.is_overlay())
+        };
         let name = name.trim_end_matches('.');
         let name = name.strip_prefix("tasks.").unwrap_or(name);
         let on_network = overlays().find_map(|network| name.strip_suffix(network.name())?.strip_suffix('.'));

@@ -18,9 +18,9 @@ const REJECTION_CODE: u8 = 1;
 pub(super) struct StartProgress {
     /// The number of needs that it has found.
     found: usize,
-    /// When it first missed the next one, and what it found last.
+    /// When the program first missed its next need, and the result of its latest attempt.
     waiting: Option<(SimTime, Finding)>,
-    /// Since when it has all of them.
+    /// Since when the program has everything that it needs to start.
     pub(super) working_since: Option<SimTime>,
 }
 

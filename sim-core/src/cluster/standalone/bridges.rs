@@ -17,16 +17,17 @@ use crate::protocol::Effects;
 impl SimulatedCluster {
     /// The networks that exist on a host only: the predefined ones, and those of users.
     pub(in crate::cluster) fn local_networks(&self, host: HostId) -> Vec<NetworkSummary> {
-        let own = self.host(host).node.identity().map(|identity| identity.node);
+        let own_node = self.host(host).node.identity().map(|identity| identity.node);
         let bridges: Vec<_> = self.standalones.bridges_on(host).cloned().collect();
-        local_networks(own, &bridges, self.seed).into_iter().map(|network| network.summary).collect()
+        local_networks(own_node, &bridges, self.seed).into_iter().map(|network| network.summary).collect()
     }
 
-    /// One of them by its name, its id, or the beginning of that.
+    /// Finds a local network of `host` by its name, its id, or a prefix of its id.
     pub(super) fn local_network(&self, host: HostId, reference: &str) -> Option<NetworkSummary> {
         let networks = self.local_networks(host);
-        let by_id = || networks.iter().find(|one| reference.len() >= 3 && one.id.starts_with(reference));
-        networks.iter().find(|one| one.name == reference).or_else(by_id).cloned()
+        let by_id =
+            || networks.iter().find(|network| reference.len() >= 3 && network.id.starts_with(reference));
+        networks.iter().find(|network| network.name == reference).or_else(by_id).cloned()
     }
 
     pub(super) fn create_bridge(
@@ -42,15 +43,15 @@ impl SimulatedCluster {
             .into_iter()
             .flat_map(|store| store.networks())
             .chain(&state.networks)
-            .any(|one| one.name() == spec.name);
-        if is_of_swarm || known.iter().any(|one| one.name == spec.name) {
+            .any(|network| network.name() == spec.name);
+        if is_of_swarm || known.iter().any(|network| network.name == spec.name) {
             return refusal(ErrorKind::Conflict, format!("network with name {} already exists", spec.name));
         }
         let taken: Vec<Subnet> =
-            known.iter().flat_map(|one| &one.subnets).map(|(subnet, _)| *subnet).collect();
+            known.iter().flat_map(|network| &network.subnets).map(|(subnet, _)| *subnet).collect();
         let is_free = |subnet: &Subnet| !taken.iter().any(|other| other.overlaps(*subnet));
         let first_host = |subnet: Subnet| Ipv4Addr::from_bits(subnet.address.to_bits().saturating_add(1));
-        let wanted = spec.subnets.iter().map(|one| (one.subnet.aligned(), one.gateway));
+        let wanted = spec.subnets.iter().map(|config| (config.subnet.aligned(), config.gateway));
         let mut subnets: Vec<_> =
             wanted.map(|(subnet, gateway)| (subnet, gateway.unwrap_or(first_host(subnet)))).collect();
         if spec.driver == "null" {
@@ -79,8 +80,9 @@ impl SimulatedCluster {
         let Some(network) = self.local_network(host, reference) else {
             return refusal(ErrorKind::NotFound, format!("network {reference} not found"));
         };
-        let is_user = |one: &&Arc<super::Standalone>| {
-            one.is_alive() && one.connections.iter().any(|one| one.request.network == network.name)
+        let is_user = |container: &&Arc<super::Standalone>| {
+            container.is_alive()
+                && container.connections.iter().any(|connection| connection.request.network == network.name)
         };
         let endpoint = |user: &Arc<super::Standalone>| {
             format!("name:\"{}\" id:\"{}\"", user.name, &user.id.container_id(self.seed)[..12])

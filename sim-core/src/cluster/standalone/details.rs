@@ -45,7 +45,12 @@ impl SimulatedCluster {
             task: Arc::new(as_task(container)),
             state,
             health: None,
-            ports: container.ports.iter().filter(|_| container.runs()).map(|one| one.port.clone()).collect(),
+            ports: container
+                .ports
+                .iter()
+                .filter(|_| container.runs())
+                .map(|host_port| host_port.port.clone())
+                .collect(),
             times,
             standalone: Some(Arc::clone(container)),
         }
@@ -72,7 +77,7 @@ impl SimulatedCluster {
         [self.host(host).node.containers(effects), self.standalone_listings(host)].concat()
     }
 
-    /// A container of a host by its name, its id, or the beginning of that.
+    /// A container of a host by its name, its id, or a prefix of its id.
     pub(in crate::cluster) fn find_listing(
         &self,
         host: HostId,
@@ -80,8 +85,10 @@ impl SimulatedCluster {
         effects: &Effects,
     ) -> Option<ContainerListing> {
         let all = self.all_containers(host, effects);
-        find_container(&all, reference.trim_start_matches('/'), |one| one.task.id.container_id(self.seed))
-            .cloned()
+        find_container(&all, reference.trim_start_matches('/'), |container| {
+            container.task.id.container_id(self.seed)
+        })
+        .cloned()
     }
 
     /// The addresses that the containers of tasks have on a predefined network of their host.
@@ -102,28 +109,28 @@ impl SimulatedCluster {
     ) -> ContainerDetails {
         let (view, task) = (View::new(self), &listed.task);
         let container = TaskContainer::of(listed, DisplayContext { seed: self.seed, now: effects.now() });
-        let (spec, own) = (&task.spec.container, listed.standalone.as_deref());
+        let (spec, standalone) = (&task.spec.container, listed.standalone.as_deref());
         let expand =
-            |text: &String| if own.is_some() { text.clone() } else { view.expanded(host, task, text) };
+            |text: &String| if standalone.is_some() { text.clone() } else { view.expanded(host, task, text) };
         let local_id =
             |name: &str| self.local_network(host, name).map(|network| network.id).unwrap_or_default();
-        let endpoints = match own {
-            Some(own) => {
-                let endpoint = |one: &crate::model::standalone::Connection| ContainerEndpoint {
-                    network: one.request.network.clone(),
-                    network_id: one
+        let endpoints = match standalone {
+            Some(standalone) => {
+                let endpoint = |connection: &crate::model::standalone::Connection| ContainerEndpoint {
+                    network: connection.request.network.clone(),
+                    network_id: connection
                         .overlay
                         .as_ref()
-                        .map_or_else(|| local_id(&one.request.network), |of| of.id.text(self.seed)),
-                    address: one.address,
-                    aliases: one.request.aliases.clone(),
+                        .map_or_else(|| local_id(&connection.request.network), |of| of.id.text(self.seed)),
+                    address: connection.address,
+                    aliases: connection.request.aliases.clone(),
                 };
-                own.connections.iter().map(endpoint).collect()
+                standalone.connections.iter().map(endpoint).collect()
             }
             None => self.endpoints_of_task(host, listed, effects),
         };
         let hostname = match &*spec.hostname {
-            "" if endpoints.iter().any(|one: &ContainerEndpoint| one.network == "host") => {
+            "" if endpoints.iter().any(|endpoint: &ContainerEndpoint| endpoint.network == "host") => {
                 listed.hostname.clone()
             }
             "" => container.id[..12].to_owned(),
@@ -135,7 +142,7 @@ impl SimulatedCluster {
             hostname,
             env: spec.env.iter().map(expand).collect(),
             image_id: self.image_id_of(host, listed, effects),
-            ports: own.map_or_else(|| of_task.collect(), |own| own.ports.clone()),
+            ports: standalone.map_or_else(|| of_task.collect(), |standalone| standalone.ports.clone()),
             endpoints,
             standalone: listed.standalone.clone(),
             container,
@@ -163,7 +170,12 @@ impl SimulatedCluster {
                 aliases: attachment.aliases.clone(),
             }
         };
-        let named = listed.task.networks.iter().filter(|one| one.network.name() != "bridge").map(on_overlay);
+        let named = listed
+            .task
+            .networks
+            .iter()
+            .filter(|attachment| attachment.network.name() != "bridge")
+            .map(on_overlay);
         let mut addresses = self.addresses_of_tasks(host, "bridge", effects).into_iter();
         let address = addresses.find(|(task, _)| *task == listed.task.id).map(|(_, address)| address);
         let bridge = self

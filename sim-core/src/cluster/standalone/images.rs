@@ -17,7 +17,7 @@ use crate::worker::pull_error;
 /// Where the image `registry` keeps its data.
 const REGISTRY_DATA: &str = "/var/lib/registry";
 
-fn own(effects: &mut Effects) -> &mut OwnImages {
+fn own_images_mut(effects: &mut Effects) -> &mut OwnImages {
     &mut Arc::make_mut(&mut effects.registries).own
 }
 
@@ -34,25 +34,35 @@ fn digest_text(image: &str, digest: u32) -> String {
 impl SimulatedCluster {
     /// The image of a container: the one of its digest, or else the one that had its name when it was created.
     pub(super) fn image_id_of(&self, host: HostId, listed: &ContainerListing, effects: &Effects) -> String {
-        let (own, spec) = (&effects.registries.own, &listed.task.spec.container);
-        let pinned = || own.ids.get(&spec.digest.filter(|_| own.is_own(&spec.image))?);
+        let (own_images, spec) = (&effects.registries.own, &listed.task.spec.container);
+        let pinned = || own_images.ids.get(&spec.digest.filter(|_| own_images.is_own(&spec.image))?);
         let earlier = || {
-            let mut since =
-                own.replaced.iter().filter(|(of, _, at, _)| *of == host && *at > listed.times.created_at);
+            let mut since = own_images
+                .replaced
+                .iter()
+                .filter(|(of, _, at, _)| *of == host && *at > listed.times.created_at);
             since.find(|(_, name, ..)| *name == tagged(&spec.image)).map(|(.., id)| id)
         };
-        let known = listed.standalone.as_ref().map(|one| &one.image_id).or_else(pinned).or_else(earlier);
+        let known = listed
+            .standalone
+            .as_ref()
+            .map(|standalone| &standalone.image_id)
+            .or_else(pinned)
+            .or_else(earlier);
         known.cloned().unwrap_or_else(|| self.image_id(host, &spec.image, effects))
     }
 
     fn image_id(&self, host: HostId, image: &str, effects: &Effects) -> String {
-        let own = &effects.registries.own;
+        let own_images = &effects.registries.own;
         let mut used = self.host(host).node.agent.iter().flat_map(|agent| agent.executor.used_images());
-        let of_task =
-            || own.ids.get(used.find(|(name, _)| own.is_own(name) && tagged(name) == tagged(image))?.1);
-        let known = own.on_host(host, image).map(|known| &known.id).or_else(of_task);
+        let of_task = || {
+            own_images
+                .ids
+                .get(used.find(|(name, _)| own_images.is_own(name) && tagged(name) == tagged(image))?.1)
+        };
+        let known = own_images.on_host(host, image).map(|known| &known.id).or_else(of_task);
         known
-            .or_else(|| Some(&own.in_registry(host, image).ok()?.id))
+            .or_else(|| Some(&own_images.in_registry(host, image).ok()?.id))
             .cloned()
             .unwrap_or_else(|| usual_id(image))
     }
@@ -79,7 +89,7 @@ impl SimulatedCluster {
         images
     }
 
-    /// An image of a host by its name, its id, or the beginning of that.
+    /// An image of a host by its name, its id, or a prefix of its id.
     pub(in crate::cluster) fn find_image(
         &self,
         host: HostId,
@@ -92,7 +102,8 @@ impl SimulatedCluster {
         images.iter().find(|image| image.name == name).or_else(by_id).cloned()
     }
 
-    /// The same, or else one that the scenario puts on the host from the start, which is listed from now on.
+    /// Finds an image of `host` by its name or id, including an image that the scenario puts there from the start. Such an
+    /// image is listed from now on.
     pub(super) fn present_image(
         &self,
         host: HostId,
@@ -114,10 +125,11 @@ impl SimulatedCluster {
 
     /// How long a pull takes from now on.
     pub(super) fn pull_time(&self, host: HostId, image: &str, effects: &Effects) -> SimDuration {
-        let (profile, own) = (self.setup.images.profile(image, host), &effects.registries.own);
+        let (profile, own_images) = (self.setup.images.profile(image, host), &effects.registries.own);
         let answer = self.setup.ask_registry(image, host, profile, true, &effects.registries);
-        let has_it = own.on_host(host, image).is_some_and(|known| known.digest.unwrap_or(0) == answer.digest)
-            || profile.cached && answer.digest == 0;
+        let has_it =
+            own_images.on_host(host, image).is_some_and(|known| known.digest.unwrap_or(0) == answer.digest)
+                || profile.cached && answer.digest == 0;
         if has_it || answer.refusal.is_some() { answer.takes } else { answer.takes + profile.pull }
     }
 
@@ -143,8 +155,8 @@ impl SimulatedCluster {
         let is_new = registry.on_host(host, image).is_none_or(|known| known.id != id);
         let status = if is_new { "Downloaded newer image" } else { "Image is up to date" };
         put(host, HostImage { name: name.clone(), id, created_at, digest: Some(answer.digest) }, effects);
-        let (tag, repository) =
-            ImageReference::parse(image).map_or(("", String::new()), |one| (one.version(), one.repository()));
+        let (tag, repository) = ImageReference::parse(image)
+            .map_or(("", String::new()), |reference| (reference.version(), reference.repository()));
         let digest = digest_text(&name, answer.digest);
         Ok(format!("{tag}: Pulling from {repository}\nDigest: {digest}\nStatus: {status} for {name}\n"))
     }
@@ -160,7 +172,7 @@ impl SimulatedCluster {
             |name: &str| EngineError::new(ErrorKind::NotFound, format!("No such image: {}", tagged(name)));
         match command {
             ImageCommand::Build { tags } => {
-                own(effects).builds += 1;
+                own_images_mut(effects).builds += 1;
                 let id = hex_id(self.seed, "image", &[effects.registries.own.builds]);
                 let mut printed = format!("writing image sha256:{id} done\n");
                 let image = HostImage { name: String::new(), id, created_at: effects.now(), digest: None };
@@ -172,7 +184,7 @@ impl SimulatedCluster {
                     );
                 }
                 if tags.is_empty() {
-                    own(effects).on_hosts.insert((host, image.id.clone()), image);
+                    own_images_mut(effects).on_hosts.insert((host, image.id.clone()), image);
                 }
                 LocalAnswer::printing(printed)
             }
@@ -237,10 +249,10 @@ impl SimulatedCluster {
             || !full_command(name, &[], &[]).is_empty() && reference.tagged().version() == "latest"
             || registries.on_hosts.values().any(|other| other.name == short && other.id == usual_id(name));
         if !is_known {
-            own(effects).introduced.insert(reference.whole());
+            own_images_mut(effects).introduced.insert(reference.whole());
             self.learn_registry(host, name, effects);
         }
-        own(effects).on_hosts.remove(&(host, image.id.clone()));
+        own_images_mut(effects).on_hosts.remove(&(host, image.id.clone()));
         put(host, HostImage { name: short, digest: None, ..image.clone() }, effects);
     }
 
@@ -251,7 +263,7 @@ impl SimulatedCluster {
         let is_listed = self.setup.images.listed.keys().any(|listed| image_name(listed) == image_name(image));
         if !is_listed && self.registry_address(host, domain, effects).is_some() {
             let port = domain.rsplit_once(':').map_or(String::new(), |(_, port)| format!(":{port}"));
-            own(effects).domains.extend([
+            own_images_mut(effects).domains.extend([
                 domain.to_owned(),
                 format!("localhost{port}"),
                 format!("127.0.0.1{port}"),
@@ -288,7 +300,7 @@ impl SimulatedCluster {
             )));
         }
         let digest = if effects.registries.own.is_own(name) {
-            let registries = own(effects);
+            let registries = own_images_mut(effects);
             let key =
                 (registries.storage(host, reference).unwrap_or_default(), repository.clone(), tag.to_owned());
             let same =
@@ -365,7 +377,7 @@ impl SimulatedCluster {
             return Err(EngineError::new(ErrorKind::Conflict, message));
         }
         let key = if image.name.is_empty() { &image.id } else { &image.name };
-        own(effects).on_hosts.remove(&(host, key.clone()));
+        own_images_mut(effects).on_hosts.remove(&(host, key.clone()));
         if let Some(agent) = &mut self.host_mut(host).node.agent {
             agent.executor.remove_images(|name| tagged(name) == *key);
         }
@@ -380,8 +392,10 @@ impl SimulatedCluster {
 
     pub(super) fn wipe_images(&self, host: HostId, effects: &mut Effects) {
         if !effects.registries.own.on_hosts.is_empty() {
-            own(effects).on_hosts.retain(|(of, _), _| *of != host);
-            own(effects).pushed.retain(|(storage, ..), _| !storage.starts_with(&format!("{} ", host.0)));
+            own_images_mut(effects).on_hosts.retain(|(of, _), _| *of != host);
+            own_images_mut(effects)
+                .pushed
+                .retain(|(storage, ..), _| !storage.starts_with(&format!("{} ", host.0)));
         }
     }
 
@@ -420,8 +434,8 @@ impl SimulatedCluster {
             let found = match reach {
                 Some(Reach::Container { host, task, .. }) => self.storage_of(host, task, effects),
                 Some(Reach::Balancer { backends, .. }) => {
-                    let mut storages = backends.iter().filter_map(|one| {
-                        if let Reach::Container { host, task, .. } = one {
+                    let mut storages = backends.iter().filter_map(|backend| {
+                        if let Reach::Container { host, task, .. } = backend {
                             Some(self.storage_of(*host, *task, effects))
                         } else {
                             None
@@ -434,7 +448,7 @@ impl SimulatedCluster {
             };
             let key = (host, domain.clone());
             if effects.registries.own.reached.get(&key) != Some(&found) {
-                own(effects).reached.insert(key, found);
+                own_images_mut(effects).reached.insert(key, found);
             }
         }
     }
@@ -447,8 +461,8 @@ impl SimulatedCluster {
         effects: &Effects,
     ) -> Option<Vec<(String, String)>> {
         let storage = self.storage_of(host, task, effects).ok()?;
-        let own = effects.registries.own.pushed.keys().filter(|(place, ..)| *place == storage);
-        Some(own.map(|(_, repository, tag)| (repository.clone(), tag.clone())).collect())
+        let pushed = effects.registries.own.pushed.keys().filter(|(place, ..)| *place == storage);
+        Some(pushed.map(|(_, repository, tag)| (repository.clone(), tag.clone())).collect())
     }
 
     /// Where a container keeps the images that are pushed to it: in a mount of its host, or else in itself.
@@ -484,9 +498,12 @@ fn fits(pattern: &str, name: &str) -> bool {
 }
 
 fn put(host: HostId, image: HostImage, effects: &mut Effects) -> HostImage {
-    let (now, own) = (effects.now(), own(effects));
-    let old = own.on_hosts.insert((host, image.name.clone()), image.clone()).filter(|old| old.id != image.id);
-    own.replaced.extend(old.map(|old| (host, old.name, now, old.id)));
+    let (now, own_images) = (effects.now(), own_images_mut(effects));
+    let old = own_images
+        .on_hosts
+        .insert((host, image.name.clone()), image.clone())
+        .filter(|old| old.id != image.id);
+    own_images.replaced.extend(old.map(|old| (host, old.name, now, old.id)));
     image
 }
 

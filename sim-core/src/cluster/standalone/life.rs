@@ -19,11 +19,11 @@ use crate::protocol::{ContainerChange, Effects};
 
 /// The exit code of a process that is killed.
 pub(super) const KILLED: i32 = 137;
-/// That of one that the stop signal ends, because it has no handler.
+/// The exit code of a process that the stop signal ends, because it has no handler.
 const TERMINATED: i32 = 143;
-/// That of a process that was running when its host lost power.
+/// The exit code of a process that was running when its host lost power.
 const POWER_LOST: i32 = 255;
-/// That of a program that does not exist.
+/// The exit code for a program that does not exist.
 pub(super) const NOT_FOUND: u8 = 127;
 /// The first pause before a restart. It doubles up to the longest one.
 const BACKOFF_FIRST: SimDuration = SimDuration::from_millis(100);
@@ -117,7 +117,7 @@ impl SimulatedCluster {
         let lacks_port = || {
             let usual = if words.is_empty() { exposed_ports(&spec.image) } else { &[] };
             let mut sockets = self.sockets(container.host, effects).into_iter();
-            sockets.any(|one| one.protocol == TransportProtocol::Tcp && usual.contains(&one.port))
+            sockets.any(|socket| socket.protocol == TransportProtocol::Tcp && usual.contains(&socket.port))
         };
         match () {
             () if container.spec.is_interpreted && container.restarts == 0 => None,
@@ -203,7 +203,7 @@ impl SimulatedCluster {
             .standalone(id)
             .connections
             .iter()
-            .any(|one| self.local_network(host, &one.request.network).is_none());
+            .any(|connection| self.local_network(host, &connection.request.network).is_none());
         if needs_swarm && self.host(host).node.is_connecting() {
             self.standalone_mut(id).phase = Phase::Restarting(effects.now() + SWARM_POLL);
             return wake_at(effects.now() + SWARM_POLL, effects);

@@ -33,7 +33,12 @@ impl SimulatedCluster {
     pub(in crate::cluster) fn attached_networks(&self) -> Vec<(Arc<Network>, TaskId)> {
         let containers = self.standalones.containers.values();
         containers
-            .flat_map(|one| one.connections.iter().filter_map(|own| Some((own.overlay.clone()?, one.id))))
+            .flat_map(|container| {
+                container
+                    .connections
+                    .iter()
+                    .filter_map(|connection| Some((connection.overlay.clone()?, container.id)))
+            })
             .collect()
     }
 
@@ -100,11 +105,16 @@ impl SimulatedCluster {
                 (NetworkSummary::of(&overlay, self.seed), Some(overlay))
             }
         };
-        let neighbours =
-            self.standalones.containers.values().filter(|one| overlay.is_some() || one.host == host);
-        let neighbours =
-            neighbours.flat_map(|one| &one.connections).filter(|one| one.request.network == network.name);
-        let mut taken: SortedSet<Ipv4Addr> = neighbours.filter_map(|one| Some(one.address?.0)).collect();
+        let neighbours = self
+            .standalones
+            .containers
+            .values()
+            .filter(|container| overlay.is_some() || container.host == host);
+        let neighbours = neighbours
+            .flat_map(|container| &container.connections)
+            .filter(|connection| connection.request.network == network.name);
+        let mut taken: SortedSet<Ipv4Addr> =
+            neighbours.filter_map(|connection| Some(connection.address?.0)).collect();
         match overlay.as_deref().zip(View::new(self).store()) {
             Some((overlay, store)) => {
                 taken.extend(crate::cluster::joined_networks::given_addresses(overlay, store))
@@ -170,15 +180,18 @@ impl SimulatedCluster {
     /// Binds the ports of a container, or frees them. They need an address on a network that is not internal.
     fn bind_ports(&mut self, id: TaskId, effects: &mut Effects) -> Result<(), EngineError> {
         let container = Arc::clone(self.standalone(id));
-        let is_internal = |one: &Connection| match &one.overlay {
+        let is_internal = |connection: &Connection| match &connection.overlay {
             Some(overlay) => overlay.spec.internal,
             None => self
                 .standalones
                 .bridges_on(container.host)
-                .any(|bridge| bridge.spec.internal && bridge.spec.name == one.request.network),
+                .any(|bridge| bridge.spec.internal && bridge.spec.name == connection.request.network),
         };
-        let has_address =
-            self.standalone(id).connections.iter().any(|one| one.address.is_some() && !is_internal(one));
+        let has_address = self
+            .standalone(id)
+            .connections
+            .iter()
+            .any(|connection| connection.address.is_some() && !is_internal(connection));
         if !has_address {
             self.standalone_mut(id).ports.clear();
         }
@@ -205,7 +218,7 @@ impl SimulatedCluster {
         let is_gateway = || {
             self.local_networks(host)
                 .iter()
-                .flat_map(|one| &one.subnets)
+                .flat_map(|network| &network.subnets)
                 .any(|(_, gateway)| *gateway == address)
         };
         if !(address.is_unspecified()
@@ -222,10 +235,14 @@ impl SimulatedCluster {
         let overlaps = |other: &&HostPort| {
             other.address == address || other.address.is_unspecified() || address.is_unspecified()
         };
-        let own =
-            self.standalones.on(host).flat_map(|one| &one.ports).filter(overlaps).map(|one| one.port.clone());
+        let of_standalones = self
+            .standalones
+            .on(host)
+            .flat_map(|container| &container.ports)
+            .filter(overlaps)
+            .map(|host_port| host_port.port.clone());
         let allocated: SortedSet<u16> = of_tasks
-            .chain(own)
+            .chain(of_standalones)
             .filter(|port| port.protocol == protocol)
             .map(|port| port.published_port)
             .collect();
@@ -257,8 +274,11 @@ impl SimulatedCluster {
 
     /// The ports of a host that lead to its standalone containers.
     pub(in crate::cluster) fn standalone_ports(&self, host: HostId) -> SortedSet<(TransportProtocol, u16)> {
-        let ports = self.standalones.on(host).flat_map(|one| &one.ports);
-        ports.map(|one| (one.port.protocol, one.port.published_port)).chain(self.shared_ports(host)).collect()
+        let ports = self.standalones.on(host).flat_map(|container| &container.ports);
+        ports
+            .map(|host_port| (host_port.port.protocol, host_port.port.published_port))
+            .chain(self.shared_ports(host))
+            .collect()
     }
 
     /// The ports on which standalone containers are known to listen in the network of their host.
@@ -266,8 +286,8 @@ impl SimulatedCluster {
         let specs = self
             .standalones
             .on(host)
-            .filter(|one| one.runs() && one.shares_host())
-            .map(|one| &one.spec.task.container);
+            .filter(|container| container.runs() && container.shares_host())
+            .map(|container| &container.spec.task.container);
         let usual = specs.filter(|spec| spec.args.is_empty()).flat_map(|spec| exposed_ports(&spec.image));
         usual.map(|port| (TransportProtocol::Tcp, *port))
     }
@@ -275,7 +295,7 @@ impl SimulatedCluster {
     /// Lets the host join the overlay networks of a container.
     pub(super) fn join_networks(&mut self, id: TaskId, effects: &mut Effects) {
         let container = Arc::clone(self.standalone(id));
-        let overlays = container.connections.iter().filter_map(|one| one.overlay.clone());
+        let overlays = container.connections.iter().filter_map(|connection| connection.overlay.clone());
         let networks: Vec<_> =
             overlays.map(|network| AttachedNetwork::of(&NetworkAttachment::to(network))).collect();
         if !networks.is_empty() {
@@ -331,12 +351,15 @@ impl SimulatedCluster {
         self.leave_networks(id, true, effects);
         let container = self.standalone_mut(id);
         container.ports.clear();
-        container.connections.iter_mut().for_each(|one| (one.overlay, one.address) = (None, None));
+        container
+            .connections
+            .iter_mut()
+            .for_each(|connection| (connection.overlay, connection.address) = (None, None));
     }
 
     fn leave_networks(&mut self, id: TaskId, detaches: bool, effects: &mut Effects) {
         let host = self.standalone(id).host;
-        if self.standalone(id).connections.iter().any(|one| one.overlay.is_some()) {
+        if self.standalone(id).connections.iter().any(|connection| connection.overlay.is_some()) {
             self.order_network(host, effects.cause(), NetworkOrder::Remove { task: id }, effects);
             if detaches {
                 self.order_network(host, effects.cause(), NetworkOrder::Detach { task: id }, effects);
@@ -346,7 +369,8 @@ impl SimulatedCluster {
 
     /// Changes the networks of a container, and tells the other hosts if it has a process.
     fn reconnect(&mut self, id: TaskId, connections: Vec<Connection>, effects: &mut Effects) {
-        let overlays = |all: &[Connection]| all.iter().filter(|one| one.overlay.is_some()).count();
+        let overlays =
+            |all: &[Connection]| all.iter().filter(|connection| connection.overlay.is_some()).count();
         let (before, after) = (overlays(&self.standalone(id).connections), overlays(&connections));
         if before != after {
             self.leave_networks(id, after < before, effects);
@@ -370,13 +394,17 @@ impl SimulatedCluster {
         let mut new = self.connection(container.host, request, effects)?;
         let name = &new.request.network;
         let is_alone = |name: &str| ["host", "none"].contains(&name);
-        if container.connections.iter().any(|one| one.request.network == *name) {
+        if container.connections.iter().any(|connection| connection.request.network == *name) {
             return refusal(
                 ErrorKind::Forbidden,
                 format!("endpoint with name {} already exists in network {name}", container.name),
             );
         }
-        if container.connections.iter().any(|one| is_alone(&one.request.network) || is_alone(name)) {
+        if container
+            .connections
+            .iter()
+            .any(|connection| is_alone(&connection.request.network) || is_alone(name))
+        {
             let message = "container cannot be connected to multiple networks with one of the networks in private (none) mode";
             let of_host = "container sharing network namespace with another container or host cannot be connected to any other network";
             let has_host = name == "host" || container.connections[0].request.network == "host";
@@ -397,9 +425,9 @@ impl SimulatedCluster {
     ) -> Result<(), EngineError> {
         let container = Arc::clone(self.standalone(id));
         let local = self.local_network(container.host, network);
-        let is_meant = |one: &&Connection| {
-            one.request.network == local.as_ref().map_or(network, |local| &local.name)
-                || one
+        let is_meant = |connection: &&Connection| {
+            connection.request.network == local.as_ref().map_or(network, |local| &local.name)
+                || connection
                     .overlay
                     .as_ref()
                     .is_some_and(|overlay| find_network_among(&[overlay], network, self.seed).is_ok())
@@ -419,7 +447,8 @@ impl SimulatedCluster {
     /// A host that has left its swarm disconnects its containers from the networks of that.
     pub(in crate::cluster) fn leave_overlays(&mut self, host: HostId, effects: &mut Effects) {
         for id in self.standalone_ids(host) {
-            let local = self.standalone(id).connections.iter().filter(|one| one.overlay.is_none());
+            let local =
+                self.standalone(id).connections.iter().filter(|connection| connection.overlay.is_none());
             self.reconnect(id, local.cloned().collect(), effects);
             self.bind_ports(id, effects).ok();
         }

@@ -11,7 +11,7 @@ pub struct NamedAddress {
     pub address: Ipv4Addr,
     /// The task that has it; none for the virtual address of a service.
     pub task: Option<TaskId>,
-    /// The host of that task.
+    /// The host of the task that has the address.
     pub host: Option<HostId>,
 }
 

@@ -22,7 +22,7 @@ impl View<'_> {
         self.leader().or_else(best)
     }
 
-    /// All nodes, as that manager lists them.
+    /// All nodes, as the [asked manager](Self::asked_manager) lists them.
     #[must_use]
     pub fn node_listings(&self) -> Vec<NodeListing> {
         let Some(manager) = self.asked() else { return Vec::new() };
@@ -31,13 +31,13 @@ impl View<'_> {
         manager.store().nodes().map(listing).collect()
     }
 
-    /// The manager status of a node, according to that manager. `None` if the node is not a manager.
+    /// The manager status of a node, according to the [asked manager](Self::asked_manager). `None` if the node is not a manager.
     #[must_use]
     pub fn manager_status(&self, node: NodeId) -> Option<ManagerStatus> {
         self.asked()?.status_of(node)
     }
 
-    /// All services, as that manager lists them.
+    /// All services, as the [asked manager](Self::asked_manager) lists them.
     #[must_use]
     pub fn service_listings(&self) -> Vec<ServiceListing> {
         let Some(manager) = self.asked() else { return Vec::new() };
@@ -60,22 +60,22 @@ impl View<'_> {
         Some(service_status(store, store.service(service)?).completed)
     }
 
-    /// The output of `docker node ls` on that manager.
+    /// The output of `docker node ls` on the [asked manager](Self::asked_manager).
     #[must_use]
     pub fn node_table(&self, now: SimTime) -> String {
-        let own = self.asked_manager().and_then(|host| self.node_of_host(host));
-        client::node_table(&self.node_listings(), own, &Listing::default(), self.viewpoint(now))
+        let asked_node = self.asked_manager().and_then(|host| self.node_of_host(host));
+        client::node_table(&self.node_listings(), asked_node, &Listing::default(), self.viewpoint(now))
             .expect(ALWAYS_PRINTED)
     }
 
-    /// The output of `docker service ls` on that manager.
+    /// The output of `docker service ls` on the [asked manager](Self::asked_manager).
     #[must_use]
     pub fn service_table(&self, now: SimTime) -> String {
         client::service_table(&self.service_listings(), &Listing::default(), self.viewpoint(now))
             .expect(ALWAYS_PRINTED)
     }
 
-    /// The output of `docker service ps` for a service on that manager.
+    /// The output of `docker service ps` for a service on the [asked manager](Self::asked_manager).
     #[must_use]
     pub fn task_table(&self, service: &str, now: SimTime) -> String {
         self.first_tasks(service, usize::MAX, now).0

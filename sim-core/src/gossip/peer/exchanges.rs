@@ -266,8 +266,8 @@ impl<V: Payload> Peer<V> {
     fn join_network(&mut self, network: NetworkId, effects: &mut PeerEffects<V>) {
         let version = self.tables.join(effects.now, network, &mut effects.versions);
         self.announce_part(network, version, false);
-        let own = self.id;
-        let partners = self.tables.group(network).iter().copied().filter(|peer| *peer != own).collect();
+        let own_id = self.id;
+        let partners = self.tables.group(network).iter().copied().filter(|peer| *peer != own_id).collect();
         let exchange = self.begin(effects.now, ExchangeKind::JoinNetwork { network, partners });
         self.compare_next(exchange, effects);
     }
@@ -315,11 +315,11 @@ impl<V: Payload> Peer<V> {
     /// Called after a transmission, for which an exchange may have waited.
     pub(super) fn look_for_announced(&mut self, effects: &mut PeerEffects<V>) {
         let now = effects.now;
-        let own = self.id;
+        let own_id = self.id;
         for exchange in self.exchanges.values_mut() {
             let sent = match exchange.step {
-                Step::Announce { version } => !self.node_rumors.contains((own, version)),
-                Step::BroadcastLeave => !self.rumors.contains(own),
+                Step::Announce { version } => !self.node_rumors.contains((own_id, version)),
+                Step::BroadcastLeave => !self.rumors.contains(own_id),
                 Step::Connect | Step::Records { .. } | Step::Pause => false,
             };
             if sent && exchange.deadline > now {
@@ -334,9 +334,9 @@ impl<V: Payload> Peer<V> {
     /// Continues exchanges whose event was sent often enough before the next packet leaves, if they win the race: in
     /// the real system, a goroutine waits for the transmission while the next packet is being sent.
     pub(super) fn go_on_announced(&mut self, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
-        let own = self.id;
+        let own_id = self.id;
         let is_sent = |exchange: &Exchange| match exchange.step {
-            Step::Announce { version } => !self.node_rumors.contains((own, version)),
+            Step::Announce { version } => !self.node_rumors.contains((own_id, version)),
             Step::BroadcastLeave | Step::Connect | Step::Records { .. } | Step::Pause => false,
         };
         let sent: Vec<u32> =

@@ -16,7 +16,7 @@ pub(crate) struct Probe {
     began: SimTime,
     /// Number of helpers that will report if they get no answer either.
     helpers: u8,
-    /// Number of helpers that have reported that.
+    /// Number of helpers that have reported that they got no answer either.
     nacks: u8,
     /// The target has answered over a connection.
     reached_by_connection: bool,

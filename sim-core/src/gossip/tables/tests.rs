@@ -26,14 +26,14 @@ fn new_versions_of_two_records_change_the_sum() {
 
 #[test]
 fn a_peer_that_considers_itself_gone_still_announces_its_membership() {
-    let (own, network) = (PeerId(1), NetworkId(0));
-    let (mut here, mut there) = (Tables::<Nothing>::new(own), Tables::<Nothing>::new(PeerId(2)));
+    let (own_id, network) = (PeerId(1), NetworkId(0));
+    let (mut here, mut there) = (Tables::<Nothing>::new(own_id), Tables::<Nothing>::new(PeerId(2)));
     let mut effects = PeerEffects::default();
     here.join(SimTime::ZERO, network, &mut effects.versions);
-    here.forget(own, &mut effects);
-    assert!(!here.takes_part(own, network) && here.group(network).is_empty());
+    here.forget(own_id, &mut effects);
+    assert!(!here.takes_part(own_id, network) && here.group(network).is_empty());
     for part in here.memberships() {
         there.receive_part(SimTime::ZERO, part, true, &mut effects);
     }
-    assert!(there.takes_part(own, network));
+    assert!(there.takes_part(own_id, network));
 }

@@ -213,10 +213,10 @@ impl<K, V> Chunks<K, V> {
     }
 
     pub(super) fn into_entries(self) -> IntoEntries<K, V> {
-        let (one, many) = match self {
+        let (single, many) = match self {
             Chunks::One(chunk) => (chunk, Vec::new()),
             Chunks::Many(chunks, _) => (Vec::new(), chunks),
         };
-        one.into_iter().chain(many.into_iter().flatten())
+        single.into_iter().chain(many.into_iter().flatten())
     }
 }

@@ -69,7 +69,8 @@ pub(super) fn remove_file(transaction: &mut Transaction<'_>, id: FileId) -> Resu
     let uses = |service: &&Arc<Service>| {
         service.spec.task.container.files(kind).iter().any(|reference| reference.file == Some(id))
     };
-    let services: Vec<String> = store.services().filter(uses).map(|it| it.name().to_owned()).collect();
+    let services: Vec<String> =
+        store.services().filter(uses).map(|service| service.name().to_owned()).collect();
     if !services.is_empty() {
         return Err(FileError::InUse { kind, name, services }.into());
     }
@@ -104,7 +105,9 @@ pub(super) fn resolve_files(container: &mut ContainerSpec, store: &Store) -> Res
     for kind in FileKind::ALL {
         let references = container.files_mut(kind);
         let mut targets = SortedMap::new();
-        for FileReference { name, target, .. } in references.iter().filter(|it| it.file.is_none()) {
+        for FileReference { name, target, .. } in
+            references.iter().filter(|reference| reference.file.is_none())
+        {
             let Some(target) = target else { continue };
             if targets.insert(target.name.clone(), ()).is_some() {
                 return Err(FileError::TargetTwice(kind, name.clone()));

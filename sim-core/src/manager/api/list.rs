@@ -209,11 +209,11 @@ pub fn inspect_nodes(
 /// If there is no cluster object.
 pub(crate) fn inspect_swarm(
     store: &Store,
-    own: Option<NodeId>,
+    own_node: Option<NodeId>,
     members: &MemberList,
 ) -> Result<SwarmDetails, ApiError> {
     let cluster = Arc::clone(store.cluster().ok_or(ApiError::NoCluster)?);
-    let node = own.and_then(|own| store.node(own));
+    let node = own_node.and_then(|own_node| store.node(own_node));
     let own = node.map(|node| NodeListing { node: Arc::clone(node), manager: members.get(node.id) });
     Ok(SwarmDetails { cluster, own })
 }

@@ -232,7 +232,7 @@ fn updated_service(
     let container = &mut Arc::make_mut(&mut spec.task).container;
     container
         .mounts
-        .sort_indirect_by(|one, other| (&one.source, &one.target).cmp(&(&other.source, &other.target)));
+        .sort_indirect_by(|left, right| (&left.source, &left.target).cmp(&(&right.source, &right.target)));
     tag_image(container);
     container.forget_image_spelling();
     resolve_files(container, store)?;

@@ -37,8 +37,9 @@ impl Dispatcher {
         // A manager tells its own agent's address, which is the one that it advertises. Others show theirs when they
         // connect.
         let foreign = context.effects.addresses.listed(from).filter(|_| object.role == NodeRole::Manager);
-        let own = self.periods.setup.hosts.get(from).map(|host| context.effects.addresses.of(from, host));
-        let address = foreign.map(|foreign| foreign.address).or(own);
+        let host_address =
+            self.periods.setup.hosts.get(from).map(|host| context.effects.addresses.of(from, host));
+        let address = foreign.map(|foreign| foreign.address).or(host_address);
         self.queue.mark_ready(node, address, description, cause);
         self.forget_down(node, context);
         self.queue.wait(PendingSession { reply, object, resumed, cause, hung_up: false });

@@ -49,7 +49,7 @@ pub(super) enum Pending {
 pub(super) enum QueuedEvent<'a> {
     /// A change, and the fact that causes the reactions to it.
     Change(&'a Change, FactId),
-    /// The same in short.
+    /// The summary of a task's change, and the fact that causes the reactions to it.
     Summary(TaskSummary, FactId),
     /// A position in a commit, for a routine that was watching the object when the event was queued.
     Watched(Arc<Commit>, usize),
@@ -92,7 +92,7 @@ impl Commit {
         Arc::new(Commit { changes: Changes::Whole(Arc::clone(changes)), causes })
     }
 
-    /// The same commit without its objects. None if it has few changes, or others than new versions of tasks.
+    /// A copy of the commit with summaries in place of its objects. None if it has few changes, or others than new versions of tasks.
     pub(super) fn summarized(&self) -> Option<Arc<Self>> {
         const CHANGES_MIN: usize = 64;
         let Changes::Whole(changes) = &self.changes else { return None };

@@ -33,9 +33,11 @@ impl LoopSet {
     pub(super) fn watching(&self) -> impl Iterator<Item = Routine> {
         let others = self.others.iter().filter(|(kind, _)| **kind != LoopKind::Api);
         let dispatcher = self.dispatcher.iter().map(|_| (LoopKind::Dispatcher, 1));
-        others.map(|(kind, own)| (*kind, own.copies())).chain(dispatcher).flat_map(|(owner, copies)| {
-            (0..copies).map(move |copy| Routine { owner, number: Routine::number_in(copy, MAIN_ROUTINE) })
-        })
+        others.map(|(kind, control_loop)| (*kind, control_loop.copies())).chain(dispatcher).flat_map(
+            |(owner, copies)| {
+                (0..copies).map(move |copy| Routine { owner, number: Routine::number_in(copy, MAIN_ROUTINE) })
+            },
+        )
     }
 
     /// Replaces a loop.
@@ -43,7 +45,7 @@ impl LoopSet {
         self.others.insert(kind, by);
     }
 
-    /// The same in the order of starting and stopping, with the dispatcher first (spec control-plane 5.1, 5.2).
+    /// The kinds of the loops in the order of starting and stopping, with the dispatcher first (spec control-plane 5.1, 5.2).
     pub(super) fn dispatcher_first(&self) -> Vec<LoopKind> {
         let mut kinds = self.kinds();
         kinds.sort_indirect_by_key(|kind| *kind != LoopKind::Dispatcher);

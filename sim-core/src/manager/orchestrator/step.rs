@@ -21,7 +21,7 @@ pub(crate) enum OrchestratorStep {
     Remove(TaskId),
     /// Shuts a task down and replaces it if its policy allows.
     Restart(TaskId),
-    /// The same for a task that has ended during its delayed start.
+    /// Like [`Self::Restart`], for a task that has ended during its delayed start.
     RestartAgain(TaskId),
     /// Starts a task that is ready.
     Start(TaskId),

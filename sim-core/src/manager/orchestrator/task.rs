@@ -66,13 +66,13 @@ pub(crate) fn is_task_dirty(service: &Service, task: &Task, node: Option<&Node>,
         || (has_pulled_its_image(task) && at_most_pull_options_differ(wanted, &task.spec));
     let no_endpoint = EndpointSpec::default();
     let endpoint = service.spec.endpoint.as_ref().unwrap_or(&no_endpoint);
-    !same_spec || task.endpoint.as_ref().is_some_and(|own| own.spec != *endpoint)
+    !same_spec || task.endpoint.as_ref().is_some_and(|current| current.spec != *endpoint)
 }
 
 /// True if the specs differ in their placement and in nothing else.
-pub(crate) fn only_placement_differs(wanted: &TaskSpec, own: &TaskSpec) -> bool {
-    wanted.placement != own.placement
-        && TaskSpec { placement: own.placement.clone(), ..wanted.clone() } == *own
+pub(crate) fn only_placement_differs(wanted: &TaskSpec, current: &TaskSpec) -> bool {
+    wanted.placement != current.placement
+        && TaskSpec { placement: current.placement.clone(), ..wanted.clone() } == *current
 }
 
 fn meets_constraints(spec: &TaskSpec, node: &Node, seed: u64) -> bool {
@@ -85,10 +85,10 @@ fn has_pulled_its_image(task: &Task) -> bool {
         && (TaskState::Ready..=TaskState::Running).contains(&task.status.state)
 }
 
-fn at_most_pull_options_differ(wanted: &TaskSpec, own: &TaskSpec) -> bool {
-    let pull_options = own.container.pull_options.clone();
+fn at_most_pull_options_differ(wanted: &TaskSpec, current: &TaskSpec) -> bool {
+    let pull_options = current.container.pull_options.clone();
     let container = ContainerSpec { pull_options, ..wanted.container.clone() };
-    TaskSpec { container, ..wanted.clone() } == *own
+    TaskSpec { container, ..wanted.clone() } == *current
 }
 
 #[cfg(test)]

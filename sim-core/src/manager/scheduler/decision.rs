@@ -112,8 +112,8 @@ pub(super) fn unplaced(task: &Arc<Task>, err: &str, now: SimTime) -> Arc<Task> {
 }
 
 /// True if at most the time differs, which is not a reason to write.
-fn same_status(one: &TaskStatus, other: &TaskStatus) -> bool {
-    one.state == other.state && one.message == other.message && one.err == other.err
+fn same_status(left: &TaskStatus, right: &TaskStatus) -> bool {
+    left.state == right.state && left.message == right.message && left.err == right.err
 }
 
 fn node_is_current(task: &Task, nodes: &NodeSet, transaction: &Transaction<'_>) -> bool {

@@ -152,7 +152,7 @@ impl Scheduler {
         explanations.given().first().cloned()
     }
 
-    /// The same if a placement policy decides.
+    /// Explains where the placement policy would put a task now if it were the only one waiting. None without a policy.
     pub(crate) fn explain_policy_now(
         &self,
         task: &Task,

@@ -100,12 +100,13 @@ mod tests {
     #[test]
     fn a_cleanup_drops_services_with_only_old_failures() {
         let mut failures = RecentFailures::new(SimTime::ZERO);
-        let [one, two] = [1, 2].map(|id| VersionedService { service: Some(ServiceId(id)), spec_version: 1 });
-        failures.record(one, SimTime::ZERO);
-        failures.record(two, SimTime::from_secs(299));
-        assert!(failures.knows(one));
-        failures.record(two, SimTime::from_secs(300));
-        assert!(!failures.knows(one));
-        assert_eq!(failures.count(two, SimTime::from_secs(300)), 2);
+        let [first, second] =
+            [1, 2].map(|id| VersionedService { service: Some(ServiceId(id)), spec_version: 1 });
+        failures.record(first, SimTime::ZERO);
+        failures.record(second, SimTime::from_secs(299));
+        assert!(failures.knows(first));
+        failures.record(second, SimTime::from_secs(300));
+        assert!(!failures.knows(first));
+        assert_eq!(failures.count(second, SimTime::from_secs(300)), 2);
     }
 }

@@ -26,7 +26,7 @@ use crate::model::{Explanations, FactId, NodeId, Task};
 pub(super) const ASSIGNED_MESSAGE: &str = "scheduler assigned task to node";
 
 /// The index is used for groups with at most one task per this many nodes.
-const FEW_OF: usize = 8;
+const MIN_NODES_PER_TASK: usize = 8;
 
 /// A group while its tasks are being placed.
 pub(super) struct Group<'a> {
@@ -63,8 +63,8 @@ impl Group<'_> {
     /// Without placement preferences, the best nodes from an index, if there is one and enough nodes pass.
     /// Then every task gets a node, and rejections need not be counted.
     fn best_by_index(&mut self, wanted: usize) -> Option<Vec<Candidate>> {
-        let few = wanted.saturating_mul(FEW_OF) <= self.nodes.len();
-        if !few || !matches!(self.tie_break, TieBreaker::ById) {
+        let is_small_group = wanted.saturating_mul(MIN_NODES_PER_TASK) <= self.nodes.len();
+        if !is_small_group || !matches!(self.tie_break, TieBreaker::ById) {
             return None;
         }
         let index = self.rank_indexes.of(self.service, self.nodes, self.now)?;

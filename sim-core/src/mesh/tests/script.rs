@@ -258,11 +258,11 @@ impl Script {
     }
 
     fn routes(&self, routes: &[Result<Target, Refusal>]) -> String {
-        let one = |route: &Result<Target, Refusal>| match route {
+        let describe = |route: &Result<Target, Refusal>| match route {
             Ok(target) => self.tasks[target.task.0 as usize].clone(),
             Err(refusal) => format!("{refusal:?}"),
         };
-        routes.iter().map(one).collect::<Vec<_>>().join(" ")
+        routes.iter().map(describe).collect::<Vec<_>>().join(" ")
     }
 
     /// Prints the container port that a packet to its ingress address reaches: `n1 web.1 8080`.

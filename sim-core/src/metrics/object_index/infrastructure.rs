@@ -12,6 +12,6 @@ pub struct AllocatedNetwork {
     pub created: SimTime,
     /// The network.
     pub network: Arc<Network>,
-    /// Those of its subnets that contain an address that a host had at the start, each with these hosts.
+    /// The subnets of the network that contain an address that a host had at the start, each with these hosts.
     pub overlaps: Vec<(Subnet, Vec<HostId>)>,
 }

@@ -125,7 +125,7 @@ pub enum SpecChange {
         kind: FileKind,
         /// References by name.
         add: Vec<FileReference>,
-        /// Names of those to remove.
+        /// Names of the secrets or configs to remove.
         remove: Vec<String>,
     },
     /// `--log-driver` with its `--log-opt`s.

@@ -34,7 +34,7 @@ pub struct LogPrefix {
 /// A time as the user gives it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LogMoment {
-    /// So long before the command runs.
+    /// A duration before the time at which the command runs.
     Ago(SimDuration),
     /// At this time.
     At(SimTime),

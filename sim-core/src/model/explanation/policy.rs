@@ -56,12 +56,13 @@ impl PolicyExplanation {
     /// The whole explanation: the time, one line per node, and the decision. `>` marks the node that got the task.
     #[must_use]
     pub fn text(&self, name_of: impl Fn(NodeId) -> String) -> String {
-        let own = if let PolicyOutcome::Confirmed(node) = self.outcome { Some(node) } else { None };
-        let place = own.map_or_else(|| self.slot.0.to_string(), &name_of);
+        let confirmed_node =
+            if let PolicyOutcome::Confirmed(node) = self.outcome { Some(node) } else { None };
+        let place = confirmed_node.map_or_else(|| self.slot.0.to_string(), &name_of);
         self.text_about(&format!("{}.{place}", self.service), name_of)
     }
 
-    /// The same with a name for the task.
+    /// The whole explanation, like [`Self::text`], with `task` as the name of the task.
     #[doc(hidden)]
     pub fn text_about(&self, task: &str, name_of: impl Fn(NodeId) -> String) -> String {
         let PolicyExplanation { time, nodes, .. } = self;
@@ -102,8 +103,11 @@ impl PolicyExplanation {
         };
         let runner_up = name_of(*runner_up);
         match best.deciding_keys(second) {
-            Some((own, other)) => {
-                format!("it ranks above {runner_up} by {} ({} against {})", own.name, own.value, other.value)
+            Some((best_key, second_key)) => {
+                format!(
+                    "it ranks above {runner_up} by {} ({} against {})",
+                    best_key.name, best_key.value, second_key.value
+                )
             }
             None if best.compare(second).is_eq() => format!("a tie with {runner_up}"),
             None => format!("its rank has fewer keys than that of {runner_up}"),

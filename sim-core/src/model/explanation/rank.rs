@@ -65,7 +65,7 @@ impl Rank {
     /// The first pair of keys that differ.
     pub(super) fn deciding_keys(&self, other: &Rank) -> Option<(RankKey, RankKey)> {
         let mut pairs = self.keys.iter().copied().zip(other.keys.iter().copied());
-        pairs.find(|(own, others)| own.cost() != others.cost())
+        pairs.find(|(key, others)| key.cost() != others.cost())
     }
 }
 

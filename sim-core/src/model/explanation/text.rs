@@ -15,12 +15,13 @@ impl Explanation {
     /// while it waits, after its slot 0, since the decision does not say for which node it is. `Cluster::explain` knows that.
     #[must_use]
     pub fn text(&self, name_of: impl Fn(NodeId) -> String) -> String {
-        let own = if let PlacementOutcome::Confirmed { node } = self.outcome { Some(node) } else { None };
-        let place = own.map_or_else(|| self.slot.0.to_string(), &name_of);
+        let confirmed_node =
+            if let PlacementOutcome::Confirmed { node } = self.outcome { Some(node) } else { None };
+        let place = confirmed_node.map_or_else(|| self.slot.0.to_string(), &name_of);
         self.text_about(&format!("{}.{place}", self.service), name_of)
     }
 
-    /// The same with a name for the task.
+    /// The whole explanation, like [`Self::text`], with `task` as the name of the task.
     #[doc(hidden)]
     pub fn text_about(&self, task: &str, name_of: impl Fn(NodeId) -> String) -> String {
         let mut text = format!("{task} at {}\n", self.time);

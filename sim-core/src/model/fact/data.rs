@@ -36,14 +36,14 @@ pub enum DataEvent {
     },
     /// Only others have written to the copy, and the task's predecessor had another one.
     Foreign {
-        /// One of those others.
+        /// One of the tasks that have written to the copy.
         writer: TaskId,
         /// What the predecessor had.
         left: LeftCopy,
     },
     /// Another task has the copy open.
     SecondWriter {
-        /// That task.
+        /// The task that already has the copy open.
         first: TaskId,
         /// What follows. `None` if the image does not say.
         outcome: Option<SecondWriter>,
@@ -75,7 +75,7 @@ pub enum DataEvent {
     },
     /// The engine has created a local volume, although the one with this name on another host is shared.
     NotShared {
-        /// That host.
+        /// The host on which the volume with this name is shared.
         shared_on: HostId,
     },
     /// The task has no data and lacks an environment variable that its program needs to create it, so that exits.

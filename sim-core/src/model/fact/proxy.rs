@@ -39,7 +39,7 @@ pub struct ProxyFailure {
     pub network: Option<NetworkId>,
     /// True if the proxy had the address of the task itself, and not a virtual IP or a name.
     pub is_direct: bool,
-    /// When the program of that task had ended.
+    /// When the program of the upstream task had ended.
     #[fact(key = "ended_ns")]
     pub ended: Option<SimTime>,
     /// When the proxy was to poll next, as the requests arrived. None if it never does, or if its polls were failing.

@@ -60,13 +60,14 @@ impl DataBehaviour {
     pub fn missing_variable(&self, container: &ContainerSpec) -> Option<&str> {
         let first = self.requires.first()?;
         let is_required = |(name, value): (&str, &str)| {
-            !value.is_empty() && self.requires.iter().any(|own| own == name.trim_end_matches("_FILE"))
+            !value.is_empty()
+                && self.requires.iter().any(|required| required == name.trim_end_matches("_FILE"))
         };
         // The entry point of the image makes this check, and a script may set the variable.
         let is_checked = container.command.is_empty()
             && last_of_script(container).is_empty()
             && runs_program(container, &self.commands);
-        (is_checked && !container.env.iter().filter_map(|own| own.split_once('=')).any(is_required))
+        (is_checked && !container.env.iter().filter_map(|variable| variable.split_once('=')).any(is_required))
             .then_some(first)
     }
 
@@ -135,32 +136,32 @@ pub enum SecondWriter {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Reads {
-    /// All.
+    /// Data of any version.
     Any,
-    /// Those with the same first number.
+    /// Data of the same major version.
     SameMajor,
-    /// Those with the same first two numbers.
+    /// Data of the same major and minor version.
     SameMinor,
-    /// Those with the same first number, or the one before.
+    /// Data of the same or the previous major version.
     PreviousMajor,
-    /// Its own and all older ones, by the first two numbers.
+    /// Data of its own and of all older versions, compared by major and minor version.
     Older,
-    /// Those from the first to the second, by the first two numbers.
+    /// Data of the versions in this range, compared by major and minor version.
     Between(DataVersion, DataVersion),
 }
 
 impl Reads {
-    /// True if a program of version `own` can read what one of version `written` has left.
+    /// True if a program of version `reader` can read what one of version `written` has left.
     #[must_use]
-    pub fn allows(self, own: DataVersion, written: DataVersion) -> bool {
+    pub fn allows(self, reader: DataVersion, written: DataVersion) -> bool {
         // A tag without a second number stands for any.
-        let (own_minor, written_minor) = own.minor.zip(written.minor).unwrap_or_default();
+        let (own_minor, written_minor) = reader.minor.zip(written.minor).unwrap_or_default();
         match self {
             Reads::Any => true,
-            Reads::SameMajor => own.major == written.major,
-            Reads::SameMinor => (own.major, own_minor) == (written.major, written_minor),
-            Reads::PreviousMajor => matches!(own.major.checked_sub(written.major), Some(0 | 1)),
-            Reads::Older => (own.major, own_minor) >= (written.major, written_minor),
+            Reads::SameMajor => reader.major == written.major,
+            Reads::SameMinor => (reader.major, own_minor) == (written.major, written_minor),
+            Reads::PreviousMajor => matches!(reader.major.checked_sub(written.major), Some(0 | 1)),
+            Reads::Older => (reader.major, own_minor) >= (written.major, written_minor),
             Reads::Between(oldest, newest) => {
                 Reads::Older.allows(written, oldest) && Reads::Older.allows(newest, written)
             }

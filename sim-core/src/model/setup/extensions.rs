@@ -15,7 +15,7 @@ pub struct Extensions {
     pub host_changes: BTreeMap<CommandId, Option<HostId>>,
     /// The options of every swarm for its networks, unless the command that creates it has others.
     pub networking: super::SwarmNetworking,
-    /// These options as flags of `docker swarm init`, for the commands that have any.
+    /// The network options that each `docker swarm init` has as flags, for the commands that have any.
     pub init_networking: BTreeMap<CommandId, super::SwarmNetworking>,
     /// How long the token is valid that `--with-registry-auth` stores for a private image, by full image reference or by
     /// image name. Default: for ever.
@@ -62,7 +62,7 @@ impl Extensions {
         by_image(&self.data, reference).filter(|data| !data.paths.is_empty() || !data.volumes.is_empty())
     }
 
-    /// The same, also for an image of which only the required variables are known.
+    /// The data behaviour of an image, like [`Self::data_of`], but also if only its required variables are known.
     pub(crate) fn data_or_variables_of(&self, reference: &str) -> Option<&DataBehaviour> {
         self.data_of(reference).or(by_image(&self.data, reference).filter(|data| !data.requires.is_empty()))
     }

@@ -171,7 +171,7 @@ impl HealthConfig {
         let (service, image) = (service.cloned().unwrap_or_default(), image.cloned().unwrap_or_default());
         let test = if service.test.is_empty() { image.test } else { service.test };
         let given = |span: Option<SimDuration>| span.filter(|span| !span.is_zero());
-        let either = |one: Option<SimDuration>, other| given(one).or(given(other));
+        let either = |preferred: Option<SimDuration>, fallback| given(preferred).or(given(fallback));
         test.first().is_some_and(|kind| kind != "NONE").then(|| HealthConfig {
             test,
             interval: either(service.interval, image.interval),
@@ -275,7 +275,7 @@ impl Images {
         let command: Vec<&str> =
             container.command.iter().chain(&container.args).map(String::as_str).collect();
         let has_file = |path: &str, kind| {
-            container.files(kind).iter().any(|file| file.path(kind).is_some_and(|own| own == path))
+            container.files(kind).iter().any(|file| file.path(kind).is_some_and(|target| target == path))
         };
         if let ["cat", path] = command[..]
             && crate::model::FileKind::ALL.into_iter().any(|kind| has_file(path, kind))

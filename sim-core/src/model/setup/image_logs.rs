@@ -4,9 +4,9 @@ use crate::kernel::{SimDuration, SimTime};
 /// The lines that a program prints.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ImageLogs {
-    /// These lines, when it starts.
+    /// Lines that the program prints once, when it starts.
     AtStart(Vec<String>),
-    /// The same line again and again, for the first time when it starts.
+    /// A line that the program prints periodically, for the first time when it starts.
     Every {
         /// Time from one line to the next.
         interval: SimDuration,

@@ -7,7 +7,7 @@ use crate::model::{Subnet, SwarmPort};
 const DEFAULT_POOL: Subnet = Subnet { address: Ipv4Addr::new(10, 0, 0, 0), prefix_bits: 8 };
 /// The prefix length of the subnets that are cut from a pool.
 const DEFAULT_SUBNET_BITS: u8 = 24;
-/// The longest prefix that the engine accepts for them.
+/// The longest prefix that the engine accepts for the subnets of a pool.
 const SUBNET_BITS_MAX: u8 = 29;
 /// The largest cluster that starts with the default ingress network, whose 253 addresses are shared by nodes, services and
 /// tasks.
@@ -36,7 +36,7 @@ impl SwarmNetworking {
         self.data_path_port.unwrap_or(SwarmPort::Data.number())
     }
 
-    /// That port, unless it is the default one.
+    /// The data path port, unless it is the default one.
     #[must_use]
     pub fn moved_port(&self) -> Option<u16> {
         self.data_path_port.filter(|port| *port != SwarmPort::Data.number())
@@ -76,7 +76,7 @@ impl SwarmNetworking {
             .then(|| format!("Datapath port number is not in valid range (1024-49151) : {port}"))
     }
 
-    /// These options, with those of `others` for what they do not set.
+    /// A copy in which the options that are not set are taken from `others`.
     pub(crate) fn or(&self, others: &SwarmNetworking) -> SwarmNetworking {
         let pools = if self.pools.is_empty() { &others.pools } else { &self.pools };
         SwarmNetworking {

@@ -11,7 +11,7 @@ use crate::model::image::ImageReference;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the fields explain themselves")]
 pub struct HostImage {
-    /// With its tag: `nginx:latest`. Empty for an image without a name.
+    /// The name with its tag: `nginx:latest`. Empty for an image without a name.
     pub name: String,
     /// 64 hexadecimal digits.
     pub id: String,

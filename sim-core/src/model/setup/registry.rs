@@ -37,7 +37,7 @@ pub(crate) enum PullRefusal {
 /// What has happened to the registries so far.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Registries {
-    /// Those that were not always well.
+    /// The state of each registry that has had a fault.
     states: SortedMap<String, RegistryState>,
     /// How often another image has got a tag, by the whole reference.
     pushes: SortedMap<String, u32>,

@@ -30,7 +30,7 @@ pub struct ScriptSource {
     pub scripts: Vec<(SimTime, Option<HostId>, String)>,
     /// The indices of their entries in the timeline.
     pub entries: Vec<usize>,
-    /// The number of hosts before those that they have added.
+    /// The number of hosts before the scripts added any.
     pub first_host: usize,
     /// True if these hosts give way to those of a tutorial.
     #[doc(hidden)]

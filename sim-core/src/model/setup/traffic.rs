@@ -45,12 +45,12 @@ pub enum Origin {
         /// How a load balancer in front of the nodes checks which of them answer, if there is one.
         check: Option<EntryCheck>,
     },
-    /// The tasks of a service send them, in turn.
+    /// The tasks of a service send the requests, in turn.
     Tasks {
         /// Name of the service.
         service: String,
     },
-    /// Programs of an image send them while they serve requests.
+    /// Programs of an image send the requests while they serve other requests.
     Calls {
         /// The image.
         image: String,

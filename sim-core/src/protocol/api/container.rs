@@ -30,7 +30,7 @@ pub(crate) struct ContainerListing {
 impl ContainerListing {
     /// True while it waits for its restart policy to start it.
     pub(crate) fn is_restarting(&self) -> bool {
-        self.standalone.as_ref().is_some_and(|own| matches!(own.phase, Phase::Restarting(_)))
+        self.standalone.as_ref().is_some_and(|standalone| matches!(standalone.phase, Phase::Restarting(_)))
     }
 
     /// Docker's name of its state.
@@ -63,11 +63,11 @@ pub(crate) enum ContainerState {
 /// The result of health checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ContainerHealth {
-    /// There is none yet.
+    /// The health checks have no verdict yet.
     Starting,
-    /// They pass.
+    /// The health checks pass.
     Healthy,
-    /// They fail.
+    /// The health checks fail.
     Unhealthy,
 }
 

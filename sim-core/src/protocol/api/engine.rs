@@ -92,13 +92,13 @@ pub(crate) enum HostRequest {
 /// A request about the volumes of an engine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum VolumeRequest {
-    /// List all of them.
+    /// List all volumes.
     List,
     /// Create one, unless it exists.
     Create(Box<VolumeSpec>),
     /// Remove one. With `force`, it need not exist.
     Remove { name: String, force: bool },
-    /// Remove the unused ones that pass these filters.
+    /// Remove the unused volumes that pass these filters.
     Prune(Vec<(String, String)>),
 }
 
@@ -194,7 +194,7 @@ pub(crate) struct EngineInfo {
     pub live_restore: bool,
     /// The number of containers that run.
     pub running: usize,
-    /// The number of those that do not.
+    /// The number of containers that do not run.
     pub stopped: usize,
 }
 

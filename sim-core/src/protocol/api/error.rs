@@ -20,7 +20,7 @@ pub enum ApiError {
     File(FileError),
     /// A service cannot be attached to the network of the routing mesh.
     AttachedToIngress {
-        /// Name of that network.
+        /// Name of the ingress network.
         network: String,
     },
     /// A port is to be published through the routing mesh, but there is no network for it.
@@ -36,7 +36,7 @@ pub enum ApiError {
         port: u16,
         /// Name of the service that has it.
         name: String,
-        /// That service.
+        /// Id of the service that has the port.
         service: ServiceId,
         /// True if that service publishes the port in host mode.
         host_published: bool,

@@ -12,7 +12,7 @@ pub enum FileError {
     NameInvalid,
     /// No content, or too much.
     Size(FileKind),
-    /// Another one of this kind has this name.
+    /// Another secret, or another config, has this name.
     Exists(FileKind, String),
     /// The content of an existing one cannot change.
     OnlyLabels,
@@ -84,9 +84,9 @@ impl FileError {
             FileError::TargetTwice(kind, name) => {
                 format!("duplicate {} target for {name} not allowed", kind.name())
             }
-            FileError::SameTarget { kind, names: [one, other], target } => {
+            FileError::SameTarget { kind, names: [first, second], target } => {
                 let kind = kind.name();
-                format!("{kind} references '{one}' and '{other}' have a conflicting target: '{target}'")
+                format!("{kind} references '{first}' and '{second}' have a conflicting target: '{target}'")
             }
         }
     }

@@ -85,7 +85,7 @@ pub enum ApiWrite {
     UpdateFile(Box<FileSpec>),
     /// Remove a secret or config.
     RemoveFile {
-        /// Which of the two it is.
+        /// Whether it is a secret or a config.
         kind: FileKind,
         /// Name, id, or beginning of an id.
         file: String,
@@ -135,7 +135,7 @@ pub enum ApiRead {
     ListFiles(FileKind, Filters),
     /// Describe secrets or configs.
     InspectFiles {
-        /// Which of the two they are.
+        /// Whether they are secrets or configs.
         kind: FileKind,
         /// Names, ids, or beginnings of ids.
         files: Vec<String>,

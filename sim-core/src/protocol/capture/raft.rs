@@ -89,7 +89,7 @@ pub struct LogState {
 pub struct LogEntry {
     /// When a log first had it.
     pub at: SimTime,
-    /// The host of that log.
+    /// The host whose log first had the entry.
     pub host: HostId,
     /// The term of the entry before it.
     pub previous_term: u64,

@@ -244,14 +244,14 @@ impl Reader<'_> {
         // A file is taken to name a network that works.
         if wanted.is_none()
             && self.options.may_have_file
-            && addresses.iter().any(|one| self.surroundings.can_use(one))
+            && addresses.iter().any(|address| self.surroundings.can_use(address))
         {
-            choices.retain(|one| self.surroundings.can_use(one));
+            choices.retain(|address| self.surroundings.can_use(address));
         }
         let first = *choices.first()?;
         let blamed = match (wanted, named) {
             (Some(_), None) => ProxyProblem::UnknownNetwork,
-            (None, _) if choices.iter().any(|one| self.surroundings.can_use(one)) => {
+            (None, _) if choices.iter().any(|address| self.surroundings.can_use(address)) => {
                 ProxyProblem::RandomNetwork
             }
             (_, _) => ProxyProblem::OtherNetwork,
@@ -262,7 +262,7 @@ impl Reader<'_> {
                 routing.notice(owner, ProxyProblem::UnknownNetwork, name);
             }
             let unusable: Vec<&Address> =
-                choices.iter().copied().filter(|one| !self.surroundings.can_use(one)).collect();
+                choices.iter().copied().filter(|address| !self.surroundings.can_use(address)).collect();
             if let Some(address) = unusable.first() {
                 let is_hopeless = unusable.len() == choices.len();
                 let problem =
@@ -299,7 +299,7 @@ impl Reader<'_> {
 pub(super) fn check_constraints(options: &Options, labels: &Labels) -> Result<(), Flaw> {
     let Some(text) = &options.constraints else { return Ok(()) };
     let function = |name: &str, arguments: &[&str]| match (name, arguments) {
-        ("label", [key, value]) => Some(Rule::Always(labels.get(*key).is_some_and(|own| own == value))),
+        ("label", [key, value]) => Some(Rule::Always(labels.get(*key).is_some_and(|actual| actual == value))),
         ("labelregex", _) => Some(Rule::Unknown),
         _ => None,
     };

@@ -51,10 +51,12 @@ pub enum Section {
 }
 
 impl Section {
-    /// The one that a part of a key names.
+    /// The section that a part of a key names, such as `routers`.
     #[must_use]
     pub fn named(part: &str) -> Option<Self> {
-        [Section::Routers, Section::Services, Section::Middlewares].into_iter().find(|one| one.name() == part)
+        [Section::Routers, Section::Services, Section::Middlewares]
+            .into_iter()
+            .find(|section| section.name() == part)
     }
 
     pub(super) fn name(self) -> &'static str {
@@ -117,7 +119,7 @@ fn is_unknown(key: &str) -> bool {
     }
     (0..parts.len().min(5)).any(|depth| {
         let path = parts[..depth].join(".");
-        let known = FIELDS.iter().find(|(own, _)| *own == path);
+        let known = FIELDS.iter().find(|(known_path, _)| *known_path == path);
         known.is_some_and(|(_, fields)| !fields.split(' ').any(|field| field == parts[depth]))
     })
 }

@@ -7,7 +7,7 @@ use crate::proxy::rule::Rule;
 use crate::proxy::{Declared, DeclaredPort, DeclaredRoute, RouteKind, values};
 
 pub(super) const HTTP: &str = "http";
-/// The other protocols, which are not simulated.
+/// The protocols besides HTTP, which are not simulated.
 pub(super) const STREAMS: [&str; 2] = ["tcp", "udp"];
 
 /// The options of a router, service or middleware, by the rest of their key in lower case.
@@ -23,22 +23,22 @@ pub struct TraefikLabels<'a> {
 }
 
 impl<'a> TraefikLabels<'a> {
-    /// Those among the labels of a service.
+    /// Parses the labels of a service that are meant for Traefik.
     #[must_use]
     pub fn of(labels: &'a Labels) -> Self {
-        let mut own = TraefikLabels::default();
+        let mut parsed = TraefikLabels::default();
         for (key, value) in labels {
             let Some(path) = keys::path(key) else { continue };
             if let [protocol, section, name, field] = path.splitn(4, '.').collect::<Vec<_>>()[..]
                 && let Some(protocol) = STREAMS.into_iter().chain([HTTP]).find(|known| *known == protocol)
                 && let Some(section) = Section::named(section)
             {
-                let fields = own.definitions.entry((protocol, section, name.to_owned())).or_default();
+                let fields = parsed.definitions.entry((protocol, section, name.to_owned())).or_default();
                 fields.insert(field.to_owned(), value.clone());
             }
-            own.by_path.insert(path, (key, value));
+            parsed.by_path.insert(path, (key, value));
         }
-        own
+        parsed
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -47,7 +47,7 @@ impl<'a> TraefikLabels<'a> {
 
     /// True if they define anything for a protocol.
     pub(super) fn define(&self, protocol: &str) -> bool {
-        self.definitions.keys().any(|(own, ..)| *own == protocol)
+        self.definitions.keys().any(|(defined_protocol, ..)| *defined_protocol == protocol)
     }
 
     /// The value of `traefik.enable`.
@@ -76,10 +76,10 @@ impl<'a> TraefikLabels<'a> {
     /// The keys for which a Traefik before 3.2.2 is too old and that nothing replaces, each with the one that it would read.
     #[must_use]
     pub fn unread(labels: &'a Labels) -> Vec<(&'a str, String)> {
-        let own = Self::of(labels);
+        let parsed = Self::of(labels);
         let unread =
-            ["network", "lbswarm"].into_iter().filter(|name| own.option(name, Some(false)).is_none());
-        unread.filter_map(|name| Some((own.option(name, None)?.0, Spelling::Docker.key(name)))).collect()
+            ["network", "lbswarm"].into_iter().filter(|name| parsed.option(name, Some(false)).is_none());
+        unread.filter_map(|name| Some((parsed.option(name, None)?.0, Spelling::Docker.key(name)))).collect()
     }
 
     /// The spelling in which a further option works.
@@ -95,8 +95,9 @@ impl<'a> TraefikLabels<'a> {
     }
 
     fn all_for(&self, protocol: &'static str, section: Section) -> impl Iterator<Item = (&str, &Fields)> {
-        let definitions =
-            self.definitions.iter().filter(move |((own, kind, _), _)| (*own, *kind) == (protocol, section));
+        let definitions = self.definitions.iter().filter(move |((defined_protocol, kind, _), _)| {
+            (*defined_protocol, *kind) == (protocol, section)
+        });
         definitions.map(|((.., name), fields)| (name.as_str(), fields))
     }
 

@@ -282,14 +282,22 @@ impl Options {
 
     /// The middlewares that the entry points with these ports give to their routers.
     pub(super) fn middlewares_on(&self, ports: Option<&[u16]>) -> Vec<&str> {
-        let is_used =
-            |one: &&EntryPoint| one.port.zip(ports).is_some_and(|(port, ports)| ports.contains(&port));
-        self.entry_points.values().filter(is_used).flat_map(|one| values::items(&one.middlewares)).collect()
+        let is_used = |entry_point: &&EntryPoint| {
+            entry_point.port.zip(ports).is_some_and(|(port, ports)| ports.contains(&port))
+        };
+        self.entry_points
+            .values()
+            .filter(is_used)
+            .flat_map(|entry_point| values::items(&entry_point.middlewares))
+            .collect()
     }
 
     /// The ports that send all clients to another one.
     pub(super) fn redirected_ports(&self) -> impl Iterator<Item = u16> {
-        self.entry_points.values().filter(|one| one.redirects).filter_map(|one| one.port)
+        self.entry_points
+            .values()
+            .filter(|entry_point| entry_point.redirects)
+            .filter_map(|entry_point| entry_point.port)
     }
 }
 

@@ -6,7 +6,7 @@ use crate::model::spec::ContainerSpec;
 
 /// The folder in which Traefik looks for its file first.
 const FOLDER: &str = "/etc/traefik";
-/// The other ones: below the home folder, and the working directory of the image.
+/// The folders in which Traefik looks for its file next: below the home folder, and the working directory of the image.
 const OTHER_FOLDERS: [&str; 2] = ["/root/.config", ""];
 const FILES: [&str; 3] = ["traefik.yml", "traefik.yaml", "traefik.toml"];
 /// Options because of which Traefik 3 exits: as flags, even if it has a file.

@@ -202,10 +202,10 @@ pub(super) fn check_log_matching(first: &Raft<TextPayload>, second: &Raft<TextPa
     let high = first.last().index.min(second.last().index);
     let mut must_agree = false;
     for index in (low..=high).rev() {
-        let (own, other) = (first.log.entries.get(index), second.log.entries.get(index));
-        let (own, other) = (own.expect("in both logs"), other.expect("in both logs"));
-        must_agree |= own.id == other.id;
-        let agree = text::entry(own) == text::entry(other);
+        let (left, right) = (first.log.entries.get(index), second.log.entries.get(index));
+        let (left, right) = (left.expect("in both logs"), right.expect("in both logs"));
+        must_agree |= left.id == right.id;
+        let agree = text::entry(left) == text::entry(right);
         assert!(agree || !must_agree, "I-R3: {} and {} differ at {index}", first.id(), second.id());
     }
 }

@@ -54,25 +54,25 @@ struct Case {
 }
 
 fn event() -> impl Strategy<Value = LockstepEvent> {
-    let one = 0..64usize;
+    let any_index = 0..64usize;
     let pair = (0..64usize, 0..64usize);
     prop_oneof![
-        8 => one.clone().prop_map(LockstepEvent::Tick),
+        8 => any_index.clone().prop_map(LockstepEvent::Tick),
         8 => Just(LockstepEvent::TickAll),
-        2 => one.clone().prop_map(LockstepEvent::Campaign),
-        12 => one.clone().prop_map(LockstepEvent::Propose),
-        2 => one.clone().prop_map(LockstepEvent::Add),
+        2 => any_index.clone().prop_map(LockstepEvent::Campaign),
+        12 => any_index.clone().prop_map(LockstepEvent::Propose),
+        2 => any_index.clone().prop_map(LockstepEvent::Add),
         2 => pair.clone().prop_map(|(at, whom)| LockstepEvent::Remove(at, whom)),
         1 => pair.clone().prop_map(|(at, whom)| LockstepEvent::Update(at, whom)),
         2 => pair.clone().prop_map(|(at, whom)| LockstepEvent::Transfer(at, whom)),
         1 => pair.clone().prop_map(|(at, whom)| LockstepEvent::Unreachable(at, whom)),
         2 => (pair, any::<bool>()).prop_map(|((at, whom), ok)| LockstepEvent::SnapshotReport(at, whom, ok)),
-        60 => one.clone().prop_map(LockstepEvent::Deliver),
+        60 => any_index.clone().prop_map(LockstepEvent::Deliver),
         3 => Just(LockstepEvent::DeliverAll),
-        5 => one.clone().prop_map(LockstepEvent::Lose),
-        3 => one.clone().prop_map(LockstepEvent::Repeat),
-        2 => one.clone().prop_map(LockstepEvent::Restart),
-        4 => (one, 0..4u64).prop_map(|(at, kept)| LockstepEvent::Snapshot(at, kept)),
+        5 => any_index.clone().prop_map(LockstepEvent::Lose),
+        3 => any_index.clone().prop_map(LockstepEvent::Repeat),
+        2 => any_index.clone().prop_map(LockstepEvent::Restart),
+        4 => (any_index, 0..4u64).prop_map(|(at, kept)| LockstepEvent::Snapshot(at, kept)),
     ]
 }
 

@@ -104,8 +104,9 @@ impl RaftCommand {
             "crash" => self.words.iter().for_each(|id| cluster.crash(RaftId(number(id)))),
             "start" => self.words.iter().for_each(|id| cluster.start(RaftId(number(id)))),
             "force-new-cluster" => {
-                let own = self.member();
-                let removed = cluster.node(own).disk.force_new_cluster(own, format!("node-{own}"));
+                let survivor = self.member();
+                let removed =
+                    cluster.node(survivor).disk.force_new_cluster(survivor, format!("node-{survivor}"));
                 printed = format!("removed {}\n", text::list(&removed, ToString::to_string));
             }
             "timeout" => self.set_timeout(cluster),

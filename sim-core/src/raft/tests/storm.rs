@@ -50,30 +50,30 @@ struct Disturbances {
 }
 
 fn event() -> impl Strategy<Value = StormEvent> {
-    let one = 0..64usize;
+    let any_index = 0..64usize;
     let pair = (0..64usize, 0..64usize);
     prop_oneof![
-        6 => one.clone().prop_map(StormEvent::Tick),
+        6 => any_index.clone().prop_map(StormEvent::Tick),
         8 => Just(StormEvent::TickAll),
-        2 => one.clone().prop_map(StormEvent::Campaign),
-        12 => one.clone().prop_map(StormEvent::Propose),
-        4 => one.clone().prop_map(StormEvent::Add),
+        2 => any_index.clone().prop_map(StormEvent::Campaign),
+        12 => any_index.clone().prop_map(StormEvent::Propose),
+        4 => any_index.clone().prop_map(StormEvent::Add),
         2 => pair.clone().prop_map(|(at, whom)| StormEvent::Remove(at, whom)),
         1 => pair.clone().prop_map(|(at, whom)| StormEvent::Update(at, whom)),
         1 => pair.clone().prop_map(|(at, whom)| StormEvent::Transfer(at, whom)),
         1 => pair.clone().prop_map(|(at, whom)| StormEvent::Unreachable(at, whom)),
         2 => (pair.clone(), any::<bool>()).prop_map(|((at, whom), ok)| StormEvent::SnapshotReport(at, whom, ok)),
-        40 => one.clone().prop_map(StormEvent::Deliver),
-        3 => one.clone().prop_map(StormEvent::Lose),
-        2 => one.clone().prop_map(StormEvent::Repeat),
-        6 => one.clone().prop_map(StormEvent::Take),
-        6 => one.clone().prop_map(StormEvent::Write),
-        6 => one.clone().prop_map(StormEvent::Finish),
-        40 => one.clone().prop_map(StormEvent::Work),
+        40 => any_index.clone().prop_map(StormEvent::Deliver),
+        3 => any_index.clone().prop_map(StormEvent::Lose),
+        2 => any_index.clone().prop_map(StormEvent::Repeat),
+        6 => any_index.clone().prop_map(StormEvent::Take),
+        6 => any_index.clone().prop_map(StormEvent::Write),
+        6 => any_index.clone().prop_map(StormEvent::Finish),
+        40 => any_index.clone().prop_map(StormEvent::Work),
         8 => Just(StormEvent::Settle),
-        1 => one.clone().prop_map(StormEvent::Crash),
-        4 => one.clone().prop_map(StormEvent::Start),
-        4 => (one.clone(), 0..4u64).prop_map(|(at, kept)| StormEvent::Snapshot(at, kept)),
+        1 => any_index.clone().prop_map(StormEvent::Crash),
+        4 => any_index.clone().prop_map(StormEvent::Start),
+        4 => (any_index.clone(), 0..4u64).prop_map(|(at, kept)| StormEvent::Snapshot(at, kept)),
         1 => pair.prop_map(|(from, to)| StormEvent::Cut(from, to)),
         1 => Just(StormEvent::Heal),
     ]

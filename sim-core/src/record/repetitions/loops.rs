@@ -61,7 +61,7 @@ impl<'a> Loops<'a> {
         self.lives.get(&task).filter(|life| life.is_inner).map(|life| life.replica)
     }
 
-    /// The same for the tasks that a fact is about, if they have one.
+    /// The replica that a fact is about, if all its tasks are in the middle of that replica's loop.
     pub(super) fn replica_of_fact(&self, fact: &Fact) -> Option<Replica> {
         let mut replicas = Vec::new();
         for_tasks(fact, |task| replicas.push(self.replica(task)));

@@ -22,7 +22,7 @@ struct Kind {
     backend: Party<(Option<TaskId>, Option<Ipv4Addr>)>,
     /// Only if the failure is about the way there.
     host: Option<HostId>,
-    /// Without the times in it.
+    /// The failure at a proxy, without its times.
     at_proxy: Option<ProxyFailure>,
 }
 

@@ -133,9 +133,9 @@ impl TrafficHarness {
         self.world.give_up(host);
     }
 
-    pub(super) fn cut(&mut self, one: HostId, other: HostId) {
+    pub(super) fn cut(&mut self, first: HostId, second: HostId) {
         let fact = self.fact();
-        self.world.cuts.insert((one.min(other), one.max(other)), fact);
+        self.world.cuts.insert((first.min(second), first.max(second)), fact);
     }
 
     pub(super) fn heal(&mut self) {

@@ -33,7 +33,7 @@ fn events() -> impl Strategy<Value = Vec<HarnessEvent>> {
         2 => (0..40_usize).prop_map(HarnessEvent::Remove),
         1 => host.clone().prop_map(HarnessEvent::Crash),
         1 => host.clone().prop_map(HarnessEvent::GiveUp),
-        1 => (host.clone(), host.clone()).prop_map(|(one, other)| HarnessEvent::Cut(one, other)),
+        1 => (host.clone(), host.clone()).prop_map(|(first, second)| HarnessEvent::Cut(first, second)),
         1 => Just(HarnessEvent::Heal),
         1 => host.prop_map(HarnessEvent::Deaf),
         1 => Just(HarnessEvent::Hear),
@@ -132,7 +132,9 @@ fn play(events: &[HarnessEvent]) -> TrafficHarness {
             }
             HarnessEvent::Crash(host) => harness.crash(HostId(*host)),
             HarnessEvent::GiveUp(host) => harness.give_up(HostId(*host)),
-            HarnessEvent::Cut(one, other) if one != other => harness.cut(HostId(*one), HostId(*other)),
+            HarnessEvent::Cut(first, second) if first != second => {
+                harness.cut(HostId(*first), HostId(*second))
+            }
             HarnessEvent::Cut(..) => {}
             HarnessEvent::Heal => harness.heal(),
             HarnessEvent::Deaf(host) => {
@@ -167,8 +169,8 @@ proptest! {
             prop_assert_eq!(answered, total.answered);
             failed += total.failed();
         }
-        let told: u64 = harness.losses.iter().map(|(_, failed)| failed.count).sum();
-        prop_assert_eq!(told, failed, "the facts cover every failure");
+        let recorded: u64 = harness.losses.iter().map(|(_, failed)| failed.count).sum();
+        prop_assert_eq!(recorded, failed, "the facts cover every failure");
         prop_assert!(!harness.traffic.is_active(), "nothing is left to do");
         prop_assert_eq!(harness.traffic.requests.len(), 0);
     }

@@ -196,7 +196,7 @@ fn source(words: &[String]) -> Traffic {
     let (service, port) = get(words, "to").and_then(|to| to.split_once(':')).expect("a target");
     let (protocol, port) = self::port(port);
     let check = EntryCheck { every: SimDuration::from_millis(100), falls: 2, rises: 1 };
-    let has = |word: &str| words.iter().any(|one| one == word);
+    let has = |word: &str| words.iter().any(|given| given == word);
     let origin = match (get(words, "through"), get(words, "from"), get(words, "image")) {
         (Some(hosts), _, _) => Origin::Outside {
             through: hosts.split(',').map(host).collect(),

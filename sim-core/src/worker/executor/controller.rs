@@ -25,7 +25,7 @@ use crate::worker::alarm::Alarm;
 const GOSSIP_CONVERGE_DELAY: SimDuration = SimDuration::from_secs(2);
 /// How long a task waits for addresses of its node (spec networking 1).
 const ATTACHMENTS_TIMEOUT: SimDuration = SimDuration::from_secs(30);
-/// How often it checks for them (spec networking 1).
+/// How often a waiting task checks for the addresses of its node (spec networking 1).
 const ATTACHMENTS_POLL: SimDuration = SimDuration::from_millis(100);
 
 /// The container of a task, and the operations in progress. What few tasks need is in boxes.
@@ -155,14 +155,16 @@ impl Controller {
     ) -> Result<(), OperationError> {
         let Owner { task, site } = owner;
         let digest = digest_of(task).unwrap_or(answer.digest);
-        let (own, image) = (&context.effects.registries.own, &task.spec.container.image);
-        let on_host = own.on_host(site.host, image);
+        let (own_images, image) = (&context.effects.registries.own, &task.spec.container.image);
+        let on_host = own_images.on_host(site.host, image);
         let is_there = match (digest_of(task), answer.refusal) {
             (None, Some(_)) if on_host.is_some() => true,
             _ if on_host.is_some_and(|known| known.digest == Some(digest)) => true,
-            (Some(_), _) if own.is_own(image) && context.images.used.get(image) == Some(&digest) => true,
+            (Some(_), _) if own_images.is_own(image) && context.images.used.get(image) == Some(&digest) => {
+                true
+            }
             // What a user has built is not on a host from the start.
-            (None, Some(_)) if own.is_own(image) => context.images.has_pulled_tag(task),
+            (None, Some(_)) if own_images.is_own(image) => context.images.has_pulled_tag(task),
             (None, Some(_)) => context.images.has_tag(task, site),
             _ => context.images.has(task, digest, site),
         };
@@ -279,11 +281,11 @@ impl Controller {
             ControllerCall::Wait => container.exited().map(|(code, _)| self.outcome_of_exit(code)),
             ControllerCall::Shutdown => (self.pause.is_none() && !container.is_alive()).then_some(Ok(())),
         };
-        if let Some(Err(OperationError::Exit { code: own, unhealthy })) = &mut outcome
+        if let Some(Err(OperationError::Exit { code: reported_code, unhealthy })) = &mut outcome
             && let Some(FailureEnd::Exit { code, is_unhealthy, .. }) =
                 site.failure(task).map(|failure| &failure.end)
         {
-            *unhealthy |= *is_unhealthy && code == own;
+            *unhealthy |= *is_unhealthy && code == reported_code;
         }
         outcome
     }

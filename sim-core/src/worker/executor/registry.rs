@@ -11,10 +11,12 @@ impl ExecutorHost {
     pub(super) fn fits_platform(&self, task: &Task) -> bool {
         let platforms = &self.profile(task).platforms;
         let fits = |wanted: &Platform| {
-            let own = self.platform();
+            let host_platform = self.platform();
             // The scheduler does not know that `armv7l` is `arm`. The engine that pulls does.
-            own.runs(wanted)
-                || wanted.architecture == "arm" && own.architecture.starts_with("armv") && wanted.os == own.os
+            host_platform.runs(wanted)
+                || wanted.architecture == "arm"
+                    && host_platform.architecture.starts_with("armv")
+                    && wanted.os == host_platform.os
         };
         platforms.is_empty() || platforms.iter().any(fits)
     }

@@ -102,7 +102,7 @@ fn final_status_is_never_lost_and_arrives_in_order() {
     }
     assert_eq!(arrived.len(), 100);
     for (task, states) in arrived {
-        assert!(states.is_sorted_by(|one, next| one < next), "{task:?}: {states:?}");
+        assert!(states.is_sorted_by(|previous, next| previous < next), "{task:?}: {states:?}");
         assert_eq!(states.last(), Some(&TaskState::Complete));
     }
 }

@@ -18,7 +18,7 @@ pub struct Bounds {
 }
 
 impl Bounds {
-    /// Those of a Deployment. All are zero for other kinds.
+    /// The bounds for the rollout of a Deployment. All are zero for other kinds of workload.
     #[must_use]
     pub fn of(workload: &Workload) -> Self {
         let replicas = if let Kind::Deployment(replicas) = workload.kind { replicas } else { 0 };

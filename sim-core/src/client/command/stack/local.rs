@@ -14,10 +14,10 @@ fn is_local(spec: &NetworkSpec) -> bool {
     ["bridge", "ipvlan", "macvlan"].contains(&spec.driver())
 }
 
-/// The names of those that a stack has created.
+/// The names of the bridge networks that a stack has created.
 pub(super) fn of_stack<'a>(bridges: &'a [Arc<Bridge>], stack: &'a str) -> impl Iterator<Item = &'a str> {
     let is_own =
-        move |bridge: &&Arc<Bridge>| bridge.spec.labels.get(STACK_LABEL).is_some_and(|own| own == stack);
+        move |bridge: &&Arc<Bridge>| bridge.spec.labels.get(STACK_LABEL).is_some_and(|label| label == stack);
     bridges.iter().filter(is_own).map(|bridge| bridge.spec.name.as_str())
 }
 
@@ -36,7 +36,7 @@ pub(super) fn removal(name: &str) -> Ask {
     HostRequest::Local(Box::new(LocalCommand::RemoveNetwork(name.to_owned()))).into()
 }
 
-/// What one of these requests changes.
+/// The change that `ask` makes, if it creates or removes a local network.
 pub(super) fn change(ask: &Ask) -> Option<ObjectChange> {
     let Ask::Engine(EngineRequest::Host(HostRequest::Local(command))) = ask else { return None };
     let (action, name) = if let LocalCommand::CreateNetwork(spec) = &**command {

@@ -28,7 +28,7 @@ pub(super) fn validate_endpoint(endpoint: &EndpointSpec) -> Result<(), SpecError
 pub(in crate::manager::api) fn check_port_conflicts(
     store: &Store,
     spec: &ServiceSpec,
-    own: Option<ServiceId>,
+    updated_service: Option<ServiceId>,
 ) -> Result<(), ApiError> {
     let wanted: SortedSet<(PortKey, PublishMode)> =
         spec.endpoint.iter().flat_map(numbered_ports).map(|port| (key(port), port.publish_mode)).collect();
@@ -37,7 +37,7 @@ pub(in crate::manager::api) fn check_port_conflicts(
     }
     let on_port = |((protocol, port), _): &(PortKey, PublishMode)| store.services_on_port(*protocol, *port);
     let others: SortedSet<ServiceId> =
-        wanted.iter().flat_map(on_port).filter(|id| Some(*id) != own).collect();
+        wanted.iter().flat_map(on_port).filter(|id| Some(*id) != updated_service).collect();
     for service in others.into_iter().filter_map(|id| store.service(id)) {
         if let Some(port) = service.published_ports().find(|port| clashes(&wanted, port)) {
             return Err(ApiError::PortInUse {

@@ -14,9 +14,9 @@ const END: u64 = 80_000;
 #[derive(Clone, Debug)]
 enum Call {
     Register,
-    /// With the node's latest session.
+    /// A heartbeat with the node's latest session.
     Heartbeat,
-    /// With the session before that.
+    /// A heartbeat with the node's previous session.
     LateHeartbeat,
 }
 

@@ -303,7 +303,9 @@ fn is_task(word: &str) -> bool {
 
 fn availability(word: &str) -> Availability {
     let all = [Availability::Active, Availability::Pause, Availability::Drain];
-    all.into_iter().find(|one| one.name() == word).unwrap_or_else(|| panic!("no availability {word}"))
+    all.into_iter()
+        .find(|availability| availability.name() == word)
+        .unwrap_or_else(|| panic!("no availability {word}"))
 }
 
 fn words(line: &str) -> Vec<String> {

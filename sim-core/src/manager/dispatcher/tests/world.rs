@@ -351,9 +351,9 @@ impl DispatcherWorld {
                         Assignment::Remove { task, cause } => ("-", *task, cause),
                     };
                     line += &format!(" {sign}{}", self.task_name(task));
-                    let own = self.note(*cause);
-                    if own != why {
-                        line += &format!(" ({own})");
+                    let task_cause = self.note(*cause);
+                    if task_cause != why {
+                        line += &format!(" ({task_cause})");
                     }
                 }
                 line

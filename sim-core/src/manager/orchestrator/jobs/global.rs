@@ -13,8 +13,8 @@ pub(super) fn reconcile(service: &Arc<Service>, store: &Store, seed: u64) -> Vec
     let mut on_node: SortedMap<NodeId, &Task> = SortedMap::new();
     let (mut ended, mut outdated) = (Vec::new(), Vec::new());
     for task in store.tasks_of_service(service.id) {
-        let Some(own) = task.job_iteration else { continue };
-        if own != iteration {
+        let Some(task_iteration) = task.job_iteration else { continue };
+        if task_iteration != iteration {
             // Unlike in a replicated job, this includes tasks that have ended.
             if task.desired_state != TaskState::Remove {
                 outdated.push(OrchestratorStep::Remove(task.id));

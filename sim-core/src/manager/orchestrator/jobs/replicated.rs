@@ -57,9 +57,9 @@ pub(super) fn reconcile(
 
 impl SlotCounts {
     fn count(&mut self, task: &Task, iteration: u64) {
-        let Some(own) = task.job_iteration else { return };
+        let Some(task_iteration) = task.job_iteration else { return };
         let observed = task.status.state;
-        if own != iteration {
+        if task_iteration != iteration {
             // Tasks that have ended stay as they are.
             if observed <= TaskState::Running && task.desired_state != TaskState::Remove {
                 self.outdated.push(OrchestratorStep::Remove(task.id));

@@ -57,11 +57,11 @@ fn a_task_is_dirty_if_its_spec_or_node_no_longer_matches() {
 #[test]
 fn only_placement_differs_is_false_for_other_differences() {
     // DTY-005
-    let own = plain("v:1");
-    assert!(!only_placement_differs(&own, &own));
-    assert!(only_placement_differs(&constrained("v:1", &["node==*"]), &own));
-    assert!(!only_placement_differs(&constrained("v:2", &["node==*"]), &own));
-    assert!(!only_placement_differs(&constrained("v:2", &[]), &own));
+    let spec = plain("v:1");
+    assert!(!only_placement_differs(&spec, &spec));
+    assert!(only_placement_differs(&constrained("v:1", &["node==*"]), &spec));
+    assert!(!only_placement_differs(&constrained("v:2", &["node==*"]), &spec));
+    assert!(!only_placement_differs(&constrained("v:2", &[]), &spec));
 }
 
 #[test]

@@ -28,7 +28,7 @@ pub(super) struct TestAgents {
 
 impl TestAgents {
     pub(super) fn task(&self, name: &str) -> TaskId {
-        let found = self.names.iter().find(|(_, own)| *own == name);
+        let found = self.names.iter().find(|(_, task_name)| *task_name == name);
         *found.unwrap_or_else(|| panic!("no task {name}")).0
     }
 

@@ -61,7 +61,7 @@ impl Updater {
     /// Starts a worker on a slot.
     pub(super) fn work_on(
         &mut self,
-        worker: u32,
+        worker_index: u32,
         slot: SlotTasks,
         directory: &Directory,
         context: &mut Context<'_>,
@@ -75,11 +75,11 @@ impl Updater {
             && task.status.state < TaskState::Running
             && !self.is_dirty(task, context.store, directory.seed)
         {
-            let (id, own) = (task.id, &mut self.workers[worker as usize]);
+            let (id, worker) = (task.id, &mut self.workers[worker_index as usize]);
             self.failures.track(id);
-            own.slot = slot.iter().filter(|other| other.id != id).cloned().collect();
-            own.state = State::AwaitingRun(id);
-            return context.watch(own.routine, Interest::Task(id));
+            worker.slot = slot.iter().filter(|other| other.id != id).cloned().collect();
+            worker.state = State::AwaitingRun(id);
+            return context.watch(worker.routine, Interest::Task(id));
         }
         let (step, awaited) = match self.existing_task(&slot, context.store, directory.seed) {
             Some(existing) => {
@@ -95,29 +95,29 @@ impl Updater {
                 (step, Some(Awaited { task: id, is_new: true }))
             }
         };
-        let own = &mut self.workers[worker as usize];
-        own.slot = slot;
-        own.state = State::Writing(awaited);
-        context.update(own.routine, OrchestratorStep::Update(step).into());
+        let worker = &mut self.workers[worker_index as usize];
+        worker.slot = slot;
+        worker.state = State::Writing(awaited);
+        context.update(worker.routine, OrchestratorStep::Update(step).into());
     }
 
     /// Handles the end of a worker's write. After a failure, the slot is skipped.
     pub(super) fn worker_write_done(
         &mut self,
-        worker: u32,
+        worker_index: u32,
         outcome: &WriteOutcome,
         directory: &mut Directory,
         context: &mut Context<'_>,
     ) -> UpdaterState {
         let failed = matches!(outcome, WriteOutcome::Failed(_));
-        let own = &mut self.workers[worker as usize];
-        match own.state {
+        let worker = &mut self.workers[worker_index as usize];
+        match worker.state {
             State::Writing(Some(awaited)) if !failed => {
-                own.state = State::AwaitingStart(awaited);
-                directory.starts.insert(awaited.task, (self.service.id, worker));
+                worker.state = State::AwaitingStart(awaited);
+                directory.starts.insert(awaited.task, (self.service.id, worker_index));
                 UpdaterState::Continues
             }
-            State::Writing(_) | State::ShuttingDownOld => self.slot_is_done(worker, directory, context),
+            State::Writing(_) | State::ShuttingDownOld => self.slot_is_done(worker_index, directory, context),
             State::Idle | State::AwaitingStart(_) | State::AwaitingRun(_) | State::Pausing { .. } => {
                 unreachable!("the worker has no write under way")
             }
@@ -127,88 +127,89 @@ impl Updater {
     /// Continues a worker after the delayed start for which it has waited.
     pub(super) fn start_done(
         &mut self,
-        worker: u32,
+        worker_index: u32,
         directory: &mut Directory,
         context: &mut Context<'_>,
     ) -> UpdaterState {
-        let own = &mut self.workers[worker as usize];
-        let State::AwaitingStart(Awaited { task: id, is_new }) = own.state else {
+        let worker = &mut self.workers[worker_index as usize];
+        let State::AwaitingStart(Awaited { task: id, is_new }) = worker.state else {
             unreachable!("the directory only contains workers that wait for a start")
         };
         if !is_new {
-            return self.slot_is_done(worker, directory, context);
+            return self.slot_is_done(worker_index, directory, context);
         }
-        own.state = State::AwaitingRun(id);
+        worker.state = State::AwaitingRun(id);
         let task = context.store.task(id).cloned();
         if let Some(task) = task.filter(|task| task.status.state >= TaskState::Running) {
-            return self.new_task_runs(worker, &task, directory, context);
+            return self.new_task_runs(worker_index, &task, directory, context);
         }
-        context.watch(own.routine, Interest::Task(id));
+        context.watch(worker.routine, Interest::Task(id));
         UpdaterState::Continues
     }
 
     /// Handles a change of the task for which a worker waits.
     pub(super) fn new_task_changed(
         &mut self,
-        worker: u32,
+        worker_index: u32,
         task: &Task,
         directory: &mut Directory,
         context: &mut Context<'_>,
     ) -> UpdaterState {
-        let own = &self.workers[worker as usize];
-        if own.state != State::AwaitingRun(task.id) || task.status.state < TaskState::Running {
+        let worker = &self.workers[worker_index as usize];
+        if worker.state != State::AwaitingRun(task.id) || task.status.state < TaskState::Running {
             return UpdaterState::Continues;
         }
-        context.unwatch(own.routine);
-        self.new_task_runs(worker, task, directory, context)
+        context.unwatch(worker.routine);
+        self.new_task_runs(worker_index, task, directory, context)
     }
 
     /// Lets a worker take the next slot, once it has finished one and the delay after that is over.
     pub(super) fn worker_is_idle(
         &mut self,
-        worker: u32,
+        worker_index: u32,
         directory: &mut Directory,
         context: &mut Context<'_>,
     ) -> UpdaterState {
-        self.workers[worker as usize].state = State::Idle;
-        self.idle.insert(worker);
+        self.workers[worker_index as usize].state = State::Idle;
+        self.idle.insert(worker_index);
         self.hand_out(directory, context)
     }
 
     /// Handles a new task that runs or has already ended. Old tasks are only shut down if it runs.
     fn new_task_runs(
         &mut self,
-        worker: u32,
+        worker_index: u32,
         task: &Task,
         directory: &mut Directory,
         context: &mut Context<'_>,
     ) -> UpdaterState {
         self.failures.started(task.id, context.now());
         if self.config.order != UpdateOrder::StartFirst || task.status.state != TaskState::Running {
-            return self.slot_is_done(worker, directory, context);
+            return self.slot_is_done(worker_index, directory, context);
         }
-        let own = &mut self.workers[worker as usize];
-        own.state = State::ShuttingDownOld;
-        let step = UpdateStep::ShutDownOld(std::mem::take(&mut own.slot));
-        context.update(own.routine, OrchestratorStep::Update(step).into());
+        let worker = &mut self.workers[worker_index as usize];
+        worker.state = State::ShuttingDownOld;
+        let step = UpdateStep::ShutDownOld(std::mem::take(&mut worker.slot));
+        context.update(worker.routine, OrchestratorStep::Update(step).into());
         UpdaterState::Continues
     }
 
     fn slot_is_done(
         &mut self,
-        worker: u32,
+        worker_index: u32,
         directory: &mut Directory,
         context: &mut Context<'_>,
     ) -> UpdaterState {
         self.slots_done += 1;
-        let own = &mut self.workers[worker as usize];
-        own.slot.clear();
+        let worker = &mut self.workers[worker_index as usize];
+        worker.slot.clear();
         if self.config.delay.is_zero() {
-            return self.worker_is_idle(worker, directory, context);
+            return self.worker_is_idle(worker_index, directory, context);
         }
         let until = context.now() + self.config.delay;
-        let timer = LoopTimer::UpdateDelay { owner: directory.owner, service: self.service.id, worker };
-        own.state = State::Pausing { timer: context.set_timer(timer, until), until };
+        let timer =
+            LoopTimer::UpdateDelay { owner: directory.owner, service: self.service.id, worker: worker_index };
+        worker.state = State::Pausing { timer: context.set_timer(timer, until), until };
         UpdaterState::Continues
     }
 

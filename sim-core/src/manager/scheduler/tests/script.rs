@@ -393,7 +393,7 @@ impl Script {
             let words = split_words(line);
             let number =
                 |key| -> i64 { values(&words, key).next().map_or(0, |text| text.parse().expect(key)) };
-            let (own, other, fail) = (number("own"), number("other"), number("fail"));
+            let (own_tasks, other, fail) = (number("own"), number("other"), number("fail"));
             let is_load =
                 |word: &&String| ["room=", "own=", "other=", "fail="].iter().any(|key| word.starts_with(key));
             let rest: Vec<&str> =
@@ -402,10 +402,10 @@ impl Script {
             let memory = match values(&words, "room").next() {
                 None => String::new(),
                 Some("plenty") => "memory=1000".to_owned(),
-                Some(_) => format!("memory={}", number("room") + own),
+                Some(_) => format!("memory={}", number("room") + own_tasks),
             };
             lines.push(format!("node {name} {memory} {}", rest.join(" ")));
-            lines.push(format!("tasks s {own} node={name} state=RUNNING"));
+            lines.push(format!("tasks s {own_tasks} node={name} state=RUNNING"));
             lines.push(format!("tasks other {other} node={name} state=RUNNING"));
             for number in 0..fail {
                 lines.push(format!("task fail-{name}-{number} service=s node={name} state=RUNNING"));
