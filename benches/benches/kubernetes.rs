@@ -39,7 +39,7 @@ fn cluster(nodes: usize, replicas: u64) -> Setup {
     setup
 }
 
-/// With 100 requests a second.
+/// Adds 100 requests a second to a set-up.
 fn with_requests(mut setup: Setup) -> Setup {
     let (origin, load) =
         (Origin::Outside(vec![NodeId(0), NodeId(1)], None), Load::Constant(SimDuration::from_millis(10)));
@@ -47,7 +47,7 @@ fn with_requests(mut setup: Setup) -> Setup {
     setup
 }
 
-/// With an update of all replicas at 30 s, a hundred at a time.
+/// Adds an update of all replicas at 30 s, a hundred at a time.
 fn with_update(mut setup: Setup, replicas: u64) -> Setup {
     let mut workload = web(replicas, "web:2");
     (workload.max_surge, workload.max_unavailable) = (Some(Amount::Pods(0)), Some(Amount::Pods(100)));

@@ -98,10 +98,10 @@ fn counts() -> BTreeMap<String, u64> {
 }
 
 fn start(name: &str) -> Child {
-    let own = std::env::current_exe().expect("the program knows its path");
+    let executable = std::env::current_exe().expect("the program knows its path");
     Command::new("valgrind")
         .args(["--tool=callgrind", "--callgrind-out-file=/dev/null"])
-        .arg(own)
+        .arg(executable)
         .args(["--run", name])
         .stdout(Stdio::null())
         .stderr(Stdio::piped())

@@ -95,7 +95,7 @@ pub fn run(paths: &[PathBuf], options: &EngineOptions) -> Result<EngineReport, R
             None => variants.push(vec![recording]),
         }
     }
-    variants.sort_by(|one, other| one[0].topic.cmp(&other[0].topic));
+    variants.sort_by(|left, right| left[0].topic.cmp(&right[0].topic));
     let variants = variants.par_iter().map(|runs| {
         let (verdict, left_out) = compare(runs, options);
         let EngineRecording { topic, variant, .. } = &runs[0];
@@ -202,13 +202,13 @@ fn replacements(run: &Planned<'_>) -> Result<Differences, String> {
 /// Differences in words. Several services often differ in the same way, and runs in their times only, so that one
 /// example for each set of services is enough.
 fn words(differences: &BTreeMap<EngineDifference, BTreeSet<String>>) -> String {
-    let mut told: BTreeSet<&String> = BTreeSet::new();
+    let mut covered_roles: BTreeSet<&String> = BTreeSet::new();
     let mut text = String::new();
     for (EngineDifference { recorded, simulated }, roles) in differences {
-        if roles.iter().all(|role| told.contains(role)) {
+        if roles.iter().all(|role| covered_roles.contains(role)) {
             continue;
         }
-        told.extend(roles);
+        covered_roles.extend(roles);
         let separator = if text.is_empty() { "" } else { " | " };
         let roles: Vec<&str> = roles.iter().map(String::as_str).collect();
         write!(text, "{separator}{}: recorded {recorded}; simulated {simulated}", roles.join(" and "))

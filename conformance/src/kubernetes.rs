@@ -40,7 +40,7 @@ impl Default for KubernetesOptions {
 pub struct KubernetesReport {
     /// How many decisions of each kind agree, and how many there are.
     decisions: BTreeMap<Decision, (usize, usize)>,
-    /// The same for whole runs.
+    /// How many whole runs agree, and how many there are.
     runs: (usize, usize),
     /// Each with the id of its run.
     differences: Vec<(String, String)>,

@@ -46,7 +46,7 @@ pub struct RunReport {
     pub late: u64,
     /// The least and the most lost requests of all seeds. `None` if there was no replay.
     pub simulated_lost: Option<RangeInclusive<u64>>,
-    /// The same for late requests.
+    /// The least and the most late requests of all seeds. `None` if there was no replay.
     pub simulated_late: Option<RangeInclusive<u64>>,
     /// The number of seeds that match the recording.
     pub matching_seeds: u64,

@@ -35,7 +35,7 @@ pub fn run(paths: &[PathBuf]) -> Result<ProxyReport, RecordingError> {
     run_with_seeds(paths, &(0..1))
 }
 
-/// The same, with these seeds for the recordings of Traefik.
+/// Replays and compares all recordings in files or folders, with `seeds` for the recordings of Traefik.
 ///
 /// # Errors
 /// As [`run`].

@@ -97,7 +97,7 @@ pub(crate) fn has_lines(path: &Path) -> bool {
     path.extension().is_some_and(|extension| extension == "jsonl")
 }
 
-/// These files, and the `.jsonl` files of these folders.
+/// The files among `paths`, and the `.jsonl` files in the folders among them.
 pub(crate) fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, RecordingError> {
     let mut files = Vec::new();
     for path in paths {

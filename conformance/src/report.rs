@@ -74,8 +74,8 @@ impl Report {
     /// Sorts cases by id, because they are replayed in parallel.
     pub(crate) fn sort(&mut self) {
         for class in self.classes.values_mut() {
-            class.failed.sort_by(|one, other| one.id.cmp(&other.id));
-            class.warned.sort_by(|one, other| one.id.cmp(&other.id));
+            class.failed.sort_by(|left, right| left.id.cmp(&right.id));
+            class.warned.sort_by(|left, right| left.id.cmp(&right.id));
         }
     }
 

@@ -19,7 +19,7 @@ pub(crate) fn parse(file: &Value) -> Result<Scenario, String> {
     })
 }
 
-/// The same with a seed, and with only the first line of the errors.
+/// The scenario of a file with the given seed, or the first line of its errors.
 pub(crate) fn parse_seeded(file: &Value, seed: u64) -> Result<Scenario, String> {
     let scenario = read(file, Some(seed)).map_err(|errors| errors.to_string());
     scenario.map_err(|text| format!("not a scenario: {}", text.lines().next().unwrap_or_default()))

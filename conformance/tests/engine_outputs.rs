@@ -80,7 +80,7 @@ fn recorded() -> Vec<Recorded> {
 /// What the simulated client prints, by command.
 fn simulated(recorded: &[Recorded]) -> BTreeMap<(String, String), String> {
     // Commands in a list run one after the other.
-    let done = COMMANDS.chunk_by(|(one, _), (next, _)| one == next).map(|together| {
+    let done = COMMANDS.chunk_by(|(previous, _), (next, _)| previous == next).map(|together| {
         let lines: Vec<&str> = together.iter().map(|(_, line)| *line).collect();
         json!({ "at": format!("{}s", together[0].0), "docker": lines })
     });
@@ -137,8 +137,8 @@ fn outputs_have_the_lines_of_real_engines() {
     let mut differences = String::new();
     for Recorded { file, command, output } in &recorded {
         let (real, ours) = (without_chance(output), without_chance(&simulated[command]));
-        let only = |one: &BTreeSet<String>, other: &BTreeSet<String>| -> Vec<String> {
-            one.difference(other).cloned().collect()
+        let only = |left: &BTreeSet<String>, right: &BTreeSet<String>| -> Vec<String> {
+            left.difference(right).cloned().collect()
         };
         let (missing, added) = (only(&real, &ours), only(&ours, &real));
         if !missing.is_empty() || !added.is_empty() {

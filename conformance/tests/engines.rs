@@ -53,14 +53,14 @@ fn damaged_recordings_are_rejected_with_their_line() {
         ("row", |run| run["final"]["ps"][0] = json!("kill-any.1|h1|Running|Jogging 3 seconds ago|")),
     ];
     let good = recorded(BY_HAND, KILLED);
-    let mut said = String::new();
+    let mut errors = String::new();
     for (case, spoil) in spoiled {
         let mut bad = good.clone();
         spoil(&mut bad);
         let error = compared(case, &[good.clone(), bad]).expect_err("the line is damaged");
         // The position in the line depends on the order in which the test writes the fields.
         let problem = error.problem.split(" at line ").next().expect("there is a first part");
-        writeln!(said, "{case}: line {}: {problem}", error.line.expect("the error is in a line"))
+        writeln!(errors, "{case}: line {}: {problem}", error.line.expect("the error is in a line"))
             .expect("a text takes everything");
     }
     expect![[r#"
@@ -78,7 +78,7 @@ fn damaged_recordings_are_rejected_with_their_line() {
         order: line 2: ms: 1501 comes after 3000000
         row: line 2: ps: unknown state "Jogging"
     "#]]
-    .assert_eq(&said);
+    .assert_eq(&errors);
 }
 
 #[test]

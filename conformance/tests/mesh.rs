@@ -60,7 +60,7 @@ fn lose(run: &mut Value, outcome: &str, count: u64, first_ms: i64, last_ms: i64)
     });
 }
 
-/// Most of these are what the release 0.1.0 simulated.
+/// Most of the falsified figures are what the release 0.1.0 simulated.
 #[test]
 fn falsified_recordings_disagree() {
     let cases: [(&str, &str, Change, &str); 8] = [

@@ -20,7 +20,7 @@ fn recorded(file: &str, variant: &str) -> Value {
 }
 
 /// The error with which a set rejects a recording, and its line.
-fn said<R>(case: &str, recording: &Value, run: impl Fn(&Path) -> Result<R, RecordingError>) -> String {
+fn rejection<R>(case: &str, recording: &Value, run: impl Fn(&Path) -> Result<R, RecordingError>) -> String {
     let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("{case}.jsonl"));
     fs::write(&file, format!("{recording}\n")).expect("the folder for temporary files can be written");
     match run(&file) {
@@ -72,7 +72,7 @@ fn all_said<R>(spoiled: &[Spoiled], run: impl Fn(&Path) -> Result<R, RecordingEr
     for (case, (file, variant), spoil) in spoiled {
         let mut recording = recorded(file, variant);
         spoil(&mut recording);
-        let _ = write!(text, "{}", said(case, &recording, &run));
+        let _ = write!(text, "{}", rejection(case, &recording, &run));
     }
     text
 }

@@ -26,13 +26,13 @@ pub(super) fn latest(ms: i64) -> i64 {
 }
 
 /// True if two times have the same order of magnitude.
-pub(super) fn is_close(one: i64, other: i64) -> bool {
-    one <= latest(other) && other <= latest(one)
+pub(super) fn is_close(left: i64, right: i64) -> bool {
+    left <= latest(right) && right <= latest(left)
 }
 
 /// True if two numbers of tasks have the same order of magnitude.
-pub(super) fn is_about(one: usize, other: usize) -> bool {
-    one <= 3 * other && other <= 3 * one
+pub(super) fn is_about(left: usize, right: usize) -> bool {
+    left <= 3 * right && right <= 3 * left
 }
 
 /// True if something that happened at this time in the simulation may have come after the end of the recording.
@@ -74,13 +74,14 @@ pub(super) fn service(name: &str, recorded: &History, simulated: &History) -> Op
     }
     let no_rows = Vec::new();
     let rows = |history: &'_ History| history.tables.get(name).cloned();
-    let (one, other) = (rows(recorded)?, rows(simulated).unwrap_or(no_rows));
-    table(&one, &other)
+    let (recorded_rows, simulated_rows) = (rows(recorded)?, rows(simulated).unwrap_or(no_rows));
+    table(&recorded_rows, &simulated_rows)
 }
 
 /// True if the tasks of a slot lived alike.
 fn agree(recorded: &[TaskLife], simulated: &[TaskLife], watched: i64) -> bool {
-    let both = recorded.iter().zip(simulated).all(|(one, other)| lives_agree(one, other, watched));
+    let both =
+        recorded.iter().zip(simulated).all(|(recorded, simulated)| lives_agree(recorded, simulated, watched));
     let created = |life: &TaskLife| life.steps.first().map_or(0, |step| step.at);
     both && simulated.len() >= recorded.len()
         && simulated[recorded.len()..].iter().all(|life| is_late(created(life), watched))
@@ -113,7 +114,9 @@ fn is_cut_off(step: &Step, watched: i64) -> bool {
 }
 
 fn lives_agree(recorded: &TaskLife, simulated: &TaskLife, watched: i64) -> bool {
-    let same = |one: &Step, other: &Step| one.state == other.state && one.error == other.error;
+    let same = |recorded: &Step, simulated: &Step| {
+        recorded.state == simulated.state && recorded.error == simulated.error
+    };
     let seen = durations(recorded, watched).all(|(step, lasted)| {
         let other = after_action(simulated).iter().find(|other| same(step, other));
         match other {
@@ -141,13 +144,13 @@ fn table(recorded: &[Row], simulated: &[Row]) -> Option<EngineDifference> {
         let error = if error.is_empty() { String::new() } else { format!(": {}", short(error)) };
         format!("a row {desired}, {state}{error}")
     };
-    let one = recorded.iter().find(|row| alone(row, simulated, STEADY_MS)).map(words);
+    let only_recorded = recorded.iter().find(|row| alone(row, simulated, STEADY_MS)).map(words);
     // The simulation may be ahead.
-    let other = simulated.iter().find(|row| alone(row, recorded, 2 * STEADY_MS)).map(words);
+    let only_simulated = simulated.iter().find(|row| alone(row, recorded, 2 * STEADY_MS)).map(words);
     let no_row = || "no such row".to_owned();
-    (one.is_some() || other.is_some()).then(|| EngineDifference {
-        recorded: one.unwrap_or_else(no_row),
-        simulated: other.unwrap_or_else(no_row),
+    (only_recorded.is_some() || only_simulated.is_some()).then(|| EngineDifference {
+        recorded: only_recorded.unwrap_or_else(no_row),
+        simulated: only_simulated.unwrap_or_else(no_row),
     })
 }
 

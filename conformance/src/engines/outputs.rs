@@ -47,12 +47,13 @@ pub(super) fn compare(run: &EngineRecording, options: &EngineOptions) -> (Verdic
         };
         difference = typed.iter().zip(&outputs).find_map(|((_, line, recorded), simulated)| {
             let (recorded, simulated) = (output_lines(recorded), output_lines(simulated));
-            let only = |one: &BTreeSet<String>, other: &BTreeSet<String>| {
-                one.difference(other).next().map_or("nothing else".to_owned(), |line| format!("`{line}`"))
+            let only = |left: &BTreeSet<String>, right: &BTreeSet<String>| {
+                left.difference(right).next().map_or("nothing else".to_owned(), |line| format!("`{line}`"))
             };
             (recorded != simulated).then(|| {
-                let (one, other) = (only(&recorded, &simulated), only(&simulated, &recorded));
-                format!("`{line}`: recorded {one}, simulated {other}")
+                let (only_recorded, only_simulated) =
+                    (only(&recorded, &simulated), only(&simulated, &recorded));
+                format!("`{line}`: recorded {only_recorded}, simulated {only_simulated}")
             })
         });
         if difference.is_none() {

@@ -21,7 +21,7 @@ pub(super) enum Measure {
     /// The life of each task, and the final table.
     #[default]
     Tasks,
-    /// The same, and what the docker client prints.
+    /// The life of each task, the final table, and what the docker client prints.
     TasksAndClient,
     /// How many tasks a service created, and how many of them have completed.
     Job,
@@ -54,20 +54,20 @@ pub(super) struct Plan {
 /// The plans for a run. One is enough: they differ in what the run itself decides. An error is the reason why the run
 /// cannot be replayed.
 pub(super) fn plans(recording: &EngineRecording) -> Result<Vec<Plan>, String> {
-    let one = |plan: Result<Plan, String>| plan.map(|plan| vec![plan]);
+    let as_list = |plan: Result<Plan, String>| plan.map(|plan| vec![plan]);
     match recording.topic.as_str() {
-        "a-power-loss" => one(hosts::power_loss(recording)),
-        "b-orderly-stop" => one(hosts::orderly_stop(recording)),
-        "c-engine-killed" => one(hosts::engine_killed(recording)),
-        "d-container-by-hand" => one(containers::by_hand(recording)),
-        "e-cannot-start" => one(containers::cannot_start(recording)),
-        "f-mesh-to-host-port" => one(services::mesh_to_host_port(recording)),
-        "g-env-add" => one(services::env_add(recording)),
-        "h-health" => one(containers::health(recording)),
-        "j-leader-lost-while-starting" => one(managers::lost_while_starting(recording)),
+        "a-power-loss" => as_list(hosts::power_loss(recording)),
+        "b-orderly-stop" => as_list(hosts::orderly_stop(recording)),
+        "c-engine-killed" => as_list(hosts::engine_killed(recording)),
+        "d-container-by-hand" => as_list(containers::by_hand(recording)),
+        "e-cannot-start" => as_list(containers::cannot_start(recording)),
+        "f-mesh-to-host-port" => as_list(services::mesh_to_host_port(recording)),
+        "g-env-add" => as_list(services::env_add(recording)),
+        "h-health" => as_list(containers::health(recording)),
+        "j-leader-lost-while-starting" => as_list(managers::lost_while_starting(recording)),
         "k-job-second-time-leader" => managers::second_time_leader(recording),
-        "m-frozen-host" => one(hosts::frozen(recording)),
-        "m-live-restore" => one(hosts::live_restore(recording)),
+        "m-frozen-host" => as_list(hosts::frozen(recording)),
+        "m-live-restore" => as_list(hosts::live_restore(recording)),
         _ => Err("unknown topic".to_owned()),
     }
 }

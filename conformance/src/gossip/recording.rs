@@ -160,7 +160,7 @@ fn given(line: &Line) -> Option<Given> {
             compared_ms: line.rest["bulk_syncs_started"]
                 .as_array()?
                 .iter()
-                .map(|one| Some((node_in(&one[0])?, one[1].as_f64()?)))
+                .map(|sync| Some((node_in(&sync[0])?, sync[1].as_f64()?)))
                 .collect::<Option<_>>()?,
         },
         _ => return None,
@@ -207,7 +207,7 @@ pub(super) struct Pair {
     pub(super) observer_on_a: bool,
     /// (lost, time) for each event of the owner's record.
     pub(super) events: Vec<(bool, f64)>,
-    /// The same for the owner's membership.
+    /// (lost, time) for each event of the owner's membership.
     pub(super) members: Vec<(bool, f64)>,
 }
 

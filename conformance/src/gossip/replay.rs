@@ -205,7 +205,7 @@ fn partition(
     harness.run_until(start + millis(watched_until_ms.max(heal_ms + 120_000.0)));
     let on_a = |node: u32| side_a.contains(&node);
     let mut pairs: BTreeMap<(u32, u32), Pair> = BTreeMap::new();
-    for (observer, owner) in (0..nodes).flat_map(|one| (0..nodes).map(move |other| (one, other))) {
+    for (observer, owner) in (0..nodes).flat_map(|observer| (0..nodes).map(move |owner| (observer, owner))) {
         if on_a(observer) != on_a(owner) {
             let pair = Pair { observer_on_a: on_a(observer), events: Vec::new(), members: Vec::new() };
             pairs.insert((observer, owner), pair);

@@ -62,7 +62,7 @@ struct Life {
 fn lives(recording: &Recording) -> Vec<Life> {
     let mut lives: Vec<Life> = Vec::new();
     for (index, (_, event)) in recording.history.events.iter().enumerate() {
-        let first = |own: &mut usize| *own = index.min(*own);
+        let first = |earliest: &mut usize| *earliest = index.min(*earliest);
         if let Event::Created(pod) = *event {
             let (set, readiness) = (recording.history.pods[pod].set, Vec::new());
             let [bound, tried, running, left, ended] = [NEVER; 5];

@@ -35,7 +35,7 @@ pub(super) struct Pod {
 pub(super) enum Event {
     Created(usize),
     Bound(usize, usize),
-    /// With the first sentence of the message, if that was recorded.
+    /// A pod fits on no node. The text is the first sentence of the scheduler's message, if that was recorded.
     Unschedulable(usize, Option<String>),
     Running(usize),
     Ready(usize, bool),
@@ -77,7 +77,7 @@ impl History {
         &self.events[self.events.partition_point(|(time, _)| *time < from).min(end)..end]
     }
 
-    /// That of a run of the model whose first step was at this time.
+    /// The history of a run of the model whose first step was at the time `offset`.
     pub(super) fn of_model(outcome: &Outcome, offset: u64) -> Self {
         let store = &outcome.store;
         let sets =
@@ -187,7 +187,7 @@ impl Reader<'_> {
             ["node", name, "ready", status] => Event::NodeReady(recording.node(name)?, status == "True"),
             ["node", name, "taints", _] => {
                 let (node, taints) = (recording.node(name)?, event[4].as_array().ok_or(UNKNOWN)?);
-                let has = |taint: &str| taints.iter().any(|own| own == taint);
+                let has = |taint: &str| taints.iter().any(|listed| listed == taint);
                 let is_repelling = has("unreachable:NoSchedule") || has("not-ready:NoSchedule");
                 let no_schedule = Event::NoSchedule(node, has("unschedulable:NoSchedule"), is_repelling);
                 self.history.events.push((time, no_schedule));

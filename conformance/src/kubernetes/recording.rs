@@ -20,11 +20,11 @@ pub(super) struct Recording {
     /// Its slowest reaction.
     pub(super) lag: u64,
     pub(super) until: u64,
-    /// Those that join later come last.
+    /// All nodes of the run. Nodes that join later come last.
     pub(super) nodes: Vec<Node>,
     pub(super) images: BTreeMap<String, Image>,
     pub(super) steps: Vec<Step>,
-    /// As they were created.
+    /// The workloads as they were created.
     pub(super) workloads: Vec<Workload>,
     pub(super) history: History,
 }

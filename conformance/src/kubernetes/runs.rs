@@ -10,7 +10,7 @@ use super::history::{Event, History};
 use super::recording::{Do, LAST_WRITES, Recording};
 use super::{replay, times};
 
-/// So many seeds must all give what is certain.
+/// The number of seeds that must all reproduce a result which does not depend on chance.
 const CERTAIN_SEEDS: usize = 10;
 /// The Job controller looks this long after a pod has ended.
 const JOB_REACTION: u64 = 1_000;

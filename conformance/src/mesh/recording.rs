@@ -140,7 +140,7 @@ pub(super) struct Requests {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Window {
-    /// A node, or the service that sent them.
+    /// The entry node, or the service that sent the requests.
     pub(super) entry: String,
     pub(super) outcome: Outcome,
     pub(super) first_ms: i64,

@@ -67,10 +67,13 @@ impl Agents {
 
     /// Lets a running container exit with an error. Its agent reports this at once, or when its node is ready again.
     pub(super) fn fail(&mut self, task: TaskId, bench: &mut Bench) {
-        let Some(own) = self.tasks.get_mut(&task).filter(|own| own.phase == Phase::Running) else { return };
-        own.phase = Phase::Exited("task: non-zero exit (137)");
-        own.number += 1;
-        if is_ready(bench, own.node) {
+        let Some(working) = self.tasks.get_mut(&task).filter(|working| working.phase == Phase::Running)
+        else {
+            return;
+        };
+        working.phase = Phase::Exited("task: non-zero exit (137)");
+        working.number += 1;
+        if is_ready(bench, working.node) {
             self.end_phase(task, bench);
         }
     }
@@ -84,15 +87,15 @@ impl Agents {
         let Some(node) = task.node else { return };
         let is_new = !self.tasks.contains_key(&id) && task.status.state == TaskState::Assigned;
         if is_new {
-            let own =
+            let working =
                 WorkingTask { node, phase: Phase::Dispatching, number: 0, outcome: TaskOutcome::default() };
-            self.tasks.insert(id, own);
+            self.tasks.insert(id, working);
         }
-        let Some(own) = self.tasks.get_mut(&id) else { return };
+        let Some(working) = self.tasks.get_mut(&id) else { return };
         if task.status.state.is_terminal() {
             // Another component may have ended it.
-            own.phase = Phase::Over;
-            own.number += 1;
+            working.phase = Phase::Over;
+            working.number += 1;
         } else if is_new {
             self.begin_phase(task, bench);
         } else if is_ready(bench, node) {
@@ -112,49 +115,51 @@ impl Agents {
 
     /// Starts the current phase of a task, or stops the task if that is desired.
     fn begin_phase(&mut self, task: &Task, bench: &mut Bench) {
-        let own = self.tasks.get_mut(&task.id).expect("only known tasks have phases");
-        own.number += 1;
-        if task.desired_state >= TaskState::Shutdown && !matches!(own.phase, Phase::Exited(_) | Phase::Over) {
-            own.phase = Phase::Stopping;
+        let working = self.tasks.get_mut(&task.id).expect("only known tasks have phases");
+        working.number += 1;
+        if task.desired_state >= TaskState::Shutdown
+            && !matches!(working.phase, Phase::Exited(_) | Phase::Over)
+        {
+            working.phase = Phase::Stopping;
         }
-        if !is_ready(bench, own.node) {
+        if !is_ready(bench, working.node) {
             return;
         }
         let millis = SimDuration::from_millis;
-        let duration = match own.phase {
+        let duration = match working.phase {
             Phase::Dispatching => millis(self.model.dispatch_ms),
             Phase::Preparing => millis(self.model.prepare_ms),
             Phase::Ready if task.desired_state > TaskState::Ready => SimDuration::ZERO,
             Phase::Starting => millis(self.model.start_ms),
             Phase::Stopping if task.status.state >= TaskState::Starting => millis(self.model.stop_ms),
             Phase::Stopping | Phase::Exited(_) => SimDuration::ZERO,
-            Phase::Running => match own.outcome.ends {
+            Phase::Running => match working.outcome.ends {
                 Some((after, _)) => after,
                 None => return,
             },
             Phase::Ready | Phase::Over => return,
         };
-        self.alarms.push((task.id, own.number));
+        self.alarms.push((task.id, working.number));
         bench.set_alarm(self.alarms.len() as u64 - 1, bench.now() + duration);
     }
 
     /// Ends a phase: reports the new state, which starts the next phase.
     fn end_phase(&mut self, id: TaskId, bench: &mut Bench) {
         let task = Arc::clone(bench.store().task(id).expect("agents drop deleted tasks"));
-        let own = self.tasks.get_mut(&id).expect("only known tasks have phases");
-        let (phase, state, err) = match own.phase {
+        let working = self.tasks.get_mut(&id).expect("only known tasks have phases");
+        let (phase, state, err) = match working.phase {
             Phase::Dispatching => (Phase::Preparing, TaskState::Preparing, String::new()),
-            Phase::Preparing if own.outcome.rejected => {
+            Phase::Preparing if working.outcome.rejected => {
                 let image = &task.spec.container.image;
                 (Phase::Over, TaskState::Rejected, format!("No such image: {image}"))
             }
             Phase::Preparing => (Phase::Ready, TaskState::Ready, String::new()),
             Phase::Ready => (Phase::Starting, TaskState::Starting, String::new()),
-            Phase::Starting if own.outcome.start_fails => {
+            Phase::Starting if working.outcome.start_fails => {
                 (Phase::Over, TaskState::Failed, "starting container failed".to_owned())
             }
             Phase::Starting => (Phase::Running, TaskState::Running, String::new()),
-            Phase::Running => match own.outcome.ends {
+            Phase::Running => match working.outcome.ends {
                 Some((_, TaskState::Complete)) => (Phase::Over, TaskState::Complete, String::new()),
                 _ => (Phase::Over, TaskState::Failed, "task: non-zero exit (1)".to_owned()),
             },
@@ -162,7 +167,7 @@ impl Agents {
             Phase::Stopping => (Phase::Over, TaskState::Shutdown, String::new()),
             Phase::Over => return,
         };
-        own.phase = phase;
+        working.phase = phase;
         if phase == Phase::Preparing {
             let outcome = self.outcome_of(&task);
             self.tasks.get_mut(&id).expect("found above").outcome = outcome;
@@ -182,7 +187,7 @@ impl Agents {
 
     fn handle_node(&mut self, delta: &Delta<Node>, bench: &mut Bench) {
         let Some(node) = &delta.new else {
-            self.tasks.retain(|_, own| own.node != delta.id());
+            self.tasks.retain(|_, working| working.node != delta.id());
             return;
         };
         let was_ready = delta.old.as_ref().is_some_and(|old| old.status.state == NodeState::Ready);
@@ -190,9 +195,9 @@ impl Agents {
         if was_ready == is_ready {
             return;
         }
-        let own: Vec<TaskId> =
-            self.tasks.iter().filter(|(_, own)| own.node == node.id).map(|(task, _)| *task).collect();
-        for id in own {
+        let on_node: Vec<TaskId> =
+            self.tasks.iter().filter(|(_, working)| working.node == node.id).map(|(task, _)| *task).collect();
+        for id in on_node {
             let task = Arc::clone(bench.store().task(id).expect("agents drop deleted tasks"));
             self.begin_phase(&task, bench);
         }
@@ -216,7 +221,7 @@ impl World for Agents {
 
     fn alarm(&mut self, alarm: u64, bench: &mut Bench) {
         let (task, number) = self.alarms[alarm as usize];
-        if self.tasks.get(&task).is_some_and(|own| own.number == number) {
+        if self.tasks.get(&task).is_some_and(|working| working.number == number) {
             self.end_phase(task, bench);
         }
     }

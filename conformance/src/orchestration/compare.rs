@@ -146,13 +146,15 @@ fn fits_widened(range: &Value, value: u64) -> bool {
 fn windows_fit(recorded: &Value, ours: &Value) -> bool {
     let ours = ours.as_array().into_iter().flatten();
     let mut pairs = recorded.as_array().into_iter().flatten().map(|window| {
-        let own = ours.clone().find(|own| own["from"] == window["from"] && own["to"] == window["to"]);
-        (window, own)
+        let simulated = ours
+            .clone()
+            .find(|candidate| candidate["from"] == window["from"] && candidate["to"] == window["to"]);
+        (window, simulated)
     });
-    pairs.all(|(window, own)| {
+    pairs.all(|(window, simulated)| {
         let range = json!([window["min"], window["max"]]);
-        own.is_some_and(|own| {
-            fits_widened(&range, sum(&own["min"])) && fits_widened(&range, sum(&own["max"]))
+        simulated.is_some_and(|simulated| {
+            fits_widened(&range, sum(&simulated["min"])) && fits_widened(&range, sum(&simulated["max"]))
         })
     })
 }
@@ -160,8 +162,8 @@ fn windows_fit(recorded: &Value, ours: &Value) -> bool {
 /// Compares only the windows that the recording lists.
 fn listed_windows_differ(name: &str, recorded: &Value, ours: &Value) -> Option<Difference> {
     let listed = recorded.as_array().into_iter().flatten();
-    let own: Vec<&Value> = ours.as_array().into_iter().flatten().collect();
-    let missed: Vec<&Value> = listed.filter(|window| !own.contains(window)).collect();
+    let simulated: Vec<&Value> = ours.as_array().into_iter().flatten().collect();
+    let missed: Vec<&Value> = listed.filter(|window| !simulated.contains(window)).collect();
     (!missed.is_empty()).then(|| differ(name, recorded, ours))
 }
 
@@ -170,14 +172,21 @@ fn equal_within(recorded: &Value, ours: &Value, tolerance_ms: u64) -> bool {
     match (recorded, ours) {
         (Value::Array(recorded), Value::Array(ours)) => {
             recorded.len() == ours.len()
-                && recorded.iter().zip(ours).all(|(one, other)| equal_within(one, other, tolerance_ms))
+                && recorded
+                    .iter()
+                    .zip(ours)
+                    .all(|(recorded, simulated)| equal_within(recorded, simulated, tolerance_ms))
         }
         (Value::Object(recorded), Value::Object(ours)) => {
             recorded.len() == ours.len()
-                && recorded.iter().all(|(key, one)| {
-                    ours.get(key).is_some_and(|other| match (key.as_str(), one.as_u64(), other.as_u64()) {
-                        ("t", Some(one), Some(other)) => one.abs_diff(other) <= tolerance_ms,
-                        _ => equal_within(one, other, tolerance_ms),
+                && recorded.iter().all(|(key, recorded)| {
+                    ours.get(key).is_some_and(|simulated| {
+                        match (key.as_str(), recorded.as_u64(), simulated.as_u64()) {
+                            ("t", Some(recorded_ms), Some(simulated_ms)) => {
+                                recorded_ms.abs_diff(simulated_ms) <= tolerance_ms
+                            }
+                            _ => equal_within(recorded, simulated, tolerance_ms),
+                        }
                     })
                 })
         }

@@ -74,7 +74,7 @@ fn running_series(service: &str, journal: &Journal) -> Vec<(u64, FactCounts)> {
     let mut series: Vec<(u64, FactCounts)> = Vec::new();
     let rows: Vec<_> =
         journal.rows.iter().filter(|row| journal.tasks[&row.task].service == service).collect();
-    for instant in rows.chunk_by(|one, other| one.at_ms == other.at_ms) {
+    for instant in rows.chunk_by(|previous, next| previous.at_ms == next.at_ms) {
         for row in instant {
             if row.observed == Some(TaskState::Running) {
                 running.insert(row.task, &journal.tasks[&row.task].image);

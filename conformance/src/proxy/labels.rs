@@ -71,7 +71,7 @@ impl LabelCase {
         let mut comparison = Comparison::default();
         for (place, (host, recorded)) in self.requests.iter().enumerate() {
             let recorded =
-                recorded.iter().map(|(answer, one)| (answer.clone(), u64::from(one.count))).collect();
+                recorded.iter().map(|(answer, tally)| (answer.clone(), u64::from(tally.count))).collect();
             let simulated = self.answers(place, &recording);
             if self.are_alike(&recorded, &simulated) {
                 comparison.agreed += 1;

@@ -34,9 +34,9 @@ pub struct StackRun {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum StepVerdict {
-    /// It does.
+    /// The simulation agrees with the recording.
     Agrees,
-    /// It does not. The text has both results.
+    /// The simulation differs from the recording. The text has both results.
     Differs(String),
     /// The simulation has no such result, for this reason.
     NotCompared(String),

@@ -80,7 +80,7 @@ pub(super) struct History {
     /// Tasks at time zero.
     pub(super) initial: Vec<RecordedTask>,
     pub(super) events: Vec<RecordedEvent>,
-    /// Only simulated runs have them.
+    /// The probe commands. Only simulated runs have any.
     pub(super) probes: Vec<Probe>,
     /// The answers to the recorded actions, with their times: an error, or `ok`.
     pub(super) answers: Vec<(f64, String)>,

@@ -110,7 +110,8 @@ fn library_json() -> String {
         let about = text.lines().find_map(|line| line.strip_prefix("about: ")).unwrap_or_default();
         json!({ "name": name, "about": about.trim_matches('"') })
     });
-    let topics = library::TOPICS.iter().map(|one| json!({ "title": one.title, "scenarios": one.scenarios }));
+    let topics =
+        library::TOPICS.iter().map(|topic| json!({ "title": topic.title, "scenarios": topic.scenarios }));
     let lessons = |language| all(language).iter().map(lesson_json).collect::<Vec<_>>();
     json!({
         "scenarios": scenarios.collect::<Vec<_>>(),

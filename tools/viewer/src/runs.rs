@@ -198,7 +198,7 @@ pub fn first_run(source: RunSource<'_>, client: &Client<'_>) -> Result<String, S
     first_run_in(source, client, Locale::ENGLISH)
 }
 
-/// The same in a language.
+/// The answer that a live page begins with: the run of a scenario, in the language of `locale`.
 ///
 /// # Errors
 /// If the text is not a scenario.

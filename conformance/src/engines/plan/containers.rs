@@ -15,7 +15,7 @@ enum Needed {
     NoTag,
     /// The registry lacks the whole repository.
     NoRepository,
-    /// The same, in a registry that gives out tokens. Scenarios have one of this kind: Docker Hub.
+    /// A registry that gives out tokens lacks the whole repository. Scenarios have one of this kind: Docker Hub.
     NoPublicRepository,
     /// The registry wants a password.
     Private,

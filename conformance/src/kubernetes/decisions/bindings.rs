@@ -74,19 +74,25 @@ fn earliest(recording: &Recording, life: &Life, stored: usize) -> usize {
 }
 
 /// How another pod can have looked between two events.
-fn pod_sights(recording: &Recording, own: &Life, other: &Life, from: usize, to: usize) -> Vec<Sight> {
+fn pod_sights(
+    recording: &Recording,
+    scheduled_pod: &Life,
+    other: &Life,
+    from: usize,
+    to: usize,
+) -> Vec<Sight> {
     let Some(node) = other.node else {
         // A pod that was deleted or cut off before its binding was stored may have held any node for a moment.
-        let is_unknown = other.tried == NEVER && other.created < own.created && other.left > from;
+        let is_unknown = other.tried == NEVER && other.created < scheduled_pod.created && other.left > from;
         let anywhere =
             (0..recording.nodes.len()).filter(|_| is_unknown).map(|node| Sight::Active(other.set, node));
         return std::iter::once(Sight::Nothing).chain(anywhere).collect();
     };
     // First attempts are made in order of creation.
-    let are_in_order = to == own.tried && other.bound == other.tried;
-    let is_earlier = other.bound < from || (are_in_order && other.created < own.created);
-    let is_later =
-        earliest(recording, other, other.bound) > to || (are_in_order && other.created > own.created);
+    let are_in_order = to == scheduled_pod.tried && other.bound == other.tried;
+    let is_earlier = other.bound < from || (are_in_order && other.created < scheduled_pod.created);
+    let is_later = earliest(recording, other, other.bound) > to
+        || (are_in_order && other.created > scheduled_pod.created);
     let options = [
         (Sight::Active(other.set, node), !is_later && other.left > from),
         (Sight::Terminating(other.set, node), !is_later && other.left < to && other.ended > from),
@@ -98,7 +104,7 @@ fn pod_sights(recording: &Recording, own: &Life, other: &Life, from: usize, to: 
 /// How the nodes can have looked between two times. A command takes effect before the taint that follows it is stored.
 fn node_sights(recording: &Recording, from: u64, to: u64, is_daemon: bool) -> Vec<Vec<Sight>> {
     let mut sights = Vec::new();
-    for (node, own) in recording.nodes.iter().enumerate() {
+    for (node, node_spec) in recording.nodes.iter().enumerate() {
         let taints = recording.history.events.iter().filter_map(|(time, event)| {
             let Event::NoSchedule(other, for_cordon, for_more) = *event else { return None };
             (other == node).then_some((*time, *time, for_more || (for_cordon && !is_daemon)))
@@ -108,11 +114,11 @@ fn node_sights(recording: &Recording, from: u64, to: u64, is_daemon: bool) -> Ve
         for step in &recording.steps {
             let next = taints.iter().map(|(time, ..)| *time).find(|time| *time >= step.at);
             let done = next.unwrap_or(u64::MAX).min(step.at + recording.slack());
-            if matches!(&step.what, Do::AddNode { node } if node.name == own.name) {
+            if matches!(&step.what, Do::AddNode { node } if node.name == node_spec.name) {
                 joins.push((step.at, done, true));
                 taints.insert(0, (step.at, step.at, true));
             } else if let Do::Cordon { node } | Do::Drain { node } | Do::Uncordon { node } = &step.what
-                && *node == own.name
+                && *node == node_spec.name
             {
                 cordons.push((step.at, done, !matches!(step.what, Do::Uncordon { .. })));
             }
@@ -125,7 +131,7 @@ fn node_sights(recording: &Recording, from: u64, to: u64, is_daemon: bool) -> Ve
             }
             values
         };
-        sights.push(possible(!own.joins_later, &joins, Sight::Exists));
+        sights.push(possible(!node_spec.joins_later, &joins, Sight::Exists));
         sights.push(possible(false, &cordons, Sight::Cordoned));
         sights.push(possible(false, &taints, Sight::Tainted));
     }

@@ -24,7 +24,7 @@ struct Follower<'a> {
     workload: &'a Workload,
     /// Its sets, oldest first.
     sets: Vec<usize>,
-    /// What was stored about them from each of these events on.
+    /// The stored state of the sets, each with the index of the event from which it holds.
     states: Vec<(usize, Vec<Stored>)>,
     /// The place of the set with the highest revision, and how many revisions there have been.
     revised: (usize, usize),
@@ -51,7 +51,7 @@ impl Follower<'_> {
         else {
             return None;
         };
-        let place = self.sets.iter().position(|own| *own == set)?;
+        let place = self.sets.iter().position(|candidate| *candidate == set)?;
         let (mut state, mut verdict) = (self.states.last()?.1.clone(), None);
         if let Event::Revision(..) = event {
             self.revised = (place, self.revised.1 + 1);
@@ -132,7 +132,7 @@ impl Follower<'_> {
     fn pass(&self, index: usize, bounds: Bounds, state: &[Stored]) -> Vec<Vec<u64>> {
         let mut sets = self.counts(state);
         if state.iter().any(|stored| {
-            stored.size > 0 && stored.sized_for.is_some_and(|own| own.replicas != bounds.replicas)
+            stored.size > 0 && stored.sized_for.is_some_and(|sized_for| sized_for.replicas != bounds.replicas)
         }) {
             let sizes = scale(bounds, &sets);
             if !sizes.iter().eq(state.iter().map(|stored| &stored.size)) {

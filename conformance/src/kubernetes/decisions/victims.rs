@@ -16,8 +16,8 @@ use crate::kubernetes::replay;
 
 pub(super) fn check(recording: &Recording, lives: &[Life]) -> Vec<Verdict> {
     let (history, mut verdicts) = (&recording.history, Vec::new());
-    for (set, own) in history.sets.iter().enumerate() {
-        if !matches!(recording.workloads[own.workload].kind, Kind::Deployment(_)) {
+    for (set, replica_set) in history.sets.iter().enumerate() {
+        if !matches!(recording.workloads[replica_set.workload].kind, Kind::Deployment(_)) {
             continue;
         }
         let is_victim = |pod: &usize| {

@@ -30,9 +30,15 @@ struct Duration {
 }
 
 fn courses<'a>(recording: &'a Recording, history: &'a History) -> impl Iterator<Item = Course<'a>> {
-    recording.steps.iter().enumerate().map(|(step, own)| {
+    recording.steps.iter().enumerate().map(|(step, recorded_step)| {
         let next = recording.steps.get(step + 1).map_or(u64::MAX, |next| next.at.saturating_sub(1));
-        Course { recording, history, step, began: own.at, events: history.between(own.at, next) }
+        Course {
+            recording,
+            history,
+            step,
+            began: recorded_step.at,
+            events: history.between(recorded_step.at, next),
+        }
     })
 }
 
@@ -55,8 +61,8 @@ impl Course<'_> {
         let what = &self.recording.steps[self.step].what;
         let id = self.recording.workloads.iter().position(|workload| what.updates(&workload.name))?;
         let is_complete = self.history.between(0, self.began).iter().rev().find_map(|(_, event)| {
-            let Event::Progress(own, progress) = *event else { return None };
-            (own == id).then_some(progress == Progress::NewReplicaSetAvailable)
+            let Event::Progress(workload, progress) = *event else { return None };
+            (workload == id).then_some(progress == Progress::NewReplicaSetAvailable)
         });
         let image = self.recording.images[&self.history.set_of(self.created(id).next()?).image];
         is_complete.unwrap_or(true).then(|| (id, scaled(self.recording, id, self.began), image))
@@ -122,7 +128,7 @@ impl Course<'_> {
         let is_complete = self.first(|event| *event == Event::JobEnded(id, true)).is_some();
         Some(Duration {
             what: "the job",
-            took: self.first(|event| matches!(*event, Event::JobEnded(own, _) if own == id))?,
+            took: self.first(|event| matches!(*event, Event::JobEnded(workload, _) if workload == id))?,
             shortest: pods.div_ceil(job.parallelism.max(1)) * life,
             cuts: if is_complete { pods.saturating_sub(job.completions) } else { pods },
         })
@@ -174,18 +180,25 @@ pub(super) fn compare(recording: &Recording, runs: &[&History]) -> Vec<String> {
         };
         if let Some((sizes, is_settled)) = recorded.first_sizes() {
             let of = |course: Course<'_>| course.first_sizes().unwrap_or_default().0;
-            let is_like = |own: &Vec<String>| own.starts_with(&sizes) && (!is_settled || *own == sizes);
-            if !has_faults && let Some(own) = replayed().map(of).find(|own| !is_like(own)) {
-                let (sizes, own) = (sizes.join(" "), own.join(" "));
+            let is_like = |model_sizes: &Vec<String>| {
+                model_sizes.starts_with(&sizes) && (!is_settled || *model_sizes == sizes)
+            };
+            if !has_faults
+                && let Some(model_sizes) = replayed().map(of).find(|model_sizes| !is_like(model_sizes))
+            {
+                let (sizes, model_sizes) = (sizes.join(" "), model_sizes.join(" "));
                 differences.push(format!(
-                    "at {at} ms, the first sizes of the update: recorded {sizes}; the model gives {own}"
+                    "at {at} ms, the first sizes of the update: recorded {sizes}; the model gives {model_sizes}"
                 ));
             }
         }
         if let Some(Duration { what, took, cuts, .. }) = recorded.duration()
-            && !holds(&|course| course.duration().is_some_and(|own| own.took <= took + cuts * TRUNCATION_MS))
+            && !holds(&|course| {
+                course.duration().is_some_and(|duration| duration.took <= took + cuts * TRUNCATION_MS)
+            })
         {
-            let longest = replayed().map(|course| course.duration().map_or(u64::MAX, |own| own.took)).max();
+            let longest =
+                replayed().map(|course| course.duration().map_or(u64::MAX, |duration| duration.took)).max();
             let model = longest
                 .filter(|took| *took < u64::MAX)
                 .map_or("does not end it".to_owned(), |took| format!("takes {took} ms"));
@@ -205,12 +218,12 @@ pub(super) fn breach(recording: &Recording, history: &History) -> Option<String>
         let Event::Size(set, size) = *event else { continue };
         let ((before, available), id) = (counts[set], history.sets[set].workload);
         counts[set].0 = size;
-        let own = || {
+        let workload_counts = || {
             counts.iter().zip(&history.sets).filter(|(_, set)| set.workload == id).map(|(counts, _)| *counts)
         };
         let (total, left) = (
-            own().map(|(size, _)| size).sum::<u64>(),
-            own().map(|(size, available)| size.min(available)).sum::<u64>(),
+            workload_counts().map(|(size, _)| size).sum::<u64>(),
+            workload_counts().map(|(size, available)| size.min(available)).sum::<u64>(),
         );
         let (workload, bounds) = (&recording.workloads[id], Bounds::of(&scaled(recording, id, *time)));
         // Scaling shares pods out among the sets, whether they are available or not.

@@ -23,7 +23,7 @@ pub(in crate::proxy) struct ChangeRun {
     pub(super) rate: u32,
     pub(super) calm: bool,
     pub(super) tasks: BTreeMap<String, Task>,
-    /// For each: its start, its question for the tasks, and its last answer.
+    /// The times of each poll: its start, its request for the tasks, and its last answer.
     pub(super) polls: Vec<[Option<i32>; 3]>,
     pub(super) servers: Vec<Servers>,
     pub(super) requests: Requests,

@@ -115,9 +115,9 @@ fn same_line(recorded: &str, simulated: &str) -> bool {
     }
 }
 
-/// The same rows in the same order. Only the number of equal rows of a restart loop may differ.
+/// True if both tables have the same rows in the same order. Only the number of equal rows of a restart loop may differ.
 fn same_tasks(recorded: &[String], simulated: &[String]) -> bool {
-    let groups = |rows| <[String]>::chunk_by(rows, |one, other| one == other).collect::<Vec<_>>();
+    let groups = |rows| <[String]>::chunk_by(rows, |left, right| left == right).collect::<Vec<_>>();
     let (left, right) = (groups(recorded), groups(simulated));
     let is_same = |(left, right): (&&[String], &&[String])| {
         let is_restarted = left[0].split(' ').any(|word| RESTARTED.contains(&word));

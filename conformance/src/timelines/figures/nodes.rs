@@ -58,9 +58,9 @@ pub(super) fn change_of_role(table: &mut FigureTable, history: &History, recordi
 
 /// Figures of the sessions, and of tasks that the change of the node should not affect.
 fn elsewhere(table: &mut FigureTable, history: &History, recording: &TimelineRecording, target: &str) {
-    let failed = |own: bool| {
+    let failed = |on_target: bool| {
         let wanted =
-            |what: &What| matches!(what, What::SessionFailed { node, .. } if (node == target) == own);
+            |what: &What| matches!(what, What::SessionFailed { node, .. } if (node == target) == on_target);
         history.times(wanted).len()
     };
     table.count("session_lost", failed(true));
