@@ -10,8 +10,9 @@ use crate::words::System;
 use crate::{Comparison, Measure, Metric, Value};
 
 impl Comparison {
-    /// A caveat about the figures that differ by chance: only one system had replicas where a fault struck, only one had to
-    /// pull an image, or timing decided how far a failing update got. `None` if there are no such figures.
+    /// A caveat about the figures that differ by chance: only one system had replicas where a fault struck, only
+    /// one had to pull an image, or timing decided how far a failing update got. `None` if there are no such
+    /// figures.
     pub(crate) fn placement_caveat(&self) -> Option<String> {
         let differing = self
             .metrics
@@ -90,7 +91,8 @@ impl Comparison {
         sentences
     }
 
-    /// The system that alone has pulled an image after the first deployment, if the pull can explain its worse `metric`.
+    /// The system that alone has pulled an image after the first deployment, if the pull can explain its worse
+    /// `metric`.
     pub(crate) fn slowed_by_pull(&self, metric: &Metric) -> Option<System> {
         let service = self.service_of(metric);
         let system = only_system(System::BOTH.map(|system| {
@@ -124,8 +126,8 @@ impl Comparison {
             .filter(|service| depends_on_placement(metric.measure) && self.spared_system(service).is_some())
     }
 
-    /// The system that had no replica of `service` on the hosts that failed or were drained, while the other system had.
-    /// `None` if it has lost a replica all the same, outside of updates.
+    /// The system that had no replica of `service` on the hosts that failed or were drained, while the other system
+    /// had. `None` if it has lost a replica all the same, outside of updates.
     pub(crate) fn spared_system(&self, service: &str) -> Option<System> {
         let [swarm_hits, kubernetes_hits] = System::BOTH.map(|system| self.hit_times(service, system));
         let system = only_system([swarm_hits?.is_empty(), kubernetes_hits?.is_empty()])?;
@@ -140,8 +142,8 @@ impl Comparison {
         is_unhurt.then_some(system)
     }
 
-    /// The times at which a fault or a drain hit a replica of `service` under `system`. A host on which its program fails
-    /// counts as a hit at time zero. `None` if it never ran, or if its placement is no matter of chance.
+    /// The times at which a fault or a drain hit a replica of `service` under `system`. A host on which its program
+    /// fails counts as a hit at time zero. `None` if it never ran, or if its placement is no matter of chance.
     fn hit_times(&self, service: &str, system: System) -> Option<BTreeSet<SimTime>> {
         // Nothing chooses the nodes of a global service, and a pod that a budget keeps on its node is not there by chance.
         let store = &self.outcome.store;

@@ -93,14 +93,15 @@ fn final_lost_replicas(recording: &Recording) -> impl Iterator<Item = (SimTime, 
         .filter_map(|measurement| measurement.history.last().copied())
 }
 
-/// The `planned` end of a run, or a multiple of 10 s shortly after its `last` reaction if that is not earlier. The run is
-/// extended by at most [`EXTENSION_MAX`].
+/// The `planned` end of a run, or a multiple of 10 s shortly after its `last` reaction if that is not earlier. The
+/// run is extended by at most [`EXTENSION_MAX`].
 pub(crate) fn extended_end(last: SimTime, planned: SimTime) -> SimTime {
     let rounded = SimTime::from_secs((last.since(SimTime::ZERO).as_secs() + 15) / 10 * 10);
     if last < planned { planned } else { rounded.min(planned + EXTENSION_MAX) }
 }
 
-/// Runs Kubernetes up to `limit`, and returns the time of its last fact that is more than another round of a crash loop.
+/// Runs Kubernetes up to `limit`, and returns the time of its last fact that is more than another round of a crash
+/// loop.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other facts follow from these")]
 pub(crate) fn last_reaction(mut setup: kubernetes::Setup, seed: u64, limit: SimTime) -> SimTime {
     setup.traffic.clear();

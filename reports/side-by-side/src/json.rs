@@ -106,7 +106,8 @@ impl Comparison {
         })
     }
 
-    /// The history of each pod and of each node, indexed by id. A pod has the state of its container, whatever the API believes.
+    /// The history of each pod and of each node, indexed by id. A pod has the state of its container, whatever the
+    /// API believes.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no state")]
     fn states(&self) -> (Vec<History>, Vec<History>) {
         let store = &self.outcome.store;

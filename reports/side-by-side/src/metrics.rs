@@ -182,7 +182,8 @@ pub(crate) fn hosts_of(sides: [&Side; 2], name: &str) -> BTreeSet<usize> {
         .collect()
 }
 
-/// The metrics of each service, and then of each source of requests. What `gaps` withholds is not simulated for Kubernetes.
+/// The metrics of each service, and then of each source of requests. What `gaps` withholds is not simulated for
+/// Kubernetes.
 pub(crate) fn of(swarm: &Side, kubernetes: &Side, gaps: &Gaps) -> Vec<Metric> {
     let mut metrics = Vec::new();
     let mut add = |measure, subject: &str, values: [Option<Value>; 2]| {

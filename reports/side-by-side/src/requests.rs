@@ -27,8 +27,8 @@ impl Translation {
         has_changed
     }
 
-    /// Delays `traffic` until its service has first served in full under both systems, but never beyond a fault or a change.
-    /// Returns true if it was delayed.
+    /// Delays `traffic` until its service has first served in full under both systems, but never beyond a fault or
+    /// a change. Returns true if it was delayed.
     fn wait_for_both(&mut self, traffic: &mut Traffic, name: &str, runs: [&ServiceRun; 2]) -> bool {
         let [Some(swarm), Some(kubernetes)] = runs.map(ServiceRun::first_fully_serving) else { return false };
         let mut created = BTreeSet::new();
@@ -54,8 +54,8 @@ impl Translation {
         true
     }
 
-    /// Redirects `traffic` for a host port to the nodes that have a pod, because only these have the port. Returns true if it
-    /// was redirected.
+    /// Redirects `traffic` for a host port to the nodes that have a pod, because only these have the port. Returns
+    /// true if it was redirected.
     fn follow_host_port(&mut self, traffic: &mut Traffic, name: &str, runs: [&ServiceRun; 2]) -> bool {
         let has_port = |(_, action): &(SimTime, Action)| {
             matches!(action, Action::Kubectl(Command::Apply(workload))

@@ -144,6 +144,7 @@ impl Comparison {
         let cells_max = CHART_STEPS.min(((columns - 14) / (digits + 1)) as u64).max(1);
         let from = first_loss.unwrap_or_default().since(SimTime::ZERO).as_secs();
         let length = self.ended().since(SimTime::from_secs(from)).as_secs().max(1);
+        // Each cell spans a round number of seconds, or else whole minutes.
         let round_step = [1, 2, 5, 10, 20, 30, 60].into_iter().find(|step| step * cells_max >= length);
         let step = round_step.unwrap_or_else(|| length.div_ceil(cells_max * 60) * 60);
         text.end_line();
@@ -157,8 +158,9 @@ impl Comparison {
         );
         for (system, run) in [("Swarm", swarm), ("Kubernetes", kubernetes)] {
             text.plain(format!("  {system:10} "));
-            for begins in (0..length.div_ceil(step)).map(|number| from + number * step) {
-                let (begins, ends) = (SimTime::from_secs(begins), SimTime::from_secs(begins + step));
+            for second in (0..length.div_ceil(step)).map(|cell| from + cell * step) {
+                let begins = SimTime::from_secs(second);
+                let ends = SimTime::from_secs(second + step);
                 let fewest = run.serving.lowest(begins, ends);
                 let tone = if fewest < run.desired.lowest(begins, ends) { Tone::Bad } else { Tone::Faint };
                 text.push(tone, format!(" {fewest:>digits$}"));
@@ -244,8 +246,8 @@ impl Comparison {
         }
     }
 
-    /// The rows of the brief table: the metrics of the verdict, or how the services end if none differs, and then the other
-    /// noticeable metrics.
+    /// The rows of the brief table: the metrics of the verdict, or how the services end if none differs, and then
+    /// the other noticeable metrics.
     fn main_metrics(&self) -> Vec<&Metric> {
         let mut main = self.differences();
         let others: Vec<&Metric> = self

@@ -132,7 +132,8 @@ impl Comparison {
         self.try_change(change, remark, |workload| settings.apply(workload))
     }
 
-    /// Tries the run without any host coming back, if one came back before pods were evicted. It shows how long healing would take.
+    /// Tries the run without any host coming back, if one came back before pods were evicted. It shows how long
+    /// healing would take.
     fn try_without_repair(&self) -> Option<Trial> {
         let was_in_time = self.has_fact(|fact| matches!(fact, Fact::Node(_, NodeEvent::Ready(true))))
             && !self.has_fact(|fact| matches!(fact, Fact::Pod(_, PodEvent::Deleting(Deletion::Taint))));
@@ -182,8 +183,8 @@ impl Comparison {
         self.try_setting("Brief outages then evict pods too.", |settings| settings.toleration = Some(short))
     }
 
-    /// Tries a `minReadySeconds` that outlasts the failing pods of an update. Without it, a pod that is ready for a moment before it
-    /// fails counts as a success.
+    /// Tries a `minReadySeconds` that outlasts the failing pods of an update. Without it, a pod that is ready for a
+    /// moment before it fails counts as a success.
     fn try_min_ready(&self) -> Option<Trial> {
         let store = &self.outcome.store;
         let lifetime = |fact: &Fact| {

@@ -130,8 +130,8 @@ impl<'a> GapFinder<'a> {
         }
     }
 
-    /// Withholds services whose task was killed because its host ran out of memory. The model only knows containers that
-    /// reach their own limit.
+    /// Withholds services whose task was killed because its host ran out of memory. The model only knows containers
+    /// that reach their own limit.
     fn check_oom_kills(&self, gaps: &mut Gaps) {
         for record in self.recording.further_events() {
             if let Event::OutOfMemory(kill) = record.fact

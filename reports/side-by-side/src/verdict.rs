@@ -169,7 +169,8 @@ impl Comparison {
         })
     }
 
-    /// What `system` does according to a metric, such as `heals web in 20 s`. `name` is the name of the service, or `it`.
+    /// What `system` does according to a metric, such as `heals web in 20 s`. `name` is the name of the service, or
+    /// `it`.
     fn predicate(&self, metric: &Metric, system: System, name: &str) -> String {
         let side = self.side(system);
         let value = metric.value(system);

@@ -9,6 +9,7 @@ use reports::phrases::{self, wrap};
 use reports::{Table, Text, Tone, counted, on_one_line};
 use serde_json::{Value as Json, json};
 use sim_core::kernel::SimTime;
+use sim_core::kernel::trace::FactId;
 
 use crate::Comparison;
 use crate::sides::Narrator;
@@ -197,16 +198,7 @@ impl Comparison {
             }
             _ if pod.deleted.is_some() => format!("is terminating on {name}"),
             _ if !node.is_ready => {
-                let eviction = node
-                    .no_execute
-                    .map(|taint| self.outcome.facts[taint.0 as usize].time + store.template(id).toleration);
-                let outlook = match eviction {
-                    _ if store[store.owner(id)].spec.kind == Kind::DaemonSet => {
-                        "a pod of a DaemonSet is never evicted".to_owned()
-                    }
-                    Some(ends) => format!("its toleration ends at {}", time(ends)),
-                    None => "its toleration has not begun, because the node is not tainted".to_owned(),
-                };
+                let outlook = self.eviction_outlook(id, node.no_execute);
                 format!("is on {name}, which is NotReady; {outlook}")
             }
             _ if pod.ready_since.is_some() => format!("is listed as ready on {name}{reality}"),
@@ -223,6 +215,20 @@ impl Comparison {
                 None => format!("is bound to {name}, whose kubelet has not started it"),
                 Some(_) => format!("is not ready on {name}"),
             },
+        }
+    }
+
+    /// When a pod on a NotReady node will be evicted, in words. `taint` is the fact that has tainted the node.
+    fn eviction_outlook(&self, id: PodId, taint: Option<FactId>) -> String {
+        let store = &self.outcome.store;
+        let eviction =
+            taint.map(|taint| self.outcome.facts[taint.0 as usize].time + store.template(id).toleration);
+        match eviction {
+            _ if store[store.owner(id)].spec.kind == Kind::DaemonSet => {
+                "a pod of a DaemonSet is never evicted".to_owned()
+            }
+            Some(ends) => format!("its toleration ends at {}", time(ends)),
+            None => "its toleration has not begun, because the node is not tainted".to_owned(),
         }
     }
 

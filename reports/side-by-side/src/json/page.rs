@@ -76,8 +76,8 @@ fn service_changes(run: &ServiceRun, pods: &[PodLane<'_>]) -> Vec<Change> {
     all
 }
 
-/// Adds up `changes` to rows of a time and `N` counts. Very many rows are downsampled: each slice of time keeps only its last
-/// row and the row in which the fewest replicas serve, so that no outage disappears.
+/// Adds up `changes` to rows of a time and `N` counts. Very many rows are downsampled: each slice of time keeps
+/// only its last row and the row in which the fewest replicas serve, so that no outage disappears.
 fn counts<const N: usize>(mut changes: Vec<Change>, end: SimTime, slices: usize) -> Json {
     changes.sort_unstable();
     let mut steps = Vec::new();

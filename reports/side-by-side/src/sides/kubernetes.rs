@@ -101,22 +101,7 @@ impl Side {
             reader.count(record);
         }
         reader.side.events.extend(narrator.unfinished_drains().map(|sentence| (outcome.ended, sentence)));
-        for ((name, traffic), tally) in
-            translation.sources.iter().zip(&translation.setup.traffic).zip(&outcome.tallies)
-        {
-            let service = traffic.service.clone();
-            let mut run = SourceRun {
-                service,
-                sent: tally.sent,
-                ends: traffic.begins + traffic.lasts,
-                ..SourceRun::default()
-            };
-            for ((second, loss), lost) in &tally.lost {
-                *run.lost.entry(*second).or_default() += lost;
-                *run.reasons.entry((*second, reason_of(*loss))).or_default() += lost;
-            }
-            reader.side.sources.insert(name.clone(), run);
-        }
+        reader.side.sources = source_runs(translation, outcome);
         reader.side.finish(&|node| outcome.store[NodeId(node)].spec.name.clone())
     }
 }
@@ -137,6 +122,28 @@ fn weight(fact: &Fact) -> Weight {
     }
 }
 
+/// The sent and lost requests of each translated source, by its name.
+fn source_runs(translation: &Translation, outcome: &Outcome) -> BTreeMap<String, SourceRun> {
+    let mut runs = BTreeMap::new();
+    for ((name, traffic), tally) in
+        translation.sources.iter().zip(&translation.setup.traffic).zip(&outcome.tallies)
+    {
+        let service = traffic.service.clone();
+        let mut run = SourceRun {
+            service,
+            sent: tally.sent,
+            ends: traffic.begins + traffic.lasts,
+            ..SourceRun::default()
+        };
+        for ((second, loss), lost) in &tally.lost {
+            *run.lost.entry(*second).or_default() += lost;
+            *run.reasons.entry((*second, reason_of(*loss))).or_default() += lost;
+        }
+        runs.insert(name.clone(), run);
+    }
+    runs
+}
+
 /// Adds `item` to `set` or removes it. Returns true if that has changed the set.
 fn set_membership<T: Ord>(set: &mut BTreeSet<T>, item: T, is_member: bool) -> bool {
     if is_member { set.insert(item) } else { set.remove(&item) }
@@ -153,8 +160,8 @@ impl Reader<'_> {
         self.side.service(&self.outcome.store[workload].spec.name)
     }
 
-    /// The time at which the story shows a fact. With `Recreate`, that of a new revision is the time of its command, because
-    /// the revision appears only after the old pods have ended.
+    /// The time at which the story shows a fact. With `Recreate`, that of a new revision is the time of its
+    /// command, because the revision appears only after the old pods have ended.
     fn beginning(&self, record: &FactRecord) -> SimTime {
         let Fact::Set(set, SetEvent::Revision(_)) = record.fact else { return record.time };
         let id = self.outcome.store[set].workload;
@@ -298,7 +305,8 @@ impl Reader<'_> {
         }
     }
 
-    /// Follows whether a pod gets the requests of its Service. With a `preStop` hook, it begins to stop when it is deleted.
+    /// Follows whether a pod gets the requests of its Service. With a `preStop` hook, it begins to stop when it is
+    /// deleted.
     fn track_endpoint(&mut self, time: SimTime, pod: PodId, event: &PodEvent) {
         let store = &self.outcome.store;
         let is_newly_deleted = matches!(event, PodEvent::Deleting(_)) && self.deleted.insert(pod);

@@ -1,5 +1,5 @@
-//! Docker commands become commands of kubectl. Each `*_command` method for a family of commands returns true if the story
-//! shows the command.
+//! Docker commands become commands of kubectl. Each `*_command` method for a family of commands returns true if the
+//! story shows the command.
 use kubernetes::setup::{Action, Command};
 use reports::{Tone, phrases};
 use sim_core::model::command::{
@@ -39,12 +39,8 @@ impl SentCommand<'_> {
 }
 
 impl Translator<'_> {
-    /// Translates the command that a client on `host` has sent, and adds it to the story unless it only reads or is skipped.
-    pub(super) fn command(&mut self, id: CommandId, host: HostId, line: &str) {
-        let swarm = self.swarm;
-        let recording = self.recording;
-        let Some(command) = recording.census.names().command(id) else { return };
-        let details = recording.command_details(id);
+    /// Judges from Swarm's answer whether a command was valid, so that Kubernetes should get it too.
+    fn judge<'a>(&self, host: HostId, line: &'a str, details: &'a CommandDetails) -> SentCommand<'a> {
         let node = &self.nodes[node_of(host).0];
         let is_from_manager = node.is_control_plane
             && !node.joins_later
@@ -56,13 +52,23 @@ impl Translator<'_> {
             .errors
             .iter()
             .any(|error| !lacks_leader(error.kind) || error.reason.is_some() || !is_from_manager);
-        let sent = SentCommand { host, line, details, is_rejected, is_from_manager };
+        SentCommand { host, line, details, is_rejected, is_from_manager }
+    }
+
+    /// Translates the command that a client on `host` has sent, and adds it to the story unless it only reads or is
+    /// skipped.
+    pub(super) fn command(&mut self, id: CommandId, host: HostId, line: &str) {
+        let swarm = self.swarm;
+        let recording = self.recording;
+        let Some(command) = recording.census.names().command(id) else { return };
+        let sent = self.judge(host, line, recording.command_details(id));
         let steps_before = self.output.setup.steps.len();
         self.reason = phrases::typed(line).into();
         self.addresses.extend(swarm.extensions().adopted_addresses.get(&id).map(|address| (host, *address)));
         let is_shown = match (swarm.command(id).extended.as_deref(), command) {
-            (Some(ExtendedCommand::UpdateNode { node, spec }), _) if !is_rejected => {
+            (Some(ExtendedCommand::UpdateNode { node, spec }), _) if !sent.is_rejected => {
                 let Some(host) = self.host_of(node, host) else { return };
+                // The API replaces the whole spec, so labels that it does not repeat are removed.
                 let old_labels = self.nodes[node_of(host).0]
                     .labels
                     .keys()
@@ -95,7 +101,7 @@ impl Translator<'_> {
         }
         if is_shown {
             self.add_story_input(self.now, Tone::Command, &phrases::typed(line));
-            if is_rejected && steps_before == self.output.setup.steps.len() {
+            if sent.is_rejected && steps_before == self.output.setup.steps.len() {
                 self.output.left_out.highlight(
                     "commands that Swarm has rejected",
                     &format!("at {}", crate::words::time(self.now)),
@@ -110,7 +116,8 @@ impl Translator<'_> {
         false
     }
 
-    /// The name of the service that a command names by its name or id. `None` if it is unknown, or the command was rejected for it.
+    /// The name of the service that a command names by its name or id. `None` if it is unknown, or the command was
+    /// rejected for it.
     fn service_named(&self, name: &str, sent: &SentCommand<'_>) -> Option<String> {
         let census = &self.recording.census;
         let by_id = || {

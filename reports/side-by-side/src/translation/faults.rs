@@ -103,7 +103,8 @@ impl Translator<'_> {
         }
     }
 
-    /// Translates what is wrong with an imported cluster from the start: nodes that are Down, and tasks that fail or wait.
+    /// Translates what is wrong with an imported cluster from the start: nodes that are Down, and tasks that fail
+    /// or wait.
     pub(super) fn translate_initial_faults(&mut self) {
         let state = &self.swarm.extensions().initial_state;
         self.stop(&Vec::from_iter(state.down.iter().copied()), Action::PowerOff);
@@ -176,7 +177,8 @@ impl Translator<'_> {
         best.map_or(node_of(host), |(id, _)| id)
     }
 
-    /// Powers off the counterpart of `host`. That can be another node, because each system places replicas by its own rules.
+    /// Powers off the counterpart of `host`. That can be another node, because each system places replicas by its
+    /// own rules.
     fn crash_counterpart(&mut self, host: HostId) {
         let node = self.counterpart(host);
         if node != node_of(host) {
@@ -201,8 +203,8 @@ impl Translator<'_> {
         }
     }
 
-    /// The service and the pod that the name of a task stands for: `web.2` is the second active pod of `web`, and `agent.w1`
-    /// the pod of `agent` on `w1`.
+    /// The service and the pod that the name of a task stands for: `web.2` is the second active pod of `web`, and
+    /// `agent.w1` the pod of `agent` on `w1`.
     fn victim(&self, task: &str) -> Option<(String, Victim)> {
         for (dot, _) in task.match_indices('.') {
             let service = &task[..dot];

@@ -6,8 +6,8 @@ use sim_core::kernel::SimDuration;
 
 use super::Translation;
 
-/// The longest time that a run goes on beyond its planned end. It is enough for a toleration of 300 s, or a progress deadline
-/// of 600 s, after a change of leader.
+/// The longest time that a run goes on beyond its planned end. It is enough for a toleration of 300 s, or a
+/// progress deadline of 600 s, after a change of leader.
 pub(crate) const EXTENSION_MAX: SimDuration = SimDuration::from_secs(900);
 
 /// The defaults of Kubernetes that a translation gives up, so that its pods find room.

@@ -86,7 +86,8 @@ impl Translator<'_> {
         template
     }
 
-    /// Adds a program for each host on which the image behaves differently, and notes the hosts on which it fails differently.
+    /// Adds a program for each host on which the image behaves differently, and notes the hosts on which it fails
+    /// differently.
     fn set_programs_per_host(
         &mut self,
         template: &mut Template,
@@ -177,7 +178,8 @@ impl Translator<'_> {
         program
     }
 
-    /// How a container ends by itself, whichever comes first: it cannot start, exceeds its memory limit, or its program exits.
+    /// How a container ends by itself, whichever comes first: it cannot start, exceeds its memory limit, or its
+    /// program exits.
     fn earliest_exit(&self, task: &TaskSpec, profile: &ImageProfile) -> Option<Exit> {
         let container = &task.container;
         let behaviour = self.swarm.program(&container.image);

@@ -50,7 +50,8 @@ fn runs_once(spec: &ServiceSpec, template: &Template) -> bool {
             || policy.condition == RestartCondition::OnFailure && exit.code == 0)
 }
 
-/// The Job for a service. Swarm counts the attempts of each concurrent task, and `backoffLimit` the failures of all of them.
+/// The Job for a service. Swarm counts the attempts of each concurrent task, and `backoffLimit` the failures of all
+/// of them.
 fn job(spec: &ServiceSpec, completions: u64, parallelism: u64) -> JobSpec {
     let mut job = JobSpec::new(completions, parallelism);
     let retries = spec.task.restart.and_then(|policy| match policy.condition {
@@ -171,8 +172,8 @@ impl Translator<'_> {
         self.add_step(Action::Kubectl(Command::Apply(Arc::new(workload))));
     }
 
-    /// The affinity term that keeps a single pod with a local volume on its node, as the volume would. It is only added with
-    /// an update of the template, because adding it earlier would begin a rollout.
+    /// The affinity term that keeps a single pod with a local volume on its node, as the volume would. It is only
+    /// added with an update of the template, because adding it earlier would begin a rollout.
     fn pin(&mut self, spec: &ServiceSpec) -> Option<Requirement> {
         let name = &spec.annotations.name;
         let is_single =
@@ -197,7 +198,8 @@ impl Translator<'_> {
         Some(Requirement::new("node.hostname", true, vec![hostname.clone()]))
     }
 
-    /// Translates `docker service rollback`. Swarm undoes the last change of any kind, and `rollout undo` only that of a template.
+    /// Translates `docker service rollback`. Swarm undoes the last change of any kind, and `rollout undo` only that
+    /// of a template.
     pub(super) fn undo(&mut self, name: &str) {
         let Some(service) = self.services.get_mut(name) else { return };
         let before = service.before.replace(service.spec.clone());
@@ -237,8 +239,8 @@ impl Translator<'_> {
         self.add_step(Action::Kubectl(Command::Undo(name.to_owned())));
     }
 
-    /// Translates the order, parallelism and delay of updates. Kubernetes keeps its default strategy unless the user has set one,
-    /// or a surge pod would compete with an old pod for data, a port or a node.
+    /// Translates the order, parallelism and delay of updates. Kubernetes keeps its default strategy unless the
+    /// user has set one, or a surge pod would compete with an old pod for data, a port or a node.
     fn set_strategy(&mut self, workload: &mut Workload, spec: &ServiceSpec, has_strategy: bool) {
         let update = spec.update.unwrap_or_default();
         let template = &workload.template;
