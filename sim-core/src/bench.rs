@@ -154,7 +154,8 @@ impl Bench {
         self.scheduler()?.explain_now(self.store.task(task)?, self.now(), &self.store)
     }
 
-    /// Where the placement policy would place a task now if no other task were waiting. None without a policy or such a task.
+    /// Where the placement policy would place a task now if no other task were waiting. None without a policy or
+    /// such a task.
     #[must_use]
     pub fn explain_policy_now(&self, task: TaskId) -> Option<PolicyExplanation> {
         self.scheduler()?.explain_policy_now(self.store.task(task)?, self.now(), &self.store)

@@ -242,8 +242,8 @@ impl Net {
         self.overlays.between(&self.topology, from, to, heading).fact()
     }
 
-    /// The fault that blocks or delays packets with this heading between two hosts, or else the last such fault that was healed
-    /// after the fact `since`.
+    /// The fault that blocks or delays packets with this heading between two hosts, or else the last such fault
+    /// that was healed after the fact `since`.
     pub(crate) fn fault_since(
         &self,
         from: HostId,

@@ -73,7 +73,8 @@ impl Simulation {
         Self::with_policy(setup, seed, None)
     }
 
-    /// The cluster at time zero, with a placement policy that the scheduler of every leader uses instead of the set-up's strategy.
+    /// The cluster at time zero, with a placement policy that the scheduler of every leader uses instead of the
+    /// set-up's strategy.
     #[must_use]
     pub fn with_policy(setup: Arc<Setup>, seed: u64, policy: Option<SharedPolicy>) -> Self {
         let (setup, mut effects) = (Arc::new(RunInput::from(setup)), Effects::new());

@@ -201,8 +201,8 @@ pub fn services_recover(plan: &LifePlan) -> Result<(), TestCaseError> {
     recovers(Life::new(plan))
 }
 
-/// Checks that every service recovers under a placement policy, like [`services_recover`]. A policy fails this check if it
-/// leaves a task without a node in a healthy cluster.
+/// Checks that every service recovers under a placement policy, like [`services_recover`]. A policy fails this
+/// check if it leaves a task without a node in a healthy cluster.
 ///
 /// # Errors
 /// The first service that does not recover.

@@ -168,8 +168,8 @@ pub(crate) struct LocalNetwork {
     pub(super) created_at: Option<SimTime>,
 }
 
-/// The predefined networks of an engine, and those of its users. `own_node` is its node, if it is in a swarm. Their ids differ
-/// between engines.
+/// The predefined networks of an engine, and those of its users. `own_node` is its node, if it is in a swarm. Their
+/// ids differ between engines.
 pub(crate) fn local_networks(
     own_node: Option<NodeId>,
     bridges: &[Arc<Bridge>],

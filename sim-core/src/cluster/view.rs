@@ -219,8 +219,8 @@ impl<'a> View<'a> {
         manager.scheduler()?.explain_now(manager.store().task(task)?, now, manager.store())
     }
 
-    /// Where the placement policy would place this task now if no other task were waiting. `None` without a policy, a leader
-    /// or the task.
+    /// Where the placement policy would place this task now if no other task were waiting. `None` without a policy,
+    /// a leader or the task.
     #[must_use]
     pub fn explain_policy_now(&self, task: TaskId, now: SimTime) -> Option<PolicyExplanation> {
         let manager = self.leading_manager()?;

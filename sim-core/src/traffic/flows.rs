@@ -39,7 +39,8 @@ pub struct Flow {
 pub struct Flows {
     /// The number of requests, by the second in which they were sent and their way.
     pub counts: SortedMap<(u64, Flow), u64>,
-    /// The number of requests that a load balancer had to send elsewhere, by their second and the task that gave no answer.
+    /// The number of requests that a load balancer had to send elsewhere, by their second and the task that gave no
+    /// answer.
     #[doc(hidden)]
     pub unanswered: SortedMap<(u64, TaskId), u64>,
     /// The time from which none is missing.

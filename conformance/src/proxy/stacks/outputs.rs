@@ -115,7 +115,8 @@ fn same_line(recorded: &str, simulated: &str) -> bool {
     }
 }
 
-/// True if both tables have the same rows in the same order. Only the number of equal rows of a restart loop may differ.
+/// True if both tables have the same rows in the same order. Only the number of equal rows of a restart loop may
+/// differ.
 fn same_tasks(recorded: &[String], simulated: &[String]) -> bool {
     let groups = |rows| <[String]>::chunk_by(rows, |left, right| left == right).collect::<Vec<_>>();
     let (left, right) = (groups(recorded), groups(simulated));

@@ -31,8 +31,8 @@ pub fn outline(script: &str) -> Vec<Call> {
     Parser { text: script, mode: Mode::Outline, ..Parser::default() }.calls().unwrap_or_default()
 }
 
-/// The commands of a health check, in the order in which they are written. `words` follow `CMD` or `CMD-SHELL`, and are a
-/// script, a shell with its script, or one command.
+/// The commands of a health check, in the order in which they are written. `words` follow `CMD` or `CMD-SHELL`, and
+/// are a script, a shell with its script, or one command.
 #[must_use]
 pub fn outline_of_check(words: &[String]) -> Vec<Call> {
     match script_at(words).or((words.len() == 1).then_some(0)) {

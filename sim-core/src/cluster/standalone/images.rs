@@ -102,8 +102,8 @@ impl SimulatedCluster {
         images.iter().find(|image| image.name == name).or_else(by_id).cloned()
     }
 
-    /// Finds an image of `host` by its name or id, including an image that the scenario puts there from the start. Such an
-    /// image is listed from now on.
+    /// Finds an image of `host` by its name or id, including an image that the scenario puts there from the start.
+    /// Such an image is listed from now on.
     pub(super) fn present_image(
         &self,
         host: HostId,

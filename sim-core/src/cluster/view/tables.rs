@@ -31,7 +31,8 @@ impl View<'_> {
         manager.store().nodes().map(listing).collect()
     }
 
-    /// The manager status of a node, according to the [asked manager](Self::asked_manager). `None` if the node is not a manager.
+    /// The manager status of a node, according to the [asked manager](Self::asked_manager). `None` if the node is
+    /// not a manager.
     #[must_use]
     pub fn manager_status(&self, node: NodeId) -> Option<ManagerStatus> {
         self.asked()?.status_of(node)

@@ -103,7 +103,8 @@ pub(crate) trait ControlLoop: StateDigest + std::fmt::Debug + CloneLoop + Send +
     /// abandons the transaction.
     fn write(&mut self, step: &Step, transaction: &mut Transaction<'_>) -> Result<(), StoreError>;
 
-    /// Runs a step with the lock held, like [`Self::write`], for a loop with several copies that must know whose step it is.
+    /// Runs a step with the lock held, like [`Self::write`], for a loop with several copies that must know whose
+    /// step it is.
     fn write_for(
         &mut self,
         _routine: u32,

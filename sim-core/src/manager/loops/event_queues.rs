@@ -92,7 +92,8 @@ impl Commit {
         Arc::new(Commit { changes: Changes::Whole(Arc::clone(changes)), causes })
     }
 
-    /// A copy of the commit with summaries in place of its objects. None if it has few changes, or others than new versions of tasks.
+    /// A copy of the commit with summaries in place of its objects. None if it has few changes, or others than new
+    /// versions of tasks.
     pub(super) fn summarized(&self) -> Option<Arc<Self>> {
         const CHANGES_MIN: usize = 64;
         let Changes::Whole(changes) = &self.changes else { return None };

@@ -45,7 +45,8 @@ impl LoopSet {
         self.others.insert(kind, by);
     }
 
-    /// The kinds of the loops in the order of starting and stopping, with the dispatcher first (spec control-plane 5.1, 5.2).
+    /// The kinds of the loops in the order of starting and stopping, with the dispatcher first (spec control-plane
+    /// 5.1, 5.2).
     pub(super) fn dispatcher_first(&self) -> Vec<LoopKind> {
         let mut kinds = self.kinds();
         kinds.sort_indirect_by_key(|kind| *kind != LoopKind::Dispatcher);
