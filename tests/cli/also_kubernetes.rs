@@ -69,8 +69,8 @@ fn until_ends_both_runs() {
 fn a_stack_is_updated_and_loses_a_node_in_both() {
     let (folder, file) =
         (folder("also-stack"), concat!(env!("CARGO_MANIFEST_DIR"), "/examples/blog/deployed.yml"));
-    let said = |first: &[&str]| run(&folder, &[first, &ALSO].concat()).stdout;
-    let story = said(&["run", file, "--no-tie-check"]);
+    let output_of = |first: &[&str]| run(&folder, &[first, &ALSO].concat()).stdout;
+    let story = output_of(&["run", file, "--no-tie-check"]);
     expect![[r#"
         Both systems then update every service, and lose a node. Expectations cover only the deployment.
 
@@ -101,8 +101,8 @@ fn a_stack_is_updated_and_loses_a_node_in_both() {
     .assert_eq(
         story.split_once("seed 0\n").and_then(|(_, rest)| rest.split("Swarm: ").next()).expect(&story),
     );
-    assert!(said(&["why", file, "blog_app"]).contains("is evicted: its toleration of 300 s is over"));
-    let medians = said(&["compare", file, "--seeds", "0..2"]);
+    assert!(output_of(&["why", file, "blog_app"]).contains("is evicted: its toleration of 300 s is over"));
+    let medians = output_of(&["compare", file, "--seeds", "0..2"]);
     assert!(
         medians.starts_with("No figures for blog_proxy") && medians.contains("time to update"),
         "{medians}"

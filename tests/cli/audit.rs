@@ -270,13 +270,14 @@ fn the_text_fits_a_screen_and_what_users_write_stays_text() {
         .replace("node.labels.edge == true", "'node.labels.edge == ${EDGE}'")
         .replace("data:/var", "/srv/<b>@x|y:/var");
     let folder = with_file("formats", "shop.yml", &stack);
-    let said = |format| run(&folder, &["audit", "shop.yml", "--workers", "1", "--format", format]).stdout;
-    let text = said("text");
+    let output_of =
+        |format| run(&folder, &["audit", "shop.yml", "--workers", "1", "--format", format]).stdout;
+    let text = output_of("text");
     assert!(text.lines().count() <= 30 && text.lines().all(|line| line.chars().count() <= 100), "{text}");
     assert!(text.contains("/srv/<b>@x|y") && text.contains("EDGE"), "{text}");
-    let markdown = said("markdown");
+    let markdown = output_of("markdown");
     assert!(markdown.contains(r"`/srv/<b>@x\|y`") && !markdown.contains("<b>@x|y"), "{markdown}");
-    let page = said("html");
+    let page = output_of("html");
     assert!(
         page.contains("/srv/&lt;b&gt;@x|y")
             && page.contains("<iframe")

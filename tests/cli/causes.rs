@@ -15,8 +15,9 @@ test_each_path! { for ["yaml", "txt"] in "./tests/testdata/causes" as case => is
 /// The lines of the story that give a reason, the sections of causes, and the first sentences of `why` at 100 s.
 fn is_explained([scenario, expected]: [&Path; 2]) {
     let file = scenario.to_str().expect("the path is text");
-    let said = |arguments: &[&str]| run(Path::new("."), &[arguments, &["--no-tie-check"]].concat()).stdout;
-    let report = said(&["run", file]);
+    let output_of =
+        |arguments: &[&str]| run(Path::new("."), &[arguments, &["--no-tie-check"]].concat()).stdout;
+    let report = output_of(&["run", file]);
     let is_telling = |line: &&str| {
         line.contains("leader") && line.contains(" at ") && !line.contains("requests")
             || line.contains("web.1 needs")
@@ -29,7 +30,7 @@ fn is_explained([scenario, expected]: [&Path; 2]) {
     let service = if report.contains("stack deploy") { "s_web" } else { "web" };
     for subject in [service, "w1"] {
         let answer: Value =
-            serde_json::from_str(&said(&["why", file, subject, "--at", "100s", "--format", "json"]))
+            serde_json::from_str(&output_of(&["why", file, subject, "--at", "100s", "--format", "json"]))
                 .expect("JSON");
         writeln!(transcript, "why {subject}: {}", answer["summary"][0].as_str().unwrap_or("(no conclusion)"))
             .expect("written");
@@ -189,7 +190,8 @@ fn result(folder: &Path, seed: u64, entries: &BTreeMap<u64, Value>) -> Value {
     serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}", ran.stderr))
 }
 
-/// Three of them, each at its second. The strides share no factor with the number of kinds, so all kinds and many pairs occur.
+/// Three disturbances, each at its second. The strides share no factor with the number of kinds, so all kinds and
+/// many pairs occur.
 fn drawn(seed: u64) -> BTreeMap<u64, Value> {
     let kinds = disturbances();
     let kind =
@@ -205,11 +207,11 @@ fn the_first_sentence_of_why_agrees_with_the_requests() {
         let full = result(&folder, seed, &drawn(seed));
         let seconds = full["traffic"][0]["seconds"].as_array().expect("a list");
         let at = 60 + seed % 40;
-        let near = |own: &&Value| {
-            own["time_ns"].as_u64().is_some_and(|time| (at - 1..=at).contains(&(time / 1_000_000_000)))
+        let near = |counts: &&Value| {
+            counts["time_ns"].as_u64().is_some_and(|time| (at - 1..=at).contains(&(time / 1_000_000_000)))
         };
         let count = |key: &str| -> u64 {
-            seconds.iter().filter(near).map(|own| own[key].as_u64().expect("a count")).sum()
+            seconds.iter().filter(near).map(|counts| counts[key].as_u64().expect("a count")).sum()
         };
         let answer = run(
             &folder,
@@ -257,8 +259,8 @@ fn a_stated_cause_holds_in_a_run_of_the_file_without_it() {
             let failed = |result: &Value| -> u64 {
                 let seconds = result["traffic"][0]["seconds"].as_array().expect("a list").iter();
                 seconds
-                    .filter(|own| (first..=last).contains(&second(&own["time_ns"])))
-                    .filter_map(|own| own["failed"].as_u64())
+                    .filter(|counts| (first..=last).contains(&second(&counts["time_ns"])))
+                    .filter_map(|counts| counts["failed"].as_u64())
                     .sum()
             };
             let (with, without) = (failed(&full), failed(&result(&folder, seed, &others)));

@@ -156,9 +156,9 @@ fn tasks_that_are_stopped_as_unhealthy() {
         ("until: 20s", "", "are replaced again"),
         ("after: 1m", "condition: on-failure", "in the end are not replaced"),
     ] {
-        let said = answers("unhealthy", &format!("health: {{ {health}, interval: 2s }}"), policy);
-        assert!(said.contains(&format!("web fail their health check, and {end}")), "{said}");
-        assert!(said.contains("Broken already: web fails its health check."), "{said}");
+        let output = answers("unhealthy", &format!("health: {{ {health}, interval: 2s }}"), policy);
+        assert!(output.contains(&format!("web fail their health check, and {end}")), "{output}");
+        assert!(output.contains("Broken already: web fails its health check."), "{output}");
     }
 }
 
@@ -177,27 +177,30 @@ fn leaks_that_fill_a_host_and_a_loop_with_a_long_delay() {
         let ran = run(&folder, &line.split(' ').collect::<Vec<_>>());
         ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ")
     };
-    for said in [plan("", "memory: { grows: 4G/m }"), plan("replicas: 3", "memory: { grows: 700M/m }")] {
-        assert!(said.contains("in a crash loop") && said.contains("runs out of its 8"), "{said}");
+    for output in [plan("", "memory: { grows: 4G/m }"), plan("replicas: 3", "memory: { grows: 700M/m }")] {
+        assert!(output.contains("in a crash loop") && output.contains("runs out of its 8"), "{output}");
     }
-    let said = plan("resources: { limits: { memory: 100M } }", "memory: { grows: 20M/s, in_child: true }");
-    assert!(said.contains("The kernel kills a child process of web"), "{said}");
-    let said = plan("resources: { limits: { memory: 100M } }", "memory: { grows: 5M/m }");
-    assert!(said.contains("The kernel kills each task of web after 20 min, at its memory limit"), "{said}");
-    let said = plan("", "memory: { grows: 100M/m }");
-    assert!(said.contains("assuming that it has a node of 8g to itself"), "{said}");
-    let said = plan("replicas: 2, update_config: { failure_action: rollback }", "missing: true");
-    assert!(said.contains(": 1 service changes and is rolled back."), "{said}");
-    let said = plan("", "missing: true");
-    assert!(said.contains("No task of web runs from") && said.contains("never recovers"), "{said}");
-    let said = plan("", "exit: { code: 1, after: 1s }");
-    assert!(said.contains("No task of web runs between its restarts"), "{said}");
-    let said = plan("restart_policy: { delay: 2m }", "exit: { code: 1, after: 2s }");
-    assert!(said.contains("Its successors fail too, in a crash loop."), "{said}");
+    let output = plan("resources: { limits: { memory: 100M } }", "memory: { grows: 20M/s, in_child: true }");
+    assert!(output.contains("The kernel kills a child process of web"), "{output}");
+    let output = plan("resources: { limits: { memory: 100M } }", "memory: { grows: 5M/m }");
+    assert!(
+        output.contains("The kernel kills each task of web after 20 min, at its memory limit"),
+        "{output}"
+    );
+    let output = plan("", "memory: { grows: 100M/m }");
+    assert!(output.contains("assuming that it has a node of 8g to itself"), "{output}");
+    let output = plan("replicas: 2, update_config: { failure_action: rollback }", "missing: true");
+    assert!(output.contains(": 1 service changes and is rolled back."), "{output}");
+    let output = plan("", "missing: true");
+    assert!(output.contains("No task of web runs from") && output.contains("never recovers"), "{output}");
+    let output = plan("", "exit: { code: 1, after: 1s }");
+    assert!(output.contains("No task of web runs between its restarts"), "{output}");
+    let output = plan("restart_policy: { delay: 2m }", "exit: { code: 1, after: 2s }");
+    assert!(output.contains("Its successors fail too, in a crash loop."), "{output}");
 }
 
 /// What a command says about `new.yml`, whose service `web` has these keys. In `old.yml` it is an image that lasts.
-pub(crate) fn said_of(name: &str, line: &str, keys: &str) -> String {
+pub(crate) fn output_for_web(name: &str, line: &str, keys: &str) -> String {
     let folder = folder(&format!("crash-loop-{name}"));
     let stack = |keys: &str| format!("services: {{ web: {{ image: app, {keys} }} }}");
     fs::write(folder.join("old.yml"), stack("")).expect("written");
@@ -214,8 +217,8 @@ pub(crate) const UPDATE_PLAN: &str = "plan -c new.yml --was old.yml --stack s --
 fn a_command_that_fails_after_a_while() {
     for line in ["audit new.yml", UPDATE_PLAN] {
         for script in ["sleep 200; exit 2", "echo hunter2; sleep 200; exit 2"] {
-            let said = said_of("command", line, &format!("command: sh -c '{script}'"));
-            assert!(said.contains("in a crash loop"), "{script}: {said}");
+            let output = output_for_web("command", line, &format!("command: sh -c '{script}'"));
+            assert!(output.contains("in a crash loop"), "{script}: {output}");
         }
     }
 }
@@ -224,10 +227,11 @@ fn a_command_that_fails_after_a_while() {
 fn a_loop_that_the_restart_policy_will_end() {
     let service = "command: sh -c 'sleep 100; exit 1', deploy: { restart_policy: { max_attempts: 20 } }";
     for line in ["audit new.yml", FIRST_PLAN] {
-        let said = said_of("will-end", line, service);
+        let output = output_for_web("will-end", line, service);
         assert!(
-            said.contains("crash loop") && said.contains("After 20 attempts, the restart policy gives up"),
-            "{said}"
+            output.contains("crash loop")
+                && output.contains("After 20 attempts, the restart policy gives up"),
+            "{output}"
         );
     }
 }
@@ -244,11 +248,13 @@ fn a_job_that_keeps_failing_fails_its_run() {
 
 #[test]
 fn a_check_that_fails_after_a_long_start_period() {
-    let said = said_of("start-period", "audit new.yml", "healthcheck: { test: exit 1, start_period: 5m }");
-    assert!(said.contains("Broken already: web fails its health check."), "{said}");
-    assert!(said.starts_with("1 service of new") && !said.contains("Fine: "), "{said}");
-    let said = said_of("start-period", "audit new.yml", "healthcheck: { test: exit 1, start_period: 1h }");
-    assert!(said.contains("no service keeps a task running"), "{said}");
+    let output =
+        output_for_web("start-period", "audit new.yml", "healthcheck: { test: exit 1, start_period: 5m }");
+    assert!(output.contains("Broken already: web fails its health check."), "{output}");
+    assert!(output.starts_with("1 service of new") && !output.contains("Fine: "), "{output}");
+    let output =
+        output_for_web("start-period", "audit new.yml", "healthcheck: { test: exit 1, start_period: 1h }");
+    assert!(output.contains("no service keeps a task running"), "{output}");
 }
 
 #[test]
@@ -260,12 +266,12 @@ fn tasks_that_exit_with_0_and_are_not_replaced() {
         (UPDATE_PLAN, keys("max_attempts: 2")),
         (FIRST_PLAN, format!("{once}, ports: ['80:80']")),
     ] {
-        let said = said_of("not-replaced", line, &keys);
-        assert!(said.contains("exit with code 0, and in the end are not replaced"), "{said}");
-        assert!(!said.contains("stops before the new one starts"), "{said}");
+        let output = output_for_web("not-replaced", line, &keys);
+        assert!(output.contains("exit with code 0, and in the end are not replaced"), "{output}");
+        assert!(!output.contains("stops before the new one starts"), "{output}");
     }
-    let said = said_of("not-replaced", FIRST_PLAN, &once);
-    assert!(said.contains("is new") && !said.contains("PROBLEM"), "{said}");
+    let output = output_for_web("not-replaced", FIRST_PLAN, &once);
+    assert!(output.contains("is new") && !output.contains("PROBLEM"), "{output}");
 }
 
 #[test]
@@ -274,8 +280,9 @@ fn a_fast_loop_does_not_hide_a_slow_one() {
         let keys = format!(
             "command: sh -c 'sleep 300; exit 1' }}, fast: {{ image: app, command: sh -c 'sleep {seconds}; exit 1'"
         );
-        let said = said_of("two-loops", &format!("{FIRST_PLAN} --accept fast:never-converges"), &keys);
-        assert!(said.contains("tasks of web are in a crash loop"), "{seconds}: {said}");
+        let output =
+            output_for_web("two-loops", &format!("{FIRST_PLAN} --accept fast:never-converges"), &keys);
+        assert!(output.contains("tasks of web are in a crash loop"), "{seconds}: {output}");
     }
 }
 

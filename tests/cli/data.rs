@@ -147,9 +147,9 @@ fn survive_size_and_compare_count_data_and_proxies() {
         .replace("replicas: 2", "replicas: 1")
         .replace("node.labels.edge == true", "node.role == manager");
     let files = [("db.yml", database.as_str()), ("proxy.yml", &proxy), ("one.yml", &one_web)];
-    let said = |line: &str| output("fronts", &files, &line.split(' ').collect::<Vec<_>>());
+    let output_of = |line: &str| output("fronts", &files, &line.split(' ').collect::<Vec<_>>());
     assert_says(
-        &said("survive db.yml --seeds 0..1 --managers 3 --workers 1"),
+        &output_of("survive db.yml --seeds 0..1 --managers 3 --workers 1"),
         &[
             "It starts elsewhere without its data.",
             "_db 0 hosts 0 hosts",
@@ -158,37 +158,37 @@ fn survive_size_and_compare_count_data_and_proxies() {
         ],
     );
     assert_says(
-        &said("survive proxy.yml --seeds 0..1 --orders 2"),
+        &output_of("survive proxy.yml --seeds 0..1 --orders 2"),
         &["It is still down two minutes later.", "_web 0 hosts 0 hosts manager-1 (seed 0) no proxy"],
     );
     assert_says(
-        &said("size db.yml --workers 2"),
+        &output_of("size db.yml --workers 2"),
         &["Not even 2 workers can reach", "Data is left behind if a host fails"],
     );
     assert_says(
-        &said("size proxy.yml --workers 2"),
+        &output_of("size proxy.yml --workers 2"),
         &["Unreachable whenever", "have no reservations", "99.86"],
     );
     assert_says(
-        &said("compare one.yml proxy.yml --seeds 0..6"),
+        &output_of("compare one.yml proxy.yml --seeds 0..6"),
         &["stack_proxy is down for", "stays down stack_web is down for", "keeps a task"],
     );
-    assert_says(&said("survive worker-failure --workers 2"), &["are for stack files"]);
+    assert_says(&output_of("survive worker-failure --workers 2"), &["are for stack files"]);
 }
 
 #[test]
 fn size_can_count_limits_as_reservations() {
     let stack =
         "services: { web: { image: app, deploy: { replicas: 4, resources: { limits: { memory: 5g } } } } }";
-    let said = |flags: &[&str]| {
+    let output_of = |flags: &[&str]| {
         output(
             "limits",
             &[("s.yml", stack)],
             &[&["size", "s.yml", "--keep", "99.99%", "--most", "3"], flags].concat(),
         )
     };
-    assert_says(&said(&[]), &["1 worker is enough", "--count-limits reserves their limits"]);
-    assert_says(&said(&["--count-limits"]), &["2 workers are enough"]);
+    assert_says(&output_of(&[]), &["1 worker is enough", "--count-limits reserves their limits"]);
+    assert_says(&output_of(&["--count-limits"]), &["2 workers are enough"]);
 }
 
 #[test]

@@ -47,8 +47,9 @@ impl Stub {
             "Status": { "State": "ready" },
         });
         for kind in ["node", "service", "task", "network", "config", "secret"] {
-            let own = objects.iter().filter(|(own, _)| *own == kind).map(|(_, object)| object);
-            let all: Vec<&Value> = own.collect();
+            let of_kind =
+                objects.iter().filter(|(object_kind, _)| *object_kind == kind).map(|(_, object)| object);
+            let all: Vec<&Value> = of_kind.collect();
             let all = if kind == "node" && all.is_empty() { vec![&node] } else { all };
             let line = |object: &&Value| {
                 format!(

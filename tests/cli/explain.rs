@@ -86,7 +86,7 @@ fn json_has_every_decision_with_every_node() {
     let report: serde_json::Value = serde_json::from_str(&ran.stdout).expect("JSON");
     let decisions = report["placement"]["decisions"].as_array().expect("a list");
     let outcomes: Vec<&str> =
-        decisions.iter().map(|one| one["outcome"]["kind"].as_str().expect("a word")).collect();
+        decisions.iter().map(|decision| decision["outcome"]["kind"].as_str().expect("a word")).collect();
     assert_eq!(outcomes, ["refused", "refused", "refused", "placed"]);
     let placed = decisions.last().expect("not empty");
     assert_eq!(

@@ -20,8 +20,8 @@ fn the_file_behind_a_link_is_fixed_once_and_keeps_its_permissions() {
         STACK.replace("3.3", "3.4") + "    deploy:\n      update_config:\n        order: start-first\n";
 
     let ran = fix();
-    let said = "Changed stack.yml:\n  web: deploy.update_config.order: start-first\n  version: 3.4, which these keys need\n";
-    assert_eq!((ran.code, ran.stderr.as_str()), (0, said));
+    let changes = "Changed stack.yml:\n  web: deploy.update_config.order: start-first\n  version: 3.4, which these keys need\n";
+    assert_eq!((ran.code, ran.stderr.as_str()), (0, changes));
     assert_eq!(fs::read_to_string(&real).expect("read"), expected);
     assert_eq!(real.metadata().expect("it exists").permissions().mode() & 0o777, 0o640);
     assert!(folder.join("stack.yml").is_symlink());

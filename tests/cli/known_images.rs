@@ -57,9 +57,12 @@ fn a_plan_finds_a_version_that_cannot_read_the_data_unless_the_image_is_overridd
     let plan = |more: &[&str]| {
         run(&folder, &[&["plan", "-c", "new.yml", "--was", "old.yml", "--format", "json"], more].concat())
     };
-    let (known, own) = (plan(&[]).stdout, plan(&["--images", "own.yml"]).stdout);
+    let (known, overridden) = (plan(&[]).stdout, plan(&["--images", "own.yml"]).stdout);
     assert!(known.contains("\"converges\": false") && known.contains("\"start\""), "{known}");
-    assert!(own.contains("\"converges\": true") && own.contains("\"known_images\": []"), "{own}");
+    assert!(
+        overridden.contains("\"converges\": true") && overridden.contains("\"known_images\": []"),
+        "{overridden}"
+    );
     assert!(!run(&folder, &["run", "new.yml", "--images", "own.yml"]).stdout.contains(SAYS_SO));
 }
 
@@ -131,8 +134,8 @@ fn plan_and_audit_quote_the_same_error_for_a_missing_image() {
             &[("s.yml", "services: { web: { image: 'web:1' } }"), ("i.yml", &images)],
         );
         for command in ["plan", "audit"] {
-            let said = run(&folder, &[command, "s.yml", "--images", "i.yml"]).stdout;
-            assert!(said.contains(error), "{said}");
+            let output = run(&folder, &[command, "s.yml", "--images", "i.yml"]).stdout;
+            assert!(output.contains(error), "{output}");
         }
     }
 }

@@ -91,9 +91,13 @@ fn decisions(page: &Value) -> Vec<Decision> {
     for [time, task, chosen, _, base, outcome, changed, _] in rows(&data["decisions"]) {
         let shared = usize::try_from(base).map_or(&[][..], |base| &all[base].nodes);
         let mut nodes: BTreeMap<i64, [i64; 5]> = (0..).zip(shared.iter().copied()).collect();
-        for [place, node, own, tasks, _, bits, failures, _, _] in standings.by_ref().take(changed as usize) {
-            nodes
-                .insert(place, [number(&data["nodes"][node as usize][0]) as i64, bits, failures, own, tasks]);
+        for [place, node, of_service, tasks, _, bits, failures, _, _] in
+            standings.by_ref().take(changed as usize)
+        {
+            nodes.insert(
+                place,
+                [number(&data["nodes"][node as usize][0]) as i64, bits, failures, of_service, tasks],
+            );
         }
         let unlisted = data["outcomes"][outcome as usize][2].clone();
         all.push(Decision { time, task, chosen, unlisted, nodes: nodes.into_values().collect() });
@@ -122,7 +126,7 @@ fn the_rows_agree_with_the_facts_in_the_whole_library() {
         let containers: BTreeMap<i64, i64> =
             rows(&loops["containers"]).into_iter().map(|[_, task, is]| (task, is)).collect();
         let placed: BTreeSet<(i64, i64)> =
-            decisions(&page).iter().map(|one| (one.task, one.chosen)).collect();
+            decisions(&page).iter().map(|decision| (decision.task, decision.chosen)).collect();
         for (place, (id, task)) in (0..).zip(recording.census.tasks()) {
             let ([_, host, .., at_start], task_name) =
                 (tasks[place as usize], recording.census.task_name(id));
@@ -169,7 +173,7 @@ fn a_crash_starts_the_timeout_of_heartbeats_and_then_the_restart_delay() {
     let totals = outcome.recording.tallies.iter().map(|tally| tally.total());
     assert_eq!(
         (answered, lost),
-        totals.fold((0, 0), |sum, one| (sum.0 + one.answered, sum.1 + one.failed()))
+        totals.fold((0, 0), |sum, counts| (sum.0 + counts.answered, sum.1 + counts.failed()))
     );
 }
 
@@ -208,14 +212,19 @@ fn the_nodes_of_each_decision_are_those_of_its_explanation() {
         assert!(!outcome.simulation.explanations().is_empty(), "{name}");
         for explanation in outcome.simulation.explanations() {
             let task = census.tasks().position(|(id, _)| id == explanation.task).expect("it is known") as i64;
-            let shown = decisions.iter().find(|one| one.time <= micros(explanation.time) && one.task == task);
+            let shown = decisions
+                .iter()
+                .find(|decision| decision.time <= micros(explanation.time) && decision.task == task);
             let explained = explanation.nodes.iter().map(|node| {
                 let host = census.node(node.node).expect("it is known").host.index() as i64;
-                let bits =
-                    node.verdicts.iter().enumerate().map(|(place, one)| i64::from(!one.passes) << place);
-                let [failures, own, tasks] =
+                let bits = node
+                    .verdicts
+                    .iter()
+                    .enumerate()
+                    .map(|(place, verdict)| i64::from(!verdict.passes) << place);
+                let [failures, of_service, tasks] =
                     [node.ranked_failures, node.tasks_of_service, node.tasks].map(i64::from);
-                [host, bits.sum::<i64>(), failures, own, tasks]
+                [host, bits.sum::<i64>(), failures, of_service, tasks]
             });
             assert_eq!(
                 shown.expect("it is kept").nodes,

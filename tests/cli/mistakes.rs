@@ -102,13 +102,14 @@ volumes: {data: {driver: local}, conf: {}, files: {}}";
 
 #[test]
 fn two_stacks_publish_the_same_variable() {
-    let one = "services: {files: {image: app, ports: ['${FILES_PORT}:80']}}";
-    let plan = |other: &str| found("port-in-other-stack", "a.yml b.yml", &[("a.yml", one), ("b.yml", other)]);
-    let other = one.replace("files", "archive");
+    let first = "services: {files: {image: app, ports: ['${FILES_PORT}:80']}}";
+    let plan =
+        |second: &str| found("port-in-other-stack", "a.yml b.yml", &[("a.yml", first), ("b.yml", second)]);
+    let other = first.replace("files", "archive");
     expect![[r#"
         warning: files publishes port ${FILES_PORT}, and so does b_archive. If both get the same value, docker refuses the stack that is deployed later.
     "#]].assert_eq(&plan(&other));
-    assert_eq!(plan(&other.replace("FILES", "ARCHIVE")) + &plan(one), "");
+    assert_eq!(plan(&other.replace("FILES", "ARCHIVE")) + &plan(first), "");
 }
 
 #[test]

@@ -97,9 +97,10 @@ fn check_raft(name: &str, outcome: &RunOutcome, raft: &Value) {
             assert!(timers.iter().any(fires), "{name}: no timer for {record:?}");
         }
         if role == RaftRole::Leader && name == "leader-crash" {
-            let is_vote = |one: &&[i64; 10]| (one[1], one[3], one[4], one[9]) == (host, 1, 1, term);
+            let is_vote =
+                |message: &&[i64; 10]| (message[1], message[3], message[4], message[9]) == (host, 1, 1, term);
             assert!(
-                messages.iter().filter(is_vote).any(|one| one[0] + one[7] == began),
+                messages.iter().filter(is_vote).any(|message| message[0] + message[7] == began),
                 "{name}: {record:?}"
             );
         }
@@ -122,8 +123,10 @@ fn check_network(name: &str, outcome: &RunOutcome, network: &Value) {
         let counted = [false, true].map(|failed| ended.get(&(source, failed)).copied().unwrap_or(0));
         assert_eq!(counted, [tally.total().answered, tally.total().failed()], "{name}: source {source}");
     }
-    let ingress =
-        list(&network["networks"]).iter().find(|one| one["ingress"] == true).expect("every swarm has it");
+    let ingress = list(&network["networks"])
+        .iter()
+        .find(|network| network["ingress"] == true)
+        .expect("every swarm has it");
     let (view, hosts) = (outcome.simulation.view(), rows::<6>(&network["hosts"]));
     let tasks: Vec<_> = outcome.recording.census.tasks().map(|(id, _)| id).collect();
     for host in view.setup().hosts.ids() {
@@ -140,8 +143,11 @@ fn check_network(name: &str, outcome: &RunOutcome, network: &Value) {
                 };
             }
         }
-        let ports =
-            view.store().into_iter().flat_map(|store| store.services()).flat_map(|one| one.published_ports());
+        let ports = view
+            .store()
+            .into_iter()
+            .flat_map(|store| store.services())
+            .flat_map(|service| service.published_ports());
         let real: BTreeSet<_> =
             ports.flat_map(|port| view.backends_of_port(host, port.published_port)).collect();
         assert_eq!(known, real, "{name}: {}", view.host_name(host));
@@ -152,8 +158,8 @@ fn check_network(name: &str, outcome: &RunOutcome, network: &Value) {
 fn a_command_that_has_failed_is_committed_minutes_later() {
     let (_, page) = captured("quorum-lost");
     let raft = &page["raft"];
-    let says = |said: &Value| {
-        raft["changes"][said[1].as_u64().expect("a kind") as usize]
+    let says = |change: &Value| {
+        raft["changes"][change[1].as_u64().expect("a kind") as usize]
             == serde_json::json!(["service-scaled", "9"])
     };
     let place = list(&raft["says"]).iter().position(says).expect("an entry scales the service");

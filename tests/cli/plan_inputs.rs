@@ -247,8 +247,8 @@ fn a_placeholder_that_may_be_a_part_of_a_secret_is_not_named() {
     let project = project.write(&[("stack.yml", &stack.replace("v{{", "w{{"))]);
     says(&project.plan("stack.yml --was git:HEAD"), "assumed unchanged: {{tag}}, and 3 more.");
     for format in ["text", "markdown", "json", "sarif"] {
-        let said = project.plan(&format!("stack.yml --was git:HEAD --details --format {format}")).stdout;
-        assert!(!said.is_empty() && !said.to_lowercase().contains("hunter"), "{said}");
+        let output = project.plan(&format!("stack.yml --was git:HEAD --details --format {format}")).stdout;
+        assert!(!output.is_empty() && !output.to_lowercase().contains("hunter"), "{output}");
     }
 }
 
@@ -473,10 +473,10 @@ fn no_finding_prints_a_value_that_is_a_part_of_a_name() {
     };
     let project =
         Project::new("value-in-name", &[("old.yml", &stack("a", "b")), ("stack.yml", &stack("", "\"b\""))]);
-    let said = project.plan("stack.yml --was old.yml --details").stdout;
+    let output = project.plan("stack.yml --was old.yml --details").stdout;
     assert!(
-        said.contains("is empty now") && said.contains("has quotes") && !said.contains("hunter"),
-        "{said}"
+        output.contains("is empty now") && output.contains("has quotes") && !output.contains("hunter"),
+        "{output}"
     );
 }
 

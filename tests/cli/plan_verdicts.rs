@@ -190,8 +190,8 @@ fn fix_of_several_stacks_spares_shared_files_and_writes_all_or_nothing() {
     let base = change.read("new.yml");
     change.write("new.yml", &change.read("old.yml"));
     change.write("prod.yml", "services:\n  app:\n    volumes: ['data:/up']\n");
-    let own = "services:\n  app:\n    user: test\n";
-    ["a.yml", "b.yml"].iter().for_each(|name| change.write(name, own));
+    let overlay = "services:\n  app:\n    user: test\n";
+    ["a.yml", "b.yml"].iter().for_each(|name| change.write(name, overlay));
     for line in ["init", "add .", "-c user.name=test -c user.email=test@example.com commit -m old"] {
         assert!(
             Command::new("git")
@@ -209,7 +209,7 @@ fn fix_of_several_stacks_spares_shared_files_and_writes_all_or_nothing() {
     permissions.set_readonly(true);
     fs::set_permissions(change.0.join("b.yml"), permissions).unwrap();
     change.says(&format!("{fix} b=new.yml,b.yml"), 2, &["b.yml is read-only"]);
-    assert_eq!(change.read("a.yml"), own);
+    assert_eq!(change.read("a.yml"), overlay);
     change.says(fix, 0, &["Not written to new.yml, because prod reads it too", "Changed a.yml"]);
     assert_eq!(change.read("new.yml"), base);
     assert!(!change.says(fix, 0, &[]).contains("Changed"));
@@ -403,13 +403,14 @@ fn a_database_that_is_renamed_with_its_volume_does_not_get_its_data() {
 #[test]
 fn a_named_node_is_known_although_others_are_only_counted() {
     let top = "x-swarm-sim: {managers: 1, workers: [a, {name: b, labels: {db: y}}]}";
-    for (node, code, said) in [("a", 1, "PROBLEM The new constraint moves app"), ("b", 0, "No problem found")]
+    for (node, code, expected) in
+        [("a", 1, "PROBLEM The new constraint moves app"), ("b", 0, "No problem found")]
     {
         let service = format!("{DATABASE}, deploy: {{placement: {{constraints: [node.hostname=={node}]}}}}");
         let change = Change::of("named", top, &service);
         change
             .write("new.yml", &change.read("old.yml").replace(&format!("hostname=={node}"), "labels.db==y"));
-        change.says("PLAN", code, &[said]);
+        change.says("PLAN", code, &[expected]);
     }
 }
 

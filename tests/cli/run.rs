@@ -22,7 +22,7 @@ timeline:
 until: 80s
 "#;
 
-/// The same, but the other two managers continue until they find the swarm of the third.
+/// One manager continues alone, and the other two continue until they find its swarm.
 const SWARMS_THAT_MEET: &str = r#"
 name: swarms-that-meet
 cluster:
@@ -233,10 +233,10 @@ fn two_runs_at_once_do_not_disturb_each_other() {
 #[test]
 fn another_seed_is_another_run() {
     let folder = folder("seeds");
-    let (one, other) =
+    let (default_seed, other_seed) =
         (run(&folder, &["run", "worker-failure"]), run(&folder, &["run", "worker-failure", "--seed", "43"]));
-    assert_eq!(other.code, 0);
-    assert_ne!(hashes(&one), hashes(&other));
+    assert_eq!(other_seed.code, 0);
+    assert_ne!(hashes(&default_seed), hashes(&other_seed));
 }
 
 #[test]
@@ -280,7 +280,10 @@ fn programs_find_the_managers_in_the_one_object_that_is_printed() {
     let looks = object["raft"].as_array().expect("the managers were asked for");
     let leaders = |look: &Value| {
         let managers = look["managers"].as_array().expect("a list").iter();
-        managers.filter(|one| one["role"] == "leader").map(|one| one["host"].clone()).collect::<Vec<_>>()
+        managers
+            .filter(|manager| manager["role"] == "leader")
+            .map(|manager| manager["host"].clone())
+            .collect::<Vec<_>>()
     };
     assert_eq!(leaders(&looks[0]), ["m1"]);
     assert_eq!(leaders(looks.last().expect("the end is shown")), ["m3"]);

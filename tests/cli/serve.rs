@@ -165,8 +165,9 @@ fn certificates(name: &str) -> PathBuf {
     let authority = rcgen::CertifiedIssuer::self_signed(wanted.clone(), key).expect("it signs itself");
     wanted.is_ca = rcgen::IsCa::NoCa;
     let key = rcgen::KeyPair::generate().expect("there is a key");
-    let own = wanted.signed_by(&key, &authority).expect("it is signed");
-    let files = [("ca.pem", authority.pem()), ("cert.pem", own.pem()), ("key.pem", key.serialize_pem())];
+    let certificate = wanted.signed_by(&key, &authority).expect("it is signed");
+    let files =
+        [("ca.pem", authority.pem()), ("cert.pem", certificate.pem()), ("key.pem", key.serialize_pem())];
     for (name, text) in files {
         std::fs::write(folder.join(name), text).expect("the folder is there");
     }

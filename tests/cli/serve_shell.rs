@@ -39,7 +39,7 @@ impl Served {
         let exchanges = self.page("")["shell"]["exchanges"].as_array().cloned().expect("the run has a shell");
         exchanges
             .iter()
-            .map(|one| format!("{} {}", one["exit"], one["line"].as_str().expect("a line")))
+            .map(|exchange| format!("{} {}", exchange["exit"], exchange["line"].as_str().expect("a line")))
             .collect()
     }
 

@@ -42,8 +42,8 @@ fn storms_say_the_same_by_themselves_in_a_sweep_and_in_parts() {
     let failed = rows.replace(row, &format!("{start},\"checksum\":\"{:016x}\"}}", checksum.finish()));
     fs::write(folder.join("parts/shard-0001.jsonl"), failed).expect("the folder is there");
     let joined = typed("sweep --merge parts");
-    let told = "FAIL storm-6181: two leaders\n  swarm-sim storm --seeds 6181..6182 --minutes 2\n19 storms passed, 1 failed\n";
-    assert!(joined.code == 1 && joined.stdout.starts_with(told), "{}", joined.stdout);
+    let expected = "FAIL storm-6181: two leaders\n  swarm-sim storm --seeds 6181..6182 --minutes 2\n19 storms passed, 1 failed\n";
+    assert!(joined.code == 1 && joined.stdout.starts_with(expected), "{}", joined.stdout);
 }
 
 #[test]

@@ -291,7 +291,7 @@ expect:
     let printed = storm(&with_file("storm-late", "late.yaml", text), "late.yaml --faults kill_task --runs 6");
     let lines: Vec<&str> = printed
         .lines()
-        .filter(|line| ["   if:", "Tried", "Not"].iter().any(|own| line.starts_with(own)))
+        .filter(|line| ["   if:", "Tried", "Not"].iter().any(|prefix| line.starts_with(prefix)))
         .collect();
     expect![[r#"
            if:    at 10 s: the container of web.1 is killed

@@ -122,10 +122,10 @@ fn a_value_in_the_name_of_a_label_is_hidden() {
     ] {
         let folder = saved("value-in-name", &format!("{STACK}        - '{label}'\n"));
         for format in ["text", "json", "markdown", "sarif"] {
-            let said = run(&folder, &["plan", "-c", "stack.yml", "--details", "--format", format]).stdout;
+            let output = run(&folder, &["plan", "-c", "stack.yml", "--details", "--format", format]).stdout;
             assert!(
-                said.contains("hidden") && !said.contains("SECRET") && !said.contains(":secret"),
-                "{said}"
+                output.contains("hidden") && !output.contains("SECRET") && !output.contains(":secret"),
+                "{output}"
             );
         }
     }
@@ -213,9 +213,9 @@ fn curl_gets_the_status_of_the_proxy() {
     for (version, has_route) in [("v3.1", true), ("v1.7", false)] {
         let folder = saved("curl", &stack(&[("v3.1", version)], &[]));
         fs::write(folder.join("a.yaml"), scenario).expect("written");
-        let said = run(&folder, &["run", "a.yaml"]).stdout;
-        assert_eq!(said.contains("Hello from s_web.1"), has_route, "{said}");
-        assert!(said.contains(if has_route { "HTTP status 404" } else { "not simulated" }), "{said}");
+        let output = run(&folder, &["run", "a.yaml"]).stdout;
+        assert_eq!(output.contains("Hello from s_web.1"), has_route, "{output}");
+        assert!(output.contains(if has_route { "HTTP status 404" } else { "not simulated" }), "{output}");
     }
 }
 

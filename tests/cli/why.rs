@@ -90,9 +90,9 @@ fn a_full_network_explains_tasks_without_a_node_and_tasks_on_a_node() {
 fn a_service_says_what_its_update_waits_for_at_that_time() {
     let mut text = String::new();
     for at in ["20.001s", "21s", "25s", "60s", "102s", "240s"] {
-        let told = answer("why-service", &["web", "--at", at]);
-        let (told, _history) = told.split_once("\nWhat happened\n").expect("there is a history");
-        text.push_str(told);
+        let output = answer("why-service", &["web", "--at", at]);
+        let (summary, _history) = output.split_once("\nWhat happened\n").expect("there is a history");
+        text.push_str(summary);
         text.push('\n');
     }
     expect_file!["../testdata/why/service.txt"].assert_eq(&text);
@@ -104,8 +104,8 @@ fn a_task_that_is_not_replaced_names_the_rule_and_its_client_waits_in_vain() {
     let mut text = String::new();
     for subject in ["api", "api.1", "run"] {
         let ran = run(&folder("why-gives-up"), &["why", file, subject]);
-        let (told, _history) = ran.stdout.split_once("\nWhat happened\n").expect("there is a history");
-        text.push_str(told);
+        let (summary, _history) = ran.stdout.split_once("\nWhat happened\n").expect("there is a history");
+        text.push_str(summary);
         text.push('\n');
     }
     expect_file!["../testdata/why/gives-up.txt"].assert_eq(&text);
@@ -130,11 +130,11 @@ fn a_command_says_how_its_client_ended_that_waited() {
         - { at: 30s, id: up, docker: \"service update --image app:2 app\" }\n";
     fs::write(folder.join("client.yaml"), scenario).expect("the file can be written");
     let ran = run(&folder, &["why", "client.yaml", "up"]);
-    let told: Vec<&str> =
+    let answers: Vec<&str> =
         ran.stdout.lines().filter(|line| line.contains("answered")).map(str::trim).collect();
     expect_test::expect![[r#"
         it was answered at 30 s, after 0.000 s; its client waited until 32.8 s and failed with exit code 1: service update paused: update paused due to failure or early termination of task j0bm7yapoy7h41k1xss96ab2w
-        30.000 s  command "up" is answered after 0.000 s; its client waited until 32.8 s and failed with exit code 1: service update paused: update paused due to failure or early termination of task j0bm7yapoy7h41k1xss96ab2w"#]].assert_eq(&told.join("\n"));
+        30.000 s  command "up" is answered after 0.000 s; its client waited until 32.8 s and failed with exit code 1: service update paused: update paused due to failure or early termination of task j0bm7yapoy7h41k1xss96ab2w"#]].assert_eq(&answers.join("\n"));
 }
 
 #[test]
@@ -245,16 +245,16 @@ fn failed_requests_name_their_backend_and_how_long_it_was_one() {
 fn a_source_tells_all_that_was_lost_like_that_and_when_it_was_sent() {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/testdata/why/crash.yaml");
     let ran = run(&folder("why-crash"), &["why", file.to_str().expect("the path is text"), "users"]);
-    let (told, _) = ran.stdout.split_once("\nWhat happened\n").expect("there is a history");
-    expect_file!["../testdata/why/crash.txt"].assert_eq(told);
+    let (summary, _) = ran.stdout.split_once("\nWhat happened\n").expect("there is a history");
+    expect_file!["../testdata/why/crash.txt"].assert_eq(summary);
 }
 
 #[test]
 fn a_source_that_loses_requests_again_and_again_tells_the_last_times_and_how_many_it_leaves_out() {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/testdata/why/many.yaml");
     let ran = run(&folder("why-many"), &["why", file.to_str().expect("the path is text"), "users"]);
-    let (told, _) = ran.stdout.split_once("\nRequests lost\n").expect("requests are lost");
-    expect_file!["../testdata/why/many.txt"].assert_eq(told);
+    let (summary, _) = ran.stdout.split_once("\nRequests lost\n").expect("requests are lost");
+    expect_file!["../testdata/why/many.txt"].assert_eq(summary);
 }
 
 #[test]

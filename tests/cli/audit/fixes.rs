@@ -55,10 +55,10 @@ fn a_service_that_ran_elsewhere_is_not_pinned_to_its_present_node() {
     let plan = |dump| {
         run(&folder, &["plan", "-c", "s.yml", "--stack", "s", "--cluster", dump, "--format", "json"]).stdout
     };
-    let said = plan("moved.json");
+    let output = plan("moved.json");
     assert!(
-        said.contains("db runs on w1 but ran on w2 before") && !said.contains("has the data now"),
-        "{said}"
+        output.contains("db runs on w1 but ran on w2 before") && !output.contains("has the data now"),
+        "{output}"
     );
 
     // A task that was rejected has written nothing.

@@ -18,13 +18,13 @@ fn present(dump: &Dump) -> BTreeMap<String, Vec<String>> {
         let replicas = service
             .replicas
             .iter()
-            .filter(|own| own.condition != Condition::Ended || !service.is_per_node())
-            .map(|own| {
-                let error = (own.condition == Condition::Looping).then(|| own.witness().class());
+            .filter(|replica| replica.condition != Condition::Ended || !service.is_per_node())
+            .map(|replica| {
+                let error = (replica.condition == Condition::Looping).then(|| replica.witness().class());
                 format!(
                     "{:?} {error:?} {:?}",
-                    own.condition,
-                    own.witness().task.spec.container_spec.image.split('@').next()
+                    replica.condition,
+                    replica.witness().task.spec.container_spec.image.split('@').next()
                 )
             });
         let mut replicas: Vec<String> = replicas.collect();
@@ -55,26 +55,26 @@ pub(super) fn stays_as_it_is(original: &Dump) {
     let mut cluster = imported(original);
     let rounds = histories(original)
         .into_iter()
-        .flat_map(|own| own.replicas)
-        .filter(|own| own.condition == Condition::Looping);
-    cluster.run_for(secs(rounds.map(|own| own.witness().took.as_secs() * 4).fold(300, u64::max)));
+        .flat_map(|service| service.replicas)
+        .filter(|replica| replica.condition == Condition::Looping);
+    cluster.run_for(secs(rounds.map(|replica| replica.witness().took.as_secs() * 4).fold(300, u64::max)));
     let later = dump(&cluster).0;
     assert_eq!(present(&later), present(original));
     let working = |dump: &Dump, age_min: u64| {
         let mut all = BTreeSet::new();
         for service in histories(dump) {
-            for own in service
+            for working in service
                 .replicas
                 .iter()
                 .filter_map(|replica| replica.working())
-                .filter(|own| own.age.as_secs() >= age_min)
+                .filter(|working| working.age.as_secs() >= age_min)
             {
                 let node = dump
                     .nodes
                     .iter()
-                    .find(|node| node.id == own.task.node_id)
+                    .find(|node| node.id == working.task.node_id)
                     .map(|node| node.description.hostname.clone());
-                all.insert((service.name().to_owned(), own.task.slot, node));
+                all.insert((service.name().to_owned(), working.task.slot, node));
             }
         }
         all
@@ -143,10 +143,10 @@ proptest! {
         let mut original = started(&text).0;
         original.run_for(secs(401) + millis(moment));
         let mut copy = imported(&dump(&original).0);
-        let [one, other] = [&mut original, &mut copy].map(|cluster| {
+        let [of_original, of_copy] = [&mut original, &mut copy].map(|cluster| {
             cluster.run_for(secs(150));
             present(&dump(cluster).0)
         });
-        prop_assert_eq!(one, other, "{}", text);
+        prop_assert_eq!(of_original, of_copy, "{}", text);
     }
 }

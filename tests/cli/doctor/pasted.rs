@@ -9,7 +9,8 @@ use crate::common::{folder, run};
 
 test_each_path! { for ["log", "txt"] in "./tests/testdata/doctor/pasted" as text => is_read }
 
-/// Also with the spaces, line ends and encoding that it has after a chat on Windows. Other commands point to `doctor`.
+/// Checks that `doctor` reads a pasted text, also with the spaces, line ends and encoding that it has after a chat on
+/// Windows. Other commands point to `doctor`.
 fn is_read([input, expected]: [&Path; 2]) {
     let (file, here) = (input.to_str().expect("the path is text"), Path::new("."));
     let answer = run(here, &["doctor", "--details", file]).stdout;

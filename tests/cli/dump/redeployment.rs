@@ -148,12 +148,12 @@ fn generated(seed: u64) -> String {
                 chosen.map(|(key, value)| format!("{key}: {}", value.replace('@', &service.to_string())));
             entries.map(|entry| entry.trim_start_matches(": ").to_owned()).collect()
         };
-        let mut own = entries(&KEYS);
-        if own.iter().any(|entry| entry == "networks: [host]") {
-            own.retain(|entry| !entry.starts_with("ports"));
+        let mut service_entries = entries(&KEYS);
+        if service_entries.iter().any(|entry| entry == "networks: [host]") {
+            service_entries.retain(|entry| !entry.starts_with("ports"));
         }
-        own.push(format!("deploy: {{{}}}", entries(&DEPLOY_KEYS).join(", ")));
-        text.extend(own.iter().map(|entry| format!("    {entry}\n")));
+        service_entries.push(format!("deploy: {{{}}}", entries(&DEPLOY_KEYS).join(", ")));
+        text.extend(service_entries.iter().map(|entry| format!("    {entry}\n")));
     }
     text + REST
 }
@@ -195,8 +195,9 @@ fn assert_unchanged(stub: &Stub, stack: &str) {
     let plan =
         stub.output("plan -c stack.yml --stack shop --cluster dump.json --fail-on never --format json");
     let json: Value = serde_json::from_str(&plan).expect("it is JSON");
-    let stays = |own: &Value| {
-        own["action"] == "none" || own["outcome"] == "runs-again" && own["fields"] == serde_json::json!([])
+    let stays = |service: &Value| {
+        service["action"] == "none"
+            || service["outcome"] == "runs-again" && service["fields"] == serde_json::json!([])
     };
     let services = json["services"].as_array().expect("a list");
     assert!(

@@ -17,8 +17,9 @@ pub(super) fn deploy(served: &Served, text: &str, prunes: bool) -> bool {
         (StackFile { name: "stack.yml".to_owned(), contents: text.into() }, Client::without_files());
     let objects = Stack::read(&[file], &client).and_then(|stack| stack.objects(STACK, &client));
     let (objects, services) = (objects.expect("the client accepts the file"), get(served, "/services"));
-    let is_gone =
-        |own: &&Value| prunes && objects.services.iter().all(|spec| own["Spec"]["Name"] != *spec.name);
+    let is_gone = |service: &&Value| {
+        prunes && objects.services.iter().all(|spec| service["Spec"]["Name"] != *spec.name)
+    };
     for service in items(&services).filter(is_gone) {
         served.ask(&format!("DELETE /services/{}", service["ID"].as_str().unwrap_or_default()), "");
     }

@@ -104,9 +104,9 @@ fn check(seed: u64) -> Vec<String> {
     let takers: Vec<&str> = allowed.iter().copied().filter(|node| away.as_deref() != Some(node)).collect();
     let can_leave =
         if is_global { !takers.contains(&&*data) } else { takers != [&*data] } && !takers.is_empty();
-    let finding = items(&plan["findings"]).find(|own| own["code"] == "volume-left-behind");
-    let (level, text) = finding.map_or(("", ""), |own| {
-        (own["level"].as_str().unwrap_or_default(), own["text"].as_str().unwrap_or_default())
+    let finding = items(&plan["findings"]).find(|finding| finding["code"] == "volume-left-behind");
+    let (level, text) = finding.map_or(("", ""), |finding| {
+        (finding["level"].as_str().unwrap_or_default(), finding["text"].as_str().unwrap_or_default())
     });
     let is_shown = has_dump && !is_stopped;
     let checks = [
@@ -125,7 +125,7 @@ fn check(seed: u64) -> Vec<String> {
     let wrong: Vec<String> = checks
         .into_iter()
         .filter(|(is_wrong, _)| *is_wrong)
-        .map(|(_, own)| format!("{own} ({data}): {text}"))
+        .map(|(_, complaint)| format!("{complaint} ({data}): {text}"))
         .collect();
     if wrong.is_empty() {
         let _ = [&folder, &served.folder].map(fs::remove_dir_all);

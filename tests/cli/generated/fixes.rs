@@ -65,7 +65,7 @@ fn check(seed: u64) -> (Vec<String>, bool) {
     let (unfixed, before) = (texts(), harms(&plan(&folder, &arguments).0));
     let (after, fixed) = (harms(&plan(&folder, &format!("{arguments} --fix")).0), texts());
     let mut wrong: Vec<String> =
-        after.difference(&before).map(|own| format!("the fix brings {own:?}")).collect();
+        after.difference(&before).map(|finding| format!("the fix brings {finding:?}")).collect();
     if fixed != unfixed {
         wrong.extend(
             stacks
@@ -88,12 +88,14 @@ fn check(seed: u64) -> (Vec<String>, bool) {
 /// The stack, service and kind of each new problem and warning.
 fn harms(json: &Value) -> BTreeSet<[String; 3]> {
     let plans = json["plans"].as_array().map_or(std::slice::from_ref(json), Vec::as_slice);
-    let findings = plans.iter().flat_map(|plan| items(&plan["findings"]).map(move |own| (plan, own)));
-    let new = findings.filter(|(_, own)| own["new"] == true && own["level"] != "note");
+    let findings = plans.iter().flat_map(|plan| items(&plan["findings"]).map(move |finding| (plan, finding)));
+    let new = findings.filter(|(_, finding)| finding["new"] == true && finding["level"] != "note");
     // An outage that has become a partial loss counts as the same harm.
-    let kind =
-        |own: &Value| if own["code"] == "requests-lost" { json!("outage") } else { own["code"].clone() };
-    new.map(|(plan, own)| [&plan["stack"], &own["service"], &kind(own)].map(Value::to_string)).collect()
+    let kind = |finding: &Value| {
+        if finding["code"] == "requests-lost" { json!("outage") } else { finding["code"].clone() }
+    };
+    new.map(|(plan, finding)| [&plan["stack"], &finding["service"], &kind(finding)].map(Value::to_string))
+        .collect()
 }
 
 fn is_accepted(folder: &Path, names: &[&str]) -> bool {
@@ -103,6 +105,6 @@ fn is_accepted(folder: &Path, names: &[&str]) -> bool {
     };
     let client = Client::without_files();
     Stack::read(&names.iter().map(read).collect::<Vec<_>>(), &client)
-        .and_then(|own| own.objects("s", &client))
+        .and_then(|stack| stack.objects("s", &client))
         .is_ok()
 }

@@ -77,26 +77,27 @@ fn check(seed: u64) -> (Vec<String>, Vec<String>) {
     let mut wrong = of_whole(&plan, code, is_refused);
     // Without a dump, a plan says that it assumes a service with data to run where a new constraint wants it.
     let is_assumed = |claims: &&Value| {
-        let mut placed = items(&plan["based_on"]["assumptions"]).filter(|own| own["code"] == "placement");
-        placed.any(|own| items(&own["subjects"]).any(|name| *name == claims["name"]))
+        let mut placed =
+            items(&plan["based_on"]["assumptions"]).filter(|assumption| assumption["code"] == "placement");
+        placed.any(|assumption| items(&assumption["subjects"]).any(|name| *name == claims["name"]))
     };
-    for claims in items(&plan["services"]).filter(|own| !is_refused && !is_assumed(own)) {
+    for claims in items(&plan["services"]).filter(|claims| !is_refused && !is_assumed(claims)) {
         let name = format!("{STACK}_{}", claims["name"].as_str().unwrap_or_default());
-        let service = items(&services).find(|own| own["Spec"]["Name"] == name);
-        let id = service.map_or(&Value::Null, |own| &own["ID"]);
+        let service = items(&services).find(|service| service["Spec"]["Name"] == name);
+        let id = service.map_or(&Value::Null, |service| &service["ID"]);
         let [before, after] =
             [&before, &after].map(|all| items(all).filter(|task| task["ServiceID"] == *id).collect());
-        let is_own = |own: &&Value| {
-            own["service"] == claims["name"]
-                || items(&own["other_services"]).any(|name| *name == claims["name"])
+        let is_own = |finding: &&Value| {
+            finding["service"] == claims["name"]
+                || items(&finding["other_services"]).any(|name| *name == claims["name"])
         };
         let findings = items(&plan["findings"]).filter(is_own).collect();
-        let source = session.setup.traffic.iter().position(|own| own.name == name);
+        let source = session.setup.traffic.iter().position(|traffic| traffic.name == name);
         let seen =
             Seen { name: &name, claims, findings, service, before, after, recording: &recording, source };
         wrong.extend(seen.wrong().into_iter().map(|line| format!("{name}: {line}")));
     }
-    if items(&plan["findings"]).any(|own| own["scenario"].is_string())
+    if items(&plan["findings"]).any(|finding| finding["scenario"].is_string())
         && run(&folder, &["test", "shown"]).code != 0
     {
         wrong.push("a scenario does not show its finding".to_owned());
@@ -104,12 +105,15 @@ fn check(seed: u64) -> (Vec<String>, Vec<String>) {
     if wrong.is_empty() {
         let _ = [&folder, &served.folder].map(fs::remove_dir_all);
     }
-    (wrong, items(&plan["findings"]).filter_map(|own| Some(own["code"].as_str()?.to_owned())).collect())
+    (
+        wrong,
+        items(&plan["findings"]).filter_map(|finding| Some(finding["code"].as_str()?.to_owned())).collect(),
+    )
 }
 
 /// The services that have a port in the routing mesh before and after, with that port.
 fn users(pair: &Pair) -> BTreeMap<&String, &str> {
-    let has_tasks = |own: &Value| own["deploy"]["replicas"] != 0;
+    let has_tasks = |service: &Value| service["deploy"]["replicas"] != 0;
     let stays = |(name, old): &(&String, &Value)| {
         pair.new.get(*name).is_some_and(|new| new["ports"] == old["ports"] && has_tasks(new))
     };
@@ -147,19 +151,19 @@ fn scenario(pair: &Pair, seed: u64) -> Value {
 /// What is wrong with the verdict, and with the findings as a whole.
 fn of_whole(plan: &Value, code: i32, is_refused: bool) -> Vec<String> {
     let findings = || items(&plan["findings"]);
-    let has_new_problem = findings().any(|own| own["level"] == "problem" && own["new"] == true);
+    let has_new_problem = findings().any(|finding| finding["level"] == "problem" && finding["new"] == true);
     let checks = [
-        (findings().any(|own| own["code"] == "refused") == is_refused, "the refusal differs"),
+        (findings().any(|finding| finding["code"] == "refused") == is_refused, "the refusal differs"),
         (
             plan["new_problem"] == has_new_problem && code == i32::from(has_new_problem),
             "the exit code differs from the findings",
         ),
         (
-            (plan["verdict"] == "problem") == findings().any(|own| own["level"] == "problem"),
+            (plan["verdict"] == "problem") == findings().any(|finding| finding["level"] == "problem"),
             "the verdict differs from the findings",
         ),
         (
-            findings().all(|own| own["seed"].is_null() == own["scenario"].is_null()),
+            findings().all(|finding| finding["seed"].is_null() == finding["scenario"].is_null()),
             "a finding with a seed has no scenario",
         ),
     ];
@@ -195,7 +199,7 @@ impl Seen<'_> {
                 self.claims["runs_by_outcome"]
             ));
         } else if outcome != "done"
-            && !self.findings.iter().any(|own| own["level"] == "problem" && own["new"] == true)
+            && !self.findings.iter().any(|finding| finding["level"] == "problem" && finding["new"] == true)
         {
             wrong.push(format!("its outcome is {outcome}, and that is no new problem"));
         } else if outcome == "done" && ends.len() == 1 {
@@ -210,7 +214,7 @@ impl Seen<'_> {
     }
 
     fn finding(&self, codes: &[&str]) -> Option<&Value> {
-        self.findings.iter().copied().find(|own| codes.iter().any(|code| own["code"] == *code))
+        self.findings.iter().copied().find(|finding| codes.iter().any(|code| finding["code"] == *code))
     }
 
     fn outcome(&self, service: &Value) -> &'static str {
@@ -222,7 +226,7 @@ impl Seen<'_> {
         let is_restless = history.last().is_some_and(|(time, _)| *time > SimTime::from_secs(END - 40));
         let has_given_up = || {
             let is_last = |task: &&&Value| {
-                self.after.iter().all(|own| own["NodeID"] != task["NodeID"] || !is_running(own))
+                self.after.iter().all(|later| later["NodeID"] != task["NodeID"] || !is_running(later))
             };
             let mut ended = self.after.iter().filter(|task| {
                 ["failed", "complete", "rejected"].iter().any(|state| task["Status"]["State"] == *state)
@@ -274,16 +278,17 @@ impl Seen<'_> {
 
     fn changes_placement(&self) -> bool {
         items(&self.claims["fields"])
-            .any(|own| own["path"].as_str().is_some_and(|path| path.starts_with("deploy.placement")))
+            .any(|field| field["path"].as_str().is_some_and(|path| path.starts_with("deploy.placement")))
     }
 
     fn running_tasks(&self) -> &[(SimTime, u64)] {
         let is_own = |label: &Label| matches!(label, Label::Service(id) if self.recording.census.service_name(*id) == self.name);
         let mut all = self.recording.measurements.iter();
-        all.find(|own| {
-            METRICS[own.metric].name == keys::TASKS_LISTED_AS_RUNNING && own.labels.iter().any(is_own)
+        all.find(|measurement| {
+            METRICS[measurement.metric].name == keys::TASKS_LISTED_AS_RUNNING
+                && measurement.labels.iter().any(is_own)
         })
-        .map_or(&[], |own| &own.history)
+        .map_or(&[], |measurement| &measurement.history)
     }
 
     fn of_fewest(&self) -> Option<String> {
@@ -302,18 +307,19 @@ impl Seen<'_> {
         let seconds: Vec<_> = tally
             .seconds()
             .filter(|(time, _)| *time >= SimTime::from_secs(DEPLOYED))
-            .map(|(_, own)| own)
+            .map(|(_, counts)| counts)
             .collect();
-        let failed: u64 = seconds.iter().map(|own| own.failed()).sum();
-        let silence = seconds.split(|own| own.answered > 0).map(<[_]>::len).max().unwrap_or(0) as u64;
+        let failed: u64 = seconds.iter().map(|counts| counts.failed()).sum();
+        let silence = seconds.split(|counts| counts.answered > 0).map(<[_]>::len).max().unwrap_or(0) as u64;
         let (finding, claimed) = (self.finding(&["outage", "requests-lost"]), self.count("requests_lost"));
-        let length =
-            finding.and_then(|own| Some((own["to_ns"].as_u64()? - own["from_ns"].as_u64()?) / 1_000_000_000));
-        let is_outage = finding.is_some_and(|own| own["code"] == "outage");
+        let length = finding.and_then(|finding| {
+            Some((finding["to_ns"].as_u64()? - finding["from_ns"].as_u64()?) / 1_000_000_000)
+        });
+        let is_outage = finding.is_some_and(|finding| finding["code"] == "outage");
         let is_certain = self.claims["runs_by_outcome"].as_object().is_some_and(|all| all.len() == 1);
-        let is_told = finding.is_some_and(|own| own["requests"]["lasting"] == true);
+        let is_told = finding.is_some_and(|finding| finding["requests"]["lasting"] == true);
         if self.claims["converges"] == false || is_told {
-            let lasts = seconds.iter().rev().take(60).any(|own| own.failed() > 0);
+            let lasts = seconds.iter().rev().take(60).any(|counts| counts.failed() > 0);
             // Over minutes, a loop loses a few requests that a plan's shorter watch takes to be negligible.
             return (failed > RATE * (END - DEPLOYED) / 50 && finding.is_none()
                 || is_certain && is_told && !lasts)
@@ -321,7 +327,7 @@ impl Seen<'_> {
         }
         // Counts vary with the moments at which requests are sent, and with the nodes that they meet.
         let is_understated = failed > claimed + claimed / 4 + RATE
-            || silence > 1 && (!is_outage || Some(silence) > length.map(|own| own + 1));
+            || silence > 1 && (!is_outage || Some(silence) > length.map(|length| length + 1));
         let is_overstated = is_outage && length > Some(2) && failed == 0 && !self.changes_placement();
         (is_understated || is_overstated).then(|| {
             format!("{failed} requests fail, all for {silence} s; the plan has {claimed}, and {length:?} s")
@@ -335,15 +341,16 @@ impl Seen<'_> {
             notes.filter(|(name, note)| *name == self.name && note.time >= SimTime::from_secs(DEPLOYED));
         let events: Vec<&DataEvent> = notes.map(|(_, note)| &note.fact.event).collect();
         let has = |is_meant: fn(&DataEvent) -> bool| events.iter().any(|event| is_meant(event));
-        let is_damaged =
-            has(|own| matches!(own, DataEvent::SecondWriter { outcome: Some(SecondWriter::Damages), .. }));
-        let is_unreadable = has(|own| matches!(own, DataEvent::Unreadable { .. }));
-        let is_lost = has(|own| own.left().is_some());
+        let is_damaged = has(|event| {
+            matches!(event, DataEvent::SecondWriter { outcome: Some(SecondWriter::Damages), .. })
+        });
+        let is_unreadable = has(|event| matches!(event, DataEvent::Unreadable { .. }));
+        let is_lost = has(|event| event.left().is_some());
         let is_problem = |codes: &[&str]| {
-            self.findings.iter().any(|own| {
-                codes.iter().any(|code| own["code"] == *code)
-                    && own["level"] == "problem"
-                    && own["new"] == true
+            self.findings.iter().any(|finding| {
+                codes.iter().any(|code| finding["code"] == *code)
+                    && finding["level"] == "problem"
+                    && finding["new"] == true
             })
         };
         let losses = ["starts-without-data", "data-not-kept", "volume-left-behind"];

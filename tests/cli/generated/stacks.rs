@@ -46,11 +46,11 @@ impl Pair {
             let name = ["web", "web", "db", "db", "api", "job"][dice.below(6)];
             match new.get_mut(name) {
                 Some(_) if name != "web" && dice.one_in(12) => drop(new.remove(name)),
-                Some(own) if name == "db" => change_database(own, dice),
-                Some(own) if name == "job" => {
-                    own["command"] = dice.pick(&["sleep 3", "sh -c 'sleep 1; exit 1'"])
+                Some(service) if name == "db" => change_database(service, dice),
+                Some(service) if name == "job" => {
+                    service["command"] = dice.pick(&["sleep 3", "sh -c 'sleep 1; exit 1'"])
                 }
-                Some(own) => change_server(own, dice),
+                Some(service) => change_server(service, dice),
                 None if dice.one_in(3) => drop(new.insert(name.to_owned(), service(name, dice))),
                 None => change_server(&mut new["web"], dice),
             }
@@ -90,67 +90,67 @@ fn service(name: &str, dice: &mut Dice) -> Value {
 }
 
 fn server(dice: &mut Dice, port: u16) -> Value {
-    let mut own = json!({ "image": "app:1", "deploy": {} });
+    let mut service = json!({ "image": "app:1", "deploy": {} });
     match dice.below(6) {
-        0 => own["deploy"]["mode"] = "global".into(),
-        _ => own["deploy"]["replicas"] = dice.pick(&[1, 1, 2, 2, 3]),
+        0 => service["deploy"]["mode"] = "global".into(),
+        _ => service["deploy"]["replicas"] = dice.pick(&[1, 1, 2, 2, 3]),
     }
-    let fits_on_hosts = own["deploy"]["replicas"].as_u64().is_none_or(|count| count <= 2);
+    let fits_on_hosts = service["deploy"]["replicas"].as_u64().is_none_or(|count| count <= 2);
     match dice.below(6) {
         0 => {}
-        1 if fits_on_hosts => own["ports"] = json!([{ "target": 80, "published": port, "mode": "host" }]),
-        _ => own["ports"] = json!([format!("{port}:80")]),
+        1 if fits_on_hosts => service["ports"] = json!([{ "target": 80, "published": port, "mode": "host" }]),
+        _ => service["ports"] = json!([format!("{port}:80")]),
     }
     if fits_on_hosts && dice.one_in(6) {
-        own["deploy"]["resources"] =
+        service["deploy"]["resources"] =
             json!({ "reservations": { "memory": if port == 80 { "5g" } else { "2g" } } });
     }
     if dice.one_in(6) {
-        own["volumes"] = json!(["files:/files"]);
+        service["volumes"] = json!(["files:/files"]);
     }
     for _ in 0..dice.below(4) {
-        change_rollout(&mut own, dice);
+        change_rollout(&mut service, dice);
     }
-    own
+    service
 }
 
 /// A setting that cannot keep tasks from running.
-fn change_rollout(own: &mut Value, dice: &mut Dice) {
+fn change_rollout(service: &mut Value, dice: &mut Dice) {
     let (key, value) = match dice.below(8) {
         0..=2 => ("order", dice.pick(&["start-first", "start-first", "stop-first"])),
         3 => ("failure_action", dice.pick(&["rollback", "rollback", "continue"])),
         4 => ("parallelism", dice.pick(&[0, 2])),
         5 => (["delay", "monitor"][dice.below(2)], "10s".into()),
         6 => {
-            return own["healthcheck"] =
+            return service["healthcheck"] =
                 json!({ "test": ["CMD", "check"], "interval": "3s", "start_period": "20s" });
         }
         _ => {
-            return own["deploy"]["restart_policy"] =
+            return service["deploy"]["restart_policy"] =
                 json!({ "condition": dice.pick(&["on-failure", "none"]) });
         }
     };
-    own["deploy"]["update_config"][key] = value;
+    service["deploy"]["update_config"][key] = value;
 }
 
-fn change_server(own: &mut Value, dice: &mut Dice) {
+fn change_server(service: &mut Value, dice: &mut Dice) {
     match dice.below(16) {
-        0..=3 => own["image"] = dice.pick(&["app:2", "app:2", "app:slow"]),
-        4 | 5 => own["image"] = dice.pick(&["app:missing", "app:crashes", "app:crashes-late"]),
-        6 => own["environment"] = json!({ "LEVEL": "2" }),
-        7 if own["deploy"]["mode"].is_null() => own["deploy"]["replicas"] = dice.pick(&[0, 1, 2, 4]),
-        8 => own["deploy"]["placement"]["constraints"] = constraint(dice),
+        0..=3 => service["image"] = dice.pick(&["app:2", "app:2", "app:slow"]),
+        4 | 5 => service["image"] = dice.pick(&["app:missing", "app:crashes", "app:crashes-late"]),
+        6 => service["environment"] = json!({ "LEVEL": "2" }),
+        7 if service["deploy"]["mode"].is_null() => service["deploy"]["replicas"] = dice.pick(&[0, 1, 2, 4]),
+        8 => service["deploy"]["placement"]["constraints"] = constraint(dice),
         9 => {
-            own["deploy"]["resources"] =
+            service["deploy"]["resources"] =
                 json!({ "reservations": { "memory": dice.pick(&["1g", "5g", "20g"]) } })
         }
-        10 => own["healthcheck"] = json!({ "test": ["CMD-SHELL", "exit 1"], "interval": "2s" }),
-        11 => own["deploy"]["labels"] = json!({ "team": "shop" }),
-        12 if own["deploy"]["mode"].is_null() => {
-            own["deploy"]["placement"]["max_replicas_per_node"] = 1.into()
+        10 => service["healthcheck"] = json!({ "test": ["CMD-SHELL", "exit 1"], "interval": "2s" }),
+        11 => service["deploy"]["labels"] = json!({ "team": "shop" }),
+        12 if service["deploy"]["mode"].is_null() => {
+            service["deploy"]["placement"]["max_replicas_per_node"] = 1.into()
         }
-        13 if own["deploy"]["replicas"].is_null() => own["deploy"]["mode"] = "replicated".into(),
-        _ => change_rollout(own, dice),
+        13 if service["deploy"]["replicas"].is_null() => service["deploy"]["mode"] = "replicated".into(),
+        _ => change_rollout(service, dice),
     }
 }
 
@@ -164,28 +164,28 @@ fn constraint(dice: &mut Dice) -> Value {
 }
 
 fn database(dice: &mut Dice) -> Value {
-    let mut own = json!({
+    let mut service = json!({
         "image": "postgres:16.3",
         "environment": { "POSTGRES_PASSWORD": "example" },
         "volumes": ["data:/var/lib/postgresql/data"],
         "deploy": {},
     });
     if !dice.one_in(3) {
-        own["deploy"]["placement"]["constraints"] = json!(["node.labels.rack==r1"]);
+        service["deploy"]["placement"]["constraints"] = json!(["node.labels.rack==r1"]);
     }
     if dice.one_in(2) {
-        change_rollout(&mut own, dice);
+        change_rollout(&mut service, dice);
     }
-    own
+    service
 }
 
-fn change_database(own: &mut Value, dice: &mut Dice) {
+fn change_database(service: &mut Value, dice: &mut Dice) {
     match dice.below(9) {
-        0..=2 => own["image"] = "postgres:16.4".into(),
-        3 => own["image"] = "postgres:17.0".into(),
-        4 => own["volumes"] = json!([dice.pick(&["other:/var/lib/postgresql/data", "data:/backup"])]),
-        5 => own["deploy"]["placement"]["constraints"] = constraint(dice),
-        6 => own["deploy"]["replicas"] = 2.into(),
-        _ => change_rollout(own, dice),
+        0..=2 => service["image"] = "postgres:16.4".into(),
+        3 => service["image"] = "postgres:17.0".into(),
+        4 => service["volumes"] = json!([dice.pick(&["other:/var/lib/postgresql/data", "data:/backup"])]),
+        5 => service["deploy"]["placement"]["constraints"] = constraint(dice),
+        6 => service["deploy"]["replicas"] = 2.into(),
+        _ => change_rollout(service, dice),
     }
 }

@@ -10,7 +10,7 @@ use reports::say;
 #[derive(Debug, Default)]
 struct Variables {
     all: BTreeSet<String>,
-    /// Those that do more than choose a form. Korean has no plural, so it needs fewer of the others.
+    /// The variables that do more than choose a form. Korean has no plural, so it needs fewer of the others.
     shown: BTreeSet<String>,
 }
 
@@ -70,15 +70,15 @@ fn every_message_is_fluent() {
 fn all_languages_have_the_same_keys_and_variables() {
     let (english, mut wrong) = (keys(Locale::ENGLISH), Vec::new());
     for locale in Locale::all().skip(1) {
-        let (own, code) = (keys(locale), locale.code());
+        let (translated, code) = (keys(locale), locale.code());
         // The English of scenarios and missions is in their files, and that of metrics and ranks in the engine.
         let is_extra = |key: &&String| {
             !english.contains_key(*key)
                 && !["about-", "mission-", "metric-", "rank-"].iter().any(|kind| key.starts_with(kind))
         };
-        wrong.extend(own.keys().filter(is_extra).map(|key| format!("only {code} has {key}")));
+        wrong.extend(translated.keys().filter(is_extra).map(|key| format!("only {code} has {key}")));
         for (key, expected) in &english {
-            match own.get(key) {
+            match translated.get(key) {
                 // A language needs no past tense.
                 None if key.ends_with(".past") => {}
                 None => wrong.push(format!("{code} lacks {key}")),
@@ -180,7 +180,7 @@ fn a_language_is_found_by_any_form_of_its_code() {
 
 #[test]
 fn values_stay_as_they_are() {
-    let said = say!(Locale::ENGLISH, "list-more", names = "{ $count }", count = u64::MAX);
-    assert_eq!(said, "{ $count } and 18446744073709551615 more");
+    let message = say!(Locale::ENGLISH, "list-more", names = "{ $count }", count = u64::MAX);
+    assert_eq!(message, "{ $count } and 18446744073709551615 more");
     assert_eq!(Locale::ENGLISH.find("no-such-key"), None);
 }

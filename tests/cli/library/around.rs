@@ -47,7 +47,10 @@ fn a_search_goes_from_single_faults_to_pairs_and_keeps_the_file_as_it_is() {
         until: 190s
     "#]]
     .assert_eq(&file);
-    assert_eq!(keeps(2).run(&parse(&file)).err().map(|own| own.to_string()), Some(found.failure.to_string()));
+    assert_eq!(
+        keeps(2).run(&parse(&file)).err().map(|failure| failure.to_string()),
+        Some(found.failure.to_string())
+    );
 }
 
 #[test]
@@ -68,7 +71,7 @@ fn bounds_decide_what_is_tried() {
         no failure in all 6 single faults, 18 of 72 pairs and 6 triples
         no failure in all 3 single faults and all 18 pairs
         no failure in all 4 single faults"#]]
-    .assert_eq(&lines.map(|own| own.expect("it holds").to_string()).join("\n"));
+    .assert_eq(&lines.map(|result| result.expect("it holds").to_string()).join("\n"));
     assert!(three().faults(&[]).check(&keeps(1)).is_err(), "without any step, nothing is checked");
 }
 
@@ -95,7 +98,7 @@ fn a_stack_file_has_its_known_images_and_its_cluster() {
     let cases =
         ClusterCases::around(&path).expect("it is a stack file").faults(&[]).commands(&[CommandKind::Drain]);
     assert!(
-        cases.check(&Harness::new()).is_err_and(|own| own.scenario.is_none()),
+        cases.check(&Harness::new()).is_err_and(|failure| failure.scenario.is_none()),
         "a stack expects nothing by itself"
     );
     let found = cases

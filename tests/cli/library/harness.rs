@@ -101,7 +101,7 @@ fn a_search_judges_sometimes_and_names_over_all_its_cases() {
             .steps(0..=0)
             .runs(8)
             .check(&harness)
-            .map_or_else(|failure| failure.to_string(), |own| own.to_string())
+            .map_or_else(|failure| failure.to_string(), |passed| passed.to_string())
     };
     let exists = |name: &'static str| move |swarm: &Cluster| swarm.service(name).exists();
     let lines = [
@@ -185,10 +185,10 @@ fn a_second_run_exposes_state_that_outlasts_the_first() {
     let calls = Arc::new(AtomicU64::new(0));
     let shared =
         move |_: &Cluster| [format!("service scale -d web={}", calls.fetch_add(1, Ordering::Relaxed))];
-    let mut own = 0;
+    let mut replicas = 0;
     let private = move |_: &Cluster| {
-        own += 1;
-        [format!("service scale -d web={own}")]
+        replicas += 1;
+        [format!("service scale -d web={replicas}")]
     };
     assert_eq!(verdict(&Harness::new().controller(secs(10), private).run_twice(), &web("", 30)), "passed");
     expect!["two runs of the same scenario differ from 10s on: a policy or a controller depends on something else, such as the order of a `HashMap`, a clock, or state that outlasts a run"].assert_eq(&verdict(&Harness::new().controller(secs(10), shared).run_twice(), &web("", 30)));
@@ -238,7 +238,7 @@ fn details_have_labels_resources_images_and_slots() {
     let nodes = swarm.node_details();
     let nodes: Vec<_> = nodes
         .iter()
-        .map(|own| (&*own.host, own.label("zone"), own.reserved.nano_cpus, own.capacity.memory_bytes))
+        .map(|node| (&*node.host, node.label("zone"), node.reserved.nano_cpus, node.capacity.memory_bytes))
         .collect();
     assert_eq!(nodes, [("m1", "a", 500_000_000, 8 << 30), ("worker-1", "", 0, 8 << 30)]);
     let [web, agent] = ["web", "agent"].map(|service| swarm.task_details(service).remove(0));
@@ -267,12 +267,12 @@ fn a_database_of_a_stack_cannot_read_the_data_of_its_earlier_version()
 fn a_missed_deadline_replays_with_the_very_commands_of_the_controller() {
     let claim = Harness::new().eventually("no mark", secs(25), |swarm| {
         let mut services = swarm.store().into_iter().flat_map(|store| store.services());
-        services.all(|own| own.spec.task.container.env != ["A=${x}$y"])
+        services.all(|service| service.spec.task.container.env != ["A=${x}$y"])
     });
     let marker = claim.clone().controller(secs(10), |_| ["service update -d --env-add 'A=${x}$y' app-1"]);
     let found = ClusterCases::new().check(&marker).expect_err("the mark stays");
     let replayed = claim.run(&parse(&found.scenario.expect("a case is to blame"))).err();
-    assert_eq!(replayed.map(|own| own.to_string()), Some(found.failure.to_string()));
+    assert_eq!(replayed.map(|failure| failure.to_string()), Some(found.failure.to_string()));
 }
 
 #[test]

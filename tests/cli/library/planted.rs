@@ -56,7 +56,10 @@ fn finds_in_controller(claims: Harness, decide: fn(&Cluster, bool) -> Vec<String
 }
 
 fn gpus(generic: &[GenericResource]) -> i64 {
-    generic.iter().map(|own| if let GenericResource::Discrete { value, .. } = own { *value } else { 1 }).sum()
+    generic
+        .iter()
+        .map(|resource| if let GenericResource::Discrete { value, .. } = resource { *value } else { 1 })
+        .sum()
 }
 
 /// Whether CPUs, memory and GPUs fit.
@@ -95,7 +98,7 @@ fn a_policy_takes_all_memory_for_free() {
 #[test]
 fn a_policy_allows_one_replica_too_many() {
     let accepts: Accepts = |task, node, has_bug| {
-        let limit = task.spec().placement.as_ref().map_or(0, |own| own.max_replicas);
+        let limit = task.spec().placement.as_ref().map_or(0, |placement| placement.max_replicas);
         limit == 0 || u64::from(node.tasks_of_service()) < limit + u64::from(has_bug)
     };
     let claim = |swarm: &Cluster| {
@@ -133,13 +136,13 @@ fn constraints_are_met(swarm: &Cluster) -> Result<(), String> {
     let Some(store) = swarm.store() else { return Ok(()) };
     for task in store.tasks().filter(|task| task.status.state == TaskState::Assigned) {
         let Some(node) = task.node.and_then(|id| store.node(id)) else { continue };
-        let host = node.description.as_ref().map_or("", |own| &own.hostname);
+        let host = node.description.as_ref().map_or("", |description| &description.hostname);
         if let Some(unmet) = task
             .spec
             .placement
             .iter()
-            .flat_map(|own| &own.constraints)
-            .find(|own| !meets(own, node.role, host))
+            .flat_map(|placement| &placement.constraints)
+            .find(|constraint| !meets(constraint, node.role, host))
         {
             return Err(format!("{host} does not meet {unmet}"));
         }
@@ -148,9 +151,13 @@ fn constraints_are_met(swarm: &Cluster) -> Result<(), String> {
 }
 
 fn meets_all(task: &TaskView<'_>, node: &NodeView<'_>, counts: impl Fn(usize, &str) -> bool) -> bool {
-    let all: Vec<&String> = task.spec().placement.iter().flat_map(|own| &own.constraints).collect();
-    let host = node.node().description.as_ref().map_or("", |own| &own.hostname);
-    all.iter().rev().enumerate().all(|(place, own)| !counts(place, own) || meets(own, node.node().role, host))
+    let all: Vec<&String> =
+        task.spec().placement.iter().flat_map(|placement| &placement.constraints).collect();
+    let host = node.node().description.as_ref().map_or("", |description| &description.hostname);
+    all.iter()
+        .rev()
+        .enumerate()
+        .all(|(place, constraint)| !counts(place, constraint) || meets(constraint, node.node().role, host))
 }
 
 #[test]
@@ -162,13 +169,14 @@ fn a_policy_reads_only_the_last_constraint() {
 #[test]
 fn a_policy_overlooks_negated_constraints() {
     let accepts: Accepts =
-        |task, node, has_bug| meets_all(task, node, |_, own| own.contains("==") || !has_bug);
+        |task, node, has_bug| meets_all(task, node, |_, constraint| constraint.contains("==") || !has_bug);
     finds_in_policy(BuiltinFilter::Constraints, accepts, constraints_are_met);
 }
 
 fn is_replicated(swarm: &Cluster, name: &str) -> bool {
     let service = swarm.store().and_then(|store| store.service_by_name(name));
-    service.is_some_and(|own| matches!(own.spec.mode, swarm_sim::model::ServiceMode::Replicated { .. }))
+    service
+        .is_some_and(|service| matches!(service.spec.mode, swarm_sim::model::ServiceMode::Replicated { .. }))
 }
 
 #[test]
@@ -180,8 +188,10 @@ fn an_autoscaler_makes_up_for_pending_tasks_without_end() {
             .services()
             .filter(|name| is_replicated(swarm, name))
             .map(|name| (name, swarm.service(name)));
-        let short = short.filter(|(_, own)| own.running() < own.wanted() && (has_bug || own.wanted() < 10));
-        short.map(|(name, own)| format!("service scale -d {name}={}", own.wanted() + 1)).collect()
+        let short = short.filter(|(_, service)| {
+            service.running() < service.wanted() && (has_bug || service.wanted() < 10)
+        });
+        short.map(|(name, service)| format!("service scale -d {name}={}", service.wanted() + 1)).collect()
     });
 }
 
@@ -195,9 +205,11 @@ fn an_autoscaler_scales_down_to_what_is_left() {
             .services()
             .filter(|name| is_replicated(swarm, name))
             .map(|name| (name, swarm.service(name)));
-        let short = all.filter(|(_, own)| own.running() < own.wanted());
+        let short = all.filter(|(_, service)| service.running() < service.wanted());
         short
-            .map(|(name, own)| format!("service scale -d {name}={}", own.running().max(u64::from(!has_bug))))
+            .map(|(name, service)| {
+                format!("service scale -d {name}={}", service.running().max(u64::from(!has_bug)))
+            })
             .collect()
     });
 }
@@ -206,14 +218,14 @@ fn an_autoscaler_scales_down_to_what_is_left() {
 fn a_rebalancer_starts_its_update_again_and_again() {
     // It finds a task that waits, and hopes that an update places it.
     let calm = Harness::new().always("few forced updates", |swarm| {
-        swarm.store().is_none_or(|store| store.services().all(|own| own.spec.task.force_update <= 12))
+        swarm.store().is_none_or(|store| store.services().all(|service| service.spec.task.force_update <= 12))
     });
     finds_in_controller(calm, |swarm, has_bug| {
         let forced = |name: &str| {
             swarm
                 .store()
                 .and_then(|store| store.service_by_name(name))
-                .map_or(0, |own| own.spec.task.force_update)
+                .map_or(0, |service| service.spec.task.force_update)
         };
         let waits = |name: &&str| {
             is_replicated(swarm, name)

@@ -58,7 +58,7 @@ fn every_feature_occurs_in_the_cases_of_one_check() {
     ];
     let cases: Vec<String> = (0..256).map(|seed| ClusterCases::wide().case(seed).to_string()).collect();
     let counts: BTreeMap<_, _> =
-        features.map(|own| (own, cases.iter().filter(|case| case.contains(own)).count())).into();
+        features.map(|feature| (feature, cases.iter().filter(|case| case.contains(feature)).count())).into();
     assert!(counts.values().all(|count| *count >= 5), "{counts:#?}");
 }
 

@@ -23,7 +23,7 @@ fn with_stack(name: &str, stack: &str) -> PathBuf {
 
 /// The output of a command with this exit code.
 #[track_caller]
-fn said(folder: &Path, line: &str, code: i32) -> String {
+fn output_of(folder: &Path, line: &str, code: i32) -> String {
     let ran = run(folder, &line.split(' ').collect::<Vec<_>>());
     assert_eq!(ran.code, code, "{line}: {}{}", ran.stdout, ran.stderr);
     ran.stdout + &ran.stderr
@@ -37,14 +37,14 @@ fn json(folder: &Path, line: &str) -> Value {
 
 #[track_caller]
 fn assert_witnesses(folder: &Path) {
-    said(folder, "test w/1-holds.yaml", 0);
-    said(folder, "test w/2-fails.yaml", 1);
+    output_of(folder, "test w/1-holds.yaml", 0);
+    output_of(folder, "test w/2-fails.yaml", 1);
 }
 
 #[test]
 fn survive_says_first_that_the_stack_does_not_run_in_full() {
     let folder = with_stack("too-large", &web(12, "5g", ""));
-    let text = said(&folder, "survive s.yml --seeds 0..1 --orders 1", 0);
+    let text = output_of(&folder, "survive s.yml --seeds 0..1 --orders 1", 0);
     let start =
         "Not all tasks run, even before any loss:\n  too-large_web runs 5 of 12 tasks: no suitable node";
     assert!(text.starts_with(start), "{text}");
@@ -59,20 +59,20 @@ fn survive_keeps_a_number_or_a_share_of_the_replicas() {
         let answer = json(&folder, &format!("survive s.yml --seeds 0..1 --orders 1 --keep {keep}"));
         assert_eq!(answer["survives"], survives, "{keep}");
     }
-    assert!(said(&folder, "survive s.yml --keep 0%", 2).contains("from 1% to 100%"));
+    assert!(output_of(&folder, "survive s.yml --keep 0%", 2).contains("from 1% to 100%"));
 }
 
 #[test]
 fn size_leaves_room_for_an_update() {
     let folder = with_stack("update-room", &web(2, "5g", "order: start-first"));
-    let text = said(&folder, "size s.yml --keep 99.8% --scenarios w", 0);
+    let text = output_of(&folder, "size s.yml --keep 99.8% --scenarios w", 0);
     assert!(
         text.starts_with("3 workers are enough.\n") && text.contains("no room for update-room_web"),
         "{text}"
     );
     assert!(text.contains("each with 4 CPUs and 8g of memory"), "{text}");
     assert_witnesses(&folder);
-    let text = said(&folder, "size s.yml --keep 99.8% --workers 2", 0);
+    let text = output_of(&folder, "size s.yml --keep 99.8% --workers 2", 0);
     assert!(text.starts_with("2 workers are enough, except for updates.\nAn update of"), "{text}");
 }
 
@@ -91,7 +91,7 @@ fn size_does_not_count_on_a_lucky_placement() {
     let workers = &json(&folder, &format!("{size} --scenarios w"))["workers"];
     assert_witnesses(&folder);
     let survive = |workers: &str| {
-        said(&folder, &format!("survive s.yml --managers 1 --workers {workers} --orders 1"), 0)
+        output_of(&folder, &format!("survive s.yml --managers 1 --workers {workers} --orders 1"), 0)
     };
     assert!(survive("2").contains("With seed ") && !survive(&workers.to_string()).contains("Not all"));
 }
@@ -101,7 +101,7 @@ fn size_tells_a_race_for_a_node_from_a_lack_of_nodes() {
     let stack = "services:
   app: {image: app, deploy: {replicas: 3, resources: {reservations: {memory: 3g}}}}
   db: {image: db, deploy: {resources: {reservations: {memory: 6g}}, placement: {constraints: [node.labels.db == true]}}}";
-    let text = said(&with_stack("race", stack), "size s.yml --managers 1 --most 3", 1);
+    let text = output_of(&with_stack("race", stack), "size s.yml --managers 1 --most 3", 1);
     assert!(text.contains("2   not all tasks run in "), "{text}");
     assert!(
         text.starts_with("Even with 3 workers, not all tasks run in ") && text.contains("placed first"),
@@ -112,7 +112,7 @@ fn size_tells_a_race_for_a_node_from_a_lack_of_nodes() {
 #[test]
 fn a_global_service_is_down_without_its_only_node() {
     let stack = "services: {db: {image: db, deploy: {mode: global, placement: {constraints: [node.role == worker]}}}}";
-    let text = said(&with_stack("global", stack), "size s.yml --managers 1 --keep 99.99%", 0);
+    let text = output_of(&with_stack("global", stack), "size s.yml --managers 1 --keep 99.99%", 0);
     assert!(text.starts_with("2 workers are enough") && text.contains("1   99.8611 %"), "{text}");
 }
 
@@ -123,10 +123,10 @@ fn all_commands_take_the_same_cluster() {
     assert_eq!(json(&folder, "size s.yml --keep 99% --managers 1 --cpus 2 --memory 16g")["workers"], 3);
     assert_eq!(json(&folder, &format!("survive s.yml --seeds 0..1 {large}"))["survives"], 2);
     for command in ["run s.yml", "plan -c s.yml"] {
-        said(&folder, &format!("{command} {large}"), 0);
-        said(&folder, &format!("{command} {}", large.replace("16g", "8g")), 1);
+        output_of(&folder, &format!("{command} {large}"), 0);
+        output_of(&folder, &format!("{command} {}", large.replace("16g", "8g")), 1);
     }
-    let audit = |flags: &str| said(&folder, &format!("audit s.yml --fail-on never {flags}"), 0);
+    let audit = |flags: &str| output_of(&folder, &format!("audit s.yml --fail-on never {flags}"), 0);
     assert_ne!(audit(large), audit(&large.replace("16g", "8g")));
     for (line, error) in [
         ("run worker-failure --memory 8g", "are for stack files"),
@@ -134,7 +134,7 @@ fn all_commands_take_the_same_cluster() {
         ("sweep s.yml --workers 2 --vary workers=3,4", "workers is given twice"),
         ("sweep s.yml --vary memory=much", "invalid value for memory"),
     ] {
-        assert!(said(&folder, line, 2).contains(error), "{line}");
+        assert!(output_of(&folder, line, 2).contains(error), "{line}");
     }
 }
 
@@ -147,15 +147,15 @@ fn a_sweep_varies_the_cluster_and_prints_a_command_that_repeats_its_worst_run() 
     );
     assert!(ran.stdout.starts_with("1 of 2 combinations"), "{ran:?}");
     let worst = ran.stdout.lines().find_map(|line| line.split_once("swarm-sim run ")).expect("a command").1;
-    said(&folder, &format!("run {worst}"), 1);
-    said(&folder, &format!("run {}", worst.replace("workers=2", "workers=3")), 0);
+    output_of(&folder, &format!("run {worst}"), 1);
+    output_of(&folder, &format!("run {}", worst.replace("workers=2", "workers=3")), 0);
 }
 
 #[test]
 fn zones_can_be_stated_in_a_stack_file() {
     let nodes = "x-swarm-sim: {workers: [{name: a, labels: {zone: a}}, {name: b, labels: {zone: b}}]}";
     let folder = with_stack("stated-zones", &format!("{nodes}\n{}", web(2, "5g", "")));
-    let text = said(&folder, "survive s.yml --zones --seeds 0..1", 0);
+    let text = output_of(&folder, "survive s.yml --zones --seeds 0..1", 0);
     assert!(text.contains("any 1 zone") && !text.contains("is assumed"), "{text}");
 }
 
@@ -185,7 +185,7 @@ fn the_scenarios_of_an_answer_hold_at_it_and_fail_beyond_it() {
         let folder = with_stack(&format!("witness-{seed}"), &generated(rng));
         let target = ["99.5%", "99.9%"][rng.below(2) as usize];
         let workers = &json(&folder, &format!("size s.yml --keep {target} --scenarios w"))["workers"];
-        said(&folder, "test w/1-holds.yaml", 0);
+        output_of(&folder, "test w/1-holds.yaml", 0);
         if folder.join("w/2-fails.yaml").exists() {
             assert_witnesses(&folder);
             failing += 1;
@@ -234,7 +234,7 @@ fn a_scenario_that_needs_a_variable_comes_with_a_hint() {
 #[test]
 fn size_and_survive_both_name_data_in_an_anonymous_volume() {
     let folder = with_stack("anonymous-data", "services: {cache: {image: 'redis:7'}}");
-    assert!(said(&folder, "size s.yml", 0).contains("can start without its data: anonymous-data_cache"));
+    assert!(output_of(&folder, "size s.yml", 0).contains("can start without its data: anonymous-data_cache"));
     assert_eq!(json(&folder, "size s.yml")["without_data"][0], "anonymous-data_cache");
     assert!(
         json(&folder, "survive s.yml --workers 1 --seeds 0..1")["services"][0]["without_data"].is_object()

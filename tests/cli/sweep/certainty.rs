@@ -62,10 +62,10 @@ fn the_first_line_has_the_pass_rate_with_random_ties() {
 #[test]
 fn without_expectations_the_first_line_has_the_harm_with_random_ties() {
     let folder = with_file("sweep-ties-harm", ONE_REPLICA);
-    let said = printed(&folder, "sweep s.yaml --seeds 0..10");
-    let first = said.lines().next().expect("an answer");
-    assert!(first.starts_with(&format!("10 runs. {AT_RANDOM}: requests failed (users) ")), "{said}");
-    assert!(first.ends_with(" instead of 0 on average."), "{said}");
+    let output = printed(&folder, "sweep s.yaml --seeds 0..10");
+    let first = output.lines().next().expect("an answer");
+    assert!(first.starts_with(&format!("10 runs. {AT_RANDOM}: requests failed (users) ")), "{output}");
+    assert!(first.ends_with(" instead of 0 on average."), "{output}");
     // With a replica on each node, there is nothing to choose.
     assert!(
         printed(&folder, "sweep s.yaml --seeds 0..10 --vary replicas=3 --force").starts_with("10 runs.\n")
@@ -97,11 +97,11 @@ fn assumed_labels_are_named() {
         "sweep s.yaml --seeds 0..1",
         "compare s.yaml s.yaml --seeds 0..6",
     ] {
-        let said = printed(&folder, arguments);
+        let output = printed(&folder, arguments);
         assert_eq!(
-            said.matches("are assumed to satisfy the constraints of the stack: disk=ssd on ").count(),
+            output.matches("are assumed to satisfy the constraints of the stack: disk=ssd on ").count(),
             1,
-            "{said}"
+            "{output}"
         );
     }
 }
@@ -113,12 +113,15 @@ fn a_service_that_cannot_run_is_named_with_its_error() {
                  volumes: { data: { driver: rexray/ebs } }\n";
     let folder = with_file("too-large", stack);
     for arguments in ["size s.yaml --most 2", "survive s.yaml --seeds 0..1 --orders 1"] {
-        let said = printed(&folder, arguments);
+        let output = printed(&folder, arguments);
         assert!(
-            said.contains("_db runs 0 of 1 task: no suitable node (insufficient resources on "),
-            "{said}"
+            output.contains("_db runs 0 of 1 task: no suitable node (insufficient resources on "),
+            "{output}"
         );
-        assert!(said.contains("plugins of the stack: rexray/ebs") && !said.contains("_web runs"), "{said}");
+        assert!(
+            output.contains("plugins of the stack: rexray/ebs") && !output.contains("_web runs"),
+            "{output}"
+        );
     }
 }
 
@@ -126,17 +129,17 @@ fn a_service_that_cannot_run_is_named_with_its_error() {
 fn few_orders_find_that_a_pinned_service_survives_no_loss() {
     let text = "{ name: a, cluster: { managers: 3, workers: 9 }, until: 10s, timeline: [{ at: 0s, docker: \"service \
                 create -d --name web --constraint node.hostname==worker-4 web\" }] }";
-    let said = printed(&with_file("survive-pinned", text), "survive s.yaml --seeds 0..1 --orders 1");
-    assert!(said.contains("0 hosts               worker-4 (seed 0)"), "{said}");
-    assert!(said.contains("The figures are upper bounds"), "{said}");
+    let output = printed(&with_file("survive-pinned", text), "survive s.yaml --seeds 0..1 --orders 1");
+    assert!(output.contains("0 hosts               worker-4 (seed 0)"), "{output}");
+    assert!(output.contains("The figures are upper bounds"), "{output}");
 }
 
 #[test]
 fn compare_warns_of_a_swarm_that_never_heals() {
-    let said =
+    let output =
         printed(&folder("compare-unhealed"), "compare enough-managers managers=1 managers=3 --seeds 0..6");
     let warning =
         "With managers=1, service web never heals in 6 of 6 runs, and the loss of a node is not noticed";
-    assert!(said.contains(warning) && said.contains("cannot be ranked by their times"), "{said}");
-    assert!(!said.contains("With managers=3") && !said.contains("something to heal"), "{said}");
+    assert!(output.contains(warning) && output.contains("cannot be ranked by their times"), "{output}");
+    assert!(!output.contains("With managers=3") && !output.contains("something to heal"), "{output}");
 }
