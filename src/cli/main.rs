@@ -40,7 +40,7 @@ enum ExitStatus {
 }
 
 fn main() -> ExitCode {
-    run().unwrap_or_else(|failure| {
+    failure::fail_on_any_panic(run).unwrap_or_else(|failure| {
         output::print_failure(&failure);
         ExitCode::from(failure.exit_code())
     })

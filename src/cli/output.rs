@@ -105,8 +105,8 @@ pub(crate) fn print_failure(failure: &CliError) {
             (format!("cannot {action} {}: {error}", path.display()), help)
         }
         CliError::Refused { problem, help } => (problem.clone(), help.as_str()),
-        CliError::Bug { run } => {
-            ("internal error: an assertion in the simulator failed".to_owned(), run.as_str())
+        CliError::Bug { help } => {
+            ("internal error: an assertion in the simulator failed".to_owned(), help.as_str())
         }
     };
     let mut text = label;

@@ -179,7 +179,8 @@ fn request(route: &str, headers: &str, body: &str) -> Result<(String, bool), Cli
         Some("200") => {
             Ok((body.to_owned(), head.lines().any(|line| line == "content-type: application/json")))
         }
-        Some("400" | "413" | "500") => {
+        Some("500") => Err(CliError::Bug { help: format!("the served cluster reports: {body}") }),
+        Some("400" | "413") => {
             let (problem, help) = body.split_once('\n').unwrap_or((body, ""));
             Err(CliError::refused(problem, help))
         }

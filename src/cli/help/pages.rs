@@ -22,10 +22,11 @@ const fn page(command: &'static str, examples: &'static [Example]) -> Page {
 }
 
 /// The exit codes of the program.
-pub(crate) const EXIT_CODES: [(u8, &str); 4] = [
+pub(crate) const EXIT_CODES: [(u8, &str); 5] = [
     (0, "Success"),
     (1, "An expectation or another check failed, or a plan, audit or cluster has a problem"),
     (2, "Bad input or arguments; nothing was written"),
+    (crate::failure::INTERNAL_ERROR, "Internal error of swarm-sim; results may be incomplete"),
     (130, "Interrupted"),
 ];
 
