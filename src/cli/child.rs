@@ -4,9 +4,12 @@ use std::process::{Child, Output};
 
 use scenarios::limits::Limit;
 
+use crate::signals::Cleanup;
+
 /// Waits for a program whose outputs are piped, and keeps the first `error_bytes` of its standard error. It is killed if
 /// its standard output exceeds the limit.
 pub(crate) fn output(mut child: Child, limit: &'static Limit, error_bytes: u64) -> io::Result<Output> {
+    let end_child = Cleanup::of_child(&child);
     let (stdout, mut stderr) = child.stdout.take().zip(child.stderr.take()).expect("both are piped");
     // The program would block if one pipe filled up while the other one is read.
     let errors = std::thread::Builder::new().spawn(move || {
@@ -19,6 +22,9 @@ pub(crate) fn output(mut child: Child, limit: &'static Limit, error_bytes: u64) 
     if printed.is_err() {
         let _ = child.kill();
     }
-    let (status, (stdout, errors)) = (child.wait()?, printed?);
+    let status = child.wait();
+    end_child.cancel();
+    let status = status?;
+    let (stdout, errors) = printed?;
     Ok(Output { status, stdout, stderr: errors.join().unwrap_or_default() })
 }

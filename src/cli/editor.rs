@@ -1,11 +1,12 @@
 //! Opens a file of the lab shell in the user's own editor.
-use std::io::Write;
 use std::process::Command;
 use std::{env, fs, io};
 
 use scenarios::lab::{Exchange, Printed};
 
 use crate::failure::CliError;
+use crate::files::Temporary;
+use crate::signals::{self, Cleanup};
 
 /// Takes the remarks that ask for an editor. Returns the name and the text of each file.
 pub(crate) fn take_requests(exchanges: &mut [Exchange]) -> Vec<(String, String)> {
@@ -40,28 +41,26 @@ pub(crate) fn edit(name: &str, text: &str) -> Result<String, CliError> {
         .filter(char::is_ascii_alphanumeric)
         .take(10)
         .collect();
-    let path = env::temp_dir().join(format!("swarm-sim-{}.{ending}", std::process::id()));
-    let failed = |error: io::Error| {
+    edit_copy(&editor, &ending, text).map_err(|error| {
         CliError::refused(
             format!("cannot edit with `{editor}`: {error}"),
             "set the environment variable EDITOR, or use `cat > FILE <<EOF`",
         )
-    };
-    let mut options = fs::OpenOptions::new();
-    #[cfg(unix)]
-    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    let written =
-        options.write(true).create_new(true).open(&path).map_err(failed)?.write_all(text.as_bytes());
+    })
+}
+
+fn edit_copy(editor: &str, ending: &str, text: &str) -> io::Result<String> {
+    // The editor's swap and backup files are removed with the folder.
+    let folder = Temporary::scratch_folder()?;
+    let path = folder.path().join("swarm-sim").with_extension(ending);
+    signals::uninterrupted(|| fs::write(&path, text))?;
     let mut words = editor.split_whitespace();
-    let edited = written
-        .and_then(|()| Command::new(words.next().unwrap_or_default()).args(words).arg(&path).status())
-        .and_then(|status| {
-            if status.success() {
-                fs::read_to_string(&path)
-            } else {
-                Err(io::Error::other(format!("it has failed with {status}")))
-            }
-        });
-    let removed = fs::remove_file(&path);
-    edited.and_then(|text| removed.map(|()| text)).map_err(failed)
+    let mut child = Command::new(words.next().unwrap_or_default()).args(words).arg(&path).spawn()?;
+    let end_editor = Cleanup::of_child(&child);
+    let status = child.wait()?;
+    end_editor.cancel();
+    if !status.success() {
+        return Err(io::Error::other(format!("it has failed with {status}")));
+    }
+    fs::read_to_string(&path)
 }

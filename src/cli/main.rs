@@ -14,6 +14,7 @@ mod language;
 mod output;
 mod parallel;
 mod progress;
+mod signals;
 mod source;
 mod terminal;
 mod ties;
@@ -40,7 +41,9 @@ enum ExitStatus {
 }
 
 fn main() -> ExitCode {
-    failure::fail_on_any_panic(run).unwrap_or_else(|failure| {
+    let result = failure::fail_on_any_panic(run);
+    signals::handle_pending();
+    result.unwrap_or_else(|failure| {
         output::print_failure(&failure);
         ExitCode::from(failure.exit_code())
     })
@@ -88,10 +91,7 @@ fn better_error(error: &clap::Error) -> Option<CliError> {
             || command.ends_with(".yml");
         let is_scenario = is_file || scenarios::library::text(&command).is_some();
         let problem = format!("unknown command `{command}`");
-        let help = format!(
-            "to run this scenario, write `swarm-sim run {}`",
-            scenarios::shell::quote_for_terminal(&command)
-        );
+        let help = format!("to run this scenario, write `swarm-sim run {}`", output::quoted(&command));
         return is_scenario.then(|| CliError::refused(problem, help));
     }
     let Some(ContextValue::Strings(arguments)) = error.get(ContextKind::InvalidArg) else { return None };

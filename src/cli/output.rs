@@ -4,6 +4,7 @@
 //! is printed, but the command goes on: it still writes its files, and its exit code is still its verdict.
 use std::borrow::Cow;
 use std::io::{BufWriter, Write};
+use std::path::Path;
 
 use anstream::stream::{AsLockedWrite, RawStream};
 use anstream::{AutoStream, ColorChoice};
@@ -22,6 +23,14 @@ pub(crate) fn width() -> usize {
     let terminal =
         || terminal_size::terminal_size_of(std::io::stdout()).map(|(width, _)| usize::from(width.0));
     variable.filter(|columns| *columns > 0).or_else(terminal).unwrap_or(WIDTH_DEFAULT)
+}
+
+/// A path as an argument of a command that the user can paste into a shell.
+pub(crate) fn quoted(path: impl AsRef<Path>) -> String {
+    let name = path.as_ref().to_string_lossy();
+    let looks_like_flag = name.starts_with('-') && name != "-";
+    let prefix = if looks_like_flag { "./" } else { "" };
+    scenarios::shell::quote_for_terminal(&format!("{prefix}{name}"))
 }
 
 /// Prints a text with a colour for each tone.

@@ -8,7 +8,7 @@ use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterato
 use rayon::{ThreadPool, ThreadPoolBuilder};
 
 use crate::failure::CliError;
-use crate::output;
+use crate::{output, signals};
 
 /// Runs never wait for anything, so more threads would only take memory.
 const THREADS_PER_CPU_MAX: usize = 4;
@@ -42,7 +42,7 @@ fn pool(threads: usize) -> ThreadPool {
         let help = "use fewer with --jobs, or with the environment variable RAYON_NUM_THREADS";
         let failure = CliError::refused(format!("cannot start threads: {error}"), help);
         output::print_failure(&failure);
-        std::process::exit(failure.exit_code().into())
+        signals::exit(failure.exit_code())
     })
 }
 

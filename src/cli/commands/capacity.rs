@@ -10,10 +10,13 @@ use sim_core::model::setup::SwarmPart;
 use sweeps::internal::{WITNESS_MARK, Witnesses};
 
 use super::scenario_folder;
-use super::sweep::quoted;
 use crate::failure::CliError;
-use crate::output;
+use crate::files::Transaction;
+use crate::output::{self, quoted};
 use crate::source::ScenarioSource;
+
+const HOLDS: &str = "1-holds.yaml";
+const FAILS: &str = "2-fails.yaml";
 
 /// `With 3 managers and 5 workers, each with 4 CPUs and 8g of memory (...).`
 pub(super) fn sentence(setup: &Setup) -> String {
@@ -49,18 +52,17 @@ pub(super) fn print_json(mut answer: Value, setup: &Setup, assumptions: &[String
     output::print_plain(&format!("{answer:#}\n"))
 }
 
-/// Writes the witnesses that there are, and says so.
-pub(super) fn write(
-    folder: &Path,
-    command: &str,
-    witnesses: &Witnesses,
-    source: &ScenarioSource,
-) -> Result<(), CliError> {
-    let all = [("1-holds.yaml", &witnesses.holds), ("2-fails.yaml", &witnesses.fails)];
+/// Prepares the files of the witnesses that there are. The caller commits them.
+pub(super) fn stage(folder: &Path, command: &str, witnesses: &Witnesses) -> Result<Transaction, CliError> {
+    let all = [(HOLDS, &witnesses.holds), (FAILS, &witnesses.fails)];
     let files: Vec<(&str, &str)> =
         all.iter().filter_map(|(name, text)| Some((*name, text.as_deref()?))).collect();
-    scenario_folder::write(folder, (command, WITNESS_MARK), &files)?;
-    let [holds, fails] = all.map(|(name, _)| quoted(&folder.join(name)));
+    scenario_folder::stage(folder, (command, WITNESS_MARK), &files)
+}
+
+/// Says how to run the witnesses that were written to a folder.
+pub(super) fn remark_on_witnesses(folder: &Path, witnesses: &Witnesses, source: &ScenarioSource) {
+    let [holds, fails] = [HOLDS, FAILS].map(|name| quoted(folder.join(name)));
     output::print_remark(&match (&witnesses.holds, &witnesses.fails) {
         (None, _) => "no scenario was written, because there is no answer".to_owned(),
         (Some(_), None) => {
@@ -73,5 +75,4 @@ pub(super) fn write(
         }
     });
     witnesses.holds.iter().for_each(|text| scenario_folder::remark_on_what_it_lacks(folder, text, source));
-    Ok(())
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use scenarios::limits::{API_REQUEST, SCENARIO_FILE};
 use scenarios::runner::RunObserver;
-use scenarios::shell::{quote, quote_for_terminal};
+use scenarios::shell::quote;
 use scenarios::units;
 use serde_json::Value;
 use sim_core::kernel::SimTime;
@@ -78,7 +78,7 @@ fn save(file: &str, is_forced: bool) -> Result<ExitStatus, CliError> {
     let text = ask("save")?;
     write(path, &text)?;
     output::print_remark(&match SCENARIO_FILE.check(text.len() as u64) {
-        Ok(_) => format!("`swarm-sim run {}` repeats this session", quote_for_terminal(file)),
+        Ok(_) => format!("`swarm-sim run {}` repeats this session", output::quoted(file)),
         Err(exceeded) => format!("the session is saved, but `swarm-sim run` will refuse it: {exceeded}"),
     });
     Ok(ExitStatus::Passed)

@@ -9,8 +9,8 @@ use stacks::StackFile;
 
 use super::plan::guarded;
 use crate::failure::CliError;
-use crate::files::{STANDARD, is_same_file, read_regular};
-use crate::{output, progress};
+use crate::files::{STANDARD, Transaction, is_same_file, read_regular};
+use crate::{output, progress, signals};
 
 /// Refuses what cannot be edited, before anything is read.
 pub(crate) fn check<'a>(names: impl IntoIterator<Item = &'a String>) -> Result<(), CliError> {
@@ -36,37 +36,71 @@ pub(crate) fn can_edit(files: &[StackFile], of_all: &[StackFile]) -> bool {
 
 /// Writes the advice for all stacks, or none of it, and says what has changed. Returns their files as they are now.
 pub(crate) fn apply(stacks: &[(Question<'_>, PlanOptions)]) -> Result<Vec<Vec<StackFile>>, CliError> {
-    let bar = progress::bar(0, "{pos} runs with advice, {elapsed}");
-    let fix =
-        |(question, options): &(Question<'_>, PlanOptions)| plans::fix(question, options, &|| bar.inc(1));
-    let all: Vec<FixedFiles> = guarded(&bar, || stacks.iter().map(fix).collect())?;
-    let (mut edits, mut remarks, mut result) =
-        (Vec::<(&StackFile, &StackFile)>::new(), Vec::new(), Vec::new());
-    for ((question, _), fixed) in stacks.iter().zip(&all) {
-        let mut files = question.files;
-        if let Some((old, new)) = files.iter().zip(&fixed.files).find(|(old, new)| old != new) {
-            // Each stack that reads the file must have tried this very text.
-            let objects = |other: &FixedFiles| {
-                other.files.iter().any(|own| is_same(own, new) && own.contents != new.contents)
-            };
-            if let Some(index) = all.iter().position(objects) {
-                let other = stacks[index].0.stack.unwrap_or("another stack");
-                remarks.push(format!(
-                    "Not written to {}, because {other} reads it too, and was not tried with this edit:",
-                    old.name
-                ));
-            } else {
-                remarks.push(format!("Changed {}:", old.name));
-                edits.extend(edits.iter().all(|(known, _)| !is_same(known, old)).then_some((old, new)));
-                files = &fixed.files;
+    let fix = Fix::find(stacks)?;
+    fix.commit_with(Transaction::default())?;
+    Ok(fix.files)
+}
+
+/// The advice for all stacks, as edits that are not yet written.
+#[derive(Default)]
+pub(crate) struct Fix {
+    /// The files of each stack after the edits.
+    pub(crate) files: Vec<Vec<StackFile>>,
+    edits: Vec<Edit>,
+    /// What to tell the user once the edits are written.
+    remarks: Vec<String>,
+}
+
+struct Edit {
+    old: StackFile,
+    new_contents: Vec<u8>,
+}
+
+impl Fix {
+    /// Tries the advice for each stack.
+    pub(crate) fn find(stacks: &[(Question<'_>, PlanOptions)]) -> Result<Self, CliError> {
+        let bar = progress::bar(0, "{pos} runs with advice, {elapsed}");
+        let fix_stack =
+            |(question, options): &(Question<'_>, PlanOptions)| plans::fix(question, options, &|| bar.inc(1));
+        let fixed_stacks: Vec<FixedFiles> = guarded(&bar, || stacks.iter().map(fix_stack).collect())?;
+        let mut fix = Fix::default();
+        for ((question, _), fixed) in stacks.iter().zip(&fixed_stacks) {
+            let mut files = question.files;
+            if let Some((old, new)) = files.iter().zip(&fixed.files).find(|(old, new)| old != new) {
+                // Each stack that reads the file must have tried this very text.
+                let has_other_text = |other: &FixedFiles| {
+                    other.files.iter().any(|file| is_same(file, new) && file.contents != new.contents)
+                };
+                if let Some(index) = fixed_stacks.iter().position(has_other_text) {
+                    let other = stacks[index].0.stack.unwrap_or("another stack");
+                    fix.remarks.push(format!(
+                        "Not written to {}, because {other} reads it too, and was not tried with this edit:",
+                        old.name
+                    ));
+                } else {
+                    fix.remarks.push(format!("Changed {}:", old.name));
+                    if !fix.edits.iter().any(|edit| is_same(&edit.old, old)) {
+                        fix.edits.push(Edit { old: old.clone(), new_contents: new.contents.clone() });
+                    }
+                    files = &fixed.files;
+                }
+                fix.remarks.extend(fixed.lines().iter().map(|line| format!("  {line}")));
             }
-            remarks.extend(fixed.lines().iter().map(|line| format!("  {line}")));
+            fix.files.push(files.to_vec());
         }
-        result.push(files.to_vec());
+        Ok(fix)
     }
-    overwrite(&edits)?;
-    remarks.iter().for_each(|line| output::print_remark(line));
-    Ok(result)
+
+    /// Writes all edits and the other outputs of the command, or none of them, and says what has changed.
+    pub(crate) fn commit_with(&self, other_outputs: Transaction) -> Result<(), CliError> {
+        let mut files = self.edits.iter().map(|edit| open(&edit.old)).collect::<Result<Vec<_>, _>>()?;
+        signals::uninterrupted(|| {
+            let written = overwrite(&mut files, &self.edits).and_then(|()| other_outputs.commit());
+            written.inspect_err(|_| restore(&mut files, &self.edits))
+        })?;
+        self.remarks.iter().for_each(|line| output::print_remark(line));
+        Ok(())
+    }
 }
 
 /// Says which advice of the plan after a fix remains, and why.
@@ -85,29 +119,33 @@ fn is_same(one: &StackFile, other: &StackFile) -> bool {
     is_same_file(Path::new(&one.name), Path::new(&other.name))
 }
 
-/// Writes in place, which keeps owners, links and extended attributes. After an error, all files get their old text back.
-fn overwrite(edits: &[(&StackFile, &StackFile)]) -> Result<(), CliError> {
-    let mut files = edits.iter().map(|(old, _)| open(old)).collect::<Result<Vec<_>, _>>()?;
+/// Writes in place, which keeps owners, links and extended attributes.
+fn overwrite(files: &mut [File], edits: &[Edit]) -> Result<(), CliError> {
+    let failure = |edit: &Edit, error| CliError::file(Path::new(&edit.old.name), "write", error);
     // Empty lines take the room first, so that a full disk never meets a half-written text.
-    let padded = edits.iter().map(|(old, new)| {
-        [old.contents.clone(), vec![b'\n'; new.contents.len().saturating_sub(old.contents.len())]].concat()
-    });
-    let texts = padded.enumerate().chain(edits.iter().map(|(_, new)| new.contents.clone()).enumerate());
-    for (index, text) in texts {
-        if let Err(error) = set_text(&mut files[index], &text) {
-            for (file, (old, _)) in files.iter_mut().zip(edits) {
-                if set_text(file, &old.contents).is_err()
-                    && std::fs::read(&old.name).ok().as_ref() != Some(&old.contents)
-                {
-                    output::print_remark(&format!("{} could not be restored: check it", old.name));
-                }
-            }
-            return Err(CliError::file(Path::new(&edits[index].0.name), "write", error));
-        }
+    for (file, edit) in files.iter_mut().zip(edits) {
+        let mut padded = edit.old.contents.clone();
+        padded.resize(padded.len().max(edit.new_contents.len()), b'\n');
+        set_text(file, &padded).map_err(|error| failure(edit, error))?;
+    }
+    for (file, edit) in files.iter_mut().zip(edits) {
+        set_text(file, &edit.new_contents).map_err(|error| failure(edit, error))?;
     }
     Ok(())
 }
 
+/// Gives all files their old text back.
+fn restore(files: &mut [File], edits: &[Edit]) {
+    for (file, Edit { old, .. }) in files.iter_mut().zip(edits) {
+        if set_text(file, &old.contents).is_err()
+            && std::fs::read(&old.name).ok().as_ref() != Some(&old.contents)
+        {
+            output::print_remark(&format!("{} could not be restored: check it", old.name));
+        }
+    }
+}
+
+/// Opens a stack file for writing, unless it has changed since it was read.
 fn open(old: &StackFile) -> Result<File, CliError> {
     let path = Path::new(&old.name);
     let now = read_regular(path, &limits::STACK_FILE).map_err(|error| CliError::file(path, "read", error))?;

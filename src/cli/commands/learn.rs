@@ -44,8 +44,10 @@ fn find(name: &str, locale: Locale) -> Result<(Mission, Option<Entry>), CliError
     if !is_mission(&bytes)
         && scenarios::keys(&bytes).is_some_and(|keys| keys.iter().any(|key| key == "cluster"))
     {
-        let help =
-            format!("`swarm-sim shell {name}` opens it; docs/reference/missions.md describes missions");
+        let help = format!(
+            "`swarm-sim shell {}` opens it; docs/reference/missions.md describes missions",
+            output::quoted(name)
+        );
         return Err(CliError::refused(format!("{name} is a scenario, not a mission"), help));
     }
     let mission = text_of(&bytes, name).and_then(|text| Mission::parse(&text, name));

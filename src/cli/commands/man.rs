@@ -8,8 +8,9 @@ use scenarios::suggest;
 
 use crate::arguments::ManArguments;
 use crate::failure::CliError;
+use crate::files::Transaction;
 use crate::help::{self, EXIT_CODES, Example, GROUPS, PROGRAM};
-use crate::{ExitStatus, files, output};
+use crate::{ExitStatus, output};
 
 pub(crate) fn run(arguments: &ManArguments) -> Result<ExitStatus, CliError> {
     let mut program = help::command().disable_help_subcommand(true);
@@ -29,12 +30,13 @@ pub(crate) fn run(arguments: &ManArguments) -> Result<ExitStatus, CliError> {
 }
 
 fn write_all(program: &Command, folder: &Path) -> Result<(), CliError> {
-    std::fs::create_dir_all(folder).map_err(|error| CliError::file(folder, "create", error))?;
-    files::write(&folder.join(format!("{PROGRAM}.1")), &program_page(program))?;
+    let mut transaction = Transaction::default();
+    transaction.create_folder(folder)?;
+    transaction.write(&folder.join(format!("{PROGRAM}.1")), &program_page(program))?;
     for command in program.get_subcommands() {
-        files::write(&folder.join(format!("{}.1", page_name(command))), &command_page(command))?;
+        transaction.write(&folder.join(format!("{}.1", page_name(command))), &command_page(command))?;
     }
-    Ok(())
+    transaction.commit()
 }
 
 fn page_name(command: &Command) -> String {

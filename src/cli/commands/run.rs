@@ -24,7 +24,7 @@ use sim_core::record::Keep;
 use super::{check_duration, describe, end_of_comparison, expectations, load, simulate, stack_for_both};
 use crate::arguments::{Format, RunArguments};
 use crate::failure::CliError;
-use crate::files::{NewFile, check_distinct, check_report, check_trace, is_standard_output, write};
+use crate::files::{NewFile, Transaction, check_distinct, check_report, check_trace, is_standard_output};
 use crate::progress::{self, RunBar};
 use crate::source::ScenarioSource;
 use crate::ties::Wanted;
@@ -68,7 +68,8 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
             true => runner::run_in(&scenario, options, &mut observer, arguments.lang),
             false => runner::run_for_story(&scenario, options, &mut observer),
         })?;
-    let (raft, page) = observer.finish()?;
+    let mut files = Transaction::default();
+    let (raft, page) = observer.finish(&mut files)?;
     advice::check_causes(&scenario, &mut outcome);
     let simulation = &outcome.simulation;
     let raft = raft.map(|raft| raft.finish(simulation.now(), simulation.view()));
@@ -101,6 +102,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
         &info,
         &outcome,
         &Findings { raft, page, remedies, ties, comparison, extended },
+        files,
     )?;
     if arguments.format == Format::Text {
         for error in outcome.command_errors.iter().take(COMMAND_ERRORS_MAX) {
@@ -168,13 +170,14 @@ struct Findings {
     extended: Option<Scenario>,
 }
 
-/// Prints the result and writes the report.
+/// Adds the remaining outputs to `files`, commits them, and prints the result.
 fn publish(
     arguments: &RunArguments,
     scenario: &Scenario,
     info: &ScenarioInfo,
     outcome: &RunOutcome,
     findings: &Findings,
+    mut files: Transaction,
 ) -> Result<(), CliError> {
     let Findings { raft, page, remedies, ties, comparison, extended } = findings;
     let expectations = expectations(outcome);
@@ -196,17 +199,18 @@ fn publish(
     };
     if let (Some(folder), Some(page)) = (&arguments.report, page) {
         let data = report::page_data(scenario, &run, page, findings, arguments.lang)?;
-        progress::during("writing the report", || report::write_files(folder, &run, &data))?;
-        output::print_remark(&format!(
-            "report written: open {} in a browser",
-            folder.join(report::PAGE).display()
-        ));
+        progress::during("writing the report", || report::write_files(&mut files, folder, &run, &data))?;
     }
     if let Some(path) = &arguments.perfetto {
-        write(path, &perfetto_json(run.recording))?;
+        files.write(path, &perfetto_json(run.recording))?;
     }
     if let Some(path) = &arguments.json {
-        write(path, &json())?;
+        files.write(path, &json())?;
+    }
+    files.commit()?;
+    if let Some(folder) = &arguments.report {
+        let page = folder.join(report::PAGE);
+        output::print_remark(&format!("report written: open {} in a browser", page.display()));
     }
     // Programs that read a file from standard output expect nothing else there.
     let outputs = [&arguments.trace, &arguments.perfetto, &arguments.json];
@@ -258,9 +262,9 @@ impl ProgressAndTrace {
         }
     }
 
-    fn finish(self) -> Result<(Option<RaftView>, Option<PageView>), CliError> {
+    fn finish(self, files: &mut Transaction) -> Result<(Option<RaftView>, Option<PageView>), CliError> {
         drop(self.bar);
-        self.trace.map_or(Ok(()), NewFile::finish)?;
+        self.trace.map_or(Ok(()), |trace| files.add(trace))?;
         Ok((self.raft, self.page))
     }
 }

@@ -1,11 +1,11 @@
 //! The folder of `--scenarios`, and that of `storm`.
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use scenarios::Scenario;
 use stacks::Client;
 
 use crate::failure::CliError;
+use crate::files::Transaction;
 use crate::source::ScenarioSource;
 use crate::{files, output};
 
@@ -16,6 +16,15 @@ pub(super) fn write(
     (command, mark): (&str, &str),
     scenarios: &[(&str, &str)],
 ) -> Result<(), CliError> {
+    stage(folder, (command, mark), scenarios)?.commit()
+}
+
+/// Prepares the changes of [`write()`], for a command that commits them together with other outputs.
+pub(super) fn stage(
+    folder: &Path,
+    (command, mark): (&str, &str),
+    scenarios: &[(&str, &str)],
+) -> Result<Transaction, CliError> {
     let is_own = |path: &Path| !path.is_symlink() && files::head(path).starts_with(mark);
     let paths: Vec<PathBuf> = scenarios.iter().map(|(name, _)| folder.join(name)).collect();
     if let Some(foreign) = paths.iter().find(|path| path.symlink_metadata().is_ok() && !is_own(path)) {
@@ -26,9 +35,10 @@ pub(super) fn write(
         let problem = format!("{} is an input of this command", input.display());
         return Err(CliError::refused(problem, "choose another folder for the scenarios"));
     }
-    fs::create_dir_all(folder).map_err(|error| CliError::file(folder, "write", error))?;
+    let mut transaction = Transaction::default();
+    transaction.create_folder(folder)?;
     for (path, (_, text)) in paths.iter().zip(scenarios) {
-        files::write(path, text)?;
+        transaction.write(path, text)?;
     }
     // A copy under another name is the user's. The name of a scenario is what follows its number.
     let has_own_name = |path: &Path| {
@@ -39,10 +49,10 @@ pub(super) fn write(
     };
     for path in files::entries(folder)? {
         if !paths.contains(&path) && is_own(&path) && has_own_name(&path) && !files::is_input(&path) {
-            files::remove(&path)?;
+            transaction.remove(&path)?;
         }
     }
-    Ok(())
+    Ok(transaction)
 }
 
 /// Says what to do if a scenario that was made from a source cannot be read in its folder.

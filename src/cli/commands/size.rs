@@ -66,12 +66,9 @@ pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
     if let Some(folder) = scenarios {
         let witnesses =
             |place: usize| shown.witnesses(place.checked_sub(1).map(|fewer| &search.attempts[fewer]));
-        capacity::write(
-            folder,
-            "size",
-            &search.answer().map_or_else(Witnesses::default, witnesses),
-            &sources[place],
-        )?;
+        let witnesses = search.answer().map_or_else(Witnesses::default, witnesses);
+        capacity::stage(folder, "size", &witnesses)?.commit()?;
+        capacity::remark_on_witnesses(folder, &witnesses, &sources[place]);
     }
     Ok(if search.answer().is_some() { ExitStatus::Passed } else { ExitStatus::Failed })
 }

@@ -8,14 +8,13 @@ use std::path::{Path, PathBuf};
 use indicatif::ProgressBar;
 use rayon::iter::{ParallelBridge, ParallelIterator};
 use reports::{Text, Tone, counted};
-use scenarios::shell::quote_for_terminal;
 use scenarios::storm::{self, StormFailure as FailedStorm, StormPlan};
 use sim_core::model::Sabotage;
 use sweeps::{Row, storm_remarks};
 
 use crate::arguments::StormArguments;
 use crate::failure::CliError;
-use crate::files::write;
+use crate::files::{Transaction, check_folder, head, write};
 use crate::{ExitStatus, output, parallel, progress};
 
 pub(crate) fn run(arguments: &StormArguments) -> Result<ExitStatus, CliError> {
@@ -23,6 +22,7 @@ pub(crate) fn run(arguments: &StormArguments) -> Result<ExitStatus, CliError> {
     let Some(seeds) = seeds else {
         return around::run(file.as_deref().unwrap_or_default(), around, *jobs, out);
     };
+    check_folder(out, "the scenarios")?;
     let bar = progress::bar(seeds.end - seeds.start, "{bar:40} {pos} of {len} storms, {eta} left");
     let run = |seed| {
         let plan = if *basic { StormPlan::drawn } else { StormPlan::with_application };
@@ -39,9 +39,7 @@ pub(crate) fn run(arguments: &StormArguments) -> Result<ExitStatus, CliError> {
         parallel::run(*jobs, &bar, || seeds.clone().par_bridge().map(run).collect());
     let mut rows: Vec<Row> = rows?;
     rows.sort_by_key(|row| row.seed);
-    publish(&rows, |seed| {
-        format!("swarm-sim run {} --check", quote_for_terminal(&file_of(seed, out).to_string_lossy()))
-    })
+    publish(&rows, |seed| format!("swarm-sim run {} --check", output::quoted(file_of(seed, out))))
 }
 
 /// Prints what storms have shown. `command` repeats the failed storm of a seed.
@@ -57,9 +55,15 @@ pub(super) fn publish(rows: &[Row], command: impl Fn(u64) -> String) -> Result<E
 
 /// Reduces a failed storm. That takes minutes; until then, its file contains the whole storm.
 fn follow_up(failed: FailedStorm, seed: u64, folder: &Path, bar: &ProgressBar) -> Result<(), CliError> {
-    std::fs::create_dir_all(folder).map_err(|error| CliError::file(folder, "write", error))?;
     let file = file_of(seed, folder);
-    write(&file, &failed.plan.text())?;
+    if file.exists() && !head(&file).contains(&format!("name: storm-{seed}\n")) {
+        let problem = format!("storm-{seed} failed, but {} exists and is not that storm", file.display());
+        return Err(CliError::refused(problem, "move it, or choose another folder with --out"));
+    }
+    let mut transaction = Transaction::default();
+    transaction.create_folder(folder)?;
+    transaction.write(&file, &failed.plan.text())?;
+    transaction.commit()?;
     bar.println(format!("storm-{seed} failed: {}; reducing it to the steps that matter", failed.finding));
     write(&file, &failed.minimised(Sabotage::default()).plan.text())
 }

@@ -4,10 +4,10 @@ use sim_core::model::setup::Ties;
 use sweeps::{Survival, Unit};
 
 use super::capacity;
-use super::sweep::quoted;
 use crate::arguments::{Format, SurviveArguments};
 use crate::failure::CliError;
-use crate::files::{check_folder, check_trace, is_in_same_folder, write};
+use crate::files::{Transaction, check_folder, check_trace, is_in_same_folder};
+use crate::output::quoted;
 use crate::source::{ScenarioSource, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
@@ -64,9 +64,12 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
         }
         Format::Json => capacity::print_json(survival.to_json(), &scenario.setup, &assumptions)?,
     }
-    if let Some(folder) = scenarios {
-        capacity::write(folder, "survive", &survival.witnesses(&text, &scenario), &source)?;
-    }
+    let witnesses = scenarios.as_ref().map(|folder| (folder, survival.witnesses(&text, &scenario)));
+    let mut files = match &witnesses {
+        Some((folder, witnesses)) => capacity::stage(folder, "survive", witnesses)?,
+        None => Transaction::default(),
+    };
+    let mut replay_command = None;
     let fatal = survival.fatal_scenario(&text, &scenario)?;
     if let (Some(out), Some(fatal)) = (out, fatal) {
         // Not every style of YAML can be edited in place.
@@ -75,8 +78,15 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
             Some((None, ties)) => (fatal, format!(" --ties {}", edit::ties_name(ties))),
             None => (fatal, String::new()),
         };
-        write(out, &fatal)?;
-        output::print_remark(&format!("`swarm-sim run {}{flag}` shows the most dangerous loss", quoted(out)));
+        files.write(out, &fatal)?;
+        replay_command = Some(format!("swarm-sim run {}{flag}", quoted(out)));
+    }
+    files.commit()?;
+    if let Some((folder, witnesses)) = &witnesses {
+        capacity::remark_on_witnesses(folder, witnesses, &source);
+    }
+    if let Some(command) = replay_command {
+        output::print_remark(&format!("`{command}` shows the most dangerous loss"));
     }
     Ok(ExitStatus::Passed)
 }

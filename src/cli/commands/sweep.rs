@@ -14,7 +14,8 @@ use sweeps::{Results, Runner, Sweep, SweepError, Varied};
 use self::folder::{Folder, Purpose, read_results};
 use crate::arguments::{ClusterArguments, SweepArguments, TiesArgument};
 use crate::failure::CliError;
-use crate::files::{STANDARD, write};
+use crate::files::{STANDARD, Transaction};
+use crate::output::quoted;
 use crate::source::{Input, ScenarioSource, StackOptions, missing_scenario};
 use crate::{ExitStatus, output, parallel, progress};
 
@@ -31,9 +32,10 @@ pub(crate) fn run(arguments: &SweepArguments) -> Result<ExitStatus, CliError> {
         return shards::plan(&runner, folder, arguments.shards, *force);
     }
     let path = arguments.out.clone().unwrap_or_else(|| default_folder(&runner));
-    let folder = Folder::claim(&path, &runner, Purpose::Run, *force)?;
+    let (folder, manifest) = Folder::claim(&path, &runner, Purpose::Run, *force)?;
+    manifest.commit()?;
     let results = resume(&runner, &folder, *jobs)?;
-    folder.publish(runner.sweep(), &results)
+    folder.publish(runner.sweep(), &results, Transaction::default())
 }
 
 impl From<SweepError> for CliError {
@@ -149,10 +151,12 @@ fn resume(runner: &Runner, folder: &Folder, jobs: Option<u16>) -> Result<Results
     let mut results = usable_results(runner, folder)?;
     let (seeds, count) = (runner.sweep().seeds(), results.rows.len() as u64);
     let missing = seeds.start + count / runner.cell_count()..seeds.end;
+    let mut transaction = Transaction::default();
     if !missing.is_empty() {
-        folder.remove_tables()?;
+        folder.remove_tables(&mut transaction)?;
     }
-    write(&path, &results.text)?;
+    transaction.write(&path, &results.text)?;
+    transaction.commit()?;
     if count > 0 && !missing.is_empty() {
         output::print_remark(&format!(
             "{} {} done already",
@@ -171,7 +175,7 @@ fn resume(runner: &Runner, folder: &Folder, jobs: Option<u16>) -> Result<Results
 /// The results in a folder that this program would give too. Says which are not.
 fn usable_results(runner: &Runner, folder: &Folder) -> Result<Results, CliError> {
     let checked = runner.read(&read_results(&folder.runs())?, runner.sweep().seeds());
-    let runs = quoted(&folder.runs());
+    let runs = quoted(folder.runs());
     if let Some(version) = &checked.other_version {
         output::print_remark(&format!("{runs} has runs of {}: running them again", other_version(version)));
     } else if let Some(defect) = checked.defect {
@@ -189,9 +193,4 @@ const NOT_REPRODUCED: &str = "that this build of the program does not reproduce"
 
 fn other_version(version: &str) -> String {
     format!("another version of this program ({version}), whose results can differ")
-}
-
-/// A path as a word of a shell command.
-pub(super) fn quoted(path: &Path) -> String {
-    scenarios::shell::quote_for_terminal(&path.to_string_lossy())
 }

@@ -8,12 +8,13 @@ use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIter
 use reports::{Text, Tone, expectation_lines};
 use scenarios::runner::{self, RunOptions, RunOutcome};
 use scenarios::ties::{Scope, TieCheck};
-use scenarios::{Scenario, ScenarioOptions, limits, shell};
+use scenarios::{Scenario, ScenarioOptions, limits};
 use sim_core::model::setup::Ties;
 
 use super::{check_duration, expectations, simulate};
 use crate::arguments::TestArguments;
 use crate::failure::CliError;
+use crate::files::Transaction;
 use crate::progress::VirtualTime;
 use crate::source::ScenarioSource;
 use crate::{ExitStatus, output, parallel, progress, ties};
@@ -108,13 +109,7 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
                 folder: folder.clone(),
                 checks_ties:
                     (seed.is_some() && *seed == last_seed && scenario.setup.settings.ties == Ties::ById).then(
-                        || {
-                            shell::quote_for_terminal(if source.file.is_some() {
-                                &source.label
-                            } else {
-                                &scenario.name
-                            })
-                        },
+                        || output::quoted(if source.file.is_some() { &source.label } else { &scenario.name }),
                     ),
             })),
         }
@@ -239,5 +234,7 @@ fn update(jobs: &[Job], finished: &[Finished], mut pins: BTreeMap<PathBuf, Pins>
             pins.set(&job.scenario, hash);
         }
     }
-    pins.values().try_for_each(Pins::write)
+    let mut transaction = Transaction::default();
+    pins.values().try_for_each(|pins| pins.write(&mut transaction))?;
+    transaction.commit()
 }

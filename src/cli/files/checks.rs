@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use super::paths::{canonical, is_same_file, is_special, is_standard_output, parent, target};
 use super::read::{head, is_input};
-use super::write::{TEMPORARY_SUFFIX, is_chart, is_temporary};
+use super::temporary::{TEMPORARY_SUFFIX, is_temporary};
 use crate::failure::CliError;
 use crate::files::STANDARD;
 
@@ -14,12 +14,10 @@ const REPORT_MARK: &str = "{\n  \"schema\": \"swarm-sim/metrics/";
 
 /// Rejects an output file that exists, unless `force` is set, a folder that does not exist, and the scenario itself.
 pub(crate) fn check_trace(path: &Path, scenario: &str, force: bool) -> Result<(), CliError> {
-    if is_standard_output(path) || is_special(path) {
+    if is_stream(path) {
         return Ok(());
     }
-    if path.is_dir() {
-        return Err(CliError::refused(format!("{} is a folder", path.display()), "give the name of a file"));
-    }
+    check_not_folder(path)?;
     let scenario = if scenario == STANDARD { "/dev/stdin" } else { scenario };
     if is_same_file(path, Path::new(scenario)) {
         let problem = format!("{} is the scenario itself", path.display());
@@ -42,7 +40,7 @@ pub(crate) fn check_trace(path: &Path, scenario: &str, force: bool) -> Result<()
 /// Call it after all inputs have been read.
 pub(crate) fn check_distinct(outputs: &[(&str, PathBuf)]) -> Result<(), CliError> {
     let mut seen: Vec<(&str, PathBuf)> = Vec::new();
-    for (flag, path) in outputs.iter().filter(|(_, path)| !is_standard_output(path) && !is_special(path)) {
+    for (flag, path) in outputs.iter().filter(|(_, path)| !is_stream(path)) {
         check_not_input(path)?;
         let canonical = canonical(path);
         if let Some((earlier, _)) = seen.iter().find(|(_, earlier)| *earlier == canonical) {
@@ -50,6 +48,18 @@ pub(crate) fn check_distinct(outputs: &[(&str, PathBuf)]) -> Result<(), CliError
             return Err(CliError::refused(problem, "give each output a name of its own"));
         }
         seen.push((flag, canonical));
+    }
+    Ok(())
+}
+
+/// True for an output that is written directly, and cannot be replaced: standard output, a pipe or a device.
+pub(crate) fn is_stream(path: &Path) -> bool {
+    is_standard_output(path) || is_special(path)
+}
+
+pub(super) fn check_not_folder(path: &Path) -> Result<(), CliError> {
+    if path.is_dir() {
+        return Err(CliError::refused(format!("{} is a folder", path.display()), "give the name of a file"));
     }
     Ok(())
 }
@@ -115,6 +125,17 @@ fn has_only_report(folder: &Path, names: &[&str]) -> io::Result<bool> {
         }
     }
     Ok(true)
+}
+
+/// True for a file that begins as the charts of all versions do: with the `svg` element and a white background.
+pub(super) fn is_chart(path: &Path) -> bool {
+    let head = head(path);
+    let mut lines = head.lines();
+    lines.next().is_some_and(|line| line.starts_with("<svg width=\""))
+        && lines.next().is_some_and(|line| {
+            line.starts_with("<rect x=\"0\" y=\"0\" ")
+                && line.ends_with(" opacity=\"1\" fill=\"#FFFFFF\" stroke=\"none\"/>")
+        })
 }
 
 fn check_parent(path: &Path) -> Result<(), CliError> {

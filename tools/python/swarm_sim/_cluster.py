@@ -7,9 +7,11 @@ import json
 import os
 import re
 import shlex
+import shutil
 import socket
 import subprocess
 import tempfile
+import weakref
 from pathlib import Path
 from types import TracebackType
 from typing import Any, cast
@@ -69,13 +71,15 @@ class Cluster:
             self._process = subprocess.Popen(
                 command, stdin=piped, stdout=subprocess.PIPE, stderr=subprocess.PIPE, encoding="utf-8"
             )
+        # A cluster that is never closed stops when Python exits.
+        self._stop = weakref.finalize(self, _stop, self._process, self._folder)
         assert self._process.stdout
         line = self._process.stdout.readline().strip()
         if not line:
             _, error = self._process.communicate()
-            self._folder.cleanup()
+            self.close()
             raise SwarmSimError(error.strip())
-        self.docker_host = line.removeprefix("export DOCKER_HOST=")
+        self.docker_host = shlex.split(line)[1].removeprefix("DOCKER_HOST=")
         for role, count, default in [("manager", managers, 3), ("worker", workers, 5)]:
             if scenario and count != default and count != self._count(role):
                 self.close()
@@ -133,7 +137,7 @@ class Cluster:
 
     def save(self, file: str | Path) -> None:
         """Writes a scenario that replays the session."""
-        Path(file).write_text(self._control("save"), encoding="utf-8")
+        _write_atomically(Path(file), self._control("save"))
 
     def get(self, path: str) -> Any:
         """Reads from the Docker Engine API: `get("/tasks")`."""
@@ -141,9 +145,7 @@ class Cluster:
 
     def close(self) -> None:
         """Stops the simulator."""
-        self._process.terminate()
-        self._process.communicate()
-        self._folder.cleanup()
+        self._stop()
 
     def __enter__(self) -> Cluster:
         return self
@@ -169,6 +171,28 @@ class Cluster:
             is_json = response.headers.get_content_type() == "application/json"
             raise SwarmSimError(cast(str, json.loads(text)["message"]) if is_json else text.strip())
         return text
+
+
+def _stop(process: subprocess.Popen[str], folder: tempfile.TemporaryDirectory[str]) -> None:
+    """Ends a simulator, and removes the folder with its sockets."""
+    if process.returncode is None:
+        process.terminate()
+        process.communicate()
+    folder.cleanup()
+
+
+def _write_atomically(path: Path, text: str) -> None:
+    """Replaces a file only once its new text is complete. Links are followed, and pipes are written directly."""
+    if path.exists() and not path.is_file():
+        path.write_text(text, encoding="utf-8")
+        return
+    path = path.resolve()
+    with tempfile.TemporaryDirectory(dir=path.parent) as folder:
+        complete = Path(folder) / path.name
+        complete.write_text(text, encoding="utf-8")
+        if path.exists():
+            shutil.copymode(path, complete)
+        complete.replace(path)
 
 
 def _read_stack(file: str, before: str) -> str:

@@ -2,6 +2,7 @@
 
 import doctest
 import subprocess
+import tempfile
 from pathlib import Path
 from typing import Any
 from unittest.mock import Mock
@@ -230,3 +231,23 @@ def test_the_guide_shows_real_results(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(root)
     failed, attempted = doctest.testfile(str(root / "docs/guides/python.md"), module_relative=False)
     assert (failed, attempted) == (0, 6)
+
+
+def test_a_cluster_leaves_nothing_in_a_temporary_folder_with_a_space(monkeypatch: pytest.MonkeyPatch) -> None:
+    with tempfile.TemporaryDirectory(prefix="a b") as folder:
+        monkeypatch.setattr(tempfile, "tempdir", folder)
+        swarm = Cluster(managers=1, workers=0)
+        assert len(swarm.get("/nodes")) == 1
+        process = swarm._process
+        del swarm
+        assert (process.poll(), list(Path(folder).iterdir())) == (0, [])
+
+
+def test_a_failed_save_keeps_the_old_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    file = tmp_path / "session.yaml"
+    file.write_text("old")
+    with Cluster(managers=1, workers=0) as swarm:
+        monkeypatch.setattr(swarm, "_control", Mock(return_value="not UTF-8: \ud800"))
+        with pytest.raises(UnicodeError):
+            swarm.save(file)
+    assert (file.read_text(), list(tmp_path.iterdir())) == ("old", [file])

@@ -250,6 +250,8 @@ impl Summary {
 
     fn worst_runs(&self) -> String {
         let is_piped = self.label == "-";
+        let looks_like_flag = self.label.starts_with('-') && !is_piped;
+        let scenario = if looks_like_flag { format!("./{}", self.label) } else { self.label.clone() };
         let command = |cell: &Cell| {
             let sets = cell
                 .values
@@ -258,7 +260,7 @@ impl Summary {
             format!(
                 "  swarm-sim run {}{} --seed {}{}{}\n",
                 if self.is_stack { "--stack " } else { "" },
-                quote_for_terminal(&self.label),
+                quote_for_terminal(&scenario),
                 cell.worst,
                 sets.collect::<String>(),
                 if is_piped { " < FILE" } else { "" }

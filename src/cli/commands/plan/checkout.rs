@@ -1,6 +1,5 @@
 //! A temporary copy of a commit, in which the command of `--render` runs.
-use std::fs::{self, DirBuilder, File};
-use std::hash::{BuildHasher, RandomState};
+use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
 use std::time::UNIX_EPOCH;
@@ -10,11 +9,12 @@ use scenarios::limits::{self, Budget};
 use super::commit::Commit;
 use super::git;
 use crate::failure::CliError;
-use crate::files::canonical;
+use crate::files::{Temporary, canonical};
+use crate::signals;
 
-/// The copy. It is removed when this is dropped.
+/// The copy. It is removed when this is dropped, or when a signal ends the process.
 pub(super) struct Checkout {
-    temporary: PathBuf,
+    temporary: Temporary,
     /// The top of the work tree.
     original: PathBuf,
     /// The top of the copy. It has the same name, which tools take for that of the project.
@@ -25,13 +25,9 @@ pub(super) struct Checkout {
 
 impl Checkout {
     pub(super) fn of(commit: &Commit) -> Result<Self, CliError> {
-        let name = format!("swarm-sim-{:016x}", RandomState::new().hash_one(&commit.id));
-        let temporary = canonical(&std::env::temp_dir()).join(name);
-        let builder = &mut DirBuilder::new();
-        #[cfg(unix)]
-        std::os::unix::fs::DirBuilderExt::mode(builder, 0o700);
-        builder.create(&temporary).map_err(|error| CliError::file(&temporary, "write", error))?;
-        let top = temporary.join("old").join(commit.top.file_name().unwrap_or_default());
+        let temporary = Temporary::scratch_folder()
+            .map_err(|error| CliError::file(&std::env::temp_dir(), "write", error))?;
+        let top = temporary.path().join("old").join(commit.top.file_name().unwrap_or_default());
         let mut checkout = Checkout { temporary, original: commit.top.clone(), top, private: Vec::new() };
         checkout.add(commit, &mut Budget::new(&limits::RENDERED_COMMIT))?;
         Ok(checkout)
@@ -41,7 +37,12 @@ impl Checkout {
         for line in git::listing(&commit.top, &["ls-tree", "-r", "--long", "-z", &commit.id])? {
             total.spend(line.split_whitespace().nth(3).and_then(|size| size.parse().ok()).unwrap_or(0))?;
         }
-        git::export(&commit.top, &commit.id, &self.path_of(&commit.top), &self.temporary.join("index"))?;
+        git::export(
+            &commit.top,
+            &commit.id,
+            &self.path_of(&commit.top),
+            &self.temporary.path().join("index"),
+        )?;
         let ignored = ["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory"];
         for path in git::listing(&commit.top, &ignored)?.iter().map(|name| commit.top.join(name)) {
             let copy = self.path_of(&path);
@@ -51,7 +52,8 @@ impl Checkout {
                 |data: &fs::Metadata| data.is_file() && limits::STACK_FILE.check(data.len()).is_ok();
             if let Some(data) = path.metadata().ok().filter(|data| is_free && is_input(data)) {
                 total.spend(data.len() as usize)?;
-                copy_as_outdated(&path, &copy).map_err(|error| CliError::file(&path, "copy", error))?;
+                signals::uninterrupted(|| copy_as_outdated(&path, &copy))
+                    .map_err(|error| CliError::file(&path, "copy", error))?;
                 self.private.push(path);
             }
         }
@@ -78,7 +80,16 @@ impl Checkout {
     /// A text with the paths of the work tree in place of those of the copy.
     pub(super) fn with_original_paths(&self, text: &[u8]) -> Vec<u8> {
         let text = String::from_utf8_lossy(text);
-        text.replace(&*self.top.to_string_lossy(), &self.original.to_string_lossy()).into_bytes()
+        let copy = self.top.to_string_lossy();
+        let original = self.original.to_string_lossy();
+        let mut text = text.replace(&*copy, &original);
+        if cfg!(windows) {
+            // Tools also print its paths with forward slashes, or escaped as in JSON.
+            for separator in ["/", r"\\"] {
+                text = text.replace(&copy.replace('\\', separator), &original.replace('\\', separator));
+            }
+        }
+        text.into_bytes()
     }
 }
 
@@ -88,10 +99,4 @@ fn copy_as_outdated(from: &Path, to: &Path) -> io::Result<()> {
     io::copy(&mut original, &mut copy)?;
     copy.set_modified(UNIX_EPOCH)?;
     copy.set_permissions(original.metadata()?.permissions())
-}
-
-impl Drop for Checkout {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.temporary);
-    }
 }

@@ -10,7 +10,7 @@ use sim_core::record::Keep;
 
 use super::{Findings, ProgressAndTrace, simulate};
 use crate::failure::CliError;
-use crate::files::{self, write, write_with};
+use crate::files::{self, Transaction};
 use crate::progress::{self, RunBar};
 
 const METRICS_JSON: &str = "metrics.json";
@@ -25,23 +25,26 @@ pub(super) fn names() -> Vec<&'static str> {
         .collect()
 }
 
-pub(super) fn write_files(folder: &Path, run: &Run<'_>, page: &str) -> Result<(), CliError> {
-    std::fs::create_dir_all(folder).map_err(|error| CliError::file(folder, "write", error))?;
+pub(super) fn write_files(
+    transaction: &mut Transaction,
+    folder: &Path,
+    run: &Run<'_>,
+    page: &str,
+) -> Result<(), CliError> {
+    transaction.create_folder(folder)?;
     let had_report = files::is_report(folder);
-    // A killed run can have left temporary files.
-    let entries = std::fs::read_dir(folder).map_err(|error| CliError::file(folder, "read", error))?;
-    for entry in entries.flatten().filter(|entry| files::is_temporary(entry.file_name())) {
-        files::remove(&entry.path())?;
+    for path in files::entries(folder)?.iter().filter(|path| files::is_abandoned(path)) {
+        transaction.remove(path)?;
     }
-    write_with(&folder.join(METRICS_JSON), |out| write_metrics_json(run, out))?;
-    write(&folder.join(PAGE), &viewer::report(page))?;
-    write_with(&folder.join(METRICS_CSV), |out| write_metrics_csv(run.recording, out))?;
-    write_with(&folder.join(OPEN_METRICS), |out| write_open_metrics(run.recording, out))?;
+    transaction.write_with(&folder.join(METRICS_JSON), |out| write_metrics_json(run, out))?;
+    transaction.write(&folder.join(PAGE), &viewer::report(page))?;
+    transaction.write_with(&folder.join(METRICS_CSV), |out| write_metrics_csv(run.recording, out))?;
+    transaction.write_with(&folder.join(OPEN_METRICS), |out| write_open_metrics(run.recording, out))?;
     for chart in CHARTS {
         let file = folder.join(chart.file);
         match chart.draw(run.recording, run.scenario) {
-            Some(svg) => write(&file, &svg)?,
-            None if had_report => files::remove_chart(&file)?,
+            Some(svg) => transaction.write(&file, &svg)?,
+            None if had_report => transaction.remove_chart(&file)?,
             None => {}
         }
     }

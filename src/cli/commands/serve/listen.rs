@@ -3,6 +3,7 @@ use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use scenarios::shell::quote_for_terminal;
 use sim_core::model::HostId;
 use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
@@ -13,13 +14,15 @@ use super::routes::router;
 use super::{Served, tls};
 use crate::arguments::ServeArguments;
 use crate::failure::CliError;
-use crate::output;
+use crate::files::Temporary;
+use crate::{output, signals};
 
 /// Serves all hosts until it is interrupted.
 pub(super) async fn until_interrupted(
     served: &Arc<Served>,
     arguments: &ServeArguments,
 ) -> Result<(), CliError> {
+    let stop_request = signals::stop_request();
     let hosts: Vec<(HostId, String)> =
         served.now().0.hosts().map(|(id, name)| (id, name.to_owned())).collect();
     let first = hosts.first().map_or(HostId(0), |(id, _)| *id);
@@ -47,63 +50,49 @@ pub(super) async fn until_interrupted(
     }
     let permits = Arc::new(Semaphore::new(CONNECTIONS_MAX));
     tokio::spawn(serve(listener, router(served, first, reach), Arc::clone(&permits), tls));
-    let folder = sockets(served, &hosts, arguments, &permits)?;
-    let docker_host = match &folder {
-        Some(folder) => format!("unix://{}", folder.path.join(format!("{}.sock", hosts[0].1)).display()),
+    let sockets = listen_on_sockets(served, &hosts, arguments, &permits)?;
+    let docker_host = match &sockets {
+        Some(sockets) => format!("unix://{}", socket_path(sockets.folder.path(), &hosts[0].1).display()),
         None => format!("tcp://{page}"),
     };
-    output::print_plain(&format!("export DOCKER_HOST={docker_host}\n"))?;
+    output::print_plain(&format!("export DOCKER_HOST={}\n", quote_for_terminal(&docker_host)))?;
     output::print_remark(&format!(
         "Paste this line into another terminal, and use docker there. To watch: {scheme}://{page}/simulator/"
     ));
-    if let Some(folder) = &folder {
-        let all = folder.path.display();
+    if let Some(sockets) = &sockets {
+        let all = sockets.folder.path().display();
         output::print_remark(&format!(
             "Each of the {} hosts has a socket in {all}. Ctrl-C stops.",
             hosts.len()
         ));
     }
-    interrupted().await.map_err(|error| CliError::refused(format!("cannot wait: {error}"), ""))
+    stop_request.await;
+    Ok(())
 }
 
-/// Waits for Ctrl-C, or for `kill`.
-async fn interrupted() -> std::io::Result<()> {
-    #[cfg(unix)]
-    {
-        use tokio::signal::unix::{SignalKind, signal};
-        let mut ended = signal(SignalKind::terminate())?;
-        tokio::select! {
-            _ = ended.recv() => Ok(()),
-            pressed = tokio::signal::ctrl_c() => pressed,
-        }
-    }
-    #[cfg(not(unix))]
-    tokio::signal::ctrl_c().await
+/// The sockets of all hosts. Dropping this removes them, and then their folder unless the user has put files into it.
+struct Sockets {
+    _files: Vec<Temporary>,
+    folder: Temporary,
 }
 
-/// A folder with sockets, which is removed at the end.
-struct Folder {
-    path: PathBuf,
-}
-
-impl Drop for Folder {
-    fn drop(&mut self) {
-        let _ = std::fs::remove_dir_all(&self.path);
-    }
+fn socket_path(folder: &Path, host: &str) -> PathBuf {
+    folder.join(format!("{host}.sock"))
 }
 
 #[cfg(unix)]
-fn sockets(
+fn listen_on_sockets(
     served: &Arc<Served>,
     hosts: &[(HostId, String)],
     arguments: &ServeArguments,
     permits: &Arc<Semaphore>,
-) -> Result<Option<Folder>, CliError> {
-    use std::fs::{self, DirBuilder, Permissions};
-    use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
+) -> Result<Option<Sockets>, CliError> {
+    use std::fs::{self, Permissions};
+    use std::os::unix::fs::PermissionsExt;
 
-    let own = || std::env::temp_dir().join(format!("swarm-sim-{}", std::process::id()));
-    let path = arguments.sockets.clone().unwrap_or_else(own);
+    use crate::files::{Access, random_temporary_path};
+
+    let path = arguments.sockets.clone().unwrap_or_else(random_temporary_path);
     let failure = |path: &Path| {
         let path = path.to_owned();
         move |error| CliError::file(&path, "make", error)
@@ -112,25 +101,26 @@ fn sockets(
     let path = std::path::absolute(&path).unwrap_or(path);
     if path.exists() {
         let problem = format!("{} exists already", path.display());
-        return Err(CliError::refused(problem, "choose a new folder for the sockets, or remove this one"));
+        return Err(CliError::refused(problem, "choose a new folder for the sockets, or move this one away"));
     }
-    DirBuilder::new().mode(0o700).create(&path).map_err(failure(&path))?;
-    let folder = Folder { path };
+    let folder = Temporary::folder(&path, Access::OwnerOnly).map_err(failure(&path))?;
+    let mut files = Vec::new();
     for (id, name) in hosts {
-        let socket = folder.path.join(format!("{name}.sock"));
-        let listener = tokio::net::UnixListener::bind(&socket).map_err(failure(&socket))?;
+        let socket = socket_path(&path, name);
+        let (file, listener) = Temporary::socket(&socket).map_err(failure(&socket))?;
+        files.push(file);
         fs::set_permissions(&socket, Permissions::from_mode(0o600)).map_err(failure(&socket))?;
         tokio::spawn(serve(listener, router(served, *id, Reach::User), Arc::clone(permits), None));
     }
-    Ok(Some(folder))
+    Ok(Some(Sockets { _files: files, folder }))
 }
 
 #[cfg(not(unix))]
-fn sockets(
+fn listen_on_sockets(
     _served: &Arc<Served>,
     _hosts: &[(HostId, String)],
     _arguments: &ServeArguments,
     _permits: &Arc<Semaphore>,
-) -> Result<Option<Folder>, CliError> {
+) -> Result<Option<Sockets>, CliError> {
     Ok(None)
 }

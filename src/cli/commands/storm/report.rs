@@ -17,8 +17,8 @@ use sim_core::metrics::keys;
 use sim_core::model::Fact;
 use sim_core::record::Keep;
 
-use super::super::sweep::quoted;
 use super::super::{capacity, describe};
+use crate::output::quoted;
 use crate::source::ScenarioSource;
 use crate::{advice, output};
 

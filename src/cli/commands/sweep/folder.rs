@@ -6,10 +6,11 @@ use std::path::{Path, PathBuf};
 use scenarios::limits;
 use sweeps::{Results, Runner, Summary, Sweep, SweepError, arrow, csv, distribution, heat_map, parquet};
 
-use super::{quoted, shards};
+use super::shards;
 use crate::commands::storm;
 use crate::failure::CliError;
-use crate::files::{is_temporary, read_regular, remove, remove_chart, write, write_with};
+use crate::files::{Transaction, is_temporary, read_regular};
+use crate::output::quoted;
 use crate::{ExitStatus, output};
 
 pub(super) const MANIFEST: &str = "sweep.json";
@@ -61,13 +62,14 @@ impl Folder {
         Ok(Folder { path: path.to_owned(), previous: read_sweep(&path.join(MANIFEST)).ok(), _lock: lock })
     }
 
-    /// Makes and locks the folder of a sweep, and writes its manifest. Other contents are an error without `force`.
+    /// Makes and locks the folder of a sweep. Other contents are an error without `force`. The returned transaction
+    /// writes the manifest, and removes the results of another sweep.
     pub(super) fn claim(
         path: &Path,
         runner: &Runner,
         purpose: Purpose,
         force: bool,
-    ) -> Result<Self, CliError> {
+    ) -> Result<(Self, Transaction), CliError> {
         let refuse = |conflict: String| {
             let problem = format!("{} has {conflict}", quoted(path));
             Err(CliError::refused(problem, "choose another folder, or add --force"))
@@ -76,17 +78,29 @@ impl Folder {
         if !force && !path.join(LOCK).exists() && !path.join(MANIFEST).exists() && has_files(path) {
             return refuse(FOREIGN_FILES.to_owned());
         }
+        // A plan removes all earlier shards, but data sets have files with such names too.
+        if purpose == Purpose::Plan
+            && path.is_dir()
+            && !path.join(MANIFEST).exists()
+            && let Some(foreign) = shards::shards_and_results(path)?.first()
+        {
+            let problem = format!("{} has the name of a shard, but its folder has no sweep", quoted(foreign));
+            return Err(CliError::refused(problem, "move it, or choose another folder"));
+        }
         fs::create_dir_all(path).map_err(|error| CliError::file(path, "make", error))?;
         let folder = Folder::lock(path)?;
+        let mut transaction = Transaction::default();
         if let Some(conflict) = folder.conflict(runner, purpose)? {
             if !force {
                 return refuse(conflict);
             }
-            folder.remove_tables()?;
-            remove(&folder.runs())?;
+            folder.remove_tables(&mut transaction)?;
+            if purpose == Purpose::Run || folder.previous.is_some() {
+                transaction.remove(&folder.runs())?;
+            }
         }
-        write(&path.join(MANIFEST), &runner.manifest())?;
-        Ok(folder)
+        transaction.write(&path.join(MANIFEST), &runner.manifest())?;
+        Ok((folder, transaction))
     }
 
     /// What the folder has that the sweep would replace or be mixed with.
@@ -122,24 +136,30 @@ impl Folder {
     }
 
     /// Removes the tables and charts of the previous sweep, so that they are not taken for those of the new runs.
-    pub(super) fn remove_tables(&self) -> Result<(), CliError> {
+    pub(super) fn remove_tables(&self, transaction: &mut Transaction) -> Result<(), CliError> {
         let Some(previous) = &self.previous else { return Ok(()) };
         let summary = previous.storm_minutes().is_none().then_some(SUMMARY);
         [CSV, PARQUET, ARROW]
             .into_iter()
             .chain(summary)
-            .try_for_each(|name| remove(&self.path.join(name)))?;
-        [DISTRIBUTION, HEAT_MAP].iter().try_for_each(|name| remove_chart(&self.path.join(name)))
+            .try_for_each(|name| transaction.remove(&self.path.join(name)))?;
+        [DISTRIBUTION, HEAT_MAP].iter().try_for_each(|name| transaction.remove_chart(&self.path.join(name)))
     }
 
-    /// Writes the tables and charts, and prints what they say.
-    pub(super) fn publish(&self, sweep: &Sweep, results: &Results) -> Result<ExitStatus, CliError> {
+    /// Adds the tables and charts to a transaction, commits it, and prints what they say.
+    pub(super) fn publish(
+        &self,
+        sweep: &Sweep,
+        results: &Results,
+        mut transaction: Transaction,
+    ) -> Result<ExitStatus, CliError> {
         let rows = &results.rows;
-        write(&self.path.join(CSV), &csv(rows))?;
+        transaction.write(&self.path.join(CSV), &csv(rows))?;
         for (name, table) in [(PARQUET, parquet(rows)), (ARROW, arrow(rows))] {
-            write_with(&self.path.join(name), |out| out.write_all(&table))?;
+            transaction.write_with(&self.path.join(name), |out| out.write_all(&table))?;
         }
         if let Some(minutes) = sweep.storm_minutes() {
+            transaction.commit()?;
             let status = storm::publish(rows, |seed| {
                 format!("swarm-sim storm --seeds {seed}..{} --minutes {minutes}", seed + 1)
             })?;
@@ -147,13 +167,14 @@ impl Folder {
             return Ok(status);
         }
         let summary = Summary::of_results(sweep, results);
-        write(&self.path.join(SUMMARY), &summary.csv())?;
+        transaction.write(&self.path.join(SUMMARY), &summary.csv())?;
         for (name, chart) in [(DISTRIBUTION, distribution(&summary)), (HEAT_MAP, heat_map(&summary))] {
             match chart {
-                Some(svg) => write(&self.path.join(name), &svg)?,
-                None => remove_chart(&self.path.join(name))?,
+                Some(svg) => transaction.write(&self.path.join(name), &svg)?,
+                None => transaction.remove_chart(&self.path.join(name))?,
             }
         }
+        transaction.commit()?;
         output::print_plain(&summary.text())?;
         output::print_remark(&format!("All runs, tables and charts are in {}", quoted(&self.path)));
         Ok(if rows.iter().all(|row| row.passed) { ExitStatus::Passed } else { ExitStatus::Failed })

@@ -7,9 +7,10 @@ use reports::{counted, plural};
 use sweeps::{CheckedResults, Results, Runner};
 
 use super::folder::{Folder, MANIFEST, Purpose, in_file, read_results, read_sweep};
-use super::{NOT_REPRODUCED, other_version, quoted, run_seeds};
+use super::{NOT_REPRODUCED, other_version, run_seeds};
 use crate::failure::CliError;
-use crate::files::{NewFile, entries, remove, write};
+use crate::files::{NewFile, Transaction, entries, is_same_file};
+use crate::output::quoted;
 use crate::{ExitStatus, output, parallel, progress};
 
 /// The file of a shard, and its seeds.
@@ -20,24 +21,26 @@ struct Shard {
 
 /// Writes the shards of a sweep.
 pub(super) fn plan(runner: &Runner, path: &Path, count: u64, force: bool) -> Result<ExitStatus, CliError> {
-    let _folder = Folder::claim(path, runner, Purpose::Plan, force)?;
-    let old = files_in(path, "json")?;
-    if !force && !old.is_empty() {
+    let (_folder, mut transaction) = Folder::claim(path, runner, Purpose::Plan, force)?;
+    if !force && !files_in(path, "json")?.is_empty() {
         let problem = format!("{} has the shards of this sweep already", quoted(path));
         return Err(CliError::refused(problem, "run and merge them, or add --force to write them again"));
     }
-    old.iter().chain(&files_in(path, "jsonl")?).try_for_each(|file| remove(file))?;
+    for old in shards_and_results(path)? {
+        transaction.remove(&old)?;
+    }
     let (shards, is_private) = (runner.sweep().shards(count), runner.sweep().may_contain_secrets());
     let create = if is_private { NewFile::create_private } else { NewFile::create };
     for (number, shard) in shards.iter().enumerate() {
         let mut file = create(&shard_file(path, number))?;
         file.write(&shard.json());
-        file.finish()?;
+        transaction.add(file)?;
     }
+    transaction.commit()?;
     output::print_plain(&format!(
         "{}. On any machine, in any order:\n  swarm-sim sweep --shard {}\nThen here:\n  swarm-sim sweep --merge {}\n",
         counted(shards.len() as u64, "shard"),
-        quoted(&shard_file(path, 0)),
+        quoted(shard_file(path, 0)),
         quoted(path)
     ))?;
     if is_private {
@@ -71,6 +74,7 @@ pub(super) fn merge(path: &Path, jobs: Option<u16>) -> Result<ExitStatus, CliErr
     let outdated: Vec<Option<String>> = parallel::run(jobs, &progress::spinner("checking shards"), || {
         checked.par_iter().map(why_outdated).collect()
     });
+    let mut transaction = Transaction::default();
     if let Some(reason) = outdated.iter().flatten().next() {
         let count = outdated.iter().flatten().count() as u64;
         output::print_remark(&format!(
@@ -79,14 +83,14 @@ pub(super) fn merge(path: &Path, jobs: Option<u16>) -> Result<ExitStatus, CliErr
             counted(count, "shard"),
             plural(count, "has", "have")
         ));
-        folder.remove_tables()?;
+        folder.remove_tables(&mut transaction)?;
     }
     let mut results = Results::default();
     for ((shard, checked), outdated) in shards.iter().zip(checked).zip(outdated) {
         results.append(if outdated.is_some() { shard.run(&runner, jobs)? } else { checked.usable });
     }
-    write(&folder.runs(), &results.text)?;
-    let status = folder.publish(runner.sweep(), &results)?;
+    transaction.write(&folder.runs(), &results.text)?;
+    let status = folder.publish(runner.sweep(), &results, transaction)?;
     if runner.sweep().may_contain_secrets() {
         output::print_remark(&format!("warning: {SECRETS}. Remove them before you share the folder."));
     }
@@ -159,6 +163,10 @@ impl Shard {
 
     /// Its file of results appears only when it is complete, so that a shard is either done or not started.
     fn run(&self, runner: &Runner, jobs: Option<u16>) -> Result<Results, CliError> {
+        if is_same_file(&self.path, &self.results()) {
+            let problem = format!("the results of {} would replace it", quoted(&self.path));
+            return Err(CliError::refused(problem, "give the shard a name that ends in .json"));
+        }
         let mut file = NewFile::create(&self.results())?;
         let results = run_seeds(runner, self.seeds.clone(), jobs, &mut |lines| {
             file.write(lines);
@@ -170,6 +178,11 @@ impl Shard {
 
 fn shard_file(folder: &Path, number: usize) -> PathBuf {
     folder.join(format!("shard-{number:04}.json"))
+}
+
+/// The files of a folder that are named like shards or their results.
+pub(super) fn shards_and_results(folder: &Path) -> Result<Vec<PathBuf>, CliError> {
+    Ok([files_in(folder, "json")?, files_in(folder, "jsonl")?].concat())
 }
 
 /// The shards in a folder (`json`) or their results (`jsonl`), in order.

@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use scenarios::{Scenario, limits};
 
 use crate::failure::CliError;
-use crate::files::{read_regular, write};
+use crate::files::{Transaction, read_regular};
 
 const FILE: &str = "hashes.txt";
 const VERSION_PREFIX: &str = "#pinned-by-";
@@ -100,8 +100,8 @@ impl Pins {
     }
 
     /// Writes the file if it has changed.
-    pub(super) fn write(&self) -> Result<(), CliError> {
-        if self.changed { write(&self.path, &self.to_string()) } else { Ok(()) }
+    pub(super) fn write(&self, transaction: &mut Transaction) -> Result<(), CliError> {
+        if self.changed { transaction.write(&self.path, &self.to_string()) } else { Ok(()) }
     }
 }
 
