@@ -3387,6 +3387,7 @@ shell-unexpected-word = Check the keywords: `for x in a b; do ...; done`, `while
 shell-unexpected = If this is a placeholder such as <IP>, write a real value in its place. Otherwise put it in quotes.
 shell-background = Nothing runs in the background. Use docker's `--detach`, and `traffic` for requests that go on.
 shell-arithmetic = It knows whole numbers, variables, + - * / %, comparisons, assignments and parentheses.
+shell-undone = Interrupted. The cluster and its clock are as they were before that line.
 shell-endless = Interrupted after { $count } commands, as with Ctrl-C.
 shell-straightened = Typographic dashes, quotes and spaces were read as plain ones.
 shell-time = The clock of the cluster is at { $time }.

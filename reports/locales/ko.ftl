@@ -2667,6 +2667,7 @@ shell-unexpected-word = 키워드를 확인하세요: `for x in a b; do ...; don
 shell-unexpected = <IP> 같은 자리 표시자라면 실제 값으로 바꾸세요. 아니라면 따옴표로 감싸세요.
 shell-background = 백그라운드 실행은 없습니다. docker의 `--detach`를 쓰고, 계속 보낼 요청에는 `traffic`을 쓰세요.
 shell-arithmetic = 정수, 변수, + - * / %, 비교, 대입, 괄호를 쓸 수 있습니다.
+shell-undone = 중단했습니다. 클러스터와 시간은 그 줄을 실행하기 전 상태로 돌아갔습니다.
 shell-endless = 명령 { $count }개를 실행한 뒤 Ctrl-C처럼 중단했습니다.
 shell-straightened = 웹 페이지의 특수한 대시, 따옴표, 공백을 일반 문자로 읽었습니다.
 shell-time = 클러스터의 시각은 { $time }입니다.

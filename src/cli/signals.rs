@@ -104,6 +104,7 @@ pub(crate) fn save_before_exit(save: impl FnOnce() + Send + 'static) {
 pub(crate) fn catch_ctrl_c() {
     CATCHES_CTRL_C.store(true, Ordering::SeqCst);
     listen();
+    system::listen_to_ctrl_c_in_background();
 }
 
 /// Lets Ctrl-C end the process again during long work that does not look at [`CTRL_C_PRESSED`].

@@ -1,6 +1,8 @@
 //! Reads the lines of the lab shell from a terminal, with history and completion, and prints what they print.
+use std::sync::atomic::Ordering;
+
 use reports::locale::Locale;
-use reports::{Text, Tone};
+use reports::{Text, Tone, say};
 use rustyline::completion::Completer;
 use rustyline::error::ReadlineError;
 use rustyline::highlight::Highlighter;
@@ -8,11 +10,13 @@ use rustyline::hint::Hinter;
 use rustyline::history::MemHistory;
 use rustyline::validate::Validator;
 use rustyline::{CompletionType, Config, Context, Editor, Helper};
+use scenarios::lab::internal::Progress;
 use scenarios::lab::{self, Exchange, Lab, Printed};
 use sim_core::metrics::ObjectIndex;
+use stacks::Client;
 
 use crate::failure::CliError;
-use crate::output;
+use crate::{output, signals};
 
 /// The prompt of a line that continues a statement.
 const CONTINUED: &str = "> ";
@@ -24,7 +28,9 @@ pub(crate) struct Terminal(Editor<Names, MemHistory>);
 struct Names(ObjectIndex);
 
 impl Terminal {
+    /// From now on, Ctrl-C does not end the program.
     pub(crate) fn new() -> Result<Self, CliError> {
+        signals::catch_ctrl_c();
         let config = Config::builder().completion_type(CompletionType::List).auto_add_history(true).build();
         let editor = Editor::with_history(config.clone(), MemHistory::with_config(&config));
         editor.map(Terminal).map_err(unusable)
@@ -64,6 +70,41 @@ fn unusable(error: ReadlineError) -> CliError {
         format!("cannot read from the terminal: {error}"),
         "give the lines through a pipe instead",
     )
+}
+
+/// What became of lines that were typed or pasted.
+pub(crate) struct Entered<'a> {
+    /// The lines that have taken effect: all, or those before an interrupted one.
+    pub(crate) text: &'a str,
+    pub(crate) exchanges: Vec<Exchange>,
+    was_interrupted: bool,
+}
+
+/// Runs typed lines. Ctrl-C undoes the one that is running, and drops those after it.
+pub(crate) fn enter<'a>(
+    lab: &mut Lab,
+    text: &'a str,
+    client: &Client<'_>,
+    on_progress: &mut dyn FnMut(Progress),
+) -> Entered<'a> {
+    signals::CTRL_C_PRESSED.store(false, Ordering::SeqCst);
+    let (finished, exchanges) = lab.enter_interruptibly(text, client, &signals::CTRL_C_PRESSED, on_progress);
+    Entered { text: finished, exchanges, was_interrupted: finished != text }
+}
+
+impl Entered<'_> {
+    /// Prints the output of the lines, and a remark if one was interrupted.
+    pub(crate) fn show(&self, lab: &Lab, locale: Locale) -> Result<(), CliError> {
+        if !self.was_interrupted {
+            return show(lab, &self.exchanges, true, locale);
+        }
+        // The terminal has echoed `^C`.
+        output::print_plain("\n")?;
+        show(lab, &self.exchanges, false, locale)?;
+        let mut remark = Text::new();
+        remark.push(Tone::Faint, format!("# {}\n", say!(locale, "shell-undone")));
+        output::print(&remark)
+    }
 }
 
 /// Prints lines and all their output to standard output, as a terminal shows them. A single line that `is_typed` is on the

@@ -1,4 +1,9 @@
 //! No file is lost in silence, and a closed pipe does not change the verdict.
+#[cfg(unix)]
+mod failed_writes;
+#[cfg(unix)]
+mod signals;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
@@ -86,15 +91,16 @@ fn no_output_replaces_an_input() {
 #[test]
 fn files_of_the_user_stay() {
     let folder = with_scenario("own-files-stay", PASSING);
-    let own = ["f.partial", "requests.svg"];
-    own.iter().for_each(|name| fs::write(folder.join(name), "mine").expect("written"));
+    let of_user = ["f.partial", "requests.svg"];
+    of_user.iter().for_each(|name| fs::write(folder.join(name), "mine").expect("written"));
     // The second run finds a report in the folder.
     for _ in 0..2 {
         assert_eq!(run(&folder, &words("run s.yaml --trace f --report . --force")).code, 0);
-        own.iter().for_each(|name| assert_eq!(read(&folder.join(name)), "mine"));
+        of_user.iter().for_each(|name| assert_eq!(read(&folder.join(name)), "mine"));
     }
 }
 
+#[cfg(target_os = "linux")]
 #[test]
 fn what_a_killed_run_has_left_does_not_block_a_report() {
     let folder = with_scenario("killed-report", PASSING);
@@ -160,4 +166,34 @@ fn control_characters_of_input_are_escaped() {
     fs::write(folder.join("s.yaml"), scenario).expect("written");
     let ran = run(&folder, &["run", "s.yaml"]);
     assert!(ran.stdout.starts_with("s: a b") && ran.stdout.contains(r"c\u001b[2J"), "{ran:?}");
+}
+
+#[test]
+fn a_trace_can_go_into_the_folder_of_the_report() {
+    let folder = with_scenario("trace-in-report", PASSING);
+    fs::create_dir(folder.join("out")).expect("created");
+    let ran = run(&folder, &words("run s.yaml --report out --trace out/trace"));
+    assert!(ran.code == 0 && folder.join("out/trace").exists(), "{ran:?}");
+}
+
+#[test]
+fn a_sweep_keeps_files_that_are_only_named_like_its_results() {
+    let folder = with_scenario("foreign-shards", PASSING);
+    for (name, code) in [("shard-0007.jsonl", 2), ("runs.jsonl", 0)] {
+        fs::write(folder.join(name), "mine").expect("written");
+        assert_eq!(run(&folder, &words("sweep s.yaml --seeds 0..1 --plan . --force")).code, code);
+        assert_eq!(read(&folder.join(name)), "mine");
+        fs::remove_file(folder.join(name)).expect("removed");
+    }
+    fs::copy(folder.join("shard-0000.json"), folder.join("job.jsonl")).expect("copied");
+    assert_eq!(run(&folder, &words("sweep --shard job.jsonl")).code, 2);
+    assert_eq!(read(&folder.join("job.jsonl")), read(&folder.join("shard-0000.json")));
+}
+
+#[test]
+fn paths_in_printed_commands_are_single_words_and_no_flags() {
+    let folder = with_scenario("printed-paths", PASSING);
+    fs::copy(folder.join("s.yaml"), folder.join("a;b.yaml")).expect("copied");
+    assert!(run(&folder, &words("learn a;b.yaml")).stderr.contains("`swarm-sim shell 'a;b.yaml'`"));
+    assert!(run(&folder, &words("sweep s.yaml --seeds 0..1 --plan=-p")).stdout.contains("--merge ./-p\n"));
 }

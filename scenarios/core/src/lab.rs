@@ -15,6 +15,7 @@
 mod action;
 mod commands;
 mod completion;
+mod draft;
 mod grammar;
 mod host;
 mod job;
@@ -27,29 +28,35 @@ mod statements;
 mod tests;
 mod vagrantfile;
 
+use std::sync::atomic::{AtomicBool, Ordering};
+
 use reports::locale::Locale;
-use serde_json::{Value, json};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::SimTime;
 pub use sim_core::model::setup::{Exchange, Printed};
 use stacks::Client;
 
 pub use self::action::{Action, Performed, Workbench};
 pub use self::commands::adopted_address;
 pub use self::completion::{completions, words};
+use self::draft::{Draft, Progress};
 pub use self::grammar::grammar;
 pub(crate) use self::player::{Done, Player, Wording};
 pub use self::shell::Shell;
 pub use self::statements::is_incomplete;
 #[doc(hidden)]
 pub use self::{commands::Overrides, commands::interprets, page::writing, statements::is_page};
-use crate::{Cluster, Scenario, ScenarioErrors, edit};
+use crate::{Cluster, Scenario, ScenarioErrors};
+
+/// What only our own crates use.
+#[doc(hidden)]
+pub mod internal {
+    pub use super::draft::{Draft, Progress};
+}
 
 /// The name of [`PLAYGROUND`].
 pub const PLAYGROUND_NAME: &str = "playground";
 /// A scenario with three hosts that are in no swarm.
 pub const PLAYGROUND: &str = include_str!("lab/playground.yaml");
-/// How long a saved session goes on after its last line.
-const AFTERWARDS: SimDuration = SimDuration::from_secs(30);
 
 /// The lines that the scripts of a scenario have run, each with its result.
 #[must_use]
@@ -71,14 +78,8 @@ pub fn translate(scenario: &mut Scenario, locale: Locale) {
 /// A session of the lab shell in the cluster of a scenario.
 #[derive(Clone)]
 pub struct Lab {
-    text: String,
-    label: String,
-    /// The seed, if it is not that of the text.
-    seed: Option<u64>,
-    until: SimTime,
+    draft: Draft,
     player: Player,
-    /// What was entered, as entries of a timeline.
-    entries: Vec<Value>,
 }
 
 impl Lab {
@@ -95,7 +96,9 @@ impl Lab {
         let mut player =
             played.unwrap_or_else(|| Player::new(scenario.setup, scenario.seed, client, wording));
         player.shell.has_ended = false;
-        Lab { text: text.to_owned(), label: label.to_owned(), seed, until, player, entries: Vec::new() }
+        let draft =
+            Draft { text: text.to_owned(), label: label.to_owned(), seed, until, entries: Vec::new() };
+        Lab { draft, player }
     }
 
     /// Lets `why` answer in a language from now on.
@@ -120,7 +123,7 @@ impl Lab {
     /// The end of the scenario.
     #[must_use]
     pub fn end_of_scenario(&self) -> SimTime {
-        self.until
+        self.draft.until
     }
 
     /// Lets time pass up to this time, unless it has passed.
@@ -131,15 +134,54 @@ impl Lab {
     /// Runs the lines of a text, and lets time pass until the last one has ended. Docker reads the files of `client` that
     /// the shell has not written itself.
     pub fn enter(&mut self, text: &str, client: &Client<'_>) -> Vec<Exchange> {
-        let (at, before) = (self.cluster().now().max(self.player.shell.ready), self.player.exchanges.len());
-        self.player.play((at, None, text.to_owned()), client);
+        self.enter_with_progress(text, client, &mut |_| ())
+    }
+
+    /// Runs lines until they end or `interrupt` is set, and resets that flag. Returns the lines that have ended, and their
+    /// exchanges. An interrupted statement is undone, because no scenario could repeat half of it.
+    #[doc(hidden)]
+    pub fn enter_interruptibly<'a>(
+        &mut self,
+        mut text: &'a str,
+        client: &Client<'_>,
+        interrupt: &'static AtomicBool,
+        on_progress: &mut dyn FnMut(Progress),
+    ) -> (&'a str, Vec<Exchange>) {
+        loop {
+            let mut attempt = self.clone();
+            let mut last_progress = None;
+            attempt.player.stop_on(Some(interrupt));
+            let exchanges = attempt.enter_with_progress(text, client, &mut |progress| {
+                last_progress = Some(progress);
+                on_progress(progress);
+            });
+            attempt.player.stop_on(None);
+            if !interrupt.swap(false, Ordering::SeqCst) {
+                *self = attempt;
+                return (text, exchanges);
+            }
+            // Later lines change how earlier ones are read. So those that had ended run again alone, as they will in a replay.
+            let Some(progress) = last_progress else { return ("", Vec::new()) };
+            text = progress.finished_part(text);
+        }
+    }
+
+    /// Runs lines as [`Lab::enter`] does, and reports its progress between their statements.
+    #[doc(hidden)]
+    pub fn enter_with_progress(
+        &mut self,
+        text: &str,
+        client: &Client<'_>,
+        on_progress: &mut dyn FnMut(Progress),
+    ) -> Vec<Exchange> {
+        let at = self.cluster().now().max(self.player.shell.ready);
+        let before = self.player.exchanges.len();
+        self.player.play_with_progress((at, None, text.to_owned()), client, on_progress);
         let mut exchanges = self.player.exchanges.get(before..).unwrap_or_default().to_vec();
         self.player.withhold_hints(&mut exchanges);
-        let mut entry = json!({ "at": at.to_string(), "script": text.trim_end() });
-        if exchanges.iter().any(|exchange| exchange.is_mistake) {
-            entry["allow_mistakes"] = true.into();
+        if !exchanges.is_empty() {
+            self.draft.add_script(at, text, exchanges.iter().any(|exchange| exchange.is_mistake));
         }
-        self.entries.extend((!exchanges.is_empty()).then_some(entry));
         exchanges
     }
 
@@ -176,11 +218,13 @@ impl Lab {
     /// # Errors
     /// None for a text that [`Lab::new`] has accepted.
     pub fn scenario(&self) -> Result<String, ScenarioErrors> {
-        let mut text =
-            edit::with_end(&self.text, &self.label, self.until.max(self.cluster().now() + AFTERWARDS))?;
-        if let Some(seed) = self.seed {
-            text = edit::with_seed(&text, &self.label, seed)?;
-        }
-        edit::with_entries(&text, &self.label, &self.entries)
+        self.draft.scenario(self.cluster().now())
+    }
+
+    /// What another thread needs to save the session while its next lines run.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn draft(&self) -> &Draft {
+        &self.draft
     }
 }

@@ -18,7 +18,7 @@ pub(crate) struct ShellArguments {
     /// Seed of the run [default: that of the scenario]
     #[arg(long, value_name = "N", value_parser = whole_number(0, u64::MAX))]
     pub(crate) seed: Option<u64>,
-    /// At the end, write the session as a scenario
+    /// Write the session as a scenario, after every line
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     pub(crate) save: Option<PathBuf>,
     /// Replace an existing file

@@ -1,6 +1,8 @@
 //! `swarm-sim shell`: the lab shell in a terminal, or with the lines of a pipe.
+mod saver;
+
 use std::io::IsTerminal;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use reports::locale::Locale;
 use reports::{Text, Tone, say};
@@ -8,6 +10,7 @@ use scenarios::lab::{self, Exchange, Lab};
 use scenarios::{ScenarioOptions, limits};
 use stacks::Client;
 
+use self::saver::Saver;
 use crate::arguments::ShellArguments;
 use crate::failure::{CliError, catch_bug};
 use crate::files::STANDARD;
@@ -15,14 +18,16 @@ use crate::source::ScenarioSource;
 use crate::terminal::{self, Terminal};
 use crate::{ExitStatus, editor, files, language, output};
 
+/// What a report of an internal error needs.
+const BUG_INPUTS: &str = "the lines of the session";
+
 /// A lab, and what the program needs around it.
 struct Session<'a> {
     lab: Lab,
     client: Client<'static>,
     arguments: &'a ShellArguments,
     locale: Locale,
-    /// The files that this session has written, and may write again.
-    saved: Vec<PathBuf>,
+    saver: Saver,
 }
 
 pub(crate) fn run(arguments: &ShellArguments) -> Result<ExitStatus, CliError> {
@@ -33,12 +38,11 @@ pub(crate) fn run(arguments: &ShellArguments) -> Result<ExitStatus, CliError> {
         ));
     }
     let mut session = Session::start(arguments)?;
-    if let Some(path) = &arguments.save {
-        session.check_output(path)?;
-    }
     let status = if std::io::stdin().is_terminal() { session.interact() } else { session.read_pipe() };
-    if let Some(path) = &arguments.save {
-        session.save(path)?;
+    if let Some(path) = &arguments.save
+        && session.saver.finish()?
+    {
+        session.remark_on_saved(path);
     }
     status
 }
@@ -65,7 +69,7 @@ impl<'a> Session<'a> {
         let locale = language::chosen(arguments.lang);
         lab.use_language(locale);
         lab.advance_to(start);
-        Ok(Session { lab, client, arguments, locale, saved: Vec::new() })
+        Ok(Session { lab, client, arguments, locale, saver: Saver::start(arguments)? })
     }
 
     fn interact(&mut self) -> Result<ExitStatus, CliError> {
@@ -74,20 +78,17 @@ impl<'a> Session<'a> {
         let mut welcome = Text::new();
         welcome.push(Tone::Faint, format!("{}\n", say!(self.locale, "shell-welcome", hosts, time)));
         output::print(&welcome)?;
+        self.saver.begin_script(&self.lab, "");
         while let Some(text) = terminal.read(&self.lab)? {
             if let Some(path) = save_command(&text) {
                 self.save(path).unwrap_or_else(|failure| output::print_failure(&failure));
                 continue;
             }
-            let mut exchanges = self.enter(&text)?;
-            let files = editor::take_requests(&mut exchanges);
-            terminal::show(&self.lab, &exchanges, true, self.locale)?;
-            for (name, text) in files {
+            for (name, text) in self.enter_typed(&text)? {
                 match editor::edit(&name, &text) {
                     Ok(edited) if edited == text => {}
                     Ok(edited) => {
-                        let written = self.enter(&lab::writing(&name, &edited))?;
-                        terminal::show(&self.lab, &written, true, self.locale)?;
+                        self.enter_typed(&lab::writing(&name, &edited))?;
                     }
                     Err(failure) => output::print_failure(&failure),
                 }
@@ -114,7 +115,7 @@ impl<'a> Session<'a> {
                 pending.extend([line, "\n"]);
                 continue;
             }
-            let exchanges = self.enter(&std::mem::take(&mut pending))?;
+            let exchanges = self.enter_piped(&std::mem::take(&mut pending))?;
             if self.arguments.echo {
                 terminal::show(&self.lab, &exchanges, false, self.locale)?;
             } else {
@@ -139,34 +140,47 @@ impl<'a> Session<'a> {
         }
     }
 
-    fn enter(&mut self, text: &str) -> Result<Vec<Exchange>, CliError> {
-        catch_bug("the lines of the session", || self.lab.enter(text, &self.client))
-    }
-
-    fn check_output(&self, path: &Path) -> Result<(), CliError> {
-        let force = self.arguments.force || self.saved.iter().any(|saved| saved == path);
-        files::check_trace(path, self.arguments.file.as_deref().unwrap_or_default(), force)
-    }
-
-    fn save(&mut self, path: &Path) -> Result<(), CliError> {
-        self.check_output(path)?;
-        let text = self.lab.scenario()?;
-        limits::SCENARIO_FILE.check(text.len() as u64)?;
-        files::write(path, &text)?;
-        self.saved.push(path.to_owned());
-        if !files::is_standard_output(path) {
-            output::print_remark(&say!(self.locale, "shell-saved", file = path.display().to_string()));
-            if self.lab.has_read_files()
-                && !files::is_in_same_folder(path, &Path::new(&self.client.folder).join("file"))
-            {
-                output::print_remark(&say!(
-                    self.locale,
-                    "shell-saved-elsewhere",
-                    folder = self.client.folder
-                ));
-            }
+    /// Runs typed lines, saves the session, and prints their output. Returns the name and text of each file to edit.
+    fn enter_typed(&mut self, text: &str) -> Result<Vec<(String, String)>, CliError> {
+        self.saver.begin_script(&self.lab, text);
+        let on_progress = &mut |progress| self.saver.note_progress(progress);
+        let mut entered =
+            catch_bug(BUG_INPUTS, || terminal::enter(&mut self.lab, text, &self.client, on_progress))?;
+        self.saver.note_session(&self.lab);
+        if !self.arguments.save.as_deref().is_some_and(files::is_stream) {
+            // The session goes on, so that `save FILE` can still write it elsewhere.
+            self.saver.flush().unwrap_or_else(|failure| output::print_failure(&failure));
         }
+        let files_to_edit = editor::take_requests(&mut entered.exchanges);
+        entered.show(&self.lab, self.locale)?;
+        Ok(files_to_edit)
+    }
+
+    fn enter_piped(&mut self, text: &str) -> Result<Vec<Exchange>, CliError> {
+        self.saver.begin_script(&self.lab, text);
+        let on_progress = &mut |progress| self.saver.note_progress(progress);
+        let exchanges =
+            catch_bug(BUG_INPUTS, || self.lab.enter_with_progress(text, &self.client, on_progress))?;
+        self.saver.note_session(&self.lab);
+        Ok(exchanges)
+    }
+
+    fn save(&self, path: &Path) -> Result<(), CliError> {
+        self.saver.save_as(path, &self.lab)?;
+        self.remark_on_saved(path);
         Ok(())
+    }
+
+    fn remark_on_saved(&self, path: &Path) {
+        if files::is_standard_output(path) {
+            return;
+        }
+        output::print_remark(&say!(self.locale, "shell-saved", file = path.display().to_string()));
+        if self.lab.has_read_files()
+            && !files::is_in_same_folder(path, &Path::new(&self.client.folder).join("file"))
+        {
+            output::print_remark(&say!(self.locale, "shell-saved-elsewhere", folder = self.client.folder));
+        }
     }
 }
 

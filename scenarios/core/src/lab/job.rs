@@ -215,7 +215,7 @@ impl<'a> Job<'a> {
         MISUSE
     }
 
-    /// The same without a note.
+    /// Reports something that the shell does not understand, without a note. Returns the exit code.
     pub(super) fn refuse(&mut self, problem: &str) -> u8 {
         self.exchange.is_mistake = true;
         self.is_undecided |= self.shell.scope.conditions > 0;
@@ -313,7 +313,7 @@ impl<'a> Job<'a> {
         )?;
         let end = self.now() + span;
         self.bench.advance_to(end);
-        // Otherwise the engine has failed, which the owner of the cluster reports.
+        // Otherwise the engine has failed or was interrupted, which the owner of the cluster reports.
         if self.now() < end { Err(Stop::Abort(1)) } else { Ok(()) }
     }
 

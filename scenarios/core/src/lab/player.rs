@@ -18,6 +18,7 @@ use stacks::{Client, FileError};
 pub(crate) use self::oversight::Done;
 use self::oversight::{ActionLog, Rules};
 use super::action::{Action, Performed, Workbench};
+use super::draft::Progress;
 use super::shell::{MissingHost, PLACEHOLDERS, Shell};
 use super::statements;
 use crate::resolve::{Script, selected};
@@ -118,6 +119,24 @@ impl Player {
 
     /// Plays a script at its time, or as soon as the earlier ones have ended.
     pub(crate) fn play(&mut self, script: Script, client: &Client<'_>) {
+        self.play_with_progress(script, client, &mut |_| ());
+    }
+
+    /// Plays a script, and reports each time that more of its lines have ended.
+    pub(super) fn play_with_progress(
+        &mut self,
+        script: Script,
+        client: &Client<'_>,
+        on_progress: &mut dyn FnMut(Progress),
+    ) {
+        // After a host is added, the script begins again.
+        let mut reached_row = 0;
+        let mut report = |progress: Progress| {
+            if progress.next_row > reached_row {
+                reached_row = progress.next_row;
+                on_progress(progress);
+            }
+        };
         let read = RefCell::new(BTreeMap::new());
         let files = |path: &str| {
             let contents = (client.files)(path)?;
@@ -125,7 +144,7 @@ impl Player {
             Ok(contents)
         };
         let client = Client { files: &files, ..client.clone() };
-        while let Err(missing) = self.try_to_play(self.source.scripts.len(), &script, &client) {
+        while let Err(missing) = self.try_to_play(self.source.scripts.len(), &script, &client, &mut report) {
             self.add_host(missing);
             self.start_again();
         }
@@ -138,12 +157,19 @@ impl Player {
         index: usize,
         (at, on, text): &Script,
         client: &Client<'_>,
+        on_progress: &mut dyn FnMut(Progress),
     ) -> Result<(), MissingHost> {
         self.bench.advance_to(*at);
         if let Some(host) = on.filter(|host| self.base.hosts.get(*host).is_some()) {
             self.shell.move_to(host);
         }
-        for statement in statements::split(text) {
+        for (number, statement) in statements::split(text).into_iter().enumerate() {
+            if self.bench.wording.rules.is_interrupted() {
+                break;
+            }
+            if number > 0 {
+                on_progress(Progress { began: *at, next_row: statement.row, now: self.cluster().now() });
+            }
             self.exchanges.push(self.shell.run(&statement, &mut self.bench, client)?);
             self.places.push((index, statement.row));
             if self.shell.has_ended {
@@ -162,7 +188,9 @@ impl Player {
         loop {
             *self = Player::at_start(self.base.clone(), source.clone(), self.bench.wording.clone());
             let mut scripts = source.scripts.iter().enumerate();
-            match scripts.try_for_each(|(index, script)| self.try_to_play(index, script, &client)) {
+            match scripts
+                .try_for_each(|(index, script)| self.try_to_play(index, script, &client, &mut |_| ()))
+            {
                 Ok(()) => return,
                 Err(missing) => self.add_host(missing),
             }
@@ -215,8 +243,8 @@ impl Player {
 /// A set-up as it was before its scripts were played, but with the hosts that they added.
 fn without_scripts(setup: &Setup, source: &ScriptSource) -> Setup {
     let is_added = |index: &usize| source.entries.binary_search(index).is_ok();
-    let (added, own): (Vec<usize>, Vec<usize>) = (0..setup.timeline.len()).partition(is_added);
-    let mut base = Setup { timeline: selected(&setup.timeline, &own), ..setup.clone() };
+    let (added, original): (Vec<usize>, Vec<usize>) = (0..setup.timeline.len()).partition(is_added);
+    let mut base = Setup { timeline: selected(&setup.timeline, &original), ..setup.clone() };
     let traffic = base.traffic.split_off(source.first_traffic.min(base.traffic.len()));
     let extensions = base.extensions_mut();
     extensions.shell = None;
@@ -241,9 +269,7 @@ impl Workbench for OwnBench {
     }
 
     fn advance_to(&mut self, time: SimTime) {
-        if time > self.cluster.now() {
-            self.cluster.run_for(time.since(self.cluster.now()));
-        }
+        self.wording.rules.advance(&mut self.cluster, time);
     }
 
     fn perform(&mut self, action: Action) -> Option<Performed> {
@@ -261,10 +287,10 @@ impl Workbench for OwnBench {
             self.cluster.try_why_in(name, &self.wording.info, self.wording.locale, |span, prepare| {
                 let simulation = Simulation::new(Arc::new(view.setup().clone()), view.seed());
                 let mut copy = Cluster::around(simulation, Keep::Nothing);
-                copy.run_for(span.start().since(copy.now()));
+                self.wording.rules.advance(&mut copy, *span.start());
                 prepare(&mut copy);
-                copy.run_for(span.end().since(copy.now()));
-                Some(copy)
+                self.wording.rules.advance(&mut copy, *span.end());
+                (!self.wording.rules.is_interrupted()).then_some(copy)
             });
         answer.map(|text| text.to_string()).map_err(|error| error.to_string())
     }

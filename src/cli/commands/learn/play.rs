@@ -18,7 +18,7 @@ use super::{class, prose};
 use crate::arguments::LearnArguments;
 use crate::failure::CliError;
 use crate::terminal::{self, Terminal};
-use crate::{ExitStatus, files, output, progress};
+use crate::{ExitStatus, files, output, progress, signals};
 
 /// How far the story of a failed run goes beyond its failure.
 const AFTERMATH: SimDuration = SimDuration::from_secs(2);
@@ -119,6 +119,16 @@ impl Game<'_> {
         let exchanges = lab.enter(lines, &Client::without_files());
         terminal::show(lab, &exchanges, is_typed, self.locale)?;
         Ok(exchanges.first().map(|first| first.at))
+    }
+
+    /// Runs the learner's lines and prints their output. Returns those that were not interrupted.
+    fn enter_input<'a>(&self, lab: &mut Lab, lines: &'a str) -> Result<&'a str, CliError> {
+        if !self.is_terminal() {
+            return self.enter(lab, lines, false).map(|_| lines);
+        }
+        let entered = terminal::enter(lab, lines, &Client::without_files(), &mut |_| ());
+        entered.show(lab, self.locale)?;
+        Ok(entered.text)
     }
 
     /// The prediction, the steps and the explanation. False if the learner leaves before their end.
@@ -222,7 +232,7 @@ impl Game<'_> {
                 if is_typed || lines.trim().is_empty() {
                     break;
                 }
-                self.enter(lab, &lines, true)?;
+                self.enter_input(lab, &lines)?;
             }
             began = began.or(self.enter(lab, command, is_typed)?);
         }
@@ -279,7 +289,7 @@ impl Game<'_> {
                         return self.offer_saving(&attempt.solution);
                     }
                 }
-                ["show"] => self.show(attempt.failure.as_ref())?,
+                ["show"] => signals::with_fatal_ctrl_c(|| self.show(attempt.failure.as_ref()))?,
                 ["save", _, ..] if !lines.trim().contains('\n') => self.save(&lines, &attempt.solution)?,
                 ["hint"] => match hints.next() {
                     None => self.print_message("mission-no-hints")?,
@@ -295,7 +305,10 @@ impl Game<'_> {
                     }
                 },
                 _ => {
-                    self.enter(&mut attempt.lab, &lines, self.is_terminal())?;
+                    let lines = self.enter_input(&mut attempt.lab, &lines)?;
+                    if lines.is_empty() {
+                        continue;
+                    }
                     if attempt.lab.has_ended() {
                         break;
                     }
@@ -313,8 +326,9 @@ impl Game<'_> {
     /// Checks the lines so far. True if they reach the goal.
     fn check(&self, attempt: &mut Attempt) -> Result<bool, CliError> {
         let (mission, locale) = (self.mission, self.locale);
-        let report =
-            progress::during(&say!(locale, "mission-checking"), || mission.check(&attempt.solution, locale));
+        let report = progress::during(&say!(locale, "mission-checking"), || {
+            signals::with_fatal_ctrl_c(|| mission.check(&attempt.solution, locale))
+        });
         let mut text = Text::new();
         text.end_line();
         for (check, result) in mission.goal.checks.iter().zip(&report.checks) {

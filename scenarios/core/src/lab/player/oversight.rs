@@ -1,6 +1,8 @@
-//! What the owner of a player learns of its actions, and what a mission forbids it.
+//! What the owner of a player learns of its actions, what a mission forbids it, and how it is interrupted.
+use std::sync::atomic::{AtomicBool, Ordering};
+
 use reports::say;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::{ServiceCommand, SpecChange, StackCommand};
 use sim_core::model::setup::{Exchange, Printed};
 use sim_core::model::{DockerCommand, ServiceMode};
@@ -11,20 +13,39 @@ use crate::Cluster;
 
 /// The remark that recommends `why`.
 const RECOMMENDS_WHY: &str = "shell-curl-why";
+/// How much virtual time passes between two checks for an interrupt.
+const INTERRUPT_INTERVAL: SimDuration = SimDuration::from_secs(1);
 
-/// What a mission forbids. It outlasts a new start of the player.
+/// The restrictions that the owner of a player has set. They outlast a new start of the player.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Rules {
     /// True if `why` explains nothing.
     hides_past: bool,
     /// The most tasks that one command, or all services together, may ask for.
     tasks_max: Option<u64>,
+    /// While this flag is set, no time passes and no statement begins.
+    interrupt: Option<&'static AtomicBool>,
+}
+
+impl Rules {
+    pub(super) fn is_interrupted(&self) -> bool {
+        self.interrupt.is_some_and(|flag| flag.load(Ordering::SeqCst))
+    }
+
+    /// Runs a cluster up to a time, or until it is interrupted.
+    pub(super) fn advance(&self, cluster: &mut Cluster, end: SimTime) {
+        let mut reached = cluster.now();
+        while reached < end && !self.is_interrupted() {
+            reached = if self.interrupt.is_some() { end.min(reached + INTERRUPT_INTERVAL) } else { end };
+            cluster.run_for(reached.since(cluster.now()));
+        }
+    }
 }
 
 /// The actions of a cluster. A player that starts again has a new one.
 #[derive(Clone, Default)]
 pub(super) struct ActionLog {
-    /// Those that have not been taken.
+    /// The actions since the last call of [`Player::take_actions`].
     actions: Vec<Done>,
     was_taken: bool,
     has_refused: bool,
@@ -78,6 +99,11 @@ impl Player {
         (self.source.scripts.last().map_or(SimTime::ZERO, |(at, ..)| *at), self.source.scripts.len())
     }
 
+    /// Sets the flag that interrupts the player, which is of no further use after an interrupt.
+    pub(in crate::lab) fn stop_on(&mut self, interrupt: Option<&'static AtomicBool>) {
+        self.bench.wording.rules.interrupt = interrupt;
+    }
+
     pub(in crate::lab) fn limit_tasks(&mut self, more: u64) {
         self.bench.wording.rules.tasks_max = Some(wanted(self.cluster()).saturating_add(more));
     }
@@ -99,7 +125,7 @@ impl Player {
 }
 
 impl super::Wording {
-    /// The same with a `why` that explains nothing, or everything.
+    /// Sets whether `why` refuses to explain anything.
     pub(crate) fn hiding_past(self, hides_past: bool) -> Self {
         Self { rules: Rules { hides_past, ..self.rules }, ..self }
     }
