@@ -55,7 +55,7 @@ pub enum ServiceOption {
     Global,
     /// `--mode replicated-job`, with a program that ends after 10 s.
     Job,
-    /// The same with `--mode global-job`.
+    /// `--mode global-job`, with a program that ends after 10 s.
     GlobalJob,
     /// A port of its own in the routing mesh: 8001 for `app-1`.
     IngressPort,
@@ -95,7 +95,7 @@ impl ServiceOption {
         Self::FailureAction,
         Self::RestartPolicy,
     ];
-    /// Those of [`ClusterCases::new`].
+    /// The options that [`ClusterCases::new`] uses.
     const BASIC: &[ServiceOption] = Self::ALL.split_at(4).0;
 }
 
@@ -148,7 +148,7 @@ impl ClusterCases {
         Self::default()
     }
 
-    /// The same with all service options and all kinds of commands, and with faults that last. Not every task finds a node.
+    /// Small clusters with all service options and kinds of commands, and with faults that last. Not every task finds a node.
     #[must_use]
     pub fn wide() -> Self {
         use CommandKind::{
@@ -253,7 +253,7 @@ impl ClusterCases {
     /// Runs the cases of the seeds from 0 on, and shrinks the first one that fails.
     ///
     /// # Errors
-    /// That failure with its scenario file, or else a claim that should hold sometimes and did in no case.
+    /// The first failure with its scenario file, or else a claim that should hold sometimes and did in no case.
     pub fn check(&self, harness: &Harness) -> Result<Coverage, CheckFailure> {
         let mut check = Check::new(harness, false)?;
         let wants_faults = !self.faults.is_empty() && *self.steps.end() > 0;

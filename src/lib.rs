@@ -99,7 +99,7 @@ pub use sim_core::model::{Availability, NodeRole, NodeState, TaskState, UpdateSt
 #[doc(inline)]
 pub use sim_core::{model, policy};
 
-/// The same scenario under Kubernetes, side by side with its run under Swarm: see [`compare`](kubernetes::compare).
+/// Runs a scenario under Kubernetes, side by side with its run under Swarm: see [`compare`](kubernetes::compare).
 pub mod kubernetes {
     pub use ::kubernetes::setup::{Amount, Budget};
     pub use scenarios::kubernetes::*;

@@ -25,7 +25,7 @@ impl ClusterCases {
         CasesAround::new(ScenarioFile::read(file.as_ref())?)
     }
 
-    /// The same for the text of a scenario or a stack file. Its paths are relative to the working directory.
+    /// Cases that add faults and commands to the text of a scenario or stack. Its paths are relative to the working directory.
     ///
     /// # Errors
     /// If it has a mistake.
@@ -79,7 +79,7 @@ impl CasesAround {
     /// The kinds of faults. Default: all.
     #[must_use]
     pub fn faults(self, kinds: &[FaultKind]) -> Self {
-        self.with(|own| own.bounds.faults = kinds.to_vec())
+        self.with(|cases| cases.bounds.faults = kinds.to_vec())
     }
 
     /// The kinds of commands. `Scale` adds a replica for a while. Default: `Update` and `Drain`.
@@ -94,7 +94,7 @@ impl CasesAround {
             other.is_none(),
             "{other:?} is only for generated clusters: use Update, Scale, Drain or Pause"
         );
-        self.with(|own| own.bounds.commands = kinds.to_vec())
+        self.with(|cases| cases.bounds.commands = kinds.to_vec())
     }
 
     /// The most steps of a case, without their repairs. Default 3.
@@ -104,7 +104,7 @@ impl CasesAround {
     #[must_use]
     pub fn max_steps(self, count: u32) -> Self {
         assert!(count > 0, "a case needs at least one step");
-        self.with(|own| own.bounds.steps = count as usize)
+        self.with(|cases| cases.bounds.steps = count as usize)
     }
 
     /// The most steps that are in force at a time. With 1, each begins after the repair of the one before. Default 3.
@@ -114,19 +114,19 @@ impl CasesAround {
     #[must_use]
     pub fn at_once(self, count: u32) -> Self {
         assert!(count > 0, "at least one step must be in force at a time");
-        self.with(|own| own.bounds.at_once = count as usize)
+        self.with(|cases| cases.bounds.at_once = count as usize)
     }
 
     /// With `true`, the default, steps are repaired after 60 s, and a crash also after 5 s. With `false`, never.
     #[must_use]
     pub fn repaired(self, are_repaired: bool) -> Self {
-        self.with(|own| own.bounds.are_repaired = are_repaired)
+        self.with(|cases| cases.bounds.are_repaired = are_repaired)
     }
 
     /// Aims faults of hosts and drains at workers only.
     #[must_use]
     pub fn spare_managers(self) -> Self {
-        self.with(|own| own.bounds.spares_managers = true)
+        self.with(|cases| cases.bounds.spares_managers = true)
     }
 
     /// Leaves out the expectations of the scenario, so that only the claims of the harness can fail.
@@ -136,7 +136,7 @@ impl CasesAround {
         if self.properties == Properties::Survival {
             self
         } else {
-            self.with(|own| own.properties = Properties::OfHarness)
+            self.with(|cases| cases.properties = Properties::OfHarness)
         }
     }
 
@@ -144,7 +144,7 @@ impl CasesAround {
     /// and recovers.
     #[must_use]
     pub fn expect_survival(self) -> Self {
-        self.with(|own| own.properties = Properties::Survival)
+        self.with(|cases| cases.properties = Properties::Survival)
     }
 
     /// How many cases [`check`](Self::check) runs at most. Default 256.
@@ -161,18 +161,19 @@ impl CasesAround {
     /// the fewest steps.
     ///
     /// # Errors
-    /// That failure with its scenario file, or else a claim that should hold sometimes and did in no case.
+    /// The first failure with its scenario file, or else a claim that should hold sometimes and did in no case.
     pub fn check(&self, harness: &Harness) -> Result<Coverage, CheckFailure> {
         let base = &Base::clone(self.base()).with_start(harness.begin());
-        let (mut first, own) = (None, Case::default());
-        let mut check = Check::new(harness, !base.read(&base.text(&own)).expectations.is_empty())?;
-        let mut has_fault = base.next(&own, &own.moments(base)).any(|case| case.has_fault());
+        let (mut first, without_faults) = (None, Case::default());
+        let mut check = Check::new(harness, !base.read(&base.text(&without_faults)).expectations.is_empty())?;
+        let mut has_fault =
+            base.next(&without_faults, &without_faults.moments(base)).any(|case| case.has_fault());
         let mut run = |mut case: Case| {
             let mut moments = case.moments(base);
             first.is_none().then_some(())?;
             has_fault |= case.has_fault();
             match run_case(base, &mut check, &mut case, &mut |swarm| {
-                swarm.facts().iter().for_each(|own| moments.add(own))
+                swarm.facts().iter().for_each(|record| moments.add(record))
             }) {
                 Ok(()) => Some(Outcome { case, broken: Vec::new(), moments }),
                 Err(failed) => first.replace((case, failed)).and(None),
@@ -192,7 +193,7 @@ impl CasesAround {
                 let case = if matches!(failed.failure, RunFailure::Expectations(_)) {
                     case
                 } else {
-                    patient(base, case)
+                    with_recovery_time(base, case)
                 };
                 Err(failed.in_file(&base.text(&case)))
             }
@@ -209,7 +210,7 @@ impl CasesAround {
 }
 
 /// The case with all the time that services get to recover, if they are expected to.
-fn patient(base: &Base, case: Case) -> Case {
+fn with_recovery_time(base: &Base, case: Case) -> Case {
     (0..base.survival.len()).find_map(|need| base.with_patience(&case, need)).unwrap_or(case)
 }
 
@@ -218,15 +219,18 @@ fn run_case(
     base: &Base,
     check: &mut Check<'_>,
     case: &mut Case,
-    look: &mut dyn FnMut(&Cluster),
+    observe: &mut dyn FnMut(&Cluster),
 ) -> Result<(), Failed> {
     let scenario = base.read(&base.text(case));
-    let outcome = check.run(&scenario, look);
+    let outcome = check.run(&scenario, observe);
     let Err(Failed { failure: RunFailure::Expectations(failed), .. }) = &outcome else { return outcome };
-    let mut broken =
-        scenario.expectations.iter().enumerate().filter(|(_, own)| failed.iter().any(|one| one.at == own.at));
-    let Some(patient) = broken.find_map(|(index, _)| base.with_patience(case, index)) else { return outcome };
-    *case = patient;
+    let mut broken = scenario
+        .expectations
+        .iter()
+        .enumerate()
+        .filter(|(_, expectation)| failed.iter().any(|unmet| unmet.at == expectation.at));
+    let Some(longer) = broken.find_map(|(index, _)| base.with_patience(case, index)) else { return outcome };
+    *case = longer;
     check.run(&base.read(&base.text(case)), &mut |_| ())
 }
 
@@ -302,7 +306,7 @@ impl Strategy for CasesAround {
             }
         }
         // A strategy does not learn how a run ends, so services always get all their time to recover.
-        let case = patient(&base, case);
+        let case = with_recovery_time(&base, case);
         Ok(CaseAroundTree { base, cases: Greedy::new(case) })
     }
 }

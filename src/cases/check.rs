@@ -76,8 +76,10 @@ impl Failed {
     /// A smaller case counts only if it fails for the same reason.
     fn is_like(&self, other: &Failed) -> bool {
         match (&self.failure, &other.failure) {
-            (RunFailure::Invariant(one), RunFailure::Invariant(other)) => one.invariant == other.invariant,
-            (one, other) => discriminant(one) == discriminant(other),
+            (RunFailure::Invariant(failure), RunFailure::Invariant(other)) => {
+                failure.invariant == other.invariant
+            }
+            (failure, other) => discriminant(failure) == discriminant(other),
         }
     }
 
@@ -86,7 +88,7 @@ impl Failed {
         if matches!(failure, RunFailure::UnknownName(_) | RunFailure::NothingToCheck(_)) {
             return failure.into();
         }
-        let (mut text, entries) = (text.to_owned(), trial.as_ref().map_or(&[][..], |own| &own.entries));
+        let (mut text, entries) = (text.to_owned(), trial.as_ref().map_or(&[][..], |trial| &trial.entries));
         if let (RunFailure::Invariant(broken), Some(trial)) = (&mut failure, &trial) {
             broken.controller_commands.clear();
             if broken.time > trial.cluster.now() {
@@ -161,7 +163,7 @@ impl<'a> Check<'a> {
     ) -> (T, Failed) {
         while !matches!(smallest.1.failure, RunFailure::UnknownName(_) | RunFailure::NothingToCheck(_)) {
             let failing = simpler(&smallest.0).into_iter().find_map(|mut case| {
-                let failed = run(self, &mut case).err().filter(|own| own.is_like(&smallest.1))?;
+                let failed = run(self, &mut case).err().filter(|candidate| candidate.is_like(&smallest.1))?;
                 Some((case, failed))
             });
             let Some(smaller) = failing else { break };

@@ -69,7 +69,7 @@ fn service(limits: &ClusterCases, random: &mut Stream) -> Service {
         UpdateParallelism,
     };
     let all = &limits.service_options;
-    let odds = if all.iter().all(|own| ServiceOption::BASIC.contains(own)) {
+    let odds = if all.iter().all(|option| ServiceOption::BASIC.contains(option)) {
         3
     } else {
         (all.len() as u64 / 3).max(3)

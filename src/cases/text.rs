@@ -215,7 +215,7 @@ impl fmt::Display for ClusterCase {
                 if service.is_global() { String::new() } else { format!("--replicas {}", service.replicas) };
             let options = service.options.iter().map(|(option, amount)| flags(*option)[*amount as usize - 1]);
             let words: Vec<&str> =
-                [replicas.as_str()].into_iter().chain(options).filter(|own| !own.is_empty()).collect();
+                [replicas.as_str()].into_iter().chain(options).filter(|flag| !flag.is_empty()).collect();
             let words = words.join(" ").replace("PORT", &(8001 + index).to_string());
             writeln!(
                 f,

@@ -7,7 +7,7 @@ mod transaction;
 mod write;
 
 pub(crate) use self::checks::{
-    check_distinct, check_folder, check_report, check_trace, is_report, is_stream,
+    check_distinct, check_folder, check_output_file, check_report, is_report, is_stream,
 };
 pub(crate) use self::paths::{
     STANDARD, STANDARD_LABEL, canonical, folder_of_standard_output, is_in_same_folder, is_same_file,

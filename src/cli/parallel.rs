@@ -13,27 +13,27 @@ use crate::{output, signals};
 /// Runs never wait for anything, so more threads would only take memory.
 const THREADS_PER_CPU_MAX: usize = 4;
 
-/// It is kept for all phases of a command, because new threads begin with memory that the system has yet to provide.
+/// The default thread pool. All phases of a command share it, because new threads first have to get their memory.
 static ONE_PER_CPU: LazyLock<ThreadPool> = LazyLock::new(|| pool(0));
 
 /// Runs work on this many threads, or on one per CPU. The workers advance the bar. If the system cannot start the
 /// threads, the program exits with an error.
 pub(crate) fn run<R: Send>(jobs: Option<u16>, bar: &ProgressBar, work: impl FnOnce() -> R + Send) -> R {
     let cpus = || std::thread::available_parallelism().map_or(1, NonZero::get);
-    let own = jobs.map(|jobs| pool(usize::from(jobs).min(cpus() * THREADS_PER_CPU_MAX)));
-    let result = own.as_ref().unwrap_or_else(|| &ONE_PER_CPU).install(work);
+    let sized_pool = jobs.map(|jobs| pool(usize::from(jobs).min(cpus() * THREADS_PER_CPU_MAX)));
+    let result = sized_pool.as_ref().unwrap_or_else(|| &ONE_PER_CPU).install(work);
     bar.finish_and_clear();
     result
 }
 
 /// Does some work with one thread per CPU, and other work on this thread meanwhile.
-pub(crate) fn beside<A: Send, B>(work: impl FnOnce() -> A + Send, own: impl FnOnce() -> B) -> (A, B) {
+pub(crate) fn beside<A: Send, B>(work: impl FnOnce() -> A + Send, meanwhile: impl FnOnce() -> B) -> (A, B) {
     let mut result = None;
-    let own = ONE_PER_CPU.in_place_scope(|scope| {
+    let local_result = ONE_PER_CPU.in_place_scope(|scope| {
         scope.spawn(|_| result = Some(work()));
-        own()
+        meanwhile()
     });
-    (result.expect("a scope waits for its work"), own)
+    (result.expect("a scope waits for its work"), local_result)
 }
 
 /// With 0, one thread per CPU.
@@ -54,9 +54,9 @@ pub(crate) fn further_runs<T: Send, R: Send>(
     variant: impl Fn(&T) -> String + Sync,
     run: impl Fn(T) -> Option<R> + Sync,
 ) -> Vec<Option<R>> {
-    let run = |one: T| {
-        let variant = variant(&one);
-        let result = catch_unwind(AssertUnwindSafe(|| run(one))).unwrap_or_else(|_| {
+    let run = |item: T| {
+        let variant = variant(&item);
+        let result = catch_unwind(AssertUnwindSafe(|| run(item))).unwrap_or_else(|_| {
             output::print_remark(&format!(
                 "warning: {variant}, this run hits a defect of the simulator, so that outcome is not compared; please report it"
             ));

@@ -23,7 +23,7 @@ use crate::{files, output, ties};
 /// An unparsed scenario.
 #[derive(Clone, Debug)]
 pub(crate) struct ScenarioSource {
-    /// Its name in the output.
+    /// The name of the scenario in messages.
     pub(crate) label: String,
     /// The file; none for standard input and scenarios of the library.
     pub(crate) file: Option<PathBuf>,
@@ -74,7 +74,7 @@ impl ScenarioSource {
         Ok(scenario)
     }
 
-    /// The same scenario with a rule for ties written into its text, for commands that show or save the text.
+    /// Writes a rule for ties into the text of the scenario, for commands that show or save the text.
     pub(crate) fn with_ties(self, rule: Option<Ties>) -> Result<Self, CliError> {
         let Some(rule) = rule else { return Ok(self) };
         self.parse(&ScenarioOptions::default())?;

@@ -46,7 +46,7 @@ impl ClusterArguments {
         Self::NAMES.into_iter().zip(values).filter_map(|(name, value)| Some((name, value?))).collect()
     }
 
-    /// The same with those of the values whose names are in [`Self::NAMES`].
+    /// Sets the flags that `values` name. Names that are not in [`Self::NAMES`] are ignored.
     pub(crate) fn with(mut self, values: &[(String, String)]) -> Result<Self, String> {
         for (name, value) in values {
             let invalid = |problem: String| format!("invalid value for {name}: {problem}");

@@ -29,14 +29,14 @@ pub(super) fn sentence(setup: &Setup) -> String {
         ends.join(" to ")
     };
     let resources = || setup.hosts.values().map(|host| &host.resources);
-    let cpus = range(resources().map(|own| own.nano_cpus).collect(), cpus);
-    let is_one = resources().all(|own| own.nano_cpus == 1_000_000_000);
+    let cpus = range(resources().map(|of_host| of_host.nano_cpus).collect(), cpus);
+    let is_one = resources().all(|of_host| of_host.nano_cpus == 1_000_000_000);
     format!(
         "With {} and {}, each with {cpus} {} and {} of memory.",
         counted(managers, "manager"),
         counted(all - managers, "worker"),
         if is_one { "CPU" } else { "CPUs" },
-        range(resources().map(|own| own.memory_bytes).collect(), memory),
+        range(resources().map(|of_host| of_host.memory_bytes).collect(), memory),
     )
 }
 

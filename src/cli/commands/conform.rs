@@ -12,9 +12,10 @@ const PROGRAM: &str = "swarm-sim-conform";
 
 /// Runs the other program to its end and returns its exit code.
 pub(crate) fn run(arguments: &ConformArguments) -> Result<u8, CliError> {
-    let own = env::current_exe().map_err(|error| CliError::file(Path::new(PROGRAM), "find", error))?;
-    let program = own.with_file_name(format!("{PROGRAM}{}", env::consts::EXE_SUFFIX));
-    build(&own)?;
+    let main_program =
+        env::current_exe().map_err(|error| CliError::file(Path::new(PROGRAM), "find", error))?;
+    let program = main_program.with_file_name(format!("{PROGRAM}{}", env::consts::EXE_SUFFIX));
+    build(&main_program)?;
     if !program.exists() {
         let help = "build it with `cargo build --release`, or install the package `conformance`";
         return Err(CliError::refused(format!("cannot find {PROGRAM} next to swarm-sim"), help));
@@ -26,11 +27,11 @@ pub(crate) fn run(arguments: &ConformArguments) -> Result<u8, CliError> {
 }
 
 /// Builds the program if this one was started by its own `cargo run`, which builds nothing else.
-fn build(own: &Path) -> Result<(), CliError> {
+fn build(main_program: &Path) -> Result<(), CliError> {
     if env::var_os("CARGO_PKG_NAME").is_none_or(|package| package != env!("CARGO_PKG_NAME")) {
         return Ok(());
     }
-    let folders = own.parent().and_then(|profile| Some((profile.file_name()?, profile.parent()?)));
+    let folders = main_program.parent().and_then(|profile| Some((profile.file_name()?, profile.parent()?)));
     let (Some(cargo), Some((profile, target))) = (env::var_os("CARGO"), folders) else { return Ok(()) };
     let profile = if profile == "debug" { "dev".as_ref() } else { profile };
     let mut build = Command::new(&cargo);

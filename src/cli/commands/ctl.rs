@@ -17,7 +17,7 @@ use tokio_rustls::rustls::{ClientConnection, StreamOwned};
 use super::serve::tls;
 use crate::arguments::ControlArguments;
 use crate::failure::CliError;
-use crate::files::{check_trace, write};
+use crate::files::{check_output_file, write};
 use crate::progress::{self, RunBar};
 use crate::{ExitStatus, language, output};
 
@@ -74,7 +74,7 @@ fn print_shell(result: &Value) -> Result<ExitStatus, CliError> {
 
 fn save(file: &str, is_forced: bool) -> Result<ExitStatus, CliError> {
     let path = Path::new(file);
-    check_trace(path, "", is_forced)?;
+    check_output_file(path, "", is_forced)?;
     let text = ask("save")?;
     write(path, &text)?;
     output::print_remark(&match SCENARIO_FILE.check(text.len() as u64) {
@@ -141,7 +141,7 @@ fn ask(line: &str) -> Result<String, CliError> {
     request("POST /simulator", "", line).map(|(body, _)| body)
 }
 
-/// The same for a line that may be one of the lab shell.
+/// Sends a control command or a line of the lab shell to the cluster of `DOCKER_HOST`.
 fn control(line: &str) -> Result<Answer, CliError> {
     let route = format!("POST /simulator?lang={}", language::chosen(None).code());
     let (body, is_json) = request(&route, "Accept: application/json\r\n", line)?;

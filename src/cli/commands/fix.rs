@@ -115,8 +115,8 @@ pub(crate) fn list_unwritten(report: &PlanReport, before: &[StackFile], after: &
     }
 }
 
-fn is_same(one: &StackFile, other: &StackFile) -> bool {
-    is_same_file(Path::new(&one.name), Path::new(&other.name))
+fn is_same(file: &StackFile, other: &StackFile) -> bool {
+    is_same_file(Path::new(&file.name), Path::new(&other.name))
 }
 
 /// Writes in place, which keeps owners, links and extended attributes.

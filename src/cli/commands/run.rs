@@ -24,7 +24,9 @@ use sim_core::record::Keep;
 use super::{check_duration, describe, end_of_comparison, expectations, load, simulate, stack_for_both};
 use crate::arguments::{Format, RunArguments};
 use crate::failure::CliError;
-use crate::files::{NewFile, Transaction, check_distinct, check_report, check_trace, is_standard_output};
+use crate::files::{
+    NewFile, Transaction, check_distinct, check_output_file, check_report, is_standard_output,
+};
 use crate::progress::{self, RunBar};
 use crate::source::ScenarioSource;
 use crate::ties::Wanted;
@@ -38,7 +40,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
         return without::run(arguments);
     }
     for path in arguments.trace.iter().chain(&arguments.perfetto).chain(&arguments.json) {
-        check_trace(path, &arguments.selection.file, arguments.force)?;
+        check_output_file(path, &arguments.selection.file, arguments.force)?;
     }
     if let Some(folder) = &arguments.report {
         check_report(folder, &report::names(), arguments.force)?;
@@ -75,7 +77,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let raft = raft.map(|raft| raft.finish(simulation.now(), simulation.view()));
     let compared = arguments.also.has_kubernetes().then(|| compare(arguments, &scenario, &source, &outcome));
     let (comparison, extended) =
-        compared.transpose()?.map_or((None, None), |(one, other)| (Some(one), other));
+        compared.transpose()?.map_or((None, None), |(comparison, extended)| (Some(comparison), extended));
     let writes_json = arguments.format == Format::Json || arguments.json.is_some();
     // Beside Kubernetes, the terminal has no room for the advice about Swarm.
     let is_read = comparison.is_none()
@@ -115,7 +117,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     Ok(status)
 }
 
-/// The same scenario under Kubernetes and, for a stack file, the longer scenario that both systems get.
+/// Runs the scenario under Kubernetes. For a stack file, also returns the longer scenario that both systems get.
 fn compare(
     arguments: &RunArguments,
     scenario: &Scenario,

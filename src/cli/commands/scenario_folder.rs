@@ -25,9 +25,9 @@ pub(super) fn stage(
     (command, mark): (&str, &str),
     scenarios: &[(&str, &str)],
 ) -> Result<Transaction, CliError> {
-    let is_own = |path: &Path| !path.is_symlink() && files::head(path).starts_with(mark);
+    let has_mark = |path: &Path| !path.is_symlink() && files::head(path).starts_with(mark);
     let paths: Vec<PathBuf> = scenarios.iter().map(|(name, _)| folder.join(name)).collect();
-    if let Some(foreign) = paths.iter().find(|path| path.symlink_metadata().is_ok() && !is_own(path)) {
+    if let Some(foreign) = paths.iter().find(|path| path.symlink_metadata().is_ok() && !has_mark(path)) {
         let problem = format!("{} exists, and no {command} has written it", foreign.display());
         return Err(CliError::refused(problem, "move it, or choose another folder"));
     }
@@ -41,14 +41,14 @@ pub(super) fn stage(
         transaction.write(path, text)?;
     }
     // A copy under another name is the user's. The name of a scenario is what follows its number.
-    let has_own_name = |path: &Path| {
+    let has_generated_name = |path: &Path| {
         let name = path.file_name().and_then(|name| name.to_str()?.strip_suffix(".yaml")?.split_once('-'));
         name.is_some_and(|(number, name)| {
             number.parse::<u16>().is_ok() && files::head(path).contains(&format!("\nname: {name}\n"))
         })
     };
     for path in files::entries(folder)? {
-        if !paths.contains(&path) && is_own(&path) && has_own_name(&path) && !files::is_input(&path) {
+        if !paths.contains(&path) && has_mark(&path) && has_generated_name(&path) && !files::is_input(&path) {
             transaction.remove(&path)?;
         }
     }
@@ -57,17 +57,18 @@ pub(super) fn stage(
 
 /// Says what to do if a scenario that was made from a source cannot be read in its folder.
 pub(super) fn remark_on_what_it_lacks(folder: &Path, text: &str, source: &ScenarioSource) {
-    let (here, own) = (files::client_in(&std::path::absolute(folder).unwrap_or_default()), source.client());
+    let (here, at_source) =
+        (files::client_in(&std::path::absolute(folder).unwrap_or_default()), source.client());
     let lacks = |client: &Client<'_>| Scenario::parse_beside(text, "", &Default::default(), client).is_err();
-    if lacks(&Client { variables: here.variables.clone(), ..own.clone() }) {
+    if lacks(&Client { variables: here.variables.clone(), ..at_source.clone() }) {
         output::print_remark(
             "scenarios do not see your environment variables: first write `NAME=VALUE docker` before `stack deploy` in them",
         );
     }
-    if lacks(&Client { variables: own.variables.clone(), ..here }) {
+    if lacks(&Client { variables: at_source.variables.clone(), ..here }) {
         output::print_remark(&format!(
             "the scenarios refer to other files: first move them to {}",
-            own.folder
+            at_source.folder
         ));
     }
 }

@@ -64,8 +64,8 @@ impl Served {
         tokio::task::spawn_blocking(move || question(&mut served.now().0)).await.ok()
     }
 
-    /// The same for a short question. If the session is free, it saves the two switches of threads, which take longer than
-    /// most reads.
+    /// Uses the session for a short question, on this thread if the session is free: two switches of threads take longer than
+    /// most reads. `None` after a panic.
     async fn ask_briefly<T: Send + 'static>(
         self: &Arc<Self>,
         question: impl FnOnce(&mut Session) -> T + Send + 'static,

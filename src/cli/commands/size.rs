@@ -56,19 +56,19 @@ pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
         }
         Ok::<_, CliError>((search, sources))
     })?;
-    let place = search.answer().unwrap_or(search.attempts.len() - 1);
-    let shown = &search.attempts[place];
-    let assumptions = sources[place].assumptions(&shown.scenario);
+    let index = search.answer().unwrap_or(search.attempts.len() - 1);
+    let shown = &search.attempts[index];
+    let assumptions = sources[index].assumptions(&shown.scenario);
     match arguments.format {
-        Format::Text => output::print_plain(&search.text(place, &assumptions))?,
-        Format::Json => capacity::print_json(search.to_json(place), &shown.scenario.setup, &assumptions)?,
+        Format::Text => output::print_plain(&search.text(index, &assumptions))?,
+        Format::Json => capacity::print_json(search.to_json(index), &shown.scenario.setup, &assumptions)?,
     }
     if let Some(folder) = scenarios {
         let witnesses =
-            |place: usize| shown.witnesses(place.checked_sub(1).map(|fewer| &search.attempts[fewer]));
+            |index: usize| shown.witnesses(index.checked_sub(1).map(|fewer| &search.attempts[fewer]));
         let witnesses = search.answer().map_or_else(Witnesses::default, witnesses);
         capacity::stage(folder, "size", &witnesses)?.commit()?;
-        capacity::remark_on_witnesses(folder, &witnesses, &sources[place]);
+        capacity::remark_on_witnesses(folder, &witnesses, &sources[index]);
     }
     Ok(if search.answer().is_some() { ExitStatus::Passed } else { ExitStatus::Failed })
 }
@@ -78,23 +78,23 @@ impl Search<'_> {
         attempt.availability().is_some_and(|part| part >= self.arguments.keep)
     }
 
-    /// The place of the first attempt that reaches the target, with as few updates that wait as any.
+    /// The index of the first attempt that reaches the target, with as few updates that wait as any.
     fn answer(&self) -> Option<usize> {
-        let enough = self.attempts.iter().enumerate().filter(|(_, own)| self.is_enough(own));
-        enough.min_by_key(|(_, own)| own.waiting().count()).map(|(place, _)| place)
+        let enough = self.attempts.iter().enumerate().filter(|(_, attempt)| self.is_enough(attempt));
+        enough.min_by_key(|(_, attempt)| attempt.waiting().count()).map(|(index, _)| index)
     }
 
     fn is_over(&self) -> bool {
         let highest =
             |attempts: &[Attempt]| attempts.iter().filter_map(Attempt::availability).fold(0.0, f64::max);
-        let Some(place) = self.answer() else {
+        let Some(index) = self.answer() else {
             let before = highest(&self.attempts[..self.attempts.len().saturating_sub(PLATEAU)]);
             return before > 0.0 && highest(&self.attempts) <= before;
         };
         // An update that starts all new tasks first needs twice the room.
-        let answer = &self.attempts[place];
+        let answer = &self.attempts[index];
         let hosts = answer.scenario.setup.hosts.values().count();
-        answer.waiting().next().is_none() || self.attempts.len() > place + hosts
+        answer.waiting().next().is_none() || self.attempts.len() > index + hosts
     }
 }
 
@@ -110,10 +110,11 @@ fn reserve_limits(setup: &mut Setup) {
             for create in &mut deploy.services {
                 let Some(resources) = &mut Arc::make_mut(&mut create.spec.task).resources else { continue };
                 let limits = resources.limits.unwrap_or_default();
-                let own = resources.reservations.get_or_insert_default();
-                for (reserved, limit) in
-                    [(&mut own.memory_bytes, limits.memory_bytes), (&mut own.nano_cpus, limits.nano_cpus)]
-                {
+                let reservations = resources.reservations.get_or_insert_default();
+                for (reserved, limit) in [
+                    (&mut reservations.memory_bytes, limits.memory_bytes),
+                    (&mut reservations.nano_cpus, limits.nano_cpus),
+                ] {
                     if *reserved == 0 {
                         *reserved = limit;
                     }

@@ -6,7 +6,7 @@ use sweeps::{Survival, Unit};
 use super::capacity;
 use crate::arguments::{Format, SurviveArguments};
 use crate::failure::CliError;
-use crate::files::{Transaction, check_folder, check_trace, is_in_same_folder};
+use crate::files::{Transaction, check_folder, check_output_file, is_in_same_folder};
 use crate::output::quoted;
 use crate::source::{ScenarioSource, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
@@ -29,7 +29,7 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     } = arguments;
     limits::SWEEP_RUNS.check((seeds.end - seeds.start).saturating_mul(*orders as u64))?;
     if let Some(out) = out {
-        check_trace(out, file, *force)?;
+        check_output_file(out, file, *force)?;
     }
     scenarios.iter().try_for_each(|folder| check_folder(folder, "the scenarios"))?;
     let has_absolute_path =

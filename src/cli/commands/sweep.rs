@@ -56,11 +56,12 @@ fn from_arguments(arguments: &SweepArguments) -> Result<Sweep, CliError> {
     let input = Input::read(file, arguments.stack)?;
     let on = |nodes| input.to_scenario(&StackOptions { nodes, ..StackOptions::from_flag(arguments.stack) });
     let mut vary = arguments.vary.clone();
-    let is_of_cluster = |own: &Varied| input.is_stack && ClusterArguments::NAMES.contains(&own.name.as_str());
+    let is_of_cluster =
+        |varied: &Varied| input.is_stack && ClusterArguments::NAMES.contains(&varied.name.as_str());
     // The commands that a sweep prints name only what it varies.
     let given = arguments.nodes.values().into_iter().filter(|_| input.is_stack);
     vary.extend(given.map(|(name, value)| Varied { name: name.to_owned(), values: vec![value] }));
-    let of_cluster: Vec<Varied> = vary.iter().filter(|own| is_of_cluster(own)).cloned().collect();
+    let of_cluster: Vec<Varied> = vary.iter().filter(|varied| is_of_cluster(varied)).cloned().collect();
     let mut variants = Variants::default();
     for values in Variants::cells(&of_cluster)? {
         let text = on(super::with_values(ClusterArguments::default(), &values)?)?.text()?;

@@ -39,7 +39,7 @@ struct Job {
 /// The result of a run.
 struct Finished {
     passed: bool,
-    /// Its lines in the output.
+    /// The lines that report the run.
     text: Text,
     trace_hash: Option<u64>,
 }
@@ -121,9 +121,9 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
 }
 
 fn with_seed(scenario: &Scenario, seed: Option<u64>) -> Scenario {
-    let own = scenario.seed;
-    let seed = seed.unwrap_or(own);
-    Scenario { seed, is_unchanged: scenario.is_unchanged && seed == own, ..scenario.clone() }
+    let scenario_seed = scenario.seed;
+    let seed = seed.unwrap_or(scenario_seed);
+    Scenario { seed, is_unchanged: scenario.is_unchanged && seed == scenario_seed, ..scenario.clone() }
 }
 
 /// Executes all runs in parallel. The results are in the order of the jobs.

@@ -68,9 +68,9 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
         let (summary, diagnoses) = checkup.about(&arguments.subject, &dump);
         if !is_about_dump {
             // The copy does not have all that a history shows, such as data on another node.
-            diagnoses
-                .iter()
-                .for_each(|own| text.plain(format!("\nAt the moment of the dump: {}\n", own.text)));
+            diagnoses.iter().for_each(|diagnosis| {
+                text.plain(format!("\nAt the moment of the dump: {}\n", diagnosis.text))
+            });
         } else if !summary.is_empty() {
             text = Text::new();
             text.push(
@@ -78,14 +78,14 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
                 format!("{} at the moment of the dump", on_one_line(&arguments.subject)),
             );
             text.end_line();
-            for own in &diagnoses {
+            for diagnosis in &diagnoses {
                 text.end_line();
-                text.append(own.to_text());
+                text.append(diagnosis.to_text());
             }
             summary.iter().skip(diagnoses.len()).for_each(|line| text.plain(format!("\n{line}\n")));
             object["summary"] = summary.into();
         }
-        object["diagnoses"] = diagnoses.iter().map(|own| own.to_json()).collect();
+        object["diagnoses"] = diagnoses.iter().map(|diagnosis| diagnosis.to_json()).collect();
     }
     if let Some(comparison) = comparison {
         object["kubernetes"] = explanation.as_ref().map_or(Value::Null, kubernetes::Explanation::json);

@@ -13,7 +13,7 @@ use crate::files::STANDARD;
 const REPORT_MARK: &str = "{\n  \"schema\": \"swarm-sim/metrics/";
 
 /// Rejects an output file that exists, unless `force` is set, a folder that does not exist, and the scenario itself.
-pub(crate) fn check_trace(path: &Path, scenario: &str, force: bool) -> Result<(), CliError> {
+pub(crate) fn check_output_file(path: &Path, scenario: &str, force: bool) -> Result<(), CliError> {
     if is_stream(path) {
         return Ok(());
     }

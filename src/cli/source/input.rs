@@ -14,7 +14,7 @@ use crate::output;
 /// A scenario file or a stack file, as it was read.
 #[derive(Clone, Debug)]
 pub(crate) struct Input {
-    /// Its name in the output.
+    /// The name of the input in messages.
     pub(super) label: String,
     /// The file; none for standard input and scenarios of the library.
     pub(super) file: Option<PathBuf>,

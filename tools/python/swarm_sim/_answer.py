@@ -85,15 +85,15 @@ def size(stack: str | Path, **flags: object) -> Size:
 def survive(scenario: str | Path, **flags: object) -> Survival:
     """Finds how many hosts a service can lose. Keywords are flags of `swarm-sim survive`: `managers=5, workers=3`."""
     passed, data = _ask("survive", [scenario], flags)
-    services = {own["service"]: own["at_once"]["survives"] for own in data["services"]}
-    incomplete = [own["service"] for own in data["incomplete"]]
+    services = {service["service"]: service["at_once"]["survives"] for service in data["services"]}
+    incomplete = [shortfall["service"] for shortfall in data["incomplete"]]
     return Survival(passed, data, data["survives"], data["weakest"], services, incomplete, data["assumptions"])
 
 
 def plan(file: str | Path, **flags: object) -> Plan:
     """Shows what deploying a stack file will do. Keywords are flags of `swarm-sim plan`: `was="old.yml", workers=3`."""
     passed, data = _ask("plan", [], {**flags, "compose_file": [file, *_values(flags.get("compose_file"))]})
-    findings = [_finding(own, [own["service"], *own["other_services"]]) for own in data["findings"]]
+    findings = [_finding(finding, [finding["service"], *finding["other_services"]]) for finding in data["findings"]]
     return Plan(passed, data, data["verdict"], data["changed"], findings)
 
 
@@ -103,7 +103,8 @@ def doctor(*dump: str | Path, **flags: object) -> Checkup:
     Keywords are flags of `swarm-sim doctor`: `host=swarm.docker_host`.
     """
     passed, data = _ask("doctor", dump, flags)
-    return Checkup(passed, data, data["verdict"], [_finding(own, own["services"]) for own in data["diagnoses"]])
+    diagnoses = [_finding(diagnosis, diagnosis["services"]) for diagnosis in data["diagnoses"]]
+    return Checkup(passed, data, data["verdict"], diagnoses)
 
 
 def _finding(data: dict[str, Any], services: list[str | None]) -> Finding:

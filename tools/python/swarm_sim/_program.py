@@ -22,8 +22,8 @@ Problem = SwarmSimError
 
 def find_program() -> str:
     """The path of the program: the one of this package, or else the one on the PATH."""
-    own = shutil.which("swarm-sim", path=sysconfig.get_path("scripts"))
-    found = own or shutil.which("swarm-sim")
+    bundled = shutil.which("swarm-sim", path=sysconfig.get_path("scripts"))
+    found = bundled or shutil.which("swarm-sim")
     if found is None:
         raise SwarmSimError("the program `swarm-sim` is missing: install this package again")
     return found

@@ -46,7 +46,8 @@ def run(scenario: str | Path, *options: Options, seed: int | None = None, **para
     """
     file, text = source(scenario)
     arguments = [file, *set_flags(parameters), *([] if seed is None else ["--seed", str(seed)])]
-    arguments += [f"--{name}={value}" for one in options for name, value in asdict(one).items() if value is not None]
+    for group in options:
+        arguments += [f"--{name}={value}" for name, value in asdict(group).items() if value is not None]
     with tempfile.TemporaryDirectory() as folder:
         report, result = Path(folder) / "report", Path(folder) / "run.json"
         try:

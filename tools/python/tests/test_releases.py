@@ -23,11 +23,12 @@ def items(name: str, value: Any) -> Iterator[str]:
                 yield from items(f"{name}.{member}", inner)
     elif inspect.isfunction(value):
         parameters = list(inspect.signature(value).parameters.values())
-        named = [one for one in parameters if one.kind not in (one.VAR_POSITIONAL, one.VAR_KEYWORD)]
-        yield f"{name} requires ({', '.join(one.name for one in named if one.default is one.empty)})"
-        for place, one in enumerate(parameters):
-            written = one.replace(annotation=one.empty)
-            yield f"{name} takes {written}" + (f" at {place}" if one.kind is one.POSITIONAL_OR_KEYWORD else "")
+        variadic = (inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD)
+    named = [parameter for parameter in parameters if parameter.kind not in variadic]
+        yield f"{name} requires ({', '.join(parameter.name for parameter in named if parameter.default is parameter.empty)})"
+        for place, parameter in enumerate(parameters):
+            written = parameter.replace(annotation=parameter.empty)
+            yield f"{name} takes {written}" + (f" at {place}" if parameter.kind is parameter.POSITIONAL_OR_KEYWORD else "")
 
 
 def test_the_package_keeps_its_names_and_parameters() -> None:

@@ -13,7 +13,7 @@ pub fn assumptions(scenario: &Scenario) -> Option<String> {
     (!lines.is_empty()).then(|| lines.join("\n"))
 }
 
-/// The same as a list. The labels of nodes are left out if the stack file has stated them.
+/// A sentence for each assumption about the nodes and images of a stack. Node labels count only with `has_assumed_labels`.
 #[must_use]
 pub fn assumption_lines(scenario: &Scenario, has_assumed_labels: bool) -> Vec<String> {
     let setup = &scenario.setup;

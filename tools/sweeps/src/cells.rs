@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 pub struct Varied {
     /// The name of a parameter of the scenario.
     pub name: String,
-    /// Its values, as `--set` takes them.
+    /// The values to try, as `--set` takes them.
     pub values: Vec<String>,
 }
 
@@ -39,7 +39,7 @@ impl Variants {
     /// If they are too many.
     pub fn cells(vary: &[Varied]) -> Result<Vec<Vec<(String, String)>>, Exceeded> {
         limits::COMBINATIONS
-            .check(vary.iter().fold(1, |all, own| own.values.len().saturating_mul(all)) as u64)?;
+            .check(vary.iter().fold(1, |all, varied| varied.values.len().saturating_mul(all)) as u64)?;
         Ok(combinations(vary).into_iter().filter(|cell| !cell.is_empty()).collect())
     }
 

@@ -34,7 +34,7 @@ pub fn compare(names: [&str; 2], rows: [&[Row]; 2]) -> String {
     comparison(names, rows, None)
 }
 
-/// The same, with a first line about the runs that break ties at random, if their figures are different.
+/// The significant differences between two sweeps, as text. A first line says if runs with random ties give other figures.
 #[must_use]
 pub fn compare_results(names: [&str; 2], results: [&Results; 2]) -> String {
     let count = results.iter().map(|side| side.seeded_ties.len()).max().unwrap_or(0);
@@ -254,7 +254,7 @@ impl Paired<'_> {
         sums.map(|sum| self.format(sum / float(self.pairs.len().max(1))))
     }
 
-    /// Its row in the table, if the difference is significant as one of so many tests.
+    /// The table row of this difference, if it is significant after the Bonferroni correction for `tests` tests.
     fn significant_row(&self, tests: usize) -> Option<[String; 5]> {
         let difference = if self.metric.is_some() { difference_among } else { share_difference_among };
         let (difference, low, high) = difference(&self.pairs, tests)?;

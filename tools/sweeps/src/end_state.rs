@@ -28,7 +28,7 @@ pub(crate) fn running_on(cluster: &Cluster, service: &str) -> BTreeSet<String> {
     hosts_of_tasks(cluster, service).into_iter().collect()
 }
 
-/// The same with an entry for each task.
+/// The host of each running task of a service. A host with several tasks is repeated.
 pub(crate) fn hosts_of_tasks(cluster: &Cluster, service: &str) -> Vec<String> {
     let (objects, view) = (cluster.objects(), cluster.simulation().view());
     let mut services = objects.services();

@@ -9,7 +9,7 @@ use scenarios::cluster::{Cluster, SimDuration};
 
 use crate::end_state::run_to_end;
 use crate::format::{COLUMN_GAP, printable};
-use crate::serving::{Harm, Serving};
+use crate::serving::{DownReason, Serving};
 
 /// How long the cluster has to replace what was lost.
 pub(crate) const RECOVERY_TIME: SimDuration = SimDuration::from_secs(120);
@@ -19,12 +19,12 @@ const SEEDS: u64 = 5;
 /// What a loss does to a service, the worst last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Effect {
-    /// It serves all the time.
+    /// The service serves all the time.
     Unharmed,
-    /// It serves again after so many seconds.
+    /// The service serves again after so many seconds.
     Pause(u64),
-    /// It does not serve at the end of [`RECOVERY_TIME`].
-    Lasting(Harm),
+    /// The service does not serve at the end of [`RECOVERY_TIME`].
+    Lasting(DownReason),
 }
 
 impl fmt::Display for Effect {
@@ -32,16 +32,16 @@ impl fmt::Display for Effect {
         match self {
             Effect::Unharmed => f.write_str("keeps a task"),
             Effect::Pause(seconds) => write!(f, "is down for {seconds} s"),
-            Effect::Lasting(Harm::ProxyDown) => f.write_str("stays without a proxy"),
-            Effect::Lasting(Harm::TasksDown) => f.write_str("stays down"),
-            Effect::Lasting(Harm::DataLeft) => f.write_str("starts elsewhere without its data"),
+            Effect::Lasting(DownReason::ProxyDown) => f.write_str("stays without a proxy"),
+            Effect::Lasting(DownReason::TasksDown) => f.write_str("stays down"),
+            Effect::Lasting(DownReason::DataLeft) => f.write_str("starts elsewhere without its data"),
         }
     }
 }
 
 /// What the simultaneous crash of hosts does to each service that serves.
 pub(crate) fn effects(cluster: &Cluster, serving: &Serving, hosts: &[&String]) -> BTreeMap<String, Effect> {
-    let before = serving.look(cluster);
+    let before = serving.health(cluster);
     let services = cluster.services().filter(|service| before(service).is_ok());
     let mut effects: BTreeMap<String, Effect> =
         services.map(|name| (name.to_owned(), Effect::Unharmed)).collect();
@@ -49,10 +49,10 @@ pub(crate) fn effects(cluster: &Cluster, serving: &Serving, hosts: &[&String]) -
     hosts.iter().for_each(|host| cluster.crash(host));
     for second in 1..=RECOVERY_TIME.as_secs() {
         cluster.run_for(SimDuration::from_secs(1));
-        let look = serving.look(&cluster);
+        let health = serving.health(&cluster);
         for (service, effect) in &mut effects {
-            match (look(service).err(), *effect) {
-                (Some(harm), _) => *effect = Effect::Lasting(harm),
+            match (health(service).err(), *effect) {
+                (Some(reason), _) => *effect = Effect::Lasting(reason),
                 (None, Effect::Lasting(_)) => *effect = Effect::Pause(second),
                 (None, Effect::Unharmed | Effect::Pause(_)) => {}
             }
@@ -68,13 +68,13 @@ pub fn compare_losses(names: [&str; 2], scenarios: [&Scenario; 2]) -> String {
     let [left, right] = scenarios.map(worst_effects);
     let [first, second] = names.map(printable);
     let mut table = Table::with_header(["if a host is lost, at worst", &first, &second]).gap(COLUMN_GAP);
-    for (service, one) in &left {
-        let differs = |other: &&Effect| match (one, other) {
-            (Effect::Pause(one), Effect::Pause(other)) => one.abs_diff(*other) * 4 > *one.max(other),
-            _ => one != *other,
+    for (service, effect) in &left {
+        let differs = |other: &&Effect| match (effect, other) {
+            (Effect::Pause(effect), Effect::Pause(other)) => effect.abs_diff(*other) * 4 > *effect.max(other),
+            _ => effect != *other,
         };
         if let Some(other) = right.get(service).filter(differs) {
-            table.row([printable(service), one.to_string(), other.to_string()]);
+            table.row([printable(service), effect.to_string(), other.to_string()]);
         }
     }
     let tried = format!("The loss of each host was tried with {}", counted(SEEDS, "seed"));

@@ -70,7 +70,7 @@ fn stored_name(kind: &MetricKind) -> String {
 /// A metric of the cluster, of a service or of a traffic source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Metric<'a> {
-    /// Its stored name: `time_to_heal_seconds`.
+    /// The name of the metric in stored results: `time_to_heal_seconds`.
     pub(crate) name: &'a str,
     pub(crate) subject: Option<Subject<'a>>,
 }
@@ -83,7 +83,7 @@ pub(crate) enum Subject<'a> {
 }
 
 impl Subject<'_> {
-    /// As a sentence names it: `service web`, `traffic "users"`.
+    /// The subject in a sentence: `service web`, `traffic "users"`.
     pub(crate) fn phrase(self) -> String {
         match self {
             Subject::Service(name) => format!("service {name}"),
@@ -112,12 +112,12 @@ impl<'a> Metric<'a> {
         }
     }
 
-    /// Its label and subject: `requests failed (users)`. A metric without a definition has its name as its label.
+    /// The metric's label and subject: `requests failed (users)`. A metric without a definition has its name as its label.
     pub(crate) fn title(self) -> String {
         self.title_with(DEFINITIONS.get(self.name).map_or(self.name, |definition| &definition.label))
     }
 
-    /// The same with another label.
+    /// `label`, followed by the metric's subject if it has one.
     pub(crate) fn title_with(self, label: &str) -> String {
         match self.subject {
             None => label.to_owned(),
@@ -134,7 +134,7 @@ impl<'a> Metric<'a> {
         format::value(value, self.unit())
     }
 
-    /// Its index in [`IMPACTS`].
+    /// The index of the metric in [`IMPACTS`].
     pub(crate) fn impact_rank(self) -> Option<usize> {
         IMPACTS.iter().position(|name| *name == self.name)
     }

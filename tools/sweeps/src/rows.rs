@@ -11,7 +11,7 @@ use crate::metrics::{Metrics, measure};
 /// The result of a run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Row {
-    /// Its seed.
+    /// The seed of the run.
     pub seed: u64,
     /// The values of the varied parameters.
     pub parameters: BTreeMap<String, String>,
@@ -21,7 +21,7 @@ pub struct Row {
     pub passed: bool,
     /// Whether each expectation held; none if the run ended before.
     pub expectations: BTreeMap<String, Option<bool>>,
-    /// Its metrics.
+    /// The metrics of the run.
     pub figures: Metrics,
 }
 

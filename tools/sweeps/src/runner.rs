@@ -23,7 +23,7 @@ pub struct Runner {
     cells: Vec<Values>,
     /// The scenario of each cell; none for storms.
     scenarios: Vec<Scenario>,
-    /// The same with ties broken at random. Empty if these runs are not needed.
+    /// The scenario of each cell with ties broken at random. Empty if these runs are not needed.
     seeded: Vec<Scenario>,
 }
 

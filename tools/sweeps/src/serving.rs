@@ -8,22 +8,22 @@ use sim_core::proxy::requests_for;
 
 /// Why a service does not serve, the worst last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Harm {
+pub(crate) enum DownReason {
     /// None of the proxies through which users reach it runs.
     ProxyDown,
     /// None of its tasks runs, or fewer than it must keep.
     TasksDown,
-    /// It runs, but all its replicas have left the data in their mounts behind.
+    /// The service runs, but all its replicas have left the data in their mounts behind.
     DataLeft,
 }
 
-impl Harm {
+impl DownReason {
     /// In a table: `no task`.
     pub(crate) fn name(self) -> &'static str {
         match self {
-            Harm::ProxyDown => "no proxy",
-            Harm::TasksDown => "no task",
-            Harm::DataLeft => "no data",
+            DownReason::ProxyDown => "no proxy",
+            DownReason::TasksDown => "no task",
+            DownReason::DataLeft => "no data",
         }
     }
 }
@@ -33,7 +33,7 @@ impl Harm {
 pub enum Replicas {
     /// So many, or all if it has fewer.
     Count(u64),
-    /// This share of those that it should have, rounded up.
+    /// A percentage of the desired replicas, rounded up.
     Percent(u64),
 }
 
@@ -85,11 +85,11 @@ impl Serving {
         Serving { proxies, least: BTreeMap::new(), known_notes: cluster.volumes().notes().len() }
     }
 
-    /// The same if services need more than one task.
+    /// Sets how many running tasks each service needs to count as serving.
     pub(crate) fn keeping(self, replicas: Replicas, cluster: &Cluster) -> Self {
         let statuses = cluster.service_statuses().into_iter();
         Serving {
-            least: statuses.map(|(name, own)| (name.to_owned(), replicas.of(own.wanted()))).collect(),
+            least: statuses.map(|(name, status)| (name.to_owned(), replicas.of(status.wanted()))).collect(),
             ..self
         }
     }
@@ -98,7 +98,7 @@ impl Serving {
         self.least.get(service).copied().unwrap_or(1)
     }
 
-    /// The same as if no service needed a proxy.
+    /// Ignores proxies: a service counts as serving even if the proxy in front of it is down.
     pub(crate) fn without_proxies(self) -> Self {
         Serving { proxies: BTreeMap::new(), ..self }
     }
@@ -109,18 +109,23 @@ impl Serving {
     }
 
     /// For a later state of the cluster: why each service does not serve, or else how many of its tasks run.
-    pub(crate) fn look<'a>(&'a self, cluster: &'a Cluster) -> impl Fn(&str) -> Result<u64, Harm> {
+    pub(crate) fn health<'a>(&'a self, cluster: &'a Cluster) -> impl Fn(&str) -> Result<u64, DownReason> {
         let statuses = cluster.service_statuses();
         move |service| {
             let running = |service: &str| statuses.get(service).map_or(0, |status| status.running());
-            self.harm(cluster, service, running).map_or(Ok(running(service)), Err)
+            self.down_reason(cluster, service, running).map_or(Ok(running(service)), Err)
         }
     }
 
-    fn harm(&self, cluster: &Cluster, service: &str, running: impl Fn(&str) -> u64) -> Option<Harm> {
+    fn down_reason(
+        &self,
+        cluster: &Cluster,
+        service: &str,
+        running: impl Fn(&str) -> u64,
+    ) -> Option<DownReason> {
         let proxies = self.proxies_of(service);
         if running(service) < self.least(service) {
-            return Some(Harm::TasksDown);
+            return Some(DownReason::TasksDown);
         }
         let is_mounted =
             |storage: &Storage| !matches!(storage, Storage::Container | Storage::AnonymousVolume);
@@ -128,9 +133,10 @@ impl Serving {
         let mounted: Vec<bool> =
             left.iter().filter(|(storage, _)| is_mounted(storage)).map(|(_, left)| *left).collect();
         if !mounted.is_empty() && mounted.iter().all(|left| *left) {
-            return Some(Harm::DataLeft);
+            return Some(DownReason::DataLeft);
         }
-        (!proxies.is_empty() && !proxies.iter().any(|proxy| running(proxy) > 0)).then_some(Harm::ProxyDown)
+        (!proxies.is_empty() && !proxies.iter().any(|proxy| running(proxy) > 0))
+            .then_some(DownReason::ProxyDown)
     }
 
     /// True if any replica of a service has started without its data, wherever that was kept.

@@ -11,7 +11,7 @@ use crate::format::printable;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Shortfall {
-    /// Its name.
+    /// The name of the service.
     pub service: String,
     /// The number of its tasks that run.
     pub running: u64,
@@ -28,7 +28,7 @@ pub fn shortfalls(scenario: &Scenario) -> Vec<Shortfall> {
 }
 
 impl Shortfall {
-    /// The same for programs.
+    /// The shortfall as a JSON object.
     #[doc(hidden)]
     #[must_use]
     pub fn to_json(&self) -> serde_json::Value {

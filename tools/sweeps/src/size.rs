@@ -10,7 +10,7 @@ use scenarios::cluster::{Cluster, SimDuration};
 use sim_core::model::ServiceMode;
 
 use crate::end_state::{run_to_end, running_on};
-use crate::serving::{Harm, Serving};
+use crate::serving::{DownReason, Serving};
 
 /// The time to repair a host.
 const REPAIR_TIME: SimDuration = SimDuration::from_secs(3_600);
@@ -36,8 +36,8 @@ pub struct Sizing {
     pub availability: Availability,
     /// The services that start without their data after the loss of some host. They count as down until it is back.
     pub without_data: Vec<String>,
-    /// These, and the services that count as up although a replica starts without its data: that was in an anonymous volume,
-    /// or other replicas have theirs.
+    /// The services of `without_data`, and those that count as up although a replica starts without its data: that was in an
+    /// anonymous volume, or other replicas have theirs.
     pub without_some_data: Vec<String>,
     /// The services that lose the proxy in front of them with some host. They count as down until a proxy runs.
     pub without_proxy: Vec<String>,
@@ -52,7 +52,7 @@ struct Cost {
     fewest: u64,
     last: u64,
     replica_seconds: f64,
-    harms: BTreeSet<Harm>,
+    reasons: BTreeSet<DownReason>,
     /// True if any replica starts without its data, even if the service still serves.
     leaves_data: bool,
 }
@@ -108,9 +108,9 @@ fn with_costs(scenario: &Scenario, days: f64) -> Option<(Sizing, Vec<Cost>)> {
             weakest,
             weakest_part,
         },
-        without_data: suffering(&|cost| cost.harms.contains(&Harm::DataLeft)),
+        without_data: suffering(&|cost| cost.reasons.contains(&DownReason::DataLeft)),
         without_some_data: suffering(&|cost| cost.leaves_data),
-        without_proxy: suffering(&|cost| cost.harms.contains(&Harm::ProxyDown)),
+        without_proxy: suffering(&|cost| cost.reasons.contains(&DownReason::ProxyDown)),
     };
     Some((sizing, by_host.into_iter().flatten().collect()))
 }
@@ -119,7 +119,7 @@ fn with_costs(scenario: &Scenario, days: f64) -> Option<(Sizing, Vec<Cost>)> {
 /// its container is gone, long before the managers notice; without a quorum, nothing replaces it.
 fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64]) -> Vec<Cost> {
     let serving = Serving::of(&cluster);
-    let mut harms = vec![BTreeSet::new(); services.len()];
+    let mut reasons = vec![BTreeSet::new(); services.len()];
     let mut leaves_data = vec![false; services.len()];
     let (second, minute) = (SimDuration::from_secs(1), SimDuration::from_secs(60));
     let mut running: Vec<(SimDuration, Vec<u64>)> = Vec::new();
@@ -141,18 +141,18 @@ fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64])
             let statuses = cluster.service_statuses();
             last = services
                 .iter()
-                .map(|name| statuses.get(name.as_str()).map_or(0, |own| own.alive()))
+                .map(|name| statuses.get(name.as_str()).map_or(0, |status| status.alive()))
                 .collect();
             fewest.iter_mut().zip(&last).for_each(|(fewest, now)| *fewest = (*fewest).min(*now));
             leaves_data
                 .iter_mut()
                 .zip(services)
                 .for_each(|(left, name)| *left |= serving.has_left_any_data(&cluster, name));
-            let look = serving.look(&cluster);
-            let serve = |(name, harms): (&String, &mut BTreeSet<Harm>)| {
-                look(name).inspect_err(|harm| _ = harms.insert(*harm)).unwrap_or(0)
+            let health = serving.health(&cluster);
+            let serve = |(name, reasons): (&String, &mut BTreeSet<DownReason>)| {
+                health(name).inspect_err(|reason| _ = reasons.insert(*reason)).unwrap_or(0)
             };
-            running.push((step, services.iter().zip(&mut harms).map(serve).collect()));
+            running.push((step, services.iter().zip(&mut reasons).map(serve).collect()));
         }
         seen = changes;
         cluster.run_for(step);
@@ -172,16 +172,16 @@ fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64])
     wanted
         .enumerate()
         .map(lost)
-        .zip(harms)
+        .zip(reasons)
         .enumerate()
-        .map(|(index, (replica_seconds, harms))| Cost {
+        .map(|(index, (replica_seconds, reasons))| Cost {
             host: host.to_owned(),
             service: services[index].clone(),
             is_global: global.contains(&services[index]),
             fewest: fewest[index],
             last: last[index],
             replica_seconds,
-            harms,
+            reasons,
             leaves_data: leaves_data[index],
         })
         .collect()

@@ -84,7 +84,7 @@ impl Spread {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Mean {
     pub(crate) value: f64,
-    /// Its confidence interval, from Student's t distribution. None below [`MIN_SAMPLES`] values.
+    /// The confidence interval of the mean, from Student's t distribution. None below [`MIN_SAMPLES`] values.
     pub(crate) interval: Option<(f64, f64)>,
 }
 
@@ -94,7 +94,7 @@ impl Mean {
         Mean::among(values, 1)
     }
 
-    /// The same for one of several means, with simultaneous confidence intervals (Bonferroni correction).
+    /// The mean of some values as one of `means` means with simultaneous confidence intervals (Bonferroni correction).
     fn among(values: &[f64], means: usize) -> Self {
         let count = float(values.len());
         let value = values.iter().sum::<f64>() / count;
@@ -115,14 +115,14 @@ pub fn difference(pairs: &[(f64, f64)]) -> Option<(f64, f64, f64)> {
     difference_among(pairs, 1)
 }
 
-/// The same for one of several differences, with simultaneous confidence intervals (Bonferroni correction).
+/// The mean paired difference and the bounds of its confidence interval, Bonferroni-corrected for `differences` tests.
 pub(crate) fn difference_among(pairs: &[(f64, f64)], differences: usize) -> Option<(f64, f64, f64)> {
     let changes: Vec<f64> = pairs.iter().map(|(before, after)| after - before).collect();
     let Mean { value, interval } = Mean::among(&changes, differences);
     interval.map(|(low, high)| (value, low, high))
 }
 
-/// The same for paired proportions, which are 0 or 1 in each run (Agresti and Min 2005).
+/// The difference of paired proportions (0 or 1 in each run), and its Bonferroni-corrected bounds (Agresti and Min 2005).
 pub(crate) fn share_difference_among(pairs: &[(f64, f64)], differences: usize) -> Option<(f64, f64, f64)> {
     let (mean, ..) = difference_among(pairs, differences)?;
     let changes = |by: f64| float(pairs.iter().filter(|(before, after)| after - before == by).count()) + 0.5;

@@ -51,7 +51,7 @@ pub struct Summary {
     is_stack: bool,
     /// True if tasks go to the same nodes with every seed.
     has_fixed_placement: bool,
-    /// The same runs with ties broken at random, if there are any.
+    /// The statistics of the runs that were repeated with ties broken at random, if there are any.
     pub(crate) random_ties: Option<Box<RandomTies>>,
     /// What was assumed about the nodes for a stack.
     assumption: Option<String>,
@@ -396,14 +396,14 @@ impl Cell {
         }
     }
 
-    /// Its values: `lost_at=10s`.
+    /// The values of the varied parameters: `lost_at=10s`.
     #[must_use]
     pub fn name(&self) -> String {
         let values: Vec<String> = self.values.iter().map(|(name, value)| format!("{name}={value}")).collect();
         if values.is_empty() { "the scenario as it is".to_owned() } else { printable(&values.join(", ")) }
     }
 
-    /// The same with a number of other combinations: `lost_at=10s, and 2 others`.
+    /// The name of the cell, and a number of other combinations: `lost_at=10s, and 2 others`.
     pub(crate) fn name_with(&self, others: usize) -> String {
         if others == 0 {
             self.name()

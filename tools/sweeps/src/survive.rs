@@ -15,7 +15,7 @@ use serde_json::json;
 use self::orders::{nth_permutation, shuffle, splitmix64};
 use crate::end_state::{hosts_of_tasks, run_to_end, running_on};
 use crate::loss::{Effect, RECOVERY_TIME, effects};
-use crate::serving::{Harm, Replicas, Serving};
+use crate::serving::{DownReason, Replicas, Serving};
 use crate::shortfall::Shortfall;
 use crate::witness::{Sequel, Witnesses, time};
 
@@ -37,7 +37,7 @@ struct FatalLoss {
     domains: Vec<String>,
     /// The seed with which that happens.
     seed: u64,
-    harm: Harm,
+    reason: DownReason,
 }
 
 /// What a service survives.
@@ -127,7 +127,7 @@ impl Survival {
         Self::keeping(Replicas::Count(1), scenario, unit, seeds, orders)
     }
 
-    /// The same if a service needs more than one replica.
+    /// Looks for the smallest losses that leave a service fewer replicas than `keep`. See [`Survival::new`] for `orders`.
     #[doc(hidden)]
     #[must_use]
     pub fn keeping(
@@ -145,13 +145,17 @@ impl Survival {
             .collect();
         let names: BTreeSet<&String> = results.iter().flat_map(|result| result.at_once.keys()).collect();
         let services = names.iter().filter_map(|name| Service::worst_case(name, &results)).collect();
-        let all = results.iter().flat_map(|result| result.shortfalls.iter().map(|own| (own, result.seed)));
+        let all = results
+            .iter()
+            .flat_map(|result| result.shortfalls.iter().map(|shortfall| (shortfall, result.seed)));
         let mut all: Vec<(&Shortfall, u64)> = all.collect();
-        all.sort_by_key(|(own, seed)| Reverse((own.running, *seed)));
-        let worst = |(own, seed): (&Shortfall, u64)| {
-            let is_alike = |other: &Shortfall| (&other.service, other.running) == (&own.service, own.running);
+        all.sort_by_key(|(shortfall, seed)| Reverse((shortfall.running, *seed)));
+        let worst = |(shortfall, seed): (&Shortfall, u64)| {
+            let is_alike = |other: &Shortfall| {
+                (&other.service, other.running) == (&shortfall.service, shortfall.running)
+            };
             let is_general = results.iter().all(|result| result.shortfalls.iter().any(is_alike));
-            (own.service.clone(), (own.clone(), (!is_general).then_some(seed)))
+            (shortfall.service.clone(), (shortfall.clone(), (!is_general).then_some(seed)))
         };
         let shortfalls = all.into_iter().map(worst).collect();
         let mut survival = Survival {
@@ -177,7 +181,7 @@ impl Survival {
     /// The service that stops serving first. Of several, it is the one that suffers most.
     fn weakest(&self) -> Option<&Service> {
         self.services.iter().min_by_key(|service| {
-            let in_turn = service.in_turn.as_ref().map(|loss| (loss.domains.len(), Reverse(loss.harm)));
+            let in_turn = service.in_turn.as_ref().map(|loss| (loss.domains.len(), Reverse(loss.reason)));
             (service.at_once.domains.len(), in_turn.is_none(), in_turn)
         })
     }
@@ -213,7 +217,7 @@ impl Survival {
         let (last, survived) = fatal.split_last().expect("a fatal loss is not empty");
         let is_last =
             |proxy: &&String| domains[last].iter().any(|host| running_on(&cluster, proxy).contains(host));
-        let proxy = proxies.iter().find(is_last).filter(|_| at_once.harm == Harm::ProxyDown);
+        let proxy = proxies.iter().find(is_last).filter(|_| at_once.reason == DownReason::ProxyDown);
         let (service, least) = proxy.map_or((name, *least), |proxy| (proxy, 1));
         let write = |name, lost: &[String]| {
             let hosts: Vec<&String> = lost.iter().flat_map(|domain| &domains[domain]).collect();
@@ -238,7 +242,7 @@ impl Service {
     fn worst_case(name: &str, results: &[SeedResult]) -> Option<Self> {
         fn smallest<'a>(losses: impl Iterator<Item = &'a FatalLoss>) -> Option<FatalLoss> {
             losses
-                .min_by_key(|&loss| (loss.domains.len(), Reverse(loss.harm), loss.seed, &loss.domains))
+                .min_by_key(|&loss| (loss.domains.len(), Reverse(loss.reason), loss.seed, &loss.domains))
                 .cloned()
         }
         let at_once = smallest(results.iter().filter_map(|result| result.at_once.get(name)))?;
@@ -305,7 +309,7 @@ impl Experiment {
 
     /// What must be lost at once to leave each service too few tasks, or none of its proxies.
     fn lose_at_once(&self) -> FatalLosses {
-        let loss_of = |services: &[String], least: u64, harm| {
+        let loss_of = |services: &[String], least: u64, reason| {
             let hosts: Vec<String> =
                 services.iter().flat_map(|name| hosts_of_tasks(&self.cluster, name)).collect();
             let tasks =
@@ -322,14 +326,15 @@ impl Experiment {
             let mut domains: Vec<String> =
                 fullest.into_iter().take_while(is_needed).map(|(_, name)| name.clone()).collect();
             domains.sort_unstable();
-            (!domains.is_empty()).then_some(FatalLoss { domains, seed: self.seed, harm })
+            (!domains.is_empty()).then_some(FatalLoss { domains, seed: self.seed, reason })
         };
         let fatal_loss = |service: &str| {
-            let own = loss_of(&[service.to_owned()], self.serving.least(service), Harm::TasksDown)?;
-            let proxies = loss_of(self.serving.proxies_of(service), 1, Harm::ProxyDown);
+            let of_tasks =
+                loss_of(&[service.to_owned()], self.serving.least(service), DownReason::TasksDown)?;
+            let proxies = loss_of(self.serving.proxies_of(service), 1, DownReason::ProxyDown);
             Some((
                 service.to_owned(),
-                proxies.filter(|loss| loss.domains.len() < own.domains.len()).unwrap_or(own),
+                proxies.filter(|loss| loss.domains.len() < of_tasks.domains.len()).unwrap_or(of_tasks),
             ))
         };
         self.cluster.services().filter_map(fatal_loss).collect()
@@ -373,16 +378,17 @@ impl Experiment {
             self.domains[&domain].iter().for_each(|host| cluster.crash(host));
             lost.push(domain);
             cluster.run_for(RECOVERY_TIME);
-            let look = self.serving.look(&cluster);
+            let health = self.serving.health(&cluster);
             for service in &services {
                 if gone.contains_key(*service) {
                     continue;
                 }
-                let loss = |harm| FatalLoss { domains: lost.clone(), seed: self.seed, harm };
-                let harm = look(service).err();
-                gone.extend(harm.map(|harm| ((*service).to_owned(), loss(harm))));
-                if harm != Some(Harm::TasksDown) && self.serving.has_left_any_data(&cluster, service) {
-                    without_data.entry((*service).to_owned()).or_insert_with(|| loss(Harm::DataLeft));
+                let loss = |reason| FatalLoss { domains: lost.clone(), seed: self.seed, reason };
+                let reason = health(service).err();
+                gone.extend(reason.map(|reason| ((*service).to_owned(), loss(reason))));
+                if reason != Some(DownReason::TasksDown) && self.serving.has_left_any_data(&cluster, service)
+                {
+                    without_data.entry((*service).to_owned()).or_insert_with(|| loss(DownReason::DataLeft));
                 }
             }
             if gone.len() == services.len() {
@@ -396,8 +402,8 @@ impl Experiment {
 fn keep_shorter(shortest: &mut FatalLosses, losses: FatalLosses) {
     for (service, loss) in losses {
         let known = shortest.entry(service).or_insert_with(|| loss.clone());
-        if (loss.domains.len(), Reverse(loss.harm), &loss.domains)
-            < (known.domains.len(), Reverse(known.harm), &known.domains)
+        if (loss.domains.len(), Reverse(loss.reason), &loss.domains)
+            < (known.domains.len(), Reverse(known.reason), &known.domains)
         {
             *known = loss;
         }

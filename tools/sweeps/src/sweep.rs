@@ -111,7 +111,7 @@ impl Sweep {
     /// Like [`Sweep::new`], if some of the values choose another text.
     ///
     /// # Errors
-    /// As for that.
+    /// See [`Sweep::new`].
     #[doc(hidden)]
     pub fn with_variants(
         text: &str,
@@ -243,7 +243,7 @@ impl Sweep {
         self.seeds.0..self.seeds.1
     }
 
-    /// The same with other seeds.
+    /// A copy of the sweep with other seeds.
     #[must_use]
     pub fn with_seeds(&self, seeds: Range<u64>) -> Self {
         Sweep { seeds: (seeds.start, seeds.end), first_seed: None, ..self.clone() }
@@ -272,7 +272,7 @@ impl Sweep {
         self.is_stack || !self.files.is_empty() || !self.variables.is_empty()
     }
 
-    /// The same with a digest instead of everything that may be secret or depend on the machine.
+    /// A copy of the sweep with a digest instead of everything that may be secret or depend on the machine.
     pub(crate) fn without_inputs(&self, digest: &str) -> Self {
         Sweep {
             is_stack: self.is_stack,
@@ -307,7 +307,7 @@ impl Sweep {
         self.scenarios_with(&[], &mut |_| {})
     }
 
-    /// The same with further settings. `on_read` gets the contents of each file when it is first read.
+    /// The scenario of each cell, with further settings. `on_read` gets the contents of each file when it is first read.
     pub(crate) fn scenarios_with(
         &self,
         settings: &[(String, String)],

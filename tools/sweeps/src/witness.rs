@@ -10,9 +10,9 @@ pub const WITNESS_MARK: &str = "# Written by swarm-sim survive or size.";
 /// Scenario files with the same expectations.
 #[derive(Clone, Debug, Default)]
 pub struct Witnesses {
-    /// It meets them. None if there is no answer.
+    /// The text of a scenario that meets its expectations. None if there is no answer.
     pub holds: Option<String>,
-    /// It does not. None if no single run shows why one step more is too much.
+    /// The text of a scenario that fails its expectations. None if no single run shows why one step more is too much.
     pub fails: Option<String>,
 }
 
@@ -25,7 +25,7 @@ pub(crate) struct Sequel<'a> {
     /// What happens at the old end, as entries without a time.
     pub(crate) events: Vec<Value>,
     pub(crate) end: SimTime,
-    /// They replace those of the scenario.
+    /// The expectations, which replace those of the scenario.
     pub(crate) expect: Vec<Value>,
 }
 

@@ -41,10 +41,10 @@ pub(super) fn run(arguments: &CompareArguments, changes: Vec<(String, String)>) 
                 batch.map(metrics).collect::<Result<_, _>>()?;
             reasons.into_iter().flatten().for_each(|reason| *withheld.entry(reason).or_default() += 1);
             for Metric { measure, subject, swarm, kubernetes, .. } in runs.into_iter().flatten() {
-                let [one, other] =
+                let [swarm_sample, kubernetes_sample] =
                     samples.entry((measure >= Measure::RequestsSent, subject, measure)).or_default();
-                one.add(&swarm);
-                other.add(&kubernetes);
+                swarm_sample.add(&swarm);
+                kubernetes_sample.add(&kubernetes);
             }
         }
         Ok::<_, CliError>((samples, withheld))
@@ -118,7 +118,7 @@ struct Sample {
     is_time: bool,
     /// How often each other value came.
     others: BTreeMap<String, usize>,
-    /// The same for the containers on the nodes that have any, in ascending order.
+    /// How often each distribution of containers came: the counts of the nodes that have any, in ascending order.
     spreads: BTreeMap<Vec<u64>, usize>,
     /// The most nodes that have had a container.
     nodes: usize,

@@ -33,7 +33,7 @@ pub(super) enum Read {
 }
 
 impl Read {
-    /// Its arguments, without IDs.
+    /// The arguments of the docker command, without IDs.
     fn words(self) -> &'static [&'static str] {
         match self {
             Read::Info => &["info", "--format", "{{json .}}"],

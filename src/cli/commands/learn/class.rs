@@ -65,7 +65,7 @@ pub(super) fn check(
         Format::Text => output::print(&table(&all, locale))?,
         Format::Json => output::print_plain(&format!("{:#}\n", to_json(only, &all)))?,
     }
-    Ok(if all.iter().all(|one| one.report.passed()) { ExitStatus::Passed } else { ExitStatus::Failed })
+    Ok(if all.iter().all(|marked| marked.report.passed()) { ExitStatus::Passed } else { ExitStatus::Failed })
 }
 
 /// The mission whose name is in the name of a file, or else in that of the nearest folder above it.
@@ -132,7 +132,7 @@ fn table(all: &[Marked<'_>], locale: Locale) -> Text {
     }
     let mut text = table.to_text();
     text.append(details);
-    let passed = all.iter().filter(|one| one.report.passed()).count();
+    let passed = all.iter().filter(|marked| marked.report.passed()).count();
     text.plain(format!("\n{}\n", say!(locale, "mission-class", passed, count = all.len(), runs = RUNS)));
     text
 }
@@ -169,7 +169,7 @@ fn to_json(only: Option<&Mission>, all: &[Marked<'_>]) -> Value {
         "schema": "swarm-sim/solutions/1",
         "mission": only.map(|mission| &mission.name),
         "runs": RUNS,
-        "passed": all.iter().all(|one| one.report.passed()),
+        "passed": all.iter().all(|marked| marked.report.passed()),
         "solutions": all.iter().map(solution).collect::<Vec<_>>(),
     })
 }

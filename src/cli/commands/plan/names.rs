@@ -79,14 +79,19 @@ fn parse(argument: &str) -> Result<NamedStack, CliError> {
 /// Gives each stack without a name the shortest one that no other has.
 fn guess_names(stacks: &mut [NamedStack], mut taken: Vec<String>) {
     let unnamed: Vec<&mut NamedStack> = stacks.iter_mut().filter(|stack| stack.name.is_none()).collect();
-    let all: Vec<Vec<String>> = unnamed.iter().map(|stack| candidates(&stack.files[0])).collect();
-    for (stack, own) in unnamed.into_iter().zip(&all) {
+    let all_candidates: Vec<Vec<String>> = unnamed.iter().map(|stack| candidates(&stack.files[0])).collect();
+    for (stack, stack_candidates) in unnamed.into_iter().zip(&all_candidates) {
         let is_unique = |(index, name): &(usize, &String)| {
-            all.iter().filter(|other| other.get(*index) == Some(*name)).count() == 1
+            all_candidates.iter().filter(|other| other.get(*index) == Some(*name)).count() == 1
         };
-        let unique = own.iter().enumerate().filter(is_unique).map(|(_, name)| name.clone());
-        let numbered = (1..=usize::MAX)
-            .map(|number| if number == 1 { own[0].clone() } else { format!("{}-{number}", own[0]) });
+        let unique = stack_candidates.iter().enumerate().filter(is_unique).map(|(_, name)| name.clone());
+        let numbered = (1..=usize::MAX).map(|number| {
+            if number == 1 {
+                stack_candidates[0].clone()
+            } else {
+                format!("{}-{number}", stack_candidates[0])
+            }
+        });
         let name = unique.chain(numbered).find(|name| !taken.contains(name));
         taken.extend(name.clone());
         (stack.name, stack.is_guessed) = (name, true);

@@ -30,7 +30,7 @@ pub(super) struct Older<'a> {
 pub(super) struct OldSide {
     /// Empty for a first deployment.
     pub(super) files: Vec<StackFile>,
-    /// Its folder, if it has moved.
+    /// The old folder of the stack, if it has moved.
     folder: Option<String>,
     variables: Variables,
     past: Arc<Past>,
@@ -88,8 +88,8 @@ impl<'a> Older<'a> {
         }
         let (here, folder) = (client(STANDARD), client(&names[0]).folder);
         // Earlier files may come from another project.
-        let own = PathBuf::from(here.path_of(&names[names.len() - 1]));
-        let top = git::top(own.parent().unwrap_or(&own), Path::new(&here.folder))?;
+        let last_file = PathBuf::from(here.path_of(&names[names.len() - 1]));
+        let top = git::top(last_file.parent().unwrap_or(&last_file), Path::new(&here.folder))?;
         let (commit, checkout) = match self.commits.entry(top) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(entry) => {
@@ -106,19 +106,19 @@ impl<'a> Older<'a> {
                 |why| CliError::refused(format!("git cannot read {reference}:{name}: {why}"), help);
             commit.file(&path).map_err(unreadable).map(|old| (path, old))
         };
-        let (mut files, mut paths, mut has_own) = (Vec::new(), Vec::new(), false);
+        let (mut files, mut paths, mut has_committed_file) = (Vec::new(), Vec::new(), false);
         let mut total = Budget::new(&limits::REFERENCED_FILES);
         for (name, file) in names.iter().zip(new) {
             let (path, old) = find(name)?;
             if old != OldFile::Absent {
-                has_own |= old != OldFile::Private;
+                has_committed_file |= old != OldFile::Private;
                 let contents = past.content(&path, old).unwrap_or_else(|| file.contents.clone());
                 total.spend(contents.len())?;
                 files.push(StackFile { name: format!("{reference}:{}", shown(&path)), contents });
                 paths.push(path);
             }
         }
-        files.retain(|_| has_own);
+        files.retain(|_| has_committed_file);
         let variables = env_files.old_variables(|name| {
             Ok(match find(name)? {
                 (path, OldFile::Absent) if git::is_tracked(&path) => Some(Vec::new()),
@@ -132,7 +132,13 @@ impl<'a> Older<'a> {
         let old_folder =
             paths.first().and_then(|path| path.parent()).filter(|old| *old != Path::new(&folder));
         let folder = old_folder.map(|folder| folder.to_string_lossy().into_owned());
-        Ok(OldSide { files, folder, variables, past, deleted: deleted_beside(commit, &canonical(&own)) })
+        Ok(OldSide {
+            files,
+            folder,
+            variables,
+            past,
+            deleted: deleted_beside(commit, &canonical(&last_file)),
+        })
     }
 }
 
@@ -187,9 +193,9 @@ fn render_in(
 /// The deleted stack files that a pattern for this one would have matched, such as `*.yml` or `*/stack.yml`.
 fn deleted_beside(commit: &Commit, file: &Path) -> Vec<String> {
     let is_alike = |other: &Path| {
-        let is_yaml = other
-            .extension()
-            .is_some_and(|own| own == "yml" || own == "yaml" || Some(own) == file.extension());
+        let is_yaml = other.extension().is_some_and(|extension| {
+            extension == "yml" || extension == "yaml" || Some(extension) == file.extension()
+        });
         let is_cousin = other.ancestors().nth(2) == file.ancestors().nth(2);
         let has_folder = other.parent().is_some_and(Path::exists);
         is_yaml

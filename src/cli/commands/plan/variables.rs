@@ -18,12 +18,12 @@ impl EnvFiles {
         read_files(names).map(EnvFiles)
     }
 
-    /// Their variables and those of the environment.
+    /// The variables of the files and of the environment.
     pub(crate) fn variables(&self) -> Result<Variables, CliError> {
         self.parse(true)
     }
 
-    /// The same with the old content of each file, if it is known. Lines that have been repaired since are skipped.
+    /// The variables with the old content of each file, if it is known. Lines that have been repaired since are skipped.
     pub(super) fn old_variables(
         &self,
         old_content: impl Fn(&str) -> Result<Option<Vec<u8>>, CliError>,

@@ -55,8 +55,8 @@ mod tests {
 
     #[test]
     fn no_other_web_page_can_drive_the_cluster() {
-        let own = [("127.0.0.1:80", "http://127.0.0.1:80"), ("[::1]:80", "http://[::1]:80")];
-        for (host, page) in own {
+        let same_origins = [("127.0.0.1:80", "http://127.0.0.1:80"), ("[::1]:80", "http://[::1]:80")];
+        for (host, page) in same_origins {
             assert!(
                 accepts(Reach::Machine, host, None) && accepts(Reach::Machine, host, Some(page)),
                 "{host}"

@@ -54,7 +54,7 @@ pub(super) async fn follow_clock(served: Arc<Served>) {
 #[derive(Clone, Copy)]
 struct Jump {
     left: SimDuration,
-    /// Those of the clock, from the first slice on.
+    /// The clock's count of interruptions at the first slice. The run ends when that changes.
     interruptions: Option<u64>,
 }
 

@@ -163,7 +163,7 @@ impl State {
     }
 
     fn check(&self, path: &Path) -> Result<(), CliError> {
-        files::check_trace(path, &self.scenario, self.force || self.has_written(path))
+        files::check_output_file(path, &self.scenario, self.force || self.has_written(path))
     }
 
     fn has_written(&self, path: &Path) -> bool {

@@ -12,22 +12,23 @@ use super::{Search, capacity};
 
 impl Search<'_> {
     /// `place` is that of the answer, or else of the last attempt.
-    pub(super) fn text(&self, place: usize, assumptions: &[String]) -> String {
-        let (shown, days) = (&self.attempts[place], self.arguments.days);
-        let has_updates = self.attempts[..=place].iter().any(|own| own.waiting().next().is_some());
+    pub(super) fn text(&self, index: usize, assumptions: &[String]) -> String {
+        let (shown, days) = (&self.attempts[index], self.arguments.days);
+        let has_updates = self.attempts[..=index].iter().any(|attempt| attempt.waiting().next().is_some());
         let columns = ["workers", "availability", "updates"];
         let mut table = Table::with_header(columns.into_iter().take(2 + usize::from(has_updates)))
             .gap(3)
             .align_right(0..1);
-        for attempt in &self.attempts[..=place] {
+        for attempt in &self.attempts[..=index] {
             let waiting: Vec<String> = attempt.waiting().map(|(name, _)| on_one_line(name)).collect();
             let updates = match waiting.is_empty() {
                 true if attempt.updates.is_empty() => String::new(),
                 true => "have room".to_owned(),
                 false => format!("no room for {}", joined(&waiting, "and")),
             };
-            let availability =
-                attempt.availability().map_or_else(|| format!("not all tasks run{}", luck(attempt)), percent);
+            let availability = attempt
+                .availability()
+                .map_or_else(|| format!("not all tasks run{}", placement_caveat(attempt)), percent);
             table.row(
                 [attempt.workers().to_string(), availability, updates]
                     .into_iter()
@@ -39,29 +40,31 @@ impl Search<'_> {
         let placements = match shown.placements {
             1 => String::new(),
             count => format!(
-                "The last figure is the lowest of {count} deployments, which place tasks differently.\n"
+                "The last figure is the lowest of {count} deployments, which index tasks differently.\n"
             ),
         };
         format!(
             "{}\n{}{}\n{table}\nAvailability is the share of the time for which tasks run, averaged over all tasks.\n\
              {placements}{}\nEach host fails {often}, never two at once, and is back after an hour.\n{assumptions}",
-            self.headline(place),
-            self.race(place) + &self.updates(place),
+            self.headline(index),
+            self.race(index) + &self.updates(index),
             remarks(shown, self.arguments.count_limits),
             capacity::sentence(&shown.scenario.setup),
         )
     }
 
-    /// It names the services that lack tasks, or the weakest one if that misses the target.
-    fn headline(&self, place: usize) -> String {
-        let (shown, target) = (&self.attempts[place], self.arguments.keep);
+    /// The verdict on an attempt. It names the services that lack tasks, or the weakest one if that misses the target.
+    fn headline(&self, index: usize) -> String {
+        let (shown, target) = (&self.attempts[index], self.arguments.keep);
         let (count, workers) = (shown.workers(), counted(shown.workers(), "worker"));
         let Some(Sizing { availability: Availability { weakest, weakest_part, .. }, .. }) = &shown.sizing
         else {
             let reasons: String =
                 shown.shortfalls.iter().map(|shortfall| format!("\n  {shortfall}")).collect();
             return match shown.race {
-                Some(_) => format!("Even with {workers}, not all tasks run{}.{reasons}", luck(shown)),
+                Some(_) => {
+                    format!("Even with {workers}, not all tasks run{}.{reasons}", placement_caveat(shown))
+                }
                 None => format!("Not even {workers} can run all tasks.{reasons}"),
             };
         };
@@ -78,9 +81,9 @@ impl Search<'_> {
     }
 
     /// A line if the order of placement has decided whether all tasks run.
-    fn race(&self, place: usize) -> String {
-        let when = match self.attempts[..=place].iter().rposition(|own| own.race.is_some()) {
-            Some(last) if last == place => "Whether",
+    fn race(&self, index: usize) -> String {
+        let when = match self.attempts[..=index].iter().rposition(|attempt| attempt.race.is_some()) {
+            Some(last) if last == index => "Whether",
             Some(_) => "With fewer workers, whether",
             None => return String::new(),
         };
@@ -91,8 +94,8 @@ impl Search<'_> {
     }
 
     /// A line for each update that does not finish.
-    fn updates(&self, place: usize) -> String {
-        let most = self.attempts.last().filter(|_| self.attempts.len() > place + 1).map(Attempt::workers);
+    fn updates(&self, index: usize) -> String {
+        let most = self.attempts.last().filter(|_| self.attempts.len() > index + 1).map(Attempt::workers);
         let more = most.map_or_else(
             || " (more workers were not tried)".to_owned(),
             |most| format!(", nor with up to {most} workers"),
@@ -107,36 +110,36 @@ impl Search<'_> {
                 UpdateEnd::Fails => Some(format!("An update of {name} fails. `swarm-sim plan` says why.\n")),
             }
         };
-        self.attempts[place].updates.iter().filter_map(line).collect()
+        self.attempts[index].updates.iter().filter_map(line).collect()
     }
 
-    /// `docs/reference/formats.md` lists the keys.
-    pub(super) fn to_json(&self, place: usize) -> Value {
+    /// The search as a JSON object. `docs/reference/formats.md` lists the keys.
+    pub(super) fn to_json(&self, index: usize) -> Value {
         let update = |(service, end): &(String, UpdateEnd)| match end {
             UpdateEnd::Finishes(_) => json!({ "service": service, "end": "finishes", "error": null }),
             UpdateEnd::Waits(error) => json!({ "service": service, "end": "waits", "error": error }),
             UpdateEnd::Fails => json!({ "service": service, "end": "fails", "error": null }),
         };
-        let attempt = |own: &Attempt| {
-            let weakest = own.sizing.as_ref().map(|own| &own.availability);
+        let attempt = |attempt: &Attempt| {
+            let weakest = attempt.sizing.as_ref().map(|sizing| &sizing.availability);
             json!({
-                "workers": own.workers(),
-                "availability": own.availability(),
-                "weakest": weakest.map(|own| json!({ "service": own.weakest, "availability": own.weakest_part })),
-                "incomplete": own.shortfalls.iter().map(Shortfall::to_json).collect::<Value>(),
-                "race": own.race.map(|(failed, all)| json!({ "failed": failed, "deployments": all })),
-                "updates": own.updates.iter().map(update).collect::<Value>(),
+                "workers": attempt.workers(),
+                "availability": attempt.availability(),
+                "weakest": weakest.map(|overall| json!({ "service": overall.weakest, "availability": overall.weakest_part })),
+                "incomplete": attempt.shortfalls.iter().map(Shortfall::to_json).collect::<Value>(),
+                "race": attempt.race.map(|(failed, all)| json!({ "failed": failed, "deployments": all })),
+                "updates": attempt.updates.iter().map(update).collect::<Value>(),
             })
         };
-        let sizing = self.attempts[place].sizing.as_ref();
+        let sizing = self.attempts[index].sizing.as_ref();
         json!({
             "schema": "swarm-sim/size/1",
-            "workers": self.answer().map(|place| self.attempts[place].workers()),
+            "workers": self.answer().map(|index| self.attempts[index].workers()),
             "target": (self.arguments.keep * 1e12).round() / 1e12,
             "days": self.arguments.days,
             "attempts": self.attempts.iter().map(attempt).collect::<Value>(),
-            "without_data": sizing.map_or(&[][..], |own| &own.without_some_data),
-            "without_proxy": sizing.map_or(&[][..], |own| &own.without_proxy),
+            "without_data": sizing.map_or(&[][..], |sizing| &sizing.without_some_data),
+            "without_proxy": sizing.map_or(&[][..], |sizing| &sizing.without_proxy),
         })
     }
 }
@@ -172,7 +175,9 @@ fn remarks(last: &Attempt, counts_limits: bool) -> String {
     let unreserved: Vec<&ServiceSpec> = specs
         .iter()
         .filter(|spec| {
-            resources(spec).reservations.is_none_or(|own| own.memory_bytes == 0 && own.nano_cpus == 0)
+            resources(spec)
+                .reservations
+                .is_none_or(|reserved| reserved.memory_bytes == 0 && reserved.nano_cpus == 0)
         })
         .collect();
     let offer = match !counts_limits && unreserved.iter().any(|spec| resources(spec).limits.is_some()) {
@@ -196,7 +201,7 @@ fn remarks(last: &Attempt, counts_limits: bool) -> String {
 }
 
 /// How often not all tasks run, if that depends on ties.
-fn luck(attempt: &Attempt) -> String {
+fn placement_caveat(attempt: &Attempt) -> String {
     match attempt.race {
         Some((0, _)) => " if ties are broken by ID".to_owned(),
         Some((failed, all)) => format!(" in {failed} of {all} deployments"),

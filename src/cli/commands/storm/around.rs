@@ -19,7 +19,7 @@ const MARK: &str = "# Written by swarm-sim storm.";
 const WORK_MAX: u64 = 5_500_000;
 /// Reading a file, and the repairs of its faults, take about as long as so many events.
 const WORK_BESIDES: u64 = 5_000;
-/// It tries at least so many cases, however long they take.
+/// The fewest cases that a search tries by default, however long they take.
 const RUNS_MIN: u64 = 100;
 
 pub(super) fn run(
@@ -51,9 +51,9 @@ pub(super) fn run(
     } else {
         Properties::OfFile
     };
-    let (text, own) = (source.text()?, source.clone());
+    let (text, owned_source) = (source.text()?, source.clone());
     let parse = move |text: &str| {
-        Scenario::parse_beside(text, &own.label, &ScenarioOptions::default(), &own.client())
+        Scenario::parse_beside(text, &owned_source.label, &ScenarioOptions::default(), &owned_source.client())
     };
     let base = simulate(&scenario, &source.label, || {
         progress::during("running it without faults", || {
@@ -87,10 +87,10 @@ pub(super) fn run(
             "expect something at a later time, or allow more kinds with --faults",
         ));
     }
-    let files = found.found.iter().zip(1..).map(|(own, number)| {
+    let files = found.found.iter().zip(1..).map(|(finding, number)| {
         let text = format!(
             "{MARK} The next one replaces or removes it: rename it to keep it.\n{}",
-            base.text(&own.case)
+            base.text(&finding.case)
         );
         (format!("{number}-{}.yaml", scenario.name), text)
     });

@@ -31,7 +31,7 @@ pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths:
     let tried = coverage(&report.levels);
     let anyway =
         LazyCell::new(|| failed_commands(&run_with_facts(&base.read(&base.text(&Case::default())), None)));
-    let verdict = match report.found.iter().map(|own| own.case.step_count()).min() {
+    let verdict = match report.found.iter().map(|finding| finding.case.step_count()).min() {
         Some(1) => format!("One fault is enough to break {label}."),
         Some(steps) => format!("{steps} faults together break {label}."),
         None if !report.broken_anyway.is_empty() => format!("{label} fails even without an added fault."),
@@ -55,9 +55,10 @@ pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths:
         text.push(Tone::Faint, format!("   swarm-sim run {}\n", quoted(path)));
     }
     text.end_line();
-    let broken = report.broken_anyway.len() + report.found.iter().map(|own| own.broken.len()).sum::<usize>();
-    let is_early = |(index, own): &(usize, &Expectation)| {
-        let is_over = own.when.last().is_some_and(|last| last < SimTime::from_secs(base.calm));
+    let broken =
+        report.broken_anyway.len() + report.found.iter().map(|finding| finding.broken.len()).sum::<usize>();
+    let is_early = |(index, expectation): &(usize, &Expectation)| {
+        let is_over = expectation.when.last().is_some_and(|last| last < SimTime::from_secs(base.calm));
         is_over && base.survival.is_empty() && !report.broken_anyway.contains(index)
     };
     let early = base.scenario.expectations.iter().enumerate().filter(is_early).count();
@@ -107,7 +108,7 @@ fn properties(base: &Base, count: u64, other: &str) -> String {
     counted(count, &format!("{other}{}", if base.survival.is_empty() { "expectation" } else { "check" }))
 }
 
-/// Its lines after the first are indented further.
+/// Appends `words`, wrapped to the terminal, with `start` before the first line and the others indented.
 fn paragraph(text: &mut Text, tone: Tone, start: &str, words: &str) {
     let indent = " ".repeat(start.chars().count() + if start.trim().is_empty() { 2 } else { 0 });
     let lines = wrap(&on_one_line(words), output::width().saturating_sub(indent.len()).max(20));
@@ -135,7 +136,7 @@ fn write_finding(
         scenario.expectations[*index]
             .extended_conditions()
             .iter()
-            .any(|own| matches!(own, ExtendedCondition::Data(_)))
+            .any(|condition| matches!(condition, ExtendedCondition::Data(_)))
     };
     let mut broken = broken.to_vec();
     broken.sort_by_key(|index| !is_about_data(index));
@@ -149,10 +150,11 @@ fn write_finding(
         block(Tone::Fault, if index == 0 { "   if:    " } else { "   and:   " }, step);
     }
     let subject = &scenario.expectations[broken[0]].subject;
-    let failed = unmet[broken[0]].as_ref().map(|own| own.at);
+    let failed = unmet[broken[0]].as_ref().map(|failure| failure.at);
     let outcome = run_with_facts(&scenario, answered(&scenario, subject).or(failed));
-    let defeated =
-        failed_commands(&outcome).into_iter().filter(|(line, _)| anyway.iter().all(|(own, _)| own != line));
+    let defeated = failed_commands(&outcome)
+        .into_iter()
+        .filter(|(line, _)| anyway.iter().all(|(known, _)| known != line));
     let mut causes = conclusions(&scenario, subject, outcome);
     // The first conclusion about a service sums up its state. Any later one can say how its data was lost.
     causes.truncate(if is_about_data(&broken[0]) {
@@ -189,8 +191,8 @@ fn evidence(Found { case, alike, .. }: &Found) -> String {
 fn failures(base: &Base, case: &Case, broken: &[usize], outcome: &RunOutcome) -> Vec<String> {
     if base.survival.is_empty() {
         let line = |index: &usize| {
-            let (own, line) = (&outcome.judgements[*index], base.scenario.expectations[*index].at.line);
-            format!("line {line}, {}: {}", own.expected, shortened(&own.seen))
+            let (judgement, line) = (&outcome.judgements[*index], base.scenario.expectations[*index].at.line);
+            format!("line {line}, {}: {}", judgement.expected, shortened(&judgement.seen))
         };
         let more =
             broken.iter().skip(LINES_MAX).map(|index| base.scenario.expectations[*index].at.line.to_string());
@@ -201,22 +203,24 @@ fn failures(base: &Base, case: &Case, broken: &[usize], outcome: &RunOutcome) ->
     }
     let mut seen = BTreeSet::new();
     if case.step_count() == 0 {
-        let own = broken.iter().map(|index| &base.survival[*index]).filter(|own| seen.insert(&own.service));
-        let what = |own: &Survival| {
-            if own.need == Need::Data { "loses its data" } else { "does not keep all its replicas running" }
+        let checks =
+            broken.iter().map(|index| &base.survival[*index]).filter(|check| seen.insert(&check.service));
+        let what = |check: &Survival| {
+            if check.need == Need::Data { "loses its data" } else { "does not keep all its replicas running" }
         };
-        return own.map(|own| format!("{} {}", own.service, what(own))).collect();
+        return checks.map(|check| format!("{} {}", check.service, what(check))).collect();
     }
     let services =
         broken.iter().map(|index| &base.survival[*index].service).filter(|name| seen.insert(*name));
     let sentence = |name: &String| {
-        let needs = broken.iter().map(|index| &base.survival[*index]).filter(|own| own.service == *name);
-        let is_single = base.survival.iter().any(|own| own.service == *name && own.need == Need::Recovery(1))
-            && base.bounds.are_repaired;
+        let needs = broken.iter().map(|index| &base.survival[*index]).filter(|check| check.service == *name);
+        let is_single =
+            base.survival.iter().any(|check| check.service == *name && check.need == Need::Recovery(1))
+                && base.bounds.are_repaired;
         format!(
             "{name}{} {}",
             if is_single { ", which has one replica," } else { "" },
-            joined(&needs.map(|own| loss(own, outcome)).collect::<Vec<_>>(), "and")
+            joined(&needs.map(|check| loss(check, outcome)).collect::<Vec<_>>(), "and")
         )
     };
     services.map(sentence).collect()
@@ -224,7 +228,7 @@ fn failures(base: &Base, case: &Case, broken: &[usize], outcome: &RunOutcome) ->
 
 fn loss(Survival { need, service, .. }: &Survival, outcome: &RunOutcome) -> String {
     let census = &outcome.recording.census;
-    let id = census.services().filter(|(_, own)| own.name == *service).last().map(|(id, _)| id);
+    let id = census.services().filter(|(_, candidate)| candidate.name == *service).last().map(|(id, _)| id);
     let downtime = id.and_then(|id| outcome.recording.measurement(keys::DOWNTIME, id)?.value).unwrap_or(0);
     let serving = id.and_then(|id| outcome.recording.measurement(keys::REPLICAS_SERVING, id)?.history.last());
     let at_least = if serving.is_some_and(|(_, count)| *count == 0) { "at least " } else { "" };
@@ -280,7 +284,7 @@ fn conclusions(scenario: &Scenario, subject: &ExpectationSubject, mut outcome: R
         ExpectationSubject::Task { task, .. } => format!("service/{}", task.service),
         // `why` judges the health of a node, and not how many tasks it has.
         ExpectationSubject::Node { conditions, .. }
-            if conditions.iter().all(|own| matches!(own, NodeCondition::Running(_))) =>
+            if conditions.iter().all(|condition| matches!(condition, NodeCondition::Running(_))) =>
         {
             return Vec::new();
         }

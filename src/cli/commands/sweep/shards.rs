@@ -161,7 +161,7 @@ impl Shard {
         self.path.with_extension("jsonl")
     }
 
-    /// Its file of results appears only when it is complete, so that a shard is either done or not started.
+    /// Runs the shard. Its file of results appears only when it is complete, so a shard is either done or not started.
     fn run(&self, runner: &Runner, jobs: Option<u16>) -> Result<Results, CliError> {
         if is_same_file(&self.path, &self.results()) {
             let problem = format!("the results of {} would replace it", quoted(&self.path));

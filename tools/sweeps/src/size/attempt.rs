@@ -19,13 +19,13 @@ const WORK_MAX: u64 = 600;
 const PLACEMENTS: u64 = 12;
 const PLACEMENT_WORK_MAX: u64 = 100;
 /// How long an update that waits for ever is watched, at least.
-const PATIENCE: SimDuration = SimDuration::from_secs(600);
+const UPDATE_WATCH_MIN: SimDuration = SimDuration::from_secs(600);
 
 /// A stack on a cluster of one size.
 pub struct Attempt {
     /// The text of the scenario that deploys it.
     pub text: String,
-    /// The same when it is read.
+    /// The parsed scenario, with the seed and ties of the worst deployment that was tried.
     pub scenario: Scenario,
     /// None if not all tasks run.
     pub sizing: Option<Sizing>,
@@ -54,7 +54,8 @@ impl Attempt {
         varies_ties: bool,
         is_last: bool,
     ) -> Self {
-        let seeded = |seed| Some(with_random_ties(&scenario, seed)).filter(|own| !shortfalls(own).is_empty());
+        let seeded =
+            |seed| Some(with_random_ties(&scenario, seed)).filter(|variant| !shortfalls(variant).is_empty());
         // The tasks of a single service fit in any order or in none.
         let services = known_images::services_of(&scenario.setup).len() as u64;
         let has_ties = varies_ties && services > 1;
@@ -71,7 +72,7 @@ impl Attempt {
         let scenario = unlucky.into_iter().next().filter(|_| !fails).unwrap_or(scenario);
         let mut judged = with_costs(&scenario, days);
         let reaches = |judged: &Option<(Sizing, _)>| {
-            judged.as_ref().is_some_and(|(own, _)| own.availability.part >= target)
+            judged.as_ref().is_some_and(|(sizing, _)| sizing.availability.part >= target)
         };
         let (mut scenario, mut placements) = (scenario, 1);
         if varies_ties
@@ -80,7 +81,7 @@ impl Attempt {
         {
             let others = (PLACEMENT_WORK_MAX / services.max(1)).clamp(1, PLACEMENTS);
             placements += others;
-            scenario = lower(worst, scenario, others, days);
+            scenario = worst_placement(worst, scenario, others, days);
         }
         let (is_enough, (sizing, costs)) = (reaches(&judged), judged.unzip());
         Attempt {
@@ -95,13 +96,13 @@ impl Attempt {
         }
     }
 
-    /// Its number of workers.
+    /// The number of workers in the cluster.
     #[must_use]
     pub fn workers(&self) -> u64 {
         (self.scenario.setup.hosts.values().count() - self.scenario.setup.managers().count()) as u64
     }
 
-    /// Its availability, from 0 to 1. None if not all tasks run.
+    /// The availability of all tasks together, from 0 to 1. None if not all tasks run.
     #[must_use]
     pub fn availability(&self) -> Option<f64> {
         self.sizing.as_ref().map(|sizing| sizing.availability.part)
@@ -137,7 +138,7 @@ impl Attempt {
     fn difference(&self, fewer: &Attempt) -> Option<Check> {
         if fewer.sizing.is_none() {
             // A global service has a task fewer in any case.
-            let lacks = |own: &Shortfall| (own.service.clone(), own.desired);
+            let lacks = |shortfall: &Shortfall| (shortfall.service.clone(), shortfall.desired);
             return Some(Check::AllRun(fewer.shortfalls.iter().map(lacks).collect()));
         }
         let update = fewer.waiting().find_map(|(service, _)| {
@@ -147,16 +148,17 @@ impl Attempt {
             })
         });
         let loss = |is_lasting| {
-            let gains = self.costs.iter().filter(|own| !own.is_global).filter_map(|own| {
+            let gains = self.costs.iter().filter(|cost| !cost.is_global).filter_map(|cost| {
                 let other = fewer
                     .costs
                     .iter()
-                    .find(|other| (&other.host, &other.service) == (&own.host, &own.service))?;
-                (other.running(is_lasting) < own.running(is_lasting)).then_some((own, other.replica_seconds))
+                    .find(|other| (&other.host, &other.service) == (&cost.host, &cost.service))?;
+                (other.running(is_lasting) < cost.running(is_lasting))
+                    .then_some((cost, other.replica_seconds))
             });
-            let (own, _) = gains.min_by(|(_, one), (_, other)| other.total_cmp(one))?;
-            let (service, host) = (own.service.clone(), own.host.clone());
-            Some(Check::Loss { service, host, least: own.running(is_lasting), is_lasting })
+            let (cost, _) = gains.min_by(|(_, seconds), (_, other)| other.total_cmp(seconds))?;
+            let (service, host) = (cost.service.clone(), cost.host.clone());
+            Some(Check::Loss { service, host, least: cost.running(is_lasting), is_lasting })
         };
         update.or_else(|| loss(true)).or_else(|| loss(false))
     }
@@ -172,7 +174,7 @@ impl Attempt {
             Check::Update(service, took) => (
                 format!("Does an update of {service} finish"),
                 vec![json!({ "docker": updates::command(service) })],
-                start + PATIENCE.max(*took),
+                start + UPDATE_WATCH_MIN.max(*took),
                 vec![json!({ "service": service, "update": "completed", "pending": 0 })],
             ),
             Check::Loss { service, host, least, .. } => (
@@ -205,7 +207,12 @@ fn with_random_ties(scenario: &Scenario, seed: u64) -> Scenario {
 
 /// Lowers the availability of a scenario to the lowest of some deployments with random ties, and returns the scenario of that
 /// one. The services that suffer are those of all of them.
-fn lower(worst: &mut (Sizing, Vec<Cost>), mut scenario: Scenario, seeds: u64, days: f64) -> Scenario {
+fn worst_placement(
+    worst: &mut (Sizing, Vec<Cost>),
+    mut scenario: Scenario,
+    seeds: u64,
+    days: f64,
+) -> Scenario {
     let others: Vec<Scenario> = (0..seeds).map(|seed| with_random_ties(&scenario, seed)).collect();
     for other in others {
         let Some((sizing, costs)) = with_costs(&other, days) else { continue };

@@ -16,7 +16,7 @@ const STEPS_MAX: u64 = 480;
 /// What becomes of an update that replaces all tasks of a service, with its own `update_config`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum UpdateEnd {
-    /// It is complete within this time.
+    /// The update is complete within this time.
     Finishes(SimDuration),
     /// A new task waits for ever, with this error of the scheduler.
     Waits(String),
@@ -28,8 +28,10 @@ pub enum UpdateEnd {
 #[must_use]
 pub fn updates(scenario: &Scenario) -> Vec<(String, UpdateEnd)> {
     let cluster = run_to_end(scenario, scenario.seed);
-    let services = cluster.objects().services().filter(|(_, own)| !own.removed && !own.mode.is_job());
-    let names = services.map(|(_, own)| own.name.clone()).filter(|name| cluster.service(name).running() > 0);
+    let services =
+        cluster.objects().services().filter(|(_, service)| !service.removed && !service.mode.is_job());
+    let names =
+        services.map(|(_, service)| service.name.clone()).filter(|name| cluster.service(name).running() > 0);
     let copies: Vec<(String, Cluster)> = names.map(|name| (name, cluster.fork())).collect();
     copies.into_par_iter().map(|(name, cluster)| (name.clone(), update(cluster, &name))).collect()
 }

@@ -239,7 +239,7 @@ impl<'a> Ranking<'a> {
         if metric.format(mean) == metric.format(others) { Ordering::Equal } else { others.total_cmp(&mean) }
     }
 
-    /// The same, if the difference is significant.
+    /// `Greater` if the first cell has the lower mean, but `Equal` unless the difference is significant.
     fn by_interval(&self, key: &str, cell: &Cell, other: &Cell) -> Ordering {
         if self.by_mean(key, cell, other).is_eq() {
             return Ordering::Equal;
@@ -280,7 +280,7 @@ mod tests {
         answer_to(2, |seed, x| (seed < cells[x].0, cells[x].1 + f64::from(u8::from(seed.is_multiple_of(2)))))
     }
 
-    /// The same for any number of values, from whether the run of a seed and a value passes and how many requests it loses.
+    /// The answer for `values` values. `run` says whether the run of a seed and a value passes, and how many requests it loses.
     fn answer_to(values: usize, run: impl Fn(u64, usize) -> (bool, f64)) -> String {
         let text = "{ name: a, params: { x: 0 }, cluster: { managers: 1 }, until: 10s, expect: [ { at: 9s, cluster: { ready: 1 } } ] }";
         let varied = Varied { name: "x".to_owned(), values: (0..values).map(|x| x.to_string()).collect() };
@@ -306,45 +306,45 @@ mod tests {
 
     #[test]
     fn less_harm_is_named_even_if_its_runs_fail() {
-        let said = answer([(100, 200.0), (0, 0.0)]);
+        let text = answer([(100, 200.0), (0, 0.0)]);
         let line =
             "\nLeast harm: x=1: requests failed 0.5 instead of 200 on average, but 0 % of the runs meet";
-        assert!(said.contains("Best:  x=0: ") && said.contains(line), "{said}");
+        assert!(text.contains("Best:  x=0: ") && text.contains(line), "{text}");
         assert!(!answer([(100, 0.0), (0, 200.0)]).contains("Least harm"));
     }
 
     #[test]
     fn the_first_of_equally_good_combinations_is_named() {
-        let said =
+        let text =
             answer_to(3, |seed, x| (true, [11.0, 10.0, 200.0][x] + if seed < 50 { 20.0 } else { 0.0 }));
-        assert!(said.contains("Best:  x=0, and 1 other: ") && said.contains("Worst: x=2: "), "{said}");
+        assert!(text.contains("Best:  x=0, and 1 other: ") && text.contains("Worst: x=2: "), "{text}");
     }
 
     #[test]
     fn an_outage_counts_even_if_most_runs_are_spared() {
-        let said = answer_to(2, |seed, x| (true, [if seed < 40 { 100.0 } else { 0.0 }, 17.0][x]));
+        let text = answer_to(2, |seed, x| (true, [if seed < 40 { 100.0 } else { 0.0 }, 17.0][x]));
         assert!(
-            said.contains("Best:  x=1: 100 % of the runs meet them, requests failed 17 on average"),
-            "{said}"
+            text.contains("Best:  x=1: 100 % of the runs meet them, requests failed 17 on average"),
+            "{text}"
         );
         assert!(
-            said.contains("Worst: x=0: 100 % of the runs meet them, requests failed 40 on average"),
-            "{said}"
+            text.contains("Worst: x=0: 100 % of the runs meet them, requests failed 40 on average"),
+            "{text}"
         );
     }
 
     #[test]
     fn clear_harm_counts_more_than_a_chance_difference_in_passes() {
-        let said = answer([(97, 200.0), (95, 0.0)]);
-        assert!(said.contains("Best:  x=1: 95 %"), "{said}");
+        let text = answer([(97, 200.0), (95, 0.0)]);
+        assert!(text.contains("Best:  x=1: 95 %"), "{text}");
         assert!(answer([(97, 200.0), (60, 0.0)]).contains("Best:  x=0: 97 %"));
         assert!(answer([(97, 5.0), (95, 5.0)]).contains("do about equally well"));
-        let said = answer([(0, 200.0), (0, 0.0)]);
+        let text = answer([(0, 200.0), (0, 0.0)]);
         assert!(
-            said.contains("No run meets all expectations.\nBest:  x=1: requests failed 0.5 on average\n"),
-            "{said}"
+            text.contains("No run meets all expectations.\nBest:  x=1: requests failed 0.5 on average\n"),
+            "{text}"
         );
-        let said = answer([(90, 5.0), (83, 0.0)]);
-        assert!(said.contains("the runs are too few"), "{said}");
+        let text = answer([(90, 5.0), (83, 0.0)]);
+        assert!(text.contains("the runs are too few"), "{text}");
     }
 }

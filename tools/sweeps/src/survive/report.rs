@@ -9,7 +9,7 @@ use super::orders::worse_at_most;
 use super::{FatalLoss, Orders, Service, Survival, Unit};
 use crate::format::COLUMN_GAP;
 use crate::loss::Effect;
-use crate::serving::{Harm, Replicas};
+use crate::serving::{DownReason, Replicas};
 use crate::shortfall::Shortfall;
 
 impl Survival {
@@ -46,23 +46,26 @@ impl Survival {
         .gap(COLUMN_GAP);
         for Service { name, at_once, in_turn, least, .. } in &self.services {
             let (in_turn, order, then) = match in_turn {
-                Some(FatalLoss { domains: lost, seed, harm }) => {
-                    let then =
-                        if *harm == Harm::TasksDown && *least > 1 { "too few tasks" } else { harm.name() };
+                Some(FatalLoss { domains: lost, seed, reason }) => {
+                    let then = if *reason == DownReason::TasksDown && *least > 1 {
+                        "too few tasks"
+                    } else {
+                        reason.name()
+                    };
                     (domains(lost.len() - 1), format!("{} (seed {seed})", lost.join(", ")), then)
                 }
                 None => (format!("all {}", domains(self.domains)), "-".to_owned(), "-"),
             };
             table.row([name.clone(), domains(at_once.domains.len() - 1), in_turn, order, then.to_owned()]);
         }
-        for (own, _) in self
+        for (shortfall, _) in self
             .shortfalls
             .values()
-            .filter(|(own, _)| self.services.iter().all(|other| other.name != own.service))
+            .filter(|(shortfall, _)| self.services.iter().all(|other| other.name != shortfall.service))
         {
             table.row([
-                &*own.service,
-                if own.running == 0 { "no task runs" } else { "too few run" },
+                &*shortfall.service,
+                if shortfall.running == 0 { "no task runs" } else { "too few run" },
                 "-",
                 "-",
                 "-",
@@ -100,13 +103,15 @@ impl Survival {
 
     /// What the smallest fatal loss does to the weakest service. `fewer` is what that survives.
     fn headline(&self, weakest: &Service, fewer: &str) -> String {
-        let FatalLoss { domains, seed, harm } = &weakest.at_once;
+        let FatalLoss { domains, seed, reason } = &weakest.at_once;
         let (name, lost) = (&weakest.name, joined(domains, "and"));
         let least = weakest.least;
-        let loses = match harm {
-            Harm::ProxyDown => "loses the proxy in front of it".to_owned(),
-            Harm::TasksDown | Harm::DataLeft if least > 1 => format!("falls below {least} replicas"),
-            Harm::TasksDown | Harm::DataLeft => "loses all its tasks".to_owned(),
+        let loses = match reason {
+            DownReason::ProxyDown => "loses the proxy in front of it".to_owned(),
+            DownReason::TasksDown | DownReason::DataLeft if least > 1 => {
+                format!("falls below {least} replicas")
+            }
+            DownReason::TasksDown | DownReason::DataLeft => "loses all its tasks".to_owned(),
         };
         let survives =
             if least > 1 { format!("keeps {least} replicas through") } else { "survives".to_owned() };
@@ -119,11 +124,11 @@ impl Survival {
         let then = match self.effect {
             Effect::Unharmed => String::new(),
             Effect::Pause(seconds) => format!("\nIt is back after {seconds} s."),
-            Effect::Lasting(Harm::DataLeft) => "\nIt starts elsewhere without its data.".to_owned(),
-            Effect::Lasting(Harm::TasksDown) if least > 1 => {
+            Effect::Lasting(DownReason::DataLeft) => "\nIt starts elsewhere without its data.".to_owned(),
+            Effect::Lasting(DownReason::TasksDown) if least > 1 => {
                 "\nIt still has fewer two minutes later.".to_owned()
             }
-            Effect::Lasting(Harm::ProxyDown | Harm::TasksDown) => {
+            Effect::Lasting(DownReason::ProxyDown | DownReason::TasksDown) => {
                 "\nIt is still down two minutes later.".to_owned()
             }
         };
@@ -155,34 +160,34 @@ impl Survival {
         if lines.is_empty() { lines } else { lines + "\n" }
     }
 
-    /// The same for programs. `docs/reference/formats.md` lists the keys.
+    /// The answer as a JSON object. `docs/reference/formats.md` lists the keys.
     #[doc(hidden)]
     #[must_use]
     pub fn to_json(&self) -> Value {
         let loss = |loss: &FatalLoss| {
-            let then = match loss.harm {
-                Harm::ProxyDown => "no-proxy",
-                Harm::TasksDown => "too-few-tasks",
-                Harm::DataLeft => "no-data",
+            let then = match loss.reason {
+                DownReason::ProxyDown => "no-proxy",
+                DownReason::TasksDown => "too-few-tasks",
+                DownReason::DataLeft => "no-data",
             };
             json!({ "survives": loss.domains.len() - 1, "fatal": loss.domains, "seed": loss.seed, "then": then })
         };
-        let service = |own: &Service| {
+        let service = |service: &Service| {
             json!({
-                "service": own.name,
-                "keeps": own.least,
-                "at_once": loss(&own.at_once),
-                "in_turn": own.in_turn.as_ref().map(loss),
-                "without_data": own.without_data.as_ref().map(loss),
-                "proxies": own.proxies,
+                "service": service.name,
+                "keeps": service.least,
+                "at_once": loss(&service.at_once),
+                "in_turn": service.in_turn.as_ref().map(loss),
+                "without_data": service.without_data.as_ref().map(loss),
+                "proxies": service.proxies,
             })
         };
         json!({
             "schema": "swarm-sim/survive/1",
             "unit": if self.unit == Unit::Host { "host" } else { "zone" },
-            "incomplete": self.shortfalls.values().map(|(own, _)| own.to_json()).collect::<Value>(),
-            "weakest": self.weakest().map(|own| &own.name),
-            "survives": self.weakest().map(|own| own.at_once.domains.len() - 1),
+            "incomplete": self.shortfalls.values().map(|(shortfall, _)| shortfall.to_json()).collect::<Value>(),
+            "weakest": self.weakest().map(|weakest| &weakest.name),
+            "survives": self.weakest().map(|weakest| weakest.at_once.domains.len() - 1),
             "services": self.services.iter().map(service).collect::<Value>(),
             "seeds": self.seeds,
             "all_orders": matches!(self.orders, Orders::Exhaustive),
