@@ -50,7 +50,8 @@ pub struct CasesAround {
 
 impl CasesAround {
     fn new(file: ScenarioFile) -> Result<Self, ReadError> {
-        let (bounds, properties) = (Bounds::default(), Properties::OfFileAndHarness);
+        let bounds = Bounds::default();
+        let properties = Properties::OfFileAndHarness;
         let cases = CasesAround { file, bounds, properties, runs: check::RUNS, base: OnceLock::new() };
         Ok(CasesAround { base: Arc::new(cases.try_base()?).into(), ..cases })
     }
@@ -164,7 +165,8 @@ impl CasesAround {
     /// The first failure with its scenario file, or else a claim that should hold sometimes and did in no case.
     pub fn check(&self, harness: &Harness) -> Result<Coverage, CheckFailure> {
         let base = &Base::clone(self.base()).with_start(harness.begin());
-        let (mut first, without_faults) = (None, Case::default());
+        let mut first = None;
+        let without_faults = Case::default();
         let mut check = Check::new(harness, !base.read(&base.text(&without_faults)).expectations.is_empty())?;
         let mut has_fault =
             base.next(&without_faults, &without_faults.moments(base)).any(|case| case.has_fault());
@@ -297,7 +299,8 @@ impl Strategy for CasesAround {
     type Value = CaseAround;
 
     fn new_tree(&self, runner: &mut TestRunner) -> NewTree<Self> {
-        let (base, mut case) = (Arc::clone(self.base()), Case::default());
+        let base = Arc::clone(self.base());
+        let mut case = Case::default();
         let mut random = Stream::named(any::<u64>().new_tree(runner)?.current(), "case-around");
         for _ in 0..=random.below(self.bounds.steps as u64) {
             let mut next: Vec<Case> = base.next(&case, &base.run(&case).moments).collect();

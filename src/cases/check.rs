@@ -88,7 +88,8 @@ impl Failed {
         if matches!(failure, RunFailure::UnknownName(_) | RunFailure::NothingToCheck(_)) {
             return failure.into();
         }
-        let (mut text, entries) = (text.to_owned(), trial.as_ref().map_or(&[][..], |trial| &trial.entries));
+        let mut text = text.to_owned();
+        let entries = trial.as_ref().map_or(&[][..], |trial| &trial.entries);
         if let (RunFailure::Invariant(broken), Some(trial)) = (&mut failure, &trial) {
             broken.controller_commands.clear();
             if broken.time > trial.cluster.now() {

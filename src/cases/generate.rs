@@ -16,7 +16,8 @@ const SEEDS: u64 = 10_000;
 
 pub(super) fn case(limits: &ClusterCases, seed: u64) -> ClusterCase {
     let random = &mut Stream::named(seed, "cluster-case");
-    let (managers, workers) = (within(&limits.managers, random), within(&limits.workers, random));
+    let managers = within(&limits.managers, random);
+    let workers = within(&limits.workers, random);
     let host = |index| Host {
         is_manager: index < managers,
         zone: within(&(1..=limits.zones), random),
@@ -82,7 +83,8 @@ fn service(limits: &ClusterCases, random: &mut Stream) -> Service {
         }
     }
     // Docker refuses these, and the image of a job has no platform.
-    let (is_job, is_global) = (service.is_job(), service.is_global());
+    let is_job = service.is_job();
+    let is_global = service.is_global();
     service.options.retain(|(option, _)| {
         !(is_job && [StartFirst, UpdateParallelism, UpdateDelay, FailureAction, Platform].contains(option)
             || is_global && *option == MaxPerNode)
@@ -97,7 +99,8 @@ fn actions(case: &ClusterCase, limits: &ClusterCases, random: &mut Stream) -> Ve
     let host = (targets > 0).then(|| first_target + index_below(targets, random));
     let service = index_below(case.services.len(), random);
     let slot = within(&(1..=case.services[service].replicas.max(1)), random);
-    let (lasts_secs, replicas) = (within(&LASTS_SECS, random), within(&limits.replicas, random));
+    let lasts_secs = within(&LASTS_SECS, random);
+    let replicas = within(&limits.replicas, random);
     let lasts_secs = Some(lasts_secs).filter(|_| !limits.has_lasting_faults || random.below(4) > 0);
     let version = if limits.commands.contains(&CommandKind::NewImage) {
         index_below(VERSIONS.len(), random) as u32

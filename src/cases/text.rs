@@ -93,7 +93,8 @@ impl ClusterCase {
                 writeln!(f, "  {key}:")?;
             }
             let Host { zone, memory_gib, cpus, gpus, is_arm, has_ssd, has_plugin, availability, .. } = *host;
-            let (name, disk) = (self.host_name(index), if has_ssd { ", disk: ssd" } else { "" });
+            let name = self.host_name(index);
+            let disk = if has_ssd { ", disk: ssd" } else { "" };
             let keys = [
                 (memory_gib != Host::PLAIN.memory_gib).then(|| format!(", memory: {memory_gib}g")),
                 (cpus != Host::PLAIN.cpus).then(|| format!(", cpus: {cpus}")),
@@ -187,7 +188,8 @@ impl ClusterCase {
     /// is done.
     fn timeline(&self) -> (Vec<(u32, String)>, u32) {
         let mut entries = Vec::new();
-        let (mut at, mut end) = (FIRST_STEP_SECS, FIRST_STEP_SECS);
+        let mut at = FIRST_STEP_SECS;
+        let mut end = FIRST_STEP_SECS;
         for Step { pause_secs, action } in &self.steps {
             at += pause_secs;
             let (entry, repair) = self.entry(*action);

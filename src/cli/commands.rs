@@ -73,7 +73,8 @@ fn load(selection: &Selection) -> Result<(ScenarioSource, Scenario), CliError> {
 }
 
 fn resolve(input: &Input, selection: &Selection) -> Result<(ScenarioSource, Scenario), CliError> {
-    let (mut options, mut nodes) = (scenario_options(selection)?, selection.nodes);
+    let mut options = scenario_options(selection)?;
+    let mut nodes = selection.nodes;
     // A sweep prints what it has varied with `--set`.
     if input.is_stack {
         nodes = with_values(nodes, &options.sets)?;

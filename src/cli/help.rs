@@ -44,7 +44,8 @@ pub(crate) fn about(command: &Command) -> String {
 }
 
 fn grouped_commands(program: &Command) -> String {
-    let (header, literal) = (STYLES.get_header(), STYLES.get_literal());
+    let header = STYLES.get_header();
+    let literal = STYLES.get_literal();
     let name_width =
         program.get_subcommands().map(|command| command.get_name().len()).max().unwrap_or_default();
     let indent = 2 + name_width + 2;
@@ -86,7 +87,8 @@ fn page_end(page: &Page) -> String {
 }
 
 fn examples(examples: &[Example]) -> String {
-    let (header, literal) = (STYLES.get_header(), STYLES.get_literal());
+    let header = STYLES.get_header();
+    let literal = STYLES.get_literal();
     let mut text = format!("{header}Examples:{header:#}\n");
     for (purpose, line) in examples {
         let _ = writeln!(text, "  # {purpose}\n  {literal}{line}{literal:#}");

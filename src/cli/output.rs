@@ -67,7 +67,8 @@ fn write_text(out: AutoStream<impl RawStream + AsLockedWrite>, text: &Text) -> s
 
 fn write_spans(out: &mut impl Write, text: &Text) -> std::io::Result<()> {
     for (tone, part) in text.spans() {
-        let (style, part) = (style(tone), escape_controls(part));
+        let style = style(tone);
+        let part = escape_controls(part);
         if style == Style::new() {
             write!(out, "{part}")?;
         } else {

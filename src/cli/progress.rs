@@ -28,7 +28,8 @@ pub(crate) fn bar(length: u64, template: &str) -> ProgressBar {
     }
     let style = ProgressStyle::with_template(&format!("{{spinner}} {template}"));
     bar.set_style(style.expect("the template is valid").progress_chars("=> "));
-    let (weak, delay) = (bar.downgrade(), DELAY.saturating_sub(START.elapsed()));
+    let weak = bar.downgrade();
+    let delay = DELAY.saturating_sub(START.elapsed());
     // If no thread can be started, the work goes on without a bar.
     let _ = std::thread::Builder::new().spawn(move || {
         std::thread::sleep(delay);

@@ -47,7 +47,8 @@ impl ScenarioSource {
 
     /// Hosts without a swarm.
     pub(crate) fn playground() -> Self {
-        let (label, bytes) = (format!("{}.yaml", lab::PLAYGROUND_NAME), lab::PLAYGROUND.into());
+        let label = format!("{}.yaml", lab::PLAYGROUND_NAME);
+        let bytes = lab::PLAYGROUND.into();
         ScenarioSource {
             label,
             file: None,

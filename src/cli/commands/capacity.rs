@@ -20,7 +20,8 @@ const FAILS: &str = "2-fails.yaml";
 
 /// `With 3 managers and 5 workers, each with 4 CPUs and 8g of memory (...).`
 pub(super) fn sentence(setup: &Setup) -> String {
-    let (all, managers) = (setup.hosts.values().count() as u64, setup.managers().count() as u64);
+    let all = setup.hosts.values().count() as u64;
+    let managers = setup.managers().count() as u64;
     let range = |amounts: BTreeSet<i64>, text: fn(i64) -> String| {
         let ends: Vec<String> = BTreeSet::from_iter(amounts.first().into_iter().chain(amounts.last()))
             .into_iter()

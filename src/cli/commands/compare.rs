@@ -126,7 +126,8 @@ fn parse_changes(text: &str) -> Result<Vec<Varied>, CliError> {
             continue;
         }
         let (name, value) = part.split_once('=').unwrap_or((part, ""));
-        let (name, value) = (name.trim(), value.trim());
+        let name = name.trim();
+        let value = value.trim();
         let refused = |problem: String| {
             let help = "separate several changes with commas; to compare two values, give both: \
                         `settings.heartbeat=2s settings.heartbeat=9s`";

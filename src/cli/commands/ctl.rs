@@ -155,25 +155,7 @@ fn request(route: &str, headers: &str, body: &str) -> Result<(String, bool), Cli
         "{route} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n{headers}Content-Length: {length}\r\n\r\n{body}"
     );
     let address = std::env::var("DOCKER_HOST").unwrap_or_default();
-    let failure = |error: std::io::Error| {
-        CliError::refused(format!("no simulated cluster answers at {address}: {error}"), NO_HOST)
-    };
-    let answer = if let Some(tcp) = address.strip_prefix("tcp://") {
-        let stream = TcpStream::connect(tcp).map_err(failure)?;
-        if std::env::var_os("DOCKER_TLS_VERIFY").is_some_and(|value| !value.is_empty()) {
-            let host = tcp.rsplit_once(':').map_or(tcp, |(host, _)| host).trim_matches(['[', ']']).to_owned();
-            let name = ServerName::try_from(host).map_err(|error| failure(std::io::Error::other(error)))?;
-            let client = ClientConnection::new(tls::client()?, name);
-            let client = client.map_err(|error| failure(std::io::Error::other(error)))?;
-            exchange(StreamOwned::new(client, stream), &request).map_err(failure)?
-        } else {
-            exchange(stream, &request).map_err(failure)?
-        }
-    } else if let Some(socket) = address.strip_prefix("unix://") {
-        connect(socket, &request).map_err(failure)?
-    } else {
-        return Err(CliError::refused("DOCKER_HOST does not name a simulated cluster", NO_HOST));
-    };
+    let answer = send(&address, &request)?;
     let (head, body) = answer.split_once("\r\n\r\n").unwrap_or((&answer, ""));
     match head.split(' ').nth(1) {
         Some("200") => {
@@ -186,6 +168,28 @@ fn request(route: &str, headers: &str, body: &str) -> Result<(String, bool), Cli
         }
         _ => Err(CliError::refused(format!("{address} is not a simulated cluster"), NO_HOST)),
     }
+}
+
+/// Sends an HTTP request to a value of `DOCKER_HOST`, and returns the whole response.
+fn send(address: &str, request: &str) -> Result<String, CliError> {
+    let failure = |error: std::io::Error| {
+        CliError::refused(format!("no simulated cluster answers at {address}: {error}"), NO_HOST)
+    };
+    if let Some(socket) = address.strip_prefix("unix://") {
+        return connect(socket, request).map_err(failure);
+    }
+    let Some(tcp) = address.strip_prefix("tcp://") else {
+        return Err(CliError::refused("DOCKER_HOST does not name a simulated cluster", NO_HOST));
+    };
+    let stream = TcpStream::connect(tcp).map_err(failure)?;
+    if std::env::var_os("DOCKER_TLS_VERIFY").is_none_or(|value| value.is_empty()) {
+        return exchange(stream, request).map_err(failure);
+    }
+    let host = tcp.rsplit_once(':').map_or(tcp, |(host, _)| host).trim_matches(['[', ']']).to_owned();
+    let name = ServerName::try_from(host).map_err(|error| failure(std::io::Error::other(error)))?;
+    let client = ClientConnection::new(tls::client()?, name);
+    let client = client.map_err(|error| failure(std::io::Error::other(error)))?;
+    exchange(StreamOwned::new(client, stream), request).map_err(failure)
 }
 
 #[cfg(unix)]

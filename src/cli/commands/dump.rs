@@ -155,7 +155,8 @@ impl Reading<'_> {
             if answer.has_succeeded {
                 return answer.ids();
             }
-            let (listed, asked) = (self.list(Read::ListServices)?, services.len());
+            let listed = self.list(Read::ListServices)?;
+            let asked = services.len();
             services.retain(|id| listed.binary_search(id).is_ok());
             if services.len() == asked {
                 return Err(answer.failure());
@@ -183,7 +184,8 @@ fn knows_swarm(answer: &Answer) -> Result<bool, CliError> {
     if !answer.has_succeeded || !info.is_object() {
         return Err(answer.failure());
     }
-    let (host, swarm) = (info["Name"].as_str().unwrap_or("docker's host"), &info["Swarm"]);
+    let host = info["Name"].as_str().unwrap_or("docker's host");
+    let swarm = &info["Swarm"];
     match swarm["LocalNodeState"].as_str() {
         Some("inactive" | "") | None => Err(CliError::refused(format!("{host} is not in a swarm"), CHOOSE)),
         Some(_) => Ok(swarm["ControlAvailable"] == true && swarm["Error"].as_str().is_none_or(str::is_empty)),

@@ -92,7 +92,8 @@ fn list(arguments: &LearnArguments, locale: Locale) -> Text {
 
 fn verify(missions: &[Mission], locale: Locale) -> Result<ExitStatus, CliError> {
     let verify = || missions.par_iter().map(|mission| mission.verify(locale)).collect::<Vec<_>>();
-    let (mut text, mut status) = (Text::new(), ExitStatus::Passed);
+    let mut text = Text::new();
+    let mut status = ExitStatus::Passed;
     for (Mission { name, .. }, flaws) in
         missions.iter().zip(parallel::run(None, &ProgressBar::hidden(), verify))
     {

@@ -85,7 +85,8 @@ fn serve(served: Served, port: Option<u16>, no_browser: bool) -> Result<ExitStat
 /// The page with its first run. It also learns whether commands can read files, which language the user has chosen, and
 /// the name by which a link finds the scenario, and the mission file to begin with.
 fn page(source: &ScenarioSource, lang: Option<Locale>, mission: Option<Value>) -> Result<String, CliError> {
-    let (text, locale) = (source.text()?, language::chosen(lang));
+    let text = source.text()?;
+    let locale = language::chosen(lang);
     let first = RunSource { text: &text, label: &source.label, seed: None };
     let first = first_run_in(first, &source.client(), locale)?;
     let mut first: Value = serde_json::from_str(&first).expect("an answer is JSON");

@@ -32,19 +32,14 @@ use crate::source::ScenarioSource;
 use crate::ties::Wanted;
 use crate::{ExitStatus, advice, output, ties};
 
-/// The story has the others.
+/// How many failed docker commands are repeated on standard error. The story has all.
 const COMMAND_ERRORS_MAX: usize = 5;
 
 pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     if !arguments.without.is_empty() {
         return without::run(arguments);
     }
-    for path in arguments.trace.iter().chain(&arguments.perfetto).chain(&arguments.json) {
-        check_output_file(path, &arguments.selection.file, arguments.force)?;
-    }
-    if let Some(folder) = &arguments.report {
-        check_report(folder, &report::names(), arguments.force)?;
-    }
+    check_outputs(arguments)?;
     let (source, scenario) = load(&arguments.selection)?;
     check_distinct(&outputs(arguments))?;
     if arguments.check {
@@ -117,6 +112,17 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     Ok(status)
 }
 
+/// Refuses outputs that would replace files of the user, before the scenario is read.
+fn check_outputs(arguments: &RunArguments) -> Result<(), CliError> {
+    for path in arguments.trace.iter().chain(&arguments.perfetto).chain(&arguments.json) {
+        check_output_file(path, &arguments.selection.file, arguments.force)?;
+    }
+    if let Some(folder) = &arguments.report {
+        check_report(folder, &report::names(), arguments.force)?;
+    }
+    Ok(())
+}
+
 /// Runs the scenario under Kubernetes. For a stack file, also returns the longer scenario that both systems get.
 fn compare(
     arguments: &RunArguments,
@@ -181,7 +187,7 @@ fn publish(
     findings: &Findings,
     mut files: Transaction,
 ) -> Result<(), CliError> {
-    let Findings { raft, page, remedies, ties, comparison, extended } = findings;
+    let Findings { raft, page, remedies, ties, comparison, .. } = findings;
     let expectations = expectations(outcome);
     let run = Run {
         placement: arguments
@@ -217,27 +223,7 @@ fn publish(
     // Programs that read a file from standard output expect nothing else there.
     let outputs = [&arguments.trace, &arguments.perfetto, &arguments.json];
     let is_stdout_taken = outputs.into_iter().flatten().any(|path| is_standard_output(path));
-    let story = || {
-        progress::during("writing the story", || {
-            let caveat = ties.line_in("", arguments.lang);
-            if tells_story_first(arguments) {
-                return report_end(&run, remedies, caveat, arguments.lang);
-            }
-            let Some(comparison) = comparison else {
-                return report_in(&run, remedies, caveat, arguments.lang);
-            };
-            let (mut text, ending) = match shows_whole_report(arguments, outcome) {
-                true => (report_in(&run, remedies, caveat, arguments.lang), reports::Text::new()),
-                false => (phrases::heading(&run), phrases::ending(&run, caveat)),
-            };
-            if extended.is_some() {
-                text.plain("Both systems then update every service, and lose a node. Expectations cover only the deployment.\n");
-            }
-            text.append(comparison.text(output::width()));
-            text.append(ending);
-            text
-        })
-    };
+    let story = || progress::during("writing the story", || story_text(arguments, &run, outcome, findings));
     match arguments.format {
         Format::Text if is_stdout_taken => output::print_aside(&story()),
         Format::Json if is_stdout_taken => output::print_remark(&json()),
@@ -245,6 +231,33 @@ fn publish(
         Format::Json => return output::print_plain(&json()),
     }
     Ok(())
+}
+
+/// The text of a run for the terminal, without what was printed before the search for advice.
+fn story_text(
+    arguments: &RunArguments,
+    run: &Run<'_>,
+    outcome: &RunOutcome,
+    findings: &Findings,
+) -> reports::Text {
+    let Findings { remedies, ties, comparison, extended, .. } = findings;
+    let caveat = ties.line_in("", arguments.lang);
+    if tells_story_first(arguments) {
+        return report_end(run, remedies, caveat, arguments.lang);
+    }
+    let Some(comparison) = comparison else {
+        return report_in(run, remedies, caveat, arguments.lang);
+    };
+    let (mut text, ending) = match shows_whole_report(arguments, outcome) {
+        true => (report_in(run, remedies, caveat, arguments.lang), reports::Text::new()),
+        false => (phrases::heading(run), phrases::ending(run, caveat)),
+    };
+    if extended.is_some() {
+        text.plain("Both systems then update every service, and lose a node. Expectations cover only the deployment.\n");
+    }
+    text.append(comparison.text(output::width()));
+    text.append(ending);
+    text
 }
 
 /// Writes the trace during the run, and shows its progress.

@@ -57,8 +57,8 @@ pub(super) fn stage(
 
 /// Says what to do if a scenario that was made from a source cannot be read in its folder.
 pub(super) fn remark_on_what_it_lacks(folder: &Path, text: &str, source: &ScenarioSource) {
-    let (here, at_source) =
-        (files::client_in(&std::path::absolute(folder).unwrap_or_default()), source.client());
+    let here = files::client_in(&std::path::absolute(folder).unwrap_or_default());
+    let at_source = source.client();
     let lacks = |client: &Client<'_>| Scenario::parse_beside(text, "", &Default::default(), client).is_err();
     if lacks(&Client { variables: here.variables.clone(), ..at_source.clone() }) {
         output::print_remark(

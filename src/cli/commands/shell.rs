@@ -73,8 +73,10 @@ impl<'a> Session<'a> {
     }
 
     fn interact(&mut self) -> Result<ExitStatus, CliError> {
-        let (cluster, mut terminal) = (self.lab.cluster(), Terminal::new()?);
-        let (hosts, time) = (cluster.objects().names().hosts().count(), cluster.now().in_seconds());
+        let cluster = self.lab.cluster();
+        let mut terminal = Terminal::new()?;
+        let hosts = cluster.objects().names().hosts().count();
+        let time = cluster.now().in_seconds();
         let mut welcome = Text::new();
         welcome.push(Tone::Faint, format!("{}\n", say!(self.locale, "shell-welcome", hosts, time)));
         output::print(&welcome)?;
@@ -104,10 +106,12 @@ impl<'a> Session<'a> {
     fn read_pipe(&mut self) -> Result<ExitStatus, CliError> {
         let bytes = files::read_input(STANDARD, &limits::SCENARIO_FILE)?;
         let text = scenarios::text_of(&bytes, "standard input")?;
-        let (mut all, mut pending) = (Vec::new(), String::new());
+        let mut all = Vec::new();
+        let mut pending = String::new();
         // The prose of a page must not write a file.
         let is_page = text.lines().any(|line| save_command(line).is_some()) && lab::is_page(&text);
         let last = text.trim_end().lines().count();
+        // The lines up to each `save`, and up to the end (`None`), run as one script.
         for (number, line) in (1..).zip(text.lines().map(Some).chain([None])) {
             let is_meant = |line: &&str| !is_page || number == last && line.split_whitespace().count() == 2;
             let path = line.filter(is_meant).and_then(save_command).filter(|_| !lab::is_incomplete(&pending));
@@ -127,17 +131,7 @@ impl<'a> Session<'a> {
             }
             path.map_or(Ok(()), |path| self.save(path))?;
         }
-        match all.iter().find(|exchange| exchange.is_mistake) {
-            Some(first) => {
-                let problem = format!(
-                    "the shell did not understand `{}`",
-                    first.line.lines().next().unwrap_or_default()
-                );
-                Err(CliError::refused(problem, "see the error above; all other lines have run"))
-            }
-            None if all.last().is_some_and(|last| last.exit != 0) => Ok(ExitStatus::Failed),
-            None => Ok(ExitStatus::Passed),
-        }
+        status_of_script(&all)
     }
 
     /// Runs typed lines, saves the session, and prints their output. Returns the name and text of each file to edit.
@@ -182,6 +176,17 @@ impl<'a> Session<'a> {
             output::print_remark(&say!(self.locale, "shell-saved-elsewhere", folder = self.client.folder));
         }
     }
+}
+
+/// An error if any line was not understood, and otherwise the status of the last line.
+fn status_of_script(exchanges: &[Exchange]) -> Result<ExitStatus, CliError> {
+    if let Some(mistake) = exchanges.iter().find(|exchange| exchange.is_mistake) {
+        let line = mistake.line.lines().next().unwrap_or_default();
+        let problem = format!("the shell did not understand `{line}`");
+        return Err(CliError::refused(problem, "see the error above; all other lines have run"));
+    }
+    let has_failed = exchanges.last().is_some_and(|last| last.exit != 0);
+    Ok(if has_failed { ExitStatus::Failed } else { ExitStatus::Passed })
 }
 
 /// The file of `save FILE`: the one command that reaches this machine, and therefore no part of the lab shell.

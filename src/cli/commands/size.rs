@@ -32,7 +32,8 @@ pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
     let stack = Input::read(&arguments.stack, true)?;
     let bar = progress::bar(u64::from(most), "{pos} workers tried, {elapsed}");
     let (search, sources) = parallel::run(*jobs, &bar, || {
-        let (mut search, mut sources) = (Search { arguments, attempts: Vec::new() }, Vec::new());
+        let mut search = Search { arguments, attempts: Vec::new() };
+        let mut sources = Vec::new();
         for workers in fewest..=most {
             let source = with_workers(&stack, arguments, workers)?;
             let sets = arguments.ties.setting().into_iter().collect();

@@ -134,7 +134,8 @@ pub(super) fn run_seeds(
 ) -> Result<Results, CliError> {
     let template = "{bar:40} {pos} of {len} runs, {per_sec:1}, {eta} left";
     let bar = progress::bar((seeds.end - seeds.start) * runner.cell_count(), template);
-    let (mut all, mut failure) = (Results::default(), None);
+    let mut all = Results::default();
+    let mut failure = None;
     let mut add = |results: Results| {
         bar.inc(runner.cell_count());
         failure = save(&results.text).err();
@@ -150,7 +151,8 @@ pub(super) fn run_seeds(
 fn resume(runner: &Runner, folder: &Folder, jobs: Option<u16>) -> Result<Results, CliError> {
     let path = folder.runs();
     let mut results = usable_results(runner, folder)?;
-    let (seeds, count) = (runner.sweep().seeds(), results.rows.len() as u64);
+    let seeds = runner.sweep().seeds();
+    let count = results.rows.len() as u64;
     let missing = seeds.start + count / runner.cell_count()..seeds.end;
     let mut transaction = Transaction::default();
     if !missing.is_empty() {

@@ -90,7 +90,8 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
     // Many seeds look like all outcomes, but they do not vary ties that are broken by id. The last run says so.
     let last_seed =
         arguments.seeds.as_ref().map(|seeds| seeds.end - 1).filter(|_| arguments.ties.rule().is_none());
-    let (mut jobs, mut mistakes) = (Vec::new(), Vec::new());
+    let mut jobs = Vec::new();
+    let mut mistakes = Vec::new();
     for source in &sources {
         if source.is_stack && arguments.update {
             let problem = format!("{} is a stack file, which has no hash to pin", source.label);
@@ -100,18 +101,24 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
         // The run of a stack file depends on environment variables, and may share its name with a scenario.
         let file = source.file.as_deref().filter(|_| !source.is_stack);
         let folder = file.map(|file| file.parent().unwrap_or(Path::new("")).to_owned());
-        match source.parse(&options).map(Arc::new) {
-            Err(errors) => mistakes.push(errors),
-            Ok(scenario) => jobs.extend(seeds.iter().map(|seed| Job {
+        let scenario = match source.parse(&options) {
+            Ok(scenario) => Arc::new(scenario),
+            Err(errors) => {
+                mistakes.push(errors);
+                continue;
+            }
+        };
+        let run_argument = if source.file.is_some() { &source.label } else { &scenario.name };
+        for &seed in &seeds {
+            let checks_ties =
+                seed.is_some() && seed == last_seed && scenario.setup.settings.ties == Ties::ById;
+            jobs.push(Job {
                 scenario: Arc::clone(&scenario),
-                seed: *seed,
+                seed,
                 label: source.label.clone(),
                 folder: folder.clone(),
-                checks_ties:
-                    (seed.is_some() && *seed == last_seed && scenario.setup.settings.ties == Ties::ById).then(
-                        || output::quoted(if source.file.is_some() { &source.label } else { &scenario.name }),
-                    ),
-            })),
+                checks_ties: checks_ties.then(|| output::quoted(run_argument)),
+            });
         }
     }
     if arguments.check {

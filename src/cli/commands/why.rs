@@ -146,7 +146,8 @@ fn under_swarm(
             object["ties"] = ties.json();
             return (Text::new(), object);
         }
-        let (mut text, line) = (answer.text(), ties.line_in("", arguments.lang));
+        let mut text = answer.text();
+        let line = ties.line_in("", arguments.lang);
         if !line.is_empty() {
             text.end_line();
             text.append(line);

@@ -111,10 +111,8 @@ fn deployment(
 ) -> Result<FirstScenario, CliError> {
     let images = options.images.map(read_images).transpose()?;
     let stack_file = |file: &Input| StackFile { name: file.label.clone(), contents: file.bytes.clone() };
-    let (stack_files, client) = (
-        files.iter().map(stack_file).collect::<Vec<_>>(),
-        client(files.first().map_or(STANDARD, Input::compose_file)),
-    );
+    let stack_files = files.iter().map(stack_file).collect::<Vec<_>>();
+    let client = client(files.first().map_or(STANDARD, Input::compose_file));
     progress::during("trying the deployment", || {
         plans::internal::first_deployment(
             &stack_files,
@@ -154,7 +152,8 @@ pub(crate) fn client(first: &str) -> Client<'static> {
 /// The images of a scenario, or of a file that has nothing but `images`.
 pub(crate) fn read_images(path: &Path) -> Result<ImagesFile, CliError> {
     let path = path.to_string_lossy();
-    let (name, bytes) = (label(&path), read_input(&path, &limits::SCENARIO_FILE)?);
+    let name = label(&path);
+    let bytes = read_input(&path, &limits::SCENARIO_FILE)?;
     let text = scenarios::text_of(&bytes, name)?;
     // A file that is not YAML has no keys, and the parser explains its mistake.
     if scenarios::keys(text.as_bytes()).is_some_and(|keys| keys.iter().all(|key| key != "images")) {

@@ -24,11 +24,13 @@ def items(name: str, value: Any) -> Iterator[str]:
     elif inspect.isfunction(value):
         parameters = list(inspect.signature(value).parameters.values())
         variadic = (inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD)
-    named = [parameter for parameter in parameters if parameter.kind not in variadic]
-        yield f"{name} requires ({', '.join(parameter.name for parameter in named if parameter.default is parameter.empty)})"
+        named = [parameter for parameter in parameters if parameter.kind not in variadic]
+        required = [parameter.name for parameter in named if parameter.default is parameter.empty]
+        yield f"{name} requires ({', '.join(required)})"
         for place, parameter in enumerate(parameters):
             written = parameter.replace(annotation=parameter.empty)
-            yield f"{name} takes {written}" + (f" at {place}" if parameter.kind is parameter.POSITIONAL_OR_KEYWORD else "")
+            position = f" at {place}" if parameter.kind is parameter.POSITIONAL_OR_KEYWORD else ""
+            yield f"{name} takes {written}{position}"
 
 
 def test_the_package_keeps_its_names_and_parameters() -> None:

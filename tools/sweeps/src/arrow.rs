@@ -60,7 +60,8 @@ fn schema(columns: &[(String, Column)]) -> Value {
             Column::Text(_) => (5, Vec::new()),
             Column::Flag(_) => (6, Vec::new()),
         };
-        let (nullable, children) = (Number(1), Tables(Vec::new()));
+        let nullable = Number(1);
+        let children = Tables(Vec::new());
         Table(vec![
             (0, Text(name.clone())),
             (1, nullable),

@@ -80,7 +80,9 @@ pub fn distribution(summary: &Summary) -> Option<String> {
     };
     let highest = cells.iter().map(|(_, spread)| spread.max).fold(0.0, f64::max) * 1.05;
     let names = MARGIN + cells.iter().map(|(cell, _)| width(&cell.name())).max()? + 12;
-    let (top, row, medians) = (88, 28, 90);
+    let top = 88;
+    let row = 28;
+    let medians = 90;
     let height = top + row * size(cells.len()) + 56;
     let how = "dot: median, bar: the middle 90 % of the runs, line: all runs";
     chart(&title, how, (WIDTH + names, height), |area| {
@@ -109,7 +111,8 @@ pub fn distribution(summary: &Summary) -> Option<String> {
         for (number, (cell, spread)) in cells.iter().enumerate() {
             let y = top + row * size(number) + row / 2;
             let at = |value: f64| (plot.backend_coord(&(value, 0)).0, y);
-            let (line, bar) = (colours(metric, spread.max).0, colours(metric, spread.p95).1);
+            let line = colours(metric, spread.max).0;
+            let bar = colours(metric, spread.p95).1;
             area.draw(&PathElement::new([at(spread.min), at(spread.max)], rgb(line)))?;
             area.draw(&PathElement::new([at(spread.p5), at(spread.p95)], rgb(bar).stroke_width(12)))?;
             area.draw(&Circle::new(at(spread.median), 5, rgb(colours(metric, spread.median).0).filled()))?;
@@ -135,7 +138,8 @@ pub fn heat_map(summary: &Summary) -> Option<String> {
         }
         values
     };
-    let (columns, rows) = (values(0), values(1));
+    let columns = values(0);
+    let rows = values(1);
     let first = summary.cells[0].passed.part;
     let is_same = summary.cells.iter().all(|cell| cell.passed.part.total_cmp(&first).is_eq());
     let impact = summary.main_metric().filter(|_| is_same);
@@ -163,7 +167,8 @@ pub fn heat_map(summary: &Summary) -> Option<String> {
     // Very many columns get no texts.
     let step = if columns.len() > CELLS_MAX { 12 } else { widest.clamp(72, 220) };
     let left = MARGIN + rows.iter().map(|value| width(value)).fold(width(down), i32::max) + 12;
-    let (top, row_height) = (122, 36);
+    let top = 122;
+    let row_height = 36;
     let extent = (
         left + (step * size(columns.len())).max(width(across)) + MARGIN,
         top + row_height * size(rows.len()) + MARGIN,

@@ -30,7 +30,8 @@ pub(crate) fn running_on(cluster: &Cluster, service: &str) -> BTreeSet<String> {
 
 /// The host of each running task of a service. A host with several tasks is repeated.
 pub(crate) fn hosts_of_tasks(cluster: &Cluster, service: &str) -> Vec<String> {
-    let (objects, view) = (cluster.objects(), cluster.simulation().view());
+    let objects = cluster.objects();
+    let view = cluster.simulation().view();
     let mut services = objects.services();
     let service = services.find(|(_, entry)| !entry.removed && entry.name == service).map(|(id, _)| id);
     let is_running = |task: &TaskEntry| {

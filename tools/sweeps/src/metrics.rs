@@ -152,7 +152,8 @@ pub(crate) fn measure(outcome: &RunOutcome) -> Metrics {
     let mut metrics = Metrics::new();
     let mut unfinished = BTreeSet::new();
     for measurement in &outcome.recording.measurements {
-        let (mut service, mut traffic) = (None, None);
+        let mut service = None;
+        let mut traffic = None;
         for label in &measurement.labels {
             match label {
                 Label::Service(id) => service = Some(objects.service_name(*id)),

@@ -30,7 +30,8 @@ pub fn parquet(rows: &[Row]) -> Vec<u8> {
     let mut schema = vec![Struct(vec![(4, Text("runs".to_owned())), (5, I32(size(columns.len())))])];
     let mut chunks = Vec::new();
     for (name, column) in &columns {
-        let (start, present) = (file.len(), presence(column));
+        let start = file.len();
+        let present = presence(column);
         for first in (0..rows.len()).step_by(PAGE_ROWS) {
             file.extend(page(column, &present, first..rows.len().min(first + PAGE_ROWS)));
         }
@@ -52,7 +53,8 @@ pub fn parquet(rows: &[Row]) -> Vec<u8> {
     let bytes = (file.len() - MAGIC.len()) as i64;
     let group = Struct(vec![(1, List(chunks)), (2, I64(bytes)), (3, I64(row_count))]);
     let groups = if rows.is_empty() { Vec::new() } else { vec![group] };
-    let (version, created_by) = (I32(1), Text("swarm-sim".to_owned()));
+    let version = I32(1);
+    let created_by = Text("swarm-sim".to_owned());
     let footer =
         vec![(1, version), (2, List(schema)), (3, I64(row_count)), (4, List(groups)), (6, created_by)];
     let footer = Struct(footer).to_bytes();
@@ -110,7 +112,8 @@ fn page(column: &Column, present: &[bool], rows: Range<usize>) -> Vec<u8> {
             }
         }
     }
-    let (data_page, bytes) = (I32(0), size(data.len()));
+    let data_page = I32(0);
+    let bytes = size(data.len());
     let encodings = Struct(vec![(1, I32(count)), (2, I32(PLAIN)), (3, I32(RLE)), (4, I32(RLE))]);
     let mut page = Struct(vec![(1, data_page), (2, I32(bytes)), (3, I32(bytes)), (5, encodings)]).to_bytes();
     page.extend(data);

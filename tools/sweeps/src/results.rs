@@ -139,7 +139,8 @@ impl CheckedResults {
         seeds: Range<u64>,
     ) -> Self {
         let mut expected = seeds.flat_map(|seed| cells.iter().map(move |cell| (seed, cell))).peekable();
-        let (mut checked, mut current_seed) = (CheckedResults::default(), Results::default());
+        let mut checked = CheckedResults::default();
+        let mut current_seed = Results::default();
         for (index, line) in bytes.split_inclusive(|byte| *byte == b'\n').enumerate() {
             let text = std::str::from_utf8(line).unwrap_or_default().trim_end_matches(['\r', '\n']);
             let parsed = parse(text);
@@ -220,7 +221,8 @@ mod tests {
 
     #[test]
     fn a_file_that_is_cut_off_anywhere_keeps_its_complete_seeds() {
-        let (whole, first) = (text("ours", 4..6), text("ours", 4..5));
+        let whole = text("ours", 4..6);
+        let first = text("ours", 4..5);
         for length in 0..whole.len() - 1 {
             let checked = read(&whole.as_bytes()[..length]);
             assert!(!checked.is_complete && checked.defect.is_none(), "{length}");

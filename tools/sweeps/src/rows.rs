@@ -69,7 +69,8 @@ pub(crate) enum Column {
 pub(crate) fn columns(rows: &[Row]) -> Vec<(String, Column)> {
     fn names<'a, T: 'a>(of: impl Iterator<Item = &'a BTreeMap<String, T>>) -> BTreeSet<&'a String> {
         // Nearly all rows have the same names as the one before.
-        let (mut names, mut last) = (BTreeSet::new(), None::<&BTreeMap<String, T>>);
+        let mut names = BTreeSet::new();
+        let mut last = None::<&BTreeMap<String, T>>;
         for row in of.filter(|row| last.replace(row).is_none_or(|last| !last.keys().eq(row.keys()))) {
             names.extend(row.keys());
         }

@@ -88,7 +88,8 @@ impl Runner {
     /// Runs all cells with these seeds on the threads of the current pool. `done` gets the results of each seed in order,
     /// as soon as all earlier seeds are done. Once it breaks, no further seed is started.
     pub fn run(&self, seeds: Range<u64>, done: &mut (dyn FnMut(Results) -> ControlFlow<()> + Send)) {
-        let (plain, seeded) = (families(&self.scenarios), families(&self.seeded));
+        let plain = families(&self.scenarios);
+        let seeded = families(&self.seeded);
         let tie_seeds = self.sweep.tie_seeds();
         let run = |seed| {
             let (rows, has_tasks) = self.rows(seed, &plain);
@@ -128,7 +129,8 @@ impl Sweep {
     /// If the scenario of a cell is wrong.
     pub fn run(&self, done: &mut (dyn FnMut(Vec<Row>) + Send)) -> Result<(), SweepError> {
         let scenarios = if self.storm_minutes().is_some() { Vec::new() } else { self.scenarios()? };
-        let (families, cells) = (families(&scenarios), self.cells());
+        let families = families(&scenarios);
+        let cells = self.cells();
         let run =
             |seed| Results { rows: rows_of_seed(self, &cells, &families, seed).0, ..Results::default() };
         in_order(self.seeds(), &run, &mut |results| {
@@ -185,7 +187,8 @@ mod tests {
 
     #[test]
     fn no_seed_is_started_after_a_break() {
-        let (started, mut passed_on) = (AtomicU64::new(0), 0);
+        let started = AtomicU64::new(0);
+        let mut passed_on = 0;
         let run = |_| {
             started.fetch_add(1, Ordering::Relaxed);
             std::thread::sleep(std::time::Duration::from_millis(1));

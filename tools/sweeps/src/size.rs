@@ -121,7 +121,8 @@ fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64])
     let serving = Serving::of(&cluster);
     let mut reasons = vec![BTreeSet::new(); services.len()];
     let mut leaves_data = vec![false; services.len()];
-    let (second, minute) = (SimDuration::from_secs(1), SimDuration::from_secs(60));
+    let second = SimDuration::from_secs(1);
+    let minute = SimDuration::from_secs(60);
     let mut running: Vec<(SimDuration, Vec<u64>)> = Vec::new();
     // A global service needs no task on the lost host, even if no manager is left to say so, unless that is its only one.
     let global = cluster.objects().services().filter(|(_, service)| service.mode == ServiceMode::Global);
@@ -129,8 +130,10 @@ fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64])
     let names = global.iter();
     let is_spared: BTreeSet<String> =
         names.filter(|name| running_on(&cluster, name).contains(host)).cloned().collect();
-    let (mut fewest, mut last) = (desired.to_vec(), desired.to_vec());
-    let (crashed, mut seen) = (cluster.now(), None);
+    let mut fewest = desired.to_vec();
+    let mut last = desired.to_vec();
+    let crashed = cluster.now();
+    let mut seen = None;
     cluster.crash(host);
     while cluster.now().since(crashed) < REPAIR_TIME {
         let step = if cluster.now().since(crashed) < minute.times(3) { second } else { minute };

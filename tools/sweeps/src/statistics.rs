@@ -21,8 +21,10 @@ impl Share {
     /// The proportion of `count` runs out of `all`.
     #[must_use]
     pub fn new(count: usize, all: usize) -> Self {
-        let (count, all) = (float(count), float(all).max(1.0));
-        let (part, square) = (count / all, Z_95 * Z_95);
+        let count = float(count);
+        let all = float(all).max(1.0);
+        let part = count / all;
+        let square = Z_95 * Z_95;
         let centre = part + square / (2.0 * all);
         let half_width = Z_95 * (part * (1.0 - part) / all + square / (4.0 * all * all)).sqrt();
         let end = |value: f64| (value / (1.0 + square / all)).clamp(0.0, 1.0);
@@ -65,7 +67,8 @@ impl Spread {
         // With linear interpolation.
         let quantile = |probability: f64| {
             let rank = probability * float(last);
-            let (below, above) = (at(rank.floor()), at(rank.ceil()));
+            let below = at(rank.floor());
+            let above = at(rank.ceil());
             below + (above - below) * rank.fract()
         };
         Some(Spread {
@@ -126,7 +129,9 @@ pub(crate) fn difference_among(pairs: &[(f64, f64)], differences: usize) -> Opti
 pub(crate) fn share_difference_among(pairs: &[(f64, f64)], differences: usize) -> Option<(f64, f64, f64)> {
     let (mean, ..) = difference_among(pairs, differences)?;
     let changes = |by: f64| float(pairs.iter().filter(|(before, after)| after - before == by).count()) + 0.5;
-    let (more, less, count) = (changes(1.0), changes(-1.0), float(pairs.len()) + 2.0);
+    let more = changes(1.0);
+    let less = changes(-1.0);
+    let count = float(pairs.len()) + 2.0;
     let centre = (more - less) / count;
     let half_width = bonferroni_z(differences) * (more + less - (more - less) * centre).sqrt() / count;
     Some((mean, (centre - half_width).clamp(-1.0, mean), (centre + half_width).clamp(mean, 1.0)))

@@ -145,19 +145,7 @@ impl Survival {
             .collect();
         let names: BTreeSet<&String> = results.iter().flat_map(|result| result.at_once.keys()).collect();
         let services = names.iter().filter_map(|name| Service::worst_case(name, &results)).collect();
-        let all = results
-            .iter()
-            .flat_map(|result| result.shortfalls.iter().map(|shortfall| (shortfall, result.seed)));
-        let mut all: Vec<(&Shortfall, u64)> = all.collect();
-        all.sort_by_key(|(shortfall, seed)| Reverse((shortfall.running, *seed)));
-        let worst = |(shortfall, seed): (&Shortfall, u64)| {
-            let is_alike = |other: &Shortfall| {
-                (&other.service, other.running) == (&shortfall.service, shortfall.running)
-            };
-            let is_general = results.iter().all(|result| result.shortfalls.iter().any(is_alike));
-            (shortfall.service.clone(), (shortfall.clone(), (!is_general).then_some(seed)))
-        };
-        let shortfalls = all.into_iter().map(worst).collect();
+        let shortfalls = worst_shortfalls(&results);
         let mut survival = Survival {
             unit,
             domains,
@@ -212,7 +200,8 @@ impl Survival {
         };
         let Experiment { cluster, domains, seed, .. } =
             Experiment::new(scenario, self.unit, self.keep, at_once.seed);
-        let (start, fatal) = (scenario.setup.until, &at_once.domains[..]);
+        let start = scenario.setup.until;
+        let fatal = &at_once.domains[..];
         let end = start + RECOVERY_TIME;
         let (last, survived) = fatal.split_last().expect("a fatal loss is not empty");
         let is_last =
@@ -309,35 +298,40 @@ impl Experiment {
 
     /// What must be lost at once to leave each service too few tasks, or none of its proxies.
     fn lose_at_once(&self) -> FatalLosses {
-        let loss_of = |services: &[String], least: u64, reason| {
-            let hosts: Vec<String> =
-                services.iter().flat_map(|name| hosts_of_tasks(&self.cluster, name)).collect();
-            let tasks =
-                |members: &[String]| hosts.iter().filter(|host| members.contains(host)).count() as u64;
-            let mut fullest: Vec<_> =
-                self.domains.iter().map(|(name, members)| (Reverse(tasks(members)), name)).collect();
-            fullest.sort_unstable();
-            let mut left = hosts.len() as u64;
-            let is_needed = |(Reverse(tasks), _): &(Reverse<u64>, &String)| {
-                let is_enough = left >= least;
-                left -= tasks;
-                is_enough
+        let mut losses = FatalLosses::new();
+        for service in self.cluster.services() {
+            let least = self.serving.least(service);
+            let Some(of_tasks) = self.smallest_loss(&[service.to_owned()], least, DownReason::TasksDown)
+            else {
+                continue;
             };
-            let mut domains: Vec<String> =
-                fullest.into_iter().take_while(is_needed).map(|(_, name)| name.clone()).collect();
-            domains.sort_unstable();
-            (!domains.is_empty()).then_some(FatalLoss { domains, seed: self.seed, reason })
-        };
-        let fatal_loss = |service: &str| {
-            let of_tasks =
-                loss_of(&[service.to_owned()], self.serving.least(service), DownReason::TasksDown)?;
-            let proxies = loss_of(self.serving.proxies_of(service), 1, DownReason::ProxyDown);
-            Some((
-                service.to_owned(),
-                proxies.filter(|loss| loss.domains.len() < of_tasks.domains.len()).unwrap_or(of_tasks),
-            ))
-        };
-        self.cluster.services().filter_map(fatal_loss).collect()
+            let of_proxies = self.smallest_loss(self.serving.proxies_of(service), 1, DownReason::ProxyDown);
+            let smaller = of_proxies.filter(|loss| loss.domains.len() < of_tasks.domains.len());
+            losses.insert(service.to_owned(), smaller.unwrap_or(of_tasks));
+        }
+        losses
+    }
+
+    /// The fewest failure domains whose loss leaves these services fewer than `least` tasks in total. None if they have
+    /// fewer already.
+    fn smallest_loss(&self, services: &[String], least: u64, reason: DownReason) -> Option<FatalLoss> {
+        let hosts: Vec<String> =
+            services.iter().flat_map(|name| hosts_of_tasks(&self.cluster, name)).collect();
+        let tasks_on = |members: &[String]| hosts.iter().filter(|host| members.contains(host)).count() as u64;
+        let mut fullest_first: Vec<_> =
+            self.domains.iter().map(|(name, members)| (Reverse(tasks_on(members)), name)).collect();
+        fullest_first.sort_unstable();
+        let mut tasks_left = hosts.len() as u64;
+        let mut domains = Vec::new();
+        for (Reverse(tasks), name) in fullest_first {
+            if tasks_left < least {
+                break;
+            }
+            tasks_left -= tasks;
+            domains.push(name.clone());
+        }
+        domains.sort_unstable();
+        (!domains.is_empty()).then_some(FatalLoss { domains, seed: self.seed, reason })
     }
 
     /// The next loss of an adversarial order for a service.
@@ -348,7 +342,8 @@ impl Experiment {
         lost: &[String],
         target: Target,
     ) -> Option<String> {
-        let (managers, running) = (cluster.managers(), running_on(cluster, service));
+        let managers = cluster.managers();
+        let running = running_on(cluster, service);
         let has_leader = cluster.leader().is_some();
         let danger = |members: &[String]| {
             let manages = has_leader && members.iter().any(|host| managers.contains(&host.as_str()));
@@ -372,7 +367,9 @@ impl Experiment {
                 hosts_of_tasks(&self.cluster, service).len() as u64 >= self.serving.least(service)
             })
             .collect();
-        let (mut cluster, mut gone, mut lost) = (self.cluster.fork(), BTreeMap::new(), Vec::new());
+        let mut cluster = self.cluster.fork();
+        let mut gone = BTreeMap::new();
+        let mut lost = Vec::new();
         let mut without_data = FatalLosses::new();
         while let Some(domain) = next(&cluster, &lost) {
             self.domains[&domain].iter().for_each(|host| cluster.crash(host));
@@ -397,6 +394,24 @@ impl Experiment {
         }
         InTurn { fatal: gone, without_data }
     }
+}
+
+/// For each service that lacks tasks before any loss: its worst shortfall, and the seed of that unless all seeds have it.
+fn worst_shortfalls(results: &[SeedResult]) -> BTreeMap<String, (Shortfall, Option<u64>)> {
+    let mut with_seeds: Vec<(&Shortfall, u64)> = Vec::new();
+    for result in results {
+        with_seeds.extend(result.shortfalls.iter().map(|shortfall| (shortfall, result.seed)));
+    }
+    // The worst come last, and replace the others in the map.
+    with_seeds.sort_by_key(|(shortfall, seed)| Reverse((shortfall.running, *seed)));
+    let mut worst = BTreeMap::new();
+    for (shortfall, seed) in with_seeds {
+        let is_alike =
+            |other: &Shortfall| other.service == shortfall.service && other.running == shortfall.running;
+        let is_general = results.iter().all(|result| result.shortfalls.iter().any(is_alike));
+        worst.insert(shortfall.service.clone(), (shortfall.clone(), (!is_general).then_some(seed)));
+    }
+    worst
 }
 
 fn keep_shorter(shortest: &mut FatalLosses, losses: FatalLosses) {

@@ -187,7 +187,8 @@ impl Sweep {
                 "write the sweep with `sweep --plan`",
             );
         }
-        let (mut names, mut cells) = (BTreeSet::new(), 1_u64);
+        let mut names = BTreeSet::new();
+        let mut cells = 1_u64;
         for Varied { name, values } in &self.vary {
             if !names.insert(name) {
                 return refused(
@@ -335,7 +336,8 @@ impl Sweep {
     /// The scenario of each cell (none for storms), and a SHA-256 digest of all that the runs of a seed depend on. Files
     /// count by their contents, in the order in which they are read, so the digest stays when they move.
     pub(crate) fn scenarios_and_digest(&self) -> Result<(Vec<Scenario>, String), SweepError> {
-        let (mut digest, mut may_use_home) = (Context::new(&SHA256), false);
+        let mut digest = Context::new(&SHA256);
+        let mut may_use_home = false;
         let mut add = |bytes: &[u8]| {
             digest.update(&(bytes.len() as u64).to_le_bytes());
             digest.update(bytes);

@@ -32,7 +32,8 @@ pub(crate) struct Sequel<'a> {
 impl Sequel<'_> {
     /// The text of its file.
     pub(crate) fn write(self, name: &str, about: &str) -> Option<String> {
-        let (mut file, setup) = (edit::value(self.text)?, &self.scenario.setup);
+        let mut file = edit::value(self.text)?;
+        let setup = &self.scenario.setup;
         let mut timeline = file["timeline"].as_array().cloned().unwrap_or_default();
         for event in self.events {
             let mut entry = json!({ "at": time(setup.until) });

@@ -34,7 +34,8 @@ pub(super) fn run(arguments: &CompareArguments, changes: Vec<(String, String)>) 
     let bar = progress::bar(count, "{bar:40} {pos} of {len} seeds under both systems");
     let metrics = |seed| compare(seed).map(|comparison| comparable(&comparison)).inspect(|_| bar.inc(1));
     let sample = || {
-        let (mut samples, mut withheld) = (Samples::new(), BTreeMap::<String, u64>::new());
+        let mut samples = Samples::new();
+        let mut withheld = BTreeMap::<String, u64>::new();
         for first in seeds.clone().step_by(BATCH as usize) {
             let batch = (first..seeds.end.min(first.saturating_add(BATCH))).into_par_iter();
             let (runs, reasons): (Vec<Vec<Metric>>, Vec<Vec<String>>) =
@@ -92,7 +93,8 @@ fn comparable(comparison: &Comparison) -> (Vec<Metric>, Vec<String>) {
 
 /// The metrics that differ between the systems.
 fn table(samples: Samples, runs: u64) -> Text {
-    let (mut table, mut equal) = (Table::new().gap(3), 0);
+    let mut table = Table::new().gap(3);
+    let mut equal = 0;
     table.toned_row(["", "", "Swarm", "Kubernetes"].map(|cell| (Tone::Heading, cell.to_owned())).into());
     for ((_, subject, measure), samples) in samples {
         let [swarm, kubernetes] = samples.map(Sample::summary);

@@ -104,7 +104,8 @@ impl Game<'_> {
     }
 
     fn lab(&self, opening: &Opening) -> Result<Lab, CliError> {
-        let (options, client) = (ScenarioOptions::default(), Client::without_files());
+        let options = ScenarioOptions::default();
+        let client = Client::without_files();
         let mut lab = Lab::new(&opening.scenario, &self.mission.name, &options, &client)?;
         lab.advance_to(opening.begins);
         lab.use_language(self.locale);
@@ -133,7 +134,8 @@ impl Game<'_> {
 
     /// The prediction, the steps and the explanation. False if the learner leaves before their end.
     fn lesson(&mut self) -> Result<bool, CliError> {
-        let (mission, locale) = (self.mission, self.locale);
+        let mission = self.mission;
+        let locale = self.locale;
         let mut text = prose::paragraphs(mission.intro.iter().chain([&mission.question]));
         for (index, answer) in mission.answers.iter().enumerate() {
             text.append(prose::paragraph(&format!("  {}  ", letter(index)), answer));
@@ -186,7 +188,8 @@ impl Game<'_> {
         let all: Vec<String> =
             (0..self.mission.answers.len()).map(|index| letter(index).to_string()).collect();
         let index_of = |line: &str| all.iter().position(|letter| letter.eq_ignore_ascii_case(line.trim()));
-        let (letters, locale) = (all.join(", "), self.locale);
+        let letters = all.join(", ");
+        let locale = self.locale;
         match &mut self.input {
             Input::Pipe(lines) => {
                 let Some(line) =
@@ -277,7 +280,8 @@ impl Game<'_> {
     fn goal(&mut self) -> Result<ExitStatus, CliError> {
         self.state_goal()?;
         self.print_message("mission-words")?;
-        let (mut attempt, mut hints) = (self.attempt()?, self.mission.hints.iter().enumerate());
+        let mut attempt = self.attempt()?;
+        let mut hints = self.mission.hints.iter().enumerate();
         while let Some(lines) = self.read(&attempt.lab)? {
             match lines.split_whitespace().collect::<Vec<_>>()[..] {
                 [] => {}
@@ -325,7 +329,8 @@ impl Game<'_> {
 
     /// Checks the lines so far. True if they reach the goal.
     fn check(&self, attempt: &mut Attempt) -> Result<bool, CliError> {
-        let (mission, locale) = (self.mission, self.locale);
+        let mission = self.mission;
+        let locale = self.locale;
         let report = progress::during(&say!(locale, "mission-checking"), || {
             signals::with_fatal_ctrl_c(|| mission.check(&attempt.solution, locale))
         });
@@ -367,7 +372,8 @@ impl Game<'_> {
         let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
         let outcome =
             super::super::simulate(&scenario, name, || runner::run(&scenario, options, &mut NoRunObserver))?;
-        let (from, to) = (self.mission.goal_opening().begins, failure.at + AFTERMATH);
+        let from = self.mission.goal_opening().begins;
+        let to = failure.at + AFTERMATH;
         output::print(&prose::heading(&say!(self.locale, "mission-happens")))?;
         output::print(&prose::story(&story_between_in(&outcome.recording, from, to, self.locale)))
     }

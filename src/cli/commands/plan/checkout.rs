@@ -95,7 +95,8 @@ impl Checkout {
 
 /// An ignored file may have been generated from the new sources. With an old date, `make` generates it again.
 fn copy_as_outdated(from: &Path, to: &Path) -> io::Result<()> {
-    let (mut original, mut copy) = (File::open(from)?, File::create_new(to)?);
+    let mut original = File::open(from)?;
+    let mut copy = File::create_new(to)?;
     io::copy(&mut original, &mut copy)?;
     copy.set_modified(UNIX_EPOCH)?;
     copy.set_permissions(original.metadata()?.permissions())

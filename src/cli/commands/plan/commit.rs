@@ -49,7 +49,8 @@ impl Commit {
         let id = git::commit_id(top, reference)?;
         let entry = |line: &String| {
             let (head, name) = line.split_once('\t')?;
-            let (path, id) = (top.join(name), head.rsplit(' ').next()?.to_owned());
+            let path = top.join(name);
+            let id = head.rsplit(' ').next()?.to_owned();
             let entry = match head.split(' ').next()? {
                 "040000" => Entry::Folder,
                 "120000" => Entry::Link(id),

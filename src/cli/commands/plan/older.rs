@@ -86,7 +86,8 @@ impl<'a> Older<'a> {
                 "name the stack file itself, with `--render COMMAND` if it is a template, or give --was the old file",
             ));
         }
-        let (here, folder) = (client(STANDARD), client(&names[0]).folder);
+        let here = client(STANDARD);
+        let folder = client(&names[0]).folder;
         // Earlier files may come from another project.
         let last_file = PathBuf::from(here.path_of(&names[names.len() - 1]));
         let top = git::top(last_file.parent().unwrap_or(&last_file), Path::new(&here.folder))?;
@@ -106,7 +107,9 @@ impl<'a> Older<'a> {
                 |why| CliError::refused(format!("git cannot read {reference}:{name}: {why}"), help);
             commit.file(&path).map_err(unreadable).map(|old| (path, old))
         };
-        let (mut files, mut paths, mut has_committed_file) = (Vec::new(), Vec::new(), false);
+        let mut files = Vec::new();
+        let mut paths = Vec::new();
+        let mut has_committed_file = false;
         let mut total = Budget::new(&limits::REFERENCED_FILES);
         for (name, file) in names.iter().zip(new) {
             let (path, old) = find(name)?;

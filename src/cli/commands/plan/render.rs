@@ -36,7 +36,8 @@ pub(super) fn run(
     let output = child::output(child, &limits::STACK_FILE, ERROR_BYTES_MAX)
         .map_err(|error| failure(&error.to_string(), usage))?;
     if !output.status.success() {
-        let (status, errors) = (output.status.to_string(), String::from_utf8_lossy(&output.stderr));
+        let status = output.status.to_string();
+        let errors = String::from_utf8_lossy(&output.stderr);
         return Err(match std::io::stderr().is_terminal() {
             true => failure(format!("{status}\n{errors}").trim_end(), usage),
             false => failure(

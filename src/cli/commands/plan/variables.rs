@@ -36,7 +36,8 @@ impl EnvFiles {
     }
 
     fn parse(&self, is_strict: bool) -> Result<Variables, CliError> {
-        let (environment, mut total) = (variables(), Budget::new(&limits::EXPANDED_TEXT));
+        let environment = variables();
+        let mut total = Budget::new(&limits::EXPANDED_TEXT);
         let mut all = environment.clone();
         for file in &self.0 {
             let text = String::from_utf8_lossy(&file.contents).replace("\r\n", "\n");
@@ -95,7 +96,8 @@ fn entry(text: &str) -> Result<Option<(&str, Written<'_>, &str)>, &'static str> 
         let text = line.split(" #").next().unwrap_or_default().trim();
         return Ok(Some((name, Written { text, quote: None }, next)));
     };
-    let (inner, mut is_escaped) = (&rest.trim_start_matches(BLANKS)[1..], false);
+    let inner = &rest.trim_start_matches(BLANKS)[1..];
+    let mut is_escaped = false;
     let is_end = |c: char| {
         let is_end = c == quote && !is_escaped;
         is_escaped = c == '\\' && !is_escaped;
@@ -111,7 +113,8 @@ impl Written<'_> {
         if self.quote == Some('\'') {
             return Ok(Some(self.text.replace("\\'", "'")));
         }
-        let (mut value, mut rest) = (String::new(), self.text);
+        let mut value = String::new();
+        let mut rest = self.text;
         while let Some(at) = rest.find(|c| c == '$' || c == '\\' && self.quote.is_some()) {
             value.push_str(&rest[..at]);
             let (mark, after) = rest[at..].split_at(1);

@@ -16,7 +16,9 @@ const CANDIDATES_MAX: usize = 20;
 
 pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let (source, full) = load(&arguments.selection)?;
-    let (text, label, locale) = (source.text()?, &source.label, arguments.lang);
+    let text = source.text()?;
+    let label = &source.label;
+    let locale = arguments.lang;
     if source.is_stack {
         let problem = format!("{label} is a stack file, which has no timeline");
         return Err(CliError::refused(problem, "`--without` needs a scenario"));
@@ -52,7 +54,8 @@ pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     }
     let mut report = Text::new();
     for WrittenEntry { lines, at, text, .. } in entries {
-        let (line, at) = (lines.start().to_string(), at.to_string());
+        let line = lines.start().to_string();
+        let at = at.to_string();
         report.push(Tone::Heading, say!(locale, "without-entry", line, at, text));
         report.end_line();
     }

@@ -38,7 +38,8 @@ pub(super) async fn serve(
             tokio::spawn(timeout(READ_TIMEOUT, refuse(connection)));
             continue;
         };
-        let (router, tls) = (router.clone(), tls.clone());
+        let router = router.clone();
+        let tls = tls.clone();
         tokio::spawn(async move {
             match tls {
                 None => answer(connection, router).await,
@@ -57,8 +58,8 @@ async fn answer(connection: impl AsyncRead + AsyncWrite + Unpin + Send + 'static
     static COUNT: AtomicU64 = AtomicU64::new(0);
     let mut http = http1::Builder::new();
     http.timer(TokioTimer::new()).header_read_timeout(READ_TIMEOUT);
-    let (number, router) =
-        (ConnectionNumber(COUNT.fetch_add(1, Ordering::Relaxed)), TowerToHyperService::new(router));
+    let number = ConnectionNumber(COUNT.fetch_add(1, Ordering::Relaxed));
+    let router = TowerToHyperService::new(router);
     let service = service_fn(move |mut request: hyper::Request<hyper::body::Incoming>| {
         request.extensions_mut().insert(number);
         router.call(request)

@@ -19,7 +19,8 @@ const TICK: Duration = Duration::from_millis(100);
 
 /// Runs towards a time for one slice. True if there is more to do.
 fn slice(session: &mut Session, end: SimTime) -> bool {
-    let (began, mut step) = (Instant::now(), STEP_MIN);
+    let began = Instant::now();
+    let mut step = STEP_MIN;
     while session.cluster().now() < end && session.failure().is_none() {
         if began.elapsed() > SLICE {
             return true;

@@ -68,7 +68,8 @@ async fn answer(State(address): State<Address>, mut request: axum::extract::Requ
         request.note_credentials();
     }
     let is_head = parts.method == Method::HEAD;
-    let (served, host) = (address.served, address.host);
+    let served = address.served;
+    let host = address.host;
     let asked = request.clone();
     let user_agent = parts.headers.get(header::USER_AGENT).and_then(|agent| agent.to_str().ok());
     let connection = parts.extensions.get().map_or(0, |ConnectionNumber(number)| *number);

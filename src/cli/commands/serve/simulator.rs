@@ -49,7 +49,8 @@ async fn ask(served: &Arc<Served>, question: &str) -> Option<Response> {
     let question: Value = serde_json::from_str(question).unwrap_or_default();
     let entered = match question["line"].as_str().filter(|_| question["ask"] == "shell") {
         Some(line) => {
-            let (served, line) = (Arc::clone(served), line.to_owned());
+            let served = Arc::clone(served);
+            let line = line.to_owned();
             spawn_blocking(move || served.enter(&line)).await.ok()?
         }
         None => Err(r#"a served cluster answers only {"ask": "shell", "line": "..."}"#.to_owned()),

@@ -13,7 +13,8 @@ use super::{Search, capacity};
 impl Search<'_> {
     /// `place` is that of the answer, or else of the last attempt.
     pub(super) fn text(&self, index: usize, assumptions: &[String]) -> String {
-        let (shown, days) = (&self.attempts[index], self.arguments.days);
+        let shown = &self.attempts[index];
+        let days = self.arguments.days;
         let has_updates = self.attempts[..=index].iter().any(|attempt| attempt.waiting().next().is_some());
         let columns = ["workers", "availability", "updates"];
         let mut table = Table::with_header(columns.into_iter().take(2 + usize::from(has_updates)))
@@ -40,7 +41,7 @@ impl Search<'_> {
         let placements = match shown.placements {
             1 => String::new(),
             count => format!(
-                "The last figure is the lowest of {count} deployments, which index tasks differently.\n"
+                "The last figure is the lowest of {count} deployments, which place tasks differently.\n"
             ),
         };
         format!(
@@ -55,8 +56,10 @@ impl Search<'_> {
 
     /// The verdict on an attempt. It names the services that lack tasks, or the weakest one if that misses the target.
     fn headline(&self, index: usize) -> String {
-        let (shown, target) = (&self.attempts[index], self.arguments.keep);
-        let (count, workers) = (shown.workers(), counted(shown.workers(), "worker"));
+        let shown = &self.attempts[index];
+        let target = self.arguments.keep;
+        let count = shown.workers();
+        let workers = counted(shown.workers(), "worker");
         let Some(Sizing { availability: Availability { weakest, weakest_part, .. }, .. }) = &shown.sizing
         else {
             let reasons: String =
@@ -201,6 +204,7 @@ fn remarks(last: &Attempt, counts_limits: bool) -> String {
 }
 
 /// How often not all tasks run, if that depends on ties.
+/// The end of a sentence about missing tasks, if ties decide that: ` in 3 of 30 deployments`.
 fn placement_caveat(attempt: &Attempt) -> String {
     match attempt.race {
         Some((0, _)) => " if ties are broken by ID".to_owned(),

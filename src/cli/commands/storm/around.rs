@@ -51,7 +51,8 @@ pub(super) fn run(
     } else {
         Properties::OfFile
     };
-    let (text, owned_source) = (source.text()?, source.clone());
+    let text = source.text()?;
+    let owned_source = source.clone();
     let parse = move |text: &str| {
         Scenario::parse_beside(text, &owned_source.label, &ScenarioOptions::default(), &owned_source.client())
     };

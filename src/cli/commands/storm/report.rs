@@ -25,9 +25,10 @@ use crate::{advice, output};
 /// A finding names at most so many expectations, and so many failed commands.
 const LINES_MAX: usize = 3;
 
-/// `paths` are the files of the findings.
+/// The whole output of a search. `paths` are the files of the findings.
 pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths: &[PathBuf]) -> Text {
-    let (mut text, label) = (Text::new(), &source.label);
+    let mut text = Text::new();
+    let label = &source.label;
     let tried = coverage(&report.levels);
     let anyway =
         LazyCell::new(|| failed_commands(&run_with_facts(&base.read(&base.text(&Case::default())), None)));
@@ -55,6 +56,15 @@ pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths:
         text.push(Tone::Faint, format!("   swarm-sim run {}\n", quoted(path)));
     }
     text.end_line();
+    write_what_held(&mut text, base, report, &tried);
+    for line in assumptions(base, report, source) {
+        paragraph(&mut text, Tone::Faint, "", &line);
+    }
+    text
+}
+
+/// Appends how many properties no fault has broken, and how many were not tested. `tried` describes the cases.
+fn write_what_held(text: &mut Text, base: &Base, report: &Report, tried: &str) {
     let broken =
         report.broken_anyway.len() + report.found.iter().map(|finding| finding.broken.len()).sum::<usize>();
     let is_early = |(index, expectation): &(usize, &Expectation)| {
@@ -71,37 +81,41 @@ pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths:
         (false, _) if held == 0 => format!("Tried {tried}."),
         (false, _) => format!("Tried {tried}. {} held in all of them.", properties(base, held, "other ")),
     };
-    let repairs = if base.bounds.are_repaired { "Each fault is repaired." } else { "No fault is repaired." };
-    let survival = (!base.survival.is_empty()).then(|| {
-        "The search looks for a service that loses its last replica or its data, or does not recover."
-            .to_owned()
-    });
-    let cluster = source.is_stack.then(|| capacity::sentence(&base.scenario.setup));
-    let programs = source.is_stack.then(|| {
-        "Programs are assumed to run until they are stopped, unless the stack, a known image or --images says otherwise.".to_owned()
-    });
-    let placement = format!("{repairs} With another placement of the tasks, other hosts can matter.");
-    let placement = Some(placement).filter(|_| !report.levels.is_empty());
-    paragraph(&mut text, Tone::Plain, "", &ending);
+    paragraph(text, Tone::Plain, "", &ending);
     if early > 0 {
-        let (count, verb) = (counted(early as u64, "expectation"), plural(early as u64, "ends", "end"));
+        let count = counted(early as u64, "expectation");
+        let verb = plural(early as u64, "ends", "end");
         paragraph(
-            &mut text,
+            text,
             Tone::Plain,
             "",
             &format!("Not tested: {count} that {verb} before the first faults, at {} s.", base.calm),
         );
     }
-    for line in survival
-        .into_iter()
-        .chain(placement)
-        .chain(cluster)
-        .chain(source.assumptions(&base.scenario))
-        .chain(programs)
-    {
-        paragraph(&mut text, Tone::Faint, "", &line);
+}
+
+/// A sentence for each assumption and limit of the search.
+fn assumptions(base: &Base, report: &Report, source: &ScenarioSource) -> Vec<String> {
+    const SURVIVAL: &str =
+        "The search looks for a service that loses its last replica or its data, or does not recover.";
+    const PROGRAMS: &str = "Programs are assumed to run until they are stopped, unless the stack, a known image or --images says otherwise.";
+    let mut lines = Vec::new();
+    if !base.survival.is_empty() {
+        lines.push(SURVIVAL.to_owned());
     }
-    text
+    if !report.levels.is_empty() {
+        let repairs =
+            if base.bounds.are_repaired { "Each fault is repaired." } else { "No fault is repaired." };
+        lines.push(format!("{repairs} With another placement of the tasks, other hosts can matter."));
+    }
+    if source.is_stack {
+        lines.push(capacity::sentence(&base.scenario.setup));
+    }
+    lines.extend(source.assumptions(&base.scenario));
+    if source.is_stack {
+        lines.push(PROGRAMS.to_owned());
+    }
+    lines
 }
 
 fn properties(base: &Base, count: u64, other: &str) -> String {
@@ -122,6 +136,7 @@ fn run(base: &Base, case: &Case) -> (RunOutcome, Vec<Option<Unmet>>) {
     run_for_unmet(&base.read(&base.text(case)), Locale::ENGLISH)
 }
 
+/// Appends what a case breaks, its faults, and the causes. `broken` are indexes of expectations.
 /// `anyway` are the commands that also fail without any added fault.
 fn write_finding(
     text: &mut Text,
@@ -131,7 +146,8 @@ fn write_finding(
     anyway: &[(String, SimTime)],
     number: &str,
 ) {
-    let ((outcome, unmet), scenario) = (run(base, case), base.read(&base.text(case)));
+    let (outcome, unmet) = run(base, case);
+    let scenario = base.read(&base.text(case));
     let is_about_data = |index: &usize| {
         scenario.expectations[*index]
             .extended_conditions()
@@ -190,17 +206,29 @@ fn evidence(Found { case, alike, .. }: &Found) -> String {
 /// A sentence for each service or expectation that has failed in a run.
 fn failures(base: &Base, case: &Case, broken: &[usize], outcome: &RunOutcome) -> Vec<String> {
     if base.survival.is_empty() {
-        let line = |index: &usize| {
-            let (judgement, line) = (&outcome.judgements[*index], base.scenario.expectations[*index].at.line);
-            format!("line {line}, {}: {}", judgement.expected, shortened(&judgement.seen))
-        };
-        let more =
-            broken.iter().skip(LINES_MAX).map(|index| base.scenario.expectations[*index].at.line.to_string());
-        let more: Vec<String> = more.collect();
-        let rest = (!more.is_empty())
-            .then(|| format!("and {} {}", plural(more.len() as u64, "line", "lines"), list(more.clone())));
-        return broken.iter().take(LINES_MAX).map(line).chain(rest).collect();
+        failed_expectations(base, broken, outcome)
+    } else {
+        failed_services(base, case, broken, outcome)
     }
+}
+
+/// A sentence for each of the first failed expectations, and the line numbers of the others.
+fn failed_expectations(base: &Base, broken: &[usize], outcome: &RunOutcome) -> Vec<String> {
+    let line = |index: &usize| {
+        let judgement = &outcome.judgements[*index];
+        let line = base.scenario.expectations[*index].at.line;
+        format!("line {line}, {}: {}", judgement.expected, shortened(&judgement.seen))
+    };
+    let more =
+        broken.iter().skip(LINES_MAX).map(|index| base.scenario.expectations[*index].at.line.to_string());
+    let more: Vec<String> = more.collect();
+    let rest = (!more.is_empty())
+        .then(|| format!("and {} {}", plural(more.len() as u64, "line", "lines"), list(more.clone())));
+    broken.iter().take(LINES_MAX).map(line).chain(rest).collect()
+}
+
+/// A sentence for each service that has lost its replicas or its data, or has not recovered.
+fn failed_services(base: &Base, case: &Case, broken: &[usize], outcome: &RunOutcome) -> Vec<String> {
     let mut seen = BTreeSet::new();
     if case.step_count() == 0 {
         let checks =
@@ -226,6 +254,7 @@ fn failures(base: &Base, case: &Case, broken: &[usize], outcome: &RunOutcome) ->
     services.map(sentence).collect()
 }
 
+/// How a service has failed a check, as the predicate of a sentence: `is down for 12 s`.
 fn loss(Survival { need, service, .. }: &Survival, outcome: &RunOutcome) -> String {
     let census = &outcome.recording.census;
     let id = census.services().filter(|(_, candidate)| candidate.name == *service).last().map(|(id, _)| id);

@@ -124,7 +124,8 @@ impl Folder {
             };
             return Ok(Some(format!("the runs of another sweep{cause}")));
         }
-        let (old, new) = (previous.seeds(), runner.sweep().seeds());
+        let old = previous.seeds();
+        let new = runner.sweep().seeds();
         let adds_seeds =
             purpose == Purpose::Run && old.start == new.start && old.end < new.end && !has_shards;
         Ok((old != new && !adds_seeds).then(|| format!("the runs with the seeds {}..{}", old.start, old.end)))

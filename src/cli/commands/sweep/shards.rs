@@ -29,7 +29,8 @@ pub(super) fn plan(runner: &Runner, path: &Path, count: u64, force: bool) -> Res
     for old in shards_and_results(path)? {
         transaction.remove(&old)?;
     }
-    let (shards, is_private) = (runner.sweep().shards(count), runner.sweep().may_contain_secrets());
+    let shards = runner.sweep().shards(count);
+    let is_private = runner.sweep().may_contain_secrets();
     let create = if is_private { NewFile::create_private } else { NewFile::create };
     for (number, shard) in shards.iter().enumerate() {
         let mut file = create(&shard_file(path, number))?;
@@ -104,7 +105,9 @@ fn read_shards(folder: &Path) -> Result<(Runner, Vec<Shard>), CliError> {
         let problem = format!("{} belongs to another sweep", quoted(path));
         CliError::refused(problem, "write the shards again with --plan")
     };
-    let (mut whole, mut shards, mut next) = (None::<Runner>, Vec::new(), manifest.seeds().start);
+    let mut whole = None::<Runner>;
+    let mut shards = Vec::new();
+    let mut next = manifest.seeds().start;
     loop {
         let path = shard_file(folder, shards.len());
         if !path.exists() {
@@ -112,7 +115,8 @@ fn read_shards(folder: &Path) -> Result<(Runner, Vec<Shard>), CliError> {
             return Err(CliError::refused(problem, "copy it here, or write all shards again with --plan"));
         }
         let shard = read_sweep(&path)?;
-        let (seeds, sweep) = (shard.seeds(), shard.with_seeds(manifest.seeds()));
+        let seeds = shard.seeds();
+        let sweep = shard.with_seeds(manifest.seeds());
         let runner = match whole {
             Some(runner) => Some(runner).filter(|runner| *runner.sweep() == sweep),
             None => Some(Runner::new(sweep).map_err(|error| in_file(&path, error))?)
@@ -132,7 +136,9 @@ fn read_shards(folder: &Path) -> Result<(Runner, Vec<Shard>), CliError> {
 
 /// The results of each shard. It is an error if some are incomplete or belong elsewhere.
 fn read_all_results(runner: &Runner, shards: &[Shard]) -> Result<Vec<CheckedResults>, CliError> {
-    let (mut all, mut defects, mut commands) = (Vec::new(), String::new(), Vec::new());
+    let mut all = Vec::new();
+    let mut defects = String::new();
+    let mut commands = Vec::new();
     for shard in shards {
         let path = shard.results();
         let checked = runner.read(&read_results(&path)?, shard.seeds.clone());

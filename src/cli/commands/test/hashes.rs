@@ -43,7 +43,8 @@ pub(super) fn pins_beside(folder: &Path) -> Result<Pins, CliError> {
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => String::new(),
         Err(error) => return Err(CliError::file(&path, "read", error)),
     };
-    let (mut hashes, mut version) = (BTreeMap::new(), FIRST_VERSION);
+    let mut hashes = BTreeMap::new();
+    let mut version = FIRST_VERSION;
     for (number, line) in text.lines().enumerate() {
         let invalid =
             |help| CliError::refused(format!("{}:{}: invalid line", path.display(), number + 1), help);

@@ -31,7 +31,7 @@ pub struct Attempt {
     pub sizing: Option<Sizing>,
     /// The services that lack tasks before any loss.
     pub shortfalls: Vec<Shortfall>,
-    /// If that depends on ties: in how many deployments with random ones some do, and how many were tried.
+    /// If ties decide whether all tasks run: how many deployments with random ties lack tasks, and how many were tried.
     pub race: Option<(u64, u64)>,
     /// The number of deployments of which it has the lowest availability. More than one only if the first reaches the target.
     pub placements: u64,
@@ -42,6 +42,8 @@ pub struct Attempt {
 }
 
 impl Attempt {
+    /// Deploys the stack, and measures its availability and its updates.
+    ///
     /// Each host fails once in `days` days. `target` is an availability from 0 to 1. With `varies_ties`, all tasks must
     /// also run if the scheduler chooses among equal nodes at random; otherwise the attempt is the first run in which they do not.
     /// A large stack that fails anyway is tried in that way only with `is_last`, when no larger cluster follows.
@@ -54,27 +56,18 @@ impl Attempt {
         varies_ties: bool,
         is_last: bool,
     ) -> Self {
-        let seeded =
-            |seed| Some(with_random_ties(&scenario, seed)).filter(|variant| !shortfalls(variant).is_empty());
-        // The tasks of a single service fit in any order or in none.
         let services = known_images::services_of(&scenario.setup).len() as u64;
-        let has_ties = varies_ties && services > 1;
-        let fails = has_ties && !shortfalls(&scenario).is_empty();
-        let is_small = services * SEEDS <= WORK_MAX;
-        let seeds = if has_ties && (is_small || is_last || !fails) {
-            (WORK_MAX / services).clamp(SEEDS / 3, SEEDS)
+        // The tasks of a single service fit in any order or in none.
+        let (mut scenario, race) = if varies_ties && services > 1 {
+            find_race(scenario, services, is_last)
         } else {
-            0
+            (scenario, None)
         };
-        let unlucky: Vec<Scenario> = (0..seeds).into_par_iter().filter_map(seeded).collect();
-        let failed = unlucky.len() as u64;
-        let race = (if fails { failed < seeds } else { failed > 0 }).then_some((failed, seeds));
-        let scenario = unlucky.into_iter().next().filter(|_| !fails).unwrap_or(scenario);
         let mut judged = with_costs(&scenario, days);
         let reaches = |judged: &Option<(Sizing, _)>| {
             judged.as_ref().is_some_and(|(sizing, _)| sizing.availability.part >= target)
         };
-        let (mut scenario, mut placements) = (scenario, 1);
+        let mut placements = 1;
         if varies_ties
             && (reaches(&judged) || is_last)
             && let Some(worst) = &mut judged
@@ -83,7 +76,8 @@ impl Attempt {
             placements += others;
             scenario = worst_placement(worst, scenario, others, days);
         }
-        let (is_enough, (sizing, costs)) = (reaches(&judged), judged.unzip());
+        let is_enough = reaches(&judged);
+        let (sizing, costs) = judged.unzip();
         Attempt {
             shortfalls: if sizing.is_none() { shortfalls(&scenario) } else { Vec::new() },
             updates: if is_enough { updates::updates(&scenario) } else { Vec::new() },
@@ -147,20 +141,23 @@ impl Attempt {
                 UpdateEnd::Finishes(_) | UpdateEnd::Waits(_) | UpdateEnd::Fails => None,
             })
         });
-        let loss = |is_lasting| {
-            let gains = self.costs.iter().filter(|cost| !cost.is_global).filter_map(|cost| {
-                let other = fewer
-                    .costs
-                    .iter()
-                    .find(|other| (&other.host, &other.service) == (&cost.host, &cost.service))?;
-                (other.running(is_lasting) < cost.running(is_lasting))
-                    .then_some((cost, other.replica_seconds))
-            });
-            let (cost, _) = gains.min_by(|(_, seconds), (_, other)| other.total_cmp(seconds))?;
-            let (service, host) = (cost.service.clone(), cost.host.clone());
-            Some(Check::Loss { service, host, least: cost.running(is_lasting), is_lasting })
-        };
-        update.or_else(|| loss(true)).or_else(|| loss(false))
+        update.or_else(|| self.costliest_loss(fewer, true)).or_else(|| self.costliest_loss(fewer, false))
+    }
+
+    /// Of the losses of a host that leave a service more tasks here than in `fewer`, the one that costs most there. With
+    /// `is_lasting`, tasks are counted at the end of the outage, and otherwise at its worst moment.
+    fn costliest_loss(&self, fewer: &Attempt, is_lasting: bool) -> Option<Check> {
+        let gains = self.costs.iter().filter(|cost| !cost.is_global).filter_map(|cost| {
+            let other = fewer
+                .costs
+                .iter()
+                .find(|other| (&other.host, &other.service) == (&cost.host, &cost.service))?;
+            (other.running(is_lasting) < cost.running(is_lasting)).then_some((cost, other.replica_seconds))
+        });
+        let (cost, _) = gains.min_by(|(_, seconds), (_, other)| other.total_cmp(seconds))?;
+        let service = cost.service.clone();
+        let host = cost.host.clone();
+        Some(Check::Loss { service, host, least: cost.running(is_lasting), is_lasting })
     }
 
     fn witness(&self, check: &Check, name: &str) -> Option<String> {
@@ -192,11 +189,31 @@ impl Attempt {
             condition[when.0] = when.1.clone();
             condition
         };
-        let (text, scenario, expect) =
-            (&*self.text, &self.scenario, conditions.into_iter().map(timed).collect());
+        let text = &*self.text;
+        let scenario = &self.scenario;
+        let expect = conditions.into_iter().map(timed).collect();
         let about = format!("{question} with {}?", reports::counted(self.workers(), "worker"));
         Sequel { text, scenario, seed: scenario.seed, events, end, expect }.write(name, &about)
     }
+}
+
+/// Deploys a stack with random ties, to see whether they decide that all tasks run. Returns a scenario in which some do
+/// not, or else the given one, and the value of [`Attempt::race`].
+fn find_race(scenario: Scenario, services: u64, is_last: bool) -> (Scenario, Option<(u64, u64)>) {
+    let lacks_tasks = |scenario: &Scenario| !shortfalls(scenario).is_empty();
+    let fails_as_given = lacks_tasks(&scenario);
+    let is_large = services * SEEDS > WORK_MAX;
+    if fails_as_given && is_large && !is_last {
+        return (scenario, None);
+    }
+    let seeds = (WORK_MAX / services).clamp(SEEDS / 3, SEEDS);
+    let variants = (0..seeds).into_par_iter().map(|seed| with_random_ties(&scenario, seed));
+    let failing: Vec<Scenario> = variants.filter(lacks_tasks).collect();
+    let failed = failing.len() as u64;
+    if fails_as_given {
+        return (scenario, (failed < seeds).then_some((failed, seeds)));
+    }
+    (failing.into_iter().next().unwrap_or(scenario), (failed > 0).then_some((failed, seeds)))
 }
 
 fn with_random_ties(scenario: &Scenario, seed: u64) -> Scenario {

@@ -48,7 +48,8 @@ fn update(mut cluster: Cluster, service: &str) -> UpdateEnd {
     let mut seen = Vec::new();
     for steps in 1..STEPS_MAX {
         cluster.run_for(STEP);
-        let (status, tasks) = (cluster.service(service), cluster.tasks(service));
+        let status = cluster.service(service);
+        let tasks = cluster.tasks(service);
         if !matches!(status.update(), None | Some(UpdateState::Updating | UpdateState::Completed)) {
             return UpdateEnd::Fails;
         }

@@ -16,10 +16,6 @@ impl Survival {
     /// The answer, and a table of all services.
     #[must_use]
     pub fn text(&self) -> String {
-        let domains = |count: usize| match self.unit {
-            Unit::Host => counted(count as u64, "host"),
-            Unit::Zone => counted(count as u64, "zone"),
-        };
         let lacks = |(shortfall, seed): &(Shortfall, Option<u64>)| match seed {
             Some(seed) => format!("  With seed {seed}, {shortfall}\n"),
             None => format!("  {shortfall}\n"),
@@ -35,7 +31,21 @@ impl Survival {
                 if self.keep == Replicas::Count(1) { "a running task" } else { "enough running tasks" };
             return format!("{text}No service has {what} at the end of the scenario.\n");
         };
-        text += &self.headline(weakest, &domains(weakest.at_once.domains.len() - 1));
+        text += &self.headline(weakest, &self.counted_domains(weakest.at_once.domains.len() - 1));
+        format!("{text}{}\n{}{}{}", self.table(), self.remarks(), self.what_was_tried(), self.definitions())
+    }
+
+    /// `2 hosts`, or `2 zones`.
+    fn counted_domains(&self, count: usize) -> String {
+        match self.unit {
+            Unit::Host => counted(count as u64, "host"),
+            Unit::Zone => counted(count as u64, "zone"),
+        }
+    }
+
+    /// A row for each service, with the losses that it survives.
+    fn table(&self) -> String {
+        let domains = |count| self.counted_domains(count);
         let mut table = Table::with_header([
             "service",
             "survives at once",
@@ -71,10 +81,13 @@ impl Survival {
                 "-",
             ]);
         }
-        text += &table.to_string();
-        text += &format!("\n{}", self.remarks());
+        table.to_string()
+    }
+
+    /// The orders and seeds that were tried, and how far the answer can be trusted.
+    fn what_was_tried(&self) -> String {
         let seeds = counted(self.seeds as u64, "seed");
-        text += &match self.orders {
+        match self.orders {
             Orders::Exhaustive => {
                 format!("All orders were tried with {seeds}. Other seeds may place tasks less favourably.")
             }
@@ -89,13 +102,17 @@ impl Survival {
                     worse_at_most(orders * self.seeds)
                 )
             }
-        };
+        }
+    }
+
+    /// What "at once" and "one after the other" mean in the table.
+    fn definitions(&self) -> String {
         let enough = match self.keep {
             Replicas::Count(1) => "some task runs".to_owned(),
             Replicas::Count(count) => format!("{count} replicas run (all, if there are fewer)"),
             Replicas::Percent(percent) => format!("{percent} % of the replicas run"),
         };
-        text + &format!(
+        format!(
             "\nAt once: {enough} all the time. One after the other: the cluster has two minutes after each loss to \
              replace the tasks,\nwhich takes a quorum of managers. A service also needs its proxy, and the data in its mounts; anonymous\nvolumes do not count.\n"
         )
@@ -104,7 +121,8 @@ impl Survival {
     /// What the smallest fatal loss does to the weakest service. `fewer` is what that survives.
     fn headline(&self, weakest: &Service, fewer: &str) -> String {
         let FatalLoss { domains, seed, reason } = &weakest.at_once;
-        let (name, lost) = (&weakest.name, joined(domains, "and"));
+        let name = &weakest.name;
+        let lost = joined(domains, "and");
         let least = weakest.least;
         let loses = match reason {
             DownReason::ProxyDown => "loses the proxy in front of it".to_owned(),
@@ -139,7 +157,8 @@ impl Survival {
     fn remarks(&self) -> String {
         let data = |service: &Service| {
             let FatalLoss { domains, seed, .. } = service.without_data.as_ref()?;
-            let (name, lost) = (&service.name, joined(domains, "and"));
+            let name = &service.name;
+            let lost = joined(domains, "and");
             Some(format!("{name} runs without its data after the loss of {lost} (seed {seed}).\n"))
         };
         let mut lines: String = self.services.iter().filter_map(data).collect();
