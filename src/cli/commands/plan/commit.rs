@@ -10,7 +10,7 @@ use super::git;
 use crate::failure::CliError;
 use crate::files::{canonical, read_regular};
 
-/// As in Linux.
+/// How many symbolic links are followed in one path, as in Linux.
 const LINKS_MAX: usize = 40;
 
 /// A commit. All paths are absolute, and lead into its work tree.
@@ -38,9 +38,9 @@ pub(super) enum OldFile {
     Content(Vec<u8>),
     /// The commit does not have it.
     Absent,
-    /// It is ignored, or outside the repository.
+    /// The file is ignored, or outside the repository.
     Private,
-    /// It is in a submodule whose old commit the clone lacks.
+    /// The file is in a submodule whose old commit the clone lacks.
     Unfetched,
 }
 
@@ -67,7 +67,7 @@ impl Commit {
         Ok(Commit { top: top.to_owned(), id, entries, moved: OnceLock::new() })
     }
 
-    /// Its submodules, each with its commit if the clone has that.
+    /// The submodules of the commit, each with its own commit if the clone has that.
     pub(super) fn submodules(&self) -> impl Iterator<Item = (&Path, Option<&Commit>)> {
         self.entries.iter().filter_map(|(path, entry)| match entry {
             Entry::Submodule(commit) => Some((path.as_path(), commit.as_deref())),
@@ -151,8 +151,12 @@ impl Commit {
     /// The files of interest that have been deleted since.
     pub(super) fn deleted(&self, is_wanted: &dyn Fn(&Path) -> bool) -> Vec<&Path> {
         let gone = self.entries.keys().map(PathBuf::as_path).filter(|path| is_wanted(path) && !path.exists());
-        let own = gone.filter(|path| !git::is_skipped(path) && !self.moved().values().any(|old| old == path));
-        own.chain(self.submodules().filter_map(|(_, inner)| inner).flat_map(|inner| inner.deleted(is_wanted)))
+        let deleted_here =
+            gone.filter(|path| !git::is_skipped(path) && !self.moved().values().any(|old| old == path));
+        deleted_here
+            .chain(
+                self.submodules().filter_map(|(_, inner)| inner).flat_map(|inner| inner.deleted(is_wanted)),
+            )
             .collect()
     }
 

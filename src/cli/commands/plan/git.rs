@@ -19,15 +19,15 @@ pub(super) const HOOK_VARIABLES: [&str; 5] =
 /// The top of the work tree with a folder. A submodule counts as a part of the project that contains `here`.
 pub(super) fn top(folder: &Path, here: &Path) -> Result<PathBuf, CliError> {
     let path = |line: String| canonical(Path::new(line.trim_end_matches(['\r', '\n'])));
-    let own = text(folder, &["rev-parse", "--show-toplevel"])?.map(path).map_err(|error| {
+    let innermost = text(folder, &["rev-parse", "--show-toplevel"])?.map(path).map_err(|error| {
         let problem = format!("git finds no repository for {}: {error}", folder.display());
         CliError::refused(problem, "run this in a clone, or give --was the old file")
     })?;
-    let mut top = own.clone();
+    let mut top = innermost.clone();
     while !canonical(here).starts_with(&top) {
         match listing(&top, &["rev-parse", "--show-superproject-working-tree"])?.pop() {
             Some(outer) => top = path(outer),
-            None => return Ok(own),
+            None => return Ok(innermost),
         }
     }
     Ok(top)
@@ -128,7 +128,8 @@ fn command(folder: &Path) -> Command {
     // Only these variables lead from the work tree of a bare repository to it.
     let path = |name| env::var_os(name).map(|path| canonical(Path::new(&path)));
     if let Some((repository, top)) = path("GIT_DIR").zip(path("GIT_WORK_TREE"))
-        && canonical(folder).ancestors().find(|own| *own == top || own.join(".git").exists()) == Some(&top)
+        && canonical(folder).ancestors().find(|ancestor| *ancestor == top || ancestor.join(".git").exists())
+            == Some(&top)
     {
         command.env("GIT_DIR", repository).env("GIT_WORK_TREE", top);
     }
