@@ -85,3 +85,13 @@ fn a_run_says_that_node_labels_are_assumed() {
     let ran = run(&folder, &["run", "stack.yml"]);
     assert!(ran.code == 0 && ran.stdout.contains("assumed to have the node labels"), "{}", ran.stdout);
 }
+
+/// The workflows run the same script on Windows and macOS.
+#[cfg(unix)]
+#[test]
+fn referenced_files_are_found_from_any_folder() {
+    let mut script = std::process::Command::new("bash");
+    script.args([concat!(env!("CARGO_MANIFEST_DIR"), "/.ci/native-paths"), env!("CARGO_BIN_EXE_swarm-sim")]);
+    let ran = crate::common::finish(script);
+    assert_eq!(ran.code, 0, "{}", ran.stderr);
+}

@@ -5,8 +5,8 @@ use std::fs::File;
 use std::io::ErrorKind;
 use std::path::Path;
 
-use crate::go;
 use crate::limits::{self, Budget};
+use crate::paths::{self, path_text};
 
 /// The files and environment variables of a docker client.
 #[derive(Clone)]
@@ -40,7 +40,7 @@ impl Client<'static> {
     /// A client in a folder of this machine, given by its absolute path.
     #[must_use]
     pub fn on_disk(folder: &str) -> Self {
-        Client { folder: folder.to_owned(), files: &read_from_disk, ..Client::without_files() }
+        Client { folder: path_text(Path::new(folder)), files: &read_from_disk, ..Client::without_files() }
     }
 }
 
@@ -56,13 +56,18 @@ impl Client<'_> {
     #[must_use]
     pub fn folder_of(&self, path: &str) -> String {
         let path = self.path_of(path);
-        path.rsplit_once('/').map_or(String::new(), |(folder, _)| folder.to_owned())
+        Path::new(&path).parent().map(path_text).unwrap_or_default()
     }
 
-    /// The absolute path of a file, whose path is relative to the folder of the client.
+    /// The absolute path of a file, whose path is relative to the folder of the client. Its separators are forward
+    /// slashes, also on Windows.
     #[must_use]
     pub fn path_of(&self, path: &str) -> String {
-        go::absolute(&self.folder, path)
+        // The docker client does not clean such a path, which may be one of a host of the cluster.
+        if path.starts_with('/') {
+            return path.to_owned();
+        }
+        path_text(&paths::resolve(Path::new(&self.folder), Path::new(path)))
     }
 
     /// Does work with a copy of the client that reads at most [`limits::REFERENCED_FILES`] in total.

@@ -12,7 +12,7 @@ use std::{fmt, io};
 use serde_json::Value;
 
 use self::recording::{Outcome, Recording};
-use crate::{Client, FileError, Objects, Stack, StackError, go};
+use crate::{Client, FileError, Objects, Stack, StackError, paths};
 
 /// The folder in which the recorded client ran.
 const FOLDER: &str = "/srv/stacks/demo";
@@ -168,7 +168,7 @@ fn first_difference(what: &str, expected: &str, found: &str) -> Option<String> {
 impl Recording {
     /// A file that the recorded client could read.
     fn file(&self, path: &str) -> Result<Vec<u8>, FileError> {
-        let is_meant = |name: &str| go::absolute(FOLDER, name) == path;
+        let is_meant = |name: &str| paths::resolve(Path::new(FOLDER), Path::new(name)) == Path::new(path);
         match self.support_files.iter().find(|(name, _)| is_meant(name)) {
             Some((_, contents)) => Ok(contents.clone().into_bytes()),
             None if path == FOLDER => Err(FileError::IsFolder),

@@ -83,22 +83,6 @@ pub(crate) fn float(exponential: &str) -> String {
     if fraction.is_empty() { format!("{sign}{whole}") } else { format!("{sign}{whole}.{fraction}") }
 }
 
-/// A path relative to a folder, without `.` and `..`. An absolute path stays as it is.
-pub(crate) fn absolute(folder: &str, path: &str) -> String {
-    if path.starts_with('/') {
-        return path.to_owned();
-    }
-    let mut steps: Vec<&str> = Vec::new();
-    for step in folder.split('/').chain(path.split('/')) {
-        match step {
-            "" | "." => {}
-            ".." => drop(steps.pop()),
-            _ => steps.push(step),
-        }
-    }
-    format!("/{}", steps.join("/"))
-}
-
 /// True for absolute paths of Windows: `C:\data`, `\\server\share\data`.
 pub(crate) fn is_absolute_on_windows(path: &str) -> bool {
     let is_slash = |c: char| matches!(c, '\\' | '/');
@@ -137,11 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn paths_are_made_absolute() {
-        assert_eq!(absolute("/srv/demo", "./a/../b//c/"), "/srv/demo/b/c");
-        assert_eq!(absolute("/srv/demo", "../.."), "/");
-        assert_eq!(absolute("/srv/demo", "/a/../b"), "/a/../b");
-        assert_eq!(absolute("/srv/demo", ""), "/srv/demo");
+    fn absolute_paths_of_windows_are_recognized() {
         for (path, is_absolute) in
             [("C:\\x", true), ("C:x", false), ("\\\\server\\share\\x", true), ("\\\\.\\pipe\\x", false)]
         {

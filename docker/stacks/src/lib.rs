@@ -19,6 +19,7 @@ mod interpolate;
 pub mod limits;
 mod load;
 mod networking;
+mod paths;
 mod placeholders;
 mod ports;
 mod preprocessed;
@@ -59,4 +60,5 @@ pub mod internal {
     pub use crate::error::Hint;
     pub use crate::go::{bytes_per, nanos_per};
     pub use crate::interpolate::{Variables, substitute};
+    pub use crate::paths::{local_path_of_mount, path_text, simplified_path};
 }

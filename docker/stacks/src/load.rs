@@ -12,7 +12,7 @@ use crate::limits::{self, Budget};
 use crate::placeholders::{Filler, Placeholders};
 use crate::source::{Fault, Source};
 use crate::value::{Node, Path, Sources};
-use crate::{go, interpolate, schema, yaml};
+use crate::{go, interpolate, paths, schema, yaml};
 
 /// A file that `docker stack deploy -c` is given.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -183,7 +183,7 @@ impl Loader<'_> {
         };
         let mut from_files = BTreeMap::new();
         for name in &service.env_file {
-            let path = go::absolute(&self.client.folder, name);
+            let path = self.client.path_of(name);
             let variables = env_file::read(&path, self.client).map_err(|(message, detail)| Fault {
                 detail,
                 ..Fault::new(ErrorKind::File, message, node.position_of("env_file"))
@@ -208,14 +208,14 @@ impl Loader<'_> {
         }
         if mount.source.starts_with('~') {
             match self.client.variable("HOME") {
-                Some(home) => mount.source = mount.source.replacen('~', &home, 1),
+                Some(home) => mount.source = mount.source.replacen('~', &paths::in_cluster(&home), 1),
                 None => {
                     reader.warnings.push("cannot expand '~', because the environment lacks HOME".to_owned());
                 }
             }
         }
         if !go::is_absolute_on_windows(&mount.source) {
-            mount.source = go::absolute(&self.client.folder, &mount.source);
+            mount.source = paths::in_cluster(&self.client.path_of(&mount.source));
         }
         Ok(())
     }
@@ -278,7 +278,7 @@ impl Loader<'_> {
             if object.external.is_external {
                 self.move_name(kind, key, node, (&mut object.name, &mut object.external), reader)?;
             } else if object.driver.is_empty() {
-                object.file = go::absolute(&self.client.folder, &object.file);
+                object.file = self.client.path_of(&object.file);
             } else if !object.file.is_empty() {
                 let message =
                     format!("{kind} {key}: {kind}.driver and {kind}.file conflict; only use {kind}.driver");

@@ -2,6 +2,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use stacks::internal::simplified_path;
+
 /// The name of standard input as a scenario, and of standard output as a file.
 pub(crate) const STANDARD: &str = "-";
 
@@ -50,14 +52,15 @@ pub(super) fn parent(path: &Path) -> &Path {
 /// The absolute path without links and dots. Unlike [`fs::canonicalize`], it also works for a file that does not exist yet.
 pub(crate) fn canonical(path: &Path) -> PathBuf {
     let path = target(path);
-    match (fs::canonicalize(&path), path.file_name()) {
+    let resolved = match (fs::canonicalize(&path), path.file_name()) {
         (Ok(canonical), _) => canonical,
         (Err(_), Some(name)) => {
             let folder = parent(&path);
             fs::canonicalize(folder).or_else(|_| std::path::absolute(folder)).unwrap_or_default().join(name)
         }
         (Err(_), None) => path.clone(),
-    }
+    };
+    simplified_path(resolved)
 }
 
 /// True if two paths lead to the same existing file.

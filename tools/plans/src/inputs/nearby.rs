@@ -6,6 +6,7 @@ use scenarios::dump::internal::Secret;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::spec::MountKind;
 use stacks::Client;
+use stacks::internal::local_path_of_mount;
 
 use super::relative;
 use crate::unknown::{Missing, Unknown};
@@ -38,9 +39,10 @@ impl NearbyFiles {
         let mounts = deploy.services.iter().flat_map(|create| &create.spec.task.container.mounts);
         let mut sources: BTreeSet<&String> =
             mounts.filter(|mount| mount.kind == MountKind::Bind).map(|mount| &mount.source).collect();
-        sources.retain(|path| {
-            Path::new(path).starts_with(&client.folder)
-                && CONFIG_ENDINGS.iter().any(|ending| path.ends_with(ending))
+        let local_path = |source: &str| local_path_of_mount(&client.folder, source);
+        sources.retain(|source| {
+            Path::new(&local_path(source)).starts_with(&client.folder)
+                && CONFIG_ENDINGS.iter().any(|ending| source.ends_with(ending))
         });
         client.with_file_budget(|client| {
             let read = |path: &str| {
@@ -54,7 +56,10 @@ impl NearbyFiles {
                 Some((name.clone(), file))
             };
             NearbyFiles {
-                mounted: sources.iter().filter_map(|path| Some(((*path).clone(), read(path)?))).collect(),
+                mounted: sources
+                    .iter()
+                    .filter_map(|source| Some(((*source).clone(), read(&local_path(source))?)))
+                    .collect(),
                 examples: unknown.all().into_iter().filter_map(example).collect(),
             }
         })

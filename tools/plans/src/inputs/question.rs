@@ -1,5 +1,6 @@
 //! What a plan is asked about: the files of a stack, and the cluster to which they are deployed.
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 use std::sync::Arc;
 use std::time::SystemTime;
 
@@ -363,7 +364,7 @@ impl Question<'_> {
 
     /// The name of the folder of the files, as the name of a stack.
     pub(crate) fn folder_name(&self) -> String {
-        inputs::stack_name(self.client.folder.rsplit('/').next().unwrap_or_default())
+        inputs::stack_name(&Path::new(&self.client.folder).file_name().unwrap_or_default().to_string_lossy())
     }
 
     /// The name under which the files are deployed.

@@ -7,6 +7,7 @@ use scenarios::{deploy_of_objects, stack_deploy};
 use sim_core::model::Labels;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::template::{self, TemplateValues};
+use stacks::internal::path_text;
 use stacks::{
     Client, DetailedError, ErrorKind, FileError, Objects, Placeholders, Stack, StackError, StackFile,
 };
@@ -228,13 +229,14 @@ fn invalid_template(objects: &Objects) -> Option<String> {
     texts.find(|text| template::expand(text, &TemplateValues::same("name", &Labels::new())).is_err()).cloned()
 }
 
-/// The way from a folder to a file, both given by absolute paths.
+/// The relative path from a folder to a file, with forward slashes. Both are given by absolute paths. A file on another
+/// drive keeps its absolute path.
 #[must_use]
 pub fn relative(folder: &str, path: &str) -> String {
     let (folder, path) = (Path::new(folder).components(), Path::new(path).components());
     let shared = folder.clone().zip(path.clone()).take_while(|(left, right)| left == right).count();
     let way: PathBuf = folder.skip(shared).map(|_| Component::ParentDir).chain(path.skip(shared)).collect();
-    way.to_string_lossy().into_owned()
+    path_text(&way)
 }
 
 /// Refuses a name that docker refuses, before any file is read.

@@ -57,7 +57,8 @@ pub(crate) fn message(error: &StackError, client: &Client<'_>) -> String {
     if lines.len() > LINES_MAX {
         message.push_str(&format!("; and {} more", lines.len() - LINES_MAX));
     }
-    if client.folder.len() > 1 { message.replace(&format!("{}/", client.folder), "") } else { message }
+    let folder = client.path_of(".");
+    if folder.len() > 1 { message.replace(&format!("{folder}/"), "") } else { message }
 }
 
 /// The error about an input that this program cannot read.

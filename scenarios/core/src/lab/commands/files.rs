@@ -3,6 +3,7 @@ use sim_core::internal::local::ContainerDetails;
 use sim_core::model::FileKind;
 use sim_core::model::setup::Printed;
 use sim_core::model::spec::{ContainerOptions, Mount, MountKind};
+use stacks::internal::local_path_of_mount;
 
 use super::super::job::{Job, Outcome};
 use super::{Arguments, Flags};
@@ -31,7 +32,10 @@ impl Job<'_> {
     /// The home folder is the one in which the shell works.
     fn path_on_host(&self, name: &str) -> String {
         let rest = below(name, "~").or(below(name, "/root"));
-        self.client.path_of(&rest.map_or(name.to_owned(), |rest| format!(".{rest}")))
+        match rest {
+            Some(rest) => self.client.path_of(&format!(".{rest}")),
+            None => self.client.path_of(&local_path_of_mount(&self.client.folder, name)),
+        }
     }
 
     /// Where the shell keeps a file. Hosts share theirs. A container has its own, and those of what it mounts.
@@ -119,7 +123,7 @@ impl Job<'_> {
             let path = if is_inside { self.path_inside(name) } else { name.to_owned() };
             return self.provided().into_iter().find(|(known, _)| *known == path).map(|(_, text)| text);
         }
-        let is_beside = place.starts_with(&format!("{}/", self.client.folder.trim_end_matches('/')));
+        let is_beside = below(&place, &self.client.path_of(".")).is_some();
         is_beside
             .then(|| (self.client.files)(&place).ok())
             .flatten()

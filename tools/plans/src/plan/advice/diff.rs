@@ -22,7 +22,8 @@ pub(super) fn unified(document: &StackDocument<'_>, splices: &[&Splice]) -> Opti
     let is_close = |first: &Change, second: &Change| {
         second.old.start - first.old.end <= 2 * CONTEXT && may_show(first.old.end..second.old.start)
     };
-    let name = document.name.trim_start_matches("./").trim_start_matches('/');
+    let name = stacks::internal::path_text(document.name.as_ref());
+    let name = name.trim_start_matches("./").trim_start_matches('/');
     let tab = if name.contains(' ') { "\t" } else { "" };
     let mut diff = format!("--- a/{name}{tab}\n+++ b/{name}{tab}\n");
     let (mut done, mut removed, mut added) = (0, 0, 0);
