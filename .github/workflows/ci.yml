@@ -10,7 +10,8 @@ jobs:
     runs-on: ubuntu-latest
     # .ci/run installs Debian's packages.
     container: rust:1.95-bookworm
-    timeout-minutes: 40
+    # Without a cache, .ci/run takes about 25 minutes on two cores.
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -20,8 +21,25 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: Swatinem/rust-cache@v2
       - run: bash .ci/run
+  native-paths:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-15, windows-2025]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    defaults:
+      run: { shell: bash }
+    steps:
+      - uses: actions/checkout@v5
+      - run: rustup toolchain install 1.95 --profile minimal && rustup default 1.95
+      - uses: Swatinem/rust-cache@v2
+      - run: cargo test --locked --manifest-path docker/stacks/Cargo.toml --lib paths
+      - run: cargo build --locked
+      - run: bash .ci/native-paths target/debug/swarm-sim
   dependencies:
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     steps:
       - uses: actions/checkout@v5
       - uses: EmbarkStudios/cargo-deny-action@v2

@@ -10,11 +10,14 @@ jobs:
     runs-on: ubuntu-latest
     # The instruction counts are those of this compiler, and .ci/full installs Debian's packages.
     container: rust:1.95-bookworm
-    timeout-minutes: 120
+    timeout-minutes: 300
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with: { node-version: 22 }
+      - run: rustup component add clippy
       - run: apt-get update && apt-get install -y procps python3-venv
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: Swatinem/rust-cache@v2
+      # This runs every step. The log of `new-storms` has the seeds that repeat a failure.
       - run: bash .ci/full

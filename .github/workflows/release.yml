@@ -7,6 +7,7 @@ permissions: { contents: read }
 jobs:
   describe:
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     steps:
       - uses: actions/checkout@v5
       - if: github.ref_type == 'tag'
@@ -19,14 +20,24 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest Ubuntu, because the program needs the C library that it was built with, or a newer one.
-        os: [ubuntu-22.04, ubuntu-22.04-arm, macos-15-intel, macos-15, windows-2025]
+        # The program may need the C library that it was built with. The container keeps that older than the runner's.
+        include:
+          - { os: ubuntu-24.04, container: "rust:1.95-bookworm" }
+          - { os: ubuntu-24.04-arm, container: "rust:1.95-bookworm" }
+          - { os: macos-15-intel }
+          - { os: macos-15 }
+          - { os: windows-2025 }
     runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
+    timeout-minutes: 180
     defaults:
       run: { shell: bash }
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-python@v6
+      - if: matrix.container
+        run: apt-get update && apt-get install -y python-is-python3 python3-venv
+      - if: ${{ !matrix.container }}
+        uses: actions/setup-python@v6
         with: { python-version: "3.12" }
       - run: rustup toolchain install 1.95 --profile minimal --component llvm-tools && rustup default 1.95
       - run: bash .ci/package
@@ -36,6 +47,7 @@ jobs:
     if: github.ref_type == 'tag'
     needs: [full, build]
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     permissions: { contents: write }
     steps:
       - uses: actions/checkout@v5

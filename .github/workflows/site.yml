@@ -8,6 +8,7 @@ concurrency: { group: pages, cancel-in-progress: true }
 jobs:
   publish:
     runs-on: ubuntu-latest
+    timeout-minutes: 60
     environment: { name: github-pages, url: "${{ steps.deployment.outputs.page_url }}" }
     steps:
       - uses: actions/checkout@v5
