@@ -8,7 +8,7 @@ inputs:
     description: Further arguments of `swarm-sim plan`, with quotes as in a shell, such as `--stack shop -c base.yml -c prod.yml`.
     default: ""
   base:
-    description: The branch, tag or commit that is deployed now. The target branch of a pull request counts as it was when the checkout was merged.
+    description: The branch, tag or commit that is deployed now. The target branch of a pull request counts as it was when the checkout was merged. Not used if `arguments` has `--cluster` or `--was`.
     default: ${{ github.base_ref || github.event.before }}
   fail-on:
     description: When the step fails, as for `--fail-on`.
@@ -16,6 +16,9 @@ inputs:
   sarif:
     description: "`true` also uploads the findings to code scanning, which needs the permission `security-events: write`."
     default: "false"
+  category:
+    description: The category of the upload to code scanning. By default, each combination of `files` and `arguments` has its own.
+    default: ""
   token:
     description: The token that downloads the program and writes the comment.
     default: ${{ github.token }}
@@ -62,9 +65,10 @@ runs:
         SWARM_SIM_BASE: ${{ inputs.base }}
         SWARM_SIM_FAIL_ON: ${{ inputs.fail-on }}
         SWARM_SIM_SARIF: ${{ inputs.sarif }}
+        SWARM_SIM_CATEGORY: ${{ inputs.category }}
         SWARM_SIM_PULL_REQUEST: ${{ github.event.pull_request.number }}
     - if: ${{ !cancelled() && steps.plan.outputs.sarif != '' }}
       uses: github/codeql-action/upload-sarif@v4
       with:
         sarif_file: ${{ steps.plan.outputs.sarif }}
-        category: swarm-sim
+        category: ${{ steps.plan.outputs.category }}

@@ -220,3 +220,26 @@ fn the_action_reads_quotes_and_patterns_as_a_shell_does() {
     assert_eq!(runner.plan(&[("FILES", "*.yaml")]).code, 2);
     assert!(runner.plan(&[("ARGUMENTS", "--stack 'a")]).stderr.contains("Close the quote"));
 }
+
+#[test]
+fn the_action_needs_no_base_if_its_arguments_say_what_is_deployed() {
+    let runner = Runner::with_change("action-cluster", &STACK.replace("web:1", "web:2"));
+    let dump = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/pending-tasks.json");
+    fs::copy(dump, runner.0.join("dump.json")).expect("copied");
+    for arguments in ["--cluster ../dump.json", "--cluster=../dump.json", "--was ../old.yml"] {
+        let ran = runner.plan(&[("ARGUMENTS", arguments), ("BASE", ""), ("FAIL_ON", "never")]);
+        assert!(ran.code == 0 && runner.read("comment").contains("### shop"), "{ran:?}");
+    }
+}
+
+#[test]
+fn each_plan_of_a_job_has_its_own_category_in_code_scanning() {
+    let runner = Runner::with_change("action-category", &format!("# A comment\n{STACK}"));
+    let category = |input| {
+        runner.plan(&[("SARIF", "true"), input]);
+        let output = runner.read("output");
+        output.lines().find_map(|line| line.strip_prefix("category=")).expect("it is an output").to_owned()
+    };
+    assert_ne!(category(("ARGUMENTS", "--stack a")), category(("ARGUMENTS", "--stack b")));
+    assert_eq!(category(("CATEGORY", "staging")), "staging");
+}
