@@ -226,3 +226,22 @@ fn sarif_has_a_place_in_the_repository_for_a_finding_about_the_whole_stack() {
     let place = &log["runs"][0]["results"][0]["locations"][0]["physicalLocation"];
     assert_eq!(place["artifactLocation"]["uri"], "stacks/my%20shop.yml", "{}", ran.stdout);
 }
+
+#[test]
+fn sarif_puts_a_finding_without_a_line_into_the_file_of_its_stack() {
+    let root = folder("news-sarif-no-line");
+    fs::create_dir_all(root.join(".git")).expect("it can be made");
+    for (name, text) in [("c.yml", "# services:\n"), ("b.yml", ""), ("a.yml", "\0\0")] {
+        fs::write(root.join(name), text).expect("it can be written");
+    }
+    let ran = run(&root, &["plan", "c.yml", "b.yml", "a.yml", "--format", "sarif"]);
+    let log: Value = serde_json::from_str(&ran.stdout).expect("it is JSON");
+    let results = log["runs"][0]["results"].as_array().expect("it is a list");
+    assert_eq!(results.len(), 3);
+    for result in results {
+        let stack = result["properties"]["stack"].as_str().expect("it is a name");
+        let place = &result["locations"][0]["physicalLocation"];
+        assert_eq!(place["artifactLocation"]["uri"], format!("{stack}.yml"));
+        assert_eq!(place["region"]["startLine"], 1);
+    }
+}

@@ -133,7 +133,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         PlanFormat::Markdown if is_untouched => output::print_plain(&(set.to_markdown() + UNCHANGED_MARK))?,
         PlanFormat::Markdown => output::print_plain(&set.to_markdown())?,
         PlanFormat::Json => output::print_plain(&format!("{:#}\n", set.to_json()))?,
-        PlanFormat::Sarif => output::print_plain(&format!("{:#}\n", sarif::of(&set)))?,
+        PlanFormat::Sarif => output::print_plain(&format!("{:#}\n", sarif::of(&set, &files)))?,
     }
     let has_failed = fails(&set, arguments.fail_on);
     if has_failed

@@ -2,21 +2,28 @@
 use std::path::Path;
 
 use plans::PlanSet;
-use stacks::Location;
+use stacks::{Location, StackFile};
 
-/// The plans as SARIF. A file outside of any repository keeps the name with which it was given.
-pub(super) fn of(set: &PlanSet) -> serde_json::Value {
+/// The plans as SARIF. `files` has the stack files of each plan. A file outside of any repository keeps the name with which
+/// it was given.
+pub(super) fn of(set: &PlanSet, files: &[Vec<StackFile>]) -> serde_json::Value {
     let mut set = set.clone();
-    let findings = set.reports.iter_mut().flat_map(|report| &mut report.findings);
-    for at in findings.filter_map(|finding| finding.at.as_mut()) {
-        if let Some(source) = at.file.strip_suffix(super::render::SUFFIX) {
-            *at = Location { file: source.to_owned(), line: 1, column: 1, ..Location::default() };
-        }
-        if let Some(path) = in_repository(Path::new(&at.file)) {
-            at.file = path;
+    for (report, stack_files) in set.reports.iter_mut().zip(files) {
+        for finding in &mut report.findings {
+            let at = finding.at.get_or_insert_with(|| start_of(&stack_files[0].name));
+            if let Some(source) = at.file.strip_suffix(super::render::SUFFIX) {
+                *at = start_of(source);
+            }
+            if let Some(path) = in_repository(Path::new(&at.file)) {
+                at.file = path;
+            }
         }
     }
     set.to_sarif()
+}
+
+fn start_of(file: &str) -> Location {
+    Location { file: file.to_owned(), line: 1, column: 1, ..Location::default() }
 }
 
 fn in_repository(file: &Path) -> Option<String> {

@@ -1,7 +1,10 @@
 //! The alerts of documents as SARIF 2.1.0, which code scanning shows beside the lines of a pull request.
 use std::collections::BTreeMap;
+use std::path::Path;
 
 use serde_json::{Value, json};
+use stacks::Location;
+use stacks::internal::path_text;
 
 use crate::findings::Level;
 use crate::render::document::{Alert, Block, Document, Entry, Rule};
@@ -61,6 +64,7 @@ fn result(entry: &Entry, alert: &Alert, count: u64, rules: &[Rule]) -> Value {
         // Code scanning fails a check for each error, and knows no baseline but its own.
         "level": level(if alert.is_new && !alert.is_accepted { entry.level } else { Level::Note }),
         "message": { "text": message },
+        "locations": [{ "physicalLocation": physical_location(alert.at.as_ref()) }],
         "baselineState": if alert.is_new { "new" } else { "unchanged" },
         "partialFingerprints": { "swarmSimFinding/v1": format!("{}:{count}", alert.identity) },
         "suppressions": [],
@@ -72,25 +76,32 @@ fn result(entry: &Entry, alert: &Alert, count: u64, rules: &[Rule]) -> Value {
     if let Some(index) = rules.iter().position(|rule| rule.id == alert.rule) {
         result["ruleIndex"] = index.into();
     }
-    if let Some(at) = &alert.at {
-        result["locations"] = json!([{ "physicalLocation": {
-            "artifactLocation": { "uri": uri(&at.file) },
-            "region": {
-                "startLine": at.line,
-                "startColumn": at.column,
-                "endLine": at.line,
-                "endColumn": at.column + at.width,
-            },
-        } }]);
-    }
     result
+}
+
+/// Code scanning refuses a whole log if one result has no location, or a line or column below 1. So an alert without a
+/// file is put at the root of the repository.
+fn physical_location(at: Option<&Location>) -> Value {
+    let Some(at) = at else {
+        return json!({ "artifactLocation": { "uri": "." }, "region": { "startLine": 1 } });
+    };
+    let line = at.line.max(1);
+    let column = at.column.max(1);
+    json!({
+        "artifactLocation": { "uri": uri(&at.file) },
+        "region": { "startLine": line, "startColumn": column, "endLine": line, "endColumn": column + at.width },
+    })
 }
 
 /// The name of a file as a URI reference.
 fn uri(file: &str) -> String {
-    let path = file.replace('\\', "/");
+    let path = path_text(Path::new(file));
     let parts: Vec<&str> = path.split('/').filter(|part| *part != ".").collect();
-    let mut uri = String::from(if path.starts_with('/') { "file://" } else { "" });
+    let mut uri = String::new();
+    if Path::new(file).has_root() {
+        // A drive letter needs a slash before it.
+        uri.push_str(if path.starts_with('/') { "file://" } else { "file:///" });
+    }
     for byte in parts.join("/").bytes() {
         match byte.is_ascii_alphanumeric() || b"/-._~".contains(&byte) {
             true => uri.push(char::from(byte)),
