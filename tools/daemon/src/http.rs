@@ -162,9 +162,17 @@ pub(crate) fn stream_type(has_terminal: bool) -> &'static str {
     }
 }
 
-/// Encodes standard output: raw with CRLF for a terminal, otherwise as one frame of Docker's multiplexed stream.
-pub(crate) fn encode_output(output: &[u8], has_terminal: bool) -> Vec<u8> {
-    const STDOUT_HEADER: [u8; 4] = [1, 0, 0, 0];
+/// A channel of Docker's multiplexed stream, with the number that its frames begin with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Channel {
+    Stdout = 1,
+    Stderr = 2,
+    /// An error of the engine itself.
+    SystemError = 3,
+}
+
+/// Encodes output: raw with CRLF for a terminal, otherwise as one frame of Docker's multiplexed stream.
+pub(crate) fn encode_output(channel: Channel, output: &[u8], has_terminal: bool) -> Vec<u8> {
     if output.is_empty() {
         return Vec::new();
     }
@@ -173,7 +181,7 @@ pub(crate) fn encode_output(output: &[u8], has_terminal: bool) -> Vec<u8> {
         return lines.join(&b"\r\n"[..]);
     }
     let length = u32::try_from(output.len()).unwrap_or(u32::MAX);
-    [&STDOUT_HEADER[..], &length.to_be_bytes()[..], output].concat()
+    [&[channel as u8, 0, 0, 0][..], &length.to_be_bytes()[..], output].concat()
 }
 
 /// A field of an object in a request, whose name may have any case.
@@ -220,8 +228,10 @@ impl Response {
     }
 
     /// The output of a command in a container.
-    pub(crate) fn output(output: &[u8], has_terminal: bool) -> Self {
-        let body = encode_output(output, has_terminal).into();
+    pub(crate) fn output(pieces: &[(Channel, String)], has_terminal: bool) -> Self {
+        let bytes =
+            pieces.iter().flat_map(|(channel, text)| encode_output(*channel, text.as_bytes(), has_terminal));
+        let body = bytes.collect::<Vec<u8>>().into();
         Response { status: 200, body, kind: stream_type(has_terminal), in_chunks: false }
     }
 

@@ -10,6 +10,7 @@ use crate::clock::Clock;
 use crate::container::Container;
 use crate::filters::{Filters, has_label, is_true, name_matches};
 use crate::http::{Request, Response};
+use crate::stubs::execs::muted_channel;
 use crate::stubs::fixed;
 
 const FILTERS: [&str; 15] = [
@@ -134,8 +135,9 @@ pub(super) fn act(mut call: Call<'_>, reference: &str, action: &str) -> Result<R
         "start" if container.clone()?.is_running() => Ok(Reply::Done(Response::empty(304))),
         "exec" => {
             let more = request.json()?;
+            let muted = muted_channel(request);
             let request = request.json()?;
-            Ok(Reply::Done(call.stubs().execs.create(&container?, request, more)))
+            Ok(Reply::Done(call.stubs().execs.create(&container?, request, more, muted)))
         }
         "resize" => container.map(|_| Reply::Done(Response::empty(200))),
         "kill"
@@ -167,7 +169,7 @@ pub(super) fn start_exec(mut call: Call<'_>, id: &str) -> Result<Reply, Response
     let (container, command) = (engine.container(&exec.container_id)?.id, exec.command.clone());
     let overrides = exec.overrides.clone();
     let (code, output) = call.state.run_inside(call.host, &container, &command, overrides);
-    call.stubs().execs.finish(id, code, &output).map(Reply::Done)
+    call.stubs().execs.finish(id, code, output).map(Reply::Done)
 }
 
 fn matches(container: &Container, filters: &Filters) -> bool {

@@ -6,7 +6,7 @@ use sim_core::model::details::{DockerError, ErrorReason, LogRecord, LogStream};
 use sim_core::model::{DockerCommand, HostId, NodeState, TaskId};
 
 use super::{Engine, Reply, State, task_id};
-use crate::http::{Request, Response, encode_output, stream_type};
+use crate::http::{Channel, Request, Response, encode_output, stream_type};
 
 /// Logs that a client follows.
 #[derive(Clone, Debug)]
@@ -217,7 +217,7 @@ impl Format {
                     "com.docker.swarm.node.id={node},com.docker.swarm.service.id={service},com.docker.swarm.task.id={task} "
                 );
             }
-            encode_output(format!("{line}{}\n", record.text).as_bytes(), self.has_terminal)
+            encode_output(Channel::Stdout, format!("{line}{}\n", record.text).as_bytes(), self.has_terminal)
         };
         records
             .iter()
@@ -228,14 +228,11 @@ impl Format {
 
     /// An error within the stream: as text for a terminal, otherwise as a frame of its own kind.
     fn encode_error(self, error: &DockerError) -> Vec<u8> {
-        const SYSTEM_ERROR: u8 = 3;
         let text = format!("{}\n", error.api_message).into_bytes();
         if self.has_terminal {
             return text;
         }
-        let mut frame = encode_output(&text, false);
-        frame[0] = SYSTEM_ERROR;
-        frame
+        encode_output(Channel::SystemError, &text, false)
     }
 }
 

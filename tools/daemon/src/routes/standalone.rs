@@ -9,7 +9,7 @@ use sim_core::model::{HostId, TaskId};
 use super::pending::{AT_ONCE, Success, exit_status};
 use super::{Call, Pending, Reply, State, containers, images};
 use crate::container::Container;
-use crate::http::{Request, Response};
+use crate::http::{Channel, Request, Response};
 use crate::session::{ANSWER_TIMEOUT, SessionError, words_of};
 
 pub(super) fn create(mut call: Call<'_>) -> Result<Reply, Response> {
@@ -67,7 +67,7 @@ pub(super) fn act(mut call: Call<'_>, container: &Container, action: &str) -> Re
             let is_appended = container.standalone.as_ref().is_some_and(|own| own.spec.is_interpreted)
                 || container.is_running();
             let new = after.strip_prefix(&before).filter(|_| is_appended).unwrap_or(&after);
-            Ok(Reply::Done(Response::output(new.as_bytes(), container.has_terminal)))
+            Ok(Reply::Done(Response::output(&[(Channel::Stdout, new.to_owned())], container.has_terminal)))
         }
         _ => Err(containers::not_simulated(container, action)),
     }
@@ -98,6 +98,7 @@ fn run_program(state: &mut State, host: HostId, id: TaskId, limit: SimDuration) 
             &[&spec.command[..], &spec.args].concat(),
             lab::Overrides::default(),
         );
+        let output: String = output.into_iter().map(|(_, text)| text).collect();
         state.send(host, &format!("api container exit {name} {code}"), Some(&output), SimDuration::ZERO)?;
         state.run_for(SimDuration::from_nanos(1));
     } else if let Phase::Running(Some((end, _))) = own.phase

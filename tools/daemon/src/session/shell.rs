@@ -10,6 +10,7 @@ use stacks::Client;
 use super::checkpoints::Checkpoints;
 use super::script::Action;
 use super::{Noted, SessionError, SessionState};
+use crate::http::Channel;
 
 /// The number of earlier states of the shell that are kept, with its variables and files.
 const STATES_MAX: usize = 32;
@@ -58,22 +59,29 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         self.check_engine().map(|()| exchanges)
     }
 
-    /// Runs a command in a container. Returns its exit code, and all that it has printed.
+    /// Runs a command in a container. Returns its exit code, and what it has printed on each channel, in order.
     pub(crate) fn run_inside(
         &mut self,
         host: HostId,
         container: &str,
         command: &[String],
         overrides: lab::Overrides,
-    ) -> (u8, String) {
+    ) -> (u8, Vec<(Channel, String)>) {
         let exchange = Shell::exec(host, container, &words_of(command), overrides, self);
-        // The remarks of the lab would confuse programs, unless they say what is not simulated.
-        let shown =
-            exchange.output.iter().filter(|piece| exchange.is_mistake || !matches!(piece, Printed::Note(..)));
-        (
-            exchange.exit,
-            shown.map(|piece| reports::shell::printed(piece, Locale::ENGLISH).to_string()).collect(),
-        )
+        let mut output: Vec<(Channel, String)> = Vec::new();
+        for piece in &exchange.output {
+            // The remarks of the lab would confuse programs, unless they say what is not simulated.
+            if matches!(piece, Printed::Note(..)) && !exchange.is_mistake {
+                continue;
+            }
+            let channel = if matches!(piece, Printed::Out(_)) { Channel::Stdout } else { Channel::Stderr };
+            let text = reports::shell::printed(piece, Locale::ENGLISH).to_string();
+            match output.last_mut() {
+                Some((last_channel, last_text)) if *last_channel == channel => last_text.push_str(&text),
+                _ => output.push((channel, text)),
+            }
+        }
+        (exchange.exit, output)
     }
 
     /// Repeats the session in a cluster that follows the programs of containers, which requests need. That takes memory for

@@ -1,10 +1,10 @@
 //! The exec instances of `docker exec`.
 use docker_api::{ContainerBehaviour, ExecCreateRequest};
 use scenarios::lab::Overrides;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::container::{Container, hex_id};
-use crate::http::Response;
+use crate::http::{Channel, Request, Response, field_mut};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Execs(Vec<Exec>);
@@ -16,6 +16,8 @@ pub(crate) struct Exec {
     pub(crate) command: Vec<String>,
     pub(crate) overrides: Overrides,
     has_terminal: bool,
+    /// The channel that the client has left out, if it has attached to only one.
+    muted: Option<Channel>,
     exit_code: Option<i32>,
 }
 
@@ -25,6 +27,7 @@ impl Execs {
         container: &Container,
         request: ExecCreateRequest,
         more: ContainerBehaviour,
+        muted: Option<Channel>,
     ) -> Response {
         if !container.is_running() {
             return Response::error(409, &format!("container {} is not running", container.id));
@@ -38,6 +41,8 @@ impl Execs {
             command: request.cmd.0,
             overrides: Overrides { variables: more.env, user: more.user, folder: more.working_dir },
             has_terminal: request.tty,
+            // A terminal has only one channel.
+            muted: muted.filter(|_| !request.tty),
             exit_code: None,
         });
         response
@@ -48,10 +53,17 @@ impl Execs {
     }
 
     /// Records the exit code of the command, and responds with its output.
-    pub(crate) fn finish(&mut self, id: &str, exit_code: u8, output: &str) -> Result<Response, Response> {
+    pub(crate) fn finish(
+        &mut self,
+        id: &str,
+        exit_code: u8,
+        mut output: Vec<(Channel, String)>,
+    ) -> Result<Response, Response> {
         let index = self.index(id)?;
-        self.0[index].exit_code = Some(exit_code.into());
-        Ok(Response::output(output.as_bytes(), self.0[index].has_terminal))
+        let exec = &mut self.0[index];
+        exec.exit_code = Some(exit_code.into());
+        output.retain(|(channel, _)| Some(*channel) != exec.muted);
+        Ok(Response::output(&output, exec.has_terminal))
     }
 
     fn index(&self, id: &str) -> Result<usize, Response> {
@@ -71,5 +83,16 @@ impl Exec {
             "ProcessConfig": process, "OpenStdin": false, "OpenStdout": true, "OpenStderr": true, "CanRemove": false,
         });
         Response::json(200, &details)
+    }
+}
+
+/// The channel that a request for an exec instance leaves out, if it attaches to only one.
+pub(crate) fn muted_channel(request: &Request) -> Option<Channel> {
+    let mut body: Value = serde_json::from_str(&request.body).ok()?;
+    let mut is_set = |name| field_mut(&mut body, name).is_some_and(|value| *value == Value::Bool(true));
+    match (is_set("AttachStdout"), is_set("AttachStderr")) {
+        (true, false) => Some(Channel::Stderr),
+        (false, true) => Some(Channel::Stdout),
+        (true, true) | (false, false) => None,
     }
 }

@@ -312,3 +312,21 @@ fn an_engine_knows_the_networks_and_variables_of_its_containers() {
     assert!(status == 200 && ingress.contains("\"IP\":\"172.31.0.6\""), "{ingress}");
     assert_eq!(read("/networks/nowhere").0, 404);
 }
+
+#[test]
+fn exec_keeps_standard_error_apart_from_standard_output() {
+    let mut session = with_containers(&["a"]);
+    let mut output = |mut body: Value| {
+        body["Cmd"] = json!(["sh", "-c", "echo out; echo err >&2"]);
+        let exec = ask(&mut session, "POST", "/containers/a/exec", &body);
+        let exec: Value = serde_json::from_slice(&exec.body).expect("it has an id");
+        let start = format!("/exec/{}/start", exec["Id"].as_str().expect("ids are text"));
+        ask(&mut session, "POST", &start, &Value::Null).text_of_body().into_owned()
+    };
+    let stdout = "\x01\0\0\0\0\0\0\x04out\n";
+    let stderr = "\x02\0\0\0\0\0\0\x04err\n";
+    assert_eq!(output(json!({ "AttachStdout": true, "AttachStderr": true })), [stdout, stderr].concat());
+    assert_eq!(output(json!({ "AttachStdout": true })), stdout);
+    assert_eq!(output(json!({ "AttachStderr": true })), stderr);
+    assert_eq!(output(json!({ "AttachStdout": true, "Tty": true })), "out\r\nerr\r\n");
+}
