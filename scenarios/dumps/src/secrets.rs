@@ -9,6 +9,7 @@ mod places;
 pub(crate) mod proxies;
 mod readable;
 pub(crate) mod remove;
+mod wrapped;
 
 use std::fmt;
 
@@ -17,8 +18,12 @@ pub use self::errors::{conceal_error, secret_lines};
 pub use self::places::{Kind, Place, visit_dump, visit_objects, visit_service};
 pub use self::proxies::is_readable_label;
 pub use self::readable::{may_be_shown, readable_name};
+pub use self::wrapped::is_wrapped_line;
 
 pub use crate::errors::HIDDEN;
+
+/// How the digest of a value begins in a dump.
+pub const DIGEST_START: &str = "(digest-";
 
 /// A value that may be secret. It can be compared, but neither displayed nor serialized. Each of its methods but
 /// [`expose`](Secret::expose) returns only what may be printed of one kind of value.

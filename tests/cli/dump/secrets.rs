@@ -319,3 +319,27 @@ fn a_key_is_not_stored_and_a_plan_needs_it() {
         assert!(ran.code == 2 && ran.stderr.contains(problem), "{}", ran.stderr);
     }
 }
+
+#[test]
+fn the_lines_of_a_wrapped_value_are_not_printed_as_names() {
+    const LINES: [&str; 3] = ["Zmlyc3QgbGluZSBvZiBhbiBleGFtcGxl", "c2Vjb25kIGxpbmUsIGtleQ==", "cmVhbCBrZXk="];
+    let stack = format!("services: {{web: {{image: app:1, environment: {LINES:?}, labels: {LINES:?}}}}}");
+    let stub = Stub::new("wrapped", &deployed(&[&stack], b""));
+    stub.write("stack.yml", &stack);
+    stub.write("plain.yml", "services: {web: {image: app:1}}");
+    stub.write("env.yml", "services: {web: {image: app:1, env_file: key.env}}");
+    stub.write("key.env", &format!("KEY={}", LINES.join("\n")));
+    stub.output("dump -o dump.json");
+    for (command, expected) in [
+        ("dump", "(digest-"),
+        ("plan -c env.yml --was plain.yml --format markdown", "environment.(hidden)"),
+        ("plan -c stack.yml --was plain.yml --format json", "labels.(hidden)"),
+        ("plan -c plain.yml --stack shop --cluster dump.json --details", "environment.(hidden)"),
+        ("plan -c stack.yml --stack shop --cluster dump.json", "nothing changes"),
+    ] {
+        let ran = stub.run(command);
+        let text = ran.stdout + &ran.stderr;
+        let has_leak = LINES.iter().any(|line| text.contains(line.trim_end_matches('=')));
+        assert!(!has_leak && text.contains(expected), "{command}: {text}");
+    }
+}

@@ -4,7 +4,7 @@
 //! that they were added, changed or removed.
 use std::collections::{BTreeMap, BTreeSet};
 
-use scenarios::dump::internal::{Secret, readable_name};
+use scenarios::dump::internal::{HIDDEN, Secret, is_wrapped_line, readable_name};
 use sim_core::model::spec::{DEFAULT_MONITOR, HealthConfig, Labels, MountKind};
 use sim_core::model::{
     FileKind, GenericResource, NetworkId, PublishMode, Resources, RestartCondition, RestartPolicy,
@@ -146,8 +146,7 @@ pub(crate) fn differences(
         };
         let shown = |value: Option<&Secret>| value.map_or(Some(NONE), |value| value.setting(path)).map(plain);
         Some(Field {
-            // The target of a mount has no value in it.
-            path: if path.starts_with("volumes.") { plain(path) } else { plain(&readable_name(path)) },
+            path: plain(&readable_path(path, [old, new])),
             change,
             values: shown(old).zip(shown(new)),
             replaces_tasks: !KEEPS_TASKS.iter().any(|start| path.starts_with(start)),
@@ -158,6 +157,24 @@ pub(crate) fn differences(
     fields.extend(moved);
     fields.sort_by_key(|field| (field.path != "image", field.path != "deploy.replicas"));
     fields
+}
+
+/// The path of a setting, without any part of a value that has slipped into its name. `values` are the old and the new one.
+fn readable_path(path: &str, values: [Option<&Secret>; 2]) -> String {
+    // The target of a mount has no value in it.
+    if path.starts_with("volumes.") {
+        return path.to_owned();
+    }
+    for section in ["environment.", "labels.", "deploy.labels."] {
+        let Some(name) = path.strip_prefix(section) else { continue };
+        let is_wrapped = values.iter().flatten().all(|value| is_wrapped_line(name, value.expose()));
+        return if is_wrapped {
+            format!("{section}{HIDDEN}")
+        } else {
+            format!("{section}{}", readable_name(name))
+        };
+    }
+    readable_name(path)
 }
 
 /// Changes of these do not replace tasks that still fit their nodes.

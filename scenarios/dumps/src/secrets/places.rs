@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use stacks::Objects;
 use stacks::api::{ConfigSpec, Pairs, SecretSpec, ServiceSpec, TaskSpec};
 
-use super::Secret;
 use super::readable::split_name;
+use super::{Secret, is_wrapped_line};
 use crate::Dump;
 
 /// Where a value is.
@@ -40,7 +40,8 @@ pub enum Kind {
     Command(usize),
     Check(usize),
     TaskError,
-    /// What follows a colon or white space in the name of a variable, label or option.
+    /// What follows a colon or white space in the name of a variable, label or option, or all of a name that is a line of
+    /// a wrapped value.
     RestOfName,
 }
 
@@ -127,8 +128,9 @@ fn visit_task(service: &str, task: &mut TaskSpec, visitor: &mut Visitor<'_>) {
         let (name, value) =
             entry.split_once('=').map_or((entry.as_str(), None), |(name, value)| (name, Some(value)));
         let place = Place { kind: Kind::Variable, name, ..place };
+        let is_wrapped = is_wrapped_line(name, value.unwrap_or_default());
         let value = value.map(|value| format!("={}", visitor(place, Secret::new(value))));
-        *entry = place.visit_name(visitor) + &value.unwrap_or_default();
+        *entry = place.visit_name(is_wrapped, visitor) + &value.unwrap_or_default();
     }
     let mut line = |key, kind: fn(usize) -> Kind, words: &mut [String], is_first: bool| {
         for (index, word) in words.iter_mut().enumerate() {
@@ -163,18 +165,20 @@ impl<'a> Place<'a> {
         *value = visitor(self, Secret(std::mem::take(value)));
     }
 
-    fn visit_name(self, visitor: &mut Visitor<'_>) -> String {
-        let Some((name, rest)) = split_name(self.name) else { return self.name.to_owned() };
+    fn visit_name(self, is_wrapped: bool, visitor: &mut Visitor<'_>) -> String {
+        let parts = if is_wrapped { Some(("", self.name)) } else { split_name(self.name) };
+        let Some((name, rest)) = parts else { return self.name.to_owned() };
         name.to_owned() + &visitor(Place { kind: Kind::RestOfName, name, ..self }, Secret::new(rest))
     }
 
     fn pairs(self, pairs: &mut Pairs, visitor: &mut Visitor<'_>) {
         for (name, mut value) in std::mem::take(pairs) {
             let place = Place { name: &name, ..self };
+            let is_wrapped = is_wrapped_line(&name, &value);
             if !value.is_empty() {
                 place.visit(&mut value, visitor);
             }
-            pairs.insert(place.visit_name(visitor), value);
+            pairs.insert(place.visit_name(is_wrapped, visitor), value);
         }
     }
 }

@@ -1,5 +1,5 @@
 //! What may be printed of a value. Nothing is, unless a rule allows it.
-use super::{HIDDEN, Secret, is_readable_label};
+use super::{DIGEST_START, HIDDEN, Secret, is_readable_label};
 
 impl Secret {
     /// The value of the setting at a path below a service, if it cannot be secret. That includes the routes of proxies.
@@ -43,8 +43,11 @@ impl Secret {
 }
 
 /// Splits the name of a variable, label or option that has a value in it, because it was written as `NAME:value` or
-/// `NAME value` in a list.
+/// `NAME value` in a list. A name that a dump has concealed as a whole has an empty first part.
 pub(super) fn split_name(name: &str) -> Option<(&str, &str)> {
+    if name.starts_with(DIGEST_START) {
+        return Some(("", name));
+    }
     let separates = |c: char| c == ':' || c.is_whitespace();
     let rest = name.trim_start().trim_start_matches(|c| !separates(c));
     // A slash shows that a mount may be meant.
