@@ -107,9 +107,11 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     }
     let fixed = if arguments.fix { fix::apply(&questions)? } else { files.clone() };
     let files_of_all = files.concat();
-    let (mut reports, mut is_untouched) = (Vec::new(), true);
+    let mut reports = Vec::new();
+    let mut is_untouched = true;
     for (((question, options), files), old) in questions.into_iter().zip(&fixed).zip(&old_sides) {
-        let (before, question) = (question.files, Question { files, ..question });
+        let before = question.files;
+        let question = Question { files, ..question };
         let bar = progress::bar(0, "{pos} runs of the deployment, {elapsed}");
         let mut report = guarded(&bar, || plans::plan_report(&question, &options, &|| bar.inc(1)))?;
         if arguments.fix {

@@ -54,7 +54,7 @@ impl Change {
 pub(crate) struct Items<'a> {
     pub(crate) added: Vec<&'a str>,
     pub(crate) removed: Vec<&'a str>,
-    /// Those of the removed ones that are added again with [`RENEWED`].
+    /// The removed items that are added again with [`RENEWED`].
     pub(crate) edited: Vec<&'a str>,
     pub(crate) kept: usize,
 }
@@ -72,7 +72,7 @@ impl Field {
         ))
     }
 
-    /// None unless it is a printable list.
+    /// The added, removed and kept items of this setting. None unless it is a list whose values may be printed.
     pub(crate) fn items(&self) -> Option<Items<'_>> {
         let (old, new) = self.present_values().filter(|_| LISTS.contains(&self.path.as_str()))?;
         let [old, new] = [old, new]
@@ -108,11 +108,10 @@ fn moved_files(before: &ServiceSpec, after: &ServiceSpec) -> Vec<Field> {
     let mut fields = Vec::new();
     for kind in FileKind::ALL {
         let [old, new] = [before, after].map(|spec| spec.task.container.files(kind));
-        for file in new
-            .iter()
-            .filter(|file| old.iter().all(|own| (&own.name, &own.target) != (&file.name, &file.target)))
-        {
-            let Some(earlier) = old.iter().find(|own| own.name == file.name) else { continue };
+        for file in new.iter().filter(|file| {
+            old.iter().all(|old_file| (&old_file.name, &old_file.target) != (&file.name, &file.target))
+        }) {
+            let Some(earlier) = old.iter().find(|old_file| old_file.name == file.name) else { continue };
             let [from, to] = [earlier, file]
                 .map(|file| file.target.as_ref().map_or(NONE.to_owned(), |target| plain(&target.name)));
             let what = if from == to { "permissions" } else { "target" };
@@ -134,10 +133,12 @@ pub(crate) fn differences(
     network: &dyn Fn(NetworkId) -> String,
 ) -> Vec<Field> {
     let moved = moved_files(before, after);
-    let (before, after) = (Settings::of(before, network), Settings::of(after, network));
+    let before = Settings::of(before, network);
+    let after = Settings::of(after, network);
     let paths: BTreeSet<&String> = before.0.keys().chain(after.0.keys()).collect();
     let field = |path: &String| {
-        let (old, new) = (before.0.get(path), after.0.get(path));
+        let old = before.0.get(path);
+        let new = after.0.get(path);
         let change = match (old, new) {
             _ if old == new => return None,
             (None, _) => Change::Added,
@@ -235,8 +236,8 @@ impl Settings {
     }
 
     fn pairs(&mut self, path: &str, pairs: &Labels) {
-        let own = pairs.iter().filter(|(name, _)| !name.starts_with("com.docker.stack."));
-        for (name, value) in own {
+        let user_pairs = pairs.iter().filter(|(name, _)| !name.starts_with("com.docker.stack."));
+        for (name, value) in user_pairs {
             self.set(&format!("{path}.{name}"), value);
         }
     }
@@ -428,8 +429,8 @@ mod tests {
         container.labels.insert("key".to_owned(), SECRET.to_owned());
         container.health = Some(HealthConfig { test: vec![SECRET.to_owned()], ..HealthConfig::default() });
         container.other.insert("sysctl".to_owned(), SECRET.to_owned());
-        for (one, other) in [(&before, &after), (&after, &before)] {
-            let changes = changes(one, other);
+        for (from, to) in [(&before, &after), (&after, &before)] {
+            let changes = changes(from, to);
             assert_eq!(changes.len(), 10, "{changes:?}");
             assert!(changes.iter().all(|change| !change.contains(SECRET)), "{changes:?}");
         }

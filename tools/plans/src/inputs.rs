@@ -8,6 +8,7 @@ pub(crate) mod nearby;
 mod neighbours;
 mod own_data;
 mod placeholders;
+mod prepared;
 mod question;
 mod reader;
 pub(crate) mod refusal;
@@ -32,8 +33,10 @@ use stacks::{DetailedError, ErrorDetail, FileError, Objects, Stack};
 pub(crate) use self::counterpart::provide_unknown;
 use self::labels::stack_in_labels;
 pub use self::neighbours::Neighbour;
-pub use self::question::{Basis, Question, Target};
-pub(crate) use self::question::{NAME_MAX, NODES_WITH_REQUESTS, Prepared};
+pub use self::prepared::Basis;
+pub(crate) use self::prepared::Prepared;
+pub(crate) use self::question::{NAME_MAX, NODES_WITH_REQUESTS};
+pub use self::question::{Question, Target};
 pub use self::reader::relative;
 pub(crate) use self::reader::{ReadStack, has_same_refusal, read_stack};
 use self::reader::{Reader, Side};
@@ -190,16 +193,7 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
     let mut dump = None;
     if let Target::Dump { dump: given, .. } = question.cluster {
         let dump = dump.insert(given.clone());
-        name_predefined_networks(dump, &new.objects);
-        recognize(dump, &mut new.objects, &question.client.variables)?;
-        if inputs.allows_unknown {
-            assumptions.extend(counterpart::adopt(&mut new, &name, dump, &mut unknown));
-            assumptions.extend(take_unknown(dump, &mut new.objects, &name, &unknown));
-        }
-        if !unknown.is_empty() {
-            // A digest covers the name of its label, which may have been unknown so far.
-            recognize(dump, &mut new.objects, &question.client.variables)?;
-        }
+        assumptions.extend(align_with_dump(question, inputs, &name, &mut new, dump, &mut unknown)?);
     }
     assumptions.extend(shown::unknown_replicas(&new.settings, &new.objects, &name));
     unknown.settings = new.settings;
@@ -214,6 +208,31 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
     Ok(Sides { stack: new.stack, deploy, was, was_stack, dump, objects, unknown, gaps, assumptions })
 }
 
+/// Makes the new files of the stack `name` comparable with a dump: the dump gets their values in place of its digests, and
+/// they get its values in place of what is unknown. Returns what that assumes.
+fn align_with_dump(
+    question: &Question<'_>,
+    inputs: &Inputs,
+    name: &str,
+    new: &mut Draft,
+    dump: &mut Dump,
+    unknown: &mut Unknown,
+) -> Result<Vec<Assumption>, PlanError> {
+    let mut assumptions = Vec::new();
+    name_predefined_networks(dump, &new.objects);
+    recognize(dump, &mut new.objects, &question.client.variables)?;
+    if inputs.allows_unknown {
+        assumptions.extend(counterpart::adopt(new, name, dump, unknown));
+        assumptions.extend(take_unknown(dump, &mut new.objects, name, unknown));
+    }
+    if !unknown.is_empty() {
+        // A digest covers the name of its label, which may have been unknown so far.
+        recognize(dump, &mut new.objects, &question.client.variables)?;
+    }
+    Ok(assumptions)
+}
+
+/// The configs that the change adds, and whose files neither exist nor are ignored by Git.
 fn missing_files(
     question: &Question<'_>,
     inputs: &Inputs,
@@ -241,6 +260,7 @@ fn missing_files(
     new.objects.configs.iter().filter_map(missing).collect()
 }
 
+/// Reads the old files. Fails if the docker client would refuse to deploy them.
 fn old_draft(reader: &Reader<'_>, question: &Question<'_>, name: &str) -> Result<Draft, DetailedError> {
     let (stack, settings) = reader.stack(Side::Old, question.was)?;
     let objects = reader.objects(Side::Old, &stack, name)?;

@@ -23,6 +23,7 @@ pub(crate) fn is_open(constraint: &Constraint, stated: &StatedCluster, unknown: 
     is_assumed(constraint) && (!stated.decides(constraint) || unknown.is_in(&wanted(constraint)))
 }
 
+/// True if two secrets or configs have the same kind and name, whatever their content.
 pub(crate) fn is_same(left: &FileSpec, right: &FileSpec) -> bool {
     left.kind == right.kind && left.annotations.name == right.annotations.name
 }

@@ -36,7 +36,8 @@ pub(super) fn align(
             adopt_ports(other, spec, unknown);
         }
     }
-    let (configs, secrets) = (&old.objects.configs, &old.objects.secrets);
+    let configs = &old.objects.configs;
+    let secrets = &old.objects.secrets;
     let before = configs.iter().map(|spec| (&spec.name, &spec.data));
     let before: BTreeMap<_, _> = before.chain(secrets.iter().map(|spec| (&spec.name, &spec.data))).collect();
     // The content of a missing file is that of the other side, even if its path has changed.
@@ -59,8 +60,8 @@ fn take_settings(draft: &mut Draft, others: &[ServiceSpec], is_wanted: impl Fn(&
         else {
             continue;
         };
-        let is_its = |spec: &&mut ServiceSpec| short_name(spec) == setting.service;
-        let Some(spec) = draft.objects.services.iter_mut().find(is_its) else { continue };
+        let has_setting = |spec: &&mut ServiceSpec| short_name(spec) == setting.service;
+        let Some(spec) = draft.objects.services.iter_mut().find(has_setting) else { continue };
         let Some(other) = others.iter().find(|other| other.name == spec.name) else { continue };
         // The mode is known if only the number of replicas is not.
         let kind =
@@ -68,7 +69,8 @@ fn take_settings(draft: &mut Draft, others: &[ServiceSpec], is_wanted: impl Fn(&
         if setting.path == "deploy.replicas" && kind(spec) != kind(other) {
             continue;
         }
-        let (mut ours, theirs) = (json!(spec), json!(other));
+        let mut ours = json!(spec);
+        let theirs = json!(other);
         let Some(object) = ours.pointer_mut(parent).and_then(Value::as_object_mut) else { continue };
         match theirs.pointer(parent).and_then(|parent| parent.get(last)) {
             Some(value) => drop(object.insert(last.to_owned(), value.clone())),
@@ -80,6 +82,7 @@ fn take_settings(draft: &mut Draft, others: &[ServiceSpec], is_wanted: impl Fn(&
     }
 }
 
+/// The name of a service without the prefix of its stack.
 fn short_name(spec: &ServiceSpec) -> &str {
     key(spec.labels.get(stacks::STACK_LABEL).map_or("", String::as_str), &spec.name)
 }
@@ -134,7 +137,7 @@ pub(super) fn adopt(new: &mut Draft, stack: &str, dump: &Dump, unknown: &mut Unk
     let deployed = dump
         .services
         .iter()
-        .filter(|service| service.spec.labels.get(stacks::STACK_LABEL).is_some_and(|own| own == stack));
+        .filter(|service| service.spec.labels.get(stacks::STACK_LABEL).is_some_and(|label| label == stack));
     let deployed: Vec<ServiceSpec> = deployed.map(|service| as_in_files(&service.spec, dump)).collect();
     let used = deployed.iter().flat_map(|spec| &spec.task_template.container_spec.configs);
     let used: Vec<&ConfigSpec> =
@@ -163,8 +166,14 @@ pub(super) fn adopt(new: &mut Draft, stack: &str, dump: &Dump, unknown: &mut Unk
         let known = dump.configs.iter().find(|known| known.name == config.name && !known.data.is_empty());
         config.data = known.unwrap_or(config).data.clone();
     }
+    assumptions.extend(drop_unknown_constraints(&mut new.objects, unknown));
+    assumptions
+}
+
+/// Removes the constraints that still have an unknown part. Returns the assumption that lists them, if there are any.
+fn drop_unknown_constraints(objects: &mut Objects, unknown: &Unknown) -> Option<Assumption> {
     let mut dropped = Vec::new();
-    for spec in &mut new.objects.services {
+    for spec in &mut objects.services {
         let constraints = &mut spec.task_template.placement.constraints;
         dropped
             .extend(constraints.iter().filter(|text| unknown.has_word(text)).map(|text| unknown.show(text)));
@@ -172,11 +181,11 @@ pub(super) fn adopt(new: &mut Draft, stack: &str, dump: &Dump, unknown: &mut Unk
     }
     dropped.sort();
     dropped.dedup();
-    if !dropped.is_empty() {
-        let text = format!("All nodes are assumed to meet {}.", list(&dropped));
-        assumptions.push(Assumption { code: "unknown-constraint", subjects: dropped, text });
+    if dropped.is_empty() {
+        return None;
     }
-    assumptions
+    let text = format!("All nodes are assumed to meet {}.", list(&dropped));
+    Some(Assumption { code: "unknown-constraint", subjects: dropped, text })
 }
 
 /// A deployed service with the names of its networks, and with its image as the files had it.
@@ -195,7 +204,8 @@ fn as_in_files(spec: &ServiceSpec, dump: &Dump) -> ServiceSpec {
     spec
 }
 
-/// Variables without a value get that of the client, and a missing env file has all that the files do not name.
+/// Copies variables from the deployed service: those that the files name without a value and, if an env file is missing,
+/// all that the files do not name.
 fn adopt_environment(spec: &mut ServiceSpec, deployed: &ServiceSpec, unknown: &mut Unknown) {
     let name = |variable: &str| variable.split('=').next().unwrap_or_default().to_owned();
     let theirs = &deployed.task_template.container_spec.env;
@@ -219,10 +229,10 @@ fn adopt_ports(spec: &mut ServiceSpec, deployed: &ServiceSpec, unknown: &Unknown
     let ports = &mut spec.endpoint_spec.ports;
     for index in 0..ports.len() {
         let ours = ports[index].clone();
-        let fits = |own: u32, other: u32| own == other || is_unknown(own);
+        let fits = |our_number: u32, their_number: u32| our_number == their_number || is_unknown(our_number);
         let is_taken = |other: &stacks::api::PortConfig| {
-            ports.iter().any(|own| {
-                (own.published_port, own.target_port, &own.protocol)
+            ports.iter().any(|port| {
+                (port.published_port, port.target_port, &port.protocol)
                     == (other.published_port, other.target_port, &other.protocol)
             })
         };
@@ -248,6 +258,7 @@ struct Adoption<'a> {
 }
 
 impl Adoption<'_> {
+    /// True if our text has placeholders, and some values for them would give their text.
     fn can_mean(&self, ours: &str, theirs: &str) -> bool {
         self.unknown.has_word(ours) && self.unknown.matches(ours, theirs)
     }
@@ -287,19 +298,24 @@ impl Adoption<'_> {
         }
     }
 
+    /// Pairs each of our items with at most one of theirs, by its text or one of [`IDENTITIES`], and adopts from that.
     fn list(&mut self, ours: &mut [Value], theirs: &[Value]) {
         let identity = |item: &Value| {
             let text = item.as_str().or_else(|| IDENTITIES.iter().find_map(|key| item.get(key)?.as_str()));
             text.unwrap_or_default().to_owned()
         };
-        let own: Vec<String> = ours.iter().map(identity).collect();
+        let identities: Vec<String> = ours.iter().map(identity).collect();
         let mut others: Vec<Option<String>> = theirs.iter().map(|item| Some(identity(item))).collect();
         // Equal items find each other first, then those that say most.
-        let mut order: Vec<usize> = (0..own.len()).collect();
-        order.sort_by_key(|index| (self.unknown.has_word(&own[*index]), self.unknown.is_word(&own[*index])));
+        let mut order: Vec<usize> = (0..identities.len()).collect();
+        order.sort_by_key(|index| {
+            (self.unknown.has_word(&identities[*index]), self.unknown.is_word(&identities[*index]))
+        });
         for index in order {
             let fits = |other: &Option<String>| {
-                other.as_ref().is_some_and(|other| *other == own[index] || self.can_mean(&own[index], other))
+                other.as_ref().is_some_and(|other| {
+                    *other == identities[index] || self.can_mean(&identities[index], other)
+                })
             };
             let same_place = others.get(index).filter(|other| fits(other)).map(|_| index);
             if let Some(found) = same_place.or_else(|| others.iter().position(fits)) {

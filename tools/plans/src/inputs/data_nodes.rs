@@ -16,11 +16,11 @@ pub(crate) const REMOVED_NODE: &str = "a removed node";
 /// The hostnames of the nodes with a copy of the volumes and host paths of a service.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DataNodes {
-    /// Those on which its tasks run.
+    /// The nodes on which tasks of the service work now.
     pub(crate) now: BTreeSet<String>,
-    /// The others on which an earlier task had one of its mounts.
+    /// The other nodes on which an earlier task had one of the present mounts.
     pub(crate) earlier: BTreeSet<String>,
-    /// Those on which a task may have worked. The tasks of a crash loop have not.
+    /// The nodes on which a task may have written data. The tasks of a crash loop have not.
     written: BTreeSet<String>,
 }
 
@@ -28,13 +28,14 @@ pub(crate) struct DataNodes {
 pub(crate) fn of(dump: &Dump) -> BTreeMap<String, DataNodes> {
     let hostnames: BTreeMap<&String, &String> =
         dump.nodes.iter().map(|node| (&node.id, &node.description.hostname)).collect();
-    let node = |own: &TaskRecord<'_>| {
-        plain(hostnames.get(&own.task.node_id).map_or(REMOVED_NODE, |name| name.as_str()))
+    let node = |record: &TaskRecord<'_>| {
+        plain(hostnames.get(&record.task.node_id).map_or(REMOVED_NODE, |name| name.as_str()))
     };
     let nodes = |service: &ServiceHistory<'_>| {
         let present = &service.service.spec.task_template.container_spec.mounts;
-        let has_mount = |own: &&TaskRecord<'_>| {
-            own.task
+        let has_mount = |record: &&TaskRecord<'_>| {
+            record
+                .task
                 .spec
                 .container_spec
                 .mounts
@@ -44,7 +45,7 @@ pub(crate) fn of(dump: &Dump) -> BTreeMap<String, DataNodes> {
         let now: BTreeSet<String> =
             service.replicas.iter().filter_map(ReplicaHistory::working).map(node).collect();
         let all: BTreeSet<String> =
-            service.tasks().filter(|own| own.may_have_run()).filter(has_mount).map(node).collect();
+            service.tasks().filter(|record| record.may_have_run()).filter(has_mount).map(node).collect();
         let written =
             service.replicas.iter().flat_map(ReplicaHistory::writers).filter(has_mount).map(node).collect();
         (service.name().to_owned(), DataNodes { earlier: &all - &now, now, written })
@@ -68,7 +69,7 @@ impl DataNodes {
         [&self.now, &self.written, &self.earlier].into_iter().find(|nodes| !nodes.is_empty())
     }
 
-    /// `db runs on w1 but ran on w3 before`.
+    /// Says where a service runs and ran: `db runs on w1 but ran on w3 before`.
     pub(crate) fn history(&self, name: &str) -> String {
         let [now, earlier] = [&self.now, &self.earlier].map(|nodes| list(&Vec::from_iter(nodes)));
         match (self.now.is_empty(), self.earlier.is_empty()) {

@@ -1,4 +1,6 @@
 //! Gives each placeholder the form that docker requires in its place.
+//!
+//! A placeholder, or "word", is a run of letters that stands for an unknown value. [`Unknown::fitted`] puts fixed text around one.
 use std::cell::RefCell;
 
 use stacks::{Place, Placeholders};
@@ -95,6 +97,8 @@ impl Placeholders for Fitter<'_> {
 }
 
 impl Fitter<'_> {
+    /// A valid value for the setting at `keys` below a service. None if `text` can stay as it is. A setting whose
+    /// placeholder gives way to a fixed value is recorded in `settings`.
     fn in_service(&self, service: &str, keys: &[&str], place: &Place<'_>, text: &str) -> Option<String> {
         let path = keys.join(".");
         let note = |path: &str, pointer: &str, text: &str, is_distinct| {
@@ -106,7 +110,7 @@ impl Fitter<'_> {
                 is_distinct,
             });
         };
-        if let Some((_, value, pointer)) = SETTINGS.iter().find(|(own, ..)| *own == path) {
+        if let Some((_, value, pointer)) = SETTINGS.iter().find(|(setting_path, ..)| *setting_path == path) {
             note(&path, pointer, text, false);
             return Some((*value).to_owned());
         }
@@ -114,7 +118,8 @@ impl Fitter<'_> {
         match keys {
             ["image"] => Some(image(unknown, text)),
             ["deploy", "resources", kind, amount @ ("memory" | "cpus")] => {
-                let (is_limit, is_memory) = (*kind == "limits", *amount == "memory");
+                let is_limit = *kind == "limits";
+                let is_memory = *amount == "memory";
                 let kind = if is_limit { "Limits" } else { "Reservations" };
                 let amount = if is_memory { "MemoryBytes" } else { "NanoCPUs" };
                 note(&path, &format!("/TaskTemplate/Resources/{kind}/{amount}"), text, true);
@@ -149,15 +154,16 @@ impl Fitter<'_> {
 
 /// A limit that no program reaches, or a reservation that fits anywhere. Other texts get slightly different amounts.
 fn resource(is_limit: bool, is_memory: bool, text: &str) -> String {
-    let own = hash(text) % 1_000;
+    let offset = hash(text) % 1_000;
     match (is_limit, is_memory) {
-        (true, true) => format!("{}m", 65_536 + own),
-        (false, true) => format!("{}k", 6_144 + own),
-        (true, false) => format!("0.999{own:03}"),
-        (false, false) => format!("0.001{own:03}"),
+        (true, true) => format!("{}m", 65_536 + offset),
+        (false, true) => format!("{}k", 6_144 + offset),
+        (true, false) => format!("0.999{offset:03}"),
+        (false, false) => format!("0.001{offset:03}"),
     }
 }
 
+/// A valid image reference for one whose registry port, tag or digest may be unknown.
 fn image(unknown: &mut Unknown, text: &str) -> String {
     let has_unknown_digest = text.split_once('@').is_some_and(|(_, digest)| unknown.has_word(digest));
     if has_unknown_digest && let Some((name, _)) = text.split_once('@') {
@@ -176,14 +182,15 @@ fn image(unknown: &mut Unknown, text: &str) -> String {
     format!("{start}{folders}{last}")
 }
 
-/// An assumed cluster provides labels and host names. Any other constraint becomes a label.
+/// Turns a constraint with an unknown part into one on a label, which an assumed cluster can provide. None if it can stay:
+/// it asks for a label or a host name already, or has `!=`.
 fn constraint(unknown: &mut Unknown, text: &str) -> Option<String> {
     let key = text.split_once("==").map(|(key, _)| key.trim());
     let is_provided = key.is_some_and(|key| key == "node.hostname" || key.starts_with("node.labels."));
     (!is_provided && !text.contains("!=")).then(|| unknown.fitted("node.labels.", text, "==true"))
 }
 
-/// The labels of Traefik that cannot hold a word.
+/// A valid value for a label of Traefik that cannot hold a placeholder. None for other labels.
 fn label(unknown: &mut Unknown, name: &str, value: &str) -> Option<String> {
     let path = traefik::path(name)?;
     match path.rsplit('.').next()? {
@@ -199,7 +206,8 @@ fn label(unknown: &mut Unknown, name: &str, value: &str) -> Option<String> {
     }
 }
 
-/// `[ADDRESS:][PUBLISHED:]TARGET[/PROTOCOL]`
+/// A valid `[ADDRESS:][PUBLISHED:]TARGET[/PROTOCOL]`, with reserved numbers for unknown ports and without an unknown
+/// address.
 fn ports(unknown: &mut Unknown, text: &str) -> String {
     let (rest, protocol) = text
         .rsplit_once('/')
@@ -220,7 +228,7 @@ fn ports(unknown: &mut Unknown, text: &str) -> String {
     format!("{}/{protocol}", parts.join(":"))
 }
 
-/// `[SOURCE:]TARGET[:OPTIONS]`
+/// A valid `[SOURCE:]TARGET[:OPTIONS]`. An unknown source becomes a declared volume or an absolute path.
 fn mount(unknown: &mut Unknown, place: &Place<'_>, text: &str) -> String {
     let Some((source, rest)) = text.split_once(':') else { return absolute(unknown, text) };
     // A source that begins with something unknown is usually a path, unless a volume has the very same name.
@@ -231,6 +239,7 @@ fn mount(unknown: &mut Unknown, place: &Place<'_>, text: &str) -> String {
     format!("{source}:{}", absolute(unknown, rest))
 }
 
+/// Puts a slash before a path that begins with a placeholder.
 fn absolute(unknown: &mut Unknown, path: &str) -> String {
     if !unknown.starts_with_word(path) {
         return path.to_owned();

@@ -17,7 +17,7 @@ const CONFIG_ENDINGS: [&str; 9] =
 /// What the example of a private file has after the name of that file.
 const EXAMPLE_ENDINGS: [&str; 4] = [".example", ".sample", ".template", ".dist"];
 
-/// One such file.
+/// A mounted configuration file, or the example of a missing file.
 #[derive(Clone, Debug)]
 pub(crate) struct NearbyFile {
     /// Its path from the folder of the stack.
@@ -25,12 +25,12 @@ pub(crate) struct NearbyFile {
     pub(crate) text: Secret,
 }
 
-/// Those that can be read. The deployment needs none of them on this machine, so the others are no error.
+/// The readable files beside a stack. The deployment needs none of them on this machine, so an unreadable one is no error.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct NearbyFiles {
     /// Configuration files below the folder of the stack, by the source of their bind mount.
     pub(crate) mounted: BTreeMap<String, NearbyFile>,
-    /// The examples of missing files, by the names of those.
+    /// Example files such as `app.env.example`, by the name of the missing file.
     pub(crate) examples: BTreeMap<String, NearbyFile>,
 }
 

@@ -35,11 +35,13 @@ impl Neighbour {
     pub fn read(name: &str, files: &[StackFile], client: &Client<'_>) -> Option<Self> {
         let mut unknown = Unknown::default();
         let read = read_stack(name, files, client, &mut unknown).ok()?;
-        let (stated, deploy) = (StatedCluster::of(&read.stack).ok()?, read.deploy);
-        let (mut ports, mut images) = (Vec::new(), BTreeMap::new());
+        let stated = StatedCluster::of(&read.stack).ok()?;
+        let deploy = read.deploy;
+        let mut ports = Vec::new();
+        let mut images = BTreeMap::new();
         for spec in deploy.services.iter().map(|create| &create.spec) {
-            let (service, image) =
-                (key(name, &spec.annotations.name), image_name(&spec.task.container.image));
+            let service = key(name, &spec.annotations.name);
+            let image = image_name(&spec.task.container.image);
             images.insert(service.to_owned(), (!unknown.is_in(image)).then(|| image.to_owned()));
             let all = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
             let fixed = all.filter(|port| port.published_port != 0);
@@ -65,7 +67,9 @@ impl Neighbour {
         for spec in dump.services.iter().map(|service| &service.spec) {
             let Some(stack) = spec.labels.get(STACK_LABEL) else { continue };
             let image = spec.task_template.container_spec.image.split('@').next().unwrap_or_default();
-            let is_same = |own: &Option<String>| own.as_ref().is_none_or(|own| own == image_name(image));
+            let is_same = |our_image: &Option<String>| {
+                our_image.as_ref().is_none_or(|our_image| our_image == image_name(image))
+            };
             *stacks.entry(stack).or_default() +=
                 usize::from(self.images.get(key(stack, &spec.name)).is_some_and(is_same));
         }

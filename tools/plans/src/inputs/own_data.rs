@@ -5,35 +5,37 @@ use scenarios::{Scenario, ScenarioOptions, known_images};
 use sim_core::model::setup::DataBehaviour;
 use sim_core::model::{ContainerSpec, ServiceSpec, Setup};
 
+/// The data behaviour that each of these containers would have if no other service used its image.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OwnData(Vec<(ContainerSpec, DataBehaviour)>);
 
 impl OwnData {
-    /// `known`: the references that are described by known images.
+    /// Describes each spec alone whose image has no data paths in `setup`. `known` has the references of known images.
     pub(crate) fn of(setup: &Setup, specs: &[ServiceSpec], known: &[String]) -> Self {
         let alone = |spec: &ServiceSpec| {
             let container = &spec.task.container;
             setup
                 .extensions()
                 .data_of(&container.image)
-                .filter(|own| own.paths.is_empty() && known.contains(&container.image))?;
+                .filter(|data| data.paths.is_empty() && known.contains(&container.image))?;
             let empty =
                 Scenario::parse("name: alone\ncluster: {managers: 1}", "alone", &ScenarioOptions::default());
             let mut setup = empty.expect("it is valid").setup;
             known_images::describe(&mut setup, std::slice::from_ref(spec), &|_| false);
             let behaviour =
-                setup.extensions().data_of(&container.image).filter(|own| !own.paths.is_empty())?;
+                setup.extensions().data_of(&container.image).filter(|data| !data.paths.is_empty())?;
             Some((container.clone(), behaviour.clone()))
         };
         OwnData(specs.iter().filter_map(alone).collect())
     }
 
+    /// The behaviour of a container with the same image, command, variables, mounts and number of configs.
     pub(crate) fn get(&self, container: &ContainerSpec) -> Option<&DataBehaviour> {
-        let is_same = |own: &ContainerSpec| {
-            (&own.image, &own.command, &own.args, &own.env, &own.mounts)
+        let is_same = |known: &ContainerSpec| {
+            (&known.image, &known.command, &known.args, &known.env, &known.mounts)
                 == (&container.image, &container.command, &container.args, &container.env, &container.mounts)
-                && own.configs.len() == container.configs.len()
+                && known.configs.len() == container.configs.len()
         };
-        self.0.iter().find(|(own, _)| is_same(own)).map(|(_, behaviour)| behaviour)
+        self.0.iter().find(|(known, _)| is_same(known)).map(|(_, behaviour)| behaviour)
     }
 }

@@ -53,7 +53,8 @@ fn filled_line(line: &str, is_secret: bool, unknown: &mut Unknown) -> String {
     if line.trim_start().starts_with('#') {
         return line.to_owned();
     }
-    let (mut filled, mut done) = (String::new(), 0);
+    let mut filled = String::new();
+    let mut done = 0;
     for (at, _) in line.match_indices(['$', '{', '<', '#', '[', '%', '_', '@']) {
         let found = if at < done { None } else { placeholder(&line[..at], &line[at..]) };
         let Some((length, shown)) = found else { continue };
@@ -77,7 +78,8 @@ fn placeholder(before: &str, text: &str) -> Option<(usize, String)> {
             .windows(close.len())
             .take(LENGTH_MAX)
             .position(|part| part == close.as_bytes())?;
-        let (inner, after) = (&rest[..end], &rest[end + close.len()..]);
+        let inner = &rest[..end];
+        let after = &rest[end + close.len()..];
         let is_expression = open.ends_with("{{") || open == "<%=";
         let inner = if is_expression || open == "[[" { inner.trim() } else { inner };
         let is_part = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.');

@@ -71,8 +71,10 @@ impl<'a> Reader<'a> {
         Ok(self.with_client(side, |client| stack.objects(name, client))?)
     }
 
+    /// Calls `work` with a client that has the folder, the variables and the files of one side.
     fn with_client<R>(&self, side: Side, work: impl FnOnce(&Client<'_>) -> R) -> R {
-        let (mut folder, mut variables) = (self.client.folder.clone(), self.client.variables.clone());
+        let mut folder = self.client.folder.clone();
+        let mut variables = self.client.variables.clone();
         if side == Side::Old {
             folder = self.inputs.old_folder.clone().unwrap_or(folder);
             variables.retain(|name, _| !self.inputs.added_variables.contains(name));
@@ -95,6 +97,8 @@ impl<'a> Reader<'a> {
         })
     }
 
+    /// The content of a referenced file on one side. If unknown values are allowed, a missing file gets a placeholder as
+    /// its content, unless the change has deleted it from the repository.
     fn file(&self, side: Side, folder: &str, path: &str) -> Result<Vec<u8>, FileError> {
         let history = self.inputs.history.as_deref();
         let name = relative(folder, path);
@@ -121,7 +125,7 @@ impl<'a> Reader<'a> {
         Ok(self.unknown.borrow_mut().content(name))
     }
 
-    /// What the files give, without a trace in this reader.
+    /// Converts the files with a new reader, so that this one records nothing as unknown or missing.
     fn probe(
         &self,
         side: Side,
@@ -233,7 +237,8 @@ fn invalid_template(objects: &Objects) -> Option<String> {
 /// drive keeps its absolute path.
 #[must_use]
 pub fn relative(folder: &str, path: &str) -> String {
-    let (folder, path) = (Path::new(folder).components(), Path::new(path).components());
+    let folder = Path::new(folder).components();
+    let path = Path::new(path).components();
     let shared = folder.clone().zip(path.clone()).take_while(|(left, right)| left == right).count();
     let way: PathBuf = folder.skip(shared).map(|_| Component::ParentDir).chain(path.skip(shared)).collect();
     path_text(&way)

@@ -36,7 +36,7 @@ pub(crate) struct FailedRelease {
 impl Releases {
     /// True if tasks have failed with this very spec.
     pub(crate) fn has_failed(&self, spec: &ServiceSpec) -> bool {
-        self.failed.iter().any(|own| changes(&own.spec, spec).is_empty())
+        self.failed.iter().any(|release| changes(&release.spec, spec).is_empty())
     }
 }
 
@@ -46,7 +46,7 @@ pub(crate) fn changes(old: &ServiceSpec, new: &ServiceSpec) -> Vec<Field> {
         path.starts_with("deploy.resources.limits")
             || !["deploy.", "ports", "networks", "aliases", "labels.", "stop_"]
                 .iter()
-                .any(|own| path.starts_with(own))
+                .any(|prefix| path.starts_with(prefix))
     };
     differences(old, new, &|_| String::new()).into_iter().filter(|field| is_noticed(&field.path)).collect()
 }
@@ -54,17 +54,21 @@ pub(crate) fn changes(old: &ServiceSpec, new: &ServiceSpec) -> Vec<Field> {
 /// The releases of each service that has had a failed one, by its full name.
 pub(crate) fn of(dump: &Dump) -> BTreeMap<String, Releases> {
     let releases = |service: &ServiceHistory<'_>| {
-        let spec = |own: &TaskRecord<'_>| {
-            let task_template = own.task.spec.clone();
+        let spec = |record: &TaskRecord<'_>| {
+            let task_template = record.task.spec.clone();
             let spec = api::ServiceSpec { task_template, ..service.service.spec.clone() };
             let mut create = convert::service(&spec.into()).ok()?;
             convert::unpin(&mut create);
             Some(create.spec)
         };
-        let release = |own: &TaskRecord<'_>| {
-            let evidence =
-                format!("{} {} ago{}", own.state.name().to_lowercase(), age(own.age), quoted(own.error()));
-            Some(FailedRelease { spec: spec(own)?, scope: scope(own), evidence })
+        let release = |record: &TaskRecord<'_>| {
+            let evidence = format!(
+                "{} {} ago{}",
+                record.state.name().to_lowercase(),
+                age(record.age),
+                quoted(record.error())
+            );
+            Some(FailedRelease { spec: spec(record)?, scope: scope(record), evidence })
         };
         let failed: Vec<_> = failures(service).into_iter().filter_map(release).collect();
         let worked = || {
@@ -81,33 +85,37 @@ pub(crate) fn failures<'h, 'a>(service: &'h ServiceHistory<'a>) -> Vec<&'h TaskR
     let last = |tasks: Vec<&'h TaskRecord<'a>>| {
         // What keeps a task from starting may be on one node only.
         let is_over = |end: &TaskRecord<'_>| {
-            working(service, &tasks).any(|own| match end.may_have_run() {
-                true => own.runs() || own.age <= end.age,
-                false => own.task.node_id == end.task.node_id && (own.runs() || own.age <= end.age),
+            working(service, &tasks).any(|record| match end.may_have_run() {
+                true => record.runs() || record.age <= end.age,
+                false => record.task.node_id == end.task.node_id && (record.runs() || record.age <= end.age),
             })
         };
         tasks
             .iter()
             .copied()
-            .filter(|own| has_failed(service, own) && !is_over(own))
-            .min_by_key(|own| own.age)
+            .filter(|record| has_failed(service, record) && !is_over(record))
+            .min_by_key(|record| record.age)
     };
     let mut failures: Vec<_> = by_spec(service).into_iter().filter_map(last).collect();
-    failures.sort_by_key(|own| own.age);
+    failures.sort_by_key(|record| record.age);
     failures
 }
 
 /// The tasks of a service, grouped by what their containers get.
 fn by_spec<'h, 'a>(service: &'h ServiceHistory<'a>) -> Vec<Vec<&'h TaskRecord<'a>>> {
     let mut groups: Vec<Vec<&TaskRecord<'_>>> = Vec::new();
-    for own in service.tasks() {
+    for record in service.tasks() {
         let is_same = |other: &api::TaskSpec| {
             (&other.container_spec, &other.resources, &other.log_driver)
-                == (&own.task.spec.container_spec, &own.task.spec.resources, &own.task.spec.log_driver)
+                == (
+                    &record.task.spec.container_spec,
+                    &record.task.spec.resources,
+                    &record.task.spec.log_driver,
+                )
         };
         match groups.iter_mut().find(|group| is_same(&group[0].task.spec)) {
-            Some(group) => group.push(own),
-            None => groups.push(vec![own]),
+            Some(group) => group.push(record),
+            None => groups.push(vec![record]),
         }
     }
     groups
@@ -122,8 +130,8 @@ fn has_failed(service: &ServiceHistory<'_>, task: &TaskRecord<'_>) -> bool {
     // The program of a service whose tasks last is not meant to end.
     let is_meant_to_last = || {
         !service.is_job()
-            && service.tasks().any(|own| own.runs() && own.age > task.lifetime() * 2 + MARGIN)
-            && !service.tasks().any(|own| own.is_current && own.state == TaskState::Complete)
+            && service.tasks().any(|other| other.runs() && other.age > task.lifetime() * 2 + MARGIN)
+            && !service.tasks().any(|other| other.is_current && other.state == TaskState::Complete)
     };
     (matches!(task.state, TaskState::Failed | TaskState::Rejected)
         || task.state == TaskState::Complete && is_meant_to_last())
@@ -132,19 +140,21 @@ fn has_failed(service: &ServiceHistory<'_>, task: &TaskRecord<'_>) -> bool {
         && !matches!(scope(task), FailureScope::Node | FailureScope::Ports)
 }
 
-/// Those of the tasks of one spec that have lasted clearly longer than those of a crash loop. An update also stops the task
+/// The tasks of one spec that have lasted clearly longer than those of a crash loop. An update also stops the task
 /// that sits out its restart delay, or is the next to fail.
 fn working<'h, 'a>(
     service: &ServiceHistory<'_>,
     tasks: &[&'h TaskRecord<'a>],
 ) -> impl Iterator<Item = &'h TaskRecord<'a>> {
-    let crashes = tasks.iter().filter(|own| has_failed(service, own) && own.may_have_run());
+    let crashes = tasks.iter().filter(|record| has_failed(service, record) && record.may_have_run());
     let is_loop = crashes.clone().count() > 1;
-    let least =
-        crashes.filter(|_| is_loop).min_by_key(|own| own.age).map_or(Duration::ZERO, |own| own.took * 2)
-            + MARGIN;
-    tasks.iter().copied().filter(move |own| match own.runs() {
-        true => own.age > least || least == MARGIN,
-        false => own.may_have_run() && own.lifetime() > least,
+    let lifetime_min = crashes
+        .filter(|_| is_loop)
+        .min_by_key(|record| record.age)
+        .map_or(Duration::ZERO, |record| record.took * 2)
+        + MARGIN;
+    tasks.iter().copied().filter(move |record| match record.runs() {
+        true => record.age > lifetime_min || lifetime_min == MARGIN,
+        false => record.may_have_run() && record.lifetime() > lifetime_min,
     })
 }

@@ -15,10 +15,11 @@ pub(crate) fn lacking(setup: &Setup, spec: &ServiceSpec, unknown: &Unknown) -> O
     data.requires =
         known_images::of_reference(&container.image)?.required_variables().map(str::to_owned).collect();
     // A missing `env_file` may have any variable, and one without a value gets that of the client.
-    let may_have_it = |own: &String| {
-        data.requires.contains(own) || unknown.is_in(own.split('=').next().unwrap_or_default())
+    let may_set_variable = |entry: &String| {
+        data.requires.contains(entry) || unknown.is_in(entry.split('=').next().unwrap_or_default())
     };
-    (data.missing_variable(container).is_some() && !container.env.iter().any(may_have_it)).then_some(data)
+    (data.missing_variable(container).is_some() && !container.env.iter().any(may_set_variable))
+        .then_some(data)
 }
 
 /// Gives the known images of a deployment their required variables. A database that ran without them has its data already.
@@ -33,25 +34,27 @@ pub(crate) fn apply(
         let lacks = |spec: &&ServiceSpec| {
             spec.task.container.image == *image && lacking(setup, spec, unknown).is_some()
         };
-        let own: Vec<&ServiceSpec> =
+        let lacking_specs: Vec<&ServiceSpec> =
             deploy.services.iter().map(|create| &create.spec).filter(lacks).collect();
         let has_run = |spec: &ServiceSpec| {
             earlier.iter().any(|old| {
                 old.annotations.name == spec.annotations.name && lacking(setup, old, unknown).is_some()
             })
         };
-        let is_open = |spec: &ServiceSpec| {
+        let may_have_variable = |spec: &ServiceSpec| {
             spec.task.container.image == *image && lacking(setup, spec, unknown).is_none()
         };
-        let Some(data) = own.first().and_then(|spec| lacking(setup, spec, unknown)) else { continue };
+        let Some(data) = lacking_specs.first().and_then(|spec| lacking(setup, spec, unknown)) else {
+            continue;
+        };
         // All services of an image behave alike, so one that is in doubt decides.
         let mut others = deploy
             .services
             .iter()
             .map(|create| &create.spec)
-            .filter(|spec| is_open(spec))
+            .filter(|spec| may_have_variable(spec))
             .chain(earlier.iter().filter(|old| old.task.container.image == *image));
-        if !own.iter().any(|spec| has_run(spec) || may_find_data(setup, spec, &data))
+        if !lacking_specs.iter().any(|spec| has_run(spec) || may_find_data(setup, spec, &data))
             && others.all(|spec| data.missing_variable(&spec.task.container).is_none())
         {
             setup.extensions_mut().data.insert(image.clone(), data);
@@ -72,13 +75,13 @@ pub(crate) fn known_entries(setup: &Setup, specs: &[ServiceSpec]) -> Map<String,
 
 /// True if its data is on a mount that the stack does not create.
 fn may_find_data(setup: &Setup, spec: &ServiceSpec, data: &DataBehaviour) -> bool {
-    let (container, contains) =
-        (&spec.task.container, |outer: &str, inner: &str| std::path::Path::new(inner).starts_with(outer));
+    let container = &spec.task.container;
+    let contains = |outer: &str, inner: &str| std::path::Path::new(inner).starts_with(outer);
     container.mounts.iter().any(|mount| {
         let storage = mount.place(setup).0;
-        let is_own = matches!(storage, Storage::Container | Storage::AnonymousVolume)
+        let starts_empty = matches!(storage, Storage::Container | Storage::AnonymousVolume)
             || storage == Storage::NamedVolume && mount.options.labels.contains_key(STACK_LABEL);
-        !is_own
+        !starts_empty
             && data
                 .paths_of(container)
                 .iter()

@@ -12,7 +12,7 @@ use stacks::Objects;
 use super::assumed::dump::network;
 use crate::dump::{Digests, with_digests};
 
-/// Gives equal values equal numbers.
+/// Replaces values that may be secret by numbers. Equal values get equal numbers.
 pub(crate) struct Concealer<'a> {
     digests: Digests,
     setup: &'a Setup,
@@ -23,11 +23,12 @@ impl<'a> Concealer<'a> {
         Concealer { digests: Digests::numbered(), setup }
     }
 
-    /// Commands that end by themselves and health checks that fail still do so. `originals` are the services with all words.
+    /// Conceals a dump. Commands that end by themselves and health checks that fail still do so. `originals` are the
+    /// services with their real command lines.
     pub(crate) fn dump<'b>(&self, dump: Dump, originals: impl Iterator<Item = &'b ServiceCreate>) -> Dump {
         let mut dump = with_digests(dump, &self.digests);
         let originals: BTreeMap<&str, _> =
-            originals.map(|own| (&*own.spec.annotations.name, &own.spec.task.container)).collect();
+            originals.map(|create| (&*create.spec.annotations.name, &create.spec.task.container)).collect();
         for service in &mut dump.services {
             let concealed = &mut service.spec.task_template.container_spec;
             let Some(original) = originals.get(&*service.spec.name) else { continue };
@@ -36,8 +37,8 @@ impl<'a> Concealer<'a> {
             {
                 let script =
                     format!("sleep {}.{:03}; exit {code}", after.as_secs(), after.as_millis() % 1_000);
-                (concealed.command, concealed.args) =
-                    (Vec::new(), vec!["sh".to_owned(), "-c".to_owned(), script]);
+                concealed.command = Vec::new();
+                concealed.args = vec!["sh".to_owned(), "-c".to_owned(), script];
             }
             if let Some((check, original)) = concealed.healthcheck.as_mut().zip(original.health.as_ref())
                 && check.test != original.test
@@ -49,7 +50,7 @@ impl<'a> Concealer<'a> {
         dump
     }
 
-    /// The same for the objects of a stack.
+    /// Conceals the objects of a stack, by the rules of [`Self::dump`].
     pub(crate) fn objects(&self, mut objects: Objects, originals: &[ServiceCreate]) -> Objects {
         let service = |spec: stacks::api::ServiceSpec| DumpedService {
             id: spec.name.clone(),
@@ -65,12 +66,18 @@ impl<'a> Concealer<'a> {
         };
         let Dump { services, networks, mut secrets, configs, .. } = self.dump(dump, originals.iter());
         for (spec, concealed) in objects.networks.iter_mut().zip(networks) {
-            (spec.options, spec.labels) = (concealed.options, concealed.labels);
+            spec.options = concealed.options;
+            spec.labels = concealed.labels;
             spec.ipam = spec.ipam.take().and(Some(concealed.ipam));
         }
         // Docker refuses an empty secret.
         secrets.iter_mut().for_each(|secret| secret.data = b"(hidden)".to_vec());
-        Objects { services: services.into_iter().map(|own| own.spec).collect(), secrets, configs, ..objects }
+        Objects {
+            services: services.into_iter().map(|dumped| dumped.spec).collect(),
+            secrets,
+            configs,
+            ..objects
+        }
     }
 }
 

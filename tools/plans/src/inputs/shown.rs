@@ -28,7 +28,7 @@ pub(crate) fn summary(unknown: &Unknown, has_before: bool) -> Option<Assumption>
     (!all.is_empty()).then_some(Assumption { code: UNKNOWN, subjects, text })
 }
 
-/// `count` includes what has no name.
+/// The start of the line about unknown values: `Unknown: TAG, and 2 more`. `count` includes the values without a name.
 pub(crate) fn listing(names: &[String], count: usize, has_before: bool) -> String {
     let mut names: Vec<String> = names.iter().take(NAMES_MAX).cloned().collect();
     match count - names.len() {
@@ -46,7 +46,8 @@ pub(super) fn unknown_tags(
     stack: &str,
     unknown: &Unknown,
 ) -> Option<Assumption> {
-    let (mut subjects, mut tags) = (Vec::new(), BTreeSet::new());
+    let mut subjects = Vec::new();
+    let mut tags = BTreeSet::new();
     for service in &new.services {
         let image = &service.task_template.container_spec.image;
         let last = image.rsplit('/').next().unwrap_or_default();
@@ -73,8 +74,9 @@ pub(super) fn unknown_replicas(
     objects: &Objects,
     stack: &str,
 ) -> Option<Assumption> {
-    let is_unknown =
-        |name: &&str| settings.iter().any(|own| own.service == *name && own.path == "deploy.replicas");
+    let is_unknown = |name: &&str| {
+        settings.iter().any(|setting| setting.service == *name && setting.path == "deploy.replicas")
+    };
     let single = objects
         .services
         .iter()

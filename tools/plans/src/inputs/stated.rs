@@ -21,8 +21,20 @@ pub(crate) const IGNORED_KEY: &str = "ignored-key";
 const KEYS: [&str; 7] =
     ["accept", "managers", "workers", "cpus", "memory", "shared_folders", "resolve_image"];
 const NODE_KEYS: [&str; 6] = ["name", "labels", "engine_labels", "cpus", "memory", "platform"];
-/// The keys that list nodes, each with the prefix of default names and the assumed number.
-const ROLES: [(&str, &str, usize); 2] = [("managers", "manager", 3), ("workers", "worker", 5)];
+const MANAGERS: Role = Role { key: "managers", name_prefix: "manager", assumed_count: 3 };
+const WORKERS: Role = Role { key: "workers", name_prefix: "worker", assumed_count: 5 };
+const ROLES: [Role; 2] = [MANAGERS, WORKERS];
+
+/// The managers or the workers of a cluster.
+#[derive(PartialEq, Eq)]
+struct Role {
+    /// The key that counts or lists these nodes.
+    key: &'static str,
+    /// How their default names begin.
+    name_prefix: &'static str,
+    /// Their number if nothing is stated about nodes.
+    assumed_count: usize,
+}
 
 /// What the command line says about a cluster. It overrides the files.
 #[derive(Clone, Copy, Debug, Default)]
@@ -68,19 +80,21 @@ impl StatedCluster {
         };
         let error = |key: &str, problem: String, help: &str| PlanError::refused(located(key, problem), help);
         for key in stated.keys.keys().filter(|key| !KEYS.contains(&key.as_str())) {
-            let end =
-                suggest::closest(key, &KEYS).map_or(".".to_owned(), |own| format!("; did you mean `{own}`?"));
+            let end = suggest::closest(key, &KEYS)
+                .map_or(".".to_owned(), |similar| format!("; did you mean `{similar}`?"));
             let text = located(key, format!("the unknown key `{key}` is ignored{end}"));
             stated.ignored.push(Assumption { code: IGNORED_KEY, subjects: vec![plain(key)], text });
         }
         stated.keys.retain(|key, _| KEYS.contains(&key.as_str()));
         for (key, value) in &stated.keys {
             let nodes = value.as_array().into_iter().flatten().filter_map(Value::as_object);
-            if let Some(own) = nodes.flat_map(Map::keys).find(|own| !NODE_KEYS.contains(&own.as_str())) {
+            if let Some(node_key) =
+                nodes.flat_map(Map::keys).find(|node_key| !NODE_KEYS.contains(&node_key.as_str()))
+            {
                 return Err(error(
                     key,
-                    format!("unknown key `{own}`"),
-                    &suggest::help(own, NODE_KEYS, "keys"),
+                    format!("unknown key `{node_key}`"),
+                    &suggest::help(node_key, NODE_KEYS, "keys"),
                 ));
             }
             let alone = match key.as_str() {
@@ -122,29 +136,31 @@ impl StatedCluster {
         Ok(())
     }
 
-    /// An empty cluster.
+    /// The set-up of the stated cluster, without services.
     pub(crate) fn setup(&self) -> Result<Setup, PlanError> {
-        let [managers, workers] = [0, 1].map(|role| self.nodes(role));
+        let [managers, workers] = ROLES.map(|role| self.nodes(&role));
         parse(&json!({ "managers": managers, "workers": workers, "shared_folders": self.shared_folders() }))
             .map_err(PlanError::Cluster)
     }
 
-    fn nodes(&self, role: usize) -> Vec<Value> {
-        let (key, prefix, assumed) = ROLES[role];
+    /// The nodes of a role, as a scenario lists them. Flags override the files.
+    fn nodes(&self, role: &Role) -> Vec<Value> {
+        let Role { key, name_prefix, assumed_count } = *role;
+        let count_flag = if *role == MANAGERS { self.flags.managers } else { self.flags.workers };
         let listed = self.listed(key);
-        let count = match ([self.flags.managers, self.flags.workers][role], self.keys.get(key)) {
+        let count = match (count_flag, self.keys.get(key)) {
             (Some(flag), _) => usize::from(flag),
             (None, Some(written)) => {
                 written.as_str().and_then(|number| number.parse().ok()).unwrap_or(listed.len())
             }
-            (None, None) if self.has_nodes() => usize::from(role == 0),
-            (None, None) => assumed,
+            (None, None) if self.has_nodes() => usize::from(*role == MANAGERS),
+            (None, None) => assumed_count,
         };
         let node = |index: usize| {
             let mut node = match listed.get(index) {
                 Some(node @ Value::Object(_)) => node.clone(),
                 Some(name) => json!({ "name": name }),
-                None => json!({ "name": format!("{prefix}-{}", index + 1) }),
+                None => json!({ "name": format!("{name_prefix}-{}", index + 1) }),
             };
             let flags =
                 [("cpus", self.flags.nano_cpus.map(cpus)), ("memory", self.flags.memory_bytes.map(memory))];
@@ -165,7 +181,7 @@ impl StatedCluster {
     }
 
     fn has_nodes(&self) -> bool {
-        ROLES.iter().any(|(key, ..)| self.keys.contains_key(*key))
+        ROLES.iter().any(|role| self.keys.contains_key(role.key))
     }
 
     pub(crate) fn shared_folders(&self) -> Vec<String> {
@@ -185,18 +201,22 @@ impl StatedCluster {
 
     /// For each node, whether its `cpus` or its `memory` is known.
     pub(crate) fn sizes(&self, key: &str) -> Vec<bool> {
-        [0, 1].into_iter().flat_map(|role| self.nodes(role)).map(|node| !node[key].is_null()).collect()
+        ROLES.iter().flat_map(|role| self.nodes(role)).map(|node| !node[key].is_null()).collect()
     }
 
-    /// True if that holds for all nodes.
+    /// True if the size `key`, which is `cpus` or `memory`, is stated for all nodes.
     pub(crate) fn has_size(&self, key: &str) -> bool {
         !self.sizes(key).contains(&false)
     }
 
     /// True if the nodes at these places are known to be too small, or large enough, for what a service reserves.
     pub(crate) fn has_sizes_for(&self, spec: &ServiceSpec, places: &[usize]) -> bool {
-        let reserved =
-            spec.task.resources.as_ref().and_then(|own| own.reservations.clone()).unwrap_or_default();
+        let reserved = spec
+            .task
+            .resources
+            .as_ref()
+            .and_then(|resources| resources.reservations.clone())
+            .unwrap_or_default();
         let is_known = |key| {
             let sizes = self.sizes(key);
             places.iter().all(|place| sizes.get(*place) == Some(&true))
@@ -207,7 +227,7 @@ impl StatedCluster {
 
     /// True if it is known which nodes meet a constraint on their names, labels or platforms.
     pub(crate) fn decides(&self, constraint: &Constraint) -> bool {
-        let listed = || ROLES.iter().flat_map(|(key, ..)| self.listed(key));
+        let listed = || ROLES.iter().flat_map(|role| self.listed(role.key));
         let key = constraint.key().to_ascii_lowercase();
         if key == "node.hostname" {
             let is_named = |node: &Value| {
@@ -215,14 +235,18 @@ impl StatedCluster {
                     .or(node["name"].as_str())
                     .is_some_and(|name| name.eq_ignore_ascii_case(constraint.value()))
             };
-            return listed().any(is_named)
-                && (0..2).flat_map(|role| self.nodes(role)).any(|node| is_named(&node))
-                || listed().next().is_some()
-                    && (0..2).all(|role| self.nodes(role).len() <= self.listed(ROLES[role].0).len());
+            // A flag may have cut the list of nodes short, or added nodes without stated names.
+            let is_listed = listed().any(is_named)
+                && ROLES.iter().flat_map(|role| self.nodes(role)).any(|node| is_named(&node));
+            let are_all_listed = listed().next().is_some()
+                && ROLES.iter().all(|role| self.nodes(role).len() <= self.listed(role.key).len());
+            return is_listed || are_all_listed;
         }
         [("node.labels.", "labels"), ("engine.labels.", "engine_labels"), ("node.platform.", "platform")]
             .into_iter()
-            .any(|(prefix, own)| key.starts_with(prefix) && listed().any(|node| node.get(own).is_some()))
+            .any(|(prefix, node_key)| {
+                key.starts_with(prefix) && listed().any(|node| node.get(node_key).is_some())
+            })
     }
 }
 

@@ -80,16 +80,16 @@ impl Users {
         let serves =
             |create: &&ServiceCreate| !create.spec.mode.is_job() && replicas(&create.spec) != Some(0);
         let all: Vec<&ServiceCreate> = services.iter().copied().chain(others).filter(serves).collect();
-        let own = || services.iter().copied().filter(serves);
+        let serving = || services.iter().copied().filter(serves);
         let mut sources = Vec::new();
         let mut add = |service: &str, way| sources.push(Source { service: service.to_owned(), way });
-        for create in own() {
+        for create in serving() {
             let ports = published_ports(&create.spec);
             ports.into_iter().for_each(|port| add(&create.spec.annotations.name, Way::Port(port)));
         }
         let proxies: Vec<(&ServiceCreate, &ProxySetup)> =
             all.iter().filter_map(|create| Some((*create, label_proxy(&create.spec, setup)?))).collect();
-        for create in own() {
+        for create in serving() {
             let routes = routes(create, &proxies);
             routes.into_iter().for_each(|route| add(&create.spec.annotations.name, Way::Route(route)));
         }
@@ -101,7 +101,7 @@ impl Users {
         Users { sources }
     }
 
-    /// That services call those that they name, if any do.
+    /// The assumption that services call the services which their variables name. None if no service does.
     pub(crate) fn assumption(&self, stack: &str) -> Option<Assumption> {
         let calls =
             self.sources.iter().filter(|source| matches!(&source.way, Way::Call(call) if call.resolves));
@@ -141,9 +141,11 @@ impl Source {
 }
 
 impl Port {
-    /// None unless it is for TCP and has its number.
+    /// Converts a TCP port with a fixed published number. None for any other port.
     pub(crate) fn of(port: &PortConfig) -> Option<Self> {
-        let (published, target, mode) = (port.published_port, port.target_port, port.publish_mode);
+        let published = port.published_port;
+        let target = port.target_port;
+        let mode = port.publish_mode;
         (port.protocol == TransportProtocol::Tcp && published > 0).then_some(Port { published, target, mode })
     }
 }
@@ -161,16 +163,21 @@ pub(crate) fn published_ports(service: &ServiceSpec) -> Vec<Port> {
 /// The routes to a service, one for each URL. Of several proxies, those on its networks come first.
 fn routes(service: &ServiceCreate, proxies: &[(&ServiceCreate, &ProxySetup)]) -> Vec<Route> {
     let is_apart = |proxy: &ServiceCreate| {
-        !proxy.networks.iter().any(|one| service.networks.iter().any(|own| own.network == one.network))
+        !proxy
+            .networks
+            .iter()
+            .any(|of_proxy| service.networks.iter().any(|of_service| of_service.network == of_proxy.network))
     };
     let mut proxies = proxies.to_vec();
     proxies.sort_by_key(|(proxy, _)| is_apart(proxy));
     let mut routes: Vec<Route> = Vec::new();
     let mut urls = BTreeSet::new();
     for (proxy, setup) in proxies {
-        let (container, ports) = (&proxy.spec.task.container, published_ports(&proxy.spec));
+        let container = &proxy.spec.task.container;
+        let ports = published_ports(&proxy.spec);
         for request in requests_for(setup, container, &service.spec) {
-            let applies = |port: &&Port| request.ports.as_ref().is_none_or(|own| own.contains(&port.target));
+            let applies =
+                |port: &&Port| request.ports.as_ref().is_none_or(|targets| targets.contains(&port.target));
             let rank =
                 |port: &&Port| WEB_PORTS.iter().position(|web| *web == port.target).unwrap_or(usize::MAX);
             let Some(port) = ports.iter().filter(applies).min_by_key(rank) else { continue };

@@ -19,20 +19,23 @@ pub(crate) fn complete(dump: &mut Dump, setup: &Setup, networks: &[api::NetworkS
         dump.nodes = setup.hosts.values().map(node).collect();
     }
     let existing = &setup.initial.existing;
-    let known: BTreeSet<String> = dump.networks.iter().map(|own| own.name.clone()).collect();
-    for name in
-        existing.networks.iter().map(|own| &own.annotations.name).filter(|name| !known.contains(*name))
+    let known: BTreeSet<String> = dump.networks.iter().map(|network| network.name.clone()).collect();
+    for name in existing
+        .networks
+        .iter()
+        .map(|network| &network.annotations.name)
+        .filter(|name| !known.contains(*name))
     {
         let external =
             api::NetworkSpec { name: name.clone(), attachable: true, ..api::NetworkSpec::default() };
         dump.networks
-            .push(network(networks.iter().find(|own| own.name == *name).cloned().unwrap_or(external)));
+            .push(network(networks.iter().find(|spec| spec.name == *name).cloned().unwrap_or(external)));
     }
     for file in &existing.files {
         let name = file.annotations.name.clone();
-        if file.kind == FileKind::Secret && dump.secrets.iter().all(|own| own.name != name) {
+        if file.kind == FileKind::Secret && dump.secrets.iter().all(|secret| secret.name != name) {
             dump.secrets.push(api::SecretSpec { name, ..Default::default() });
-        } else if file.kind == FileKind::Config && dump.configs.iter().all(|own| own.name != name) {
+        } else if file.kind == FileKind::Config && dump.configs.iter().all(|config| config.name != name) {
             dump.configs.push(api::ConfigSpec { name, ..Default::default() });
         }
     }
@@ -42,7 +45,7 @@ pub(crate) fn complete(dump: &mut Dump, setup: &Setup, networks: &[api::NetworkS
 pub(crate) fn add_proxies(dump: &mut Dump, setup: &Setup) {
     let (managers, workers): (Vec<_>, Vec<_>) = dump.nodes.iter().partition(|node| node.is_manager());
     let nodes = [managers, workers].concat();
-    for service in setup.initial.existing.services.iter().filter(|own| is_proxy(&own.create.spec)) {
+    for service in setup.initial.existing.services.iter().filter(|service| is_proxy(&service.create.spec)) {
         let spec = proxy(&service.create);
         let hosts = service.tasks.iter().filter_map(|task| nodes.get(task.host.0 as usize));
         dump.tasks.extend(hosts.map(|node| running_task(&spec, node.id.clone(), 0)));
@@ -52,7 +55,9 @@ pub(crate) fn add_proxies(dump: &mut Dump, setup: &Setup) {
 
 /// The entries of `images` for the assumed proxies, whose services have the same names.
 pub(crate) fn proxy_images(setup: &Setup) -> Map<String, Value> {
-    let images = existing(setup).filter(|own| is_proxy(&own.spec)).map(|own| &own.spec.task.container.image);
+    let images = existing(setup)
+        .filter(|create| is_proxy(&create.spec))
+        .map(|create| &create.spec.task.container.image);
     let kind = |image: &str| setup.extensions().proxy_of(image).map(|proxy| proxy.kind.name());
     images.map(|image| (image.clone(), json!({ "proxy": kind(image) }))).collect()
 }
@@ -71,6 +76,7 @@ pub(crate) fn running_task(spec: &api::ServiceSpec, node_id: String, slot: u32) 
     task
 }
 
+/// A simulated host as a node of a dump. Its ID is its name.
 fn node(host: &HostSetup) -> DumpedNode {
     let mut node = DumpedNode { id: host.name.clone(), ..DumpedNode::default() };
     node.spec.role = if host.part == SwarmPart::Manager { "manager" } else { "worker" }.to_owned();
@@ -93,15 +99,19 @@ fn node(host: &HostSetup) -> DumpedNode {
     for (kind, name) in &host.plugins {
         description.engine.plugins.push(Default::default());
         if let Some(plugin) = description.engine.plugins.last_mut() {
-            (plugin.r#type, plugin.name) = (kind.clone(), name.clone());
+            plugin.r#type = kind.clone();
+            plugin.name = name.clone();
         }
     }
     node
 }
 
+/// A network of a stack as a network of a dump. Its ID is its name.
 pub(crate) fn network(spec: api::NetworkSpec) -> DumpedNetwork {
     let api::NetworkSpec { name, driver, options, labels, ipam, internal, attachable } = spec;
-    let (id, scope, ipam) = (name.clone(), "swarm".to_owned(), ipam.unwrap_or_default());
+    let id = name.clone();
+    let scope = "swarm".to_owned();
+    let ipam = ipam.unwrap_or_default();
     DumpedNetwork { id, name, scope, driver, ingress: false, internal, attachable, labels, options, ipam }
 }
 
@@ -111,10 +121,12 @@ fn proxy(create: &ServiceCreate) -> api::ServiceSpec {
         api::ServiceSpec { name: create.spec.annotations.name.clone(), ..api::ServiceSpec::default() };
     spec.labels.clone_from(&create.spec.annotations.labels);
     spec.mode.global = Some(api::Global::default());
-    let (task, own) = (&mut spec.task_template, &create.spec.task);
-    task.container_spec.image.clone_from(&own.container.image);
-    task.container_spec.args.clone_from(&own.container.args);
-    task.placement.constraints = own.placement.iter().flat_map(|own| own.constraints.clone()).collect();
+    let task = &mut spec.task_template;
+    let simulated = &create.spec.task;
+    task.container_spec.image.clone_from(&simulated.container.image);
+    task.container_spec.args.clone_from(&simulated.container.args);
+    task.placement.constraints =
+        simulated.placement.iter().flat_map(|placement| placement.constraints.clone()).collect();
     let attachment = |name: &String| api::NetworkAttachment { target: name.clone(), ..Default::default() };
     task.networks = create.networks.iter().map(|network| attachment(&network.network)).collect();
     let port = |port: Port| api::PortConfig {

@@ -45,9 +45,9 @@ pub(super) fn install_plugins(setup: &mut Setup, deploys: &[&StackDeploy]) -> Op
 /// Whether assumed nodes grow with the reservations of CPU and memory.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum NodeSize {
-    /// They do not, because the question is whether the stack fits.
+    /// Nodes do not grow with reservations, because the question is whether the stack fits.
     Usual,
-    /// They do, because the stack is taken to run already.
+    /// Nodes grow until the reservations fit, because the stack is taken to run already.
     AsNeeded,
 }
 
@@ -73,26 +73,14 @@ pub(super) fn enlarge(
     let round_up = |amount: i64, unit: i64| amount.saturating_add(unit - 1) / unit * unit;
     let nano_cpus = round_up(needed(&|reserved| reserved.nano_cpus).max(largest), CPU).max(usual.nano_cpus);
     let memory_bytes = round_up(needed(&|reserved| reserved.memory_bytes), GIB).max(usual.memory_bytes);
-    let mut kinds: BTreeMap<&String, i64> = BTreeMap::new();
-    for spec in specs(deploys) {
-        for resource in reservations(spec).into_iter().flat_map(|reserved| &reserved.generic) {
-            if let GenericResource::Discrete { kind, value } = resource {
-                let all =
-                    value.saturating_mul(i64::try_from(replicas(spec).unwrap_or(1)).unwrap_or(i64::MAX));
-                let sum = kinds.entry(kind).or_default();
-                *sum = sum.saturating_add(all);
-            }
-        }
-    }
+    let kinds = generic_totals(deploys);
     let mut subjects: Vec<String> = Vec::new();
-    subjects.extend(
-        (nano_cpus > usual.nano_cpus && !stated.has_size("cpus"))
-            .then(|| format!("{} CPUs", cpus(nano_cpus))),
-    );
-    subjects.extend(
-        (memory_bytes > usual.memory_bytes && !stated.has_size("memory"))
-            .then(|| format!("{} of memory", memory(memory_bytes))),
-    );
+    if nano_cpus > usual.nano_cpus && !stated.has_size("cpus") {
+        subjects.push(format!("{} CPUs", cpus(nano_cpus)));
+    }
+    if memory_bytes > usual.memory_bytes && !stated.has_size("memory") {
+        subjects.push(format!("{} of memory", memory(memory_bytes)));
+    }
     subjects.extend(kinds.keys().map(|kind| format!("enough {}", plain(kind))));
     let generic = kinds.iter().map(|(&kind, &value)| GenericResource::Discrete { kind: kind.clone(), value });
     for ((host, has_cpus), has_memory) in
@@ -108,25 +96,52 @@ pub(super) fn enlarge(
     (!subjects.is_empty()).then_some(Assumption { code: "resources", subjects, text })
 }
 
+/// How much of each kind of generic resource, such as GPUs, all replicas of all deployments reserve together.
+fn generic_totals<'a>(deploys: &'a [&'a StackDeploy]) -> BTreeMap<&'a String, i64> {
+    let mut kinds: BTreeMap<&String, i64> = BTreeMap::new();
+    for spec in specs(deploys) {
+        for resource in reservations(spec).into_iter().flat_map(|reserved| &reserved.generic) {
+            if let GenericResource::Discrete { kind, value } = resource {
+                let for_service =
+                    value.saturating_mul(i64::try_from(replicas(spec).unwrap_or(1)).unwrap_or(i64::MAX));
+                let sum = kinds.entry(kind).or_default();
+                *sum = sum.saturating_add(for_service);
+            }
+        }
+    }
+    kinds
+}
+
+/// What the services reserve of one resource on one node.
+#[derive(Default)]
+struct NodeLoad {
+    /// With the node's share of each service rounded up to whole tasks.
+    whole: i128,
+    /// With the exact shares.
+    mean: i128,
+    /// The reservation of the largest single task.
+    largest: i128,
+}
+
 /// How much of a resource the fullest node needs if the tasks of each service are spread over the nodes that can run them.
 fn needed_on_one_node(setup: &Setup, deploy: &StackDeploy, amount: &dyn Fn(&Resources) -> i64) -> i64 {
-    // For each node: its share of each service in whole tasks, the same in fractions, and its largest task.
-    let mut loads: BTreeMap<usize, [i128; 3]> = BTreeMap::new();
+    let mut loads: BTreeMap<usize, NodeLoad> = BTreeMap::new();
     for spec in deploy.services.iter().map(|create| &create.spec) {
-        let Some(each) = reservations(spec).map(amount).filter(|each| *each > 0).map(i128::from) else {
+        let Some(per_task) = reservations(spec).map(amount).filter(|per_task| *per_task > 0).map(i128::from)
+        else {
             continue;
         };
         let nodes = eligible(setup, spec);
         let count = nodes.len().max(1) as u64;
         let tasks = replicas(spec).unwrap_or(count);
         for node in nodes {
-            let [whole, mean, largest] = loads.entry(node).or_default();
-            *whole += each * i128::from(tasks.div_ceil(count));
-            *mean += each * i128::from(tasks) / i128::from(count);
-            *largest = each.max(*largest);
+            let NodeLoad { whole, mean, largest } = loads.entry(node).or_default();
+            *whole += per_task * i128::from(tasks.div_ceil(count));
+            *mean += per_task * i128::from(tasks) / i128::from(count);
+            *largest = per_task.max(*largest);
         }
     }
-    let most = loads.into_values().map(|[whole, mean, largest]| whole.min(mean + largest)).max();
+    let most = loads.into_values().map(|load| load.whole.min(load.mean + load.largest)).max();
     i64::try_from(most.unwrap_or(0)).unwrap_or(i64::MAX)
 }
 

@@ -24,7 +24,7 @@ const IMAGE_ARCHITECTURES: [&str; 2] = ["amd64", "arm64"];
 type Claims = BTreeMap<String, String>;
 
 /// Some constraints, and the number of nodes that have to meet them.
-struct Want<'a> {
+struct Requirement<'a> {
     spec: &'a ServiceSpec,
     constraints: Vec<Constraint>,
     count: u64,
@@ -32,7 +32,8 @@ struct Want<'a> {
 
 /// True if a constraint asks for a value that an assumed node gets.
 pub(crate) fn is_assumed(constraint: &Constraint) -> bool {
-    let (key, value) = (constraint.key().to_ascii_lowercase(), constraint.value().to_ascii_lowercase());
+    let key = constraint.key().to_ascii_lowercase();
+    let value = constraint.value().to_ascii_lowercase();
     let is_other_platform = match key.as_str() {
         "node.platform.os" => value == "windows",
         "node.platform.arch" => value != "x86_64" && !IMAGE_ARCHITECTURES.contains(&value.as_str()),
@@ -74,13 +75,14 @@ pub(super) fn meet_constraints(
     for new in specs().filter(|spec| matches!(spec.mode, ServiceMode::Replicated { .. })) {
         // On stated nodes the scheduler places the old tasks, unless the author has chosen a node for its data.
         let has_data = WritableMount::of(new).is_some();
-        let is_assumed =
-            |old: &&&ServiceSpec| added(Some(old), new).iter().any(|own| has_data || is_open(own));
-        let Some(old) = old.get(&new.annotations.name).filter(is_assumed) else {
+        let needs_pin = |old: &&&ServiceSpec| {
+            added(Some(old), new).iter().any(|constraint| has_data || is_open(constraint))
+        };
+        let Some(old) = old.get(&new.annotations.name).filter(needs_pin) else {
             continue;
         };
         let constraints = [old.task.constraints(), new.task.constraints()].concat();
-        let both = Want { spec: new, constraints, count: nodes_needed(old).max(nodes_needed(new)) };
+        let both = Requirement { spec: new, constraints, count: nodes_needed(old).max(nodes_needed(new)) };
         let mut tried = claims.clone();
         if both.claim(setup, is_open, &mut tried) {
             let constraints = new.task.placement.iter().flat_map(|placement| placement.constraints.clone());
@@ -88,15 +90,20 @@ pub(super) fn meet_constraints(
             claims = tried;
         }
     }
-    let mut wants: Vec<Want<'_>> = specs().chain(old_specs()).map(Want::of).collect();
-    wants.retain(|want| want.constraints.iter().any(is_open));
+    let mut requirements: Vec<Requirement<'_>> = specs().chain(old_specs()).map(Requirement::of).collect();
+    requirements.retain(|requirement| requirement.constraints.iter().any(is_open));
     // A proxy that polls its engine only works on a manager, so its labels go there, before others can ask for them.
-    wants.sort_by_key(|want| (super::polling_kind(want.spec).is_none(), Reverse(want.constraints.len())));
-    for want in &wants {
-        want.claim(setup, is_open, &mut claims);
+    requirements.sort_by_key(|requirement| {
+        (super::polling_kind(requirement.spec).is_none(), Reverse(requirement.constraints.len()))
+    });
+    for requirement in &requirements {
+        requirement.claim(setup, is_open, &mut claims);
     }
     setup.hosts.values_mut().zip(&claims).for_each(|(host, claims)| apply(claims, host));
-    let all = wants.iter().flat_map(|want| &want.constraints).filter(|constraint| is_open(constraint));
+    let all = requirements
+        .iter()
+        .flat_map(|requirement| &requirement.constraints)
+        .filter(|constraint| is_open(constraint));
     let subjects: Vec<String> = all.map(wanted).collect::<BTreeSet<_>>().into_iter().collect();
     if !subjects.is_empty() {
         let text = format!("As few nodes as possible are assumed to have {}.", list(&subjects));
@@ -111,49 +118,78 @@ pub(super) fn meet_constraints(
     pins
 }
 
-/// The places of the nodes that meet the constraints of a service.
+/// The indices of the nodes that meet the constraints of a service.
 pub(crate) fn eligible(setup: &Setup, spec: &ServiceSpec) -> Vec<usize> {
     let constraints = spec.task.constraints();
-    let fits = |host: &HostSetup| constraints.iter().all(|one| one.compares([value_of(host, one.key())]));
-    setup.hosts.values().enumerate().filter(|(_, host)| fits(host)).map(|(place, _)| place).collect()
+    setup
+        .hosts
+        .values()
+        .enumerate()
+        .filter(|(_, host)| meets(host, &constraints))
+        .map(|(index, _)| index)
+        .collect()
 }
 
-impl<'a> Want<'a> {
+impl<'a> Requirement<'a> {
     fn of(spec: &'a ServiceSpec) -> Self {
-        Want { spec, constraints: spec.task.constraints(), count: nodes_needed(spec) }
+        Requirement { spec, constraints: spec.task.constraints(), count: nodes_needed(spec) }
     }
 
-    /// Lets the best nodes meet the constraints. False if too few can.
+    /// Adds to `claims` the values with which the best nodes meet the constraints. False if too few nodes can.
     fn claim(&self, setup: &Setup, is_open: &dyn Fn(&Constraint) -> bool, claims: &mut [Claims]) -> bool {
-        let own = || self.constraints.iter().filter(|constraint| is_open(constraint));
-        let part = super::polling_kind(self.spec).map_or(SwarmPart::Worker, |_| SwarmPart::Manager);
+        let open: Vec<&Constraint> =
+            self.constraints.iter().filter(|constraint| is_open(constraint)).collect();
+        let preferred_role = super::polling_kind(self.spec).map_or(SwarmPart::Worker, |_| SwarmPart::Manager);
         let mut candidates = Vec::new();
-        for (place, (host, known)) in setup.hosts.values().zip(&*claims).enumerate() {
-            let mut all = known.clone();
-            for constraint in own() {
-                all.entry(claim_key(constraint)).or_insert_with(|| constraint.value().to_owned());
+        for (index, (host, known)) in setup.hosts.values().zip(&*claims).enumerate() {
+            let mut extended = known.clone();
+            for constraint in &open {
+                extended.entry(claim_key(constraint)).or_insert_with(|| constraint.value().to_owned());
             }
             let mut changed = host.clone();
-            apply(&all, &mut changed);
+            apply(&extended, &mut changed);
             let is_namesake = |other: &HostSetup| other.name != host.name && other.name == changed.hostname();
-            if self.constraints.iter().all(|one| one.compares([value_of(&changed, one.key())]))
-                && (changed.hostname.is_none() || !setup.hosts.values().any(is_namesake))
-            {
-                let is_named = |other: &Claims| other.get("node.hostname") == all.get("node.hostname");
-                let is_taken = changed.hostname.is_some() && !is_named(known) && claims.iter().any(is_named);
-                if !is_taken {
-                    candidates.push(((all.len() - known.len(), host.part != part, known.len()), place, all));
-                }
+            let claims_hostname =
+                |other: &Claims| other.get("node.hostname") == extended.get("node.hostname");
+            let is_hostname_taken = changed.hostname.is_some()
+                && (setup.hosts.values().any(is_namesake)
+                    || !claims_hostname(known) && claims.iter().any(claims_hostname));
+            if meets(&changed, &self.constraints) && !is_hostname_taken {
+                candidates.push(Candidate {
+                    added_claims: extended.len() - known.len(),
+                    has_other_role: host.part != preferred_role,
+                    earlier_claims: known.len(),
+                    index,
+                    claims: extended,
+                });
             }
         }
         candidates.sort();
-        let is_one =
-            own().any(|one| matches!(claim_key(one).as_str(), "node.hostname" | "node.labels.node.id"));
-        let count = if is_one { 1 } else { usize::try_from(self.count).unwrap_or(usize::MAX) };
+        let names_one_node = open.iter().any(|constraint| {
+            matches!(claim_key(constraint).as_str(), "node.hostname" | "node.labels.node.id")
+        });
+        let count = if names_one_node { 1 } else { usize::try_from(self.count).unwrap_or(usize::MAX) };
         let is_enough = candidates.len() >= count;
-        candidates.into_iter().take(count).for_each(|(_, place, all)| claims[place] = all);
+        for candidate in candidates.into_iter().take(count) {
+            claims[candidate.index] = candidate.claims;
+        }
         is_enough
     }
+}
+
+/// A node that can meet a requirement. The order of the fields sorts the best one first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Candidate {
+    added_claims: usize,
+    has_other_role: bool,
+    earlier_claims: usize,
+    index: usize,
+    /// The earlier and the added claims together.
+    claims: Claims,
+}
+
+fn meets(host: &HostSetup, constraints: &[Constraint]) -> bool {
+    constraints.iter().all(|constraint| constraint.compares([value_of(host, constraint.key())]))
 }
 
 /// The number of nodes that the tasks of a service need, because of a limit for each node or a port in host mode.
@@ -198,6 +234,7 @@ fn value_of<'a>(host: &'a HostSetup, key: &str) -> &'a str {
     }
 }
 
+/// Gives a host the labels, platform and host name that are assumed for it.
 fn apply(claims: &Claims, host: &mut HostSetup) {
     for (key, value) in claims {
         let value = value.clone();
@@ -223,7 +260,8 @@ pub(crate) fn as_simulated(setup: &Setup, deploy: &StackDeploy) -> StackDeploy {
         .filter(|key| setup.hosts.values().any(|host| host.labels.contains_key(*key)))
     {
         for create in &mut deploy.services {
-            let has_key = |text: &str| Constraint::parse(text).is_ok_and(|one| one.key() == key);
+            let has_key =
+                |text: &str| Constraint::parse(text).is_ok_and(|constraint| constraint.key() == key);
             rewrite(&mut create.spec, |text| has_key(text).then(|| format!("{LABELS}{}", text.trim_start())));
         }
     }
@@ -234,7 +272,9 @@ pub(crate) fn as_simulated(setup: &Setup, deploy: &StackDeploy) -> StackDeploy {
 pub(crate) fn as_written(spec: &Arc<ServiceSpec>) -> Arc<ServiceSpec> {
     let original = |text: &str| {
         let rest = text.strip_prefix(LABELS)?;
-        Constraint::parse(rest).is_ok_and(|one| LABELLED_KEYS.contains(&one.key())).then(|| rest.to_owned())
+        Constraint::parse(rest)
+            .is_ok_and(|constraint| LABELLED_KEYS.contains(&constraint.key()))
+            .then(|| rest.to_owned())
     };
     let mut written = ServiceSpec::clone(spec);
     if rewrite(&mut written, original) { Arc::new(written) } else { Arc::clone(spec) }

@@ -16,9 +16,10 @@ use crate::assumption::Assumption;
 use crate::inputs::users::{label_proxy, published_ports};
 use crate::words::{belongs, key, list, plain, span};
 
-/// The prefix of the names of its service and its image.
+/// The prefix of the service name and the image name of an assumed proxy.
 const PREFIX: &str = "assumed-";
-/// Up to this many nodes it runs on each, so that it favours none in the placement of other tasks. Beyond that, on managers.
+/// Up to this many nodes, an assumed proxy runs on each, so that it favours none in the placement of other tasks. In larger
+/// clusters it runs on the managers.
 const NODES_MAX: usize = 16;
 /// Parts of the names that networks of proxies usually have.
 const NETWORK_WORDS: [&str; 8] = ["traefik", "caddy", "proxy", "public", "edge", "ingress", "front", "web"];
@@ -43,23 +44,21 @@ pub(crate) fn proxy(setup: &mut Setup, deploys: &[&StackDeploy]) -> Vec<Assumpti
     let existing = setup.initial.existing.services.iter().map(|service| service.create.clone());
     let (running, others): (Vec<_>, Vec<_>) =
         existing.partition(|create| belongs(&create.spec.annotations.labels, stack));
-    let own: Vec<&ServiceCreate> =
+    let stack_services: Vec<&ServiceCreate> =
         deploys.iter().flat_map(|deploy| &deploy.services).chain(&running).collect();
     let mut assumptions = Vec::new();
     for kind in [ProxyKind::Traefik, ProxyKind::Caddy] {
-        let (program, mut create) = (ProxySetup::new(kind), service(kind));
-        let is_routed =
-            |own: &&ServiceCreate| !requests_for(&program, &create.spec.task.container, &own.spec).is_empty();
-        let routed: Vec<&ServiceCreate> = own.iter().copied().filter(is_routed).collect();
+        let program = ProxySetup::new(kind);
+        let mut create = service(kind);
+        let is_routed = |candidate: &&ServiceCreate| {
+            !requests_for(&program, &create.spec.task.container, &candidate.spec).is_empty()
+        };
+        let routed: Vec<&ServiceCreate> = stack_services.iter().copied().filter(is_routed).collect();
         if routed.is_empty() {
             continue;
         }
-        let specs = others.iter().map(|create| &create.spec);
-        let undescribed =
-            specs.filter(|spec| super::polling_kind(spec).is_some() && label_proxy(spec, setup).is_none());
-        let undescribed: Vec<ServiceSpec> = undescribed.cloned().collect();
-        known_images::describe(setup, &undescribed, &|_| false);
-        let all = || own.iter().copied().chain(&others);
+        describe_proxies(setup, &others);
+        let all = || stack_services.iter().copied().chain(&others);
         if all().any(|create| label_proxy(&create.spec, setup).is_some_and(|proxy| proxy.kind == kind)) {
             continue;
         }
@@ -70,25 +69,16 @@ pub(crate) fn proxy(setup: &mut Setup, deploys: &[&StackDeploy]) -> Vec<Assumpti
         let attach =
             |name: &String| NetworkReference { network: name.clone(), ..NetworkReference::default() };
         create.networks = networks.iter().map(attach).collect();
-        let existing = setup.initial.existing.services.iter().map(|service| &service.create);
-        let ports = own.iter().copied().chain(existing).flat_map(|create| published_ports(&create.spec));
-        let taken: BTreeSet<u16> = ports.map(|port| port.published).collect();
-        let published_port = (1..=u16::MAX).rfind(|port| !taken.contains(port)).unwrap_or_default();
-        let port = PortConfig {
-            target_port: 80,
-            published_port,
-            publish_mode: PublishMode::Host,
-            ..PortConfig::default()
-        };
+        let port = free_port(setup, &stack_services);
         create.spec.endpoint = Some(EndpointSpec { ports: vec![port], ..EndpointSpec::default() });
         if kind == ProxyKind::Traefik {
-            create.spec.annotations.labels = missing_middlewares(&own, &others);
+            create.spec.annotations.labels = missing_middlewares(&stack_services, &others);
         }
         let poll = span(poll_interval(&program, &create.spec.task.container).unwrap_or_default());
         let name = proxy_name(kind);
         let on = plain(&list(&networks.iter().collect::<Vec<_>>()));
         let subjects: BTreeSet<&str> =
-            routed.iter().map(|own| key(stack, &own.spec.annotations.name)).collect();
+            routed.iter().map(|service| key(stack, &service.spec.annotations.name)).collect();
         assumptions.push(Assumption {
             code: "proxy",
             subjects: subjects.into_iter().map(plain).collect(),
@@ -97,6 +87,25 @@ pub(crate) fn proxy(setup: &mut Setup, deploys: &[&StackDeploy]) -> Vec<Assumpti
         add(setup, create, program);
     }
     assumptions
+}
+
+/// Lets those services act as proxies that run a known proxy image, unless they do already.
+fn describe_proxies(setup: &mut Setup, services: &[ServiceCreate]) {
+    let specs = services.iter().map(|create| &create.spec);
+    let undescribed =
+        specs.filter(|spec| super::polling_kind(spec).is_some() && label_proxy(spec, setup).is_none());
+    let undescribed: Vec<ServiceSpec> = undescribed.cloned().collect();
+    known_images::describe(setup, &undescribed, &|_| false);
+}
+
+/// The port of an assumed proxy: in host mode, with the highest number that no service publishes.
+fn free_port(setup: &Setup, stack_services: &[&ServiceCreate]) -> PortConfig {
+    let existing = setup.initial.existing.services.iter().map(|service| &service.create);
+    let ports =
+        stack_services.iter().copied().chain(existing).flat_map(|create| published_ports(&create.spec));
+    let taken: BTreeSet<u16> = ports.map(|port| port.published).collect();
+    let published_port = (1..=u16::MAX).rfind(|port| !taken.contains(port)).unwrap_or_default();
+    PortConfig { target_port: 80, published_port, publish_mode: PublishMode::Host, ..PortConfig::default() }
 }
 
 /// The service of a proxy, without networks and ports.
@@ -167,9 +176,10 @@ fn networks(setup: &mut Setup, routed: &[&ServiceCreate], deploys: &[&StackDeplo
 }
 
 /// Labels that define the middlewares to which routers refer, and which no known service defines.
-fn missing_middlewares(own: &[&ServiceCreate], others: &[ServiceCreate]) -> Labels {
-    let (mut used, mut defined) = (BTreeSet::new(), BTreeSet::new());
-    for create in own.iter().copied().chain(others) {
+fn missing_middlewares(stack_services: &[&ServiceCreate], others: &[ServiceCreate]) -> Labels {
+    let mut used = BTreeSet::new();
+    let mut defined = BTreeSet::new();
+    for create in stack_services.iter().copied().chain(others) {
         let labels = TraefikLabels::of(&create.spec.annotations.labels);
         defined.extend(labels.all(Section::Middlewares).map(|(name, _)| name.to_owned()));
         let names = labels.used_middlewares().filter_map(|name| name.split('@').next());

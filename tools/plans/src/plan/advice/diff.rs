@@ -26,9 +26,12 @@ pub(super) fn unified(document: &StackDocument<'_>, splices: &[&Splice]) -> Opti
     let name = name.trim_start_matches("./").trim_start_matches('/');
     let tab = if name.contains(' ') { "\t" } else { "" };
     let mut diff = format!("--- a/{name}{tab}\n+++ b/{name}{tab}\n");
-    let (mut done, mut removed, mut added) = (0, 0, 0);
+    let mut done = 0;
+    let mut removed = 0;
+    let mut added = 0;
     for hunk in changes.chunk_by(is_close) {
-        let (start, end) = (hunk.first()?.old.start, hunk.last()?.old.end);
+        let start = hunk.first()?.old.start;
+        let end = hunk.last()?.old.end;
         let after =
             (end..document.line_count()).take(CONTEXT).take_while(|line| document.may_show(*line)).count();
         let is_last = end + after == document.line_count();
@@ -38,13 +41,17 @@ pub(super) fn unified(document: &StackDocument<'_>, splices: &[&Splice]) -> Opti
         // `patch` also takes a hunk with more lines before than after for the end of the file.
         let before = (done..start).rev().take(if is_last { CONTEXT } else { after });
         let first = start - before.take_while(|line| document.may_show(*line)).count();
-        let (mut body, mut at) = (String::new(), first);
-        let (old_count, new_first) = (end + after - first, first + added - removed);
+        let mut body = String::new();
+        let mut at = first;
+        let old_count = end + after - first;
+        let new_first = first + added - removed;
         for change in hunk {
             (at..change.old.start).for_each(|line| push(&mut body, ' ', document.line(line)));
             change.old.clone().for_each(|line| push(&mut body, '-', document.line(line)));
             change.new.iter().for_each(|line| push(&mut body, '+', line));
-            (at, removed, added) = (change.old.end, removed + change.old.len(), added + change.new.len());
+            at = change.old.end;
+            removed = removed + change.old.len();
+            added = added + change.new.len();
         }
         done = end + after;
         (end..done).for_each(|line| push(&mut body, ' ', document.line(line)));
