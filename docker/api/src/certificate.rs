@@ -26,7 +26,8 @@ impl TlsInfo {
         let signed = *items(&der)?.first()?;
         let mut fields = items(signed)?.into_iter().skip_while(|field| field[0] == VERSION);
         // The serial number, the algorithm, the issuer and the validity come first.
-        let (subject, key) = (fields.nth(4)?, fields.next()?);
+        let subject = fields.nth(4)?;
+        let key = fields.next()?;
         Some(TlsInfo {
             trust_root: format!("{pem}\n"),
             cert_issuer_subject: BASE64_STANDARD.encode(subject),
@@ -67,7 +68,8 @@ fn first_der(pem: &str) -> Option<(Vec<u8>, &str)> {
 /// The items of a DER sequence, each with its tag and length.
 fn items(sequence: &[u8]) -> Option<Vec<&[u8]>> {
     let (head, end) = extent(sequence).filter(|_| sequence[0] == SEQUENCE)?;
-    let (mut rest, mut items) = (sequence.get(head..end)?, Vec::new());
+    let mut rest = sequence.get(head..end)?;
+    let mut items = Vec::new();
     while !rest.is_empty() {
         let item;
         (item, rest) = rest.split_at_checked(extent(rest)?.1)?;

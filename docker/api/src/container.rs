@@ -64,7 +64,7 @@ objects! {
         "HostConfig" host_config: HostBehaviour,
     }
 
-    /// The same for `HostConfig`.
+    /// The further parts of `HostConfig`, in the body of `POST /containers/create`, that affect the container.
     #[doc(hidden)]
     struct HostBehaviour {
         /// Mounts as `SOURCE:TARGET`.

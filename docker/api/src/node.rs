@@ -58,7 +58,7 @@ objects! {
 
     /// A plugin of an engine.
     struct Plugin {
-        /// Such as `Volume`, `Network` or `Log`.
+        /// The kind of plugin, such as `Volume`, `Network` or `Log`.
         "Type" r#type: String,
         /// Its name.
         "Name" name: String,

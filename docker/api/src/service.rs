@@ -170,7 +170,7 @@ objects! {
 objects! {
     /// The blocks in the JSON of a service's spec for which [`ServiceSpec`] cannot tell an empty one from an absent one.
     struct ServiceBlocks {
-        /// Those of its tasks.
+        /// The blocks in the task template.
         "TaskTemplate" task_template: TaskBlocks,
         /// Its endpoint.
         "EndpointSpec" endpoint_spec: Option<Block>,
@@ -178,7 +178,7 @@ objects! {
 
     /// See [`ServiceBlocks`].
     struct TaskBlocks {
-        /// Those of its container.
+        /// The blocks in the container spec.
         "ContainerSpec" container_spec: ContainerBlocks,
         /// Its limits and reservations.
         "Resources" resources: Option<Block>,

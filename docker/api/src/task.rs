@@ -34,7 +34,7 @@ objects! {
     struct TaskStatus {
         /// When it reached this state, in RFC 3339.
         "Timestamp" timestamp: String,
-        /// Such as `pending`, `running` or `failed`.
+        /// The observed state, such as `pending`, `running` or `failed`.
         "State" state: String,
         /// The description of the state.
         "Message" message: String,

@@ -30,7 +30,8 @@ pub fn command(request: &str, body: &str) -> Result<DockerCommand, String> {
     }
 }
 
-/// The same for all requests but `swarm init`, which has docker's flags.
+/// Parses a request of the Engine API with its JSON body, also one that needs an extended command. `swarm init` is not
+/// parsed here, because it has docker's flags.
 pub(crate) fn parse(request: &str, body: &str) -> Result<ParsedCommand, String> {
     let create_file = |spec| DockerCommand::File(FileCommand::Create(Box::new(spec))).into();
     let update_file = |spec| ExtendedCommand::UpdateFile(Box::new(spec)).into();
@@ -126,7 +127,8 @@ fn service(words: &[&str], body: &str) -> Result<Box<ServiceCreate>, String> {
     let (spec, sent): (docker_api::ServiceSpec, docker_api::ServiceBlocks) = (read(body)?, read(body)?);
     let mut create = convert::service(&spec)?;
     ReplicaCount::new(1).insert(&create.spec).map_err(|exceeded| exceeded.to_string())?;
-    let (container, sent_task) = (&spec.task_template.container_spec, &sent.task_template);
+    let container = &spec.task_template.container_spec;
+    let sent_task = &sent.task_template;
     let task = Arc::make_mut(&mut create.spec.task);
     create.spec.endpoint.take_if(|_| sent.endpoint_spec.is_none());
     task.resources.take_if(|_| sent_task.resources.is_none());

@@ -11,7 +11,7 @@ pub struct CommandError {
     pub part: String,
     /// How to fix it; empty if the problem says enough.
     pub help: String,
-    /// The same for other languages, if the lab shell can show it.
+    /// The key and values with which the lab shell translates `help`, if it can.
     #[doc(hidden)]
     pub hint: Option<Box<Hint>>,
 }
@@ -79,34 +79,34 @@ impl CommandError {
         CommandError::new(CommandProblem::Usage(message.to_owned()))
     }
 
-    /// The same error about a part of the line.
+    /// Sets the part of the line that the error is about.
     pub(crate) fn about(self, part: &str) -> Self {
         CommandError { part: part.to_owned(), ..self }
     }
 
-    /// The same error with a hint on how to fix it.
+    /// Sets the help on how to fix the error, without a translation.
     #[must_use]
     pub fn with_help(self, help: &str) -> Self {
         CommandError { help: help.to_owned(), hint: None, ..self }
     }
 
-    /// The same with the key of its translations.
+    /// Sets the help, and the key of its translations.
     pub(crate) fn with_hint(self, key: &'static str, help: &str) -> Self {
         self.with_variant(Hint { key, ..Hint::default() }, help)
     }
 
-    /// The same for a key that has variants.
+    /// Sets the help, and the hint that selects a variant of its translations.
     pub(crate) fn with_variant(self, hint: Hint, help: &str) -> Self {
         CommandError { hint: Some(Box::new(hint)), ..self.with_help(help) }
     }
 
-    /// The same with what to write instead.
+    /// Sets a help that says what to write instead.
     pub(crate) fn suggesting(self, text: &str) -> Self {
         let hint = Some(Box::new(Hint { key: "shell-hint-use", kind: "", names: format!("`{text}`") }));
         CommandError { hint, ..self.with_help(&format!("use `{text}`")) }
     }
 
-    /// The same with the names that could stand in place of a wrong one.
+    /// Sets a help that offers the `known` names in place of a wrong one.
     pub(crate) fn offering(self, wrong: &str, known: &[&str], what: &str) -> Self {
         let hint = Some(Box::new(match crate::suggest::closest(wrong, known) {
             Some(name) => Hint { key: "shell-hint-use", kind: "", names: format!("`{name}`") },

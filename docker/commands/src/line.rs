@@ -131,7 +131,7 @@ pub fn ignored_flags(line: &str) -> Vec<String> {
     ignored(line).into_iter().map(|(_, note)| note).collect()
 }
 
-/// The same, each with its flag.
+/// The flags of a valid line that docker itself ignores, each with a note for the story.
 pub fn ignored(line: &str) -> Vec<(&'static str, String)> {
     let words = shell::split(line).unwrap_or_default();
     let [first, second, flags @ ..] = &words[..] else { return Vec::new() };
@@ -159,7 +159,7 @@ fn parse(line: &str, surroundings: &Surroundings<'_>) -> Result<ParsedCommand, C
     let (variables, words) = shell::without_variables(shell::split(line)?);
     let client = surroundings.client_with(variables);
     let surroundings = &surroundings.with_client(&client);
-    if let Some(error) = pasted::of_a_shell(&words) {
+    if let Some(error) = pasted::shell_command_error(&words) {
         return Err(error);
     }
     let placeholder = placeholder(&words);

@@ -46,7 +46,8 @@ pub fn listed(names: &[&str]) -> String {
 /// than `limit`, are not compared: the result is then above `limit`.
 fn distance(left: &str, right: &str, limit: usize) -> usize {
     const LENGTH_MAX: usize = 64;
-    let (left_length, right_length) = (left.chars().count(), right.chars().count());
+    let left_length = left.chars().count();
+    let right_length = right.chars().count();
     if left_length.abs_diff(right_length) > limit || left_length.max(right_length) > LENGTH_MAX {
         return limit + 1;
     }

@@ -194,7 +194,8 @@ impl Decimal {
         if !whole.bytes().chain(fraction.bytes()).all(|byte| byte.is_ascii_digit()) {
             return Err(UnitFault::NotANumber);
         }
-        let (whole, fraction) = (whole.trim_start_matches('0'), fraction.trim_end_matches('0'));
+        let whole = whole.trim_start_matches('0');
+        let fraction = fraction.trim_end_matches('0');
         if whole.len() > Self::DIGITS_MAX {
             return Err(UnitFault::TooLarge);
         }

@@ -44,7 +44,7 @@ impl Client<'static> {
     }
 }
 
-/// Those of this process, except any that are not valid Unicode.
+/// The environment variables of this process, except any that are not valid Unicode.
 #[must_use]
 pub fn environment_variables() -> BTreeMap<String, String> {
     let text = |text: std::ffi::OsString| text.into_string().ok();

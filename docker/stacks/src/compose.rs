@@ -71,7 +71,7 @@ impl Compose {
     pub(crate) fn merge(&mut self, later: Compose) {
         for (name, service) in later.services {
             match self.services.get_mut(&name) {
-                Some(own) => own.merge_with(service),
+                Some(earlier) => earlier.merge_with(service),
                 None => drop(self.services.insert(name, service)),
             }
         }
@@ -393,20 +393,20 @@ impl Part for BlockVolume {
 }
 
 /// Options of the same driver are merged. Options that the first file does not begin are lost, as in the client.
-fn join_logging(own: &mut Logging, later: Logging) {
-    if !own.driver.is_empty() && !later.driver.is_empty() && own.driver != later.driver {
-        *own = later;
+fn join_logging(earlier: &mut Logging, later: Logging) {
+    if !earlier.driver.is_empty() && !later.driver.is_empty() && earlier.driver != later.driver {
+        *earlier = later;
         return;
     }
-    own.driver.merge_with(later.driver);
-    if let (Some(own), Some(later)) = (&mut own.options, later.options) {
-        own.merge_with(later);
+    earlier.driver.merge_with(later.driver);
+    if let (Some(earlier), Some(later)) = (&mut earlier.options, later.options) {
+        earlier.merge_with(later);
     }
 }
 
 /// Aliases are replaced, even by none; options of the driver stay.
-fn join_service_network(own: &mut ServiceNetwork, later: ServiceNetwork) {
-    own.aliases = later.aliases;
-    own.ipv4_address.merge_with(later.ipv4_address);
-    own.ipv6_address.merge_with(later.ipv6_address);
+fn join_service_network(earlier: &mut ServiceNetwork, later: ServiceNetwork) {
+    earlier.aliases = later.aliases;
+    earlier.ipv4_address.merge_with(later.ipv4_address);
+    earlier.ipv6_address.merge_with(later.ipv6_address);
 }

@@ -43,9 +43,9 @@ impl Problem {
 
 /// The networks of a stack.
 pub(crate) struct Networks {
-    /// Those to create, sorted by name.
-    pub(crate) own: Vec<NetworkSpec>,
-    /// The names of those that must exist, without `host` and the like.
+    /// The networks that the stack creates, sorted by name.
+    pub(crate) to_create: Vec<NetworkSpec>,
+    /// The names of the networks that must exist already, without `host` and the like.
     pub(crate) external: Vec<String>,
 }
 
@@ -59,8 +59,8 @@ pub(crate) struct Converter<'a> {
 
 impl Converter<'_> {
     /// The name of an object: its own, or its key after the name of the stack.
-    fn name(&self, own: &str, key: &str) -> String {
-        if own.is_empty() { format!("{}_{key}", self.stack) } else { own.to_owned() }
+    fn name(&self, explicit_name: &str, key: &str) -> String {
+        if explicit_name.is_empty() { format!("{}_{key}", self.stack) } else { explicit_name.to_owned() }
     }
 
     fn labels(&self, labels: &Pairs) -> Pairs {
@@ -78,7 +78,7 @@ impl Converter<'_> {
                 false => used.extend(service.networks.keys().map(String::as_str)),
             }
         }
-        let mut networks = Networks { own: Vec::new(), external: Vec::new() };
+        let mut networks = Networks { to_create: Vec::new(), external: Vec::new() };
         for key in used {
             let network = self.compose.networks.get(key).cloned().unwrap_or_default();
             if network.external.is_external {
@@ -87,7 +87,7 @@ impl Converter<'_> {
             }
             let pools = network.ipam.config.into_iter().map(|pool| IpamPool { subnet: pool.subnet });
             let ipam = Ipam { driver: network.ipam.driver, config: pools.collect() };
-            networks.own.push(NetworkSpec {
+            networks.to_create.push(NetworkSpec {
                 name: self.name(&network.name, key),
                 driver: if network.driver.is_empty() { "overlay".to_owned() } else { network.driver },
                 options: network.driver_opts.0,
@@ -97,13 +97,13 @@ impl Converter<'_> {
                 attachable: network.attachable,
             });
         }
-        networks.own.sort_by(|left, right| left.name.cmp(&right.name));
-        networks.own.dedup_by(|left, right| left.name == right.name);
+        networks.to_create.sort_by(|left, right| left.name.cmp(&right.name));
+        networks.to_create.dedup_by(|left, right| left.name == right.name);
         networks
     }
 
     pub(crate) fn secrets(&self) -> Result<Vec<SecretSpec>, Problem> {
-        let own = self.compose.secrets.iter().filter(|(_, secret)| !secret.external.is_external);
+        let to_create = self.compose.secrets.iter().filter(|(_, secret)| !secret.external.is_external);
         let convert = |(key, secret): (&String, &FileObject)| -> Result<SecretSpec, Problem> {
             let driver = (!secret.driver.is_empty())
                 .then(|| Driver { name: secret.driver.clone(), options: secret.driver_opts.0.clone() });
@@ -115,13 +115,13 @@ impl Converter<'_> {
                 templating: templating(secret),
             })
         };
-        let mut secrets: Vec<SecretSpec> = own.map(convert).collect::<Result<_, _>>()?;
+        let mut secrets: Vec<SecretSpec> = to_create.map(convert).collect::<Result<_, _>>()?;
         secrets.sort_by(|left, right| left.name.cmp(&right.name));
         Ok(secrets)
     }
 
     pub(crate) fn configs(&self) -> Result<Vec<ConfigSpec>, Problem> {
-        let own = self.compose.configs.iter().filter(|(_, config)| !config.external.is_external);
+        let to_create = self.compose.configs.iter().filter(|(_, config)| !config.external.is_external);
         let convert = |(key, config): (&String, &FileObject)| -> Result<ConfigSpec, Problem> {
             Ok(ConfigSpec {
                 name: self.name(&config.name, key),
@@ -130,7 +130,7 @@ impl Converter<'_> {
                 templating: templating(config),
             })
         };
-        let mut configs: Vec<ConfigSpec> = own.map(convert).collect::<Result<_, _>>()?;
+        let mut configs: Vec<ConfigSpec> = to_create.map(convert).collect::<Result<_, _>>()?;
         configs.sort_by(|left, right| left.name.cmp(&right.name));
         Ok(configs)
     }

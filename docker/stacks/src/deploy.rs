@@ -200,7 +200,8 @@ struct Deployer<'a> {
 
 impl Deployer<'_> {
     fn deploy(&mut self) -> Result<(), Problem> {
-        let (stack, existing) = (self.converter.stack, self.existing);
+        let stack = self.converter.stack;
+        let existing = self.existing;
         if self.options.prune {
             self.prune();
         }
@@ -209,7 +210,8 @@ impl Deployer<'_> {
         let is_own = |labels: &Pairs| labels.get(STACK_LABEL).is_some_and(|owner| owner == stack);
         let known = existing.networks.iter().filter(|network| is_own(&network.labels));
         let known: BTreeSet<&str> = known.map(|network| network.name.as_str()).collect();
-        for network in networks.own.into_iter().filter(|network| !known.contains(network.name.as_str())) {
+        for network in networks.to_create.into_iter().filter(|network| !known.contains(network.name.as_str()))
+        {
             self.add(format!("Creating network {}", network.name), Request::CreateNetwork(network));
         }
         let secrets = self.converter.secrets()?;
@@ -246,7 +248,8 @@ impl Deployer<'_> {
 
     /// Removes services that the files no longer have.
     fn prune(&mut self) {
-        let (stack, kept) = (self.converter.stack, &self.converter.compose.services);
+        let stack = self.converter.stack;
+        let kept = &self.converter.compose.services;
         let prefix = format!("{stack}_");
         let is_gone = |name: &str| !kept.contains_key(name.strip_prefix(&prefix).unwrap_or(name));
         self.steps.extend(remove_services(stack, self.existing, is_gone));
@@ -272,7 +275,8 @@ impl Deployer<'_> {
     }
 
     fn deploy_service(&mut self, mut service: ServiceSpec) {
-        let (stack, existing) = (self.converter.stack, self.existing);
+        let stack = self.converter.stack;
+        let existing = self.existing;
         let is_own = |spec: &ServiceSpec| spec.labels.get(STACK_LABEL).is_some_and(|owner| owner == stack);
         let mut known = existing.services.iter().filter(|known| is_own(&known.spec));
         let resolve_image = self.options.resolve_image;

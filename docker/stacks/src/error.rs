@@ -168,7 +168,8 @@ impl fmt::Display for StackError {
             let columns = |from: usize, count: usize| -> usize {
                 excerpt.chars().skip(from).take(count).map(|c| if is_wide(c) { 2 } else { 1 }).sum()
             };
-            let (before, marked) = (columns(0, *mark), columns(*mark, *width).max(1));
+            let before = columns(0, *mark);
+            let marked = columns(*mark, *width).max(1);
             writeln!(f, "{file}:{line}:{column}")?;
             writeln!(f, " {line} | {excerpt}")?;
             writeln!(f, " {margin} | {}{}", " ".repeat(before), "^".repeat(marked))?;

@@ -80,7 +80,8 @@ pub(crate) fn interpolate(node: &mut Node, path: &Path<'_>, variables: Variables
                 variables(name)
             };
             let new = substitute(text, &lookup, &|_| None).map_err(|template| {
-                let (place, quoted) = (place(), go::quoted(&template));
+                let place = place();
+                let quoted = go::quoted(&template);
                 let message = format!(
                     "invalid interpolation format for {place}: {quoted}; you may need to escape any $ with another $"
                 );

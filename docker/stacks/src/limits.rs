@@ -140,7 +140,8 @@ impl Limit {
     /// contains [`Exceeded`].
     pub fn read(&'static self, mut reader: impl Read) -> io::Result<Vec<u8>> {
         // In pieces, because a growing vector would need up to three times the maximum only to find it exceeded.
-        let (mut pieces, mut size) = (Vec::new(), 0);
+        let mut pieces = Vec::new();
+        let mut size = 0;
         loop {
             let wanted = (self.max + 1 - size).min(MIB);
             let mut piece = Vec::new();

@@ -59,7 +59,8 @@ impl Filler<'_> {
         }
     }
 
-    /// None leaves the text to the interpolation, which also reports its mistakes.
+    /// The value of a text, with placeholders for unset variables. None leaves the text to the interpolation, which also
+    /// reports its mistakes.
     fn value(&self, text: &str, place: &Place<'_>) -> Option<Value> {
         let unset = |name: &str| Some(self.placeholders.variable(name, text));
         let replaced = interpolate::substitute(text, self.variables, &unset).ok()?;

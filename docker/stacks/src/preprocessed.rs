@@ -33,7 +33,8 @@ pub(crate) fn explain<'a>(
         };
         if let Some(what) = what {
             let help = Help::new("template", "", format!("this file is {what}: {RENDER}"));
-            (error.help, detailed.hint) = (help.text, help.hint);
+            error.help = help.text;
+            detailed.hint = help.hint;
         }
     }
     detailed

@@ -46,7 +46,8 @@ fn natural_order(left: &str, right: &str) -> Ordering {
     let Some(at) = left.iter().zip(&right).position(|(a, b)| a != b) else {
         return left.len().cmp(&right.len());
     };
-    let (a, b) = (left[at], right[at]);
+    let a = left[at];
+    let b = right[at];
     let follows_digit = at > 0 && left[at - 1].is_numeric();
     match (a.is_alphabetic(), b.is_alphabetic()) {
         (true, true) => return a.cmp(&b),

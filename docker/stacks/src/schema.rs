@@ -22,7 +22,7 @@ struct Schema {
     /// The known keys of a map.
     keys: &'static [Key],
     /// What other keys may hold.
-    others: &'static [Others],
+    others: &'static [PatternKeys],
     /// `additionalProperties`.
     is_open: bool,
     required: &'static [&'static str],
@@ -65,7 +65,7 @@ struct Key {
 
 /// Keys that match a pattern (`patternProperties`).
 #[derive(Debug)]
-struct Others {
+struct PatternKeys {
     fits: fn(&str) -> bool,
     schema: &'static Schema,
     since: u8,
@@ -105,12 +105,14 @@ struct Comparison {
 
 /// The first minor version that knows all keys of a path, as far as it leads through maps.
 pub(crate) fn first_minor(keys: &[&str]) -> u8 {
-    let (mut schema, mut minor) = (&format::FILE, 0);
+    let mut schema = &format::FILE;
+    let mut minor = 0;
     for name in keys {
         let known = schema.keys.iter().find(|key| key.name == *name).map(|key| (key.schema, key.since));
         let other = schema.others.iter().find(|others| (others.fits)(name));
         let Some((next, since)) = known.or(other.map(|others| (others.schema, others.since))) else { break };
-        (schema, minor) = (next, minor.max(since));
+        schema = next;
+        minor = minor.max(since);
     }
     minor
 }
@@ -383,7 +385,7 @@ impl Problem {
             Problem::Forms => "Must validate one and only one schema (oneOf)".to_owned(),
             Problem::UnknownKey(key) => format!("Additional property {key} is not allowed"),
             Problem::MissingKey(key) => format!("{key} is required"),
-            Problem::Duplicate(one, other) => format!("array items[{one},{other}] must be unique"),
+            Problem::Duplicate(first, second) => format!("array items[{first},{second}] must be unique"),
             Problem::Format(format) => format!("Does not match format '{}'", format.name()),
             Problem::Word(words) => {
                 format!("{field} must be one of the following: \"{}\"", words.join("\", \""))

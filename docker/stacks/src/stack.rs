@@ -113,11 +113,11 @@ impl Stack {
     /// The words of a list in a service, which later files replace. Empty if no file has it.
     #[must_use]
     pub fn service_words(&self, service: &str, keys: &[&str]) -> Vec<String> {
-        let own = self.services().filter(|(name, _)| *name == service).map(|(_, node)| node);
-        last_words(own, keys)
+        let definitions = self.services().filter(|(name, _)| *name == service).map(|(_, node)| node);
+        last_words(definitions, keys)
     }
 
-    /// The same for a list below the top of the files.
+    /// The words of the list at a key path from the top of the files. Later files replace it. Empty if no file has it.
     #[must_use]
     pub fn words(&self, keys: &[&str]) -> Vec<String> {
         last_words(self.sources.iter().map(|(_, root)| root), keys)
@@ -174,7 +174,7 @@ impl Stack {
         let error = |problem| self.error(problem);
         let networks = converter.networks();
         Ok(Objects {
-            networks: networks.own,
+            networks: networks.to_create,
             external_networks: networks.external,
             secrets: converter.secrets().map_err(error)?,
             configs: converter.configs().map_err(error)?,
@@ -254,9 +254,9 @@ fn step<'a>(node: &'a Node, key: &str) -> Option<(Position, &'a Node)> {
         Some(text) => text.split(':').any(|part| part == key) || text.split('=').next() == Some(key),
         None => ["source", "target"].iter().any(|name| item.get(name).and_then(Node::text) == Some(key)),
     };
-    let entry = node.entries().iter().find(|(own, _)| own.text == key);
-    let entry = entry.map(|(own, value)| match value.value {
-        Value::Map(_) | Value::List(_) | Value::Null => (own.at, value),
+    let entry = node.entries().iter().find(|(entry_key, _)| entry_key.text == key);
+    let entry = entry.map(|(entry_key, value)| match value.value {
+        Value::Map(_) | Value::List(_) | Value::Null => (entry_key.at, value),
         Value::Bool(_) | Value::Int(_) | Value::Float(_) | Value::Text(_) | Value::Time(_) => {
             (value.at, value)
         }

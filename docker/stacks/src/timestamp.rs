@@ -94,7 +94,8 @@ impl Timestamp {
     }
 
     fn offset_text(self, separator: &str) -> String {
-        let (sign, minutes) = (if self.offset < 0 { '-' } else { '+' }, self.offset.abs());
+        let sign = if self.offset < 0 { '-' } else { '+' };
+        let minutes = self.offset.abs();
         format!("{sign}{:02}{separator}{:02}", minutes / 60, minutes % 60)
     }
 }

@@ -53,7 +53,8 @@ impl std::error::Error for ParseError {}
 /// Where Go's `time.ParseDuration` fails.
 pub fn duration(text: &str) -> Result<Nanoseconds, ParseError> {
     let error = |kind: ParseErrorKind| kind.saying(format!("time: invalid duration {}", go::quoted(text)));
-    let (invalid, overflow) = (|| error(ParseErrorKind::Syntax), || error(ParseErrorKind::Overflow));
+    let invalid = || error(ParseErrorKind::Syntax);
+    let overflow = || error(ParseErrorKind::Overflow);
     let (is_negative, mut rest) = match text.strip_prefix(['-', '+']) {
         Some(rest) => (text.starts_with('-'), rest),
         None => (false, text),
@@ -118,7 +119,8 @@ pub fn size(text: &str) -> Result<i64, ParseError> {
     let Some(end) = text.rfind(|c: char| matches!(c, '0'..='9' | '.' | ' ')) else {
         return Err(error(ParseErrorKind::Syntax));
     };
-    let (number, unit) = (text[..=end].strip_suffix(' ').unwrap_or(&text[..=end]), &text[end + 1..]);
+    let number = text[..=end].strip_suffix(' ').unwrap_or(&text[..=end]);
+    let unit = &text[end + 1..];
     let number = float(number).map_err(|message| ParseErrorKind::Syntax.saying(message))?;
     if number < 0.0 {
         return Err(error(ParseErrorKind::Negative));

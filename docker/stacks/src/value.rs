@@ -50,7 +50,7 @@ pub(crate) enum Path<'a> {
 
 impl Node {
     pub(crate) fn get(&self, key: &str) -> Option<&Node> {
-        self.entries().iter().find(|(own, _)| own.text == key).map(|(_, node)| node)
+        self.entries().iter().find(|(entry_key, _)| entry_key.text == key).map(|(_, node)| node)
     }
 
     /// The position of the value of a key, or else that of the map.

@@ -163,7 +163,7 @@ impl<'a> Resolver<'a> {
         }
         let mut merged = None;
         let mut known: BTreeSet<String> = if is_inherited {
-            entries.iter().map(|(own, _)| own.text.clone()).collect()
+            entries.iter().map(|(entry_key, _)| entry_key.text.clone()).collect()
         } else {
             BTreeSet::new()
         };
@@ -172,7 +172,9 @@ impl<'a> Resolver<'a> {
                 merged = Some(*value);
                 continue;
             }
-            let (text, at, node) = (self.key_text(*key), self.written[*key].at, self.read(*key)?);
+            let text = self.key_text(*key);
+            let at = self.written[*key].at;
+            let node = self.read(*key)?;
             if matches!(node.value, Value::List(_) | Value::Map(_)) {
                 let help =
                     Help::new("template", "", "write `{{ ... }}` in quotes, or fill in the template first");
@@ -263,7 +265,8 @@ impl<'a> Resolver<'a> {
         });
         for (first, second) in pairs.take(DUPLICATES_SHOWN - before) {
             let key = go::quoted(name(first).1);
-            let (first, second) = (self.written[first].at, self.written[second].at);
+            let first = self.written[first].at;
+            let second = self.written[second].at;
             let message =
                 format!("line {}: mapping key {key} already defined at line {}", second.line, first.line);
             self.duplicates.push((second, message));

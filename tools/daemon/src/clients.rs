@@ -15,7 +15,7 @@ use stacks::Client;
 
 use self::wording::{Interpreter, Rank, Wording};
 use crate::http::{Request, Response};
-use crate::session::{Noted, SentCommand, Serial, SessionState};
+use crate::session::{SentCommand, Serial, SessionState, TranscriptEntry};
 use crate::stubs::Stubs;
 
 type State = SessionState<Stubs>;
@@ -116,8 +116,8 @@ impl Clients {
     /// The program opens further connections without a ping, such as for the names in a stream of logs.
     fn invocation(&mut self, caller: Caller, host: HostId) -> Option<&mut Invocation> {
         let connection = caller.docker?;
-        let own = self.0.iter().position(|known| known.connection == connection);
-        let place = own.or_else(|| self.0.iter().position(|known| known.host == host))?;
+        let same_connection = self.0.iter().position(|known| known.connection == connection);
+        let place = same_connection.or_else(|| self.0.iter().position(|known| known.host == host))?;
         self.0.get_mut(place)
     }
 
@@ -136,10 +136,11 @@ impl Clients {
             Outcome::Awaits(command) => (awaits, exchange.ended) = (Some(command.id), command.sent_at()),
             Outcome::Answered(_) | Outcome::Open => {}
         }
-        let (is_read, has_failed) = (rank != Rank::Write, exchange.exit != 0);
+        let is_read = rank != Rank::Write;
+        let has_failed = exchange.exit != 0;
         let Some(invocation) = self.invocation(caller, exchange.host) else {
             if !(is_read && state.transcript().repeats(&exchange)) {
-                state.note(None, Noted { exchange, is_read, awaits });
+                state.note(None, TranscriptEntry { exchange, is_read, awaits });
             }
             return;
         };
@@ -158,7 +159,7 @@ impl Clients {
         if is_table && !has_failed && matches!(outcome, Outcome::Answered(_)) {
             print_table(state.cluster(), &words, &mut exchange);
         }
-        let serial = state.note(replaced, Noted { exchange, is_read, awaits });
+        let serial = state.note(replaced, TranscriptEntry { exchange, is_read, awaits });
         invocation.line = Some(Line { serial, rank, words, has_failed });
     }
 }

@@ -47,7 +47,7 @@ pub(crate) struct Container {
     pub(crate) network_mode: String,
     pub(crate) endpoints: Vec<Endpoint>,
     pub(crate) mounts: Vec<MountPoint>,
-    /// That of a standalone container is made up.
+    /// The task that the container runs. A standalone container has a made-up one.
     pub(crate) task: Arc<Task>,
     pub(crate) standalone: Option<Arc<Standalone>>,
     pub(crate) state: &'static str,
@@ -80,8 +80,10 @@ pub(crate) struct Endpoint {
 
 impl Container {
     pub(crate) fn of(details: ContainerDetails, host: HostId, view: View<'_>) -> Self {
-        let (state, own) = (details.state(), details.standalone.as_deref());
-        let (container, task) = (&details.container, &details.container.task);
+        let state = details.state();
+        let standalone = details.standalone.as_deref();
+        let container = &details.container;
+        let task = &details.container.task;
         let spec = &task.spec.container;
         let ports = details.ports.iter().map(|HostPort { address, port }| PublishedPort {
             host_ip: address.to_string(),
@@ -92,17 +94,18 @@ impl Container {
         let words = [&spec.command[..], &spec.args].concat();
         let mut config = json!({ "User": spec.user, "WorkingDir": spec.directory, "Cmd": words });
         merge_patch(&mut config, json!({ "Healthcheck": spec.health.as_ref().map(healthcheck) }));
-        let mode =
-            own.map_or("default", |own| own.spec.networks.first().map_or("bridge", |first| &first.network));
-        let (config, host_config) = own
-            .and_then(|own| as_sent(&own.spec.request))
+        let mode = standalone.map_or("default", |standalone| {
+            standalone.spec.networks.first().map_or("bridge", |first| &first.network)
+        });
+        let (config, host_config) = standalone
+            .and_then(|standalone| as_sent(&standalone.spec.request))
             .unwrap_or((config, json!({ "NetworkMode": mode })));
-        let endpoints = match own {
-            Some(own) => own
+        let endpoints = match standalone {
+            Some(standalone) => standalone
                 .connections
                 .iter()
                 .zip(&details.endpoints)
-                .map(|(one, place)| Endpoint::of(&container.id, &one.request, place))
+                .map(|(connection, place)| Endpoint::of(&container.id, &connection.request, place))
                 .collect(),
             None => task.networks.iter().map(|network| Endpoint::of_task(network, view.seed())).collect(),
         };
@@ -199,7 +202,7 @@ impl Container {
             self.command.split_first().map_or(("", &[][..]), |(path, args)| (path.as_str(), args));
         json!({
             "Id": self.id, "Created": clock.rfc3339(self.created_at), "Path": path, "Args": args, "State": state,
-            "Image": self.image_id, "Name": format!("/{}", self.name), "RestartCount": self.standalone.as_ref().map_or(0, |own| own.restart_count()),
+            "Image": self.image_id, "Name": format!("/{}", self.name), "RestartCount": self.standalone.as_ref().map_or(0, |standalone| standalone.restart_count()),
             "HostConfig": self.host_config, "Mounts": self.mounts_json(), "Config": config,
             "NetworkSettings": { "Ports": Map::from_iter(ports), "Networks": self.networks_json() },
         })
@@ -253,7 +256,8 @@ impl Endpoint {
     }
 
     fn of_task(attachment: &NetworkAttachment, seed: u64) -> Self {
-        let (network, address) = (&attachment.network, attachment.addresses.first().copied());
+        let network = &attachment.network;
+        let address = attachment.addresses.first().copied();
         let mut subnets = network.allocated.iter().flatten().map(|allocated| allocated.subnet);
         let subnet = address.and_then(|address| subnets.find(|subnet| subnet.contains(address)));
         let mut ipam = EndpointIpamConfig::default();

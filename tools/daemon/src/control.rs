@@ -5,7 +5,7 @@ use scenarios::lab::{Exchange, Printed};
 use scenarios::units;
 use sim_core::model::HostId;
 
-use crate::session::{ANSWER_TIMEOUT, Noted, SessionError, SessionState};
+use crate::session::{ANSWER_TIMEOUT, SessionError, SessionState, TranscriptEntry};
 use crate::stubs::Stubs;
 
 /// The commands of [`Session::control`](crate::Session::control), one per line, for help texts.
@@ -60,6 +60,9 @@ impl ControlAnswer {
 
 type State = SessionState<Stubs>;
 
+/// A line with one of these characters may need the lab shell.
+const SHELL_SYNTAX: [char; 7] = ['|', ';', '&', '$', '`', '<', '>'];
+
 /// Runs a text: one command of `ctl`, or lines of the lab shell. What follows the first line of a docker command is its
 /// standard input, if it reads any.
 pub(crate) fn run(state: &mut State, text: &str) -> Result<ControlAnswer, SessionError> {
@@ -77,24 +80,11 @@ pub(crate) fn run(state: &mut State, text: &str) -> Result<ControlAnswer, Sessio
         return docker(state, host, command, input).map(ControlAnswer::Own);
     }
     let has_more = input.is_some_and(|rest| !rest.trim().is_empty());
-    let is_compound = line.contains(['|', ';', '&', '$', '`', '<', '>']);
+    let is_compound = line.contains(SHELL_SYNTAX);
     if let Some(command) = line.strip_prefix("docker ") {
-        let (shell, parsed) = (state.shell(), state.parse(command, input));
-        // A line with a mistake fails alike with and without its input, which must not be run as commands.
-        let names_input = parsed.is_err()
-            && !is_compound
-            && line.split([' ', '=']).any(|word| word == "-" || word == "-c-");
-        let reads_input = has_more && names_input || parsed != state.parse(command, None);
-        return match parsed {
-            Ok(_) if reads_input || !has_more && !shell.has_variables_for(line) => {
-                docker(state, shell.host(), command, input).map(ControlAnswer::Own)
-            }
-            Err(problem) if reads_input => Err(problem),
-            // The shell may have the file that it reads, or know the command.
-            Err(problem) if !is_compound && !has_more => enter(state, text, |line| line.is_mistake, problem),
-            Ok(_) | Err(_) => state.enter(text).map(ControlAnswer::Shell),
-        };
+        return run_docker_line(state, text, command, input);
     }
+    // The lab shell knows these commands too, and can combine them with others.
     let is_shared =
         matches!(verb, "crash" | "restart" | "freeze" | "thaw" | "cut" | "heal" | "fault" | "why");
     if CONTROL_WORDS.contains(&verb) && !(is_shared && (is_compound || has_more)) {
@@ -102,6 +92,33 @@ pub(crate) fn run(state: &mut State, text: &str) -> Result<ControlAnswer, Sessio
     }
     let is_plain = !is_compound && !has_more;
     enter(state, text, |line| is_plain && line.is_mistake && line.exit == NOT_FOUND, usage_error(verb))
+}
+
+/// Runs a text whose first line is `docker COMMAND`, and whose other lines are `input`. A single plain command goes straight
+/// to the engine, and anything else to the lab shell.
+fn run_docker_line(
+    state: &mut State,
+    text: &str,
+    command: &str,
+    input: Option<&str>,
+) -> Result<ControlAnswer, SessionError> {
+    let has_more = input.is_some_and(|rest| !rest.trim().is_empty());
+    let is_compound = command.contains(SHELL_SYNTAX);
+    let shell = state.shell();
+    let parsed = state.parse(command, input);
+    // A line with a mistake fails alike with and without its input, which must not be run as commands.
+    let names_input =
+        parsed.is_err() && !is_compound && command.split([' ', '=']).any(|word| word == "-" || word == "-c-");
+    let reads_input = has_more && names_input || parsed != state.parse(command, None);
+    match parsed {
+        Ok(_) if reads_input || !has_more && !shell.has_variables_for(command) => {
+            docker(state, shell.host(), command, input).map(ControlAnswer::Own)
+        }
+        Err(problem) if reads_input => Err(problem),
+        // The shell may have the file that it reads, or know the command.
+        Err(problem) if !is_compound && !has_more => enter(state, text, |line| line.is_mistake, problem),
+        Ok(_) | Err(_) => state.enter(text).map(ControlAnswer::Shell),
+    }
 }
 
 /// Passes a text to the lab shell. If that cannot run it either, the error is that of `ctl`.
@@ -168,9 +185,10 @@ fn fault(state: &mut State, line: &str, text: &str) -> Result<(), SessionError> 
     let mut exchange = Exchange::new(state.cluster().now(), state.shell().host(), line.to_owned());
     let result = state.fault(text);
     if let Err(problem) = &result {
-        (exchange.output, exchange.exit) = (vec![Printed::Error(problem.to_string())], 1);
+        exchange.output = vec![Printed::Error(problem.to_string())];
+        exchange.exit = 1;
     }
-    state.note(None, Noted { exchange, is_read: false, awaits: None });
+    state.note(None, TranscriptEntry { exchange, is_read: false, awaits: None });
     result
 }
 
@@ -186,7 +204,7 @@ fn docker(state: &mut State, host: HostId, line: &str, input: Option<&str>) -> R
         exchange.output = vec![Printed::Out(output.stdout.clone()), Printed::Error(output.stderr.clone())];
         exchange.exit = output.exit;
     }
-    state.note(None, Noted { exchange, is_read, awaits: None });
+    state.note(None, TranscriptEntry { exchange, is_read, awaits: None });
     let failure = match output {
         Some(output) if output.exit == 0 => return Ok(output.stdout),
         Some(output) => CommandFailure::Failed(output),

@@ -72,8 +72,9 @@ fn run_for_waiting_client(state: &mut State, request: &Request, path: &[&str]) {
         filters.values("label").filter_map(|label| label.strip_prefix(STACK_LABEL)?.strip_prefix('='));
     let is_removed = |stack: &str| {
         let mut services = state.cluster().store().into_iter().flat_map(|store| store.services());
-        services
-            .all(|service| service.spec.annotations.labels.get(STACK_LABEL).is_none_or(|own| own != stack))
+        services.all(|service| {
+            service.spec.annotations.labels.get(STACK_LABEL).is_none_or(|label| label != stack)
+        })
     };
     // Only the progress display of the docker client uses this filter.
     if filters.contains("_up-to-date") {
@@ -242,7 +243,8 @@ impl Call<'_> {
 
 /// The id in a task's full name, `SERVICE.SLOT.ID` or `SERVICE.NODE.ID`. Any other text stays as it is.
 fn task_id(engine: Engine<'_>, name: &str) -> String {
-    let (seed, id) = (engine.view.seed(), name.rsplit('.').next().unwrap_or(name));
+    let seed = engine.view.seed();
+    let id = name.rsplit('.').next().unwrap_or(name);
     let is_its_name = engine.simulated.task(id).is_ok_and(|task| {
         let place = match (task.slot.0, task.node) {
             (0, Some(node)) => node.text(seed),

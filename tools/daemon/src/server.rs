@@ -32,7 +32,7 @@ impl Session {
         Session::with_files(text, label, epoch, &Client::without_files())
     }
 
-    /// The same for a scenario whose timeline refers to files, such as stack files. `client` is used only here: requests
+    /// Like [`Self::new`], for a timeline that refers to files, such as stack files. `client` is used only here: requests
     /// never read files.
     ///
     /// # Errors
@@ -103,7 +103,8 @@ impl Session {
         self.answer_to(Caller::default(), host, request)
     }
 
-    /// The same for a known caller, so that the page can show the requests of one docker command as one line.
+    /// Answers a request like [`Self::answer`]. With the caller, the page can show the requests of one docker command as
+    /// one line.
     pub fn answer_to(&mut self, caller: Caller, host: HostId, request: &Request) -> Reply {
         if let Some(response) = self.failure_response() {
             return Reply::Done(response);
@@ -150,7 +151,7 @@ impl Session {
         self.control_in_detail(line)?.into_text()
     }
 
-    /// The same, but lines of the lab shell come with their streams and exit codes, also if they fail.
+    /// Runs a `ctl` command. Lines of the lab shell come back with their streams and exit codes, also if they fail.
     ///
     /// # Errors
     /// If the command is unknown, or is one of `ctl` itself and fails.
@@ -172,7 +173,7 @@ impl Session {
         self.page_in(Locale::ENGLISH)
     }
 
-    /// The same with its sentences in a language.
+    /// The run so far as JSON for the page, with its sentences in the language of `locale`.
     #[must_use]
     pub fn page_in(&self, locale: Locale) -> String {
         self.state.page(locale)

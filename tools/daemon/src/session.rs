@@ -28,7 +28,7 @@ use self::checkpoints::{Checkpoints, Moment};
 use self::script::{Action, Entry, Origin};
 use self::shell::ShellHistory;
 pub(crate) use self::shell::words_of;
-pub(crate) use self::transcript::{Noted, Serial, Transcript};
+pub(crate) use self::transcript::{Serial, Transcript, TranscriptEntry};
 use self::waiting::Waiting;
 use crate::clock::Clock;
 
@@ -62,7 +62,7 @@ pub(crate) struct SessionState<Extra> {
     /// True if time stands still, except for clients that wait.
     pub(crate) runs_on_demand: bool,
     waiting: Waiting,
-    /// That of the latest command in a transcript.
+    /// The serial number of the latest command in a transcript.
     serial: Serial,
 }
 
@@ -211,7 +211,8 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         // Scenario files reject input that no command reads.
         let input = input.filter(|_| self.parse(line, None).as_ref() != Ok(&command)).map(str::to_owned);
         let address = lab::adopted_address(self.cluster(), host, &command.command);
-        let (line, command) = (line.to_owned(), Box::new(command));
+        let line = line.to_owned();
+        let command = Box::new(command);
         let entry = self.record(Action::Docker { host, address, line, input, command })?;
         let id = self.simulate(|present| entry.apply(present))?.command.expect("a command has an id");
         self.simulate(|present| {
@@ -372,7 +373,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     }
 
     /// Adds a command to the transcript, or replaces an earlier one.
-    pub(crate) fn note(&mut self, replaced: Option<Serial>, noted: Noted) -> Serial {
+    pub(crate) fn note(&mut self, replaced: Option<Serial>, noted: TranscriptEntry) -> Serial {
         self.serial.0 += 1;
         let serial = replaced.unwrap_or(self.serial);
         self.branch.transcript.put(serial, noted);
@@ -383,11 +384,12 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     fn terminal(&self) -> ShellSession {
         let cluster = self.cluster();
         let of_scripts =
-            cluster.simulation().view().setup().extensions().shell.iter().flat_map(|own| &own.exchanges);
+            cluster.simulation().view().setup().extensions().shell.iter().flat_map(|shell| &shell.exchanges);
         let exchanges =
             of_scripts.filter(|line| line.ended <= cluster.now()).chain(self.transcript().exchanges());
         let mut session = ShellSession::default();
-        (session.exchanges, session.host) = (exchanges.cloned().collect(), Some(self.shell().host()));
+        session.exchanges = exchanges.cloned().collect();
+        session.host = Some(self.shell().host());
         session.container = self.shell().container();
         session.exchanges.sort_by_key(|exchange| exchange.at);
         session
@@ -395,7 +397,8 @@ impl<Extra: Clone + Default> SessionState<Extra> {
 
     /// The run so far as JSON for the page.
     pub(crate) fn page(&self, locale: Locale) -> String {
-        let (recording, simulation) = (self.cluster().recording(), self.cluster().simulation());
+        let recording = self.cluster().recording();
+        let simulation = self.cluster().simulation();
         let scenario = ScenarioInfo {
             name: self.origin.label.clone(),
             about: locale.say("serve-about", &[]),

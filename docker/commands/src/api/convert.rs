@@ -124,7 +124,7 @@ pub const RESOLVE_IMAGE: [(&str, ResolveImage); 3] =
 /// With the words that are allowed.
 #[doc(hidden)]
 pub fn resolve_image(word: &str) -> Result<ResolveImage, &'static str> {
-    let known = RESOLVE_IMAGE.into_iter().find(|(own, _)| *own == word);
+    let known = RESOLVE_IMAGE.into_iter().find(|(name, _)| *name == word);
     known.map(|(_, value)| value).ok_or("expected one of: always, changed, never")
 }
 

@@ -13,7 +13,8 @@ use super::convert::annotations;
 /// # Errors
 /// If a subnet or gateway is malformed.
 pub fn network(spec: &api::NetworkSpec) -> Result<NetworkSpec, String> {
-    let (mut subnets, mut extras) = (Vec::new(), NetworkExtras::default());
+    let mut subnets = Vec::new();
+    let mut extras = NetworkExtras::default();
     for (index, pool) in pools(spec) {
         let invalid_gateway = |_| format!("invalid gateway {}", pool.gateway);
         let gateway = Some(&pool.gateway).filter(|gateway| !gateway.is_empty());

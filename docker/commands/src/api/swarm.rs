@@ -17,7 +17,8 @@ pub(super) fn settings(spec: &api::SwarmSpec) -> Result<SwarmUpdate, String> {
     };
     let duration =
         |field, Nanoseconds(nanos)| count(field, nanos).map(|nanos| nanos.map(SimDuration::from_nanos));
-    let (raft, authority) = (&spec.raft, &spec.ca_config);
+    let raft = &spec.raft;
+    let authority = &spec.ca_config;
     let mut update = SwarmUpdate::default();
     update.change = SwarmChange {
         heartbeat_period: duration("Dispatcher.HeartbeatPeriod", spec.dispatcher.heartbeat_period)?,

@@ -89,8 +89,10 @@ impl NetworkArgs {
                 network,
             } => {
                 if driver == "bridge" && !ingress {
-                    let (labels, options) = (label.into_iter().collect(), opt.into_iter().collect());
-                    let (subnets, request) = (with_gateways(&subnet, gateway)?, String::new());
+                    let labels = label.into_iter().collect();
+                    let options = opt.into_iter().collect();
+                    let subnets = with_gateways(&subnet, gateway)?;
+                    let request = String::new();
                     let spec = BridgeSpec {
                         name: network,
                         driver,

@@ -40,7 +40,7 @@ impl PastedText {
     /// Reads a text. In a block, every line is a command of its own, as in a shell; any other text is one command.
     #[must_use]
     pub fn read(text: &str, is_block: bool) -> Self {
-        let mut reading = Reading::of(text, is_block);
+        let mut reading = CommandSplitter::of(text, is_block);
         reading.read();
         reading.end_command();
         match reading.left_out {
@@ -70,7 +70,7 @@ fn hash_is_prompt(text: &str) -> bool {
 }
 
 /// A text that is being split into commands.
-struct Reading {
+struct CommandSplitter {
     text: Vec<char>,
     next: usize,
     is_block: bool,
@@ -88,14 +88,14 @@ struct Reading {
 /// One line with the typographic dashes, quotes and spaces of web pages replaced by what was typed.
 #[must_use]
 pub fn straightened(line: &str) -> String {
-    let mut reading = Reading::of(line, false);
+    let mut reading = CommandSplitter::of(line, false);
     reading.read();
     reading.command.line
 }
 
-impl Reading {
+impl CommandSplitter {
     fn of(text: &str, is_block: bool) -> Self {
-        Reading {
+        CommandSplitter {
             text: text.trim_start_matches('\n').chars().collect(),
             next: 0,
             is_block,
@@ -309,7 +309,7 @@ pub fn placeholder(words: &[String]) -> Option<CommandError> {
 }
 
 /// The error for a line that is a command of a shell, not of docker.
-pub(super) fn of_a_shell(words: &[String]) -> Option<CommandError> {
+pub(super) fn shell_command_error(words: &[String]) -> Option<CommandError> {
     let is_root = words.first().is_some_and(|word| word == "sudo");
     let words: Vec<&str> = words.iter().map(String::as_str).skip(usize::from(is_root)).collect();
     let first = *words.first()?;

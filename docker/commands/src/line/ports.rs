@@ -71,7 +71,8 @@ fn port(published_port: u16, target_port: u16, protocol: TransportProtocol) -> P
 
 fn range(text: &str) -> Result<std::ops::RangeInclusive<u16>, Refused> {
     let (first, last) = text.split_once('-').unwrap_or((text, text));
-    let (first, last) = (number(first)?, number(last)?);
+    let first = number(first)?;
+    let last = number(last)?;
     if first > last { refused("the port range ends before it begins") } else { Ok(first..=last) }
 }
 
@@ -89,13 +90,13 @@ mod tests {
     use super::*;
 
     fn texts(text: &str) -> Vec<String> {
-        let one = |port: PortConfig| {
+        let describe = |port: PortConfig| {
             format!(
                 "{}:{}/{:?}/{:?}",
                 port.published_port, port.target_port, port.protocol, port.publish_mode
             )
         };
-        ports(text).expect("a good port").into_iter().map(one).collect()
+        ports(text).expect("a good port").into_iter().map(describe).collect()
     }
 
     #[test]

@@ -56,7 +56,8 @@ pub(super) fn translated(error: &clap::Error, words: &[String], command: &Comman
 
 /// The innermost command that the words name, and its path.
 pub(super) fn leaf<'a>(words: &[String], command: &'a Command) -> (String, &'a Command) {
-    let (mut path, mut leaf) = (Vec::new(), command);
+    let mut path = Vec::new();
+    let mut leaf = command;
     for word in words {
         let Some(next) = leaf.find_subcommand(word) else { break };
         path.push(next.get_name());

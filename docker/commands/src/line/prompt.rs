@@ -21,7 +21,7 @@ impl<'a> Prompt<'a> {
         Self::before(line, &calls_docker)
     }
 
-    /// The same for any line that `is_typed` accepts.
+    /// Splits a line after its prompt. `is_typed` decides whether the rest of the line is a command.
     fn before(line: &'a str, is_typed: &dyn Fn(&str) -> bool) -> Option<Self> {
         if line == "$" {
             return Some(Prompt { text: "", typed: "" });
@@ -42,7 +42,8 @@ impl<'a> Prompt<'a> {
                 || (*at > 0 && after_docker(rest).is_some())
                 || (is_sure && rest.starts_with(char::is_lowercase) && is_typed(rest))
         })?;
-        let (text, typed) = (&line[..end], line[end + sign.len()..].trim_start());
+        let text = &line[..end];
+        let typed = line[end + sign.len()..].trim_start();
         let before = if sign == "$" { text.trim_end() } else { text };
         let is_prompt = (text.is_empty() && sign == "$") || (is_typed(typed) && looks_like_a_prompt(before));
         is_prompt.then_some(Prompt { text, typed })

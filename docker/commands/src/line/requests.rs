@@ -3,8 +3,8 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
 use docker_api::{ContainerCreateRequest, EndpointConfig, NetworkConnectRequest};
-use sim_core::internal::local::{BridgeSpec, LocalCommand, NetworkRequest, StandaloneSpec};
-use sim_core::model::spec::ContainerOptions;
+use sim_core::internal::local::{BridgeSpec, HostPort, LocalCommand, NetworkRequest, StandaloneSpec};
+use sim_core::model::spec::{ContainerOptions, Mount};
 use sim_core::model::{ContainerSpec, Subnet, SubnetSpec, TaskSpec};
 
 use super::run::{host_ports, link, publish_all, restart, tmpfs, volume};
@@ -34,50 +34,25 @@ pub(super) fn parse(request: &str, body: &str) -> Option<Result<LocalCommand, St
     })
 }
 
+/// Converts the body of `POST /containers/create`. An error is the message of the engine.
 fn container(name: &str, is_interpreted: bool, body: &str) -> Result<StandaloneSpec, String> {
     let sent: ContainerCreateRequest = read(body)?;
     let more: docker_api::ContainerBehaviour = read(body)?;
-    let mut ports = Vec::new();
-    for (port, bindings) in &sent.host_config.port_bindings {
-        for binding in bindings.iter().filter(|binding| !binding.host_ip.contains(':')) {
-            let number = binding.host_port.split('-').next().unwrap_or_default();
-            ports.extend(host_ports(&format!("{}:{number}:{port}", binding.host_ip))?);
-        }
-    }
-    let first = match sent.host_config.network_mode.as_str() {
-        "" | "default" => "bridge",
-        mode if mode.starts_with("container:") => "none",
-        mode => mode,
-    };
-    let mut networks = Vec::new();
-    for (network, config) in &sent.networking_config.endpoints_config {
-        networks.push(endpoint(if network == "default" { "bridge" } else { network }, config)?);
-    }
-    if networks.iter().all(|known| known.network != first) {
-        networks.push(endpoint(first, &EndpointConfig::default())?);
-    }
-    networks.sort_by_key(|known| known.network != first);
-    let (config, mut options) = (&more.host_config, ContainerOptions::default());
+    let mut ports = bound_ports(&sent)?;
+    let mut networks = requested_networks(&sent)?;
+    let config = &more.host_config;
+    let mut options = ContainerOptions::default();
     for text in &config.links {
         networks[0].links.push(link(text)?);
     }
-    (options.tty, options.open_stdin, options.read_only) = (sent.tty, more.open_stdin, config.read_only);
+    options.tty = sent.tty;
+    options.open_stdin = more.open_stdin;
+    options.read_only = config.read_only;
     options.init = config.init.filter(|init| *init).or(options.init);
     if config.publish_all_ports {
         publish_all(&mut ports, &sent.image, &[]);
     }
-    let mounted = config.mounts.iter().filter(|mount| ["bind", "volume"].contains(&mount.r#type.as_str()));
-    let mounted = mounted.map(|mount| {
-        format!("{}:{}:{}", mount.source, mount.target, if mount.read_only { "ro" } else { "rw" })
-    });
-    let mounts = config
-        .binds
-        .iter()
-        .cloned()
-        .chain(mounted)
-        .map(|text| volume(&text))
-        .chain(config.tmpfs.keys().map(|path| tmpfs(path)))
-        .collect::<Result<_, _>>()?;
+    let mounts = requested_mounts(config)?;
     let extra_host = |text: &String| {
         super::values::extra_host(text)
             .map_err(|reason| format!("invalid entry of ExtraHosts: {text}: {reason}"))
@@ -113,6 +88,52 @@ fn container(name: &str, is_interpreted: bool, body: &str) -> Result<StandaloneS
         is_interpreted,
         request: body.to_owned(),
     })
+}
+
+/// The IPv4 ports of the host that a new container binds. Of a range, it gets the first.
+fn bound_ports(sent: &ContainerCreateRequest) -> Result<Vec<HostPort>, String> {
+    let mut ports = Vec::new();
+    for (port, bindings) in &sent.host_config.port_bindings {
+        for binding in bindings.iter().filter(|binding| !binding.host_ip.contains(':')) {
+            let number = binding.host_port.split('-').next().unwrap_or_default();
+            ports.extend(host_ports(&format!("{}:{number}:{port}", binding.host_ip))?);
+        }
+    }
+    Ok(ports)
+}
+
+/// The networks of a new container, beginning with the one that its `NetworkMode` names. Never empty.
+fn requested_networks(sent: &ContainerCreateRequest) -> Result<Vec<NetworkRequest>, String> {
+    let first = match sent.host_config.network_mode.as_str() {
+        "" | "default" => "bridge",
+        mode if mode.starts_with("container:") => "none",
+        mode => mode,
+    };
+    let mut networks = Vec::new();
+    for (network, config) in &sent.networking_config.endpoints_config {
+        networks.push(endpoint(if network == "default" { "bridge" } else { network }, config)?);
+    }
+    if networks.iter().all(|known| known.network != first) {
+        networks.push(endpoint(first, &EndpointConfig::default())?);
+    }
+    networks.sort_by_key(|known| known.network != first);
+    Ok(networks)
+}
+
+/// The mounts of a new container, from `Binds`, `Mounts` and `Tmpfs` in that order.
+fn requested_mounts(config: &docker_api::HostBehaviour) -> Result<Vec<Mount>, String> {
+    let mut mounts = Vec::new();
+    for bind in &config.binds {
+        mounts.push(volume(bind)?);
+    }
+    for mount in config.mounts.iter().filter(|mount| ["bind", "volume"].contains(&mount.r#type.as_str())) {
+        let access = if mount.read_only { "ro" } else { "rw" };
+        mounts.push(volume(&format!("{}:{}:{access}", mount.source, mount.target))?);
+    }
+    for path in config.tmpfs.keys() {
+        mounts.push(tmpfs(path)?);
+    }
+    Ok(mounts)
 }
 
 fn endpoint(network: &str, config: &EndpointConfig) -> Result<NetworkRequest, String> {

@@ -184,7 +184,9 @@ impl CreateArgs {
             false => Some(format!("{entry}={}", surroundings.client.variables.get(&entry)?)),
         };
         let mut options = ContainerOptions::default();
-        (options.tty, options.open_stdin, options.read_only) = (self.tty, self.interactive, self.read_only);
+        options.tty = self.tty;
+        options.open_stdin = self.interactive;
+        options.read_only = self.read_only;
         options.init = self.init.then_some(true).or(options.init);
         let container = ContainerSpec {
             image,
@@ -233,7 +235,8 @@ impl CreateArgs {
             }
         }
         first.aliases.append(&mut self.network_alias);
-        (first.links, first.address) = (std::mem::take(&mut self.link), self.ip.or(first.address));
+        first.links = std::mem::take(&mut self.link);
+        first.address = self.ip.or(first.address);
         Ok(networks)
     }
 }
@@ -263,7 +266,7 @@ fn network(text: &str) -> Result<NetworkRequest, Refused> {
     Ok(NetworkRequest { network, aliases: named.aliases, address, ..NetworkRequest::default() })
 }
 
-/// `CONTAINER[:ALIAS]`.
+/// Parses the link `CONTAINER[:ALIAS]` into the name of the container and its alias.
 pub(super) fn link(text: &str) -> Result<(String, String), Refused> {
     match text.split_once(':').unwrap_or((text, text)) {
         ("", _) => refused("empty string specified for links"),
@@ -286,7 +289,7 @@ pub(super) fn restart(text: &str) -> Result<ContainerRestart, Refused> {
     }
 }
 
-/// `[[ADDRESS:][HOST_PORT]:]PORT[/PROTOCOL]`.
+/// Parses the published ports `[[ADDRESS:][HOST_PORT]:]PORT[/PROTOCOL]`.
 pub(super) fn host_ports(text: &str) -> Result<Vec<HostPort>, Refused> {
     let (address, rest) = match text.split_once(':').filter(|(_, rest)| rest.contains(':')) {
         Some(("", rest)) => (Ipv4Addr::UNSPECIFIED, rest),
@@ -314,7 +317,7 @@ fn private_port(text: &str) -> Result<u16, Refused> {
         .or_else(|_| refused("expected a port number up to 65535"))
 }
 
-/// `[SOURCE:]TARGET[:OPTIONS]`.
+/// Parses the volume or bind mount `[SOURCE:]TARGET[:OPTIONS]`.
 pub(super) fn volume(text: &str) -> Result<Mount, Refused> {
     let (source, target, options) = match text.split(':').collect::<Vec<_>>()[..] {
         [target] => ("", target, ""),
@@ -339,7 +342,7 @@ fn is_path(source: &str) -> bool {
     source.starts_with(['/', '.', '~'])
 }
 
-/// The same on a command line, with the checks of the engine.
+/// Parses the value of `--volume` on a command line, with the checks of the engine.
 fn typed_volume(text: &str) -> Result<Mount, Refused> {
     if text.starts_with(':') {
         return refused(format!("invalid spec: {text}: empty section between colons"));
@@ -356,8 +359,8 @@ fn typed_volume(text: &str) -> Result<Mount, Refused> {
         return refused("invalid specification: destination can't be '/'");
     }
     // At most one option of each kind.
-    let own = if is_bind { "shared slave private rshared rslave rprivate" } else { "nocopy" };
-    let mut kinds = vec!["ro rw", "z Z", "consistent cached delegated", own];
+    let type_specific = if is_bind { "shared slave private rshared rslave rprivate" } else { "nocopy" };
+    let mut kinds = vec!["ro rw", "z Z", "consistent cached delegated", type_specific];
     let mut takes = |option: &str| {
         let place = kinds.iter().position(|kind| kind.split(' ').any(|known| known == option));
         place.map(|place| kinds.swap_remove(place)).is_some()
@@ -368,7 +371,7 @@ fn typed_volume(text: &str) -> Result<Mount, Refused> {
     }
 }
 
-/// `TARGET[:OPTIONS]`.
+/// Parses the tmpfs mount `TARGET[:OPTIONS]`.
 pub(super) fn tmpfs(text: &str) -> Result<Mount, Refused> {
     Ok(Mount { kind: MountKind::Tmpfs, ..volume(text.split(':').next().unwrap_or_default())? })
 }

@@ -145,7 +145,8 @@ impl CreateArgs {
             max_replicas: self.replicas_max_per_node.unwrap_or(0),
             platforms: Vec::new(),
         };
-        let (resources, placement) = (Some(resources), Some(placement));
+        let resources = Some(resources);
+        let placement = Some(placement);
         let endpoint = Some(EndpointSpec { ports: lists.ports()?, ..EndpointSpec::default() });
         let mut spec = ServiceSpec {
             annotations: Annotations { name, labels: lists.label.iter().cloned().collect() },
@@ -155,7 +156,8 @@ impl CreateArgs {
             rollback: None,
             endpoint,
         };
-        let (wait, resolve_image) = (flags.wait.wait(), !flags.no_resolve_image);
+        let wait = flags.wait.wait();
+        let resolve_image = !flags.no_resolve_image;
         for change in flags.into_changes()?.into_iter().chain(lists.others()) {
             change.apply(&mut spec, &|_| None).expect("no flag of both commands needs an existing service");
         }

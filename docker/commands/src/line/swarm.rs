@@ -18,7 +18,7 @@ pub(super) enum SwarmArgs {
         #[arg(long)]
         advertise_addr: Option<String>,
         #[command(flatten)]
-        own: OwnAddresses,
+        own_addresses: OwnAddresses,
         #[arg(long, value_parser = values::availability, default_value = "active")]
         availability: Availability,
         #[arg(long)]
@@ -34,7 +34,7 @@ pub(super) enum SwarmArgs {
         #[arg(long)]
         advertise_addr: Option<String>,
         #[command(flatten)]
-        own: OwnAddresses,
+        own_addresses: OwnAddresses,
         #[arg(long, value_parser = values::availability, default_value = "active")]
         availability: Availability,
         remote: String,
@@ -125,20 +125,22 @@ impl SwarmArgs {
         Ok(match self {
             SwarmArgs::Init {
                 advertise_addr,
-                own,
+                own_addresses,
                 availability,
                 force_new_cluster,
                 networking,
                 settings,
             } => {
                 networking.check(force_new_cluster)?;
-                let (advertise, change) = (advertised(advertise_addr)?, settings.into_change());
-                let listen = own.listen(find_host)?;
+                let advertise = advertised(advertise_addr)?;
+                let change = settings.into_change();
+                let listen = own_addresses.listen(find_host)?;
                 SwarmCommand::Init { advertise, listen, availability, force_new_cluster, change }
             }
-            SwarmArgs::Join { token, advertise_addr, own, availability, remote } => {
-                let (advertise, remote) = (advertised(advertise_addr)?, remote_address(remote, find_host)?);
-                let listen = own.listen(find_host)?;
+            SwarmArgs::Join { token, advertise_addr, own_addresses, availability, remote } => {
+                let advertise = advertised(advertise_addr)?;
+                let remote = remote_address(remote, find_host)?;
+                let listen = own_addresses.listen(find_host)?;
                 SwarmCommand::Join { token, remote, advertise, listen, availability }
             }
             SwarmArgs::Leave { force } => SwarmCommand::Leave { force },

@@ -17,7 +17,8 @@ fn find_host(text: &str) -> Option<HostId> {
 
 /// Parses a line for a client that has these hosts, but no files.
 fn with<T>(parse: impl FnOnce(&Surroundings<'_>) -> T) -> T {
-    let (client, input_is_read) = (stacks::Client::without_files(), std::cell::Cell::new(false));
+    let client = stacks::Client::without_files();
+    let input_is_read = std::cell::Cell::new(false);
     parse(&Surroundings::new(&find_host, &client, Some("typed"), &input_is_read))
 }
 
@@ -138,7 +139,8 @@ fn every_flag_of_every_command_can_be_reached() {
 fn every_flag_has_an_effect_or_is_refused_by_name() {
     let file = include_str!("../../testdata/flags.txt");
     let read = |line: &str| with(|client| parse_simulated(line, client));
-    let (mut around, mut wrong) = (("", ""), Vec::new());
+    let mut around = ("", "");
+    let mut wrong = Vec::new();
     for line in file.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         let Some(flag) = line.strip_prefix("  ") else {
             around = line.split_once("...").expect("a place for the flag");
@@ -146,7 +148,8 @@ fn every_flag_has_an_effect_or_is_refused_by_name() {
         };
         let name = flag.split(' ').next().unwrap_or(flag);
         let (before, behind) = around;
-        let (bare, typed) = (format!("{before}{behind}"), format!("{before}--{flag}{behind}"));
+        let bare = format!("{before}{behind}");
+        let typed = format!("{before}--{flag}{behind}");
         let problem = match (read(&typed), read(&bare)) {
             (Err(error), _) if error.problem.to_string().contains(name) => continue,
             // The flag makes it a command for the engine's own objects.
@@ -182,6 +185,6 @@ fn word() -> impl Strategy<Value = String> {
 }
 
 fn flags_of(command: &Command) -> Vec<String> {
-    let own = command.get_arguments().filter_map(|arg| Some(format!("--{}", arg.get_long()?)));
-    own.chain(command.get_subcommands().flat_map(flags_of)).collect()
+    let flags = command.get_arguments().filter_map(|arg| Some(format!("--{}", arg.get_long()?)));
+    flags.chain(command.get_subcommands().flat_map(flags_of)).collect()
 }

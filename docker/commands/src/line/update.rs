@@ -135,7 +135,9 @@ struct PlacementFlags {
 impl UpdateArgs {
     pub(super) fn into_command(self) -> Result<ServiceCommand, CommandError> {
         let resolve_image = !self.flags.no_resolve_image;
-        let (rollback, wait, service) = (self.rollback, self.flags.wait.wait(), self.service.clone());
+        let rollback = self.rollback;
+        let wait = self.flags.wait.wait();
+        let service = self.service.clone();
         let changes = self.into_changes()?;
         match (rollback, changes.is_empty()) {
             (false, _) => Ok(ServiceCommand::Update { service, changes, wait, resolve_image }),
@@ -165,8 +167,8 @@ impl UpdateArgs {
         changes.extend(files.map(|(kind, add, remove)| SpecChange::Files { kind, add, remove }));
         changes.extend(self.replicas.map(SpecChange::Replicas));
         changes.extend(self.replicas_max_per_node.map(SpecChange::MaxReplicasPerNode));
-        let (add, remove) =
-            (published("--publish-add", &self.publish_add)?, published("--publish-rm", &self.publish_rm)?);
+        let add = published("--publish-add", &self.publish_add)?;
+        let remove = published("--publish-rm", &self.publish_rm)?;
         if !add.is_empty() || !remove.is_empty() {
             changes.push(SpecChange::Ports { add, remove });
         }
@@ -230,11 +232,13 @@ impl PlacementFlags {
         let generic = discrete("--generic-resource-add", &self.generic_resource_add)?;
         push_list(changes, generic, SpecChange::GenericAdd);
         push_list(changes, self.generic_resource_rm, SpecChange::GenericRemove);
-        let (add, remove) = (self.constraint_add, self.constraint_rm);
+        let add = self.constraint_add;
+        let remove = self.constraint_rm;
         if !add.is_empty() || !remove.is_empty() {
             changes.push(SpecChange::Constraints { add, remove });
         }
-        let (add, remove) = (self.placement_pref_add, self.placement_pref_rm);
+        let add = self.placement_pref_add;
+        let remove = self.placement_pref_rm;
         if !add.is_empty() || !remove.is_empty() {
             changes.push(SpecChange::Preferences { add, remove });
         }

@@ -50,9 +50,10 @@ pub(super) enum VolumeArgs {
 pub(super) fn from_request(body: &str) -> Result<VolumeCommand, String> {
     let request: docker_api::VolumeCreateRequest = crate::api::read(body)?;
     let mut spec = VolumeSpec::default();
-    (spec.name, spec.driver) = (request.name, request.driver);
-    (spec.options, spec.labels) =
-        (request.driver_opts.into_iter().collect(), request.labels.into_iter().collect());
+    spec.name = request.name;
+    spec.driver = request.driver;
+    spec.options = request.driver_opts.into_iter().collect();
+    spec.labels = request.labels.into_iter().collect();
     Ok(VolumeCommand::Create(spec))
 }
 
@@ -68,8 +69,10 @@ impl VolumeArgs {
                     (key.to_owned(), value.to_owned())
                 };
                 let mut spec = VolumeSpec::default();
-                (spec.name, spec.driver) = (name.or(volume).unwrap_or_default(), driver);
-                (spec.options, spec.labels) = (opt.iter().map(option).collect(), label.into_iter().collect());
+                spec.name = name.or(volume).unwrap_or_default();
+                spec.driver = driver;
+                spec.options = opt.iter().map(option).collect();
+                spec.labels = label.into_iter().collect();
                 Ok(VolumeCommand::Create(spec))
             }
             VolumeArgs::Ls(flags) => {

@@ -97,10 +97,10 @@ impl Part for Environment {
     /// A later value replaces an earlier one, unless only the later one is empty.
     fn merge_with(&mut self, later: Self) {
         for (name, later) in later.0 {
-            let own = self.0.entry(name).or_default();
+            let earlier = self.0.entry(name).or_default();
             let is_set = |value: &Option<String>| value.as_ref().is_some_and(|value| !value.is_empty());
-            if !is_set(own) || is_set(&later) {
-                *own = later;
+            if !is_set(earlier) || is_set(&later) {
+                *earlier = later;
             }
         }
     }
@@ -138,16 +138,16 @@ impl Part for Extensions {
 }
 
 /// Maps are merged and lists appended; anything else is replaced.
-fn merge_entries(own: &mut Entries, later: Entries) {
+fn merge_entries(earlier: &mut Entries, later: Entries) {
     for (key, later) in later {
-        let Some((_, node)) = own.iter_mut().find(|(own, _)| own.text == key.text) else {
-            own.push((key, later));
+        let Some((_, node)) = earlier.iter_mut().find(|(earlier_key, _)| earlier_key.text == key.text) else {
+            earlier.push((key, later));
             continue;
         };
         match (&mut node.value, later.value) {
-            (Value::Map(own), Value::Map(later)) => merge_entries(own, later),
-            (Value::List(own), Value::List(later)) => own.extend(later),
-            (own, later) => *own = later,
+            (Value::Map(earlier), Value::Map(later)) => merge_entries(earlier, later),
+            (Value::List(earlier), Value::List(later)) => earlier.extend(later),
+            (earlier, later) => *earlier = later,
         }
     }
 }
@@ -228,13 +228,13 @@ text_lists! {
     Hosts: read_hosts, append;
 }
 
-fn append(own: &mut Vec<String>, later: Vec<String>) {
-    own.extend(later);
+fn append(earlier: &mut Vec<String>, later: Vec<String>) {
+    earlier.extend(later);
 }
 
-fn replace(own: &mut Vec<String>, later: Vec<String>) {
+fn replace(earlier: &mut Vec<String>, later: Vec<String>) {
     if !later.is_empty() {
-        *own = later;
+        *earlier = later;
     }
 }
 
@@ -272,8 +272,8 @@ fn read_hosts(node: &Node, _: &Path<'_>, _: &mut Reader<'_>) -> Vec<String> {
     hosts.iter().map(|(name, address)| format!("{name}:{}", bare(address))).collect()
 }
 
-fn owned((one, other): (&str, &str)) -> (String, String) {
-    (one.to_owned(), other.to_owned())
+fn owned((first, second): (&str, &str)) -> (String, String) {
+    (first.to_owned(), second.to_owned())
 }
 
 /// A ulimit.

@@ -70,7 +70,9 @@ impl<'a> Reader<'a> {
 
     /// Records a value of the wrong type.
     pub(crate) fn mismatch(&mut self, node: &Node, path: &Path<'_>, expected: &str) {
-        let (name, value, found) = (name(path), &node.value, node.value.go_type());
+        let name = name(path);
+        let value = &node.value;
+        let found = node.value.go_type();
         let is_number = matches!(value, Value::Int(_) | Value::Float(_));
         let problem = if is_number && expected.starts_with("uint") {
             format!("cannot parse '{name}', {value} overflows uint")
@@ -199,7 +201,7 @@ impl<T: Part> Part for Option<T> {
     fn merge_with(&mut self, later: Self) {
         let Some(later) = later else { return };
         match self {
-            Some(own) => own.merge_with(later),
+            Some(earlier) => earlier.merge_with(later),
             None => *self = Some(later),
         }
     }

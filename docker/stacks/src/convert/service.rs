@@ -185,7 +185,7 @@ impl Converter<'_> {
                 };
                 return Ok(Some(CredentialSpec { config, file, registry }));
             }
-            [one, other] => format!("{one} and {other}"),
+            [first, second] => format!("{first} and {second}"),
             [before @ .., last] => format!("{}, and {last}", before.join(", ")),
         };
         let message = format!("invalid credential spec: cannot specify both {both}");
@@ -395,7 +395,8 @@ fn capabilities(add: &[String], drop: &[String]) -> (Vec<String>, Vec<String>) {
         let names: BTreeSet<String> = names.iter().map(|name| capability(name)).collect();
         if names.contains("ALL") { BTreeSet::from(["ALL".to_owned()]) } else { names }
     };
-    let (add, drop) = (normalized(add), normalized(drop));
+    let add = normalized(add);
+    let drop = normalized(drop);
     let is_real = |name: &String| name != "RESET";
     let dropped = drop.difference(&add).filter(|name| is_real(name)).cloned().collect();
     (add.into_iter().filter(is_real).collect(), dropped)

@@ -1,5 +1,5 @@
 //! The format of stack files: each key, what it may hold, and the version that introduced it.
-use super::{Format, Key, NEWEST, Others, Schema, Type};
+use super::{Format, Key, NEWEST, PatternKeys, Schema, Type};
 
 const ANY: Schema = Schema {
     types: &[],
@@ -43,7 +43,7 @@ const fn open(keys: &'static [Key]) -> Schema {
 }
 
 /// A map with arbitrary keys.
-const fn named(others: &'static [Others]) -> Schema {
+const fn named(others: &'static [PatternKeys]) -> Schema {
     Schema { others, ..map(&[]) }
 }
 
@@ -62,13 +62,13 @@ impl Key {
     }
 }
 
-const fn others(fits: fn(&str) -> bool, schema: &'static Schema) -> Others {
-    Others { fits, schema, since: 0 }
+const fn others(fits: fn(&str) -> bool, schema: &'static Schema) -> PatternKeys {
+    PatternKeys { fits, schema, since: 0 }
 }
 
 /// Extension keys (`x-`), which the client ignores.
-const fn extensions(since: u8) -> Others {
-    Others { fits: |key| key.starts_with("x-"), schema: &ANYTHING, since }
+const fn extensions(since: u8) -> PatternKeys {
+    PatternKeys { fits: |key| key.starts_with("x-"), schema: &ANYTHING, since }
 }
 
 fn is_name(key: &str) -> bool {

@@ -48,9 +48,9 @@ pub(super) fn of_type(schema: &Schema, node: &Node, path: &Path<'_>) -> Help {
 /// Help for a key that the format does not have, or not in this version.
 pub(super) fn of_key(schema: &Schema, key: &str, value: &Node, minor: u8) -> Help {
     let since = schema.keys.iter().filter(|known| known.name == key).map(|known| known.since).min();
-    let since_as =
+    let pattern_since =
         |key: &str| schema.others.iter().filter(|others| (others.fits)(key)).map(|others| others.since).min();
-    if let Some(since) = since.or_else(|| since_as(key)) {
+    if let Some(since) = since.or_else(|| pattern_since(key)) {
         let text =
             format!("`{key}` needs version '3.{since}' or newer; without a `version`, the newest is used");
         return Help::new("newer", &format!("3.{since}"), text);
@@ -68,27 +68,33 @@ pub(super) fn of_key(schema: &Schema, key: &str, value: &Node, minor: u8) -> Hel
     } else if is_service && schema.keys.is_empty() {
         return Help::new("rename", "", "use only letters from a to z, digits, `.`, `_` and `-` in the name");
     }
-    let known = schema.keys.iter().filter(|known| (known.since..=known.until).contains(&minor));
-    let distance = |name: &str| strsim::damerau_levenshtein(key, name);
-    match known.map(|known| (distance(known.name), known.name)).min() {
-        Some((distance, name)) if distance <= (key.len() / 3).max(1) => {
-            Help::new("write", name, format!("did you mean `{name}`?"))
-        }
-        _ if key == "include" => Help::new(
+    if let Some(name) = similar_key(schema, key, minor) {
+        return Help::new("write", name, format!("did you mean `{name}`?"));
+    }
+    match key {
+        "include" => Help::new(
             "include",
             key,
             format!(
                 "only `docker compose` knows `include`: remove it and give each file with its own `-c`, or {RENDER}"
             ),
         ),
-        _ if matches!(key, "name" | "profiles" | "scale" | "devices" | "content" | "pull_policy") => {
+        "name" | "profiles" | "scale" | "devices" | "content" | "pull_policy" => {
             Help::new("compose-only", key, format!("only `docker compose` knows `{key}`: remove it"))
         }
-        _ if since_as("x-").is_some_and(|since| since <= minor) => {
+        _ if pattern_since("x-").is_some_and(|since| since <= minor) => {
             Help::new("misplaced", key, "check its indentation, remove the key, or begin its name with `x-`")
         }
         _ => Help::new("misplaced", key, "check its indentation, or remove the key"),
     }
+}
+
+/// The key of version 3.`minor` that is closest to a misspelt one, with at most one edit for every three characters.
+fn similar_key(schema: &Schema, key: &str, minor: u8) -> Option<&'static str> {
+    let known = schema.keys.iter().filter(|known| (known.since..=known.until).contains(&minor));
+    let (distance, name) =
+        known.map(|known| (strsim::damerau_levenshtein(key, known.name), known.name)).min()?;
+    (distance <= (key.len() / 3).max(1)).then_some(name)
 }
 
 /// Help for a string in the wrong format.

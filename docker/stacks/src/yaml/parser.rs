@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::cursor::Mark;
-use super::scanner::{Placed, Scanner, Token};
+use super::scanner::{PositionedToken, Scanner, Token};
 use super::{DEPTH_MAX, wording};
 use crate::error::Help;
 use crate::limits::{self, Budget};
@@ -115,7 +115,7 @@ impl Parser<'_> {
 
     /// Reads a value, unless one of these tokens follows.
     fn optional(&mut self, place: Place, ends: &[Token]) -> Result<usize, Fault> {
-        let Placed { token, start, .. } = self.scanner.peek()?;
+        let PositionedToken { token, start, .. } = self.scanner.peek()?;
         if ends.contains(token) {
             let start = *start;
             return Ok(self.empty(start));
@@ -125,7 +125,8 @@ impl Parser<'_> {
 
     fn value(&mut self, place: Place) -> Result<usize, Fault> {
         let start = self.scanner.peek()?.start;
-        let (mut anchor, mut tag) = (None, None);
+        let mut anchor = None;
+        let mut tag = None;
         loop {
             match self.peek()? {
                 Token::Anchor(name) if anchor.is_none() => anchor = Some(name.clone()),
@@ -153,7 +154,7 @@ impl Parser<'_> {
         if self.depth > DEPTH_MAX {
             return Err(super::too_deep(self.written[index].at));
         }
-        let Placed { token, end, .. } = self.scanner.peek()?.clone();
+        let PositionedToken { token, end, .. } = self.scanner.peek()?.clone();
         let is_block = place != Place::Brackets;
         let content = match token {
             Token::Alias(name) if !has_properties => {
@@ -248,7 +249,7 @@ impl Parser<'_> {
     fn entry(&mut self, place: Place, ends: &[Token]) -> Result<(usize, usize), Fault> {
         self.scanner.take()?;
         let key = self.optional(place, ends)?;
-        let Placed { token, start, .. } = self.scanner.peek()?.clone();
+        let PositionedToken { token, start, .. } = self.scanner.peek()?.clone();
         if token != Token::Value {
             return Ok((key, self.empty(start)));
         }
@@ -278,7 +279,7 @@ impl Parser<'_> {
         let mut items = Vec::new();
         let problem = "did not find expected ',' or ']'";
         while !self.ends_flow(items.is_empty(), &Token::FlowListEnd, problem, start)? {
-            let Placed { token, start, .. } = self.scanner.peek()?.clone();
+            let PositionedToken { token, start, .. } = self.scanner.peek()?.clone();
             items.push(match token {
                 // `[a: b]` is a list of maps with one entry.
                 Token::Key => {

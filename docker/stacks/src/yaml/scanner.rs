@@ -37,7 +37,7 @@ pub(super) enum Token {
 
 /// A token and its position.
 #[derive(Clone, Debug)]
-pub(super) struct Placed {
+pub(super) struct PositionedToken {
     pub(super) token: Token,
     pub(super) start: Mark,
     pub(super) end: Mark,
@@ -62,7 +62,7 @@ const KEY_MAX: usize = 1024;
 
 pub(super) struct Scanner<'a> {
     cursor: Cursor<'a>,
-    tokens: VecDeque<Placed>,
+    tokens: VecDeque<PositionedToken>,
     /// The number of tokens handed to the parser.
     given: usize,
     /// The indentation stack.
@@ -74,7 +74,9 @@ pub(super) struct Scanner<'a> {
 
 impl<'a> Scanner<'a> {
     pub(super) fn new(text: &'a str) -> Self {
-        let (cursor, tokens, blocks) = (Cursor::new(text), VecDeque::new(), Vec::new());
+        let cursor = Cursor::new(text);
+        let tokens = VecDeque::new();
+        let blocks = Vec::new();
         Scanner { cursor, tokens, given: 0, blocks, keys: vec![None], allows_key: true }
     }
 
@@ -82,14 +84,14 @@ impl<'a> Scanner<'a> {
         self.cursor.text
     }
 
-    pub(super) fn peek(&mut self) -> Result<&Placed, Fault> {
+    pub(super) fn peek(&mut self) -> Result<&PositionedToken, Fault> {
         while self.tokens.len() < LOOKAHEAD || self.may_begin_key()? {
             self.scan()?;
         }
         Ok(&self.tokens[0])
     }
 
-    pub(super) fn take(&mut self) -> Result<Placed, Fault> {
+    pub(super) fn take(&mut self) -> Result<PositionedToken, Fault> {
         self.peek()?;
         self.given += 1;
         Ok(self.tokens.pop_front().expect("a token was peeked at"))
@@ -221,7 +223,7 @@ impl<'a> Scanner<'a> {
     }
 
     fn push(&mut self, token: Token, start: Mark) {
-        self.tokens.push_back(Placed { token, start, end: self.cursor.mark });
+        self.tokens.push_back(PositionedToken { token, start, end: self.cursor.mark });
     }
 
     /// Consumes an indicator of this length.
@@ -237,7 +239,7 @@ impl<'a> Scanner<'a> {
     /// Inserts a token before the one with this number, or adds it if that was already handed to the parser.
     fn insert(&mut self, token: Token, mark: Mark, before: usize) {
         let index = before.checked_sub(self.given).unwrap_or(self.tokens.len());
-        self.tokens.insert(index, Placed { token, start: mark, end: mark });
+        self.tokens.insert(index, PositionedToken { token, start: mark, end: mark });
     }
 
     /// Opens a block at a column, unless the innermost one begins there. Its token goes before the given one.
@@ -253,7 +255,7 @@ impl<'a> Scanner<'a> {
         let is_inside = |block: &usize| column.is_none_or(|column| *block > column);
         while !self.is_in_brackets() && self.blocks.last().is_some_and(is_inside) {
             self.blocks.pop();
-            self.tokens.push_back(Placed { token: Token::BlockEnd, start: mark, end: mark });
+            self.tokens.push_back(PositionedToken { token: Token::BlockEnd, start: mark, end: mark });
         }
     }
 
@@ -410,7 +412,7 @@ impl<'a> Scanner<'a> {
         let plain = plain.map_err(|problem| self.fault(problem, start))?;
         self.allows_key = plain.ends_line;
         let token = Token::Scalar { text: plain.text, is_plain: true };
-        self.tokens.push_back(Placed { token, start, end: plain.end });
+        self.tokens.push_back(PositionedToken { token, start, end: plain.end });
         Ok(())
     }
 }

@@ -47,7 +47,9 @@ impl Cursor<'_> {
 
     /// Consumes a plain scalar. In a block, it ends at a line that is not indented so far.
     pub(super) fn take_plain(&mut self, indent: usize, is_in_brackets: bool) -> Result<Plain, &'static str> {
-        let (mut text, mut end, mut gap) = (String::new(), self.mark, Gap::default());
+        let mut text = String::new();
+        let mut end = self.mark;
+        let mut gap = Gap::default();
         while !self.is_at_marker() && self.next() != '#' {
             while !is_gap(self.next()) {
                 let is_colon = self.next() == ':' && is_gap(self.ahead(1));
@@ -135,7 +137,8 @@ impl Cursor<'_> {
     /// Consumes a block scalar after `|` or `>`. `outer` is the indentation of the list or map that contains it.
     pub(super) fn take_block(&mut self, outer: Option<usize>) -> Result<String, &'static str> {
         let is_folded = self.take() == '>';
-        let (mut chomping, mut increment) = (None, None);
+        let mut chomping = None;
+        let mut increment = None;
         loop {
             match self.next() {
                 '+' | '-' if chomping.is_none() => chomping = Some(self.take()),
@@ -154,7 +157,9 @@ impl Cursor<'_> {
         self.take();
         let mut indent = increment.map(|increment| outer.unwrap_or(0) + increment as usize);
         let mut breaks = self.take_indentation(&mut indent, outer)?;
-        let (mut text, mut line_break, mut was_indented) = (String::new(), String::new(), false);
+        let mut text = String::new();
+        let mut line_break = String::new();
+        let mut was_indented = false;
         while Some(self.mark.column) == indent && self.next() != END {
             let is_indented = is_blank(self.next());
             if !is_folded || was_indented || is_indented || !line_break.starts_with('\n') {
@@ -183,7 +188,8 @@ impl Cursor<'_> {
         indent: &mut Option<usize>,
         outer: Option<usize>,
     ) -> Result<String, &'static str> {
-        let (mut breaks, mut widest) = (String::new(), 0);
+        let mut breaks = String::new();
+        let mut widest = 0;
         loop {
             while self.next() == ' ' && indent.is_none_or(|indent| self.mark.column < indent) {
                 self.take();

@@ -244,14 +244,16 @@ impl<'a> Interpreter<'a> {
     }
 
     fn service_update(&self, reference: &str) -> String {
-        let (name, wanted) = (self.name("services", reference), self.service_spec());
+        let name = self.name("services", reference);
+        let wanted = self.service_spec();
         if self.request.parameter("rollback") == Some("previous") {
             return format!("service rollback {name}");
         }
         let Some(service) = self.engine.and_then(|engine| engine.service(reference).ok()) else {
             return format!("service update ... {name}");
         };
-        let (task, known) = (&wanted["TaskTemplate"], &service.spec.task);
+        let task = &wanted["TaskTemplate"];
+        let known = &service.spec.task;
         let image = Some(image(task)).filter(|image| *image != short_image(&known.container.image));
         let is_forced = task["ForceUpdate"].as_u64().unwrap_or(0) != known.force_update;
         let replicas = wanted["Mode"]["Replicated"]["Replicas"].as_u64();
@@ -270,8 +272,8 @@ impl<'a> Interpreter<'a> {
     }
 
     fn node_update(&self, reference: &str) -> String {
-        let (name, wanted) =
-            (self.name("nodes", reference), json!(self.request.json::<NodeSpec>().unwrap_or_default()));
+        let name = self.name("nodes", reference);
+        let wanted = json!(self.request.json::<NodeSpec>().unwrap_or_default());
         let Some(node) = self.engine.and_then(|engine| engine.node(reference).ok()) else {
             return format!("node update ... {name}");
         };
@@ -364,18 +366,18 @@ fn created(spec: &Value) -> String {
         spec["Mode"]["Replicated"]["Replicas"].as_u64().map(|replicas| format!(" --replicas {replicas}")),
     );
     for port in items(&spec["EndpointSpec"]["Ports"]) {
-        let (published, target) =
-            (port["PublishedPort"].as_u64().unwrap_or(0), port["TargetPort"].as_u64().unwrap_or(0));
+        let published = port["PublishedPort"].as_u64().unwrap_or(0);
+        let target = port["TargetPort"].as_u64().unwrap_or(0);
         let protocol = port["Protocol"].as_str().filter(|protocol| !["", "tcp"].contains(protocol));
         let text = if port["PublishMode"] == "host" || published == 0 {
             let mode = if port["PublishMode"] == "host" { "mode=host," } else { "" };
             let published = if published == 0 { String::new() } else { format!("published={published},") };
             format!(
                 "{mode}{published}target={target}{}",
-                protocol.map_or(String::new(), |it| format!(",protocol={it}"))
+                protocol.map_or(String::new(), |name| format!(",protocol={name}"))
             )
         } else {
-            format!("{published}:{target}{}", protocol.map_or(String::new(), |it| format!("/{it}")))
+            format!("{published}:{target}{}", protocol.map_or(String::new(), |name| format!("/{name}")))
         };
         words += &flag("publish", &text);
     }
@@ -384,7 +386,7 @@ fn created(spec: &Value) -> String {
         words += &flag("constraint", constraint.as_str().unwrap_or_default());
     }
     let has = |key: &str| !items(&task["ContainerSpec"][key]).is_empty();
-    let (env, arguments) =
-        (if has("Env") { " --env ..." } else { "" }, if has("Args") { " ..." } else { "" });
+    let env = if has("Env") { " --env ..." } else { "" };
+    let arguments = if has("Args") { " ..." } else { "" };
     format!("{words}{env}{}{arguments}", operand(&image(task).into()))
 }

@@ -49,7 +49,8 @@ impl ReadCache {
     fn keep(&mut self, host: HostId, query: EngineQuery, response: Response) {
         let size = response.body.len() + format!("{query:?}").len();
         if self.responses.len() == CAPACITY || self.bytes + size > BYTES_MAX {
-            (self.responses, self.bytes) = (Vec::new(), 0);
+            self.responses = Vec::new();
+            self.bytes = 0;
         }
         self.bytes += size;
         self.responses.push((host, query, response));
@@ -62,7 +63,8 @@ mod tests {
 
     #[test]
     fn large_responses_do_not_add_up() {
-        let (mut cache, response) = (ReadCache::default(), Response::text("x".repeat(1 << 20)));
+        let mut cache = ReadCache::default();
+        let response = Response::text("x".repeat(1 << 20));
         for number in 0..100 {
             cache.keep(HostId(0), EngineQuery::Task(number.to_string()), response.clone());
             let kept: usize = cache.responses.iter().map(|(_, _, response)| response.body.len()).sum();

@@ -50,7 +50,8 @@ pub(super) fn list(engine: Engine<'_>, request: &Request) -> Result<Response, Re
         let named = filters.values(filter).last().map(|reference| engine.container(reference)).transpose()?;
         Ok(named.and_then(|named| containers.iter().position(|container| container.id == named.id)))
     };
-    let (since, before) = (position("since")?, position("before")?);
+    let since = position("since")?;
+    let before = position("before")?;
     containers.truncate(since.unwrap_or(usize::MAX));
     containers.drain(..before.map_or(0, |before| before + 1).min(containers.len()));
     containers.retain(|container| (any_state || container.is_running()) && matches(container, &filters));
@@ -113,7 +114,7 @@ pub(super) fn not_simulated(container: &Container, action: &str) -> Response {
     Response::error(501, &format!("`{action}` is not simulated for {kind}"))
 }
 
-/// `POST /containers/ID/ACTION`.
+/// Answers `POST /containers/ID/ACTION`, where the action is `start`, `stop`, `exec` or the like.
 pub(super) fn act(mut call: Call<'_>, reference: &str, action: &str) -> Result<Reply, Response> {
     const ACTIONS: [&str; 12] = [
         "attach", "exec", "kill", "pause", "rename", "resize", "restart", "start", "stop", "unpause",
@@ -122,14 +123,15 @@ pub(super) fn act(mut call: Call<'_>, reference: &str, action: &str) -> Result<R
     if !ACTIONS.contains(&action) {
         return Err(Response::no_such_route());
     }
-    let (engine, request) = (call.engine()?, call.request);
+    let engine = call.engine()?;
+    let request = call.request;
     let timeout = if matches!(action, "stop" | "restart") { request.integer("t")? } else { None };
     let container = engine.container(reference);
     let is_standalone = container.as_ref().is_ok_and(|container| container.standalone.is_some());
     let signal =
         request.parameter("signal").filter(|_| action == "kill" || !is_standalone && !request.predates(42));
     match action {
-        "stop" if container.clone().map(|one| ["created", "exited"].contains(&one.state))? => {
+        "stop" if container.clone().map(|container| ["created", "exited"].contains(&container.state))? => {
             Ok(Reply::Done(Response::empty(304)))
         }
         "start" if container.clone()?.is_running() => Ok(Reply::Done(Response::empty(304))),
@@ -166,7 +168,8 @@ pub(super) fn act(mut call: Call<'_>, reference: &str, action: &str) -> Result<R
 pub(super) fn start_exec(mut call: Call<'_>, id: &str) -> Result<Reply, Response> {
     let engine = call.engine()?;
     let exec = engine.stubs.execs.get(id)?;
-    let (container, command) = (engine.container(&exec.container_id)?.id, exec.command.clone());
+    let container = engine.container(&exec.container_id)?.id;
+    let command = exec.command.clone();
     let overrides = exec.overrides.clone();
     let (code, output) = call.state.run_inside(call.host, &container, &command, overrides);
     call.stubs().execs.finish(id, code, output).map(Reply::Done)

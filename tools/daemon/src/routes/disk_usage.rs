@@ -45,7 +45,8 @@ pub(super) fn answer(engine: Engine<'_>, request: &Request) -> Result<Response, 
 fn objects(engine: Engine<'_>, request: &Request) -> [(Value, usize); 4] {
     let all = engine.containers();
     let used: Vec<String> = all.iter().map(|container| container.image_id.clone()).collect();
-    let (mut listed, mut images_in_use) = (images::list(engine, &Filters::default()), 0);
+    let mut listed = images::list(engine, &Filters::default());
+    let mut images_in_use = 0;
     for image in listed.as_array_mut().into_iter().flatten() {
         let users = used.iter().filter(|id| image["Id"] == **id).count();
         image["Containers"] = json!(users);
@@ -62,7 +63,7 @@ fn objects(engine: Engine<'_>, request: &Request) -> [(Value, usize); 4] {
         (versions::images(request, listed), images_in_use),
         (
             containers::summaries(&all, engine.clock, request),
-            all.iter().filter(|one| one.is_running()).count(),
+            all.iter().filter(|container| container.is_running()).count(),
         ),
         (documents.collect(), of_host().filter(|volume| !volume.containers.is_empty()).count()),
         (json!([]), 0),

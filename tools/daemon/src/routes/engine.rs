@@ -27,7 +27,8 @@ impl<'a> Engine<'a> {
     /// Fails with status 503 while the engine is down.
     pub(super) fn of(state: &'a State, host: HostId) -> Result<Self, Response> {
         let cluster = state.cluster();
-        let (view, simulated) = (cluster.simulation().view(), cluster.simulation().engine(host)?);
+        let view = cluster.simulation().view();
+        let simulated = cluster.simulation().engine(host)?;
         Ok(Engine { host, cluster, view, simulated, stubs: state.extra(), clock: state.clock() })
     }
 
@@ -39,7 +40,7 @@ impl<'a> Engine<'a> {
         ))
     }
 
-    /// The same as a document that can be changed.
+    /// The answer of the engine to a query, as a JSON value that the caller can edit.
     pub(super) fn document(self, query: &EngineQuery) -> Result<Value, Response> {
         Ok(value_of(&engine_document(self.simulated, query, self.clock.epoch)?))
     }
@@ -52,7 +53,7 @@ impl<'a> Engine<'a> {
         self.clock.parse(text).map(Some).ok_or_else(|| Response::error(400, &problem()))
     }
 
-    /// Its containers, bridge networks and images.
+    /// The containers, bridge networks and images of this host.
     pub(super) fn local(self) -> HostView<'a> {
         self.simulated.into()
     }

@@ -27,7 +27,8 @@ pub struct Events {
 
 impl Events {
     pub(super) fn open(engine: Engine<'_>, request: &Request) -> Result<Self, Response> {
-        let (since, until) = (engine.time(request, "since")?, engine.time(request, "until")?);
+        let since = engine.time(request, "since")?;
+        let until = engine.time(request, "until")?;
         let text = |name| request.parameter(name).unwrap_or_default();
         if since.zip(until).is_some_and(|(since, until)| since > until) {
             let problem =

@@ -84,8 +84,8 @@ pub(super) fn remove(mut call: Call<'_>, reference: &str) -> Result<Reply, Respo
 pub(super) fn removed(engine: Engine<'_>, image: &HostImage) -> Response {
     let untagged = (!image.name.is_empty()).then(|| json!({ "Untagged": image.name }));
     let id = format!("sha256:{}", image.id);
-    let is_gone =
-        engine.local().image(&image.id).is_none() && engine.containers().iter().all(|one| one.image_id != id);
+    let is_gone = engine.local().image(&image.id).is_none()
+        && engine.containers().iter().all(|container| container.image_id != id);
     Response::json(200, &untagged.into_iter().chain(is_gone.then(|| json!({ "Deleted": id }))).collect())
 }
 

@@ -166,7 +166,8 @@ impl Source {
         until: Option<SimTime>,
         tail: Option<usize>,
     ) -> Result<(Vec<LogRecord>, Option<DockerError>), Response> {
-        let (since, until) = (Some(LogMoment::At(since)), until.map(LogMoment::At));
+        let since = Some(LogMoment::At(since));
+        let until = until.map(LogMoment::At);
         let options = LogOptions { since, until, tail, ..LogOptions::default() };
         let command = match self.clone() {
             Source::Container(container) => {
@@ -212,7 +213,9 @@ impl Format {
             if self.details && matches!(source, Source::Container(_)) {
                 line.push(' ');
             } else if let (true, Some(node), Some(service)) = (self.details, record.node, record.service) {
-                let (node, service, task) = (node.text(seed), service.text(seed), record.task.text(seed));
+                let node = node.text(seed);
+                let service = service.text(seed);
+                let task = record.task.text(seed);
                 line += &format!(
                     "com.docker.swarm.node.id={node},com.docker.swarm.service.id={service},com.docker.swarm.task.id={task} "
                 );

@@ -97,7 +97,7 @@ fn add_request(engine: Engine<'_>, network: &mut Value) {
             .iter_mut()
             .filter(|pool| is_ipv4(pool))
             .zip(allocated)
-            .for_each(|(pool, own)| pool.gateway = own.gateway);
+            .for_each(|(pool, allocated_pool)| pool.gateway = allocated_pool.gateway);
     } else {
         ipam.config.splice(0..0, allocated);
     }
@@ -111,7 +111,8 @@ fn add_request(engine: Engine<'_>, network: &mut Value) {
 }
 
 pub(super) fn create(mut call: Call<'_>) -> Result<Reply, Response> {
-    let (spec, body) = (call.request.json::<NetworkSpec>()?, &call.request.body);
+    let spec = call.request.json::<NetworkSpec>()?;
+    let body = &call.request.body;
     // A network that only holds settings is always local.
     if !spec.config_only && (spec.driver == "overlay" || spec.scope == "swarm") {
         validation::network(&spec)?;
@@ -148,7 +149,9 @@ fn inherited(engine: Engine<'_>, mut spec: NetworkSpec) -> Result<String, Respon
         return Err(Response::error(403, problem));
     }
     (spec.enable_ipv4, spec.enable_ipv6) = (source.enable_ipv4, source.enable_ipv6);
-    (spec.labels, spec.options, spec.ipam) = (source.labels, source.options, source.ipam);
+    spec.labels = source.labels;
+    spec.options = source.options;
+    spec.ipam = source.ipam;
     Ok(json!(spec).to_string())
 }
 
@@ -197,7 +200,8 @@ pub(super) fn disconnect(mut call: Call<'_>, reference: &str) -> Result<Reply, R
     {
         return Ok(Reply::Done(Response::empty(200)));
     }
-    let (id, network) = (standalone_id(engine, &request.container)?, engine.network(reference)?);
+    let id = standalone_id(engine, &request.container)?;
+    let network = engine.network(reference)?;
     call.send(
         &format!("network disconnect {} {id}", objects::operand(&network.name)),
         None,

@@ -68,7 +68,7 @@ impl Call<'_> {
         self.send_within(line, input, success, limit)
     }
 
-    /// The same, and lets up to `limit` pass for its answer.
+    /// Sends a docker command, and lets up to `limit` of simulated time pass for its answer.
     pub(super) fn send_within(
         &mut self,
         line: &str,
@@ -105,8 +105,12 @@ impl Pending {
         match &self.0 {
             Awaited::Exit(container, exits) => {
                 Ok(match state.cluster().simulation().host_view(host).standalone(*container) {
-                    Some(own) if own.exits == *exits && own.phase != Phase::Removed => None,
-                    own => Some(exit_status(own.and_then(|own| own.exited).map_or(KILLED, |(_, code)| code))),
+                    Some(standalone) if standalone.exits == *exits && standalone.phase != Phase::Removed => {
+                        None
+                    }
+                    standalone => Some(exit_status(
+                        standalone.and_then(|standalone| standalone.exited).map_or(KILLED, |(_, code)| code),
+                    )),
                 })
             }
             Awaited::Engine(_) if Engine::of(state, host).is_err() => Ok(None),

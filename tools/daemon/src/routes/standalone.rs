@@ -13,7 +13,8 @@ use crate::http::{Channel, Request, Response};
 use crate::session::{ANSWER_TIMEOUT, SessionError, words_of};
 
 pub(super) fn create(mut call: Call<'_>) -> Result<Reply, Response> {
-    let (spec, request) = (call.request.json::<ContainerCreateRequest>()?, call.request);
+    let spec = call.request.json::<ContainerCreateRequest>()?;
+    let request = call.request;
     if spec.image.is_empty() {
         return Err(Response::error(400, "no image specified"));
     }
@@ -42,7 +43,8 @@ pub(super) fn create(mut call: Call<'_>) -> Result<Reply, Response> {
 
 /// `POST /containers/ID/ACTION`, for the actions that the container of a task does not have.
 pub(super) fn act(mut call: Call<'_>, container: &Container, action: &str) -> Result<Reply, Response> {
-    let (id, request) = (&container.id, call.request);
+    let id = &container.id;
+    let request = call.request;
     match action {
         "start" => start(call, container, &format!("start {id}")),
         "rename" => {
@@ -52,7 +54,8 @@ pub(super) fn act(mut call: Call<'_>, container: &Container, action: &str) -> Re
         "wait" => wait(container, request),
         // Clients attach before they start a container, and this answer cannot wait. So the start is tried out.
         "attach" => {
-            let (host, task) = (call.host, container.task.id);
+            let host = call.host;
+            let task = container.task.id;
             let output =
                 |state: &State| state.cluster().simulation().host_view(host).output(task).unwrap_or_default();
             let before = if request.is_set("logs") { String::new() } else { output(call.state) };
@@ -64,8 +67,9 @@ pub(super) fn act(mut call: Call<'_>, container: &Container, action: &str) -> Re
                 }
                 output(state)
             });
-            let is_appended = container.standalone.as_ref().is_some_and(|own| own.spec.is_interpreted)
-                || container.is_running();
+            let is_appended =
+                container.standalone.as_ref().is_some_and(|standalone| standalone.spec.is_interpreted)
+                    || container.is_running();
             let new = after.strip_prefix(&before).filter(|_| is_appended).unwrap_or(&after);
             Ok(Reply::Done(Response::output(&[(Channel::Stdout, new.to_owned())], container.has_terminal)))
         }
@@ -79,7 +83,7 @@ pub(super) fn start(mut call: Call<'_>, container: &Container, line: &str) -> Re
     let sent = container
         .standalone
         .as_ref()
-        .and_then(|own| docker_api::from_str::<ContainerBehaviour>(&own.spec.request).ok());
+        .and_then(|standalone| docker_api::from_str::<ContainerBehaviour>(&standalone.spec.request).ok());
     let is_awaited = call.state.runs_on_demand && sent.is_some_and(|sent| sent.attach_stdout);
     run_program(call.state, call.host, container.task.id, if is_awaited { ANSWER_TIMEOUT } else { AT_ONCE })
         .map_err(|SessionError(problem)| Response::error(500, &problem))?;
@@ -89,9 +93,10 @@ pub(super) fn start(mut call: Call<'_>, container: &Container, line: &str) -> Re
 /// Lets the program of a container that has just started come to its end, unless that takes longer than `limit`.
 fn run_program(state: &mut State, host: HostId, id: TaskId, limit: SimDuration) -> Result<(), SessionError> {
     let simulation = state.cluster().simulation();
-    let Some(own) = simulation.host_view(host).standalone(id).cloned() else { return Ok(()) };
-    if own.spec.is_interpreted && own.runs() {
-        let (spec, name) = (&own.spec.task.container, id.container_id(simulation.view().seed()));
+    let Some(standalone) = simulation.host_view(host).standalone(id).cloned() else { return Ok(()) };
+    if standalone.spec.is_interpreted && standalone.runs() {
+        let spec = &standalone.spec.task.container;
+        let name = id.container_id(simulation.view().seed());
         let (code, output) = state.run_inside(
             host,
             &name,
@@ -101,7 +106,7 @@ fn run_program(state: &mut State, host: HostId, id: TaskId, limit: SimDuration) 
         let output: String = output.into_iter().map(|(_, text)| text).collect();
         state.send(host, &format!("api container exit {name} {code}"), Some(&output), SimDuration::ZERO)?;
         state.run_for(SimDuration::from_nanos(1));
-    } else if let Phase::Running(Some((end, _))) = own.phase
+    } else if let Phase::Running(Some((end, _))) = standalone.phase
         && end <= state.cluster().now() + limit
     {
         state.advance_to(end + SimDuration::from_nanos(1));
@@ -120,6 +125,6 @@ fn wait(container: &Container, request: &Request) -> Result<Reply, Response> {
     }
     Ok(Reply::Pending(Pending::exit(
         container.task.id,
-        container.standalone.as_ref().map_or(0, |own| own.exits),
+        container.standalone.as_ref().map_or(0, |standalone| standalone.exits),
     )))
 }

@@ -38,7 +38,8 @@ pub(super) fn service(call: &Call<'_>) -> Result<(), Response> {
 
 /// Refuses what SwarmKit's form of a task cannot hold.
 fn task(spec: &TaskSpec) -> Result<(), &'static str> {
-    let (container, resources) = (&spec.container_spec, &spec.resources);
+    let container = &spec.container_spec;
+    let resources = &spec.resources;
     if resources.swap_bytes.is_some()
         && resources.limits.as_ref().is_none_or(|limits| limits.memory_bytes == 0)
     {

@@ -71,7 +71,8 @@ impl Checkpoints {
 
     /// Keeps the present if enough has happened since the last checkpoint. Older ones are thinned out.
     pub(super) fn offer(&mut self, present: &Moment) {
-        let (now, last) = (present.events(), self.0.last().map_or(0, Moment::events));
+        let now = present.events();
+        let last = self.0.last().map_or(0, Moment::events);
         if now < last + EVENTS_MIN.max(now / PARTS) || present.cluster.facts().len() > FACTS_MAX {
             return;
         }
@@ -79,8 +80,9 @@ impl Checkpoints {
         if self.0.len() > COUNT_MAX {
             // The gap that a checkpoint would leave, in percent of its age.
             let gap = |index: &usize| {
-                let [before, own, after] = [index - 1, *index, index + 1].map(|index| self.0[index].events());
-                (after - before).saturating_mul(100) / (now - own)
+                let [before, at_checkpoint, after] =
+                    [index - 1, *index, index + 1].map(|index| self.0[index].events());
+                (after - before).saturating_mul(100) / (now - at_checkpoint)
             };
             let least_missed = (1..self.0.len() - 1).min_by_key(gap).expect("there are more than two");
             self.0.remove(least_missed);

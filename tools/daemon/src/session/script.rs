@@ -52,7 +52,8 @@ impl Entry {
     pub(super) fn apply(&self, moment: &mut Moment) -> Performed {
         moment.advance_to(self.at);
         moment.entries += 1;
-        let (cluster, mut performed) = (&mut moment.cluster, Performed::default());
+        let cluster = &mut moment.cluster;
+        let mut performed = Performed::default();
         match &self.action {
             Action::Docker { host, address, line, command, .. } => {
                 if let Some(address) = address {
@@ -97,7 +98,8 @@ impl Origin {
     pub(super) fn with_script(&self, script: &[Arc<Entry>], now: SimTime) -> Result<String, ScenarioErrors> {
         let end =
             if self.last_event > now { self.setup.until.max(now) } else { now.max(SimTime::from_secs(1)) };
-        let (mut entries, mut notes) = (Vec::new(), String::new());
+        let mut entries = Vec::new();
+        let mut notes = String::new();
         for entry in script {
             let at = entry.at.to_string();
             match &entry.action {

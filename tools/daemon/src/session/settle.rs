@@ -14,7 +14,8 @@ const QUIET: SimDuration = SimDuration::from_millis(10);
 const SETTLE_MAX: SimDuration = SimDuration::from_millis(250);
 
 impl<Extra: Clone + Default> SessionState<Extra> {
-    /// The same as [`Self::send`], but after a write the managers also finish their own.
+    /// Sends a docker command. If it writes to the store, time passes until the managers stop writing too, but at most
+    /// `SETTLE_MAX`.
     pub(crate) fn send_and_settle(
         &mut self,
         host: HostId,
@@ -26,7 +27,8 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         let command = self.send(host, line, input, limit)?;
         let has_written = self.cluster().simulation().committed_entries() != before;
         let Some(output) = self.output(&command)?.filter(|_| has_written) else { return Ok(command) };
-        let (quiet, end) = (QUIET.max(output.took + output.took), self.cluster().now() + SETTLE_MAX);
+        let quiet = QUIET.max(output.took + output.took);
+        let end = self.cluster().now() + SETTLE_MAX;
         loop {
             let committed = self.cluster().simulation().committed_entries();
             self.advance_to(end.min(self.cluster().now() + quiet));

@@ -9,7 +9,7 @@ use stacks::Client;
 
 use super::checkpoints::Checkpoints;
 use super::script::Action;
-use super::{Noted, SessionError, SessionState};
+use super::{SessionError, SessionState, TranscriptEntry};
 use crate::http::Channel;
 
 /// The number of earlier states of the shell that are kept, with its variables and files.
@@ -54,7 +54,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         let exchanges = shell.enter(text, self, &Client::without_files());
         self.branch.shell.push(self.cluster().now(), shell);
         for exchange in &exchanges {
-            self.note(None, Noted { exchange: exchange.clone(), is_read: false, awaits: None });
+            self.note(None, TranscriptEntry { exchange: exchange.clone(), is_read: false, awaits: None });
         }
         self.check_engine().map(|()| exchanges)
     }

@@ -14,7 +14,7 @@ const OUTPUT_MAX: usize = 16_000;
 
 /// A command in the transcript.
 #[derive(Clone, Debug)]
-pub(crate) struct Noted {
+pub(crate) struct TranscriptEntry {
     pub(crate) exchange: Exchange,
     /// True if a client has only read.
     pub(crate) is_read: bool,
@@ -28,7 +28,7 @@ pub(crate) struct Serial(pub(super) u64);
 
 /// Commands in the order of their arrival.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Transcript(VecDeque<(Serial, Arc<Noted>)>);
+pub(crate) struct Transcript(VecDeque<(Serial, Arc<TranscriptEntry>)>);
 
 impl Transcript {
     pub(crate) fn exchanges(&self) -> impl Iterator<Item = &Exchange> {
@@ -36,7 +36,7 @@ impl Transcript {
     }
 
     /// Adds a command, or replaces the one with this serial number.
-    pub(super) fn put(&mut self, serial: Serial, mut noted: Noted) {
+    pub(super) fn put(&mut self, serial: Serial, mut noted: TranscriptEntry) {
         shorten(&mut noted.exchange);
         if let Some((_, known)) = self.0.iter_mut().rev().find(|(known, _)| *known == serial) {
             noted.exchange.at = known.exchange.at;
@@ -63,7 +63,7 @@ impl Transcript {
         for (_, noted) in &mut self.0 {
             let Some(id) = noted.awaits else { continue };
             let Some(answer) = cluster.answer_to(id, noted.exchange.ended) else { continue };
-            let Noted { exchange, awaits, .. } = Arc::make_mut(noted);
+            let TranscriptEntry { exchange, awaits, .. } = Arc::make_mut(noted);
             (exchange.ended, exchange.exit, *awaits) = (exchange.ended + answer.took, answer.exit, None);
             exchange.output =
                 (answer.exit != 0).then_some(Printed::Error(answer.stderr)).into_iter().collect();

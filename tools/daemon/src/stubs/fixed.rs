@@ -42,7 +42,7 @@ pub(crate) fn top(container: &Container) -> Response {
     Response::json(200, &json!({ "Titles": titles, "Processes": [process] }))
 }
 
-/// `docker stats`.
+/// The answer to `docker stats` for one container.
 pub(crate) fn stats(container: &Container, clock: Clock) -> Response {
     let now = clock.rfc3339(clock.now);
     let cpu = json!({ "cpu_usage": { "total_usage": 0 }, "system_cpu_usage": 0, "online_cpus": 1 });

@@ -83,7 +83,9 @@ fn parameters_and_references_are_read_as_docker_does() {
     ask(&mut session, "POST", "/services/create", &web("app:1", 1));
     wait(&mut session);
     let mut version = |path: &str| get(&mut session, path)["Version"]["Index"].clone();
-    let (service, node, swarm) = (version("/services/web"), version("/nodes/manager-1"), version("/swarm"));
+    let service = version("/services/web");
+    let node = version("/nodes/manager-1");
+    let swarm = version("/swarm");
     let task = get(&mut session, "/tasks")[0]["ID"].as_str().unwrap().to_owned();
     let spec = web("app:1", 1);
     talk(

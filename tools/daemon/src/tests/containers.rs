@@ -36,15 +36,15 @@ fn id(session: &mut Session, name: &str) -> String {
 #[test]
 fn a_name_counts_more_than_the_beginning_of_an_id() {
     let mut session = with_containers(&["one"]);
-    let one = id(&mut session, "one");
-    let name = &one[..3];
+    let container_id = id(&mut session, "one");
+    let name = &container_id[..3];
     talk(
         &mut session,
         &[
             (&format!(r#"POST /containers/create?name={name} {{"Image":"nginx:1"}}"#), 201, "Id"),
             (&format!("DELETE /containers/{name}"), 204, ""),
             ("GET /containers/one/json", 200, "running"),
-            (&format!("GET /containers/{name}/json"), 200, &one),
+            (&format!("GET /containers/{name}/json"), 200, &container_id),
         ],
     );
 }

@@ -40,10 +40,8 @@ fn a_container_has_events_from_its_creation_to_its_removal() {
         "docker service create -d --name web {HERE} --stop-signal SIGQUIT --restart-condition none \
          --mount dst=/data,ro app:1"
     );
-    let (up, down) = (
-        "network connect bridge, volume mount /data false, container start",
-        "network disconnect bridge, volume unmount",
-    );
+    let up = "network connect bridge, volume mount /data false, container start";
+    let down = "network disconnect bridge, volume unmount";
     assert_eq!(after(&[&create]), format!("volume create, container create, {up}"));
     assert_eq!(
         after(&["docker service rm web"]),

@@ -228,7 +228,8 @@ proptest! {
         mut choice in choices(SERVICE),
         changes in prop::collection::vec(any::<(prop::sample::Index, prop::sample::Index)>(), 4),
     ) {
-        let (mut session, rows) = (host(&[]), rows(SERVICE));
+        let mut session = host(&[]);
+        let rows = rows(SERVICE);
         let mut old = service(&mut session, &choice);
         post(&mut session, "/services/create", &old);
         assert_as_sent(&shown(&mut session, "/services/web"), &old, "");
@@ -324,7 +325,8 @@ fn the_real_client_deploys_a_stack_of_the_scenario_again_without_a_change() {
     let stack = "services: { web: { image: 'app:1', networks: [front, back], volumes: ['v:/a'] } }\n\
                  networks: { front: { external: true }, back: { external: true } }\nvolumes: { v: { external: true } }";
     let mut session = host(&[json!({ "at": "9s", "docker": "stack deploy -c - shop", "input": stack })]);
-    let (before, mut spec) = (tasks(&mut session), get(&mut session, "/services/shop_web"));
+    let before = tasks(&mut session);
+    let mut spec = get(&mut session, "/services/shop_web");
     let task = &mut spec["Spec"]["TaskTemplate"];
     task["Networks"].as_array_mut().unwrap().reverse();
     task["ContainerSpec"]["Mounts"][0]["VolumeOptions"] = json!({});
@@ -395,7 +397,8 @@ fn a_rotation_gives_all_nodes_a_new_root_certificate_and_new_tokens() {
         let mut spec = shown(&mut session, "/swarm");
         spec["CAConfig"]["ForceRotate"] = json!(counter);
         update(&mut session, "/swarm", &spec);
-        let (swarm, last) = (get(&mut session, "/swarm"), roots.last().unwrap());
+        let swarm = get(&mut session, "/swarm");
+        let last = roots.last().unwrap();
         let read = docker_api::TlsInfo::of_certificate(swarm["TLSInfo"]["TrustRoot"].as_str().unwrap());
         assert_eq!(json!(read), swarm["TLSInfo"]);
         assert_eq!(get(&mut session, "/nodes/one")["Description"]["TLSInfo"], swarm["TLSInfo"]);
@@ -446,7 +449,8 @@ fn a_local_network_takes_its_settings_from_another() {
     assert_eq!(ask(&mut session, "POST", "/networks/create", &user).status, 404);
     post(&mut session, "/networks/create", &json!({ "Name": "template", "ConfigOnly": true, "IPAM": ipam }));
     post(&mut session, "/networks/create", &user);
-    let (template, lan) = (get(&mut session, "/networks/template"), get(&mut session, "/networks/lan"));
+    let template = get(&mut session, "/networks/template");
+    let lan = get(&mut session, "/networks/lan");
     assert_eq!((&template["ConfigOnly"], &template["Driver"]), (&json!(true), &json!("null")));
     assert_eq!((&lan["ConfigFrom"], &lan["IPAM"]), (&user["ConfigFrom"], &ipam));
 }

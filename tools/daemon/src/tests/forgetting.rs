@@ -22,7 +22,8 @@ fn rounds(session: &mut Session, count: usize) {
 
 /// The facts, tasks and services that a session remembers.
 fn size(session: &Session) -> [usize; 3] {
-    let (cluster, objects) = (session.cluster(), session.cluster().objects());
+    let cluster = session.cluster();
+    let objects = session.cluster().objects();
     [cluster.facts().len(), objects.tasks().count(), objects.services().count()]
 }
 
@@ -78,7 +79,8 @@ fn the_page_says_what_it_lacks() {
 fn going_back_brings_back_what_was_forgotten() {
     let mut session = forgetful();
     control(&mut session, &["docker service create -d --name first nginx", "run 1m"]);
-    let (then, answer) = (session.cluster().now(), session.control("why first.1").unwrap());
+    let then = session.cluster().now();
+    let answer = session.control("why first.1").unwrap();
     control(&mut session, &["run 1s", "docker service rm first"]);
     rounds(&mut session, 30);
     assert!(session.control("why first.1").unwrap_err().to_string().contains(FORGOTTEN));

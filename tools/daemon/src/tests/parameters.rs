@@ -136,6 +136,6 @@ fn only_a_request_with_credentials_pulls_a_private_image() {
         let tasks = get(&mut session, "/tasks");
         let states: Vec<_> =
             tasks.as_array().into_iter().flatten().map(|task| &task["Status"]["State"]).collect();
-        assert!(states.iter().any(|own| *own == state), "{states:?}");
+        assert!(states.iter().any(|listed_state| *listed_state == state), "{states:?}");
     }
 }
