@@ -192,8 +192,10 @@ fn no_output_and_no_error_has_a_planted_secret() {
                 let text = ran.stdout + &ran.stderr;
                 let leaks: Vec<&str> = text
                     .lines()
-                    .filter(|own| {
-                        own.contains("SECRET") || own.contains(CONFIG_DATA) || own.contains("CERTIFICATE")
+                    .filter(|output_line| {
+                        output_line.contains("SECRET")
+                            || output_line.contains(CONFIG_DATA)
+                            || output_line.contains("CERTIFICATE")
                     })
                     .collect();
                 assert!(leaks.is_empty(), "{line}: {leaks:#?}");

@@ -13,7 +13,7 @@ const OPERATORS: [&str; 5] = ["&&", "||", "|", ";", "&"];
 
 /// What the words so far say about the next one.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Next {
+pub(super) enum NextWord {
     Program,
     ShellFlag,
     Script,
@@ -26,9 +26,9 @@ pub(super) enum Next {
 type Around<'a> = Option<(&'a str, &'static str)>;
 
 /// A word of a command line with its digest in place of what may be secret.
-pub(super) fn conceal(word: &str, digest: String, next: &mut Next) -> String {
-    if *next == Next::Script {
-        *next = Next::Anything;
+pub(super) fn conceal(word: &str, digest: String, next: &mut NextWord) -> String {
+    if *next == NextWord::Script {
+        *next = NextWord::Anything;
         return outline(word, digest);
     }
     judge(word, next).map_or_else(|| word.to_owned(), |(before, after)| format!("{before}{digest}{after}"))
@@ -36,14 +36,16 @@ pub(super) fn conceal(word: &str, digest: String, next: &mut Next) -> String {
 
 /// A script with its digest in place of the first hidden word.
 fn outline(script: &str, digest: String) -> String {
-    let (mut outline, mut digest, mut next) = (String::new(), Some(digest), Next::Program);
+    let mut outline = String::new();
+    let mut digest = Some(digest);
+    let mut next = NextWord::Program;
     for piece in script.split_inclusive(char::is_whitespace) {
         let word = piece.trim_end().trim_end_matches(';');
         let end = &piece[word.len()..];
         let around = match word {
             "" | "\\" => None,
             _ if OPERATORS.contains(&word) => {
-                next = Next::Program;
+                next = NextWord::Program;
                 None
             }
             _ => judge(word, &mut next),
@@ -56,15 +58,15 @@ fn outline(script: &str, digest: String) -> String {
         }
         outline.push_str(end);
         if word != "\\" && end.contains([';', '\n']) {
-            next = Next::Program;
+            next = NextWord::Program;
         }
     }
     outline
 }
 
 /// Decides what of a word is hidden, and what it says about the next one.
-fn judge<'a>(word: &'a str, next: &mut Next) -> Around<'a> {
-    let place = std::mem::replace(next, Next::Anything);
+fn judge<'a>(word: &'a str, next: &mut NextWord) -> Around<'a> {
+    let place = std::mem::replace(next, NextWord::Anything);
     if let Some(flag) = word.strip_prefix("--") {
         let (name, value) = flag.split_once('=').map_or((flag, None), |(name, value)| (name, Some(value)));
         let is_name = name.starts_with(|c: char| c.is_ascii_lowercase())
@@ -76,7 +78,7 @@ fn judge<'a>(word: &'a str, next: &mut Next) -> Around<'a> {
         }
         match value {
             None if is_name => {
-                *next = Next::ValueOf(name.to_owned());
+                *next = NextWord::ValueOf(name.to_owned());
                 return None;
             }
             Some(value) if is_name => {
@@ -90,29 +92,33 @@ fn judge<'a>(word: &'a str, next: &mut Next) -> Around<'a> {
     let is_switch = |letters: &str| letters.chars().all(|letter| "celuvx".contains(letter));
     match place {
         _ if word.is_empty() => None,
-        Next::ShellFlag if word.strip_prefix('-').is_some_and(is_switch) => {
-            *next = if word.contains('c') { Next::Script } else { Next::ShellFlag };
+        NextWord::ShellFlag if word.strip_prefix('-').is_some_and(is_switch) => {
+            *next = if word.contains('c') { NextWord::Script } else { NextWord::ShellFlag };
             None
         }
         _ if word.starts_with('-') => Some(("-", "")),
-        Next::Program => judge_program(word, next),
-        Next::Number if word.trim_end_matches('s').parse::<u16>().is_ok() => None,
-        Next::ValueOf(flag) if proxies::is_readable_flag(&flag, word) => None,
-        Next::ShellFlag | Next::Script | Next::Number | Next::ValueOf(_) | Next::Anything => hidden(word),
+        NextWord::Program => judge_program(word, next),
+        NextWord::Number if word.trim_end_matches('s').parse::<u16>().is_ok() => None,
+        NextWord::ValueOf(flag) if proxies::is_readable_flag(&flag, word) => None,
+        NextWord::ShellFlag
+        | NextWord::Script
+        | NextWord::Number
+        | NextWord::ValueOf(_)
+        | NextWord::Anything => hidden(word),
     }
 }
 
-fn judge_program<'a>(word: &'a str, next: &mut Next) -> Around<'a> {
+fn judge_program<'a>(word: &'a str, next: &mut NextWord) -> Around<'a> {
     let name = FOLDERS.iter().find_map(|folder| word.strip_prefix(folder)).unwrap_or(word);
     let mut known = known_images::all().iter().flat_map(|image| image.data_values("commands"));
     *next = match name {
-        "sleep" | "exit" => Next::Number,
-        _ if SHELLS.contains(&name) => Next::ShellFlag,
-        _ if SMALL_PROGRAMS.contains(&name) => Next::Anything,
-        _ if name == "exec" || known.any(|program| program == name) => Next::Program,
+        "sleep" | "exit" => NextWord::Number,
+        _ if SHELLS.contains(&name) => NextWord::ShellFlag,
+        _ if SMALL_PROGRAMS.contains(&name) => NextWord::Anything,
+        _ if name == "exec" || known.any(|program| program == name) => NextWord::Program,
         // A variable for the program that follows.
         _ if word.contains('=') => {
-            *next = Next::Program;
+            *next = NextWord::Program;
             return Some(("", "="));
         }
         _ => return hidden(word),

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use scenarios_core::known_images;
 use sim_core::model::command::{STACK_IMAGE_LABEL, STACK_LABEL};
 
-use super::arguments::{self, Next};
+use super::arguments::{self, NextWord};
 use super::proxies::{self, Readers};
 use super::readable::is_place;
 use super::{Kind, Place, Secret, visit_dump};
@@ -48,7 +48,7 @@ struct Concealer<'a> {
     readers: &'a Readers,
     /// The variables with which known images move their data.
     data_variables: BTreeSet<&'static str>,
-    next: Next,
+    next: NextWord,
 }
 
 /// Replaces the values of a dump that may be secret by digests.
@@ -78,13 +78,15 @@ pub(super) fn concealer<'a>(
     readers: &'a Readers,
 ) -> impl FnMut(Place<'_>, Secret) -> String {
     let data_variables = known_images::all().iter().flat_map(|image| image.data_values("variable")).collect();
-    let mut concealer = Concealer { digest, addresses, readers, data_variables, next: Next::Anything };
+    let mut concealer = Concealer { digest, addresses, readers, data_variables, next: NextWord::Anything };
     move |place, value| concealer.value(place, value)
 }
 
 impl Concealer<'_> {
     fn value(&mut self, place: Place<'_>, secret: Secret) -> String {
-        let (name, value, digest) = (place.name, secret.expose(), self.digest);
+        let name = place.name;
+        let value = secret.expose();
+        let digest = self.digest;
         let digest = || digest(name, value.as_bytes());
         let pair = |shown: &dyn Fn(&str) -> Option<String>| {
             let digest = digest();
@@ -101,12 +103,13 @@ impl Concealer<'_> {
             Kind::Sysctl | Kind::DriverOption | Kind::CredentialSpec | Kind::RestOfName => digest(),
             Kind::TaskError => secret.task_error(),
             Kind::Check(0) if ["CMD-SHELL", "CMD", "NONE"].contains(&value) => {
-                self.next = if value == "CMD-SHELL" { Next::Script } else { Next::Program };
+                self.next = if value == "CMD-SHELL" { NextWord::Script } else { NextWord::Program };
                 value.to_owned()
             }
             Kind::Entrypoint(_) | Kind::Command(_) | Kind::Check(_) => {
-                if place.begins_line || place.kind == Kind::Command(0) && self.next == Next::Anything {
-                    self.next = if place.kind == Kind::Check(0) { Next::Anything } else { Next::Program };
+                if place.begins_line || place.kind == Kind::Command(0) && self.next == NextWord::Anything {
+                    self.next =
+                        if place.kind == Kind::Check(0) { NextWord::Anything } else { NextWord::Program };
                 }
                 arguments::conceal(value, digest(), &mut self.next)
             }

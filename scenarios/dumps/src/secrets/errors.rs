@@ -38,7 +38,8 @@ pub fn conceal_error(error: &mut StackError, quotation: Option<&str>, files: &[S
         return;
     }
     let line = std::mem::replace(&mut at.excerpt, format!("{HIDDEN}: this line may contain a secret"));
-    (at.mark, at.width) = (0, HIDDEN.len());
+    at.mark = 0;
+    at.width = HIDDEN.len();
     if let Some(message) = redacted {
         error.message = message;
     }
@@ -73,7 +74,8 @@ fn hide_value_of_marked_key(at: &mut Location) {
 /// For each line of a stack file, whether it or a line that encloses it has a secret key. The file may not be valid YAML,
 /// so this goes by indentation. An empty line counts as the one before it.
 pub fn secret_lines(text: &str) -> impl Iterator<Item = bool> {
-    let (mut outermost, mut is_secret) = (None, false);
+    let mut outermost = None;
+    let mut is_secret = false;
     text.lines().map(move |line| {
         if line.trim().is_empty() {
             return is_secret;

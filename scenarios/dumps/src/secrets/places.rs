@@ -96,9 +96,10 @@ fn visit_others<'a>(
         NOWHERE.pairs(labels, visitor);
         NOWHERE.of(Kind::NetworkOption, "").pairs(options, visitor);
     }
-    let secrets =
-        secrets.iter_mut().map(|own| (&mut own.labels, [own.driver.as_mut(), own.templating.as_mut()]));
-    let configs = configs.iter_mut().map(|own| (&mut own.labels, [None, own.templating.as_mut()]));
+    let secrets = secrets
+        .iter_mut()
+        .map(|secret| (&mut secret.labels, [secret.driver.as_mut(), secret.templating.as_mut()]));
+    let configs = configs.iter_mut().map(|config| (&mut config.labels, [None, config.templating.as_mut()]));
     for (labels, drivers) in secrets.chain(configs) {
         NOWHERE.pairs(labels, visitor);
         let place = NOWHERE.of(Kind::DriverOption, "");

@@ -195,7 +195,10 @@ impl Secret {
 
 /// A rule without the arguments of other functions than [`RULE_FUNCTIONS`]. None if it is not made of functions.
 fn rule(text: &str, digest: &str) -> Option<String> {
-    let (mut shown, mut rest, mut digest, mut is_readable) = (String::new(), text, Some(digest), false);
+    let mut shown = String::new();
+    let mut rest = text;
+    let mut digest = Some(digest);
+    let mut is_readable = false;
     while let Some(first) = rest.chars().next() {
         let length = if matches!(first, '`' | '"') {
             let length = rest[1..].find(first)? + 2;

@@ -29,9 +29,11 @@ impl Secret {
     /// An error of docker without this value, wherever it stands there as a whole, and without its quotes.
     #[must_use]
     pub fn omitted_from(&self, error: &str) -> String {
-        let (mut shown, mut end) = (String::new(), 0);
+        let mut shown = String::new();
+        let mut end = 0;
         for (start, value) in error.match_indices(&self.0).filter(|(_, value)| !value.is_empty()) {
-            let (before, after) = (&error[..start], &error[start + value.len()..]);
+            let before = &error[..start];
+            let after = &error[start + value.len()..];
             if !before.ends_with(char::is_alphanumeric) && !after.starts_with(char::is_alphanumeric) {
                 let quote = usize::from(start > end && before.ends_with('"') && after.starts_with('"'));
                 shown.extend([error.get(end..start - quote).unwrap_or_default(), HIDDEN]);

@@ -31,7 +31,9 @@ pub(crate) fn from_all_but_specs(original: &Dump, readers: &Readers) -> Dump {
     for node in &mut dump.nodes {
         for (name, value) in node.spec.labels.iter_mut().chain(&mut node.description.engine.labels) {
             // A value that a constraint asks for decides where tasks run, and stands in the file anyway.
-            let is_asked = constraints.iter().any(|own| own.contains(name) && own.contains(&*value));
+            let is_asked = constraints
+                .iter()
+                .any(|constraint| constraint.contains(name) && constraint.contains(&*value));
             let may_be_secret = !credential_ends(name).is_empty() || !value.split(',').all(is_place);
             if may_be_secret && !is_asked && !matches!(value.as_str(), "" | "true" | "false") {
                 REMOVED.clone_into(value);

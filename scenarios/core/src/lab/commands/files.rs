@@ -48,7 +48,8 @@ impl Job<'_> {
                 path
             };
         };
-        let (path, task) = (self.path_inside(name), &container.container.task);
+        let path = self.path_inside(name);
+        let task = &container.container.task;
         let mut bound = task.spec.container.mounts.iter().filter(|mount| mount.kind == MountKind::Bind);
         let of_host =
             bound.find_map(|mount| Some(format!("{}{}", mount.source, below(&path, &mount.target)?)));
@@ -65,11 +66,12 @@ impl Job<'_> {
 
     /// The files that the engine or the system provides, by path.
     fn provided(&self) -> Vec<(String, String)> {
-        let (container, hostname) = (self.container(), self.hostname());
-        let own =
+        let container = self.container();
+        let hostname = self.hostname();
+        let interfaces =
             self.interfaces().into_iter().filter(|(name, ..)| container.is_some() && name.starts_with("eth"));
         let mut hosts = "127.0.0.1\tlocalhost\n".to_owned();
-        hosts.extend(own.map(|(_, address, _)| format!("{address}\t{hostname}\n")));
+        hosts.extend(interfaces.map(|(_, address, _)| format!("{address}\t{hostname}\n")));
         let spec = container.as_ref().map(|container| &container.container.task.spec.container);
         for entry in spec.iter().flat_map(|spec| &spec.hosts) {
             hosts += &format!(
@@ -78,12 +80,15 @@ impl Job<'_> {
                 entry.replacen("host-gateway ", DEFAULT_GATEWAY, 1).replacen(' ', "	", 1)
             );
         }
-        for own in container.iter().filter_map(|one| one.standalone.as_ref()) {
-            let requests =
-                own.connections.iter().map(|one| &one.request).filter(|request| request.network == "bridge");
+        for standalone in container.iter().filter_map(|details| details.standalone.as_ref()) {
+            let requests = standalone
+                .connections
+                .iter()
+                .map(|connection| &connection.request)
+                .filter(|request| request.network == "bridge");
             for (name, alias) in requests.flat_map(|request| &request.links) {
                 let names = if name == alias { alias.clone() } else { format!("{alias} {name}") };
-                let addresses = self.host_view(own.host).resolve(own.id, alias);
+                let addresses = self.host_view(standalone.host).resolve(standalone.id, alias);
                 hosts.extend(addresses.first().map(|address| {
                     format!(
                         "{address}	{names}
@@ -115,7 +120,8 @@ impl Job<'_> {
 
     /// What the shell has written to a file, or else what is provided, or what the file beside the scenario has.
     pub(super) fn contents(&self, name: &str) -> Option<String> {
-        let (place, is_inside) = (self.place_of(name), self.shell.inside.is_some());
+        let place = self.place_of(name);
+        let is_inside = self.shell.inside.is_some();
         if let Some(text) = self.shell.files.get(&place).cloned().or((name == NOWHERE).then(String::new)) {
             return Some(text);
         }
@@ -132,7 +138,7 @@ impl Job<'_> {
 
     /// The mounts of the shell's container.
     fn mounts(&self) -> Vec<Mount> {
-        self.container().map_or_else(Vec::new, |own| own.container.task.spec.container.mounts.clone())
+        self.container().map_or_else(Vec::new, |details| details.container.task.spec.container.mounts.clone())
     }
 
     /// True if a path of the shell's container can only have what its image has, which is not known.
@@ -176,17 +182,17 @@ impl Job<'_> {
 
     /// Notes that a program on this host may have written files, which only those do that the shell runs itself.
     fn note_files_of_programs(&mut self, name: &str) {
-        let writes = |one: ContainerDetails| {
-            let spec = &one.container.task.spec.container;
+        let writes = |details: ContainerDetails| {
+            let spec = &details.container.task.spec.container;
             let mut words = spec.command.iter().chain(&spec.args);
-            one.standalone.is_none_or(|own| !own.spec.is_interpreted)
+            details.standalone.is_none_or(|standalone| !standalone.spec.is_interpreted)
                 && words.any(|word| [">", "touch", "tee ", "cp "].iter().any(|sign| word.contains(sign)))
         };
         if self.host_view(self.shell.host).containers().into_iter().any(writes) {
             self.note("shell-files-of-programs", &[]);
         }
-        let fills_volume = |one: ContainerDetails| {
-            let mut volumes = one
+        let fills_volume = |details: ContainerDetails| {
+            let mut volumes = details
                 .container
                 .task
                 .spec
@@ -283,7 +289,8 @@ impl Job<'_> {
     /// True for the secrets, the configs and the read-only mounts of the shell's container, and its root if that is read-only.
     fn is_read_only(&self, name: &str) -> bool {
         let Some(container) = self.container() else { return false };
-        let (spec, path) = (&container.container.task.spec.container, self.path_inside(name));
+        let spec = &container.container.task.spec.container;
+        let path = self.path_inside(name);
         let mut files = FileKind::ALL
             .into_iter()
             .flat_map(|kind| spec.files(kind).iter().map(move |file| file.path(kind)));
@@ -411,7 +418,8 @@ pub(super) fn ls(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
         [name] => name,
         _ => return job.usage("ls [PATH]"),
     };
-    let (place, path) = (job.place_of(name), job.path_inside(name));
+    let place = job.place_of(name);
+    let path = job.path_inside(name);
     let provided = if job.shell.inside.is_some() { job.provided() } else { Vec::new() };
     let provided = provided.iter().filter_map(|(file, _)| below(file, &path));
     let mounts = job.mounts();
