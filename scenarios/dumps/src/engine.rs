@@ -44,7 +44,7 @@ impl LocalEngine {
             .as_array()
             .into_iter()
             .flatten()
-            .filter_map(|own| text(&own["Addr"]).parse().ok())
+            .filter_map(|manager| text(&manager["Addr"]).parse().ok())
             .collect();
         self.managers.sort_unstable();
         let root = docker_api::from_value::<TlsInfo>(&swarm["Cluster"]["TLSInfo"]).ok();

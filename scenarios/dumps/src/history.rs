@@ -16,9 +16,9 @@ use crate::objects::{DumpedNode, DumpedService, DumpedTask, time};
 /// A task that has run for longer has worked, however it has ended.
 const LIFETIME_MAX: Duration = Duration::from_secs(60 * 60);
 /// The managers and the agents take far less for any of their steps.
-const STEP_MAX: Duration = Duration::from_secs(20);
+const STATE_CHANGE_TIME_MAX: Duration = Duration::from_secs(20);
 /// A pull or a start that takes longer counts as stuck.
-const START_MAX: Duration = Duration::from_secs(5 * 60);
+const START_TIME_MAX: Duration = Duration::from_secs(5 * 60);
 
 /// A task with its states and times as values.
 #[derive(Clone, Copy, Debug)]
@@ -83,8 +83,10 @@ impl<'a> TaskRecord<'a> {
     /// The delay of its restart policy.
     #[must_use]
     pub fn restart_delay(&self) -> Duration {
-        let own = self.task.spec.restart_policy.as_ref().and_then(|policy| policy.delay);
-        Duration::from_nanos(own.map_or(DEFAULT_RESTART_DELAY.as_nanos(), |delay| delay.0.unsigned_abs()))
+        let configured = self.task.spec.restart_policy.as_ref().and_then(|policy| policy.delay);
+        Duration::from_nanos(
+            configured.map_or(DEFAULT_RESTART_DELAY.as_nanos(), |delay| delay.0.unsigned_abs()),
+        )
     }
 
     /// About how long it has run, if it has replaced another one and has ended.
@@ -102,7 +104,8 @@ impl<'a> TaskRecord<'a> {
     /// True if it has ended as it does when its host restarts.
     #[must_use]
     pub fn may_have_rebooted(&self) -> bool {
-        NonZeroExit::of(self.error()).is_some_and(|exit| exit.code == 255) && self.lifetime() > STEP_MAX
+        NonZeroExit::of(self.error()).is_some_and(|exit| exit.code == 255)
+            && self.lifetime() > STATE_CHANGE_TIME_MAX
     }
 
     fn is_overdue(&self) -> bool {
@@ -111,9 +114,9 @@ impl<'a> TaskRecord<'a> {
         let grace =
             check.map_or(0, |check| check.start_period.0.saturating_add(check.interval.0).unsigned_abs());
         let limit = if self.state < TaskState::Preparing {
-            STEP_MAX
+            STATE_CHANGE_TIME_MAX
         } else {
-            START_MAX + Duration::from_nanos(grace)
+            START_TIME_MAX + Duration::from_nanos(grace)
         };
         self.state != TaskState::Ready && self.age > limit
     }
@@ -170,10 +173,10 @@ impl<'a> ReplicaHistory<'a> {
     /// True if a further task would end like the last ones.
     #[must_use]
     pub fn keeps_failing(&self) -> bool {
-        let is_sure = |end: &TaskRecord<'_>| self.ends.len() > 1 || !end.may_have_run();
+        let will_repeat = |end: &TaskRecord<'_>| self.ends.len() > 1 || !end.may_have_run();
         self.condition == Condition::Looping && !self.may_have_rebooted()
             || self.condition == Condition::Ended
-                && self.ends.first().is_some_and(|end| end.state != TaskState::Complete && is_sure(end))
+                && self.ends.first().is_some_and(|end| end.state != TaskState::Complete && will_repeat(end))
     }
 
     /// The task that runs, and is not just the next one to fail.
@@ -186,10 +189,11 @@ impl<'a> ReplicaHistory<'a> {
 
     /// The tasks that may have worked, the newest first.
     pub fn writers(&self) -> impl Iterator<Item = &TaskRecord<'a>> {
-        let is_same = |one: &TaskRecord<'_>, other: &TaskRecord<'_>| std::ptr::eq(one.task, other.task);
+        let is_same = |left: &TaskRecord<'_>, right: &TaskRecord<'_>| std::ptr::eq(left.task, right.task);
         self.tasks.iter().filter(move |task| {
             // The first of a row of ends may have worked for a good while.
-            let is_brief = |end: &TaskRecord<'_>| end.lifetime() <= self.ends[0].lifetime() * 2 + STEP_MAX;
+            let is_brief =
+                |end: &TaskRecord<'_>| end.lifetime() <= self.ends[0].lifetime() * 2 + STATE_CHANGE_TIME_MAX;
             let is_failure = self.keeps_failing() && task.is_live() && task.is_current
                 || (self.keeps_failing() || self.ends.len() > 2)
                     && self.ends.iter().any(|end| is_same(end, task) && is_brief(end));
@@ -204,15 +208,15 @@ impl<'a> ReplicaHistory<'a> {
             task.is_current && task.state == TaskState::Failed && task.may_have_run()
         };
         let has_crashes = tasks.iter().filter(crashes).count() > 1;
-        let is_detour = |place: usize| {
-            let (task, next) = (&tasks[place], &tasks[place.saturating_sub(1)]);
+        let is_detour = |index: usize| {
+            let (task, next) = (&tasks[index], &tasks[index.saturating_sub(1)]);
             has_crashes
                 && task.state == TaskState::Rejected
                 && !task.may_have_run()
                 && next.task.node_id != task.task.node_id
                 && next.state != TaskState::Rejected
         };
-        let ended = (0..tasks.len()).filter(|place| !is_detour(*place)).map(|place| &tasks[place]);
+        let ended = (0..tasks.len()).filter(|index| !is_detour(*index)).map(|index| &tasks[index]);
         let ended = ended.skip_while(|task| task.is_live() && task.is_current);
         let kind = ended.clone().next().and_then(|task| RestartLoop::of_end(task.state));
         let is_alike = |task: &&TaskRecord<'_>| {
@@ -224,10 +228,12 @@ impl<'a> ReplicaHistory<'a> {
         };
         let ends: Vec<_> = ended.take_while(is_alike).copied().collect();
         let repeats = ends.first().is_some_and(|end| {
-            ends.len() >= loop_length || ends.len() > 1 && end.took > STEP_MAX || !end.may_have_run()
+            ends.len() >= loop_length
+                || ends.len() > 1 && end.took > STATE_CHANGE_TIME_MAX
+                || !end.may_have_run()
         });
         let longest = ends.iter().take(LOOP_LENGTH_MIN).map(TaskRecord::lifetime).max().unwrap_or_default();
-        let is_next = |task: &TaskRecord<'_>| task.age <= longest * 2 + Duration::from_secs(1);
+        let is_due_to_fail = |task: &TaskRecord<'_>| task.age <= longest * 2 + Duration::from_secs(1);
         let newest = &tasks[0];
         let condition = match tasks.iter().find(|task| task.is_live()) {
             // With start-first, an old task runs beside those that fail.
@@ -238,7 +244,7 @@ impl<'a> ReplicaHistory<'a> {
                 match task.is_current
                     && ends.len() >= loop_length.max(2)
                     && ends[0].may_have_run()
-                    && is_next(task)
+                    && is_due_to_fail(task)
                 {
                     true => Condition::Looping,
                     false => Condition::Running,
@@ -256,7 +262,7 @@ impl<'a> ReplicaHistory<'a> {
             Some(task)
                 if repeats
                     && (ends[0].state != TaskState::Rejected || task.state < TaskState::Ready)
-                    && (task.state != TaskState::Starting || is_next(task)) =>
+                    && (task.state != TaskState::Starting || is_due_to_fail(task)) =>
             {
                 Condition::Looping
             }
@@ -317,27 +323,31 @@ impl<'a> ServiceHistory<'a> {
     /// True if its last update is paused, or has gone on although its tasks fail.
     #[must_use]
     pub fn has_failed_update(&self) -> bool {
-        let goes_on =
-            self.service.spec.update_config.as_ref().is_some_and(|own| own.failure_action == "continue");
+        let goes_on = self
+            .service
+            .spec
+            .update_config
+            .as_ref()
+            .is_some_and(|config| config.failure_action == "continue");
         self.update == Some(UpdateState::Paused)
             || goes_on
                 && self.update == Some(UpdateState::Completed)
                 && self
                     .replicas
                     .iter()
-                    .all(|own| own.keeps_failing() && own.writers().all(|task| !task.is_current))
+                    .all(|replica| replica.keeps_failing() && replica.writers().all(|task| !task.is_current))
     }
 
     /// The ID of the node on which a replica has probably run its previous spec, if the failures of an update have pushed that
     /// task out of the history. The scheduler moves a failing replica only after several failures.
     #[must_use]
     pub fn node_before_update(&self, replica: &ReplicaHistory<'a>) -> Option<&'a str> {
-        let nodes: BTreeSet<&str> = replica.ends.iter().map(|own| &*own.task.node_id).collect();
+        let nodes: BTreeSet<&str> = replica.ends.iter().map(|end| &*end.task.node_id).collect();
         let is_hidden = self.has_failed_update()
             && self.service.previous_spec.is_some()
             && replica.tasks.iter().all(|task| task.is_current);
         nodes.first().copied().filter(|node| {
-            is_hidden && nodes.len() == 1 && replica.writers().all(|own| own.task.node_id != *node)
+            is_hidden && nodes.len() == 1 && replica.writers().all(|writer| writer.task.node_id != *node)
         })
     }
 }
@@ -363,16 +373,16 @@ pub fn histories(dump: &Dump) -> Vec<ServiceHistory<'_>> {
     let limit = dump.settings.get("history").and_then(|limit| usize::try_from(*limit).ok());
     let loop_length =
         limit.map_or(LOOP_LENGTH_MIN, |limit| limit.saturating_sub(1).clamp(2, LOOP_LENGTH_MIN));
-    let mut all = Vec::new();
+    let mut services = Vec::new();
     for service in &dump.services {
         let wanted = task_without_defaults(&service.spec.task_template);
         let is_current = |task: &DumpedTask| task_without_defaults(&task.spec) == wanted;
         let unplaced =
             |spec| api::TaskSpec { placement: api::Placement::default(), ..task_without_defaults(spec) };
         let previous = service.previous_spec.as_ref().map(|spec| unplaced(&spec.task_template));
-        let mut own = tasks.remove(&service.id).unwrap_or_default();
+        let mut service_tasks = tasks.remove(&service.id).unwrap_or_default();
         // The tasks of an imported cluster were all created at once.
-        own.sort_by_cached_key(|task| {
+        service_tasks.sort_by_cached_key(|task| {
             std::cmp::Reverse((
                 time(&task.created_at),
                 !task.has_ended(),
@@ -382,7 +392,7 @@ pub fn histories(dump: &Dump) -> Vec<ServiceHistory<'_>> {
             ))
         });
         let mut replicas: BTreeMap<_, Vec<TaskRecord<'_>>> = BTreeMap::new();
-        for task in own.into_iter().filter(|task| task.desired_state != "remove") {
+        for task in service_tasks.into_iter().filter(|task| task.desired_state != "remove") {
             let changed = time(&task.status.timestamp);
             replicas
                 .entry((
@@ -418,8 +428,8 @@ pub fn histories(dump: &Dump) -> Vec<ServiceHistory<'_>> {
             if update == Some(UpdateState::Paused) || limit == Some(2) && ends > 1 { 1 } else { loop_length };
         let replicas =
             replicas.into_values().map(|tasks| ReplicaHistory::of(tasks, loop_length, is_stopping)).collect();
-        all.push(ServiceHistory { service, update, replicas });
+        services.push(ServiceHistory { service, update, replicas });
     }
-    all.sort_by_key(ServiceHistory::name);
-    all
+    services.sort_by_key(ServiceHistory::name);
+    services
 }

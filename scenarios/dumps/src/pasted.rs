@@ -107,7 +107,7 @@ impl Pasted {
             words.get(at + 2).map(|word| word.trim_end_matches(['…', '.'])).filter(|word| !word.is_empty());
         if let Some(status) = ["Leader", "Reachable", "Unreachable"]
             .iter()
-            .find(|own| start.is_some_and(|start| own.starts_with(start)))
+            .find(|status| start.is_some_and(|start| status.starts_with(start)))
         {
             let mut manager = ManagerStatus::default();
             (manager.leader, manager.reachability) = (*status == "Leader", status.to_lowercase());
@@ -135,12 +135,13 @@ impl Pasted {
         let row = ((*name).to_owned(), running.parse().ok()?, wanted.parse().ok()?);
         let image =
             words.iter().skip_while(|word| *word != count).nth(1).filter(|word| !word.starts_with('('));
-        let has_image = |own: &TaskRow| {
-            let own = own.task.spec.container_spec.image.trim_end_matches('…');
-            image.is_none_or(|image| image.starts_with(own) || own.starts_with(image))
+        let has_image = |task_row: &TaskRow| {
+            let task_image = task_row.task.spec.container_spec.image.trim_end_matches('…');
+            image.is_none_or(|image| image.starts_with(task_image) || task_image.starts_with(image))
         };
-        if row.1 == row.2 && !tasks.iter().filter(|own| own.task.service_id == *name).any(has_image) {
-            tasks.retain(|own| own.task.service_id != *name);
+        if row.1 == row.2 && !tasks.iter().filter(|task_row| task_row.task.service_id == *name).any(has_image)
+        {
+            tasks.retain(|task_row| task_row.task.service_id != *name);
         }
         self.counts.retain(|(known, ..)| known != name);
         self.counts.push(row);
@@ -186,17 +187,18 @@ impl Pasted {
             .map(|row| (row.task.service_id.clone(), row.name.clone()))
             .collect();
         for (name, _, wanted) in self.counts.iter().filter(|(_, running, wanted)| running == wanted) {
-            let own = live.range((name.clone(), String::new())..).take_while(|(service, _)| service == name);
-            let slots: BTreeSet<&String> = own.map(|(_, slot)| slot).collect();
+            let of_service =
+                live.range((name.clone(), String::new())..).take_while(|(service, _)| service == name);
+            let slots: BTreeSet<&String> = of_service.map(|(_, slot)| slot).collect();
             if slots.len() as u64 >= *wanted {
                 rows.retain(|row| row.task.service_id != *name || slots.contains(&row.name));
             }
         }
-        rows.sort_by(|one, other| {
-            (&one.name, one.task.desired_state == "shutdown", one.age).cmp(&(
-                &other.name,
-                other.task.desired_state == "shutdown",
-                other.age,
+        rows.sort_by(|left, right| {
+            (&left.name, left.task.desired_state == "shutdown", left.age).cmp(&(
+                &right.name,
+                right.task.desired_state == "shutdown",
+                right.age,
             ))
         });
         let stamp =

@@ -13,7 +13,7 @@ use sim_core::model::setup::image_name;
 use sim_core::model::{Slot, TaskState};
 use stacks::api;
 
-use self::services::{Writer, platform};
+use self::services::{ServiceWriter, platform};
 use super::Dump;
 use super::history::{Condition, ServiceHistory, histories, is_away};
 use super::objects::{DumpedNode, DumpedService};
@@ -75,19 +75,19 @@ impl Dump {
         let mut remarks = self.remarks.clone();
         let networks = self.networks.iter().map(|network| (network.id.as_str(), network.name.as_str()));
         let platforms = self.nodes.iter().map(|node| platform(&node.description.platform)).collect();
-        let writer = Writer {
+        let writer = ServiceWriter {
             nodes: node_names(&self.nodes),
             networks: networks.collect(),
             platforms,
             readers,
             stuck,
-            running: services.iter().flat_map(ServiceHistory::tasks).filter(|own| own.runs()).collect(),
+            running: services.iter().flat_map(ServiceHistory::tasks).filter(|record| record.runs()).collect(),
         };
         let constraints =
             self.services.iter().flat_map(|service| &service.spec.task_template.placement.constraints);
         let has_addresses = constraints
             .flat_map(|text| Constraint::parse(text))
-            .any(|own| own.key().eq_ignore_ascii_case("node.ip"));
+            .any(|constraint| constraint.key().eq_ignore_ascii_case("node.ip"));
         let mut cluster = Map::new();
         let of_role = |is_manager: bool| -> Vec<Value> {
             let nodes = self.nodes.iter().filter(|node| node.is_manager() == is_manager);
@@ -145,8 +145,8 @@ impl Dump {
     }
 
     fn network_tables(&self) -> Vec<Value> {
-        let own = self.networks.iter().filter(|network| network.scope == "swarm" && !network.ingress);
-        let own = own.map(|network| {
+        let networks = self.networks.iter().filter(|network| network.scope == "swarm" && !network.ingress);
+        let tables = networks.map(|network| {
             let mut options = network.options.clone();
             options.remove("com.docker.network.driver.overlay.vxlanid_list");
             let driver = Some(network.driver.clone()).filter(|driver| driver != "overlay");
@@ -163,22 +163,27 @@ impl Dump {
                 attachable: network.attachable,
             })
         });
-        own.collect()
+        tables.collect()
     }
 
     /// The secrets and the configs of the dump, and those that services refer to. A bare one is only its name.
     fn known_files(&self) -> [Vec<Value>; 2] {
         let (mut secrets, mut configs) = (BTreeMap::new(), BTreeMap::new());
         for container in self.services.iter().map(|service| &service.spec.task_template.container_spec) {
-            secrets.extend(container.secrets.iter().map(|own| (&own.secret_name, None)));
-            configs.extend(container.configs.iter().map(|own| (&own.config_name, None)));
+            secrets.extend(container.secrets.iter().map(|secret| (&secret.secret_name, None)));
+            configs.extend(container.configs.iter().map(|config| (&config.config_name, None)));
         }
-        secrets
-            .extend(self.secrets.iter().map(|own| (&own.name, (!own.labels.is_empty()).then(|| json!(own)))));
+        secrets.extend(
+            self.secrets
+                .iter()
+                .map(|secret| (&secret.name, (!secret.labels.is_empty()).then(|| json!(secret)))),
+        );
         let is_bare = |config: &api::ConfigSpec| config.labels.is_empty() && config.data.is_empty();
-        configs.extend(self.configs.iter().map(|own| (&own.name, (!is_bare(own)).then(|| json!(own)))));
+        configs.extend(
+            self.configs.iter().map(|config| (&config.name, (!is_bare(config)).then(|| json!(config)))),
+        );
         [secrets, configs]
-            .map(|all| all.into_iter().map(|(name, spec)| spec.unwrap_or(json!(name))).collect())
+            .map(|files| files.into_iter().map(|(name, spec)| spec.unwrap_or(json!(name))).collect())
     }
 }
 
@@ -187,12 +192,12 @@ impl Dump {
 fn pull_times(services: &[ServiceHistory<'_>]) -> Map<String, Value> {
     let (mut times, mut pulled) = (BTreeMap::<&str, u128>::new(), BTreeSet::new());
     for replica in services.iter().flat_map(|service| &service.replicas) {
-        for (place, own) in replica.tasks.iter().enumerate() {
-            let image = &own.task.spec.container_spec.image;
-            if own.task.is_running() && own.took.as_secs() <= PULL_SECONDS_MAX {
+        for (index, record) in replica.tasks.iter().enumerate() {
+            let image = &record.task.spec.container_spec.image;
+            if record.task.is_running() && record.took.as_secs() <= PULL_SECONDS_MAX {
                 let shortest = times.entry(image_name(image)).or_insert(u128::MAX);
-                *shortest = (*shortest).min(own.took.as_millis());
-                let before = replica.tasks.get(place + 1);
+                *shortest = (*shortest).min(record.took.as_millis());
+                let before = replica.tasks.get(index + 1);
                 let is_first = before.is_none_or(|before| before.task.spec.container_spec.image != *image);
                 pulled.extend(is_first.then(|| image_name(image)));
             }
@@ -276,9 +281,13 @@ fn node_table(node: &DumpedNode, name: &str, has_address: bool) -> Value {
         set("engine_labels", json!(description.engine.labels));
     }
     let plugins = |kind: &str| {
-        let own = description.engine.plugins.iter().filter(|plugin| plugin.r#type == kind);
-        let own: BTreeSet<&str> = own.map(|plugin| plugin.name.as_str()).collect();
-        own.into_iter().filter(|name| !BUILT_IN.contains(name)).map(str::to_owned).collect::<Vec<_>>()
+        let installed = description.engine.plugins.iter().filter(|plugin| plugin.r#type == kind);
+        let names: BTreeSet<&str> = installed.map(|plugin| plugin.name.as_str()).collect();
+        names
+            .into_iter()
+            .filter(|name| !BUILT_IN_PLUGINS.contains(name))
+            .map(str::to_owned)
+            .collect::<Vec<_>>()
     };
     let (volume, log) = (plugins("Volume"), plugins("Log"));
     if !volume.is_empty() || !log.is_empty() {
@@ -288,7 +297,7 @@ fn node_table(node: &DumpedNode, name: &str, has_address: bool) -> Value {
 }
 
 /// The plugins that every engine has.
-const BUILT_IN: [&str; 13] = [
+const BUILT_IN_PLUGINS: [&str; 13] = [
     "local",
     "awslogs",
     "fluentd",
@@ -314,13 +323,16 @@ pub fn cpus(nano: i64) -> String {
 /// A constraint with the name that scenarios have for a node in place of its ID. `nodes` are the names by ID.
 #[must_use]
 pub fn with_node_reference(constraint: &str, nodes: &BTreeMap<&str, String>) -> String {
-    let parsed = Constraint::parse(constraint).ok().filter(|own| own.key().eq_ignore_ascii_case("node.id"));
-    let replaced = parsed.and_then(|own| {
-        let start = constraint.trim_end().strip_suffix(own.value())?;
-        match nodes.get(own.value()) {
+    let parsed =
+        Constraint::parse(constraint).ok().filter(|parsed| parsed.key().eq_ignore_ascii_case("node.id"));
+    let replaced = parsed.and_then(|parsed| {
+        let start = constraint.trim_end().strip_suffix(parsed.value())?;
+        match nodes.get(parsed.value()) {
             Some(name) => Some(format!("{start}{name}#1")),
             // If the dump is of a served cluster, a simulated node can have the ID of a removed one.
-            None => crate::pasted::is_id(own.value()).then(|| format!("{start}{}-unknown", own.value())),
+            None => {
+                crate::pasted::is_id(parsed.value()).then(|| format!("{start}{}-unknown", parsed.value()))
+            }
         }
     });
     replaced.unwrap_or_else(|| constraint.to_owned())
@@ -330,11 +342,11 @@ pub fn with_node_reference(constraint: &str, nodes: &BTreeMap<&str, String>) -> 
 fn released_replicas(scenario: &str, services: &[ServiceHistory<'_>]) -> Option<BTreeSet<(String, Slot)>> {
     let mut waiting = BTreeSet::new();
     for service in services {
-        let own = service
+        let blocked = service
             .replicas
             .iter()
             .filter(|replica| matches!(replica.condition, Condition::Unschedulable | Condition::Stuck));
-        waiting.extend(own.map(|replica| (service.name().to_owned(), Slot(replica.witness().task.slot))));
+        waiting.extend(blocked.map(|replica| (service.name().to_owned(), Slot(replica.witness().task.slot))));
     }
     waiting.first()?;
     let mut setup = Scenario::parse(scenario, "", &ScenarioOptions::default()).ok()?.setup;
@@ -350,5 +362,5 @@ fn released_replicas(scenario: &str, services: &[ServiceHistory<'_>]) -> Option<
     // Another replica would take the place of one that is held back.
     let services: BTreeSet<_> = moved.map(|task| &task.service_annotations.name).collect();
     waiting.retain(|(name, _)| services.contains(name));
-    Some(waiting).filter(|all| !all.is_empty())
+    Some(waiting).filter(|replicas| !replicas.is_empty())
 }

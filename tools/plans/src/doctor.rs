@@ -120,7 +120,7 @@ impl Checkup {
     /// True if a diagnosis is more than a warning.
     #[must_use]
     pub fn has_problem(&self) -> bool {
-        self.diagnoses.iter().any(|own| own.level == Level::Problem)
+        self.diagnoses.iter().any(|diagnosis| diagnosis.level == Level::Problem)
     }
 
     /// Sentences about a service, a replica, a node or `leader`, and the diagnoses that they begin with. Nothing for another subject.
@@ -132,20 +132,24 @@ impl Checkup {
             .into_iter()
             .find(|(_, name)| name == subject)
             .and_then(|(id, _)| case.node(id));
-        let service =
-            case.services.iter().find(|own| node.is_none() && subject.split('.').next() == Some(own.name()));
-        let concerns = |own: &&Diagnosis| {
-            service.is_some_and(|service| own.services.iter().any(|name| name == service.name()))
-                || node.is_some_and(|node| own.nodes.contains(&node.description.hostname))
-                || subject == "leader" && own.topic == Topic::Swarm
+        let service = case
+            .services
+            .iter()
+            .find(|service| node.is_none() && subject.split('.').next() == Some(service.name()));
+        let concerns = |diagnosis: &&Diagnosis| {
+            service.is_some_and(|service| diagnosis.services.iter().any(|name| name == service.name()))
+                || node.is_some_and(|node| diagnosis.nodes.contains(&node.description.hostname))
+                || subject == "leader" && diagnosis.topic == Topic::Swarm
         };
         let rows: Vec<&Diagnosis> = self.diagnoses.iter().filter(concerns).collect();
-        let mut sentences: Vec<String> = rows.iter().map(|own| own.text.clone()).collect();
+        let mut sentences: Vec<String> = rows.iter().map(|diagnosis| diagnosis.text.clone()).collect();
         let of_node =
             node.map(|node| format!("{subject} ({}, {})", node.status.state, node.spec.availability));
-        if let Some(name) = service.map(|own| case.with_count(own)).or(of_node).filter(|_| rows.is_empty()) {
+        if let Some(name) =
+            service.map(|service| case.with_count(service)).or(of_node).filter(|_| rows.is_empty())
+        {
             let progress = service
-                .and_then(|own| case.progress(own))
+                .and_then(|service| case.progress(service))
                 .map(|clause| format!(", but {clause}"))
                 .unwrap_or_default();
             let others = if self.diagnoses.is_empty() {
@@ -160,32 +164,36 @@ impl Checkup {
         (sentences, rows)
     }
 
-    fn of(case: &Case<'_>, tried: usize, tick: &(dyn Fn() + Sync)) -> Self {
+    fn of(case: &Case<'_>, tried_rows_max: usize, tick: &(dyn Fn() + Sync)) -> Self {
         let drafts = diagnoses::all(case).into_iter().enumerate().collect();
-        let diagnoses = in_parallel(drafts, tick, |(index, draft)| trial::finish(case, draft, index < tried));
-        let is_told =
-            |name: &str| diagnoses.iter().any(|own| own.services.iter().any(|service| service == name));
+        let diagnoses =
+            in_parallel(drafts, tick, |(index, draft)| trial::finish(case, draft, index < tried_rows_max));
+        let is_diagnosed = |name: &str| {
+            diagnoses.iter().any(|diagnosis| diagnosis.services.iter().any(|service| service == name))
+        };
         let in_progress = case
             .services
             .iter()
-            .filter(|own| !is_told(own.name()))
-            .filter_map(|own| case.progress(own))
+            .filter(|service| !is_diagnosed(service.name()))
+            .filter_map(|service| case.progress(service))
             .collect();
         let size = case.is_whole().then_some((case.dump.nodes.len(), case.services.len()));
         let mut caveats = case.caveats();
-        let paused =
-            case.services.iter().filter(|own| !is_told(own.name()) && diagnoses::is_paused_at_end(own));
-        caveats.extend(paused.filter(|own| own.tasks().any(|task| task.runs())).map(|own| {
-            let name = crate::words::plain(own.name());
+        let paused = case
+            .services
+            .iter()
+            .filter(|service| !is_diagnosed(service.name()) && diagnoses::is_paused_at_end(service));
+        caveats.extend(paused.filter(|service| service.tasks().any(|task| task.runs())).map(|service| {
+            let name = crate::words::plain(service.name());
             format!("The update of {name} is marked as paused, but all its tasks have the new spec. `docker service ps {name}` shows which have failed.")
         }));
         let is_of_stack = |name: &String| {
             case.spec(name).is_some_and(|spec| spec.annotations.labels.contains_key(STACK_LABEL))
         };
-        if diagnoses.iter().any(|own| {
-            own.topic != Topic::Nodes
-                && own.services.iter().any(is_of_stack)
-                && own.repairs.iter().any(|repair| !repair.commands.is_empty())
+        if diagnoses.iter().any(|diagnosis| {
+            diagnosis.topic != Topic::Nodes
+                && diagnosis.services.iter().any(is_of_stack)
+                && diagnosis.repairs.iter().any(|repair| !repair.commands.is_empty())
         }) {
             caveats.push("What you change in a service, change in its stack file too, or the next deployment undoes it.".to_owned());
         }

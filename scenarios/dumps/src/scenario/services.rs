@@ -14,7 +14,7 @@ use crate::objects::DumpedTask;
 use crate::secrets::proxies::Readers;
 use crate::secrets::remove;
 
-pub(super) struct Writer<'a> {
+pub(super) struct ServiceWriter<'a> {
     /// The names of nodes in the scenario, by their IDs.
     pub(super) nodes: BTreeMap<&'a str, String>,
     pub(super) networks: BTreeMap<&'a str, &'a str>,
@@ -28,14 +28,15 @@ pub(super) struct Writer<'a> {
     pub(super) running: Vec<&'a TaskRecord<'a>>,
 }
 
-impl Writer<'_> {
+impl ServiceWriter<'_> {
     pub(super) fn service(&self, history: &ServiceHistory<'_>, remarks: &mut Vec<String>) -> Value {
         let (service, name) = (history.service, history.name());
         let mut spec = service.spec.clone();
         without_defaults(&mut spec);
-        if let Some(stored) =
-            stored_template(&spec.task_template, &history.tasks().map(|own| own.task).collect::<Vec<_>>())
-        {
+        if let Some(stored) = stored_template(
+            &spec.task_template,
+            &history.tasks().map(|record| record.task).collect::<Vec<_>>(),
+        ) {
             spec.task_template = stored;
         }
         let mut table = json!({ "spec": self.spec(&spec) });
@@ -50,7 +51,10 @@ impl Writer<'_> {
         if !failures.is_empty() {
             table["failures"] = failures.into();
         }
-        if history.tasks().any(|own| own.task.is_running() && !self.nodes.contains_key(&*own.task.node_id)) {
+        if history
+            .tasks()
+            .any(|record| record.task.is_running() && !self.nodes.contains_key(&*record.task.node_id))
+        {
             remarks.push(format!(
                 "{name}: the dump lacks the nodes of some tasks; the simulated swarm places them anew"
             ));
@@ -70,11 +74,9 @@ impl Writer<'_> {
             .constraints
             .iter_mut()
             .for_each(|constraint| *constraint = with_node_reference(constraint, &self.nodes));
-        if self
-            .platforms
-            .iter()
-            .all(|own| placement.platforms.iter().any(|wanted| own.runs(&platform(wanted))))
-        {
+        if self.platforms.iter().all(|node_platform| {
+            placement.platforms.iter().any(|wanted| node_platform.runs(&platform(wanted)))
+        }) {
             placement.platforms.clear();
         }
         if let Some(readers) = self.readers {
@@ -86,12 +88,12 @@ impl Writer<'_> {
 
     fn tasks(&self, history: &ServiceHistory<'_>, spec: &api::ServiceSpec) -> Vec<Value> {
         let previous = history.service.previous_spec.as_ref().map(|spec| &spec.task_template);
-        let all = history
+        let records = history
             .replicas
             .iter()
             .flat_map(|replica| replica.tasks.iter().rev().map(move |task| (replica, task)));
-        let mut all: Vec<_> = all.collect();
-        all.sort_by_key(|(_, own)| (!own.runs(), own.task.slot, &own.task.created_at));
+        let mut records: Vec<_> = records.collect();
+        records.sort_by_key(|(_, record)| (!record.runs(), record.task.slot, &record.task.created_at));
         let mut written = Vec::new();
         // The last writer of the data may have left the history.
         for replica in history.replicas.iter().filter(|replica| has_mounts(&replica.tasks[0])) {
@@ -101,32 +103,33 @@ impl Writer<'_> {
                 written.push(json!({ "node": node, "slot": slot, "state": "shutdown", "older": "previous", "flags": flags }));
             }
         }
-        for (replica, own) in all {
-            let (task, state, flags) = (own.task, state_at_start(own), self.flags(history, replica, own));
+        for (replica, record) in records {
+            let (task, state, flags) =
+                (record.task, state_at_start(record), self.flags(history, replica, record));
             let mut entry = Map::new();
             let mut set = |key: &str, value: Value| drop(entry.insert(key.to_owned(), value));
             if state > TaskState::Pending || history.is_per_node() {
                 let Some(node) = self.nodes.get(&*task.node_id) else { continue };
                 let next = if spec.mode.replicated.is_some() { written.len() as u32 + 1 } else { 0 };
-                if own.runs() && task.slot == next && own.is_current && flags.is_empty() {
+                if record.runs() && task.slot == next && record.is_current && flags.is_empty() {
                     written.push(node.as_str().into());
                     continue;
                 }
                 set("node", node.as_str().into());
             }
             set("slot", task.slot.into());
-            if !own.runs() {
+            if !record.runs() {
                 set("state", state.name().to_lowercase().into());
             }
-            if !own.error().is_empty() && !own.runs() {
-                set("error", own.error().into());
+            if !record.error().is_empty() && !record.runs() {
+                set("error", record.error().into());
             }
-            let awaits_restart = own.state.is_terminal() && own.desired <= TaskState::Running;
+            let awaits_restart = record.state.is_terminal() && record.desired <= TaskState::Running;
             if awaits_restart
-                || own.is_live() && own.desired == TaskState::Ready
-                || history.is_job() && own.desired == TaskState::Shutdown
+                || record.is_live() && record.desired == TaskState::Ready
+                || history.is_job() && record.desired == TaskState::Shutdown
             {
-                set("desired", own.desired.name().to_lowercase().into());
+                set("desired", record.desired.name().to_lowercase().into());
             }
             // Only restart attempts are counted from the rest of the history.
             let has_limit = spec
@@ -134,8 +137,8 @@ impl Writer<'_> {
                 .restart_policy
                 .as_ref()
                 .is_some_and(|policy| policy.max_attempts > Some(0));
-            if !own.is_current
-                && (own.is_live()
+            if !record.is_current
+                && (record.is_live()
                     || !flags.is_empty()
                     || has_limit
                     || replica.condition != Condition::Running)
@@ -156,57 +159,65 @@ impl Writer<'_> {
         &self,
         history: &ServiceHistory<'_>,
         replica: &ReplicaHistory<'_>,
-        own: &TaskRecord<'_>,
+        record: &TaskRecord<'_>,
     ) -> Vec<&'static str> {
-        let (is_it, waits) =
-            (|other: &TaskRecord<'_>| std::ptr::eq(other, own), own.is_live() && !own.runs());
-        let has = |flag: &TaskFlag| match flag {
+        let (is_same_task, waits) =
+            (|other: &TaskRecord<'_>| std::ptr::eq(other, record), record.is_live() && !record.runs());
+        let applies = |flag: &TaskFlag| match flag {
             // An update does not wait for the replacements of its tasks.
             TaskFlag::Awaited => {
                 waits
-                    && own.is_current
+                    && record.is_current
                     && history.is_updating()
                     && replica.tasks.get(1).is_some_and(|before| !before.is_current)
             }
             // A pending task that has no error after a while is one that the scheduler has dropped.
             TaskFlag::Stuck
-                if own.state > TaskState::Pending
-                    || own.state == TaskState::Pending
-                        && own.error().is_empty()
+                if record.state > TaskState::Pending
+                    || record.state == TaskState::Pending
+                        && record.error().is_empty()
                         && replica.condition == Condition::Stuck =>
             {
                 waits && replica.condition == Condition::Stuck
             }
             TaskFlag::Stuck => {
-                waits && self.stuck.contains(&(history.name().to_owned(), Slot(own.task.slot)))
+                waits && self.stuck.contains(&(history.name().to_owned(), Slot(record.task.slot)))
             }
             TaskFlag::Failing => {
-                own.runs() && !replica.working().is_some_and(is_it) && replica.condition == Condition::Looping
+                record.runs()
+                    && !replica.working().is_some_and(is_same_task)
+                    && replica.condition == Condition::Looping
             }
             TaskFlag::LastAttempt => {
-                let has_limit =
-                    own.task.spec.restart_policy.as_ref().is_some_and(|policy| policy.max_attempts > Some(0));
+                let has_limit = record
+                    .task
+                    .spec
+                    .restart_policy
+                    .as_ref()
+                    .is_some_and(|policy| policy.max_attempts > Some(0));
                 has_limit
                     && replica.condition == Condition::Ended
-                    && is_it(replica.witness())
-                    && (!history.is_per_node() || own.state == TaskState::Failed)
+                    && is_same_task(replica.witness())
+                    && (!history.is_per_node() || record.state == TaskState::Failed)
             }
             TaskFlag::EarlierWriter => {
-                let last_there =
-                    replica.writers().enumerate().find(|(_, other)| other.task.node_id == own.task.node_id);
-                !own.runs()
-                    && has_mounts(own)
+                let last_there = replica
+                    .writers()
+                    .enumerate()
+                    .find(|(_, other)| other.task.node_id == record.task.node_id);
+                !record.runs()
+                    && has_mounts(record)
                     && history.replicas.len() == 1
-                    && last_there.is_some_and(|(index, other)| index > 0 && is_it(other))
+                    && last_there.is_some_and(|(index, other)| index > 0 && is_same_task(other))
             }
             TaskFlag::LastWriter => {
-                !own.runs()
-                    && has_mounts(own)
+                !record.runs()
+                    && has_mounts(record)
                     && replica.working().is_none()
-                    && replica.writers().next().is_some_and(is_it)
+                    && replica.writers().next().is_some_and(is_same_task)
             }
         };
-        TaskFlag::ALL.into_iter().filter(has).map(TaskFlag::name).collect()
+        TaskFlag::ALL.into_iter().filter(applies).map(TaskFlag::name).collect()
     }
 
     /// What has happened on a node goes on there. The latest failure is assumed for nodes that have not shown that they work.
@@ -226,9 +237,9 @@ impl Writer<'_> {
             .running
             .iter()
             .copied()
-            .filter(|other| !ends.is_empty() && ends.iter().all(|end| has_what_lacks(other, end)));
+            .filter(|other| !ends.is_empty() && ends.iter().all(|end| disproves_rejection(other, end)));
         let working: BTreeSet<&str> =
-            working.chain(earlier).chain(others).map(|own| &*own.task.node_id).collect();
+            working.chain(earlier).chain(others).map(|record| &*record.task.node_id).collect();
         let mut by_class: BTreeMap<_, (&TaskRecord<'_>, Vec<&String>)> = BTreeMap::new();
         for (id, name) in &self.nodes {
             if let Some(end) = ends
@@ -243,8 +254,8 @@ impl Writer<'_> {
         let moved = history.replicas.iter().filter(|replica| history.is_paused() && !replica.keeps_failing());
         for end in moved.flat_map(|replica| &replica.ends).filter(|end| !end.may_have_run()) {
             let id = &*end.task.node_id;
-            let is_open = |name: &&String| by_class.values().all(|(_, nodes)| !nodes.contains(name));
-            if let Some(name) = self.nodes.get(id).filter(is_open).filter(|_| !working.contains(id)) {
+            let has_no_failure = |name: &&String| by_class.values().all(|(_, nodes)| !nodes.contains(name));
+            if let Some(name) = self.nodes.get(id).filter(has_no_failure).filter(|_| !working.contains(id)) {
                 by_class.entry((end.state, end.class())).or_insert((end, Vec::new())).1.push(name);
             }
         }
@@ -277,20 +288,20 @@ pub(super) fn platform(given: &api::Platform) -> Platform {
 }
 
 /// True if a task that runs shows that its node has the image or the host paths for lack of which another was rejected.
-fn has_what_lacks(running: &TaskRecord<'_>, rejected: &TaskRecord<'_>) -> bool {
+fn disproves_rejection(running: &TaskRecord<'_>, rejected: &TaskRecord<'_>) -> bool {
     let (has, needs) = (&running.task.spec.container_spec, &rejected.task.spec.container_spec);
     match rejected.class().map(ErrorClass::scope) {
         Some(FailureScope::Image) => has.image == needs.image,
         Some(FailureScope::Sources) => {
             let mut paths = needs.mounts.iter().filter(|mount| mount.r#type == "bind");
-            paths.all(|path| has.mounts.iter().any(|own| own.source == path.source))
+            paths.all(|path| has.mounts.iter().any(|mount| mount.source == path.source))
         }
         _ => false,
     }
 }
 
-fn has_mounts(own: &TaskRecord<'_>) -> bool {
-    !own.task.spec.container_spec.mounts.is_empty()
+fn has_mounts(record: &TaskRecord<'_>) -> bool {
+    !record.task.spec.container_spec.mounts.is_empty()
 }
 
 /// A task that is starting begins again, and one that is stopping has stopped.

@@ -41,8 +41,11 @@ impl<'a> Case<'a> {
         if let Some(copy) = &case.copy {
             let cluster = copy.base.fork();
             case.calls = calls::with_commands(&existing(&copy.setup).collect::<Vec<_>>());
-            case.allowed =
-                case.services.iter().map(|own| (own.name(), allowed_hosts(&cluster, own.name()))).collect();
+            case.allowed = case
+                .services
+                .iter()
+                .map(|service| (service.name(), allowed_hosts(&cluster, service.name())))
+                .collect();
         }
         case
     }
@@ -81,7 +84,7 @@ impl<'a> Case<'a> {
             None if !self.dump.nodes.is_empty() || !self.services.is_empty() || is_sound_manager => "The input lacks nodes, services or tasks: `swarm-sim dump` writes them all.".to_owned(),
             None if self.engine.is_manager || self.engine.state != "active" => "Nodes and services cannot be read here until this is repaired.".to_owned(),
             None => {
-                let manager = self.engine.managers.first().map_or("MANAGER".to_owned(), |own| own.ip().to_string());
+                let manager = self.engine.managers.first().map_or("MANAGER".to_owned(), |address| address.ip().to_string());
                 format!("This is a worker, which sees neither nodes nor services. Ask a manager: `swarm-sim doctor -H ssh://USER@{manager}`.")
             }
         };
@@ -126,10 +129,10 @@ impl<'a> Case<'a> {
         let spec = self.spec(service.name())?;
         let mut mounts = WritableMount::all(spec).map(WritableMount::mount);
         let is_written = |mount: &&Mount| {
-            let mut all = existing(setup).flat_map(|other| WritableMount::all(&other.spec));
+            let mut writable_mounts = existing(setup).flat_map(|other| WritableMount::all(&other.spec));
             mount.read_only
                 && mount.place(setup).0 == Storage::NamedVolume
-                && all.any(|own| own.mount().source == mount.source)
+                && writable_mounts.any(|writable| writable.mount().source == mount.source)
         };
         mounts
             .find(|mount| matches!(mount.place(setup).0, Storage::NamedVolume | Storage::HostPath))
@@ -153,7 +156,7 @@ impl<'a> Case<'a> {
             let data = copy.setup.extensions().data_of(&container.image);
             WritableMount::of(spec).is_some() && data.is_some_and(|data| !data.paths_of(container).is_empty())
         };
-        self.second_writer(service.name()).is_some_and(|own| own != SecondWriter::Shares)
+        self.second_writer(service.name()).is_some_and(|behaviour| behaviour != SecondWriter::Shares)
             && self.spec(service.name()).zip(self.copy.as_ref()).is_some_and(has_data)
     }
 
@@ -162,8 +165,8 @@ impl<'a> Case<'a> {
         let writers = service.replicas.iter().filter_map(|replica| replica.writers().next());
         let has_data = self.local_mount(service).is_some();
         writers
-            .filter(|own| has_data && !own.task.spec.container_spec.mounts.is_empty())
-            .map(|own| &*own.task.node_id)
+            .filter(|writer| has_data && !writer.task.spec.container_spec.mounts.is_empty())
+            .map(|writer| &*writer.task.node_id)
             .collect()
     }
 
@@ -174,17 +177,17 @@ impl<'a> Case<'a> {
             return BTreeSet::new();
         };
         let last: Vec<String> = self.data_nodes(service).iter().map(|node| self.hostname(node)).collect();
-        let is_elsewhere = |own: &&TaskRecord<'a>| !last.contains(&self.hostname(&own.task.node_id));
-        let has_it = |own: &&TaskRecord<'a>| {
-            own.task.spec.container_spec.mounts.iter().any(|own| own.source == mount.source)
+        let is_elsewhere = |writer: &&TaskRecord<'a>| !last.contains(&self.hostname(&writer.task.node_id));
+        let has_mount = |writer: &&TaskRecord<'a>| {
+            writer.task.spec.container_spec.mounts.iter().any(|mounted| mounted.source == mount.source)
         };
         // One that has returned to its first node has its first data again.
         let has_left = replica.working().is_none()
-            && replica.writers().filter(has_it).last().is_some_and(|first| is_elsewhere(&first));
-        let earlier = replica.writers().filter(has_it).filter(is_elsewhere);
+            && replica.writers().filter(has_mount).last().is_some_and(|first| is_elsewhere(&first));
+        let earlier = replica.writers().filter(has_mount).filter(is_elsewhere);
         earlier
-            .filter(|own| has_left && (own.age < MOVE_AGE_MAX || own.is_on_lost_node))
-            .map(|own| &*own.task.node_id)
+            .filter(|writer| has_left && (writer.age < MOVE_AGE_MAX || writer.is_on_lost_node))
+            .map(|writer| &*writer.task.node_id)
             .collect()
     }
 
@@ -192,17 +195,17 @@ impl<'a> Case<'a> {
     pub(super) fn is_server(&self, service: &ServiceHistory<'_>) -> bool {
         let Some(spec) = self.spec(service.name()).filter(|_| !service.is_job()) else { return false };
         let container = &spec.task.container;
-        let has_own_program =
+        let runs_image_default =
             container.command.is_empty() && container.args.first().is_none_or(|word| word.starts_with('-'));
         let data = self.copy.as_ref().and_then(|copy| copy.setup.extensions().data_of(&container.image));
         let is_restarted = restart_policy(&spec.task).condition != RestartCondition::None;
         spec.endpoint.iter().any(|endpoint| !endpoint.ports.is_empty())
-            || has_own_program && known_images::of_reference(&container.image).is_some()
+            || runs_image_default && known_images::of_reference(&container.image).is_some()
             || data.is_some_and(|data| !data.paths_of(container).is_empty())
             || container.health.iter().any(|check| check.test.len() > 1)
             || self.calls.iter().any(|call| call.service == service.name() && call.caller != service.name())
             || spec.annotations.labels.keys().any(|label| label.contains(".routers."))
-            || has_own_program
+            || runs_image_default
                 && is_restarted
                 && !is_migration(spec)
                 && WritableMount::of(spec).is_some()
@@ -220,19 +223,19 @@ impl<'a> Case<'a> {
     }
 
     /// A task as `docker service ps` shows it: `web.1 on w1: Failed 3 s ago, "task: non-zero exit (1)"`.
-    pub(super) fn evidence(&self, service: &ServiceHistory<'_>, own: &TaskRecord<'_>) -> String {
-        let slot = if own.task.slot > 0 { format!(".{}", own.task.slot) } else { String::new() };
-        let node = if own.task.node_id.is_empty() {
+    pub(super) fn evidence(&self, service: &ServiceHistory<'_>, record: &TaskRecord<'_>) -> String {
+        let slot = if record.task.slot > 0 { format!(".{}", record.task.slot) } else { String::new() };
+        let node = if record.task.node_id.is_empty() {
             String::new()
         } else {
-            format!(" on {}", self.hostname(&own.task.node_id))
+            format!(" on {}", self.hostname(&record.task.node_id))
         };
         format!(
             "{}{slot}{node}: {} {} ago{}",
             service.name(),
-            capitalized(own.state.name()),
-            age(own.age),
-            quoted(own.error())
+            capitalized(record.state.name()),
+            age(record.age),
+            quoted(record.error())
         )
     }
 
@@ -240,28 +243,28 @@ impl<'a> Case<'a> {
     pub(super) fn progress(&self, service: &ServiceHistory<'_>) -> Option<String> {
         let (name, replicas) = (plain(service.name()), || service.replicas.iter());
         // A task that was replaced before its end was reported has gone down with its node.
-        let has_just_failed = |own: &&ReplicaHistory<'_>| {
-            own.ends.first().is_some_and(|end| {
-                let recent = if own.ends.len() > 1 {
+        let has_just_failed = |replica: &&ReplicaHistory<'_>| {
+            replica.ends.first().is_some_and(|end| {
+                let recent = if replica.ends.len() > 1 {
                     end.took * 2
                 } else {
                     (end.took * 2).min(Duration::from_secs(60))
                 };
-                end.state == TaskState::Failed && end.age <= recent && own.tasks[0].age <= end.age
+                end.state == TaskState::Failed && end.age <= recent && replica.tasks[0].age <= end.age
             })
         };
-        let starting = replicas().filter(|own| {
-            own.condition == Condition::Starting
-                && own.ends.first().is_none_or(|end| end.state != TaskState::Complete)
+        let starting = replicas().filter(|replica| {
+            replica.condition == Condition::Starting
+                && replica.ends.first().is_none_or(|end| end.state != TaskState::Complete)
         });
-        if replicas().any(|own| own.condition == Condition::Looping && own.may_have_rebooted()) {
+        if replicas().any(|replica| replica.condition == Condition::Looping && replica.may_have_rebooted()) {
             Some(format!("tasks of {name} have ended several times with the code 255 (as in reboots)"))
-        } else if let Some(end) = replicas().find(has_just_failed).map(|own| &own.ends[0]) {
+        } else if let Some(end) = replicas().find(has_just_failed).map(|replica| &replica.ends[0]) {
             Some(format!("a task has failed recently ({})", plain(&self.evidence(service, end))))
         } else if service.is_updating() {
             Some(format!("{name} is being updated"))
         } else {
-            let task = starting.map(|own| own.witness()).max_by_key(|task| task.age)?;
+            let task = starting.map(|replica| replica.witness()).max_by_key(|task| task.age)?;
             Some(format!(
                 "a task of {name} has been {} for {}",
                 capitalized(task.state.name()),

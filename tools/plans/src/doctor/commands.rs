@@ -12,7 +12,7 @@ impl<'a> Case<'a> {
     /// What commands call a node: its hostname, or its ID if several have that.
     pub(super) fn argument(&self, node: &str) -> String {
         let name = self.hostname(node);
-        if self.dump.nodes.iter().filter(|own| own.description.hostname == name).count() == 1 {
+        if self.dump.nodes.iter().filter(|other| other.description.hostname == name).count() == 1 {
             name
         } else {
             node.to_owned()
@@ -46,7 +46,7 @@ impl<'a> Case<'a> {
         // While an older task runs beside a restart loop, the next one meets it as soon as the cause is gone, before any command.
         if self.has_one_writer(service)
             && self.spec(service.name()).is_some_and(starts_first)
-            && service.tasks().all(|own| own.is_current || !own.runs())
+            && service.tasks().all(|task| task.is_current || !task.runs())
             && !flags.contains(&"--update-order")
         {
             command.extend(words(&["--update-order", "stop-first"]));

@@ -48,20 +48,26 @@ pub(super) fn all(case: &Case<'_>) -> Vec<Draft> {
             .filter_map(|find| find(case)),
     );
     drafts.extend(nodes::find(case, &waiting));
-    let is_told =
-        |name: &str| drafts.iter().any(|own| own.row.services.iter().any(|service| service == name));
-    let mut others = counts::find(case, &is_told);
+    let is_diagnosed =
+        |name: &str| drafts.iter().any(|draft| draft.row.services.iter().any(|service| service == name));
+    let mut others = counts::find(case, &is_diagnosed);
     others.extend(
-        case.services.iter().filter(|own| !is_told(own.name())).filter_map(|own| updates::find(case, own)),
+        case.services
+            .iter()
+            .filter(|service| !is_diagnosed(service.name()))
+            .filter_map(|service| updates::find(case, service)),
     );
     others.extend(
-        case.services.iter().filter(|own| !is_told(own.name())).filter_map(|own| just_rejected(case, own)),
+        case.services
+            .iter()
+            .filter(|service| !is_diagnosed(service.name()))
+            .filter_map(|service| just_rejected(case, service)),
     );
     others.extend(volumes::find(case).into_iter().chain(routes::find(case)));
     add_callers(case, &mut drafts);
-    if drafts.iter().any(|own| own.row.code == peers::KIND.code) {
-        for own in drafts.iter_mut().filter(|own| is_of_program(own)) {
-            own.row.notes.push(
+    if drafts.iter().any(|draft| draft.row.code == peers::KIND.code) {
+        for draft in drafts.iter_mut().filter(|draft| is_program_failure(draft)) {
+            draft.row.notes.push(
                 "If it needs another service, the missing gossip may be the cause: repair that first."
                     .to_owned(),
             );
@@ -75,11 +81,11 @@ pub(super) fn all(case: &Case<'_>) -> Vec<Draft> {
         draft.row.evidence.push(format!("The error{}", quoted(error).replacen(',', ":", 1)));
         // The error of one pull can take several lines.
         let is_same_pull = class.scope() == FailureScope::Image && std::mem::replace(&mut has_pull, true);
-        if !is_same_pull && drafts.iter().all(|own| own.row.code != draft.row.code) {
+        if !is_same_pull && drafts.iter().all(|earlier| earlier.row.code != draft.row.code) {
             drafts.push(draft);
         }
     }
-    if drafts.iter().all(|own| own.row.code != leader::KIND.code) {
+    if drafts.iter().all(|draft| draft.row.code != leader::KIND.code) {
         drafts.extend(leader::find_earlier_loss(case));
     }
     drafts.sort_by_cached_key(|Draft { row, .. }| {
@@ -91,9 +97,10 @@ pub(super) fn all(case: &Case<'_>) -> Vec<Draft> {
 
 /// People paste a table for its errors, so recent ones count even though a later task runs on another node.
 fn just_rejected(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option<Draft> {
-    let end = service.replicas.iter().filter(|_| case.pasted.is_some()).find_map(|own| {
-        let node = &own.working()?.task.node_id;
-        own.ends
+    let end = service.replicas.iter().filter(|_| case.pasted.is_some()).find_map(|replica| {
+        let node = &replica.working()?.task.node_id;
+        replica
+            .ends
             .first()
             .filter(|end| !end.may_have_run() && end.age.as_secs() < 120 && end.task.node_id != *node)
     })?;
@@ -110,25 +117,27 @@ fn just_rejected(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option<Draft>
     Some(draft)
 }
 
-fn is_of_program(draft: &Draft) -> bool {
+fn is_program_failure(draft: &Draft) -> bool {
     [exits::EXIT.code, exits::UNHEALTHY.code, exits::COMPLETE.code].contains(&draft.row.code)
 }
 
 fn is_down(case: &Case<'_>, name: &str) -> bool {
-    case.services
-        .iter()
-        .any(|own| own.name() == name && own.replicas.iter().all(|replica| replica.working().is_none()))
+    case.services.iter().any(|service| {
+        service.name() == name && service.replicas.iter().all(|replica| replica.working().is_none())
+    })
 }
 
 /// Moves a program that fails for no known reason into the row of a service that it names and that is down.
 fn add_callers(case: &Case<'_>, drafts: &mut Vec<Draft>) {
     for call in case.calls.iter().filter(|call| call.resolves && is_down(case, &call.service)) {
-        let Some(caller) = case.services.iter().find(|own| own.name() == call.caller) else { continue };
+        let Some(caller) = case.services.iter().find(|service| service.name() == call.caller) else {
+            continue;
+        };
         let is_unexplained =
-            |own: &Draft| own.row.services.first() == Some(&call.caller) && is_of_program(own);
+            |draft: &Draft| draft.row.services.first() == Some(&call.caller) && is_program_failure(draft);
         let (Some(effect), Some(root)) = (
             drafts.iter().position(is_unexplained),
-            drafts.iter().position(|own| own.row.services.contains(&call.service)),
+            drafts.iter().position(|draft| draft.row.services.contains(&call.service)),
         ) else {
             continue;
         };

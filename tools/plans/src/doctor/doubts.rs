@@ -11,7 +11,7 @@ use super::group::image;
 /// Notes the doubts about the services of a row. Returns them as clauses that follow "assuming".
 pub(super) fn of(case: &Case<'_>, services: &[String], row: &mut Diagnosis) -> Vec<String> {
     let mut clauses = Vec::new();
-    for service in case.services.iter().filter(|own| services.iter().any(|name| name == own.name())) {
+    for service in case.services.iter().filter(|service| services.iter().any(|name| name == service.name())) {
         let name = service.name();
         if let Some(task) = earlier_failure(service) {
             row.hides_failure = true;
@@ -51,9 +51,9 @@ pub(super) fn of(case: &Case<'_>, services: &[String], row: &mut Diagnosis) -> V
 
 /// True if a replica has a task that gets no node.
 pub(super) fn waits(service: &ServiceHistory<'_>) -> bool {
-    service.replicas.iter().any(|own| {
-        matches!(own.condition, Condition::Unschedulable | Condition::Stuck)
-            && own.witness().state == TaskState::Pending
+    service.replicas.iter().any(|replica| {
+        matches!(replica.condition, Condition::Unschedulable | Condition::Stuck)
+            && replica.witness().state == TaskState::Pending
     })
 }
 
@@ -61,11 +61,11 @@ pub(super) fn waits(service: &ServiceHistory<'_>) -> bool {
 fn node_of_old_writer(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option<String> {
     let damages =
         case.has_one_writer(service) && case.second_writer(service.name()) == Some(SecondWriter::Damages);
-    let mut last = service.replicas.iter().filter_map(|own| own.writers().next());
-    let lost = last.find(|own| {
-        own.is_on_lost_node
-            && matches!(own.state, TaskState::Running | TaskState::Orphaned)
-            && case.node(&own.task.node_id).is_some_and(|node| successor(case, node).is_none())
+    let mut last = service.replicas.iter().filter_map(|replica| replica.writers().next());
+    let lost = last.find(|writer| {
+        writer.is_on_lost_node
+            && matches!(writer.state, TaskState::Running | TaskState::Orphaned)
+            && case.node(&writer.task.node_id).is_some_and(|node| successor(case, node).is_none())
     })?;
     (damages && waits(service)).then(|| case.hostname(&lost.task.node_id))
 }
@@ -77,37 +77,38 @@ fn untried_image<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<&'
         case.services
             .iter()
             .flat_map(ServiceHistory::tasks)
-            .any(|own| own.may_have_run() && image(own) == wanted)
+            .any(|record| record.may_have_run() && image(record) == wanted)
     };
     (waits(service) && !has_run()).then_some(wanted)
 }
 
 /// True if a service waits for a node with settings for its containers that none of its tasks has run with.
 fn has_untried_settings(service: &ServiceHistory<'_>) -> bool {
-    let Some(waiting) = service.tasks().find(|own| own.is_current).filter(|_| waits(service)) else {
+    let Some(waiting) = service.tasks().find(|record| record.is_current).filter(|_| waits(service)) else {
         return false;
     };
-    let mut started = service.tasks().filter(|own| own.may_have_run()).peekable();
+    let mut started = service.tasks().filter(|record| record.may_have_run()).peekable();
     started.peek().is_some()
-        && started.all(|own| own.task.spec.container_spec != waiting.task.spec.container_spec)
+        && started.all(|record| record.task.spec.container_spec != waiting.task.spec.container_spec)
 }
 
 /// The last task of a replica that waits for a node, if it has failed with the present image and none has run with that since.
 fn earlier_failure<'h, 'a>(service: &'h ServiceHistory<'a>) -> Option<&'h TaskRecord<'a>> {
     let wanted = service.service.spec.task_template.container_spec.image.split('@').next()?;
-    if !waits(service) || service.tasks().any(|own| own.runs() && image(own) == wanted) {
+    if !waits(service) || service.tasks().any(|record| record.runs() && image(record) == wanted) {
         return None;
     }
     service.replicas.iter().find_map(|replica| {
         // An update or a drain also stops the task that sits out its restart delay.
-        let has_started = |own: &&TaskRecord<'_>| {
-            let was_stopped = own.state == TaskState::Shutdown || own.class() == Some(ErrorClass::Evicted);
-            own.state.is_terminal() && !(was_stopped && own.took <= own.restart_delay() * 2)
+        let has_started = |record: &&TaskRecord<'_>| {
+            let was_stopped =
+                record.state == TaskState::Shutdown || record.class() == Some(ErrorClass::Evicted);
+            record.state.is_terminal() && !(was_stopped && record.took <= record.restart_delay() * 2)
         };
-        let has_failed = |own: &&TaskRecord<'_>| {
-            matches!(own.state, TaskState::Failed | TaskState::Rejected)
-                && own.class() != Some(ErrorClass::Evicted)
-                && image(own) == wanted
+        let has_failed = |record: &&TaskRecord<'_>| {
+            matches!(record.state, TaskState::Failed | TaskState::Rejected)
+                && record.class() != Some(ErrorClass::Evicted)
+                && image(record) == wanted
         };
         let failures: Vec<_> = replica.tasks.iter().filter(has_started).take_while(has_failed).collect();
         failures.first().copied().filter(|last| failures.len() > 1 || !last.may_have_run())
@@ -123,9 +124,10 @@ pub(super) fn may_be_dropped(case: &Case<'_>, service: &ServiceHistory<'_>) -> b
             service.service.previous_spec.as_ref().and(case.engine.updated.get(&service.service.id).copied())
         }
     };
-    let is_older =
-        |own: &TaskRecord<'_>| time(&own.task.created_at).is_some_and(|created| Some(created) < changed);
-    service
-        .tasks()
-        .any(|own| own.is_live() && own.state == TaskState::Pending && own.is_current && is_older(own))
+    let is_older = |record: &TaskRecord<'_>| {
+        time(&record.task.created_at).is_some_and(|created| Some(created) < changed)
+    };
+    service.tasks().any(|record| {
+        record.is_live() && record.state == TaskState::Pending && record.is_current && is_older(record)
+    })
 }

@@ -85,7 +85,8 @@ fn fill(template: &str, values: &Values, write: fn(&str) -> String) -> String {
     parts.fold(first, |text, part| {
         match part.split_once('}').filter(|(name, _)| name.bytes().all(|byte| byte.is_ascii_lowercase())) {
             Some((name, rest)) => {
-                let value = values.iter().find(|(own, value)| *own == name && !value.is_empty());
+                let value =
+                    values.iter().find(|(placeholder, value)| *placeholder == name && !value.is_empty());
                 let general = || match name {
                     "services" => "a service".to_owned(),
                     "nodes" => "a node".to_owned(),
@@ -121,7 +122,7 @@ impl Candidate {
     }
 
     pub(super) fn also_assume(&mut self, clause: &str) {
-        let others = self.repair.assumption.take().map(|own| own + ", and ");
+        let others = self.repair.assumption.take().map(|earlier| earlier + ", and ");
         self.repair.assumption = Some(others.unwrap_or_default() + clause);
     }
 

@@ -35,25 +35,32 @@ impl<'c, 'a> Group<'c, 'a> {
 
     /// The hostnames of the nodes on which its tasks have had this trouble.
     pub(super) fn nodes(&self) -> Vec<String> {
-        let tasks = self.members.iter().flat_map(|(_, own)| {
-            own.ends.iter().filter(|end| end.class() == own.witness().class()).chain([own.witness()])
+        let tasks = self.members.iter().flat_map(|(_, replica)| {
+            replica
+                .ends
+                .iter()
+                .filter(|end| end.class() == replica.witness().class())
+                .chain([replica.witness()])
         });
-        let nodes = tasks.map(|own| &own.task.node_id).filter(|node| !node.is_empty());
+        let nodes = tasks.map(|record| &record.task.node_id).filter(|node| !node.is_empty());
         Vec::from_iter(nodes.map(|node| self.case.hostname(node)).collect::<BTreeSet<_>>())
     }
 
     pub(super) fn draft(&self, kind: &Kind) -> Draft {
         let (case, task, services) = (self.case, self.task(), self.services());
         let mut draft = kind.draft(&vec![
-            ("services", list(&services.iter().map(|own| case.with_count(own)).collect::<Vec<_>>())),
+            ("services", list(&services.iter().map(|service| case.with_count(service)).collect::<Vec<_>>())),
             ("service", self.service().name().to_owned()),
             ("node", case.hostname(&task.task.node_id)),
             (
                 "nodes",
-                Some(self.nodes()).filter(|all| !all.is_empty()).map(|all| list(&all)).unwrap_or_default(),
+                Some(self.nodes())
+                    .filter(|nodes| !nodes.is_empty())
+                    .map(|nodes| list(&nodes))
+                    .unwrap_or_default(),
             ),
             ("image", image(task).to_owned()),
-            ("images", list(&distinct(self.members.iter().map(|(_, own)| image(own.witness()))))),
+            ("images", list(&distinct(self.members.iter().map(|(_, replica)| image(replica.witness()))))),
             ("reference", task.task.spec.container_spec.image.clone()),
             ("registry", registry(task).to_owned()),
         ]);
@@ -64,7 +71,7 @@ impl<'c, 'a> Group<'c, 'a> {
             String::new()
         };
         draft.row.evidence.push(case.evidence(self.service(), task) + &times);
-        draft.row.services = services.iter().map(|own| own.name().to_owned()).collect();
+        draft.row.services = services.iter().map(|service| service.name().to_owned()).collect();
         draft
     }
 
@@ -85,10 +92,9 @@ impl<'c, 'a> Group<'c, 'a> {
     /// A repair that is assumed to end the failures of its tasks, with the commands that then get its services going.
     pub(super) fn assumed(&self, text: impl Into<String>, assumption: &str, flags: &[&str]) -> Candidate {
         let command = |service: &ServiceHistory<'a>| {
-            let is_given_up = self
-                .members
-                .iter()
-                .any(|(own, replica)| own.name() == service.name() && replica.condition == Condition::Ended);
+            let is_given_up = self.members.iter().any(|(member, replica)| {
+                member.name() == service.name() && replica.condition == Condition::Ended
+            });
             let command = self.case.update(
                 service,
                 &[flags, if is_given_up && !flags.contains(&"--force") { &["--force"] } else { &[] }]
@@ -101,7 +107,7 @@ impl<'c, 'a> Group<'c, 'a> {
                 || service.is_paused())
             .then_some(command)
         };
-        let names: Vec<String> = self.services().iter().map(|own| own.name().to_owned()).collect();
+        let names: Vec<String> = self.services().iter().map(|service| service.name().to_owned()).collect();
         let commands: Vec<_> = self.services().into_iter().filter_map(command).collect();
         let order = match (self.pins().is_empty(), flags.is_empty() && !commands.is_empty()) {
             (false, _) => " The constraint keeps it with its data, so add that first.",

@@ -26,12 +26,12 @@ use crate::words::{distinct, list, plain, span};
 /// The most repairs that a row offers.
 const REPAIRS_MAX: usize = 2;
 /// How long a trial waits for a further task, besides the times in the specs. An update waits a minute for one that is pending.
-const PATIENCE: SimDuration = secs(70);
+const PROGRESS_TIMEOUT: SimDuration = secs(70);
 
 /// Over how many polls a route is watched, since a proxy may draw a network at each.
 const POLLS: u64 = 6;
 /// In how many orders of the replicas a repair must work, where that can matter.
-const ORDERS: u64 = 8;
+const TIE_SEEDS: u64 = 8;
 
 /// Why a candidate is not advised.
 enum Rejection {
@@ -46,7 +46,7 @@ pub(super) fn finish(
     Draft { mut row, advice, candidates }: Draft,
     tries: bool,
 ) -> Diagnosis {
-    let (tries, mut dangers) = (tries && case.copy.is_some() && !candidates.is_empty(), Vec::new());
+    let (tries, mut data_risks) = (tries && case.copy.is_some() && !candidates.is_empty(), Vec::new());
     let services: Vec<String> =
         row.services.iter().filter(|name| !row.callers.contains(name)).cloned().collect();
     let doubts = doubts::of(case, &services, &mut row);
@@ -56,7 +56,7 @@ pub(super) fn finish(
         }
         let mut result = run_in_all_orders(case, &services, &candidate);
         while let Err(Rejection::Unsafe(name, why)) = &result {
-            dangers.push(why.clone());
+            data_risks.push(why.clone());
             if !add_pin(case, name, &mut candidate) {
                 break;
             }
@@ -71,23 +71,29 @@ pub(super) fn finish(
         row.repairs.extend(result.ok().map(|tried| candidate.into_repair(tried)));
     }
     if row.repairs.is_empty() {
-        let is_useless = tries && dangers.is_empty();
+        let is_useless = tries && data_risks.is_empty();
         row.notes.extend(
             is_useless.then(|| "Nothing that was tried on the copy was enough by itself.".to_owned()),
         );
         // General advice could start a service anywhere, too.
-        let is_free = |own: &&ServiceHistory<'_>| {
-            let is_down = matches!(&own.replicas[..], [replica] if replica.working().is_none());
-            is_down && (case.missing_pin(own).is_some() || !case.earlier_data_nodes(own).is_empty())
+        let is_free = |service: &&ServiceHistory<'_>| {
+            let is_down = matches!(&service.replicas[..], [replica] if replica.working().is_none());
+            is_down && (case.missing_pin(service).is_some() || !case.earlier_data_nodes(service).is_empty())
         };
-        let own = case.services.iter().filter(|own| services.iter().any(|name| name == own.name()));
-        dangers.extend(own.filter(is_free).map(|own| where_data_is(case, own)));
-        row.notes.extend(distinct(dangers));
+        let affected =
+            case.services.iter().filter(|service| services.iter().any(|name| name == service.name()));
+        data_risks.extend(affected.filter(is_free).map(|service| where_data_is(case, service)));
+        row.notes.extend(distinct(data_risks));
         row.repairs.extend((!advice.is_empty()).then(|| Repair { text: advice, ..Repair::default() }));
     }
-    let causes = row.causes.iter_mut().flat_map(|own| own.check.iter_mut().chain([&mut own.text]));
-    let repairs = row.repairs.iter_mut().flat_map(|own| {
-        own.commands.iter_mut().chain(&mut own.assumption).chain(&mut own.tried).chain([&mut own.text])
+    let causes = row.causes.iter_mut().flat_map(|cause| cause.check.iter_mut().chain([&mut cause.text]));
+    let repairs = row.repairs.iter_mut().flat_map(|repair| {
+        repair
+            .commands
+            .iter_mut()
+            .chain(&mut repair.assumption)
+            .chain(&mut repair.tried)
+            .chain([&mut repair.text])
     });
     row.evidence
         .iter_mut()
@@ -107,23 +113,23 @@ fn run_in_all_orders(
     let with_seed = |seed| run(case, services, candidate, seed).unwrap_or(Err(Rejection::Useless));
     let tried = with_seed(0)?;
     if !candidate.commands.is_empty() && depends_on_order(case, services) {
-        (1..ORDERS).try_for_each(|seed| with_seed(seed).map(drop))?;
+        (1..TIE_SEEDS).try_for_each(|seed| with_seed(seed).map(drop))?;
     }
     Ok(tried)
 }
 
 /// Adds an update for each service whose waiting task the scheduler may have dropped. Returns what the candidate then achieves.
 fn replace_dropped(case: &Case<'_>, services: &[String], candidate: &mut Candidate) -> Option<String> {
-    let is_left = |own: &&ServiceHistory<'_>| {
-        services.iter().any(|name| name == own.name())
-            && may_be_dropped(case, own)
-            && !candidate.updates(own.name())
+    let is_left = |service: &&ServiceHistory<'_>| {
+        services.iter().any(|name| name == service.name())
+            && may_be_dropped(case, service)
+            && !candidate.updates(service.name())
     };
     let left: Vec<_> = case.services.iter().filter(is_left).collect();
     let (count, names) =
-        (candidate.commands.len(), list(&left.iter().map(|own| own.name()).collect::<Vec<_>>()));
+        (candidate.commands.len(), list(&left.iter().map(|service| service.name()).collect::<Vec<_>>()));
     left.first()?;
-    candidate.commands.extend(left.iter().map(|own| case.update(own, &["--force"])));
+    candidate.commands.extend(left.iter().map(|service| case.update(service, &["--force"])));
     let tried = run_in_all_orders(case, services, candidate).ok();
     if tried.is_some() {
         candidate.repair.text += &format!(
@@ -140,8 +146,9 @@ fn replace_dropped(case: &Case<'_>, services: &[String], candidate: &mut Candida
 
 /// Lets a candidate begin by keeping a waiting service with its data. False if that is not possible, or not new.
 fn add_pin(case: &Case<'_>, name: &str, candidate: &mut Candidate) -> bool {
-    let service = case.services.iter().find(|own| own.name() == name && waits(own));
-    let Some((service, node)) = service.and_then(|own| Some((own, case.missing_pin(own)?))) else {
+    let service = case.services.iter().find(|service| service.name() == name && waits(service));
+    let Some((service, node)) = service.and_then(|service| Some((service, case.missing_pin(service)?)))
+    else {
         return false;
     };
     // A pin must not contradict the constraints that it has.
@@ -172,9 +179,9 @@ impl Candidate {
 
 /// True if some tasks of a service wait for room that its others hold. An update that begins with one of them may hang.
 fn depends_on_order(case: &Case<'_>, services: &[String]) -> bool {
-    case.services.iter().filter(|own| services.iter().any(|name| name == own.name())).any(|own| {
-        own.tasks().any(|task| task.runs())
-            && own.tasks().any(|task| task.is_live() && task.state == TaskState::Pending)
+    case.services.iter().filter(|service| services.iter().any(|name| name == service.name())).any(|service| {
+        service.tasks().any(|task| task.runs())
+            && service.tasks().any(|task| task.is_live() && task.state == TaskState::Pending)
     })
 }
 
@@ -210,12 +217,12 @@ fn run(
     returning.iter().for_each(|host| cluster.restart(host));
     let are_back =
         |cluster: &Cluster| returning.iter().all(|host| cluster.node(host) == Some(NodeState::Ready));
-    cluster.run_until(are_back, PATIENCE).ok()?;
+    cluster.run_until(are_back, PROGRESS_TIMEOUT).ok()?;
     for command in &candidate.commands {
         cluster.docker(&line(command.iter().map(simulated))).ok()?;
     }
-    let delays = services.iter().filter_map(|name| copy::service(&cluster, name)).map(|own| {
-        let (spec, update) = (&own.spec, own.spec.update.unwrap_or_default());
+    let delays = services.iter().filter_map(|name| copy::service(&cluster, name)).map(|service| {
+        let (spec, update) = (&service.spec, service.spec.update.unwrap_or_default());
         let pull = copy.setup.images.profile(&spec.task.container.image, Default::default()).pull;
         let check = time_to_fail_check(&copy.setup, spec).unwrap_or_default();
         (restart_delay(spec)
@@ -226,18 +233,19 @@ fn run(
             + check)
             .min(WAIT_MAX)
     });
-    let (timeout, mut best) = (PATIENCE + delays.max().unwrap_or_default(), 0);
-    let own = |cluster: &Cluster| {
+    let (timeout, mut best) = (PROGRESS_TIMEOUT + delays.max().unwrap_or_default(), 0);
+    let stored_services = |cluster: &Cluster| {
         services.iter().filter_map(|name| copy::service(cluster, name).cloned()).collect::<Vec<_>>()
     };
     let look = || {
         cluster.run_for(secs(1));
-        let own = own(&cluster);
-        let current = own
+        let stored = stored_services(&cluster);
+        let current = stored
             .iter()
-            .map(|own| working(own, &cluster).filter(|task| task.spec == own.spec.task).count())
+            .map(|service| working(service, &cluster).filter(|task| task.spec == service.spec.task).count())
             .sum();
-        let (is_well, has_progress) = (own.iter().all(|own| is_well(own, &cluster)), current > best);
+        let (is_well, has_progress) =
+            (stored.iter().all(|service| is_well(service, &cluster)), current > best);
         best = best.max(current);
         Look { is_idle: is_well, is_well, has_progress, timeout }
     };
@@ -251,21 +259,24 @@ fn run(
     }
     let is_changed = |name: &str| {
         let mut named = services.iter().chain(candidate.commands.iter().filter_map(|words| words.last()));
-        (!candidate.commands.is_empty() || candidate.returning.is_empty()) && named.any(|own| own == name)
+        (!candidate.commands.is_empty() || candidate.returning.is_empty()) && named.any(|other| other == name)
     };
     // A node that becomes available also takes the waiting tasks of other services.
-    let is_meant = |name: &str| candidate.moves_to_data && services.iter().any(|own| own == name);
-    let mut histories =
-        case.services.iter().filter(|own| (is_changed(own.name()) || waits(own)) && !is_meant(own.name()));
-    if let Some((own, why)) =
-        histories.find_map(|own| Some((own, danger(case, own, &cluster, candidate.updates(own.name()))?)))
-    {
-        return Some(Err(Rejection::Unsafe(own.name().to_owned(), why)));
+    let is_meant = |name: &str| candidate.moves_to_data && services.iter().any(|other| other == name);
+    let mut histories = case
+        .services
+        .iter()
+        .filter(|service| (is_changed(service.name()) || waits(service)) && !is_meant(service.name()));
+    if let Some((service, why)) = histories.find_map(|service| {
+        Some((service, data_risk(case, service, &cluster, candidate.updates(service.name()))?))
+    }) {
+        return Some(Err(Rejection::Unsafe(service.name().to_owned(), why)));
     }
     if let Some(route) = &candidate.route {
-        return answers(route, &services[0], cluster).map(Ok);
+        return check_route(route, &services[0], cluster).map(Ok);
     }
-    let count = own(&cluster).iter().map(|own| working(own, &cluster).count() as u64).sum();
+    let count =
+        stored_services(&cluster).iter().map(|service| working(service, &cluster).count() as u64).sum();
     Some(Ok(match (count, returning.len() as u64) {
         (0, 0) => "docker accepts it".to_owned(),
         (0, nodes) => format!("{} {} Ready after {took}", list(&returning), plural(nodes, "is", "are")),
@@ -274,7 +285,7 @@ fn run(
 }
 
 /// Says so if all requests along a route are answered, over several polls of its proxy.
-fn answers(route: &Route, service: &str, mut cluster: Cluster) -> Option<String> {
+fn check_route(route: &Route, service: &str, mut cluster: Cluster) -> Option<String> {
     cluster.run_for(route.poll + STABLE_PERIOD);
     let proxy = working(copy::service(&cluster, &route.proxy)?, &cluster).next()?;
     let host = cluster.simulation().view().host_name(cluster.store()?.node(proxy.node?)?.host).to_owned();
@@ -287,7 +298,7 @@ fn answers(route: &Route, service: &str, mut cluster: Cluster) -> Option<String>
 }
 
 /// Says so if a service has come to harm in a trial, or only had the luck to start on the node with its data.
-fn danger<'a>(
+fn data_risk<'a>(
     case: &Case<'a>,
     service: &ServiceHistory<'a>,
     cluster: &Cluster,
@@ -308,16 +319,16 @@ fn danger<'a>(
     let has_new_task = working(stored, cluster).any(|task| task.status.timestamp > Some(Default::default()));
     // Whether the two meet depends on the moment in a restart loop at which the command comes.
     let is_rollback =
-        stored.update_status.as_ref().is_some_and(|own| own.state == UpdateState::RollbackCompleted);
+        stored.update_status.as_ref().is_some_and(|status| status.state == UpdateState::RollbackCompleted);
     let order = if is_rollback { stored.spec.rollback } else { stored.spec.update }.unwrap_or_default().order;
     if (has_new_task || is_updated && !is_rollback)
         && order == UpdateOrder::StartFirst
-        && service.replicas.iter().any(|own| {
-            own.tasks.iter().any(TaskRecord::runs)
-                || own
+        && service.replicas.iter().any(|replica| {
+            replica.tasks.iter().any(TaskRecord::runs)
+                || replica
                     .ends
                     .first()
-                    .is_some_and(|end| own.condition == Condition::Looping && end.may_have_run())
+                    .is_some_and(|end| replica.condition == Condition::Looping && end.may_have_run())
         })
         && case.has_one_writer(service)
     {
@@ -326,7 +337,7 @@ fn danger<'a>(
         ));
     }
     let may_move = has_new_task
-        && (service.replicas.len() == 1 || case.local_mount(service).is_some_and(|own| own.read_only))
+        && (service.replicas.len() == 1 || case.local_mount(service).is_some_and(|mount| mount.read_only))
         && match nodes.is_empty() {
             true => {
                 allowed.len() > 1

@@ -19,11 +19,11 @@ pub(crate) fn name_predefined_networks(dump: &mut Dump, objects: &Objects) {
         let Some(deployed) = dump.services.iter_mut().find(|service| service.spec.name == spec.name) else {
             continue;
         };
-        for (theirs, ours) in
+        for (dumped, written) in
             deployed.spec.task_template.networks.iter_mut().zip(&spec.task_template.networks)
         {
-            if matches!(ours.target.as_str(), "host" | "bridge") && !listed.contains(&theirs.target) {
-                theirs.target.clone_from(&ours.target);
+            if matches!(written.target.as_str(), "host" | "bridge") && !listed.contains(&dumped.target) {
+                dumped.target.clone_from(&written.target);
             }
         }
     }
@@ -33,42 +33,44 @@ pub(crate) fn name_predefined_networks(dump: &mut Dump, objects: &Objects) {
 /// taken to be written as in the deployment.
 pub(crate) fn adopt_defaults(service: &mut ExistingService, deploy: &StackDeploy) {
     let name = &service.create.spec.annotations.name;
-    let own = deploy.services.iter().find(|own| own.spec.annotations.name == *name);
-    if let Some(own) = own {
+    let deployed = deploy.services.iter().find(|create| create.spec.annotations.name == *name);
+    if let Some(deployed) = deployed {
         // An update in progress only goes on if the whole spec is the same.
         let filled = |config: Option<UpdateConfig>| {
             config
-                .map(|own| UpdateConfig {
-                    monitor: own.monitor.filter(|time| !time.is_zero()).or(Some(DEFAULT_MONITOR)),
-                    ..own
+                .map(|config| UpdateConfig {
+                    monitor: config.monitor.filter(|time| !time.is_zero()).or(Some(DEFAULT_MONITOR)),
+                    ..config
                 })
                 .unwrap_or_default()
         };
         let spec = &mut service.create.spec;
         for (dumped, written) in
-            [(&mut spec.update, own.spec.update), (&mut spec.rollback, own.spec.rollback)]
+            [(&mut spec.update, deployed.spec.update), (&mut spec.rollback, deployed.spec.rollback)]
         {
             if filled(*dumped) == filled(written) {
                 *dumped = written;
             }
         }
     }
-    let Some(own) = own.filter(|_| service.tasks.is_empty()).map(|own| &*own.spec.task) else { return };
+    let Some(written) = deployed.filter(|_| service.tasks.is_empty()).map(|create| &*create.spec.task) else {
+        return;
+    };
     let amounts = |task: &TaskSpec| {
         let resources = task.resources.clone().unwrap_or_default();
         (resources.limits.unwrap_or_default(), resources.reservations.unwrap_or_default())
     };
     let task = Arc::make_mut(&mut service.create.spec.task);
-    if stop_grace_period(&task.container) == stop_grace_period(&own.container) {
-        task.container.stop_grace_period = own.container.stop_grace_period;
+    if stop_grace_period(&task.container) == stop_grace_period(&written.container) {
+        task.container.stop_grace_period = written.container.stop_grace_period;
     }
-    if restart_policy(task) == restart_policy(own) {
-        task.restart = own.restart;
+    if restart_policy(task) == restart_policy(written) {
+        task.restart = written.restart;
     }
-    if amounts(task) == amounts(own) {
-        task.resources.clone_from(&own.resources);
+    if amounts(task) == amounts(written) {
+        task.resources.clone_from(&written.resources);
     }
     let mut options = ContainerOptions::of(&task.container);
-    options.init = options.init.or(ContainerOptions::of(&own.container).init.filter(|init| !init));
+    options.init = options.init.or(ContainerOptions::of(&written.container).init.filter(|init| !init));
     task.container.other = options.to_text();
 }

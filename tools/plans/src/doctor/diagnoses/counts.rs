@@ -29,12 +29,12 @@ pub(super) const MORE: Kind = Kind {
     advice: "",
 };
 
-pub(super) fn find(case: &Case<'_>, is_told: &dyn Fn(&str) -> bool) -> Vec<Draft> {
-    let off = case
+pub(super) fn find(case: &Case<'_>, is_diagnosed: &dyn Fn(&str) -> bool) -> Vec<Draft> {
+    let mismatched = case
         .pasted
         .iter()
         .flat_map(|pasted| &pasted.counts)
-        .filter(|(name, running, wanted)| running != wanted && !is_told(name));
+        .filter(|(name, running, wanted)| running != wanted && !is_diagnosed(name));
     let draft = |(lacks, rows): (bool, Vec<&(String, u64, u64)>)| {
         let names: Vec<String> =
             rows.iter().map(|(name, running, wanted)| format!("{name} ({running}/{wanted})")).collect();
@@ -44,5 +44,5 @@ pub(super) fn find(case: &Case<'_>, is_told: &dyn Fn(&str) -> bool) -> Vec<Draft
         draft.row.services = rows.iter().map(|(name, ..)| name.clone()).collect();
         draft
     };
-    grouped(off.map(|row| (row.1 < row.2, row))).into_iter().map(draft).collect()
+    grouped(mismatched.map(|row| (row.1 < row.2, row))).into_iter().map(draft).collect()
 }

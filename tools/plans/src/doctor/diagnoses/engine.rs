@@ -98,8 +98,9 @@ pub(super) fn find(case: &Case<'_>) -> Option<Draft> {
         ("pending", _) | (_, Some(ErrorClass::ManagerUnreachable)) => &NO_ANSWER,
         _ => &FAILED,
     };
-    let other = engine.managers.iter().find(|own| Some(own.ip()) != engine.address);
-    let mut draft = kind.draft(&other.map(|own| ("manager", own.ip().to_string())).into_iter().collect());
+    let other = engine.managers.iter().find(|manager| Some(manager.ip()) != engine.address);
+    let mut draft =
+        kind.draft(&other.map(|manager| ("manager", manager.ip().to_string())).into_iter().collect());
     draft.row.evidence.push(format!("docker info: Swarm {}{}", engine.state, quoted(&engine.error)));
     if engine.state == "inactive" {
         draft.set_cause("It is not in a swarm.");

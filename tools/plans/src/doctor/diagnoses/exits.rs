@@ -150,8 +150,8 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
             let Some(limit) = spec.and_then(memory_limit) else { return };
             let previous = group.service().service.previous_spec.as_ref();
             let earlier = previous
-                .and_then(|own| own.task_template.resources.limits.as_ref())
-                .map_or(0, |own| own.memory_bytes);
+                .and_then(|previous| previous.task_template.resources.limits.as_ref())
+                .map_or(0, |limits| limits.memory_bytes);
             draft.candidates.push(group.assumed(
                 "Raise the limit.",
                 "that is enough, and the program has no leak",
@@ -168,8 +168,8 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
                     .service()
                     .replicas
                     .iter()
-                    .filter_map(|own| own.working())
-                    .any(|own| own.task.node_id == task.task.node_id)
+                    .filter_map(|sibling| sibling.working())
+                    .any(|working| working.task.node_id == task.task.node_id)
             {
                 draft.row.causes.insert(
                     0,
@@ -181,7 +181,8 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
                         check: None,
                     },
                 );
-                let working = group.service().replicas.iter().filter(|own| own.working().is_some()).count();
+                let working =
+                    group.service().replicas.iter().filter(|sibling| sibling.working().is_some()).count();
                 draft.candidates.extend((working < group.service().replicas.len()).then(|| {
                     group.updates("Run only the replicas that work.", &["--replicas", &working.to_string()])
                 }));
@@ -213,7 +214,7 @@ fn missing_callee(group: &Group<'_, '_>, draft: &mut Draft) -> Option<()> {
     let (case, assumption) = (group.case, "that is why it exits");
     let (call, callee) =
         case.calls.iter().filter(|call| call.caller == group.service().name()).find_map(|call| {
-            let callee = case.services.iter().find(|own| own.name() == call.service)?;
+            let callee = case.services.iter().find(|service| service.name() == call.service)?;
             (!call.resolves || wanted(callee) == Some(0)).then_some((call, callee))
         })?;
     let name = callee.name();
@@ -221,9 +222,11 @@ fn missing_callee(group: &Group<'_, '_>, draft: &mut Draft) -> Option<()> {
         let attach = |network| {
             group.assumed("Attach it to a network of that service.", assumption, &["--network-add", network])
         };
-        draft.candidates.extend(case.create(name)?.networks.first().map(|own| attach(&own.network)));
+        draft
+            .candidates
+            .extend(case.create(name)?.networks.first().map(|attachment| attach(&attachment.network)));
     } else if let Some(old) =
-        callee.service.previous_spec.as_ref().map(|own| &own.task_template.container_spec.image)
+        callee.service.previous_spec.as_ref().map(|previous| &previous.task_template.container_spec.image)
         && rollback::refuses_data_of(case, callee, old) == Some(true)
     {
         let old = old.split('@').next().unwrap_or_default();
@@ -272,20 +275,20 @@ pub(super) fn known_cause<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> 
 
 /// A replica that runs, and whose last tasks have all failed alike, each after too long a time for a crash loop.
 pub(super) fn slow_loop(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option<Draft> {
-    service.replicas.iter().filter(|own| own.condition == Condition::Running).find_map(|replica| {
+    service.replicas.iter().filter(|replica| replica.condition == Condition::Running).find_map(|replica| {
         let (now, earlier) = replica.tasks.split_first()?;
         let last = earlier.first()?;
         // Reboots give the code 255.
         let code = NonZeroExit::of(last.error()).map(|exit| exit.code).filter(|code| *code != 255)?;
-        let is_alike = |own: &&TaskRecord<'_>| {
-            own.is_current && NonZeroExit::of(own.error()).is_some_and(|exit| exit.code == code)
+        let is_alike = |record: &&TaskRecord<'_>| {
+            record.is_current && NonZeroExit::of(record.error()).is_some_and(|exit| exit.code == code)
         };
         let ends: Vec<_> = earlier.iter().take_while(is_alike).collect();
-        let longest = ends.iter().map(|own| own.lifetime()).max()?;
+        let longest = ends.iter().map(|end| end.lifetime()).max()?;
         if ends.len() < LOOP_LENGTH_MIN
             || replica.ends.len() >= LOOP_LENGTH_MIN
             || now.age > longest
-            || ends.iter().any(|own| own.lifetime() * 4 < longest)
+            || ends.iter().any(|end| end.lifetime() * 4 < longest)
         {
             return None;
         }

@@ -131,7 +131,7 @@ pub(super) const UNKNOWN: Kind = Kind {
 
 /// The kind for the name of a filter.
 pub(super) fn kind(filter: &str) -> &'static Kind {
-    let all = [
+    let kinds = [
         ("ready", &UNAVAILABLE),
         ("resources", &RESOURCES),
         ("plugins", &PLUGIN),
@@ -141,7 +141,7 @@ pub(super) fn kind(filter: &str) -> &'static Kind {
         ("max replicas", &MAX_REPLICAS),
         ("volumes", &VOLUME),
     ];
-    all.into_iter().find(|(name, _)| *name == filter).map_or(&UNKNOWN, |(_, kind)| kind)
+    kinds.into_iter().find(|(name, _)| *name == filter).map_or(&UNKNOWN, |(_, kind)| kind)
 }
 
 pub(super) fn explain(
@@ -154,8 +154,9 @@ pub(super) fn explain(
     let (spec, node) = (case.spec(service.name())?, case.hostname(&nearest.node));
     let mut cause = format!("The closest match is {node}: {}.", nearest.details.join("; "));
     let is_in_own_way = service.is_updating() && starts_first(spec) && group.members[0].1.working().is_some();
-    let reserves = |own: &TaskRecord<'_>| {
-        own.runs() && own.task.spec.resources.reservations.iter().any(|own| *own != Default::default())
+    let reserves = |record: &TaskRecord<'_>| {
+        record.runs()
+            && record.task.spec.resources.reservations.iter().any(|reserved| *reserved != Default::default())
     };
     let holds = match nearest.filter {
         "resources" => service.tasks().any(reserves),
@@ -166,7 +167,7 @@ pub(super) fn explain(
         let text = "Stop each old task first, at the price of a short gap.";
         draft.candidates.push(group.updates(text, &["--update-order", "stop-first", "--force"]));
     }
-    let working = service.replicas.iter().filter(|own| own.working().is_some()).count();
+    let working = service.replicas.iter().filter(|replica| replica.working().is_some()).count();
     let candidates = &mut draft.candidates;
     match nearest.filter {
         "ready" => {
@@ -174,33 +175,35 @@ pub(super) fn explain(
             draft.row.nodes.push(node);
         }
         "constraints" => {
-            let all = for_constraints(case, &group.services(), &nearest.node, cluster)?;
-            let with_data: Vec<_> = group.services().iter().flat_map(|own| case.data_nodes(own)).collect();
+            let repairs = for_constraints(case, &group.services(), &nearest.node, cluster)?;
+            let with_data: Vec<_> =
+                group.services().iter().flat_map(|service| case.data_nodes(service)).collect();
             let has_rejoined = |old: &&str| {
                 case.node(old).and_then(|old| successor(case, old)).is_some_and(|new| new.id == nearest.node)
             };
             if !with_data.is_empty() && with_data.iter().all(has_rejoined) {
-                let labels =
-                    all.into_iter().filter(|own| own.commands.iter().all(|words| words[0] == "node"));
-                candidates.extend(labels.map(|own| Candidate {
+                let labels = repairs
+                    .into_iter()
+                    .filter(|candidate| candidate.commands.iter().all(|words| words[0] == "node"));
+                candidates.extend(labels.map(|candidate| Candidate {
                     moves_to_data: true,
-                    ..own.assuming(format!("you have checked that {node} still has the data"))
+                    ..candidate.assuming(format!("you have checked that {node} still has the data"))
                 }));
             } else {
-                candidates.extend(all);
+                candidates.extend(repairs);
             }
         }
         "resources" => {
             let store = cluster.store()?;
             let holders =
-                store.tasks_of_node(store.nodes().find(|own| own.host == host)?.id).filter(|task| {
+                store.tasks_of_node(store.nodes().find(|stored| stored.host == host)?.id).filter(|task| {
                     task.status.state == TaskState::Running
                         && task
                             .spec
                             .resources
                             .as_ref()
-                            .and_then(|own| own.reservations.as_ref())
-                            .is_some_and(|own| *own != Default::default())
+                            .and_then(|resources| resources.reservations.as_ref())
+                            .is_some_and(|reserved| *reserved != Default::default())
                 });
             let holders = distinct(holders.map(|task| &task.service_annotations.name));
             if holders.iter().any(|name| *name != service.name()) {
@@ -221,13 +224,13 @@ pub(super) fn explain(
             .assuming("there is room then");
             candidates.push(larger.changing(move |setup| {
                 for host in &hosts {
-                    let Some(own) = setup.hosts.get_mut(*host).map(|host| &mut host.resources) else { continue };
-                    own.nano_cpus = own.nano_cpus.saturating_add(reserved.nano_cpus.saturating_mul(count));
-                    own.memory_bytes = own.memory_bytes.saturating_add(reserved.memory_bytes.saturating_mul(count));
+                    let Some(capacity) = setup.hosts.get_mut(*host).map(|host| &mut host.resources) else { continue };
+                    capacity.nano_cpus = capacity.nano_cpus.saturating_add(reserved.nano_cpus.saturating_mul(count));
+                    capacity.memory_bytes = capacity.memory_bytes.saturating_add(reserved.memory_bytes.saturating_mul(count));
                     for wanted in &reserved.generic {
                         if let GenericResource::Discrete { kind, .. } = wanted {
-                            own.generic.retain(|(GenericResource::Discrete { kind: other, .. } | GenericResource::Named { kind: other, .. })| other != kind);
-                            own.generic.push(GenericResource::Discrete { kind: kind.clone(), value: i32::MAX.into() });
+                            capacity.generic.retain(|(GenericResource::Discrete { kind: other, .. } | GenericResource::Named { kind: other, .. })| other != kind);
+                            capacity.generic.push(GenericResource::Discrete { kind: kind.clone(), value: i32::MAX.into() });
                         }
                     }
                 }
@@ -240,20 +243,28 @@ pub(super) fn explain(
                 .mounts
                 .iter()
                 .filter_map(|mount| mount.volume_options.as_ref()?.driver_config.as_ref());
-            let all =
-                volumes.map(|own| ("Volume", own)).chain(task.log_driver.iter().map(|own| ("Log", own)));
-            let all: Vec<_> = all.map(|(kind, own)| (kind.to_owned(), own.name.clone())).collect();
+            let plugins = volumes
+                .map(|driver| ("Volume", driver))
+                .chain(task.log_driver.iter().map(|driver| ("Log", driver)));
+            let plugins: Vec<_> =
+                plugins.map(|(kind, driver)| (kind.to_owned(), driver.name.clone())).collect();
             let install =
                 Candidate::new("Install the plugin on the nodes with `docker plugin install`.", group.pins())
                     .assuming("its name is right");
             candidates.push(install.changing(move |setup| {
-                setup.hosts.values_mut().for_each(|host| host.plugins.extend(all.clone()))
+                setup.hosts.values_mut().for_each(|host| host.plugins.extend(plugins.clone()))
             }));
         }
         "platform" => {
-            let (image, all) = (
+            let (image, platforms) = (
                 image(group.task()),
-                case.copy.as_ref()?.setup.hosts.values().map(|own| own.platform.clone()).collect::<Vec<_>>(),
+                case.copy
+                    .as_ref()?
+                    .setup
+                    .hosts
+                    .values()
+                    .map(|host| host.platform.clone())
+                    .collect::<Vec<_>>(),
             );
             let push = group.updates(
                 format!("Push {image} for the platform of {node}, and resolve it again."),
@@ -261,7 +272,7 @@ pub(super) fn explain(
             );
             let image = image.to_owned();
             candidates.push(push.assuming("it can be built for that").changing(move |setup| {
-                setup.images.listed.entry(image.clone()).or_default().profile.platforms.clone_from(&all)
+                setup.images.listed.entry(image.clone()).or_default().profile.platforms.clone_from(&platforms)
             }));
         }
         "host ports" => {
@@ -269,25 +280,25 @@ pub(super) fn explain(
                 Vec::from_iter(
                     task.endpoint
                         .iter()
-                        .flat_map(|own| &own.ports)
+                        .flat_map(|endpoint| &endpoint.ports)
                         .filter(|port| port.publish_mode == PublishMode::Host)
                         .cloned(),
                 )
             };
-            let (store, own) = (cluster.store()?, ports(&nearest.task));
+            let (store, wanted_ports) = (cluster.store()?, ports(&nearest.task));
             let here = store
-                .tasks_of_node(store.nodes().find(|own| own.host == host)?.id)
+                .tasks_of_node(store.nodes().find(|stored| stored.host == host)?.id)
                 .filter(|task| !task.status.state.is_terminal() && task.status.state > TaskState::Pending);
             let holders = here.filter(|task| {
                 ports(task).iter().any(|port| {
-                    own.iter().any(|wanted| {
+                    wanted_ports.iter().any(|wanted| {
                         (wanted.published_port, wanted.protocol) == (port.published_port, port.protocol)
                     })
                 })
             });
             let holders = distinct(holders.map(|task| task.service_annotations.name.clone()));
             cause += &format!(" A task of {} has the port.", list(&holders));
-            if let ([port], false) = (&own[..], holders.iter().any(|name| name == service.name())) {
+            if let ([port], false) = (&wanted_ports[..], holders.iter().any(|name| name == service.name())) {
                 candidates.extend(super::ports::other_port(group, port));
             }
         }
@@ -326,7 +337,7 @@ pub(super) fn explain(
 }
 
 pub(super) fn activation(case: &Case<'_>, node: &str) -> Candidate {
-    if case.node(node).is_some_and(|own| own.spec.availability == "active") {
+    if case.node(node).is_some_and(|dumped| dumped.spec.availability == "active") {
         let back = Candidate::new(format!("Bring {} back.", case.hostname(node)), []);
         return Candidate {
             returning: vec![node.to_owned()],
@@ -353,40 +364,44 @@ pub(super) fn for_constraints<'a>(
     cluster: &Cluster,
 ) -> Option<Vec<Candidate>> {
     let host = case.copy.as_ref()?.host(node)?;
-    let stored = cluster.store()?.nodes().find(|own| own.host == host)?;
+    let stored = cluster.store()?.nodes().find(|stored| stored.host == host)?;
     let (mut labels, mut removals, mut has_typo) = (BTreeSet::new(), Vec::new(), false);
     for service in services {
         let written = &service.service.spec.task_template.placement.constraints;
         let mut flags = Vec::new();
-        for (own, text) in copy::service(cluster, service.name())?
+        for (constraint, text) in copy::service(cluster, service.name())?
             .spec
             .task
             .constraints()
             .iter()
             .zip(written)
-            .filter(|(own, _)| !own.holds_for(stored, 0))
+            .filter(|(constraint, _)| !constraint.holds_for(stored, 0))
         {
             // Another value of the label may hold other services there.
-            let label = label_name(own.key(), "node.labels.")
-                .filter(|_| own.operator() == Operator::Equal && own.found_on(stored, 0).is_empty());
-            labels.insert(label.map(|label| format!("{label}={}", own.value())));
+            let label = label_name(constraint.key(), "node.labels.").filter(|_| {
+                constraint.operator() == Operator::Equal && constraint.found_on(stored, 0).is_empty()
+            });
+            labels.insert(label.map(|label| format!("{label}={}", constraint.value())));
             flags.extend(words(&["--constraint-rm", text]));
-            let found = own.found_on(stored, 0);
-            if let Some(meant) = label.and_then(|label| similar_label(label, own.value(), cluster)) {
+            let found = constraint.found_on(stored, 0);
+            if let Some(meant) = label.and_then(|label| similar_label(label, constraint.value(), cluster)) {
                 has_typo = true;
-                flags
-                    .extend(["--constraint-add".to_owned(), format!("node.labels.{meant}=={}", own.value())]);
-            } else if own.operator() == Operator::Equal
-                && !own.key().eq_ignore_ascii_case("node.id")
-                && strsim::jaro(&found, own.value()) > 0.85
+                flags.extend([
+                    "--constraint-add".to_owned(),
+                    format!("node.labels.{meant}=={}", constraint.value()),
+                ]);
+            } else if constraint.operator() == Operator::Equal
+                && !constraint.key().eq_ignore_ascii_case("node.id")
+                && strsim::jaro(&found, constraint.value()) > 0.85
             {
-                flags.extend(["--constraint-add".to_owned(), format!("{}=={found}", own.key())]);
+                flags.extend(["--constraint-add".to_owned(), format!("{}=={found}", constraint.key())]);
             }
         }
         removals.push(case.update(service, &flags.iter().map(String::as_str).collect::<Vec<_>>()));
     }
-    let is_unclear =
-        services.iter().any(|own| case.local_mount(own).is_some() && case.data_nodes(own).is_empty());
+    let is_unclear = services
+        .iter()
+        .any(|service| case.local_mount(service).is_some() && case.data_nodes(service).is_empty());
     let label = labels.into_iter().collect::<Option<Vec<String>>>().map(|labels| {
         let flags = labels.into_iter().flat_map(|label| ["--label-add".to_owned(), label]);
         let command =
@@ -400,10 +415,10 @@ pub(super) fn for_constraints<'a>(
     });
     // Without its constraint, a global database would start empty on every other node.
     let setup = &case.copy.as_ref()?.setup;
-    let would_spread = services.iter().any(|own| {
-        own.is_per_node()
+    let would_spread = services.iter().any(|service| {
+        service.is_per_node()
             && case
-                .spec(own.name())
+                .spec(service.name())
                 .is_some_and(|spec| setup.extensions().data_of(&spec.task.container.image).is_some())
     });
     let change = (!is_unclear && !would_spread)
@@ -420,14 +435,15 @@ fn similar_label<'c>(name: &str, value: &str, cluster: &'c Cluster) -> Option<&'
             .flat_map(|store| store.nodes())
             .flat_map(|node| &node.spec.annotations.labels)
     };
-    let is_similar = |own: &str| {
+    let is_similar = |label: &str| {
         // `db1` and `db2` are meant to differ.
         name.len() > 3
-            && strsim::osa_distance(own, name) == 1
+            && strsim::osa_distance(label, name) == 1
             && !name.ends_with(|c: char| c.is_ascii_digit())
     };
-    let (meant, _) = labels().find(|(own, has)| is_similar(own) && has.eq_ignore_ascii_case(value))?;
-    labels().all(|(own, _)| own != name).then_some(meant.as_str())
+    let (meant, _) =
+        labels().find(|(label, label_value)| is_similar(label) && label_value.eq_ignore_ascii_case(value))?;
+    labels().all(|(label, _)| label != name).then_some(meant.as_str())
 }
 
 /// Halves what a service reserves until all its replicas fit.
@@ -436,7 +452,7 @@ fn smaller_reservation(group: &Group<'_, '_>, cluster: &Cluster) -> Option<Candi
     let (store, service) = (cluster.store()?, copy::service(cluster, group.service().name())?);
     let fitting = |amount: fn(&Resources) -> i64, unit: i64| {
         let reserved = |spec: &TaskSpec| {
-            spec.resources.as_ref().and_then(|own| own.reservations.as_ref()).map_or(0, amount)
+            spec.resources.as_ref().and_then(|resources| resources.reservations.as_ref()).map_or(0, amount)
         };
         let free = |with_own: bool| -> Vec<i64> {
             eligible_nodes(service, store, 0)
@@ -455,7 +471,7 @@ fn smaller_reservation(group: &Group<'_, '_>, cluster: &Cluster) -> Option<Candi
                 })
                 .collect()
         };
-        let (beside, free, own) = (free(true), free(false), reserved(&service.spec.task));
+        let (beside, free, present) = (free(true), free(false), reserved(&service.spec.task));
         let fits = |size: &i64| {
             *size > 0
                 && wanted(group.service()).map_or(free.iter().all(|free| free >= size), |count| {
@@ -463,16 +479,17 @@ fn smaller_reservation(group: &Group<'_, '_>, cluster: &Cluster) -> Option<Candi
                 })
         };
         // An update may begin with the replicas that wait, while the others still hold their room.
-        let waiting = group.service().replicas.iter().filter(|own| own.working().is_none()).count() as i64;
+        let waiting =
+            group.service().replicas.iter().filter(|replica| replica.working().is_none()).count() as i64;
         let fits_beside = |size: &i64| beside.iter().map(|free| free / size).sum::<i64>() >= waiting;
-        let mut sizes = (1..=HALVINGS_MAX).map(|times| (own >> times) / unit * unit).filter(fits);
-        sizes.clone().find(fits_beside).or(sizes.next()).filter(|_| !fits(&own))
+        let mut sizes = (1..=HALVINGS_MAX).map(|times| (present >> times) / unit * unit).filter(fits);
+        sizes.clone().find(fits_beside).or(sizes.next()).filter(|_| !fits(&present))
     };
-    let all = [
-        ("--reserve-memory", fitting(|own| own.memory_bytes, 8 << 20).map(memory)),
-        ("--reserve-cpu", fitting(|own| own.nano_cpus, 10_000_000).map(cpus)),
+    let reductions = [
+        ("--reserve-memory", fitting(|resources| resources.memory_bytes, 8 << 20).map(memory)),
+        ("--reserve-cpu", fitting(|resources| resources.nano_cpus, 10_000_000).map(cpus)),
     ];
     let flags: Vec<&str> =
-        all.iter().filter_map(|(flag, value)| Some([*flag, value.as_deref()?])).flatten().collect();
+        reductions.iter().filter_map(|(flag, value)| Some([*flag, value.as_deref()?])).flatten().collect();
     (!flags.is_empty()).then(|| group.updates("Reserve less.", &flags).assuming("the program needs no more"))
 }

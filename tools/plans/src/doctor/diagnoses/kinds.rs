@@ -124,11 +124,11 @@ pub fn page() -> String {
         } else {
             format!("\nDocker says: {}.\n", errors.join(", "))
         };
-        let cause = |own: &Cause| {
+        let cause = |cause: &Cause| {
             format!(
                 "- {}{}\n",
-                own.text,
-                own.check.as_ref().map(|check| format!(" `{check}`")).unwrap_or_default()
+                cause.text,
+                cause.check.as_ref().map(|check| format!(" `{check}`")).unwrap_or_default()
             )
         };
         let text = format!(

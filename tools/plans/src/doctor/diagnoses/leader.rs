@@ -53,26 +53,28 @@ pub(super) fn find_earlier_loss(case: &Case<'_>) -> Option<Draft> {
 pub(super) fn find(case: &Case<'_>) -> Option<Draft> {
     let engine = case.engine;
     ErrorClass::of(&engine.error).filter(|class| *class == ErrorClass::NoLeader)?;
-    let all: Vec<String> = engine.managers.iter().map(|own| own.ip().to_string()).collect();
-    let other = engine.managers.iter().find(|own| Some(own.ip()) != engine.address);
-    let mut draft = KIND.draft(&other.map(|own| ("manager", own.ip().to_string())).into_iter().collect());
+    let managers: Vec<String> = engine.managers.iter().map(|manager| manager.ip().to_string()).collect();
+    let other = engine.managers.iter().find(|manager| Some(manager.ip()) != engine.address);
+    let mut draft =
+        KIND.draft(&other.map(|manager| ("manager", manager.ip().to_string())).into_iter().collect());
     draft.row.evidence.push(format!("docker info: Swarm {}{}", engine.state, quoted(&engine.error)));
-    if all.len() > 1 {
-        let quorum = all.len() / 2 + 1;
-        draft.row.evidence.push(format!("Manager addresses: {}", all.join(", ")));
+    if managers.len() > 1 {
+        let quorum = managers.len() / 2 + 1;
+        draft.row.evidence.push(format!("Manager addresses: {}", managers.join(", ")));
         let back = |cluster: &mut Cluster| {
             (2..=quorum).for_each(|number| cluster.restart(&format!("manager-{number}")))
         };
-        let text = format!("Bring managers back until {quorum} of the {} reach each other.", all.len());
+        let text = format!("Bring managers back until {quorum} of the {} reach each other.", managers.len());
         draft.row.repairs.push(Repair {
             text,
             assumption: Some("they have their disks and addresses".to_owned()),
-            tried: tried(all.len(), back),
+            tried: tried(managers.len(), back),
             commands: Vec::new(),
         });
         let command = "docker swarm init --force-new-cluster";
-        let tried = tried(all.len(), |cluster| drop(cluster.docker_on("manager-1", command)));
-        let address = engine.address.map(|own| format!(" --advertise-addr {own}")).unwrap_or_default();
+        let tried = tried(managers.len(), |cluster| drop(cluster.docker_on("manager-1", command)));
+        let address =
+            engine.address.map(|address| format!(" --advertise-addr {address}")).unwrap_or_default();
         draft.row.repairs.push(Repair {
             text: PRICE.to_owned(),
             commands: vec![format!("{command}{address}")],

@@ -64,14 +64,14 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
         check: Some(format!("ssh {} ls -ld {}", quote_for_terminal(node), paths.join(" "))),
     }];
     let (case, service) = (group.case, group.service().name());
-    let untried = case.dump.nodes.iter().filter(|own| {
+    let untried = case.dump.nodes.iter().filter(|node| {
         // Managers are drained for good, and a row about a task that has run names its node.
-        (is_away(own) || own.spec.availability != "active" && !own.is_manager())
+        (is_away(node) || node.spec.availability != "active" && !node.is_manager())
             && group.members[0].1.writers().next().is_none()
-            && case.allows(service, &own.id) == Some(true)
+            && case.allows(service, &node.id) == Some(true)
     });
     let untried: Vec<String> =
-        untried.map(|own| case.hostname(&own.id)).filter(|own| !nodes.contains(own)).collect();
+        untried.map(|node| case.hostname(&node.id)).filter(|hostname| !nodes.contains(hostname)).collect();
     draft.row.notes.extend((!untried.is_empty()).then(|| {
         format!(
             "It may be on {}, where no task can start now (`docker node ls`). Look there first.",

@@ -28,18 +28,19 @@ pub(super) fn of<'a>(
     cluster: &Cluster,
 ) -> Option<Nearest> {
     let (copy, store, dumped) = (case.copy.as_ref()?, cluster.store()?, replica.witness().task);
-    let own_host = copy.host(&dumped.node_id);
+    let assigned_host = copy.host(&dumped.node_id);
     let mut pending = store
         .tasks_of_service(copy::service(cluster, service.name())?.id)
         .filter(|task| task.status.state == TaskState::Pending);
     let task = pending.find(|task| {
-        task.slot.0 == dumped.slot && task.node.and_then(|node| Some(store.node(node)?.host)) == own_host
+        task.slot.0 == dumped.slot && task.node.and_then(|node| Some(store.node(node)?.host)) == assigned_host
     })?;
     let explanation = cluster.simulation().view().explain_now(task.id, cluster.now())?;
     let (constraints, with_data) = (task.spec.constraints(), case.data_nodes(service));
     let with_data: Vec<String> = with_data.iter().map(|node| case.hostname(node)).collect();
-    let ranked = explanation.nodes.iter().filter_map(|own| {
-        let node = store.node(own.node).filter(|node| own_host.is_none_or(|host| host == node.host))?;
+    let ranked = explanation.nodes.iter().filter_map(|assessed| {
+        let node =
+            store.node(assessed.node).filter(|node| assigned_host.is_none_or(|host| host == node.host))?;
         let id = copy
             .nodes
             .get(&node.host)
@@ -48,12 +49,12 @@ pub(super) fn of<'a>(
             .filters
             .iter()
             .copied()
-            .zip(&own.verdicts)
+            .zip(&assessed.verdicts)
             .filter(|(_, verdict)| !verdict.passes)
             .collect();
         failed.sort_by_key(|(filter, _)| (*filter != "constraints", *filter == "ready"));
         let filter = failed.first().map_or("", |(filter, _)| *filter);
-        let unmet = constraints.iter().filter(|own| !own.holds_for(node, 0)).count();
+        let unmet = constraints.iter().filter(|constraint| !constraint.holds_for(node, 0)).count();
         // A manager is drained to keep tasks off it. Other nodes that are away have had their share of them.
         let is_reserved = node.role == NodeRole::Manager && node.spec.availability == Availability::Drain;
         let is_unfit = failed.iter().any(|(filter, _)| ["platform", "plugins"].contains(filter))
@@ -62,7 +63,7 @@ pub(super) fn of<'a>(
         let was_there = service.tasks().any(|task| case.hostname(&task.task.node_id) == case.hostname(id));
         let distance: usize = constraints
             .iter()
-            .map(|own| strsim::levenshtein(&own.found_on(node, 0), own.value()).min(3))
+            .map(|constraint| strsim::levenshtein(&constraint.found_on(node, 0), constraint.value()).min(3))
             .sum();
         let rank = (
             (!failed.is_empty(), unmet, is_reserved, lacks_data, failed.len(), is_unfit),
@@ -71,7 +72,7 @@ pub(super) fn of<'a>(
         );
         let details = failed
             .iter()
-            .map(|(filter, verdict)| filter_detail(filter, &verdict.detail, task, own.node, cluster))
+            .map(|(filter, verdict)| filter_detail(filter, &verdict.detail, task, assessed.node, cluster))
             .collect();
         Some((rank, Nearest { task: Arc::clone(task), host: node.host, node: id.clone(), filter, details }))
     });
@@ -80,15 +81,19 @@ pub(super) fn of<'a>(
 
 /// True if a host would lack what a task reserves even without other tasks.
 fn is_too_small(setup: &Setup, host: HostId, task: &Task) -> bool {
-    let Some(wanted) = task.spec.resources.as_ref().and_then(|own| own.reservations.as_ref()) else {
+    let Some(wanted) = task.spec.resources.as_ref().and_then(|resources| resources.reservations.as_ref())
+    else {
         return false;
     };
-    let has = &setup.hosts[host].resources;
+    let capacity = &setup.hosts[host].resources;
     let kind =
         |(GenericResource::Discrete { kind, .. } | GenericResource::Named { kind, .. }): &GenericResource| {
             kind.clone()
         };
-    has.nano_cpus < wanted.nano_cpus
-        || has.memory_bytes < wanted.memory_bytes
-        || wanted.generic.iter().any(|wanted| has.generic.iter().all(|own| kind(own) != kind(wanted)))
+    capacity.nano_cpus < wanted.nano_cpus
+        || capacity.memory_bytes < wanted.memory_bytes
+        || wanted
+            .generic
+            .iter()
+            .any(|wanted| capacity.generic.iter().all(|offered| kind(offered) != kind(wanted)))
 }

@@ -68,7 +68,7 @@ pub(super) fn find<'a>(case: &Case<'a>, waiting: &[&ServiceHistory<'a>]) -> Vec<
 fn of_lost<'a>(case: &Case<'a>, lost: &[&DumpedNode], waiting: &[&ServiceHistory<'a>]) -> Option<Draft> {
     let (first, leader) = (
         lost.first()?,
-        case.dump.nodes.iter().find(|node| node.manager_status.as_ref().is_some_and(|own| own.leader)),
+        case.dump.nodes.iter().find(|node| node.manager_status.as_ref().is_some_and(|status| status.leader)),
     );
     let values = vec![
         ("node", case.hostname(&first.id)),
@@ -106,9 +106,9 @@ fn of_lost<'a>(case: &Case<'a>, lost: &[&DumpedNode], waiting: &[&ServiceHistory
     if !waiting.is_empty() {
         draft.row.text += &format!(
             " Tasks of {} have no other node.",
-            list(&waiting.iter().map(|own| case.with_count(own)).collect::<Vec<_>>())
+            list(&waiting.iter().map(|service| case.with_count(service)).collect::<Vec<_>>())
         );
-        draft.row.services = waiting.iter().map(|own| own.name().to_owned()).collect();
+        draft.row.services = waiting.iter().map(|service| service.name().to_owned()).collect();
     } else if lost.iter().all(|node| {
         !is_unreachable(node) && (node.spec.availability == "drain" || node.status.state != "down")
     }) {
@@ -149,11 +149,11 @@ fn of_stale(case: &Case<'_>, node: &DumpedNode) -> Draft {
 }
 
 fn add_quorum(case: &Case<'_>, node: &DumpedNode, draft: &mut Draft) {
-    if let Some((reachable, all)) = quorum::without_margin(case).filter(|_| is_unreachable(node)) {
-        let has_quorum = reachable > all / 2;
+    if let Some((reachable, managers)) = quorum::without_margin(case).filter(|_| is_unreachable(node)) {
+        let has_quorum = reachable > managers / 2;
         let effect = if has_quorum { "one more loss ends the quorum" } else { "that is no quorum" };
         draft.row.text += &format!(
-            " {reachable} of {all} managers {} left: {effect}.",
+            " {reachable} of {managers} managers {} left: {effect}.",
             plural(reachable as u64, "is", "are")
         );
         (draft.row.code, draft.row.topic, draft.row.level) =
@@ -178,19 +178,22 @@ fn state(node: &DumpedNode) -> String {
 }
 
 fn address(node: &DumpedNode) -> String {
-    let advertised = node.manager_status.as_ref().and_then(|own| Some(own.addr.rsplit_once(':')?.0));
+    let advertised = node.manager_status.as_ref().and_then(|status| Some(status.addr.rsplit_once(':')?.0));
     advertised
         .into_iter()
         .chain([&*node.status.addr])
-        .find(|own| !["", "0.0.0.0"].contains(own))
+        .find(|address| !["", "0.0.0.0"].contains(address))
         .unwrap_or(&node.description.hostname)
         .to_owned()
 }
 
 /// The replacements of its tasks show for how long it has been away.
 fn evidence(case: &Case<'_>, node: &DumpedNode) -> String {
-    let pairs =
-        case.services.iter().flat_map(|own| &own.replicas).flat_map(|replica| replica.tasks.windows(2));
+    let pairs = case
+        .services
+        .iter()
+        .flat_map(|service| &service.replicas)
+        .flat_map(|replica| replica.tasks.windows(2));
     let replaced = pairs.filter(|pair| {
         pair[1].task.node_id == node.id && pair[1].state == TaskState::Running && pair[1].is_on_lost_node
     });

@@ -27,7 +27,7 @@ pub(super) fn find(case: &Case<'_>) -> Option<Draft> {
     let peers: Vec<String> = case.engine.peers.get(&ingress.id)?.iter().map(ToString::to_string).collect();
     let is_up = |node: &&DumpedNode| {
         node.status.state == "ready"
-            && node.manager_status.as_ref().is_none_or(|own| own.reachability != "unreachable")
+            && node.manager_status.as_ref().is_none_or(|status| status.reachability != "unreachable")
     };
     let ready = || case.dump.nodes.iter().filter(is_up);
     let count = ready().count().checked_sub(peers.len()).filter(|count| *count > 0 && !peers.is_empty())?;

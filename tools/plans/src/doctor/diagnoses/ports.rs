@@ -25,17 +25,18 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) -> Option<()> {
         case.spec(service)
             .into_iter()
             .flat_map(|spec| &spec.endpoint)
-            .flat_map(|own| &own.ports)
+            .flat_map(|endpoint| &endpoint.ports)
             .filter(move |port| port.publish_mode == mode)
     };
     let (port, other) = ports(group.service().name(), PublishMode::Host)
         .filter(|port| port.published_port > 0)
         .find_map(|port| {
-            let has_it = |own: &&ServiceHistory<'_>| {
-                ports(own.name(), PublishMode::Ingress)
-                    .any(|own| (own.published_port, own.protocol) == (port.published_port, port.protocol))
+            let publishes_port = |service: &&ServiceHistory<'_>| {
+                ports(service.name(), PublishMode::Ingress).any(|in_mesh| {
+                    (in_mesh.published_port, in_mesh.protocol) == (port.published_port, port.protocol)
+                })
             };
-            Some((port, case.services.iter().find(has_it)?))
+            Some((port, case.services.iter().find(publishes_port)?))
         })?;
     draft.set_cause(format!(
         "{} publishes port {} through the routing mesh, which takes it on every node.",

@@ -16,14 +16,15 @@ pub(super) const KIND: Kind = Kind {
 
 /// The numbers of the managers that are reachable, and of all, if none can be spared.
 pub(super) fn without_margin(case: &Case<'_>) -> Option<(usize, usize)> {
-    let all = || case.dump.nodes.iter().filter_map(|node| node.manager_status.as_ref());
-    let reachable = all().filter(|own| own.reachability != "unreachable").count();
-    (all().count() > 1 && reachable <= all().count() / 2 + 1).then_some((reachable, all().count()))
+    let managers = || case.dump.nodes.iter().filter_map(|node| node.manager_status.as_ref());
+    let reachable = managers().filter(|status| status.reachability != "unreachable").count();
+    (managers().count() > 1 && reachable <= managers().count() / 2 + 1)
+        .then_some((reachable, managers().count()))
 }
 
 /// If a manager is unreachable, the row about its node says this.
 pub(super) fn find(case: &Case<'_>) -> Option<Draft> {
-    without_margin(case).filter(|(reachable, all)| reachable == all)?;
+    without_margin(case).filter(|(reachable, managers)| reachable == managers)?;
     let mut draft = KIND.draft(&Vec::new());
     draft.row.level = Level::Warning;
     "The loss of either manager would leave the swarm without a leader.".clone_into(&mut draft.row.text);

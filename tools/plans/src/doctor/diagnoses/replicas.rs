@@ -25,19 +25,19 @@ const PERIOD_MIN: Duration = Duration::from_secs(30);
 pub(super) fn find<'c, 'a>(case: &'c Case<'a>) -> (Vec<Draft>, Vec<&'c ServiceHistory<'a>>) {
     let cluster = case.copy.as_ref().map(|copy| copy.base.fork());
     let (mut groups, mut waiting) = (BTreeMap::new(), Vec::new());
-    let all = case
+    let members = case
         .services
         .iter()
         .flat_map(|service| service.replicas.iter().map(move |replica| (service, replica)));
-    for member in all.filter(|member| is_in_trouble(case, *member)) {
+    for member in members.filter(|member| is_in_trouble(case, *member)) {
         let is_pending =
             member.1.witness().state == TaskState::Pending && member.1.condition != Condition::Ended;
         let nearest =
             cluster.as_ref().filter(|_| is_pending).and_then(|cluster| nearest::of(case, member, cluster));
-        if nearest.as_ref().is_some_and(|own| {
-            own.filter == "ready"
+        if nearest.as_ref().is_some_and(|nearest| {
+            nearest.filter == "ready"
                 && case
-                    .node(&own.node)
+                    .node(&nearest.node)
                     .is_some_and(|node| is_away(node) && node.spec.availability == "active")
         }) {
             waiting.push(member.0);
@@ -55,20 +55,19 @@ pub(super) fn find<'c, 'a>(case: &'c Case<'a>) -> (Vec<Draft>, Vec<&'c ServiceHi
         .values()
         .map(|(kind, nearest, group)| draft(kind, group, nearest.as_ref().zip(cluster.as_ref())))
         .collect();
-    for service in case
-        .services
-        .iter()
-        .filter(|own| own.is_per_node() && !own.is_job() && !own.tasks().any(TaskRecord::is_live))
-    {
+    for service in case.services.iter().filter(|service| {
+        service.is_per_node() && !service.is_job() && !service.tasks().any(TaskRecord::is_live)
+    }) {
         drafts
             .extend(cluster.as_ref().and_then(|cluster| without_nodes(case, service, cluster, &mut waiting)));
     }
-    let is_told = |name: &str| drafts.iter().any(|own| own.row.services.iter().any(|own| own == name));
+    let is_diagnosed =
+        |name: &str| drafts.iter().any(|draft| draft.row.services.iter().any(|service| service == name));
     let slow: Vec<_> = case
         .services
         .iter()
-        .filter(|own| !is_told(own.name()))
-        .filter_map(|own| exits::slow_loop(case, own))
+        .filter(|service| !is_diagnosed(service.name()))
+        .filter_map(|service| exits::slow_loop(case, service))
         .collect();
     drafts.extend(slow);
     waiting.dedup_by_key(|service| service.name());
@@ -102,12 +101,15 @@ fn is_in_trouble<'a>(case: &Case<'a>, (service, replica): Member<'_, 'a>) -> boo
                         && task.state != TaskState::Shutdown
                         && task.class() != Some(ErrorClass::Evicted)
                         && case.allows(service.name(), node) != Some(false)
-                        && case.node(node).is_none_or(|own| own.spec.availability == "active")
+                        && case.node(node).is_none_or(|dumped| dumped.spec.availability == "active")
                 }
                 false => wanted(service).map_or(task.state != TaskState::Shutdown, |count| {
                     count
-                        > service.replicas.iter().filter(|own| own.condition != Condition::Ended).count()
-                            as u64
+                        > service
+                            .replicas
+                            .iter()
+                            .filter(|sibling| sibling.condition != Condition::Ended)
+                            .count() as u64
                 }),
             };
             is_wanted
@@ -130,7 +132,7 @@ fn root_cause<'a>(
     (service, replica): Member<'_, 'a>,
     nearest: Option<&Nearest>,
 ) -> (&'static Kind, String) {
-    let (task, own) = (replica.witness(), service.name().to_owned());
+    let (task, service_name) = (replica.witness(), service.name().to_owned());
     let class = task
         .class()
         .filter(|class| *class >= ErrorClass::Resources && *class != ErrorClass::ManagerUnreachable);
@@ -141,18 +143,20 @@ fn root_cause<'a>(
     }
     let shows_more = case.pasted.is_some() && class.is_some_and(|class| class != ErrorClass::NoContainer);
     match (replica.condition, nearest, class) {
-        (_, Some(Nearest { filter: "", .. }), _) | (Condition::Stuck, None, _) => (stuck::kind(task), own),
+        (_, Some(Nearest { filter: "", .. }), _) | (Condition::Stuck, None, _) => {
+            (stuck::kind(task), service_name)
+        }
         (_, Some(Nearest { filter: "ready", node, .. }), _) => (&filters::UNAVAILABLE, node.clone()),
         (_, Some(Nearest { filter: "constraints", details, node, .. }), _) => {
             (&filters::CONSTRAINTS, format!("{node} {details:?}"))
         }
-        (_, Some(nearest), _) => (filters::kind(nearest.filter), own),
-        (Condition::Starting, ..) => (&restarts::DELAYED, own),
-        (Condition::Ended, ..) if !replica.keeps_failing() && !shows_more => (&restarts::KIND, own),
-        (Condition::Unschedulable, _, None) => (&filters::UNKNOWN, own),
-        (_, _, None) if task.state == TaskState::Complete => (&exits::COMPLETE, own),
+        (_, Some(nearest), _) => (filters::kind(nearest.filter), service_name),
+        (Condition::Starting, ..) => (&restarts::DELAYED, service_name),
+        (Condition::Ended, ..) if !replica.keeps_failing() && !shows_more => (&restarts::KIND, service_name),
+        (Condition::Unschedulable, _, None) => (&filters::UNKNOWN, service_name),
+        (_, _, None) if task.state == TaskState::Complete => (&exits::COMPLETE, service_name),
         (_, _, None) => {
-            (if task.state == TaskState::Rejected { &starts::OTHER } else { &exits::UNKNOWN }, own)
+            (if task.state == TaskState::Rejected { &starts::OTHER } else { &exits::UNKNOWN }, service_name)
         }
         (_, _, Some(class)) => (
             of_error(class),
@@ -177,7 +181,7 @@ fn root_cause<'a>(
                 | FailureScope::Program
                 | FailureScope::Ports
                 | FailureScope::Limits
-                | FailureScope::Container => own,
+                | FailureScope::Container => service_name,
             },
         ),
     }
@@ -193,12 +197,10 @@ fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster
             filters::explain(group, nearest, cluster, &mut draft);
             // A pending task without an error is one that the scheduler has dropped. Only an update replaces it.
             let is_dropped = condition == Condition::Stuck;
-            for own in draft
-                .candidates
-                .iter_mut()
-                .filter(|own| is_dropped && own.commands.iter().all(|words| words[0] != "service"))
-            {
-                own.commands.extend(group.updates("", &["--force"]).commands);
+            for candidate in draft.candidates.iter_mut().filter(|candidate| {
+                is_dropped && candidate.commands.iter().all(|words| words[0] != "service")
+            }) {
+                candidate.commands.extend(group.updates("", &["--force"]).commands);
             }
         }
         (Condition::Starting, ..) => restarts::explain_delay(group, &mut draft),
@@ -209,7 +211,7 @@ fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster
                 &vec![("service", group.service().name().to_owned())],
                 &mut draft,
             );
-            let last = replica.writers().next().and_then(|own| case.node(&own.task.node_id));
+            let last = replica.writers().next().and_then(|writer| case.node(&writer.task.node_id));
             if let Some(node) =
                 last.filter(|node| is_away(node) && super::nodes::successor(case, node).is_none())
             {
@@ -263,8 +265,11 @@ fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster
     }
     if replica.keeps_failing()
         && !task.may_have_run()
-        && let Some(node) =
-            replica.writers().next().filter(|own| own.is_current).and_then(|own| case.node(&own.task.node_id))
+        && let Some(node) = replica
+            .writers()
+            .next()
+            .filter(|writer| writer.is_current)
+            .and_then(|writer| case.node(&writer.task.node_id))
         && (is_away(node) || node.spec.availability != "active")
     {
         draft
@@ -284,13 +289,13 @@ fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster
             image(task)
         ));
         draft.advice = format!("Go back to {old}.");
-        draft
-            .candidates
-            .iter_mut()
-            .for_each(|own| own.commands.push(words(&["service", "update", "--image", old, first.name()])));
+        draft.candidates.iter_mut().for_each(|candidate| {
+            candidate.commands.push(words(&["service", "update", "--image", old, first.name()]))
+        });
     }
-    if let Some(service) =
-        services.iter().find(|own| own.is_paused() || own.is_updating() && !replica.keeps_failing())
+    if let Some(service) = services
+        .iter()
+        .find(|service| service.is_paused() || service.is_updating() && !replica.keeps_failing())
     {
         let whose = if services.len() == 1 {
             "Its update".to_owned()
@@ -340,7 +345,7 @@ fn without_nodes<'c, 'a>(
             list(&service.service.spec.task_template.placement.constraints)
         ));
         let node = case.dump.nodes.iter().min_by_key(|node| {
-            (is_away(node), !service.tasks().any(|own| own.task.node_id == node.id), node.is_manager())
+            (is_away(node), !service.tasks().any(|record| record.task.node_id == node.id), node.is_manager())
         })?;
         draft.candidates = filters::for_constraints(case, &[service], &node.id, cluster).unwrap_or_default();
     }

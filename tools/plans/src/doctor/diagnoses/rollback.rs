@@ -28,11 +28,11 @@ fn old_image<'a>(service: &ServiceHistory<'a>) -> Option<&'a str> {
         .iter()
         .filter_map(|replica| replica.writers().next())
         .min_by_key(|task| (task.is_current, task.age));
-    let spec = writer.map(|own| &own.task.spec).or(service
+    let spec = writer.map(|writer| &writer.task.spec).or(service
         .service
         .previous_spec
         .as_ref()
-        .map(|own| &own.task_template))?;
+        .map(|previous| &previous.task_template))?;
     Some(&*spec.container_spec.image)
         .filter(|old| *old != service.service.spec.task_template.container_spec.image)
 }
@@ -56,29 +56,32 @@ pub(super) fn refuses_data_of(case: &Case<'_>, service: &ServiceHistory<'_>, old
 fn obstacle<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<String> {
     let (name, previous) =
         (service.name(), &service.service.previous_spec.as_ref()?.task_template.container_spec);
-    let files = |own: &'a ContainerSpec| {
-        let secrets = own.secrets.iter().map(|own| ("secret", &own.secret_name, &own.secret_id));
-        secrets.chain(own.configs.iter().map(|own| ("config", &own.config_name, &own.config_id)))
+    let files = |container: &'a ContainerSpec| {
+        let secrets =
+            container.secrets.iter().map(|secret| ("secret", &secret.secret_name, &secret.secret_id));
+        secrets
+            .chain(container.configs.iter().map(|config| ("config", &config.config_name, &config.config_id)))
     };
     let exists = |(kind, name, id): &(&str, &String, &String)| {
         let mut in_use =
-            case.dump.services.iter().flat_map(|own| files(&own.spec.task_template.container_spec));
+            case.dump.services.iter().flat_map(|user| files(&user.spec.task_template.container_spec));
         // One that was created again has another ID.
-        match in_use.find(|own| (own.0, own.1) == (*kind, *name)) {
-            Some(own) => own.2 == *id,
-            None if *kind == "secret" => case.dump.secrets.iter().any(|own| own.name == **name),
-            None => case.dump.configs.iter().any(|own| own.name == **name),
+        match in_use.find(|used| (used.0, used.1) == (*kind, *name)) {
+            Some(used) => used.2 == *id,
+            None if *kind == "secret" => case.dump.secrets.iter().any(|secret| secret.name == **name),
+            None => case.dump.configs.iter().any(|config| config.name == **name),
         }
     };
-    if let Some((kind, file, _)) = files(previous).find(|own| !exists(own)) {
+    if let Some((kind, file, _)) = files(previous).find(|file| !exists(file)) {
         return Some(format!(
             "A rollback of {name} needs its earlier {kind} {file}, which was not found. Create it again, and deploy the file that has worked."
         ));
     }
-    let older = || service.replicas.iter().flat_map(ReplicaHistory::writers).filter(|own| !own.is_current);
+    let older =
+        || service.replicas.iter().flat_map(ReplicaHistory::writers).filter(|writer| !writer.is_current);
     let is_running = older().any(TaskRecord::runs);
-    let mut worked = older().filter(|own| own.runs() || !is_running).peekable();
-    (worked.peek().is_some() && !worked.any(|own| own.is_previous)).then(|| {
+    let mut worked = older().filter(|writer| writer.runs() || !is_running).peekable();
+    (worked.peek().is_some() && !worked.any(|writer| writer.is_previous)).then(|| {
         format!("{name} was changed again since it last worked, so a rollback would not return to that. Deploy the file that has worked.")
     })
 }
@@ -122,17 +125,24 @@ pub(super) fn offer<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, draft: &m
                 Candidate::new(format!("Go back to the image that has worked{unless}."), [command]);
             let present = &service.service.spec.task_template.container_spec;
             let differs = |task: &&TaskRecord<'_>| {
-                let own = &task.task.spec.container_spec;
-                (&own.command, &own.args, &own.env, &own.user, &own.mounts, &own.secrets, &own.configs)
-                    != (
-                        &present.command,
-                        &present.args,
-                        &present.env,
-                        &present.user,
-                        &present.mounts,
-                        &present.secrets,
-                        &present.configs,
-                    )
+                let working = &task.task.spec.container_spec;
+                (
+                    &working.command,
+                    &working.args,
+                    &working.env,
+                    &working.user,
+                    &working.mounts,
+                    &working.secrets,
+                    &working.configs,
+                ) != (
+                    &present.command,
+                    &present.args,
+                    &present.env,
+                    &present.user,
+                    &present.mounts,
+                    &present.secrets,
+                    &present.configs,
+                )
             };
             match running.filter(differs) {
                 Some(_) => candidate.assuming("that works with the other new settings"),
@@ -156,7 +166,7 @@ pub(super) fn offer<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, draft: &m
         });
     }
     let has_error = |classes: &[ErrorClass]| {
-        let mut ends = service.replicas.iter().filter_map(|own| own.ends.first()?.class());
+        let mut ends = service.replicas.iter().filter_map(|replica| replica.ends.first()?.class());
         ends.any(|class| classes.contains(&class))
     };
     let is_registry = has_error(&REGISTRY_ERRORS);

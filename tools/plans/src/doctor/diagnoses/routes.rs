@@ -31,14 +31,15 @@ pub(super) fn find(case: &Case<'_>) -> Vec<Draft> {
     let mut setup = copy.setup.clone();
     known_images::describe(
         &mut setup,
-        &services.iter().map(|own| own.spec.clone()).collect::<Vec<_>>(),
+        &services.iter().map(|service| service.spec.clone()).collect::<Vec<_>>(),
         &|_| false,
     );
     let findings = reach::of_services("", &services, true, &setup, &Unknown::default());
-    let is_present = |own: &ReportedFinding| {
-        own.level == Level::Problem
-            || own.level == Level::Warning
-                && (own.code == proxy_network::KIND.code || no_route::is_about_middleware(own, &services))
+    let is_present = |finding: &ReportedFinding| {
+        finding.level == Level::Problem
+            || finding.level == Level::Warning
+                && (finding.code == proxy_network::KIND.code
+                    || no_route::is_about_middleware(finding, &services))
     };
     let draft = |finding: ReportedFinding| {
         let mut draft = KIND.draft(&Vec::new());
@@ -72,17 +73,20 @@ fn candidate(case: &Case<'_>, name: &str) -> Option<Candidate> {
     let reads = Reviewer::new(label_proxy(&proxy.spec, setup)?, &proxy.spec.task.container)
         .settings()
         .reads_swarm_labels;
-    let shared =
-        proxy.networks.iter().find(|theirs| create.networks.iter().any(|own| own.network == theirs.network));
+    let shared = proxy
+        .networks
+        .iter()
+        .find(|of_proxy| create.networks.iter().any(|attachment| attachment.network == of_proxy.network));
     let named = labels.option("network", reads);
     let users = |network: &String| {
-        existing(setup).filter(|other| other.networks.iter().any(|own| own.network == *network)).count()
+        existing(setup)
+            .filter(|other| other.networks.iter().any(|attachment| attachment.network == *network))
+            .count()
     };
     let network = &shared
-        .or(proxy
-            .networks
-            .iter()
-            .max_by_key(|own| (named.is_some_and(|(_, name)| name == own.network), users(&own.network))))?
+        .or(proxy.networks.iter().max_by_key(|attachment| {
+            (named.is_some_and(|(_, name)| name == attachment.network), users(&attachment.network))
+        }))?
         .network;
     let key = named.map_or_else(|| labels.spelling(reads).key("network"), |(key, _)| key.to_owned());
     let ports = published_ports(&create.spec);
@@ -94,7 +98,7 @@ fn candidate(case: &Case<'_>, name: &str) -> Option<Candidate> {
             format!(
                 "{}={port}",
                 Section::Services
-                    .key(labels.all(Section::Services).next().map_or(name, |(own, _)| own), PORT)
+                    .key(labels.all(Section::Services).next().map_or(name, |(declared, _)| declared), PORT)
             )
         }),
         (!create.spec.annotations.labels.contains_key(ENABLE)).then(|| format!("{ENABLE}=true")),
@@ -104,7 +108,7 @@ fn candidate(case: &Case<'_>, name: &str) -> Option<Candidate> {
         Some(_) if flags.is_empty() => return None,
         Some(_) => words(&[&["service", "update"], &flags[..], &[name]].concat()),
         None => case.update(
-            case.services.iter().find(|own| own.name() == name)?,
+            case.services.iter().find(|service| service.name() == name)?,
             &[&["--network-add", network], &flags[..]].concat(),
         ),
     };

@@ -64,10 +64,10 @@ pub(super) fn explain(group: &Group<'_, '_>, free: Option<&str>, draft: &mut Dra
         draft.row.text +=
             &format!(" {} could take one now, as far as the dump shows.", group.case.hostname(node));
     }
-    let (networks, own) = (&group.case.dump.networks, &group.service().service.spec);
-    let mut attached = networks
-        .iter()
-        .filter(|network| own.task_template.networks.iter().any(|one| one.target == network.id));
+    let (networks, spec) = (&group.case.dump.networks, &group.service().service.spec);
+    let mut attached = networks.iter().filter(|network| {
+        spec.task_template.networks.iter().any(|attachment| attachment.target == network.id)
+    });
     let is_unallocated = |network: &&DumpedNetwork| {
         network.driver.is_empty() || network.driver == "overlay" && network.ipam.config.is_empty()
     };

@@ -26,24 +26,25 @@ pub(super) const KIND: Kind = Kind {
 
 /// A network of a service whose addresses are all taken, with their number. The copy has another ingress network, so this counts in the dump.
 pub(super) fn full<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<(&'a DumpedNetwork, u64)> {
-    let mut own = case.dump.networks.iter().filter(|network| is_attached(case, service, network));
-    own.find_map(|network| {
+    let mut attached = case.dump.networks.iter().filter(|network| is_attached(case, service, network));
+    attached.find_map(|network| {
         let bits = network
             .ipam
             .config
             .iter()
             .filter_map(|pool| 32_u32.checked_sub(pool.subnet.split_once('/')?.1.parse().ok()?));
         let usable: u64 = bits.map(|bits| (1_u64 << bits).saturating_sub(3)).sum();
-        let services: Vec<_> = case.services.iter().filter(|own| is_attached(case, own, network)).collect();
+        let services: Vec<_> =
+            case.services.iter().filter(|member| is_attached(case, member, network)).collect();
         let tasks = services
             .iter()
-            .flat_map(|own| own.tasks())
+            .flat_map(|member| member.tasks())
             .filter(|task| (TaskState::Pending..=TaskState::Running).contains(&task.state));
         let nodes: BTreeSet<_> =
-            tasks.clone().map(|own| &own.task.node_id).filter(|node| !node.is_empty()).collect();
+            tasks.clone().map(|record| &record.task.node_id).filter(|node| !node.is_empty()).collect();
         let nodes = if network.ingress { case.dump.nodes.len() } else { nodes.len() };
         let with_address =
-            services.iter().filter(|own| own.service.spec.endpoint_spec.mode != "dnsrr").count();
+            services.iter().filter(|member| member.service.spec.endpoint_spec.mode != "dnsrr").count();
         (usable > 0 && (tasks.count() + nodes + with_address) as u64 >= usable).then_some((network, usable))
     })
 }
@@ -56,7 +57,13 @@ fn is_attached(case: &Case<'_>, service: &ServiceHistory<'_>, network: &DumpedNe
             .flat_map(|endpoint| &endpoint.ports)
     };
     network.ingress && ports().any(|port| port.publish_mode != PublishMode::Host)
-        || service.service.spec.task_template.networks.iter().any(|own| own.target == network.id)
+        || service
+            .service
+            .spec
+            .task_template
+            .networks
+            .iter()
+            .any(|attachment| attachment.target == network.id)
 }
 
 pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
@@ -79,7 +86,11 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
 pub(super) fn relocation(group: &Group<'_, '_>, network: &DumpedNetwork) -> Option<Candidate> {
     let case = group.case;
     let is_free = |start: &String| {
-        case.dump.networks.iter().flat_map(|own| &own.ipam.config).all(|pool| !pool.subnet.starts_with(start))
+        case.dump
+            .networks
+            .iter()
+            .flat_map(|existing| &existing.ipam.config)
+            .all(|pool| !pool.subnet.starts_with(start))
     };
     let subnet = (200..255).map(|number| format!("10.{number}.")).find(is_free)? + "0.0/22";
     let name = format!("{}-2", network.name);
@@ -92,10 +103,16 @@ pub(super) fn relocation(group: &Group<'_, '_>, network: &DumpedNetwork) -> Opti
     let mut commands = vec![words(
         &[&["network", "create", "-d", "overlay", "--subnet", &subnet], &options[..], &[&name]].concat(),
     )];
-    for service in case.services.iter().filter(|own| is_attached(case, own, network)) {
-        let own = service.service.spec.task_template.networks.iter().filter(|own| own.target == network.id);
-        let attachment = own
-            .flat_map(|own| &own.aliases)
+    for service in case.services.iter().filter(|member| is_attached(case, member, network)) {
+        let attachments = service
+            .service
+            .spec
+            .task_template
+            .networks
+            .iter()
+            .filter(|attachment| attachment.target == network.id);
+        let attachment = attachments
+            .flat_map(|attachment| &attachment.aliases)
             .fold(format!("name={name}"), |all, alias| format!("{all},alias={alias}"));
         commands.push(case.update(service, &["--network-rm", &network.name, "--network-add", &attachment]));
     }

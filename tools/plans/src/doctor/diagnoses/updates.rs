@@ -115,14 +115,14 @@ pub(super) fn find<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<
     if let Some((task, class)) =
         failed.filter(|task| !task.may_have_run()).and_then(|task| Some((task, task.class()?)))
     {
-        let own = kinds::of_error(class).draft(&vec![
+        let of_error = kinds::of_error(class).draft(&vec![
             ("service", service.name().to_owned()),
             ("node", case.hostname(&task.task.node_id)),
             ("image", image(task).to_owned()),
             ("reference", task.task.spec.container_spec.image.clone()),
         ]);
-        resume = format!("{} Then go on with the update.", own.advice);
-        draft.row.causes = own.row.causes;
+        resume = format!("{} Then go on with the update.", of_error.advice);
+        draft.row.causes = of_error.row.causes;
     }
     if service.update == Some(UpdateState::RollbackCompleted) {
         draft.row.level = Level::Warning;

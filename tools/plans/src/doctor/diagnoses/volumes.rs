@@ -55,14 +55,16 @@ const EXPENDABLE: [&str; 3] = ["/var/log", "/var/cache", "/tmp"];
 pub(super) fn find(case: &Case<'_>) -> Vec<Draft> {
     let Some(copy) = &case.copy else { return Vec::new() };
     let cluster = copy.base.fork();
-    let is_writer = |own: &&ServiceHistory<'_>| case.local_mount(own).is_none_or(|mount| !mount.read_only);
-    let lost = case.services.iter().filter(is_writer).filter_map(|own| {
-        own.replicas
+    let is_writer =
+        |service: &&ServiceHistory<'_>| case.local_mount(service).is_none_or(|mount| !mount.read_only);
+    let lost = case.services.iter().filter(is_writer).filter_map(|service| {
+        service
+            .replicas
             .iter()
-            .find_map(|replica| moved(case, own, replica))
-            .or_else(|| pushed_away(case, own))
-            .or_else(|| not_kept(case, own, &cluster))
-            .or_else(|| has_overlapped(case, own))
+            .find_map(|replica| moved(case, service, replica))
+            .or_else(|| pushed_away(case, service))
+            .or_else(|| not_kept(case, service, &cluster))
+            .or_else(|| has_overlapped(case, service))
     });
     two_writers(case, &cluster).into_iter().chain(lost).collect()
 }
@@ -74,24 +76,29 @@ fn two_writers(case: &Case<'_>, cluster: &Cluster) -> Vec<Draft> {
             .and_then(|store| store.task(task))
             .is_some_and(|task| task.status.state == TaskState::Running)
     };
-    let open = cluster.volumes().replicas().filter(|own| {
-        own.certainty == DataCertainty::Declared
-            && runs(own.task)
-            && case.second_writer(own.service) == Some(SecondWriter::Damages)
+    let open = cluster.volumes().replicas().filter(|replica| {
+        replica.certainty == DataCertainty::Declared
+            && runs(replica.task)
+            && case.second_writer(replica.service) == Some(SecondWriter::Damages)
     });
     let mut drafts = Vec::new();
-    for (copy, names) in grouped(open.map(|own| (own.copy, own.service.to_owned())))
+    for (copy, names) in grouped(open.map(|replica| (replica.copy, replica.service.to_owned())))
         .into_iter()
         .filter(|(_, names)| names.len() > 1)
     {
         let names = distinct(names);
         let mut draft = WRITERS
             .draft(&vec![("services", list(&names)), ("volume", Secret::new(&*copy.source).address())]);
-        for service in case.services.iter().filter(|own| names.iter().any(|name| name == own.name())) {
-            let is_there = |own: &&TaskRecord<'_>| {
-                own.runs()
+        for service in case.services.iter().filter(|service| names.iter().any(|name| name == service.name()))
+        {
+            let is_there = |record: &&TaskRecord<'_>| {
+                record.runs()
                     && (copy.host.is_none()
-                        || copy.host == case.copy.as_ref().and_then(|all| all.host(&own.task.node_id)))
+                        || copy.host
+                            == case
+                                .copy
+                                .as_ref()
+                                .and_then(|cluster_copy| cluster_copy.host(&record.task.node_id)))
             };
             draft
                 .row
@@ -110,18 +117,18 @@ fn has_overlapped<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<D
         return None;
     };
     let began = case.age(&service.service.update_status.as_ref()?.started_at).filter(|age| *age < DAY)?;
-    let position = replica.tasks.iter().position(|own| !own.is_current)?;
+    let position = replica.tasks.iter().position(|record| !record.is_current)?;
     let (old, new) = (&replica.tasks[position], &replica.tasks[position.checked_sub(1)?]);
     let has_met = case.second_writer(name) == Some(SecondWriter::Damages)
         && starts_first(case.spec(name)?)
         && old.state == TaskState::Shutdown
         && old.age <= began
         && old.took > old.restart_delay() * 2
-        && old.task.status.container_status.as_ref().is_some_and(|own| !own.container_id.is_empty())
+        && old.task.status.container_status.as_ref().is_some_and(|status| !status.container_id.is_empty())
         && new.may_have_run()
         && (!new.runs() || new.age > old.age)
         && old.task.node_id == new.task.node_id
-        && old.task.spec.container_spec.mounts.iter().any(|own| own.source == mount.source);
+        && old.task.spec.container_spec.mounts.iter().any(|mounted| mounted.source == mount.source);
     let mut draft = has_met.then(|| WRITERS.draft(&Vec::new()))?;
     draft.row.text = format!(
         "The last update of {name} has started a task beside the old one, which may have damaged its data."
@@ -140,28 +147,30 @@ fn has_overlapped<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<D
 /// A database whose task was replaced during the last day, and has got other storage.
 fn not_kept(case: &Case<'_>, service: &ServiceHistory<'_>, cluster: &Cluster) -> Option<Draft> {
     let (name, [replica]) = (service.name(), &service.replicas[..]) else { return None };
-    let (now, before) = (replica.working().filter(|own| own.age < DAY)?, replica.writers().nth(1)?);
+    let (now, before) = (replica.working().filter(|record| record.age < DAY)?, replica.writers().nth(1)?);
     let container = &case.spec(name)?.task.container;
     let behaviour = case.copy.as_ref()?.setup.extensions().data_of(&container.image)?;
     let has_new_folder = behaviour.per_hostname && container.hostname.is_empty();
     known_images::of_reference(image(now)).filter(|known| {
         has_new_folder
-            || !known.is_cache() && behaviour.second_writer.is_some_and(|own| own != SecondWriter::Shares)
+            || !known.is_cache()
+                && behaviour.second_writer.is_some_and(|reaction| reaction != SecondWriter::Shares)
     })?;
-    let data = cluster.volumes().replicas_of(name).find(|own| own.certainty == DataCertainty::Declared)?;
-    let [new, old] = [now, before].map(|own| &own.task.spec.container_spec.mounts);
+    let data =
+        cluster.volumes().replicas_of(name).find(|replica| replica.certainty == DataCertainty::Declared)?;
+    let [new, old] = [now, before].map(|record| &record.task.spec.container_spec.mounts);
     let cause = if matches!(data.copy.storage, Storage::AnonymousVolume | Storage::Container) {
         "No named volume is mounted at its data path, so each new task starts empty.".to_owned()
     } else if has_new_folder {
         "Its data folder is named after the host name of the container, which is new for each task. Set `hostname`.".to_owned()
     } else {
         // A new version that needs its data migrated is given a new volume on purpose.
-        let mount = new.iter().find(|own| *own.source == *data.copy.source && image(now) == image(before))?;
-        let is_back = replica
-            .writers()
-            .skip(1)
-            .any(|own| own.task.spec.container_spec.mounts.iter().any(|one| one.source == mount.source));
-        let earlier = old.iter().find(|own| own.target == mount.target && !is_back)?;
+        let mount =
+            new.iter().find(|mounted| *mounted.source == *data.copy.source && image(now) == image(before))?;
+        let is_back = replica.writers().skip(1).any(|writer| {
+            writer.task.spec.container_spec.mounts.iter().any(|mounted| mounted.source == mount.source)
+        });
+        let earlier = old.iter().find(|mounted| mounted.target == mount.target && !is_back)?;
         format!(
             "It has {} in place of {}. That is fine if you have copied the data.",
             mount.source, earlier.source
@@ -180,9 +189,10 @@ fn pushed_away<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<Draf
     let (name, [replica], mount) = (service.name(), &service.replicas[..], case.local_mount(service)?) else {
         return None;
     };
-    case.second_writer(name).filter(|own| *own != SecondWriter::Shares)?;
-    let (now, last) = (replica.working().filter(|own| own.age < MOVE_AGE_MAX)?, replica.ends.last()?);
-    let is_rejection = |own: &TaskRecord<'_>| !own.may_have_run() && own.task.node_id == last.task.node_id;
+    case.second_writer(name).filter(|reaction| *reaction != SecondWriter::Shares)?;
+    let (now, last) = (replica.working().filter(|record| record.age < MOVE_AGE_MAX)?, replica.ends.last()?);
+    let is_rejection =
+        |record: &TaskRecord<'_>| !record.may_have_run() && record.task.node_id == last.task.node_id;
     if replica.ends.len() <= LOOP_LENGTH_MIN
         || replica.ends.len() + 1 < replica.tasks.len()
         || !replica.ends.iter().all(is_rejection)
@@ -209,27 +219,34 @@ fn moved<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, replica: &ReplicaHis
     if !is_known && EXPENDABLE.iter().any(|folder| Path::new(&mount.target).starts_with(folder)) {
         return None;
     }
-    let (now, host) = (replica.working().filter(|_| is_known || is_volume)?, |own: &TaskRecord<'_>| {
-        case.hostname(&own.task.node_id)
+    let (now, host) = (replica.working().filter(|_| is_known || is_volume)?, |record: &TaskRecord<'_>| {
+        case.hostname(&record.task.node_id)
     });
     let in_use: Vec<String> = case.data_nodes(service).iter().map(|node| case.hostname(node)).collect();
-    let mut all: Vec<_> = replica.writers().collect();
+    let mut writers: Vec<_> = replica.writers().collect();
     // Failures may have pushed the task that has written it out of the history.
     let failed = replica
         .ends
         .last()
-        .filter(|end| all.len() == 1 && replica.tasks.len() > LOOP_LENGTH_MIN + 1 && end.may_have_run());
-    all.extend(failed);
-    all.retain(|own| own.task.spec.container_spec.mounts.iter().any(|own| own.source == mount.source));
-    all.get(all.iter().position(|own| !in_use.contains(&host(own)))?.checked_sub(1)?)
+        .filter(|end| writers.len() == 1 && replica.tasks.len() > LOOP_LENGTH_MIN + 1 && end.may_have_run());
+    writers.extend(failed);
+    writers.retain(|writer| {
+        writer.task.spec.container_spec.mounts.iter().any(|mounted| mounted.source == mount.source)
+    });
+    writers
+        .get(writers.iter().position(|writer| !in_use.contains(&host(writer)))?.checked_sub(1)?)
         .filter(|arrived| arrived.age < MOVE_AGE_MAX)?;
-    let (here, left) =
-        (host(now), distinct(all.iter().rev().map(|own| host(own)).filter(|own| !in_use.contains(own))));
-    let is_back = host(all.last()?) == here;
+    let (here, left) = (
+        host(now),
+        distinct(
+            writers.iter().rev().map(|writer| host(writer)).filter(|hostname| !in_use.contains(hostname)),
+        ),
+    );
+    let is_back = host(writers.last()?) == here;
     if is_back && case.allowed[name].len() == 1 {
         return None;
     }
-    let earlier = all.iter().find(|own| host(own) == left[0])?;
+    let earlier = writers.iter().find(|writer| host(writer) == left[0])?;
     let mut draft = KIND.draft(&vec![
         ("service", name.to_owned()),
         ("node", here.clone()),
@@ -282,7 +299,8 @@ fn moved<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, replica: &ReplicaHis
     }
     if let Some(node) = case.node(&earlier.task.node_id).filter(|_| may_return && service.replicas.len() == 1)
     {
-        let written_by = &previous.map_or(&earlier.task.spec, |own| &own.task_template).container_spec.image;
+        let written_by =
+            &previous.map_or(&earlier.task.spec, |spec| &spec.task_template).container_spec.image;
         let mut candidate = way_back(case, service, node, written_by, &list(&[&left[1..], &[here]].concat()));
         if !is_volume {
             candidate.repair.text.insert_str(0, "Only if the nodes do not share the path: ");
