@@ -17,7 +17,7 @@ pub use crate::model::csv::{QuoteError, csv_fields};
 pub use crate::model::event::{AppliedFault, Event, EventRecord, FaultLog};
 pub use crate::model::fault_kind::FaultKind;
 pub use crate::model::initial_state::{
-    FailureEnd, FailureScope, InitialState, InitialTask, TaskFailure, TaskFlag,
+    FailureEnd, FailureScope, InitialIngress, InitialState, InitialTask, TaskFailure, TaskFlag, is_hostname,
 };
 pub use crate::model::input::{CommandOptions, ImageBehaviour, RunInput};
 pub use crate::model::reserved::{escape_options, user_options};

@@ -16,7 +16,7 @@ use crate::manager::Manager;
 use crate::manager::bootstrap::{PREDEFINED_NETWORKS, ingress_network, predefined_network};
 use crate::manager::dispatcher::{HeartbeatAtStart, SessionAtStart};
 use crate::model::RunInput;
-use crate::model::initial_state::TaskFlag;
+use crate::model::initial_state::{InitialIngress, TaskFlag};
 use crate::model::setup::{HostSetup, InitialService, Start, SwarmPart};
 use crate::model::{
     self, AllocatedSubnet, FactId, HostId, IdMap, Network, NetworkAttachment, NetworkId, Node, NodeId,
@@ -271,18 +271,22 @@ fn store_at_start(
     transaction
         .create_cluster(model::Cluster::new(cluster, Arc::new(setup.settings.cluster.clone())))
         .expect("the store is empty");
-    let ingress = allocated_ingress(transaction.mint_network(), networking.ingress_at_start(members.len()));
-    transaction.create_network(ingress.clone()).expect("the store is empty");
+    // Any other ingress network is added and allocated with the existing objects.
+    let ingress = (setup.initial_state.ingress == InitialIngress::Standard).then(|| {
+        let ingress =
+            allocated_ingress(transaction.mint_network(), networking.ingress_at_start(members.len()));
+        transaction.create_network(ingress.clone()).expect("the store is empty");
+        Arc::new(ingress)
+    });
     for name in PREDEFINED_NETWORKS {
         let network = predefined_network(transaction.mint_network(), name);
         transaction.create_network(network).expect("the names differ");
     }
-    let ingress = Arc::new(ingress);
     for host in members {
         let id = transaction.mint_node();
         let mut node =
             node_at_start(id, *host, &setup.hosts[*host], ready && !setup.initial_state.down.contains(host));
-        node.attachments = vec![ingress_attachment(&ingress, id)];
+        node.attachments = ingress.iter().map(|ingress| ingress_attachment(ingress, id)).collect();
         transaction.create_node(node).expect("the id is new");
     }
     for service in &setup.initial.services {

@@ -2,7 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::setup::Setup;
-use super::{ContainerSpec, FileKind, HostId, ServiceSpec, Task, TaskSpec, TaskState};
+use super::{ContainerSpec, FileKind, HostId, NetworkSpec, ServiceSpec, Task, TaskSpec, TaskState};
 use crate::kernel::SimDuration;
 
 /// What the existing objects of a set-up have no fields for.
@@ -14,6 +14,27 @@ pub struct InitialState {
     pub tasks: BTreeMap<(String, usize), InitialTask>,
     /// How new tasks of existing services fail, by their names. The first that applies counts.
     pub failures: BTreeMap<String, Vec<TaskFailure>>,
+    /// The network of the routing mesh.
+    pub ingress: InitialIngress,
+}
+
+/// The ingress network that a swarm has when a run begins.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum InitialIngress {
+    /// The network that `docker swarm init` creates.
+    #[default]
+    Standard,
+    /// A network with another name, subnet or options.
+    Custom(Box<NetworkSpec>),
+    /// The network was removed, so no service can publish a port in the mesh.
+    Absent,
+}
+
+/// True if a simulated host can have this hostname: up to the length of a DNS name, of letters, digits, `-`, `_` and `.`.
+#[must_use]
+pub fn is_hostname(text: &str) -> bool {
+    (1..=253).contains(&text.len())
+        && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
 }
 
 /// What the managers and the node of an existing task know about it.
@@ -201,8 +222,12 @@ impl FailureScope {
 }
 
 impl InitialState {
-    pub(crate) const NONE: InitialState =
-        InitialState { down: BTreeSet::new(), tasks: BTreeMap::new(), failures: BTreeMap::new() };
+    pub(crate) const NONE: InitialState = InitialState {
+        down: BTreeSet::new(),
+        tasks: BTreeMap::new(),
+        failures: BTreeMap::new(),
+        ingress: InitialIngress::Standard,
+    };
 
     /// How a task fails that starts on a host.
     #[must_use]

@@ -20,6 +20,8 @@ tables! {
         settings: Option<SettingsFile>,
         /// Networks that exist from the start, as `docker network inspect` shows them.
         networks: Vec<YamlNode>,
+        /// The ingress network at the start, written like one of `networks`, or `none`. Default: that of `docker swarm init`.
+        ingress: Option<YamlNode>,
         /// Secrets that exist from the start: a name, or `{ Name: ..., Labels: ... }`.
         secrets: Vec<YamlNode>,
         /// Configs that exist from the start: a name, or `{ Name: ..., Labels: ... }`.

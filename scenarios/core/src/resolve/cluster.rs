@@ -115,7 +115,8 @@ impl ResolvedCluster {
     /// How to correct a name that an earlier host has already.
     fn help_for_duplicate(&self, host: &HostSetup) -> String {
         let earlier = self.hosts.values().find(|earlier| earlier.name == host.name);
-        let hostnames = [Some(host), earlier].into_iter().flatten().filter_map(|one| one.hostname.as_deref());
+        let hostnames =
+            [Some(host), earlier].into_iter().flatten().filter_map(|namesake| namesake.hostname.as_deref());
         match hostnames.into_iter().find(|hostname| self.listed.contains_key(*hostname)) {
             Some(same) => format!(
                 "several hosts are called `{same}`, and the scenario knows them as `{same}`, `{same}-2` and so on; \
@@ -132,7 +133,7 @@ impl ResolvedCluster {
         let zone = reader.given(&file.zone, "zone", Reader::plain_name);
         let mut host = self.plain_host(name.as_deref().unwrap_or_default(), zone.as_deref().unwrap_or(ZONE));
         host.part = part;
-        host.hostname = reader.given(&file.hostname, "hostname", Reader::plain_name);
+        host.hostname = reader.given(&file.hostname, "hostname", read_hostname);
         host.labels = read_labels(reader, &file.labels, "labels");
         host.engine_labels = read_labels(reader, &file.engine_labels, "engine_labels");
         let read = reader.given(&file.cpus, "cpus", unit(units::cpus));
@@ -309,6 +310,14 @@ impl ResolvedCluster {
         let loss = reader.given(loss, "loss", unit(units::percentage));
         Some(LinkSetup { between: (one?, other?), latency, jitter, loss: loss.unwrap_or(Ppm(0)) })
     }
+}
+
+/// Reads a `hostname`, which may be longer than the `name` of a host.
+fn read_hostname(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<String> {
+    if sim_core::internal::is_hostname(text) {
+        return Some(text.to_owned());
+    }
+    reader.invalid(text, at, "hostname", "use up to 253 letters from a to z, digits, `-`, `_` and `.`")
 }
 
 pub(super) fn read_availability(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<Availability> {

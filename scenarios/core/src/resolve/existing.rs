@@ -1,20 +1,22 @@
 //! `cluster`: the networks, secrets, configs and services that a swarm has from the start.
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use docker_api::{FromJson, ReadError, Scalars};
-use sim_core::internal::{FailureEnd, FailureScope, InitialTask, TaskFailure, TaskFlag};
+use sim_core::internal::{FailureEnd, FailureScope, InitialIngress, InitialTask, TaskFailure, TaskFlag};
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ExistingObjects, ExistingService, ExistingTask};
 use sim_core::model::task::NonZeroExit;
-use sim_core::model::{FileKind, FileSpec, ServiceMode, Slot, TaskState, UpdateState};
+use sim_core::model::{FileKind, FileSpec, NetworkSpec, ServiceMode, Slot, TaskState, UpdateState};
+use sim_core::proxy::INGRESS;
 
 use super::cluster::ResolvedCluster;
 use super::names::{self, PlaceNames};
 use super::reader::{HERE, Reader, number, word};
 use crate::api::convert;
 use crate::docker::ReplicaCount;
-use crate::error::Problem;
+use crate::error::{Location, Problem};
 use crate::file::{ClusterFile, FailureFile, ServiceFile, TaskFile, TextOrList, TextOrTable};
 use crate::yaml::{YamlNode, YamlValue};
 
@@ -26,37 +28,98 @@ pub(super) fn resolve(
     file: &ClusterFile,
     cluster: &ResolvedCluster,
 ) -> ExistingObjects {
-    let mut existing = ExistingObjects::default();
-    for (index, node) in file.networks.iter().enumerate() {
-        let key = format!("networks/{index}");
-        if let Some(mut network) = read::<docker_api::NetworkSpec>(reader, node, &key) {
-            // The swarm starts with its own ingress network, and allocates gateways itself.
-            network.ingress = false;
-            network.ipam.iter_mut().flat_map(|ipam| &mut ipam.config).for_each(|pool| pool.gateway.clear());
-            existing.networks.extend(converted(reader, node, &key, convert::network(&network)));
-        }
-    }
+    let mut existing =
+        ExistingObjects { networks: read_networks(reader, file), ..ExistingObjects::default() };
     for (kind, key, files) in
         [(FileKind::Secret, "secrets", &file.secrets), (FileKind::Config, "configs", &file.configs)]
     {
+        let mut names = UniqueNames::default();
         for (index, file) in files.iter().enumerate() {
-            existing.files.extend(read_file(reader, kind, file, &format!("{key}/{index}")));
+            let key = format!("{key}/{index}");
+            let Some(spec) = read_file(reader, kind, file, &key) else { continue };
+            names.add(&spec.annotations.name, reader.place(file.at, &key), reader);
+            existing.files.push(spec);
         }
     }
+    let mut names = UniqueNames::default();
     let mut replicas = ReplicaCount::new(cluster.names.all().count());
     for (index, service) in file.services.iter().enumerate() {
         let key = format!("services/{index}");
         let resolved = reader.within(&key, |reader| read_service(reader, &service.value, cluster));
         let Some(resolved) = resolved else { continue };
+        let at = reader.place(service.value.spec.at, &format!("{key}/spec"));
+        names.add(&resolved.create.spec.annotations.name, at.clone(), reader);
         // A rollback makes the previous spec the current one.
         let counted =
             resolved.previous.iter().try_for_each(|previous| ReplicaCount::new(1).insert(&previous.spec));
         if let Err(exceeded) = counted.and_then(|()| replicas.insert(&resolved.create.spec)) {
-            reader.exceed(reader.place(service.value.spec.at, &format!("{key}/spec")), exceeded);
+            reader.exceed(at, exceeded);
         }
         existing.services.push(resolved);
     }
     existing
+}
+
+/// The names of the objects of one kind, in lower case, as the store of a manager compares them.
+#[derive(Default)]
+struct UniqueNames(BTreeSet<String>);
+
+impl UniqueNames {
+    /// Adds a name, and reports an error if it is taken.
+    fn add(&mut self, name: &str, at: Location, reader: &mut Reader<'_>) {
+        if !self.0.insert(name.to_lowercase()) {
+            let problem = Problem::Refused(format!("the name `{}` is taken", name.escape_debug()));
+            let help = "rename or remove one of the two. A swarm has the networks `bridge`, `host` and, unless `cluster.ingress` replaces it, `ingress`";
+            reader.fail(at, problem, help);
+        }
+    }
+}
+
+/// Returns the networks under `networks`, and puts the one under `ingress` into the extensions.
+fn read_networks(reader: &mut Reader<'_>, file: &ClusterFile) -> Vec<NetworkSpec> {
+    let mut names = UniqueNames(["bridge", "host"].map(str::to_owned).into());
+    match &file.ingress {
+        None => {
+            names.0.insert(INGRESS.to_owned());
+        }
+        Some(YamlNode { value: YamlValue::Text(text), .. }) if text == "none" => {
+            reader.extensions.initial_state.ingress = InitialIngress::Absent;
+        }
+        Some(node) => {
+            if let Some(mut network) = read_network(reader, node, "ingress") {
+                network.ingress = true;
+                if network.annotations.name.is_empty() {
+                    INGRESS.clone_into(&mut network.annotations.name);
+                }
+                let at = reader.place(node.at, "ingress");
+                if network.driver() != "overlay" {
+                    reader.fail(
+                        at.clone(),
+                        Problem::Contradiction("the ingress network must be an overlay"),
+                        "leave out `Driver`",
+                    );
+                }
+                names.add(&network.annotations.name, at, reader);
+                reader.extensions.initial_state.ingress = InitialIngress::Custom(Box::new(network));
+            }
+        }
+    }
+    let mut networks = Vec::new();
+    for (index, node) in file.networks.iter().enumerate() {
+        let key = format!("networks/{index}");
+        let Some(network) = read_network(reader, node, &key) else { continue };
+        names.add(&network.annotations.name, reader.place(node.at, &key), reader);
+        networks.push(network);
+    }
+    networks
+}
+
+fn read_network(reader: &mut Reader<'_>, node: &YamlNode, key: &str) -> Option<NetworkSpec> {
+    let mut network: docker_api::NetworkSpec = read(reader, node, key)?;
+    // Only the key `ingress` makes an ingress network, and the swarm allocates gateways itself.
+    network.ingress = false;
+    network.ipam.iter_mut().flat_map(|ipam| &mut ipam.config).for_each(|pool| pool.gateway.clear());
+    converted(reader, node, key, convert::network(&network))
 }
 
 /// Reads a value of the Docker Engine API.
@@ -118,7 +181,7 @@ fn read_file(reader: &mut Reader<'_>, kind: FileKind, node: &YamlNode, key: &str
     }
 }
 
-/// Its platforms are only kept if they exclude a host.
+/// Reads the spec of a service. Its platforms are only kept if they exclude a host.
 fn read_spec(
     reader: &mut Reader<'_>,
     node: &YamlNode,
@@ -186,6 +249,11 @@ fn read_task(
         TextOrTable::Table(table) => (&table.value, table.at),
     };
     let slot = reader.given(slot, "slot", number("slot", u64::from(u32::MAX)));
+    if let (ServiceMode::Replicated { .. }, Some(0)) | (ServiceMode::Global, Some(1..)) = (spec.mode, slot) {
+        let problem = Problem::Contradiction("the slot does not fit the mode of the service");
+        let help = "replicas have slots from 1, and the tasks of a global service have none";
+        return reader.reject(&reader.place(at, "slot"), problem, help);
+    }
     let states = [New, Pending, Assigned, Running, Complete, Shutdown, Failed, Rejected]
         .map(|state| (state.name(), state));
     let state = reader.given(state, "state", word("task state", &states)).unwrap_or(Running);
@@ -235,7 +303,7 @@ fn read_failure(reader: &mut Reader<'_>, file: &FailureFile, names: &PlaceNames)
     let end = match (reader.given(state, "state", word("task state", &states))?, NonZeroExit::of(&error)) {
         (TaskState::Rejected, _) => FailureEnd::Rejected(error),
         (TaskState::Complete, _) => exit(0, false),
-        (_, Some(own)) => exit(own.code, own.unhealthy),
+        (_, Some(status)) => exit(status.code, status.unhealthy),
         (_, None) => FailureEnd::NotStarted(error),
     };
     let scopes = FailureScope::ALL.map(|scope| (scope.name(), scope));

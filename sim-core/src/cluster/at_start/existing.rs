@@ -8,10 +8,11 @@ use crate::manager::allocator::{AllocatorStep, Need, NewAllocator, write};
 use crate::manager::api::existing_spec;
 use crate::model::RunInput;
 use crate::model::command::ServiceCreate;
+use crate::model::initial_state::InitialIngress;
 use crate::model::setup::{ExistingObjects, ExistingService, ExistingTask};
 use crate::model::{
-    File, HostId, JobStatus, Meta, Network, NodeId, ObjectId, Service, ServiceSpec, Task, TaskState,
-    TaskStatus, UpdateStatus,
+    File, HostId, JobStatus, Meta, Network, NetworkSpec, NodeId, ObjectId, Service, ServiceSpec, Task,
+    TaskState, TaskStatus, UpdateStatus,
 };
 use crate::protocol::Effects;
 use crate::store::{Store, Transaction};
@@ -23,7 +24,8 @@ const PRESENT_SPEC: u64 = 1;
 /// Adds the objects. Nodes are numbered in the order of `members`.
 pub(super) fn add(setup: &RunInput, members: &[HostId], seed: u64, store: &mut Store, effects: &mut Effects) {
     let existing = &setup.initial.existing;
-    if *existing == ExistingObjects::default() {
+    let networks = networks_in_allocation_order(setup);
+    if *existing == ExistingObjects::default() && networks.is_empty() {
         return;
     }
     let nth_node = |name: &str, number: u32| {
@@ -39,11 +41,18 @@ pub(super) fn add(setup: &RunInput, members: &[HostId], seed: u64, store: &mut S
         store.apply(&changes);
     };
     commit(store, &mut |transaction| {
-        for spec in &existing.networks {
+        // A set-up may ask for an object that the swarm has already, such as the ingress network.
+        for &spec in &networks {
+            if transaction.store().network_by_name(&spec.annotations.name).is_some() {
+                continue;
+            }
             let network = Network::new(transaction.mint_network(), spec.clone());
             transaction.create_network(network).expect("networks have different names");
         }
         for spec in &existing.files {
+            if transaction.store().file_by_name(spec.kind, &spec.annotations.name).is_some() {
+                continue;
+            }
             let id = transaction.mint_file();
             let file = File { id, meta: Meta::default(), spec: Arc::new(spec.clone()) };
             transaction.create_file(file).expect("files of a kind have different names");
@@ -90,6 +99,17 @@ pub(super) fn add(setup: &RunInput, members: &[HostId], seed: u64, store: &mut S
         });
     }
     effects.task_flags.extend(flags);
+}
+
+/// The existing networks and a custom ingress network. That comes first if it asks for a subnet, and otherwise last,
+/// so that it neither loses its subnet to another network nor takes one away.
+fn networks_in_allocation_order(setup: &RunInput) -> Vec<&NetworkSpec> {
+    let mut networks: Vec<&NetworkSpec> = setup.initial.existing.networks.iter().collect();
+    if let InitialIngress::Custom(ingress) = &setup.initial_state.ingress {
+        let index = if ingress.subnets.is_empty() { networks.len() } else { 0 };
+        networks.insert(index, ingress);
+    }
+    networks
 }
 
 fn add_service(

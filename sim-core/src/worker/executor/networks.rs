@@ -7,6 +7,7 @@ use std::sync::Arc;
 use super::endpoints::overlays;
 use super::{Executor, ExecutorHost};
 use crate::kernel::SortedMap;
+use crate::model::initial_state::InitialIngress;
 use crate::model::network::{BRIDGE_SUBNET, GATEWAY_SUBNET};
 use crate::model::{Network, NetworkAttachment, NetworkId, Subnet, Task, TaskId, TaskState};
 
@@ -91,12 +92,17 @@ impl ExecutorHost {
     pub(super) fn overlaps_a_bridge(&self, task: &Task) -> bool {
         overlays(task).flat_map(|attachment| attachment.network.subnets()).any(|subnet| {
             let mut bridges = [BRIDGE_SUBNET, GATEWAY_SUBNET].into_iter();
-            bridges.any(|bridge| bridge.overlaps(subnet) && !self.has_tasks_from_the_start(bridge))
+            bridges.any(|bridge| bridge.overlaps(subnet) && !self.is_in_use_from_the_start(bridge))
         })
     }
 
-    /// True if tasks run in this range at the start. The bridges of such a cluster must have other subnets.
-    fn has_tasks_from_the_start(&self, range: Subnet) -> bool {
+    /// True if tasks or the routing mesh use this range at the start. The bridges of such a cluster must have other subnets.
+    fn is_in_use_from_the_start(&self, range: Subnet) -> bool {
+        if let InitialIngress::Custom(ingress) = &self.setup.initial_state.ingress
+            && ingress.subnets.iter().any(|request| request.subnet.overlaps(range))
+        {
+            return true;
+        }
         let existing = &self.setup.initial.existing;
         let running = existing
             .services
