@@ -2,10 +2,12 @@
 //!
 //! [`Dump::read`] takes any number of files, each with one JSON document or several in a row. What the simulation does not
 //! know is named in [`Dump::remarks`], never dropped in silence.
+mod adjust;
 mod defaults;
 mod engine;
 mod errors;
 mod history;
+mod ingress;
 mod objects;
 mod pasted;
 mod read;
@@ -26,13 +28,14 @@ pub use self::secrets::remove::Values;
 /// What only the other crates of swarm-sim use. Nothing here is promised to programs.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::adjust::adjustments;
     pub use crate::engine::LocalEngine;
     pub use crate::errors::{ErrorClass, readable_error};
     pub use crate::history::{Condition, ReplicaHistory, ServiceHistory, TaskRecord, histories, is_away};
-    pub use crate::objects::time;
+    pub use crate::objects::{VXLAN_OPTION, node_names, time, unused_name};
     pub use crate::pasted::{Pasted, is_docker_output};
-    pub use crate::read::read_with_engine;
-    pub use crate::scenario::{cpus, node_names, with_node_reference};
+    pub use crate::read::{MARK, read_with_engine};
+    pub use crate::scenario::{cpus, with_node_reference};
     pub use crate::secrets::*;
 }
 
@@ -52,6 +55,7 @@ pub struct Dump {
     /// Its configs; the content is empty if the dump does not have it.
     pub configs: Vec<api::ConfigSpec>,
     /// The heartbeat period in nanoseconds and the number of ended tasks that each slot keeps, if the dump has them.
+    /// `ingress` is 0 if the dump lists all networks of the swarm, and none is an ingress network.
     pub settings: BTreeMap<String, i64>,
     /// When it was made, as far as its newest object tells.
     pub taken_at: Option<SystemTime>,

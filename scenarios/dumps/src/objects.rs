@@ -1,4 +1,5 @@
 //! The objects of a dump: the parts of the Engine API's objects that a scenario needs.
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, SystemTime};
 
 use docker_api::{
@@ -6,6 +7,9 @@ use docker_api::{
 };
 use stacks::Timestamp;
 use stacks::api::{Ipam, ServiceSpec, TaskSpec};
+
+/// The option in which a swarm shows the VXLAN IDs that it has given to a network.
+pub const VXLAN_OPTION: &str = "com.docker.network.driver.overlay.vxlanid_list";
 
 docker_api::released_forms! {
     /// A node.
@@ -79,4 +83,32 @@ impl DumpedTask {
 pub fn time(text: &str) -> Option<SystemTime> {
     let nanos = Timestamp::parse_flag(&text.replacen(' ', "T", 1))?.unix_nanos();
     SystemTime::UNIX_EPOCH.checked_add(Duration::from_nanos(nanos.try_into().ok()?))
+}
+
+/// The names of nodes in the scenario, by their IDs: their simplified hostnames, with a number if that name is taken.
+#[must_use]
+pub fn node_names(nodes: &[DumpedNode]) -> BTreeMap<&str, String> {
+    // Scenarios reserve two names, and have a zone called `default`.
+    let mut taken = BTreeSet::from(["all", "self", "default"].map(str::to_owned));
+    let mut names = BTreeMap::new();
+    for node in nodes {
+        let is_allowed = |c: &char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.');
+        let hostname: String = node.description.hostname.chars().filter(is_allowed).take(50).collect();
+        let name =
+            unused_name(if hostname.is_empty() { "node" } else { &hostname }, |name| taken.contains(name));
+        taken.insert(name.clone());
+        names.insert(node.id.as_str(), name);
+    }
+    names
+}
+
+/// The first of `NAME`, `NAME-2`, `NAME-3` and so on that is not taken.
+pub fn unused_name(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
+    let mut candidate = name.to_owned();
+    let mut number = 1;
+    while is_taken(&candidate) {
+        number += 1;
+        candidate = format!("{name}-{number}");
+    }
+    candidate
 }

@@ -10,6 +10,9 @@ use super::objects::time;
 use super::syntax::{self, HOW_TO};
 use super::{Dump, DumpError, DumpFile, DumpedNetwork, DumpedService};
 
+/// The first key of the first object that `swarm-sim dump` writes. Its value is the version of the format.
+pub const MARK: &str = "SwarmSimDump";
+
 /// The state of reading the files of a dump.
 #[derive(Default)]
 struct Reading<'a> {
@@ -19,6 +22,12 @@ struct Reading<'a> {
     indices: BTreeMap<String, usize>,
     file: &'a str,
     unknown: BTreeSet<String>,
+    /// True if a file was written by `swarm-sim dump`.
+    has_mark: bool,
+    /// True if a file has the output of `docker info`.
+    has_info: bool,
+    /// True if a file has the output of `docker network inspect`.
+    has_networks: bool,
 }
 
 impl Dump {
@@ -51,6 +60,10 @@ pub fn read_with_engine(files: &[DumpFile]) -> Result<(Dump, LocalEngine), DumpE
         for document in syntax::documents(file)? {
             reading.document(normalized(document))?;
         }
+    }
+    // Files with only some of the commands of `swarm-sim dump` often have only the networks of one stack.
+    if reading.has_mark || reading.has_info && reading.has_networks {
+        super::ingress::note_complete_network_list(&mut reading.dump);
     }
     let Reading { mut dump, engine, unknown, .. } = reading;
     dump.remarks.extend(unknown);
@@ -110,11 +123,14 @@ impl Reading<'_> {
             let node: Node = self.typed(Value::Object(fields))?;
             put(&mut self.dump.nodes, &mut self.indices, node.into(), |node| &node.id);
         } else if has("Scope") && has("Driver") {
+            self.has_networks = true;
             let object = Value::Object(fields);
             self.engine.read_peers(&object);
             let network: Network = self.typed(object)?;
             put(&mut self.dump.networks, &mut self.indices, network.into(), |network| &network.id);
         } else if has("Swarm") && has("ServerVersion") {
+            self.has_info = true;
+            self.has_mark |= has(MARK);
             let mut object = Value::Object(fields);
             self.engine.read_info(&object);
             self.info(object["Swarm"].take())?;

@@ -15,8 +15,10 @@ use stacks::api;
 
 use self::services::{ServiceWriter, platform};
 use super::Dump;
+use super::adjust::{adjust, needs_node_addresses};
 use super::history::{Condition, ServiceHistory, histories, is_away};
-use super::objects::{DumpedNode, DumpedService};
+use super::ingress::Ingress;
+use super::objects::{DumpedNetwork, DumpedNode, DumpedService, VXLAN_OPTION, node_names, unused_name};
 use super::secrets::proxies::Readers;
 use super::secrets::remove::{self, Values};
 
@@ -39,7 +41,7 @@ impl Dump {
     #[must_use]
     pub fn to_scenario(&self, values: Values) -> Imported {
         if values == Values::Keep {
-            return self.write(None);
+            return self.clone().write(None);
         }
         let readers = Readers::of(self);
         let mut imported = remove::from_all_but_specs(self, &readers).write(Some(&readers));
@@ -58,12 +60,17 @@ impl Dump {
         imported
     }
 
-    /// With `readers`, specs lose the values that may be secret.
-    fn write(&self, readers: Option<&Readers>) -> Imported {
-        let services = histories(self);
-        let plain = self.write_with(&services, readers, &BTreeSet::new());
-        released_replicas(&plain.text, &services)
-            .map_or(plain, |stuck| self.write_with(&services, readers, &stuck))
+    /// Adjusts the dump and writes its scenario. With `readers`, specs lose the values that may be secret.
+    fn write(mut self, readers: Option<&Readers>) -> Imported {
+        let adjustments = adjust(&mut self);
+        self.remarks.extend(adjustments);
+        let services = histories(&self);
+        let first_attempt = self.write_with(&services, readers, &BTreeSet::new());
+        // Replicas that wait in the dump must go on waiting, even if nothing that is simulated is in their way.
+        match released_replicas(&first_attempt.text, &services) {
+            Some(stuck) => self.write_with(&services, readers, &stuck),
+            None => first_attempt,
+        }
     }
 
     fn write_with(
@@ -83,40 +90,20 @@ impl Dump {
             stuck,
             running: services.iter().flat_map(ServiceHistory::tasks).filter(|record| record.runs()).collect(),
         };
-        let constraints =
-            self.services.iter().flat_map(|service| &service.spec.task_template.placement.constraints);
-        let has_addresses = constraints
-            .flat_map(|text| Constraint::parse(text))
-            .any(|constraint| constraint.key().eq_ignore_ascii_case("node.ip"));
-        let mut cluster = Map::new();
-        let of_role = |is_manager: bool| -> Vec<Value> {
-            let nodes = self.nodes.iter().filter(|node| node.is_manager() == is_manager);
-            nodes.map(|node| node_table(node, &writer.nodes[node.id.as_str()], has_addresses)).collect()
-        };
-        let (managers, workers) = (of_role(true), of_role(false));
-        if self.nodes.is_empty() {
-            remarks.push("the dump has no nodes: one manager was added, which runs all tasks".to_owned());
-            cluster.insert("managers".to_owned(), 1.into());
-        } else if managers.is_empty() {
-            remarks.push("the dump has no manager: one was added, which runs no tasks".to_owned());
-            let manager = json!({ "name": "manager-1", "availability": "drain" });
-            cluster.insert("managers".to_owned(), json!([manager]));
-        } else {
-            cluster.insert("managers".to_owned(), managers.into());
-        }
-        cluster.insert("workers".to_owned(), workers.into());
-        if !self.settings.is_empty() {
-            let setting = |(name, value): (&String, &i64)| match name.as_str() {
-                "heartbeat" => (name.clone(), format!("{value}ns").into()),
-                _ => (name.clone(), (*value).into()),
-            };
-            cluster.insert("settings".to_owned(), Value::Object(self.settings.iter().map(setting).collect()));
+        let mut cluster = self.host_tables(&writer.nodes, &mut remarks);
+        let settings = self.settings_table();
+        if !settings.is_empty() {
+            cluster.insert("settings".to_owned(), settings.into());
         }
         let with_ipv6 = self.networks.iter().filter(|network| network.ipam.config.iter().any(is_ipv6));
         for network in with_ipv6.filter(|network| network.scope == "swarm") {
             remarks.push(format!("{}: IPv6 subnets are not simulated and were left out", network.name));
         }
-        cluster.insert("networks".to_owned(), self.network_tables().into());
+        let ordinary = self.networks.iter().filter(|network| network.scope == "swarm" && !network.ingress);
+        cluster.insert("networks".to_owned(), ordinary.map(network_table).collect());
+        if let Some(ingress) = self.ingress_table() {
+            cluster.insert("ingress".to_owned(), ingress);
+        }
         let [secrets, configs] = self.known_files();
         cluster.insert("secrets".to_owned(), secrets.into());
         cluster.insert("configs".to_owned(), configs.into());
@@ -144,26 +131,49 @@ impl Dump {
         )
     }
 
-    fn network_tables(&self) -> Vec<Value> {
-        let networks = self.networks.iter().filter(|network| network.scope == "swarm" && !network.ingress);
-        let tables = networks.map(|network| {
-            let mut options = network.options.clone();
-            options.remove("com.docker.network.driver.overlay.vxlanid_list");
-            let driver = Some(network.driver.clone()).filter(|driver| driver != "overlay");
-            let mut ipam = network.ipam.clone();
-            ipam.config.retain(|pool| !is_ipv6(pool));
-            let has_ranges = !ipam.config.is_empty() || !matches!(ipam.driver.as_str(), "" | "default");
-            json!(api::NetworkSpec {
-                name: network.name.clone(),
-                driver: driver.unwrap_or_default(),
-                options,
-                labels: network.labels.clone(),
-                ipam: has_ranges.then_some(ipam),
-                internal: network.internal,
-                attachable: network.attachable,
-            })
-        });
-        tables.collect()
+    /// The keys `managers` and `workers`. `names` are the names of the nodes by their IDs.
+    fn host_tables(&self, names: &BTreeMap<&str, String>, remarks: &mut Vec<String>) -> Map<String, Value> {
+        let has_addresses = needs_node_addresses(self);
+        let of_role = |is_manager: bool| -> Value {
+            let nodes = self.nodes.iter().filter(|node| node.is_manager() == is_manager);
+            nodes.map(|node| node_table(node, &names[node.id.as_str()], has_addresses)).collect()
+        };
+        let managers = if self.nodes.is_empty() {
+            remarks.push("the dump has no nodes: one manager was added, which runs all tasks".to_owned());
+            1.into()
+        } else if self.nodes.iter().any(DumpedNode::is_manager) {
+            of_role(true)
+        } else {
+            remarks.push("the dump has no manager: one was added, which runs no tasks".to_owned());
+            let name = unused_name("manager-1", |name| names.values().any(|taken| taken == name));
+            json!([{ "name": name, "availability": "drain" }])
+        };
+        Map::from_iter([("managers".to_owned(), managers), ("workers".to_owned(), of_role(false))])
+    }
+
+    fn settings_table(&self) -> Map<String, Value> {
+        let mut table = Map::new();
+        for (name, value) in self.settings.iter().filter(|(name, _)| *name != super::ingress::COUNT_KEY) {
+            table.insert(
+                name.clone(),
+                if name == "heartbeat" { format!("{value}ns").into() } else { (*value).into() },
+            );
+        }
+        table
+    }
+
+    /// The value of the key `ingress`. None if the default fits.
+    fn ingress_table(&self) -> Option<Value> {
+        match Ingress::of(self) {
+            Ingress::Standard => None,
+            Ingress::Custom(network) => Some(network_table(network)),
+            Ingress::Unlisted => {
+                let is_taken =
+                    |name: &str| self.networks.iter().any(|network| network.name.eq_ignore_ascii_case(name));
+                Some(json!({ "Name": unused_name("ingress", is_taken) }))
+            }
+            Ingress::Absent => Some("none".into()),
+        }
     }
 
     /// The secrets and the configs of the dump, and those that services refer to. A bare one is only its name.
@@ -209,28 +219,27 @@ fn pull_times(services: &[ServiceHistory<'_>]) -> Map<String, Value> {
     slow.map(|(image, took)| (image.to_owned(), json!({ "pull": time(took - USUAL_START_MS) }))).collect()
 }
 
-fn is_ipv6(pool: &api::IpamPool) -> bool {
-    pool.subnet.contains(':')
+/// A network as a scenario has it: without its IPv6 subnets, its VXLAN IDs and values that are the default.
+fn network_table(network: &DumpedNetwork) -> Value {
+    let mut options = network.options.clone();
+    options.remove(VXLAN_OPTION);
+    let driver = Some(network.driver.clone()).filter(|driver| driver != "overlay");
+    let mut ipam = network.ipam.clone();
+    ipam.config.retain(|pool| !is_ipv6(pool));
+    let has_ranges = !ipam.config.is_empty() || !matches!(ipam.driver.as_str(), "" | "default");
+    json!(api::NetworkSpec {
+        name: network.name.clone(),
+        driver: driver.unwrap_or_default(),
+        options,
+        labels: network.labels.clone(),
+        ipam: has_ranges.then_some(ipam),
+        internal: network.internal,
+        attachable: network.attachable,
+    })
 }
 
-/// The names of nodes in the scenario: their hostnames, with a number if several have the same one.
-#[must_use]
-pub fn node_names(nodes: &[DumpedNode]) -> BTreeMap<&str, String> {
-    let mut taken = BTreeSet::new();
-    let mut names = BTreeMap::new();
-    for node in nodes {
-        let is_allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.');
-        let hostname = node.description.hostname.chars().filter(|c| is_allowed(*c)).take(50);
-        let hostname = Some(hostname.collect::<String>()).filter(|name| !name.is_empty());
-        let hostname = hostname.unwrap_or_else(|| "node".to_owned());
-        let numbered = (2..).map(|number| format!("{hostname}-{number}"));
-        let is_free = |name: &String| !taken.contains(name) && name != "all" && name != "self";
-        let name =
-            std::iter::once(hostname.clone()).chain(numbered).find(is_free).expect("numbers never end");
-        taken.insert(name.clone());
-        names.insert(node.id.as_str(), name);
-    }
-    names
+fn is_ipv6(pool: &api::IpamPool) -> bool {
+    pool.subnet.contains(':')
 }
 
 fn node_table(node: &DumpedNode, name: &str, has_address: bool) -> Value {

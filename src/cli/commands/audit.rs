@@ -33,6 +33,7 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
     arguments.scenarios.iter().try_for_each(|folder| files::check_folder(folder, "the scenarios"))?;
     let variables = EnvFiles::read(&arguments.env_file)?.variables()?;
     let (dump, engine) = dump(&files, arguments)?.unzip();
+    dump.iter().for_each(super::import::print_adjustments);
     options.engine = engine.unwrap_or_default();
     let bar = progress::bar(0, "{pos} trials, {elapsed}");
     let work = || {

@@ -23,9 +23,14 @@ pub(crate) fn run(arguments: &ImportArguments) -> Result<ExitStatus, CliError> {
     Ok(ExitStatus::Passed)
 }
 
-/// Reads the files of a dump, or standard input if there are none.
+/// Reads the files of a dump, or standard input if there are none, and prints how its simulated copy differs.
 pub(crate) fn read_dump(files: &[String]) -> Result<Dump, CliError> {
-    parse_dump(&read_files(files)?)
+    parse_dump(&read_files(files)?).inspect(print_adjustments)
+}
+
+/// Prints a remark for each value of a dump that its simulated copy cannot have.
+pub(super) fn print_adjustments(dump: &Dump) {
+    scenarios::dump::internal::adjustments(dump).iter().for_each(|remark| output::print_remark(remark));
 }
 
 pub(super) fn read_files(files: &[String]) -> Result<Vec<DumpFile>, CliError> {

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use scenarios::api::convert;
 use scenarios::dump::Dump;
-use scenarios::dump::internal::{self, Addresses, LocalEngine};
+use scenarios::dump::internal::{self, Addresses, LocalEngine, MARK};
 use serde_json::{Value, json};
 
 pub use self::digest::{Digests, KEY_VARIABLE};
@@ -18,8 +18,6 @@ pub(crate) use self::recognize::{has_digest, recognize, take_unknown};
 pub(crate) use self::unchanged::{adopt_defaults, name_predefined_networks};
 use crate::calls;
 
-/// The first key of the first object. Its value is the version of the format.
-const MARK: &str = "SwarmSimDump";
 /// How far into a file the mark is looked for. A formatter may have indented it.
 const MARK_BYTES_MAX: usize = 128;
 

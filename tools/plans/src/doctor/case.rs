@@ -5,7 +5,7 @@ use std::time::Duration;
 use reports::WritableMount;
 use scenarios::advice::internal::is_migration;
 use scenarios::dump::internal::{
-    Condition, LocalEngine, Pasted, ReplicaHistory, ServiceHistory, TaskRecord, histories, time,
+    Condition, LocalEngine, Pasted, ReplicaHistory, ServiceHistory, TaskRecord, adjustments, histories, time,
 };
 use scenarios::dump::{Dump, DumpedNode};
 use scenarios::known_images;
@@ -71,7 +71,8 @@ impl<'a> Case<'a> {
     pub(super) fn is_whole(&self) -> bool {
         self.pasted.is_none()
             && self.dump.nodes.iter().any(DumpedNode::is_manager)
-            && (!self.dump.tasks.is_empty() || !self.dump.settings.is_empty())
+            && (!self.dump.tasks.is_empty()
+                || ["history", "heartbeat"].iter().any(|key| self.dump.settings.contains_key(*key)))
     }
 
     pub(super) fn caveats(&self) -> Vec<String> {
@@ -79,7 +80,7 @@ impl<'a> Case<'a> {
             self.engine.is_manager && self.engine.state == "active" && self.engine.error.is_empty();
         let caveat = match self.pasted {
             Some(_) => "This follows from the text alone. On a manager, `swarm-sim doctor` reads the whole cluster and tries repairs.".to_owned(),
-            None if self.copy.is_some() => return Vec::new(),
+            None if self.copy.is_some() => return adjustments(self.dump).iter().map(|remark| format!("Note: {remark}.")).collect(),
             None if self.is_whole() => "No repair was tried, because the cluster cannot be simulated: `swarm-sim run DUMP` says why.".to_owned(),
             None if !self.dump.nodes.is_empty() || !self.services.is_empty() || is_sound_manager => "The input lacks nodes, services or tasks: `swarm-sim dump` writes them all.".to_owned(),
             None if self.engine.is_manager || self.engine.state != "active" => "Nodes and services cannot be read here until this is repaired.".to_owned(),
