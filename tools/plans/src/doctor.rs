@@ -9,7 +9,10 @@ mod diagnoses;
 mod doubts;
 mod draft;
 mod group;
+mod shell;
 mod trial;
+
+use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use scenarios::dump::Dump;
 use scenarios::dump::internal::{LocalEngine, Pasted, node_names};
@@ -103,12 +106,22 @@ impl Checkup {
     /// Examines a dump, and tries repairs. `tick` is called after each row.
     #[must_use]
     pub fn of_dump(dump: &Dump, engine: &LocalEngine, tick: &(dyn Fn() + Sync)) -> Self {
-        Self::of(&Case::of_dump(dump, engine), TRIED_ROWS_MAX, tick)
+        Self::with_copy(dump, engine, TRIED_ROWS_MAX, tick)
     }
 
-    /// The same without trials.
+    /// Examines a dump without trying repairs.
     pub(crate) fn untried(dump: &Dump) -> Self {
-        Self::of(&Case::of_dump(dump, &LocalEngine::default()), 0, &|| ())
+        Self::with_copy(dump, &LocalEngine::default(), 0, &|| ())
+    }
+
+    /// Examines a dump with a simulated copy of its cluster. If that panics, the dump alone still gives diagnoses.
+    fn with_copy(dump: &Dump, engine: &LocalEngine, tried_rows_max: usize, tick: &(dyn Fn() + Sync)) -> Self {
+        let examine = || Self::of(&Case::of_dump(dump, engine), tried_rows_max, tick);
+        catch_unwind(AssertUnwindSafe(examine)).unwrap_or_else(|_| {
+            let mut checkup = Self::of(&Case::plain(dump, engine), 0, &|| ());
+            checkup.caveats.push(trial::INTERNAL_ERROR.to_owned());
+            checkup
+        })
     }
 
     /// Examines what was pasted from a terminal.
@@ -185,7 +198,8 @@ impl Checkup {
             .filter(|service| !is_diagnosed(service.name()) && diagnoses::is_paused_at_end(service));
         caveats.extend(paused.filter(|service| service.tasks().any(|task| task.runs())).map(|service| {
             let name = crate::words::plain(service.name());
-            format!("The update of {name} is marked as paused, but all its tasks have the new spec. `docker service ps {name}` shows which have failed.")
+            let operand = shell::operand(service.name(), "SERVICE");
+            format!("The update of {name} is marked as paused, but all its tasks have the new spec. `docker service ps {operand}` shows which have failed.")
         }));
         let is_of_stack = |name: &String| {
             case.spec(name).is_some_and(|spec| spec.annotations.labels.contains_key(STACK_LABEL))

@@ -1,5 +1,6 @@
 //! The docker commands of repairs.
 use scenarios::dump::internal::ServiceHistory;
+use sim_core::internal::is_hostname;
 
 use super::case::Case;
 use crate::specs::starts_first;
@@ -9,14 +10,12 @@ pub(super) fn words(words: &[&str]) -> Vec<String> {
 }
 
 impl<'a> Case<'a> {
-    /// What commands call a node: its hostname, or its ID if several have that.
+    /// What commands call the node with this ID: its hostname, or the ID if the hostname is ambiguous or no plain word.
     pub(super) fn argument(&self, node: &str) -> String {
         let name = self.hostname(node);
-        if self.dump.nodes.iter().filter(|other| other.description.hostname == name).count() == 1 {
-            name
-        } else {
-            node.to_owned()
-        }
+        let is_unique =
+            self.dump.nodes.iter().filter(|other| other.description.hostname == name).count() == 1;
+        if is_unique && is_hostname(&name) && !name.starts_with('-') { name } else { node.to_owned() }
     }
 
     /// The constraint that only this node meets.

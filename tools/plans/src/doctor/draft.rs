@@ -1,9 +1,8 @@
 //! A row before its repairs are tried.
 use scenarios::dump::internal::ErrorClass;
-use scenarios::shell::quote_for_terminal;
 use sim_core::model::Setup;
 
-use super::{Cause, Diagnosis, Repair, Topic};
+use super::{Cause, Diagnosis, Repair, Topic, shell};
 use crate::findings::Level;
 use crate::inputs::users::Route;
 
@@ -15,7 +14,8 @@ pub(super) struct Kind {
     pub(super) errors: &'static [ErrorClass],
     /// What is wrong, in a sentence.
     pub(super) text: &'static str,
-    /// The most likely first, each with the command that checks it, or nothing.
+    /// The most likely first, each with the command that checks it, or nothing. A command that begins with `ssh HOST` is
+    /// written without quotes, and split at its spaces.
     pub(super) causes: &'static [(&'static str, &'static str)],
     /// What to do in general.
     pub(super) advice: &'static str,
@@ -58,13 +58,13 @@ pub(super) struct Candidate {
 impl Kind {
     pub(super) fn draft(&self, values: &Values) -> Draft {
         let cause = |(text, check): &(&str, &str)| Cause {
-            text: fill(text, values, str::to_owned),
-            check: (!check.is_empty()).then(|| fill(check, values, quote_for_terminal)),
+            text: fill_text(text, values),
+            check: (!check.is_empty()).then(|| fill_command(check, values)),
         };
         let row = Diagnosis {
             code: self.code,
             level: Level::Problem,
-            text: fill(self.text, values, str::to_owned),
+            text: fill_text(self.text, values),
             evidence: Vec::new(),
             causes: self.causes.iter().map(cause).collect(),
             repairs: Vec::new(),
@@ -75,29 +75,47 @@ impl Kind {
             callers: Vec::new(),
             hides_failure: false,
         };
-        Draft { row, advice: fill(self.advice, values, str::to_owned), candidates: Vec::new() }
+        Draft { row, advice: fill_text(self.advice, values), candidates: Vec::new() }
     }
 }
 
-fn fill(template: &str, values: &Values, write: fn(&str) -> String) -> String {
+/// Fills the placeholders of a sentence.
+fn fill_text(template: &str, values: &Values) -> String {
+    fill(template, values, |value, placeholder| if value.is_empty() { placeholder } else { value }.to_owned())
+}
+
+/// Fills the placeholders of a command, so that it is safe to paste.
+fn fill_command(template: &str, values: &Values) -> String {
+    let Some(remote) = template.strip_prefix("ssh ") else { return fill(template, values, shell::operand) };
+    let fill_word =
+        |word| fill(word, values, |value, placeholder| shell::or_placeholder(value, placeholder).to_owned());
+    let words: Vec<String> = remote.split(' ').map(fill_word).collect();
+    shell::ssh(&words[0], &words[1..])
+}
+
+/// Replaces each `{name}` by what `write` makes of its value, which is empty if unknown, and of the general word for it.
+fn fill(template: &str, values: &Values, write: fn(&str, &str) -> String) -> String {
     let mut parts = template.split('{');
-    let first = parts.next().unwrap_or_default().to_owned();
-    parts.fold(first, |text, part| {
-        match part.split_once('}').filter(|(name, _)| name.bytes().all(|byte| byte.is_ascii_lowercase())) {
-            Some((name, rest)) => {
-                let value =
-                    values.iter().find(|(placeholder, value)| *placeholder == name && !value.is_empty());
-                let general = || match name {
-                    "services" => "a service".to_owned(),
-                    "nodes" => "a node".to_owned(),
-                    "images" => "an image".to_owned(),
-                    _ => name.to_uppercase(),
-                };
-                text + &value.map_or_else(general, |(_, value)| write(value)) + rest
-            }
-            None => text + "{" + part,
-        }
-    })
+    let mut text = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let placeholder =
+            part.split_once('}').filter(|(name, _)| name.bytes().all(|byte| byte.is_ascii_lowercase()));
+        let Some((name, rest)) = placeholder else {
+            // The brace belongs to a Go template.
+            text.extend(["{", part]);
+            continue;
+        };
+        let value = values.iter().find(|(key, _)| *key == name).map_or("", |(_, value)| value);
+        let general = match name {
+            "services" => "a service".to_owned(),
+            "nodes" => "a node".to_owned(),
+            "images" => "an image".to_owned(),
+            _ => name.to_uppercase(),
+        };
+        text += &write(value, &general);
+        text += rest;
+    }
+    text
 }
 
 impl Draft {

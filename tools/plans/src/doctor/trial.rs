@@ -1,13 +1,13 @@
 //! Tries the candidates of a row on the copy of the cluster.
 use std::collections::BTreeSet;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use reports::plural;
 use scenarios::Cluster;
 use scenarios::advice::internal::is_harm;
 use scenarios::cluster::secs;
 use scenarios::dump::internal::{Condition, ServiceHistory, TaskRecord, node_names, with_node_reference};
-use scenarios::shell::quote_for_terminal;
-
+use scenarios::shell::quote;
 use sim_core::kernel::SimDuration;
 use sim_core::model::{DataCertainty, NodeState, Setup, TaskState, UpdateOrder, UpdateState};
 
@@ -15,7 +15,7 @@ use super::case::Case;
 use super::copy::{self, allowed_hosts};
 use super::doubts::{self, may_be_dropped, waits};
 use super::draft::{Candidate, Draft};
-use super::{Diagnosis, Repair};
+use super::{Diagnosis, Repair, shell};
 use crate::inputs::users::Route;
 use crate::specs::{restart_delay, stop_grace_period};
 use crate::trial::exits::{WAIT_MAX, time_to_fail_check};
@@ -33,6 +33,9 @@ const POLLS: u64 = 6;
 /// In how many orders of the replicas a repair must work, where that can matter.
 const TIE_SEEDS: u64 = 8;
 
+/// What the user reads after a panic in the simulation.
+pub(super) const INTERNAL_ERROR: &str = "The simulation has failed with an internal error, so some repairs were not tried. Please report that with the dump.";
+
 /// Why a candidate is not advised.
 enum Rejection {
     Useless,
@@ -40,69 +43,105 @@ enum Rejection {
     Unsafe(String, String),
 }
 
-/// The row with the repairs that have worked, or else with the general advice.
-pub(super) fn finish(
-    case: &Case<'_>,
-    Draft { mut row, advice, candidates }: Draft,
-    tries: bool,
-) -> Diagnosis {
-    let (tries, mut data_risks) = (tries && case.copy.is_some() && !candidates.is_empty(), Vec::new());
+/// Turns a draft into its row, with the repairs that have worked on the copy, or else with the general advice.
+pub(super) fn finish(case: &Case<'_>, draft: Draft, may_try: bool) -> Diagnosis {
+    let Draft { mut row, advice, mut candidates } = draft;
+    if !may_try || case.copy.is_none() {
+        candidates.clear();
+    }
+    let has_trials = !candidates.is_empty();
     let services: Vec<String> =
         row.services.iter().filter(|name| !row.callers.contains(name)).cloned().collect();
     let doubts = doubts::of(case, &services, &mut row);
-    for mut candidate in candidates.into_iter().filter(|_| tries) {
+    let mut data_risks = Vec::new();
+    let mut has_panicked = false;
+    for candidate in candidates {
         if row.repairs.len() == REPAIRS_MAX {
             break;
         }
-        let mut result = run_in_all_orders(case, &services, &candidate);
-        while let Err(Rejection::Unsafe(name, why)) = &result {
-            data_risks.push(why.clone());
-            if !add_pin(case, name, &mut candidate) {
-                break;
-            }
-            result = run_in_all_orders(case, &services, &candidate);
+        // Each trial has its own fork of the copy, so a panic spoils no other trial.
+        let trial = || try_candidate(case, &services, candidate, &doubts, &mut data_risks);
+        match catch_unwind(AssertUnwindSafe(trial)) {
+            Ok(repair) => row.repairs.extend(repair),
+            Err(_) => has_panicked = true,
         }
-        if result.is_ok() {
-            result = replace_dropped(case, &services, &mut candidate).map_or(result, Ok);
-        }
-        let goes_back =
-            candidate.commands.iter().flatten().any(|word| word == "rollback" || word == "--image");
-        doubts.iter().filter(|_| !goes_back).for_each(|clause| candidate.also_assume(clause));
-        row.repairs.extend(result.ok().map(|tried| candidate.into_repair(tried)));
+    }
+    if has_panicked {
+        row.notes.push(INTERNAL_ERROR.to_owned());
+    } else if has_trials && row.repairs.is_empty() && data_risks.is_empty() {
+        row.notes.push("Nothing that was tried on the copy was enough by itself.".to_owned());
     }
     if row.repairs.is_empty() {
-        let is_useless = tries && data_risks.is_empty();
-        row.notes.extend(
-            is_useless.then(|| "Nothing that was tried on the copy was enough by itself.".to_owned()),
-        );
-        // General advice could start a service anywhere, too.
-        let is_free = |service: &&ServiceHistory<'_>| {
-            let is_down = matches!(&service.replicas[..], [replica] if replica.working().is_none());
-            is_down && (case.missing_pin(service).is_some() || !case.earlier_data_nodes(service).is_empty())
-        };
-        let affected =
-            case.services.iter().filter(|service| services.iter().any(|name| name == service.name()));
-        data_risks.extend(affected.filter(is_free).map(|service| where_data_is(case, service)));
+        data_risks.extend(risks_of_general_advice(case, &services));
         row.notes.extend(distinct(data_risks));
-        row.repairs.extend((!advice.is_empty()).then(|| Repair { text: advice, ..Repair::default() }));
+        if !advice.is_empty() {
+            row.repairs.push(Repair { text: advice, ..Repair::default() });
+        }
     }
-    let causes = row.causes.iter_mut().flat_map(|cause| cause.check.iter_mut().chain([&mut cause.text]));
-    let repairs = row.repairs.iter_mut().flat_map(|repair| {
-        repair
-            .commands
-            .iter_mut()
-            .chain(&mut repair.assumption)
-            .chain(&mut repair.tried)
-            .chain([&mut repair.text])
-    });
-    row.evidence
-        .iter_mut()
-        .chain(&mut row.notes)
-        .chain([&mut row.text])
-        .chain(causes)
-        .chain(repairs)
-        .for_each(|text| *text = plain(text));
+    remove_control_characters(&mut row);
     row
+}
+
+/// Returns the repair for a candidate that works. One that endangers data adds to `data_risks`, and is tried again with a pin.
+/// `doubts` become assumptions of the repair.
+fn try_candidate(
+    case: &Case<'_>,
+    services: &[String],
+    mut candidate: Candidate,
+    doubts: &[String],
+    data_risks: &mut Vec<String>,
+) -> Option<Repair> {
+    let outcome = loop {
+        match run_in_all_orders(case, services, &candidate) {
+            Ok(outcome) => break outcome,
+            Err(Rejection::Useless) => return None,
+            Err(Rejection::Unsafe(service, risk)) => {
+                data_risks.push(risk);
+                if !add_pin(case, &service, &mut candidate) {
+                    return None;
+                }
+            }
+        }
+    };
+    let outcome = replace_dropped(case, services, &mut candidate).unwrap_or(outcome);
+    // The doubts are about the present spec.
+    let goes_back = candidate.commands.iter().flatten().any(|word| word == "rollback" || word == "--image");
+    if !goes_back {
+        doubts.iter().for_each(|clause| candidate.also_assume(clause));
+    }
+    Some(candidate.into_repair(outcome))
+}
+
+/// Says where the data is for each single replica that is down, and that untried advice could start on another node.
+fn risks_of_general_advice(case: &Case<'_>, services: &[String]) -> Vec<String> {
+    let mut risks = Vec::new();
+    for service in case.services.iter().filter(|service| services.iter().any(|name| name == service.name())) {
+        let is_down = matches!(&service.replicas[..], [replica] if replica.working().is_none());
+        if is_down && (case.missing_pin(service).is_some() || !case.earlier_data_nodes(service).is_empty()) {
+            risks.push(where_data_is(case, service));
+        }
+    }
+    risks
+}
+
+/// Keeps the names in a dump from sending escape sequences or line breaks to the terminal.
+fn remove_control_characters(row: &mut Diagnosis) {
+    let mut texts = vec![&mut row.text];
+    texts.extend(&mut row.evidence);
+    texts.extend(&mut row.notes);
+    for cause in &mut row.causes {
+        texts.push(&mut cause.text);
+        texts.extend(&mut cause.check);
+    }
+    for repair in &mut row.repairs {
+        texts.push(&mut repair.text);
+        texts.extend(&mut repair.commands);
+        texts.extend(&mut repair.assumption);
+        texts.extend(&mut repair.tried);
+    }
+    for text in texts {
+        *text = plain(text);
+    }
 }
 
 fn run_in_all_orders(
@@ -171,7 +210,11 @@ impl Candidate {
         let shown = |word: &String| {
             if self.stand_in.as_ref() == Some(word) { "NODE".to_owned() } else { word.clone() }
         };
-        let lines = self.pins.iter().chain(&self.commands).map(|words| line(words.iter().map(shown)));
+        let lines = self
+            .pins
+            .iter()
+            .chain(&self.commands)
+            .map(|words| shell::docker(&words.iter().map(shown).collect::<Vec<_>>()));
         let commands = self.repair.commands.iter().cloned().chain(lines).collect();
         Repair { tried: Some(tried), commands, ..self.repair }
     }
@@ -185,8 +228,9 @@ fn depends_on_order(case: &Case<'_>, services: &[String]) -> bool {
     })
 }
 
+/// The command line for the simulated docker client.
 fn line(words: impl Iterator<Item = String>) -> String {
-    words.fold("docker".to_owned(), |line, word| format!("{line} {}", quote_for_terminal(&word)))
+    words.fold("docker".to_owned(), |line, word| format!("{line} {}", quote(&word)))
 }
 
 /// What a candidate achieves. None if that is nothing, or if it takes tasks from other services.
@@ -372,4 +416,24 @@ fn where_data_is<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> String {
         service.name(),
         list(&nodes)
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use scenarios::dump::DumpFile;
+    use scenarios::dump::internal::read_with_engine;
+
+    use super::*;
+
+    #[test]
+    fn a_trial_that_panics_leaves_the_diagnosis_untried() {
+        let contents = include_bytes!("../../../../examples/pending-tasks.json").to_vec();
+        let (dump, engine) = read_with_engine(&[DumpFile { name: String::new(), contents }]).unwrap();
+        let case = Case::of_dump(&dump, &engine);
+        let mut draft = crate::doctor::diagnoses::all(&case).remove(0);
+        draft.candidates = vec![Candidate::new("Fail.", []).changing(|_| panic!("on purpose"))];
+        let row = finish(&case, draft, true);
+        assert_eq!(row.notes[0], INTERNAL_ERROR);
+        assert!(matches!(&row.repairs[..], [Repair { tried: None, .. }]), "{row:?}");
+    }
 }

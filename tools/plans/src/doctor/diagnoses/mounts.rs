@@ -1,10 +1,9 @@
 //! Mounts that a node cannot make.
 use scenarios::dump::internal::{ErrorClass, TaskRecord, is_away};
-use scenarios::shell::quote_for_terminal;
 
 use crate::doctor::draft::{Draft, Kind};
 use crate::doctor::group::Group;
-use crate::doctor::{Cause, Topic};
+use crate::doctor::{Cause, Topic, shell};
 use crate::words::list_with;
 
 pub(super) const BIND: Kind = Kind {
@@ -56,13 +55,10 @@ pub(super) fn sources(task: &TaskRecord<'_>) -> Vec<String> {
 pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
     let (sources, nodes) = (sources(group.task()), group.nodes());
     let Some(node) = nodes.first().filter(|_| !sources.is_empty()) else { return };
-    let paths: Vec<String> =
-        sources.iter().map(|source| quote_for_terminal(&quote_for_terminal(source))).collect();
+    let mut listing = vec!["ls", "-ld"];
+    listing.extend(sources.iter().map(|source| shell::or_placeholder(source, "PATH")));
     let text = format!("{} does not exist there, and Swarm does not create it.", list_with(&sources, "or"));
-    draft.row.causes = vec![Cause {
-        text,
-        check: Some(format!("ssh {} ls -ld {}", quote_for_terminal(node), paths.join(" "))),
-    }];
+    draft.row.causes = vec![Cause { text, check: Some(shell::ssh(node, &listing)) }];
     let (case, service) = (group.case, group.service().name());
     let untried = case.dump.nodes.iter().filter(|node| {
         // Managers are drained for good, and a row about a task that has run names its node.

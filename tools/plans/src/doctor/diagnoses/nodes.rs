@@ -2,14 +2,13 @@
 use reports::plural;
 use scenarios::dump::DumpedNode;
 use scenarios::dump::internal::{ErrorClass, ServiceHistory, is_away};
-use scenarios::shell::quote_for_terminal;
 use sim_core::model::TaskState;
 
 use super::{leader, quorum};
 use crate::doctor::case::{Case, capitalized};
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Candidate, Draft, Kind};
-use crate::doctor::{Cause, Topic};
+use crate::doctor::{Cause, Topic, shell};
 use crate::findings::Level;
 use crate::words::{age, grouped, list, quoted};
 
@@ -77,8 +76,7 @@ fn of_lost<'a>(case: &Case<'a>, lost: &[&DumpedNode], waiting: &[&ServiceHistory
     ];
     let mut draft = KIND.draft(&values);
     if first.manager_status.is_some() && !is_unreachable(first) {
-        let check =
-            Some(format!("ssh {} journalctl -u docker -n 50", quote_for_terminal(&case.hostname(&first.id))));
+        let check = Some(shell::ssh(&case.hostname(&first.id), &["journalctl", "-u", "docker", "-n", "50"]));
         draft.row.causes = vec![Cause {
             text: format!(
                 "{} is listed as a working manager, but its agent has not reported to the leader. Its log says why.",
@@ -88,7 +86,7 @@ fn of_lost<'a>(case: &Case<'a>, lost: &[&DumpedNode], waiting: &[&ServiceHistory
         }];
         "If that lasts, restart its engine, as long as the other managers have a quorum without it or it is the only one.".clone_into(&mut draft.advice);
     } else if first.status.state == "ready" {
-        let check = Some(format!("nc -zv {} 2377", quote_for_terminal(&address(first))));
+        let check = Some(format!("nc -zv {} 2377", shell::operand(&address(first), "ADDRESS")));
         draft.row.causes.pop();
         draft
             .row

@@ -15,7 +15,7 @@ pub(super) const KIND: Kind = Kind {
         ("Port 7946 is closed between them.", "nc -zv {address} 7946"),
         (
             "The node advertises an address that the others cannot reach, or has only just failed or joined.",
-            "ssh {node} docker info --format '{{.Swarm.NodeAddr}}'",
+            "ssh {node} docker info --format {{.Swarm.NodeAddr}}",
         ),
     ],
     advice: "Open 7946/tcp, 7946/udp and 4789/udp between all nodes. If the peer is still missing after some minutes, restart its engine, which restarts its containers.",

@@ -1,10 +1,9 @@
 //! Images that a node cannot pull.
 use scenarios::dump::internal::ErrorClass;
-use scenarios::shell::quote_for_terminal;
 
-use crate::doctor::Topic;
 use crate::doctor::draft::{Draft, Kind};
 use crate::doctor::group::{Group, image, registry};
+use crate::doctor::{Topic, shell};
 
 pub(super) const NOT_FOUND: Kind = Kind {
     code: "image-not-found",
@@ -119,7 +118,10 @@ pub(super) fn explain(group: &Group<'_, '_>, class: ErrorClass, draft: &mut Draf
             "they allow the pull",
             &["--with-registry-auth"],
         );
-        login.repair.commands.push(format!("docker login {}", quote_for_terminal(registry(group.task()))));
+        login
+            .repair
+            .commands
+            .push(format!("docker login {}", shell::operand(registry(group.task()), "REGISTRY")));
         draft.candidates.push(login);
     }
     // A service keeps the digest that its tag had when it was deployed.

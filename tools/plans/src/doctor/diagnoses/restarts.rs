@@ -2,13 +2,12 @@
 use reports::counted;
 use scenarios::advice::internal::is_migration;
 use scenarios::dump::internal::ErrorClass;
-use scenarios::shell::quote_for_terminal;
 use sim_core::model::{RestartCondition, TaskState};
 
 use crate::doctor::case::{Case, DAY};
 use crate::doctor::draft::{Draft, Kind};
 use crate::doctor::group::{Group, Member};
-use crate::doctor::{Cause, Topic};
+use crate::doctor::{Cause, Topic, shell};
 use crate::findings::Level;
 use crate::specs::restart_policy;
 use crate::words::age;
@@ -77,7 +76,7 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
     }
     let (Some(text), Some(spec)) = (reason(group), case.spec(service.name())) else { return };
     let check = (task.state != TaskState::Shutdown && !task.is_on_lost_node)
-        .then(|| format!("docker service logs --tail 30 {}", quote_for_terminal(service.name())));
+        .then(|| format!("docker service logs --tail 30 {}", shell::operand(service.name(), "SERVICE")));
     draft.row.causes = vec![Cause {
         text: if check.is_some() { text + " Its log may say why it has ended." } else { text },
         check,

@@ -1,8 +1,8 @@
 //! Networks without a free address.
 use std::collections::BTreeSet;
 
-use scenarios::dump::DumpedNetwork;
-use scenarios::dump::internal::{ErrorClass, ServiceHistory};
+use scenarios::dump::internal::{ErrorClass, ServiceHistory, VXLAN_OPTION, unused_name};
+use scenarios::dump::{Dump, DumpedNetwork};
 use sim_core::model::{PublishMode, TaskState};
 
 use crate::doctor::Topic;
@@ -10,7 +10,8 @@ use crate::doctor::case::Case;
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Candidate, Draft, Kind};
 use crate::doctor::group::Group;
-use crate::words::list;
+use crate::dump::{Digests, has_digest, with_digests};
+use crate::words::{distinct, list, variable_name};
 
 pub(super) const KIND: Kind = Kind {
     code: "subnet-full",
@@ -24,7 +25,7 @@ pub(super) const KIND: Kind = Kind {
     advice: "Run fewer tasks on it, or move its services to a network with a larger subnet.",
 };
 
-/// A network of a service whose addresses are all taken, with their number. The copy has another ingress network, so this counts in the dump.
+/// A network of a service whose addresses are all taken in the dump, with the number of its usable addresses.
 pub(super) fn full<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<(&'a DumpedNetwork, u64)> {
     let mut attached = case.dump.networks.iter().filter(|network| is_attached(case, service, network));
     attached.find_map(|network| {
@@ -93,30 +94,69 @@ pub(super) fn relocation(group: &Group<'_, '_>, network: &DumpedNetwork) -> Opti
             .all(|pool| !pool.subnet.starts_with(start))
     };
     let subnet = (200..255).map(|number| format!("10.{number}.")).find(is_free)? + "0.0/22";
-    let name = format!("{}-2", network.name);
-    let options = [
-        (network.attachable, "--attachable"),
-        (network.internal, "--internal"),
-        (network.options.contains_key("encrypted"), "--opt=encrypted"),
-    ];
-    let options: Vec<&str> = options.into_iter().filter_map(|(has, flag)| has.then_some(flag)).collect();
-    let mut commands = vec![words(
-        &[&["network", "create", "-d", "overlay", "--subnet", &subnet], &options[..], &[&name]].concat(),
-    )];
+    let name = unused_name(&network.name, |name| {
+        case.dump.networks.iter().any(|existing| existing.name.eq_ignore_ascii_case(name))
+    });
+    let mut create = words(&["network", "create", "-d", "overlay", "--subnet", &subnet]);
+    let mut left_out = copy_settings(network, &mut create);
+    create.push(name.clone());
+    let mut commands = vec![create];
     for service in case.services.iter().filter(|member| is_attached(case, member, network)) {
-        let attachments = service
+        let mut fields = vec![format!("name={name}")];
+        for attachment in service
             .service
             .spec
             .task_template
             .networks
             .iter()
-            .filter(|attachment| attachment.target == network.id);
-        let attachment = attachments
-            .flat_map(|attachment| &attachment.aliases)
-            .fold(format!("name={name}"), |all, alias| format!("{all},alias={alias}"));
-        commands.push(case.update(service, &["--network-rm", &network.name, "--network-add", &attachment]));
+            .filter(|attachment| attachment.target == network.id)
+        {
+            fields.extend(attachment.aliases.iter().map(|alias| format!("alias={alias}")));
+            for option in attachment.driver_opts.keys() {
+                left_out.push(format!("the driver option {} of {}", variable_name(option), service.name()));
+            }
+        }
+        commands
+            .push(case.update(service, &["--network-rm", &network.name, "--network-add", &fields.join(",")]));
     }
-    let text = "Move its services to a new network with a large subnet. Their tasks are replaced, and cannot all reach each other meanwhile. Let each command finish before the next.";
+    let mut text = "Move its services to a new network with a large subnet. Their tasks are replaced, and cannot all reach each other meanwhile. Let each command finish before the next.".to_owned();
+    if !left_out.is_empty() {
+        text += &format!(
+            " First add to the commands what is concealed or not simulated, as `docker inspect` shows it: {}.",
+            distinct(left_out).join(", ")
+        );
+    }
     let candidate = group.assumed(text, "nothing else uses that subnet or names the old network", &[]);
     Some(Candidate { commands, ..candidate })
+}
+
+/// Adds the flags to `network create` that give a new network the settings of an old one, except for its IPv4 subnets and VXLAN IDs.
+/// Returns the settings that it leaves out, because their values may be secret or cannot be tried.
+fn copy_settings(network: &DumpedNetwork, create: &mut Vec<String>) -> Vec<String> {
+    create.extend(network.attachable.then(|| "--attachable".to_owned()));
+    create.extend(network.internal.then(|| "--internal".to_owned()));
+    // The answers of an engine have all values in clear text. Only those that a dump would show are printed.
+    let concealed =
+        with_digests(Dump { networks: vec![network.clone()], ..Dump::default() }, &Digests::numbered());
+    let mut left_out = Vec::new();
+    for (option, value) in network.options.iter().filter(|(option, _)| *option != VXLAN_OPTION) {
+        let shown = concealed.networks[0].options.get(option);
+        // The overlay driver ignores the value of `encrypted`.
+        if option == "encrypted" || value.is_empty() && shown.is_some() {
+            create.push(format!("--opt={option}"));
+        } else if shown == Some(value) && !has_digest(value) {
+            create.push(format!("--opt={option}={value}"));
+        } else {
+            left_out.push(format!("the option {}", variable_name(option)));
+        }
+    }
+    let labels = network.labels.keys().filter(|label| !label.starts_with("com.docker."));
+    left_out.extend(labels.map(|label| format!("the label {}", variable_name(label))));
+    if network.ipam.config.iter().any(|pool| pool.subnet.contains(':')) {
+        left_out.push("`--ipv6` with a new subnet".to_owned());
+    }
+    if !matches!(network.ipam.driver.as_str(), "" | "default") {
+        left_out.push("the IPAM driver".to_owned());
+    }
+    left_out
 }

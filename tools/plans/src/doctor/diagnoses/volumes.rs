@@ -3,18 +3,17 @@ use std::path::Path;
 
 use scenarios::dump::DumpedNode;
 use scenarios::dump::internal::{ReplicaHistory, Secret, ServiceHistory, TaskRecord, is_away};
-use scenarios::shell::quote_for_terminal;
 use scenarios::{Cluster, known_images};
 use sim_core::internal::LOOP_LENGTH_MIN;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::{DataCertainty, Storage, TaskState};
 
 use super::rollback;
-use crate::doctor::Topic;
 use crate::doctor::case::{Case, DAY, MOVE_AGE_MAX};
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Candidate, Draft, Kind};
 use crate::doctor::group::image;
+use crate::doctor::{Topic, shell};
 use crate::findings::Level;
 use crate::specs::starts_first;
 use crate::words::{distinct, grouped, list};
@@ -266,10 +265,9 @@ fn moved<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, replica: &ReplicaHis
             "{name} has run on a node that was removed. Unless {here} is the same host, it lacks the data from then."
         );
         draft.row.causes[0].check = is_volume.then(|| {
-            format!(
-                "ssh {} docker volume inspect {}",
-                quote_for_terminal(&here),
-                quote_for_terminal(&quote_for_terminal(&mount.source))
+            shell::ssh(
+                &here,
+                &["docker", "volume", "inspect", shell::or_placeholder(&mount.source, "VOLUME")],
             )
         });
         "If data is missing, export what was written since, and restore the rest from the old host or a backup.".clone_into(&mut draft.advice);
@@ -279,14 +277,12 @@ fn moved<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, replica: &ReplicaHis
         "Stop the writers, and back up the volumes of all replicas. Do not pin the whole service, which would move the others: make each replica a service, pinned to the node with its data.".clone_into(&mut draft.advice);
     }
     if mount.source.contains("{{") {
-        draft.row.causes[0].check = Some(format!("ssh {} docker volume ls", quote_for_terminal(&left[0])));
+        draft.row.causes[0].check = Some(shell::ssh(&left[0], &["docker", "volume", "ls"]));
     }
     if !is_volume {
-        draft.row.causes[0].check = Some(format!(
-            "ssh {} findmnt -T {}",
-            quote_for_terminal(&here),
-            quote_for_terminal(&quote_for_terminal(&Secret::new(mount.place(setup).1).address()))
-        ));
+        let path = Secret::new(mount.place(setup).1).address();
+        draft.row.causes[0].check =
+            Some(shell::ssh(&here, &["findmnt", "-T", shell::or_placeholder(&path, "PATH")]));
     }
     let previous = service.node_before_update(replica).and(service.service.previous_spec.as_ref());
     let may_return = case.allows(name, &earlier.task.node_id) == Some(true)
