@@ -1,7 +1,10 @@
 //! No file makes the parser panic, and every accepted file is consistent.
+//!
+//! Dumps and pasted text also go through `doctor`, so their mutations are in `tests/cli/unusual_dumps/mutations.rs`.
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions};
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::Stimulus;
 
 const GOOD: [&str; 3] = [
@@ -62,7 +65,7 @@ fn edit() -> impl Strategy<Value = Edit> {
         (any::<Index>(), 1..12_usize).prop_map(|(at, count)| Edit::Delete(at, count)),
         any::<Index>().prop_map(Edit::DuplicateLine),
         any::<Index>().prop_map(Edit::DeleteLine),
-        (any::<Index>(), any::<Index>()).prop_map(|(one, other)| Edit::SwapLines(one, other)),
+        (any::<Index>(), any::<Index>()).prop_map(|(first, second)| Edit::SwapLines(first, second)),
     ]
 }
 
@@ -88,7 +91,7 @@ fn edited(text: &str, edit: &Edit) -> String {
         Edit::DeleteLine(at) => {
             lines.remove(at.index(count));
         }
-        Edit::SwapLines(one, other) => lines.swap(one.index(count), other.index(count)),
+        Edit::SwapLines(first, second) => lines.swap(first.index(count), second.index(count)),
     }
     lines.join("\n")
 }
@@ -168,12 +171,24 @@ proptest! {
     }
 
     #[test]
-    fn any_seed_and_end_can_be_set(seed in any::<u64>(), value in ".{0,20}", n in "[0-9]{0,12}") {
-        let sets = vec![("version".to_owned(), value), ("n".to_owned(), n)];
-        let options = ScenarioOptions { seed: Some(seed), sets, until: None };
-        if let Ok(scenario) = Scenario::parse(GOOD[0], "everything.yaml", &options) {
-            prop_assert_eq!(scenario.seed, seed);
-            check(&scenario);
+    fn any_seed_end_and_valid_parameter_can_be_set(seed in any::<u64>(), seconds in 1..100_000_u64, n in 1..1_000_u32) {
+        let until = SimTime::ZERO + SimDuration::from_secs(seconds);
+        let sets = vec![("n".to_owned(), n.to_string())];
+        let options = ScenarioOptions { seed: Some(seed), sets, until: Some(until) };
+        let scenario = Scenario::parse(GOOD[0], "everything.yaml", &options).expect("all values are valid");
+        prop_assert_eq!(scenario.seed, seed);
+        prop_assert_eq!(scenario.setup.until, until);
+        let worker = scenario.setup.host("w1").expect("the file has it");
+        prop_assert_eq!(&scenario.setup.hosts[worker].labels["price"], &format!("${n}"));
+        check(&scenario);
+    }
+
+    #[test]
+    fn any_parameter_is_read_or_refused(version in ".{0,20}", n in "[0-9]{0,12}") {
+        let sets = vec![("version".to_owned(), version), ("n".to_owned(), n)];
+        match Scenario::parse(GOOD[0], "everything.yaml", &ScenarioOptions { sets, ..ScenarioOptions::default() }) {
+            Ok(scenario) => check(&scenario),
+            Err(errors) => check_errors(&errors, GOOD[0]),
         }
     }
 }

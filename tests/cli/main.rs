@@ -58,5 +58,6 @@ mod terminal;
 mod test;
 mod ties;
 mod traefik;
+mod unusual_dumps;
 mod why;
 mod without;
