@@ -35,8 +35,10 @@ pub struct LocalEngine {
 impl LocalEngine {
     /// Reads the output of `docker info`.
     pub(crate) fn read_info(&mut self, info: &Value) {
-        let (swarm, text) = (&info["Swarm"], |value: &Value| value.as_str().unwrap_or_default().to_owned());
-        (self.name, self.state) = (text(&info["Name"]), text(&swarm["LocalNodeState"]));
+        let swarm = &info["Swarm"];
+        let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+        self.name = text(&info["Name"]);
+        self.state = text(&swarm["LocalNodeState"]);
         self.is_manager = swarm["ControlAvailable"] == true;
         self.error = readable_error(&text(&swarm["Error"]));
         self.address = text(&swarm["NodeAddr"]).parse().ok();

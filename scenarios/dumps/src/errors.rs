@@ -203,7 +203,8 @@ fn phrases() -> impl Iterator<Item = &'static str> {
 
 /// Where a phrase ends, if the text has it from `start` on, in any case and as whole words.
 fn end_of(phrase: &str, text: &str, start: usize) -> Option<usize> {
-    let (bytes, mut end) = (text.as_bytes(), start);
+    let bytes = text.as_bytes();
+    let mut end = start;
     for wanted in phrase.bytes() {
         end += match wanted {
             b'#' => {
@@ -222,7 +223,8 @@ fn end_of(phrase: &str, text: &str, start: usize) -> Option<usize> {
 /// An error with only its known phrases. The rest may quote a command, a path or the options of a mount.
 #[must_use]
 pub fn readable_error(error: &str) -> String {
-    let (mut shown, mut kept) = (String::new(), 0);
+    let mut shown = String::new();
+    let mut kept = 0;
     let is_punctuation = |gap: &str| gap.len() <= 3 && gap.chars().all(|c| " :;,.()".contains(c));
     for start in 0..error.len() {
         let Some(end) =

@@ -15,7 +15,7 @@ use crate::objects::{DumpedNode, DumpedService, DumpedTask, time};
 
 /// A task that has run for longer has worked, however it has ended.
 const LIFETIME_MAX: Duration = Duration::from_secs(60 * 60);
-/// The managers and the agents take far less for any of their steps.
+/// A task that stays in a state before Preparing for longer is stuck: managers and agents need far less.
 const STATE_CHANGE_TIME_MAX: Duration = Duration::from_secs(20);
 /// A pull or a start that takes longer counts as stuck.
 const START_TIME_MAX: Duration = Duration::from_secs(5 * 60);
@@ -23,7 +23,7 @@ const START_TIME_MAX: Duration = Duration::from_secs(5 * 60);
 /// A task with its states and times as values.
 #[derive(Clone, Copy, Debug)]
 pub struct TaskRecord<'a> {
-    /// As the dump has it.
+    /// The task as the dump has it.
     pub task: &'a DumpedTask,
     /// Its current state.
     pub state: TaskState,
@@ -31,7 +31,7 @@ pub struct TaskRecord<'a> {
     pub desired: TaskState,
     /// The time since it has entered its state.
     pub age: Duration,
-    /// The time from its creation until then.
+    /// The time from its creation until it entered its state.
     pub took: Duration,
     /// False if its service asks for something else now.
     pub is_current: bool,
@@ -42,7 +42,7 @@ pub struct TaskRecord<'a> {
 }
 
 impl<'a> TaskRecord<'a> {
-    /// Its error. Before 17.11, the scheduler's reasons were in the message.
+    /// The error of the task. Before Docker 17.11, the scheduler's reasons were in the message.
     #[must_use]
     pub fn error(&self) -> &'a str {
         let status = &self.task.status;
@@ -89,7 +89,7 @@ impl<'a> TaskRecord<'a> {
         )
     }
 
-    /// About how long it has run, if it has replaced another one and has ended.
+    /// About how long an ended task has run: the time from its creation to its end, less the restart delay.
     #[must_use]
     pub fn lifetime(&self) -> Duration {
         self.took.checked_sub(self.restart_delay()).unwrap_or(self.took)
@@ -108,6 +108,8 @@ impl<'a> TaskRecord<'a> {
             && self.lifetime() > STATE_CHANGE_TIME_MAX
     }
 
+    /// True if the task has been in its state for longer than that state should take. Ready waits for a delay, so it never
+    /// is.
     fn is_overdue(&self) -> bool {
         let check =
             self.task.spec.container_spec.healthcheck.as_ref().filter(|_| self.state == TaskState::Starting);
@@ -144,14 +146,14 @@ pub enum Condition {
 pub struct ReplicaHistory<'a> {
     /// The newest first. Never empty.
     pub tasks: Vec<TaskRecord<'a>>,
-    /// The latest ones with the current spec that have soon ended by themselves, in a row and in one way.
+    /// The latest tasks with the current spec that have soon ended by themselves, in a row and in one way.
     pub ends: Vec<TaskRecord<'a>>,
     /// How it is doing.
     pub condition: Condition,
 }
 
 impl<'a> ReplicaHistory<'a> {
-    /// The task that shows its condition.
+    /// The task that shows the condition: the last end of a restart loop, or else the live task, or else the newest.
     #[must_use]
     pub fn witness(&self) -> &TaskRecord<'a> {
         match self.condition {
@@ -187,7 +189,7 @@ impl<'a> ReplicaHistory<'a> {
             .find(|task| task.runs() && !(task.is_current && self.condition == Condition::Looping))
     }
 
-    /// The tasks that may have worked, the newest first.
+    /// The tasks that may have run properly, and so may have written data, the newest first.
     pub fn writers(&self) -> impl Iterator<Item = &TaskRecord<'a>> {
         let is_same = |left: &TaskRecord<'_>, right: &TaskRecord<'_>| std::ptr::eq(left.task, right.task);
         self.tasks.iter().filter(move |task| {
@@ -201,32 +203,10 @@ impl<'a> ReplicaHistory<'a> {
         })
     }
 
-    /// `loop_length`: how many ends make a loop. `is_stopping`: a task of the service is about to free its node.
+    /// Judges a replica by its tasks, the newest first. `loop_length` ends in a row make a restart loop. `is_stopping` says
+    /// that a task of the service is about to free its node.
     fn of(tasks: Vec<TaskRecord<'a>>, loop_length: usize, is_stopping: bool) -> Self {
-        // A node that has rejected a task of a crash loop, which then went elsewhere, does not end that loop.
-        let crashes = |task: &&TaskRecord<'_>| {
-            task.is_current && task.state == TaskState::Failed && task.may_have_run()
-        };
-        let has_crashes = tasks.iter().filter(crashes).count() > 1;
-        let is_detour = |index: usize| {
-            let (task, next) = (&tasks[index], &tasks[index.saturating_sub(1)]);
-            has_crashes
-                && task.state == TaskState::Rejected
-                && !task.may_have_run()
-                && next.task.node_id != task.task.node_id
-                && next.state != TaskState::Rejected
-        };
-        let ended = (0..tasks.len()).filter(|index| !is_detour(*index)).map(|index| &tasks[index]);
-        let ended = ended.skip_while(|task| task.is_live() && task.is_current);
-        let kind = ended.clone().next().and_then(|task| RestartLoop::of_end(task.state));
-        let is_alike = |task: &&TaskRecord<'_>| {
-            task.is_current
-                && kind.is_some()
-                && RestartLoop::of_end(task.state) == kind
-                && task.is_short_lived()
-                && !matches!(task.class(), Some(ErrorClass::Evicted | ErrorClass::NoContainer))
-        };
-        let ends: Vec<_> = ended.take_while(is_alike).copied().collect();
+        let ends = recent_ends(&tasks);
         let repeats = ends.first().is_some_and(|end| {
             ends.len() >= loop_length
                 || ends.len() > 1 && end.took > STATE_CHANGE_TIME_MAX
@@ -273,10 +253,39 @@ impl<'a> ReplicaHistory<'a> {
     }
 }
 
+/// The latest tasks of a replica that have the current spec and have soon ended by themselves, in a row and in one way.
+/// Both lists have the newest task first.
+fn recent_ends<'a>(tasks: &[TaskRecord<'a>]) -> Vec<TaskRecord<'a>> {
+    // A node that has rejected a task of a crash loop, which then went elsewhere, does not end that loop.
+    let crashes =
+        |task: &&TaskRecord<'_>| task.is_current && task.state == TaskState::Failed && task.may_have_run();
+    let has_crashes = tasks.iter().filter(crashes).count() > 1;
+    let is_detour = |index: usize| {
+        let task = &tasks[index];
+        let next = &tasks[index.saturating_sub(1)];
+        has_crashes
+            && task.state == TaskState::Rejected
+            && !task.may_have_run()
+            && next.task.node_id != task.task.node_id
+            && next.state != TaskState::Rejected
+    };
+    let ended = (0..tasks.len()).filter(|index| !is_detour(*index)).map(|index| &tasks[index]);
+    let ended = ended.skip_while(|task| task.is_live() && task.is_current);
+    let kind = ended.clone().next().and_then(|task| RestartLoop::of_end(task.state));
+    let is_alike = |task: &&TaskRecord<'_>| {
+        task.is_current
+            && kind.is_some()
+            && RestartLoop::of_end(task.state) == kind
+            && task.is_short_lived()
+            && !matches!(task.class(), Some(ErrorClass::Evicted | ErrorClass::NoContainer))
+    };
+    ended.take_while(is_alike).copied().collect()
+}
+
 /// A service with its replicas.
 #[derive(Clone, Debug)]
 pub struct ServiceHistory<'a> {
-    /// As the dump has it.
+    /// The service as the dump has it.
     pub service: &'a DumpedService,
     /// The state of its last update.
     pub update: Option<UpdateState>,
@@ -361,75 +370,103 @@ pub fn is_away(node: &DumpedNode) -> bool {
             || node.status.state != "ready" && manager.reachability == "unreachable")
 }
 
-/// The services of a dump, by name.
+/// The services of a dump with their replicas, sorted by name.
 #[must_use]
 pub fn histories(dump: &Dump) -> Vec<ServiceHistory<'_>> {
-    let up: BTreeSet<&String> =
+    let nodes_up: BTreeSet<&String> =
         dump.nodes.iter().filter(|node| !is_away(node)).map(|node| &node.id).collect();
     let mut tasks: BTreeMap<&String, Vec<&DumpedTask>> = BTreeMap::new();
-    dump.tasks.iter().for_each(|task| tasks.entry(&task.service_id).or_default().push(task));
-    let between = |from: Option<SystemTime>, to: Option<SystemTime>| to?.duration_since(from?).ok();
-    // A short history has no room for a whole loop.
-    let limit = dump.settings.get("history").and_then(|limit| usize::try_from(*limit).ok());
-    let loop_length =
-        limit.map_or(LOOP_LENGTH_MIN, |limit| limit.saturating_sub(1).clamp(2, LOOP_LENGTH_MIN));
+    for task in dump.tasks.iter().filter(|task| task.desired_state != "remove") {
+        tasks.entry(&task.service_id).or_default().push(task);
+    }
     let mut services = Vec::new();
     for service in &dump.services {
-        let wanted = task_without_defaults(&service.spec.task_template);
-        let is_current = |task: &DumpedTask| task_without_defaults(&task.spec) == wanted;
-        let unplaced =
-            |spec| api::TaskSpec { placement: api::Placement::default(), ..task_without_defaults(spec) };
-        let previous = service.previous_spec.as_ref().map(|spec| unplaced(&spec.task_template));
-        let mut service_tasks = tasks.remove(&service.id).unwrap_or_default();
-        // The tasks of an imported cluster were all created at once.
-        service_tasks.sort_by_cached_key(|task| {
-            std::cmp::Reverse((
-                time(&task.created_at),
-                !task.has_ended(),
-                !task.is_running(),
-                is_current(task),
-                task.status.state != "shutdown",
-            ))
-        });
-        let mut replicas: BTreeMap<_, Vec<TaskRecord<'_>>> = BTreeMap::new();
-        for task in service_tasks.into_iter().filter(|task| task.desired_state != "remove") {
-            let changed = time(&task.status.timestamp);
-            replicas
-                .entry((
-                    task.slot,
-                    (task.slot == 0 && service.spec.mode.replicated_job.is_none()).then_some(&task.node_id),
-                ))
-                .or_default()
-                .push(TaskRecord {
-                    task,
-                    state: TaskState::from_name(&task.status.state).unwrap_or_default(),
-                    desired: TaskState::from_name(&task.desired_state).unwrap_or(TaskState::Running),
-                    age: between(changed, dump.taken_at).unwrap_or_default(),
-                    took: between(time(&task.created_at), changed).unwrap_or_default(),
-                    is_current: is_current(task),
-                    is_previous: previous.as_ref().is_some_and(|spec| *spec == unplaced(&task.spec)),
-                    is_on_lost_node: !task.node_id.is_empty()
-                        && !dump.nodes.is_empty()
-                        && !up.contains(&task.node_id),
-                });
-        }
-        let is_stopping = replicas
-            .values()
-            .flatten()
-            .any(|task| task.state == TaskState::Running && !task.is_live() && !task.is_on_lost_node)
-            && !dump.nodes.is_empty();
-        let update = service
-            .update_status
-            .as_ref()
-            .and_then(|status| UpdateState::ALL.into_iter().find(|state| state.name() == status.state));
-        // With room for one end only, several replicas together show a loop.
-        let ends = replicas.values().flatten().filter(|task| task.state == TaskState::Failed).count();
-        let loop_length =
-            if update == Some(UpdateState::Paused) || limit == Some(2) && ends > 1 { 1 } else { loop_length };
-        let replicas =
-            replicas.into_values().map(|tasks| ReplicaHistory::of(tasks, loop_length, is_stopping)).collect();
-        services.push(ServiceHistory { service, update, replicas });
+        let records = task_records(dump, service, &tasks.remove(&service.id).unwrap_or_default(), &nodes_up);
+        services.push(service_history(dump, service, records));
     }
     services.sort_by_key(ServiceHistory::name);
     services
+}
+
+/// The records of the tasks of a service, the newest first. `nodes_up` are the IDs of the nodes that the managers hear from.
+fn task_records<'a>(
+    dump: &Dump,
+    service: &DumpedService,
+    tasks: &[&'a DumpedTask],
+    nodes_up: &BTreeSet<&String>,
+) -> Vec<TaskRecord<'a>> {
+    let between = |from: Option<SystemTime>, to: Option<SystemTime>| to?.duration_since(from?).ok();
+    let unplaced = |spec: &api::TaskSpec| api::TaskSpec {
+        placement: api::Placement::default(),
+        ..task_without_defaults(spec)
+    };
+    let wanted = task_without_defaults(&service.spec.task_template);
+    let previous = service.previous_spec.as_ref().map(|spec| unplaced(&spec.task_template));
+    let mut records = Vec::new();
+    for &task in tasks {
+        let changed = time(&task.status.timestamp);
+        records.push(TaskRecord {
+            task,
+            state: TaskState::from_name(&task.status.state).unwrap_or_default(),
+            desired: TaskState::from_name(&task.desired_state).unwrap_or(TaskState::Running),
+            age: between(changed, dump.taken_at).unwrap_or_default(),
+            took: between(time(&task.created_at), changed).unwrap_or_default(),
+            is_current: task_without_defaults(&task.spec) == wanted,
+            is_previous: previous.as_ref().is_some_and(|spec| *spec == unplaced(&task.spec)),
+            is_on_lost_node: !task.node_id.is_empty()
+                && !dump.nodes.is_empty()
+                && !nodes_up.contains(&task.node_id),
+        });
+    }
+    // The tasks of an imported cluster were all created at once, so their states break the tie.
+    records.sort_by_cached_key(|&TaskRecord { task, is_current, .. }| {
+        std::cmp::Reverse((
+            time(&task.created_at),
+            !task.has_ended(),
+            !task.is_running(),
+            is_current,
+            task.status.state != "shutdown",
+        ))
+    });
+    records
+}
+
+/// Groups the tasks of a service by slot, or by node if they have no slots, and judges each replica.
+fn service_history<'a>(
+    dump: &Dump,
+    service: &'a DumpedService,
+    records: Vec<TaskRecord<'a>>,
+) -> ServiceHistory<'a> {
+    let update = service
+        .update_status
+        .as_ref()
+        .and_then(|status| UpdateState::ALL.into_iter().find(|state| state.name() == status.state));
+    let is_stopping = !dump.nodes.is_empty()
+        && records
+            .iter()
+            .any(|task| task.state == TaskState::Running && !task.is_live() && !task.is_on_lost_node);
+    let loop_length = loop_length(dump, update, &records);
+    let mut by_replica: BTreeMap<_, Vec<TaskRecord<'a>>> = BTreeMap::new();
+    for record in records {
+        let task = record.task;
+        let is_per_node = task.slot == 0 && service.spec.mode.replicated_job.is_none();
+        by_replica.entry((task.slot, is_per_node.then_some(&task.node_id))).or_default().push(record);
+    }
+    let replicas =
+        by_replica.into_values().map(|tasks| ReplicaHistory::of(tasks, loop_length, is_stopping)).collect();
+    ServiceHistory { service, update, replicas }
+}
+
+/// How many tasks of one replica must have ended in a row to count as a restart loop. `records` are all tasks of its service.
+fn loop_length(dump: &Dump, update: Option<UpdateState>, records: &[TaskRecord<'_>]) -> usize {
+    let history_limit = dump.settings.get("history").and_then(|limit| usize::try_from(*limit).ok());
+    let failures = records.iter().filter(|task| task.state == TaskState::Failed).count();
+    match history_limit {
+        _ if update == Some(UpdateState::Paused) => 1,
+        // With room for one end only, several replicas together show a loop.
+        Some(2) if failures > 1 => 1,
+        // A short history has no room for a whole loop.
+        Some(limit) => limit.saturating_sub(1).clamp(2, LOOP_LENGTH_MIN),
+        None => LOOP_LENGTH_MIN,
+    }
 }

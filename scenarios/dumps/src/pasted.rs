@@ -56,7 +56,8 @@ impl Pasted {
     pub fn read(contents: &[u8]) -> Option<Self> {
         let text =
             any_size(contents).map_or_else(|| String::from_utf8_lossy(contents).into_owned(), String::from);
-        let (mut pasted, mut tasks) = (Pasted::default(), Vec::new());
+        let mut pasted = Pasted::default();
+        let mut tasks = Vec::new();
         // What the previous line has that nothing was made of.
         let mut unread: Vec<&str> = Vec::new();
         for words in unwrapped(text.trim_start_matches('\u{feff}').lines().map(words_of)) {
@@ -82,7 +83,7 @@ impl Pasted {
             .then_some(pasted)
     }
 
-    /// An error outside a table.
+    /// Reads a line as an error outside a table. None if it has no known error.
     fn error(&mut self, words: &[&str]) -> Option<()> {
         let error = error_text(words);
         let class = ErrorClass::of(&error)?;
@@ -92,7 +93,7 @@ impl Pasted {
         Some(())
     }
 
-    /// A row of `node ls`. A later one for the same node replaces it.
+    /// Reads a row of `node ls`, which replaces an earlier row for that node. None if the line is something else.
     fn node(&mut self, words: &[&str]) -> Option<()> {
         let at = words.windows(2).position(|pair| {
             ["Ready", "Down", "Unknown", "Disconnected"].contains(&pair[0])
@@ -100,8 +101,8 @@ impl Pasted {
         })?;
         let mut node = DumpedNode { id: words[0].to_owned(), ..DumpedNode::default() };
         node.description.hostname = (*words[..at].iter().rfind(|word| **word != "Accepted")?).to_owned();
-        (node.status.state, node.spec.availability) =
-            (words[at].to_lowercase(), words[at + 1].to_lowercase());
+        node.status.state = words[at].to_lowercase();
+        node.spec.availability = words[at + 1].to_lowercase();
         // The last column may be cut off.
         let start =
             words.get(at + 2).map(|word| word.trim_end_matches(['…', '.'])).filter(|word| !word.is_empty());
@@ -110,8 +111,10 @@ impl Pasted {
             .find(|status| start.is_some_and(|start| status.starts_with(start)))
         {
             let mut manager = ManagerStatus::default();
-            (manager.leader, manager.reachability) = (*status == "Leader", status.to_lowercase());
-            (node.manager_status, node.spec.role) = (Some(manager), "manager".to_owned());
+            manager.leader = *status == "Leader";
+            manager.reachability = status.to_lowercase();
+            node.manager_status = Some(manager);
+            node.spec.role = "manager".to_owned();
         }
         self.dump.nodes.retain(|known| {
             (&known.id, &known.description.hostname) != (&node.id, &node.description.hostname)
@@ -124,8 +127,8 @@ impl Pasted {
         Some(())
     }
 
-    /// A row of `service ls`. Before 1.13 it had no mode.
-    /// If it shows all replicas with an image that none of the earlier `tasks` has, those are outdated.
+    /// Reads a row of `service ls`, which had no mode before Docker 1.13. None if the line is something else. If all
+    /// replicas run an image that no earlier row of the service has, those rows are outdated, and are removed from `tasks`.
     fn count(&mut self, words: &[&str], tasks: &mut Vec<TaskRow>) -> Option<()> {
         let (name, count) = match words.iter().position(|word| ["replicated", "global"].contains(word)) {
             Some(at) => (words.get(at.checked_sub(1)?)?, words.get(at + 1)?),
@@ -148,7 +151,7 @@ impl Pasted {
         Some(())
     }
 
-    /// A line of `docker info`.
+    /// Reads a line of `docker info`. None if the line is something else.
     fn info(&mut self, words: &[&str]) -> Option<()> {
         let engine = &mut self.engine;
         match words {
@@ -166,8 +169,16 @@ impl Pasted {
         Some(())
     }
 
-    /// A task is taken to have been created when the one before it ended.
+    /// Turns the rows of all task tables into the tasks and services of the dump.
     fn add_tasks(&mut self, mut rows: Vec<TaskRow>) {
+        self.drop_outdated_rows(&mut rows);
+        self.add_dated_tasks(&mut rows);
+        self.add_services(rows);
+        self.dump.taken_at = Some(SystemTime::UNIX_EPOCH + NOW);
+    }
+
+    /// Removes rows that a later table repeats, and rows of replicas that are no longer wanted.
+    fn drop_outdated_rows(&self, rows: &mut Vec<TaskRow>) {
         let mut seen = BTreeSet::new();
         rows.reverse();
         rows.retain(|row| !is_id(&row.id) || seen.insert(row.id.clone()));
@@ -194,6 +205,11 @@ impl Pasted {
                 rows.retain(|row| row.task.service_id != *name || slots.contains(&row.name));
             }
         }
+    }
+
+    /// Adds a task for each row. Tables lack the time of creation, so that is taken to be when the task before it ended.
+    fn add_dated_tasks(&mut self, rows: &mut [TaskRow]) {
+        // By replica, with its newest task first.
         rows.sort_by(|left, right| {
             (&left.name, left.task.desired_state == "shutdown", left.age).cmp(&(
                 &right.name,
@@ -218,9 +234,12 @@ impl Pasted {
             }
             self.dump.tasks.push(task);
         }
-        // The newest task of a service has its image.
+    }
+
+    /// Adds a service for each name in the rows, with the image of its newest task.
+    fn add_services(&mut self, mut rows: Vec<TaskRow>) {
         rows.sort_by_key(|row| (row.task.desired_state == "shutdown", row.age));
-        seen.clear();
+        let mut seen = BTreeSet::new();
         let jobs: BTreeSet<&String> = self
             .dump
             .tasks
@@ -233,10 +252,10 @@ impl Pasted {
             let is_job = jobs.contains(&task.service_id);
             service.spec.mode.replicated_job = is_job.then(Default::default);
             service.spec.mode.global = (task.slot == 0 && !is_job).then(Default::default);
-            (service.spec.name, service.spec.task_template) = (task.service_id, task.spec);
+            service.spec.name = task.service_id;
+            service.spec.task_template = task.spec;
             self.dump.services.push(service);
         }
-        self.dump.taken_at = Some(SystemTime::UNIX_EPOCH + NOW);
     }
 }
 
@@ -310,7 +329,8 @@ impl TaskRow {
         let replica = parts.next().unwrap_or(node);
         task.slot = replica.parse().unwrap_or(0);
         image.clone_into(&mut task.spec.container_spec.image);
-        (task.desired_state, task.status.state) = (words[at].to_lowercase(), words[at + 1].to_lowercase());
+        task.desired_state = words[at].to_lowercase();
+        task.status.state = words[at + 1].to_lowercase();
         let rest = &words[at + 2..];
         let (age, rest) = rest.split_at(rest.iter().position(|word| *word == "ago").map_or(0, |end| end + 1));
         if task.status.state != "running" {
@@ -325,6 +345,7 @@ impl TaskRow {
     }
 }
 
+/// True if a word looks like the ID of a swarm object, in its short or its full form.
 pub(crate) fn is_id(word: &str) -> bool {
     [12, 25].contains(&word.len())
         && word.bytes().all(|byte| byte.is_ascii_digit() || byte.is_ascii_lowercase())

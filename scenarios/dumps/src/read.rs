@@ -107,6 +107,7 @@ impl Reading<'_> {
         }
     }
 
+    /// Adds an object to the dump. Docker does not name its kind, so its fields have to tell.
     fn object(&mut self, mut fields: Map<String, Value>) -> Result<(), DumpError> {
         self.note_time(&fields);
         let spec = fields.get("Spec").and_then(Value::as_object);
@@ -154,7 +155,8 @@ impl Reading<'_> {
         Ok(())
     }
 
-    /// A service. Older engines have its networks outside the template of its tasks.
+    /// Adds a service, with a remark for each field that is not simulated. Older engines have its networks outside the task
+    /// template.
     fn service(&mut self, mut fields: Map<String, Value>) -> Result<(), DumpError> {
         for spec in ["Spec", "PreviousSpec"] {
             let Some(spec) = fields.get_mut(spec).and_then(Value::as_object_mut) else { continue };
@@ -186,7 +188,8 @@ impl Reading<'_> {
         Ok(())
     }
 
-    /// Services refer to `host` and `bridge` by IDs that `docker network ls` does not list. Tasks have their names.
+    /// Adds the networks `host` and `bridge` if a task is on them. Services refer to them by IDs that `docker network ls`
+    /// does not list.
     fn note_predefined_networks(&mut self, task: &Task) {
         for network in task.networks_attachments.iter().map(|attachment| &attachment.network) {
             let name = &network.spec.name;
@@ -203,6 +206,7 @@ impl Reading<'_> {
         }
     }
 
+    /// Takes the task history limit and the heartbeat period from the `Swarm` part of `docker info`.
     fn info(&mut self, swarm: Value) -> Result<(), DumpError> {
         let SwarmInfo { cluster, .. } = self.typed(swarm)?;
         let settings = &mut self.dump.settings;
@@ -215,6 +219,7 @@ impl Reading<'_> {
         Ok(())
     }
 
+    /// Reads JSON as an object of the Engine API. An error names the file and the object.
     fn typed<T: FromJson + Default>(&self, value: Value) -> Result<T, DumpError> {
         let name =
             value["Spec"]["Name"].as_str().or(value["Name"].as_str()).unwrap_or("an object").to_owned();
@@ -225,7 +230,7 @@ impl Reading<'_> {
         })
     }
 
-    /// The newest time in a dump is shortly before it was made.
+    /// Advances `taken_at` to the times in an object. The newest time in a dump is shortly before it was made.
     fn note_time(&mut self, fields: &Map<String, Value>) {
         let times = [fields.get("UpdatedAt"), fields.get("SystemTime")];
         let times = times.into_iter().flatten().filter_map(Value::as_str).filter_map(time);

@@ -73,6 +73,8 @@ impl Dump {
         }
     }
 
+    /// Writes the scenario. The replicas in `stuck`, given by service and slot, are flagged so that they stay where they
+    /// are.
     fn write_with(
         &self,
         services: &[ServiceHistory<'_>],
@@ -178,7 +180,8 @@ impl Dump {
 
     /// The secrets and the configs of the dump, and those that services refer to. A bare one is only its name.
     fn known_files(&self) -> [Vec<Value>; 2] {
-        let (mut secrets, mut configs) = (BTreeMap::new(), BTreeMap::new());
+        let mut secrets = BTreeMap::new();
+        let mut configs = BTreeMap::new();
         for container in self.services.iter().map(|service| &service.spec.task_template.container_spec) {
             secrets.extend(container.secrets.iter().map(|secret| (&secret.secret_name, None)));
             configs.extend(container.configs.iter().map(|config| (&config.config_name, None)));
@@ -242,6 +245,8 @@ fn is_ipv6(pool: &api::IpamPool) -> bool {
     pool.subnet.contains(':')
 }
 
+/// A node as a host of the scenario, without the values that are the default. With `has_address`, it keeps its IP
+/// address.
 fn node_table(node: &DumpedNode, name: &str, has_address: bool) -> Value {
     let description = &node.description;
     let resources = &description.resources;
@@ -298,7 +303,8 @@ fn node_table(node: &DumpedNode, name: &str, has_address: bool) -> Value {
             .map(str::to_owned)
             .collect::<Vec<_>>()
     };
-    let (volume, log) = (plugins("Volume"), plugins("Log"));
+    let volume = plugins("Volume");
+    let log = plugins("Log");
     if !volume.is_empty() || !log.is_empty() {
         set("plugins", json!({ "volume": volume, "log": log }));
     }
@@ -325,7 +331,8 @@ const BUILT_IN_PLUGINS: [&str; 13] = [
 /// A number of CPUs with as many decimals as it needs.
 #[must_use]
 pub fn cpus(nano: i64) -> String {
-    let (whole, rest) = (nano / 1_000_000_000, (nano % 1_000_000_000).abs());
+    let whole = nano / 1_000_000_000;
+    let rest = (nano % 1_000_000_000).abs();
     if rest == 0 { whole.to_string() } else { format!("{whole}.{rest:09}").trim_end_matches('0').to_owned() }
 }
 
@@ -347,7 +354,8 @@ pub fn with_node_reference(constraint: &str, nodes: &BTreeMap<&str, String>) -> 
     replaced.unwrap_or_else(|| constraint.to_owned())
 }
 
-/// The replicas that wait in the dump, and get on at once in its scenario.
+/// Runs the scenario for a second, and returns the waiting replicas of each service in which a waiting task has
+/// advanced. None if there are none, or if the scenario is invalid.
 fn released_replicas(scenario: &str, services: &[ServiceHistory<'_>]) -> Option<BTreeSet<(String, Slot)>> {
     let mut waiting = BTreeSet::new();
     for service in services {

@@ -62,7 +62,7 @@ pub struct Diagnosis {
     /// The hostnames of the nodes that it is about.
     pub nodes: Vec<String>,
     pub(crate) topic: Topic,
-    /// Those of its services that are only presumed to suffer from it. No trial can show that they recover.
+    /// The entries of `services` that only seem to fail because they call one that is down. No trial can show that they recover.
     pub(crate) callers: Vec<String>,
     /// True if tasks that wait now had failed before. The copy does not repeat that.
     pub(crate) hides_failure: bool,
@@ -177,6 +177,7 @@ impl Checkup {
         (sentences, rows)
     }
 
+    /// Finds all diagnoses, tries the repairs of the first `tried_rows_max`, and adds what is in progress and the caveats.
     fn of(case: &Case<'_>, tried_rows_max: usize, tick: &(dyn Fn() + Sync)) -> Self {
         let drafts = diagnoses::all(case).into_iter().enumerate().collect();
         let diagnoses =

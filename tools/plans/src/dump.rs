@@ -27,7 +27,7 @@ pub fn conceal(dump: Dump, digests: &Digests) -> String {
     conceal_with_engine(dump, &LocalEngine::default(), digests)
 }
 
-/// The same with what the engine knows by itself.
+/// Like [`conceal`], and adds what the engine knows by itself, such as its state, its managers and its peers.
 #[doc(hidden)]
 #[must_use]
 pub fn conceal_with_engine(dump: Dump, engine: &LocalEngine, digests: &Digests) -> String {
@@ -80,7 +80,8 @@ pub fn conceal_with_engine(dump: Dump, engine: &LocalEngine, digests: &Digests) 
     format!("[\n{}\n]\n", objects.map(|object: Value| object.to_string()).collect::<Vec<_>>().join(",\n"))
 }
 
-/// The services that variables name stay readable, so that a plan can send requests between them.
+/// Replaces the values that may be secret by digests. The services that variables name stay readable, so that a plan
+/// can send requests between them.
 pub(crate) fn with_digests(mut dump: Dump, digests: &Digests) -> Dump {
     let converted =
         dump.services.iter().filter_map(|service| convert::service(&service.spec.clone().into()).ok());
@@ -89,7 +90,8 @@ pub(crate) fn with_digests(mut dump: Dump, digests: &Digests) -> Dump {
         dump.services.iter().map(|service| (&service.spec.name, service)).collect();
     let mut addresses = Addresses::new();
     for call in calls::of(&converted.iter().collect::<Vec<_>>()) {
-        let (caller, start) = (by_name[&call.caller], format!("{}=", call.variable));
+        let caller = by_name[&call.caller];
+        let start = format!("{}=", call.variable);
         let env = &caller.spec.task_template.container_spec.env;
         let Some(entry) = env.iter().rfind(|entry| entry.starts_with(&start)) else { continue };
         let port = call.port.map_or(String::new(), |port| format!(":{port}"));

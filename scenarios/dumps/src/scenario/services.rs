@@ -14,13 +14,15 @@ use crate::objects::DumpedTask;
 use crate::secrets::proxies::Readers;
 use crate::secrets::remove;
 
+/// Writes the entries of `cluster.services`.
 pub(super) struct ServiceWriter<'a> {
     /// The names of nodes in the scenario, by their IDs.
     pub(super) nodes: BTreeMap<&'a str, String>,
+    /// The names of networks, by their IDs.
     pub(super) networks: BTreeMap<&'a str, &'a str>,
-    /// Those of the nodes.
+    /// The platforms of all nodes.
     pub(super) platforms: Vec<Platform>,
-    /// With them, specs lose the values that may be secret.
+    /// If set, specs lose the values that may be secret.
     pub(super) readers: Option<&'a Readers>,
     /// The replicas that wait although nothing that is simulated is in their way.
     pub(super) stuck: &'a BTreeSet<(String, Slot)>,
@@ -29,8 +31,10 @@ pub(super) struct ServiceWriter<'a> {
 }
 
 impl ServiceWriter<'_> {
+    /// The entry of a service: its specs, the state of its update, its tasks, and how new ones fail.
     pub(super) fn service(&self, history: &ServiceHistory<'_>, remarks: &mut Vec<String>) -> Value {
-        let (service, name) = (history.service, history.name());
+        let service = history.service;
+        let name = history.name();
         let mut spec = service.spec.clone();
         without_defaults(&mut spec);
         if let Some(stored) = stored_template(
@@ -62,6 +66,7 @@ impl ServiceWriter<'_> {
         table
     }
 
+    /// A spec for the scenario: with names in place of IDs, and without platforms if they exclude no node.
     fn spec(&self, spec: &api::ServiceSpec) -> Value {
         let mut spec = spec.clone();
         for network in &mut spec.task_template.networks {
@@ -86,6 +91,8 @@ impl ServiceWriter<'_> {
         json!(spec)
     }
 
+    /// The entries of `tasks`. An ordinary running task in the next slot is only the name of its node; any other is a
+    /// table.
     fn tasks(&self, history: &ServiceHistory<'_>, spec: &api::ServiceSpec) -> Vec<Value> {
         let previous = history.service.previous_spec.as_ref().map(|spec| &spec.task_template);
         let records = history
@@ -94,18 +101,11 @@ impl ServiceWriter<'_> {
             .flat_map(|replica| replica.tasks.iter().rev().map(move |task| (replica, task)));
         let mut records: Vec<_> = records.collect();
         records.sort_by_key(|(_, record)| (!record.runs(), record.task.slot, &record.task.created_at));
-        let mut written = Vec::new();
-        // The last writer of the data may have left the history.
-        for replica in history.replicas.iter().filter(|replica| has_mounts(&replica.tasks[0])) {
-            if let Some(node) = history.node_before_update(replica).and_then(|node| self.nodes.get(node)) {
-                let flag = replica.writers().next().map_or(TaskFlag::LastWriter, |_| TaskFlag::EarlierWriter);
-                let (slot, flags) = (replica.tasks[0].task.slot, [flag.name()]);
-                written.push(json!({ "node": node, "slot": slot, "state": "shutdown", "older": "previous", "flags": flags }));
-            }
-        }
+        let mut written = self.forgotten_writers(history);
         for (replica, record) in records {
-            let (task, state, flags) =
-                (record.task, state_at_start(record), self.flags(history, replica, record));
+            let task = record.task;
+            let state = state_at_start(record);
+            let flags = self.flags(history, replica, record);
             let mut entry = Map::new();
             let mut set = |key: &str, value: Value| drop(entry.insert(key.to_owned(), value));
             if state > TaskState::Pending || history.is_per_node() {
@@ -155,14 +155,29 @@ impl ServiceWriter<'_> {
         written
     }
 
+    /// Entries for the tasks that have written data before a failed update, and that the dump no longer lists.
+    fn forgotten_writers(&self, history: &ServiceHistory<'_>) -> Vec<Value> {
+        let mut written = Vec::new();
+        for replica in history.replicas.iter().filter(|replica| has_mounts(&replica.tasks[0])) {
+            if let Some(node) = history.node_before_update(replica).and_then(|node| self.nodes.get(node)) {
+                let flag = replica.writers().next().map_or(TaskFlag::LastWriter, |_| TaskFlag::EarlierWriter);
+                let slot = replica.tasks[0].task.slot;
+                let flags = [flag.name()];
+                written.push(json!({ "node": node, "slot": slot, "state": "shutdown", "older": "previous", "flags": flags }));
+            }
+        }
+        written
+    }
+
+    /// The names of the [`TaskFlag`]s that apply to a task: what the managers know about it besides its state.
     fn flags(
         &self,
         history: &ServiceHistory<'_>,
         replica: &ReplicaHistory<'_>,
         record: &TaskRecord<'_>,
     ) -> Vec<&'static str> {
-        let (is_same_task, waits) =
-            (|other: &TaskRecord<'_>| std::ptr::eq(other, record), record.is_live() && !record.runs());
+        let is_same_task = |other: &TaskRecord<'_>| std::ptr::eq(other, record);
+        let waits = record.is_live() && !record.runs();
         let applies = |flag: &TaskFlag| match flag {
             // An update does not wait for the replacements of its tasks.
             TaskFlag::Awaited => {
@@ -220,11 +235,12 @@ impl ServiceWriter<'_> {
         TaskFlag::ALL.into_iter().filter(applies).map(TaskFlag::name).collect()
     }
 
-    /// What has happened on a node goes on there. The latest failure is assumed for nodes that have not shown that they work.
-    fn failures(&self, history: &ServiceHistory<'_>) -> Vec<Value> {
-        let failing = || history.replicas.iter().filter(|replica| replica.keeps_failing());
-        let mut ends: Vec<_> = failing().flat_map(|replica| &replica.ends).collect();
-        ends.sort_by_key(|end| end.age);
+    /// The IDs of the nodes that have shown that they do not cause the failures in `ends`.
+    fn working_nodes<'h>(
+        &'h self,
+        history: &'h ServiceHistory<'h>,
+        ends: &[&TaskRecord<'_>],
+    ) -> BTreeSet<&'h str> {
         let working =
             history.replicas.iter().filter_map(ReplicaHistory::working).filter(|task| task.is_current);
         // A node that has started this spec before has what it needs.
@@ -238,8 +254,16 @@ impl ServiceWriter<'_> {
             .iter()
             .copied()
             .filter(|other| !ends.is_empty() && ends.iter().all(|end| disproves_rejection(other, end)));
-        let working: BTreeSet<&str> =
-            working.chain(earlier).chain(others).map(|record| &*record.task.node_id).collect();
+        working.chain(earlier).chain(others).map(|record| &*record.task.node_id).collect()
+    }
+
+    /// The entries of `failures`. New tasks fail on a node as the last one there did. The latest failure of all is assumed
+    /// for nodes that have not shown that they work.
+    fn failures(&self, history: &ServiceHistory<'_>) -> Vec<Value> {
+        let failing = || history.replicas.iter().filter(|replica| replica.keeps_failing());
+        let mut ends: Vec<_> = failing().flat_map(|replica| &replica.ends).collect();
+        ends.sort_by_key(|end| end.age);
+        let working = self.working_nodes(history, &ends);
         let mut by_class: BTreeMap<_, (&TaskRecord<'_>, Vec<&String>)> = BTreeMap::new();
         for (id, name) in &self.nodes {
             if let Some(end) = ends
@@ -289,7 +313,8 @@ pub(super) fn platform(given: &api::Platform) -> Platform {
 
 /// True if a task that runs shows that its node has the image or the host paths for lack of which another was rejected.
 fn disproves_rejection(running: &TaskRecord<'_>, rejected: &TaskRecord<'_>) -> bool {
-    let (has, needs) = (&running.task.spec.container_spec, &rejected.task.spec.container_spec);
+    let has = &running.task.spec.container_spec;
+    let needs = &rejected.task.spec.container_spec;
     match rejected.class().map(ErrorClass::scope) {
         Some(FailureScope::Image) => has.image == needs.image,
         Some(FailureScope::Sources) => {
@@ -304,7 +329,8 @@ fn has_mounts(record: &TaskRecord<'_>) -> bool {
     !record.task.spec.container_spec.mounts.is_empty()
 }
 
-/// A task that is starting begins again, and one that is stopping has stopped.
+/// The state of a task in the scenario. One that is starting begins again as Assigned, and one that is stopping has
+/// stopped.
 fn state_at_start(task: &TaskRecord<'_>) -> TaskState {
     match task.is_live() {
         true if task.state <= TaskState::Pending || task.runs() => task.state,

@@ -23,12 +23,14 @@ pub(super) const DAY: Duration = Duration::from_secs(24 * 60 * 60);
 /// This long after a replica has moved, the copy of its data that is in use is taken to be the one that counts.
 pub(super) const MOVE_AGE_MAX: Duration = Duration::from_secs(7 * DAY.as_secs());
 
+/// The input of all diagnoses: a dump or pasted text, the history of each service, and if possible a simulated copy.
 pub(super) struct Case<'a> {
     pub(super) dump: &'a Dump,
     pub(super) engine: &'a LocalEngine,
     pub(super) pasted: Option<&'a Pasted>,
     pub(super) services: Vec<ServiceHistory<'a>>,
     pub(super) copy: Option<ClusterCopy>,
+    /// Which services name which others in their variables or commands.
     pub(super) calls: Vec<Call>,
     /// The hosts of the copy that meet the constraints of each service.
     pub(super) allowed: BTreeMap<&'a str, BTreeSet<HostId>>,
@@ -54,7 +56,7 @@ impl<'a> Case<'a> {
         Case { pasted: Some(pasted), ..Case::plain(&pasted.dump, &pasted.engine) }
     }
 
-    /// Without a copy.
+    /// A case without a simulated copy, and so without parsed specs and trials.
     pub(super) fn plain(dump: &'a Dump, engine: &'a LocalEngine) -> Self {
         Case {
             dump,
@@ -67,7 +69,7 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// True if it has the nodes, the services and their tasks.
+    /// True if the input is a dump with the nodes, the services and their tasks.
     pub(super) fn is_whole(&self) -> bool {
         self.pasted.is_none()
             && self.dump.nodes.iter().any(DumpedNode::is_manager)
@@ -75,6 +77,7 @@ impl<'a> Case<'a> {
                 || ["history", "heartbeat"].iter().any(|key| self.dump.settings.contains_key(*key)))
     }
 
+    /// Sentences about what the input lacks, or about how the copy differs from it.
     pub(super) fn caveats(&self) -> Vec<String> {
         let is_sound_manager =
             self.engine.is_manager && self.engine.state == "active" && self.engine.error.is_empty();
@@ -92,11 +95,12 @@ impl<'a> Case<'a> {
         vec![caveat]
     }
 
+    /// The parsed spec of a service with the names of its networks. None without a copy.
     pub(super) fn create(&self, service: &str) -> Option<&ServiceCreate> {
         existing(&self.copy.as_ref()?.setup).find(|create| create.spec.annotations.name == service)
     }
 
-    /// None without a copy.
+    /// The parsed spec of a service. None without a copy.
     pub(super) fn spec(&self, service: &str) -> Option<&ServiceSpec> {
         self.create(service).map(|create| &create.spec)
     }
@@ -105,6 +109,7 @@ impl<'a> Case<'a> {
         self.dump.nodes.iter().find(|node| node.id == id)
     }
 
+    /// The hostname of the node with this ID, or the ID if the dump has none.
     pub(super) fn hostname(&self, id: &str) -> String {
         self.node(id)
             .map(|node| &*node.description.hostname)
@@ -240,9 +245,11 @@ impl<'a> Case<'a> {
         )
     }
 
-    /// What is going on in a service without a diagnosis.
+    /// A clause about what is going on in a service without a diagnosis: a recent failure, an update or a start. None if it
+    /// is at rest.
     pub(super) fn progress(&self, service: &ServiceHistory<'_>) -> Option<String> {
-        let (name, replicas) = (plain(service.name()), || service.replicas.iter());
+        let name = plain(service.name());
+        let replicas = || service.replicas.iter();
         // A task that was replaced before its end was reported has gone down with its node.
         let has_just_failed = |replica: &&ReplicaHistory<'_>| {
             replica.ends.first().is_some_and(|end| {

@@ -15,14 +15,14 @@ use crate::trial::{Base, start_cluster};
 
 pub(super) struct ClusterCopy {
     pub(super) setup: Setup,
-    /// Its managers have looked at all tasks.
+    /// The started cluster that trials fork. Its managers have looked at all tasks.
     pub(super) base: Base,
     /// The ID of the node of each host.
     pub(super) nodes: BTreeMap<HostId, String>,
 }
 
 impl ClusterCopy {
-    /// None if the dump is beyond the limits of a scenario.
+    /// Imports a dump and starts its cluster. None if its scenario is refused, for example because it is beyond a limit.
     pub(super) fn of(dump: &Dump) -> Option<Self> {
         let mut setup = parse(&dump.to_scenario(Values::Keep).text)?;
         let specs: Vec<_> = existing_and_older(&setup).map(|create| create.spec.clone()).collect();
@@ -39,11 +39,13 @@ impl ClusterCopy {
         Some(ClusterCopy { base: Base::new(start(setup.clone())), setup, nodes })
     }
 
+    /// The simulated host of the node with this ID.
     pub(super) fn host(&self, node: &str) -> Option<HostId> {
         self.nodes.iter().find(|(_, id)| *id == node).map(|(host, _)| *host)
     }
 }
 
+/// The set-up of a scenario, without an end and without gossip. None if the scenario is invalid.
 pub(super) fn parse(text: &str) -> Option<Setup> {
     let setup = Scenario::parse(text, "the cluster", &ScenarioOptions::default()).ok()?.setup;
     Some(Setup { until: SimTime::FAR_FUTURE, without_gossip: true, ..setup })
@@ -53,7 +55,7 @@ pub(super) fn start(setup: Setup) -> Cluster {
     start_with_seed(setup, 0)
 }
 
-/// Any seed but 0 breaks ties at random.
+/// Starts a cluster. Seed 0 breaks the scheduler's ties by ID, and any other seed at random.
 pub(super) fn start_with_seed(mut setup: Setup, seed: u64) -> Cluster {
     if seed > 0 {
         setup.settings.ties = Ties::Seeded;

@@ -1,5 +1,6 @@
 //! Finds all diagnoses, with one row for each root cause.
 mod certificates;
+mod constraints;
 mod counts;
 mod engine;
 mod exits;
@@ -16,6 +17,7 @@ mod pulls;
 mod quorum;
 mod refusals;
 mod replicas;
+mod reservations;
 mod restarts;
 mod rollback;
 mod routes;
@@ -39,7 +41,7 @@ use super::draft::Draft;
 use crate::findings::Level;
 use crate::words::quoted;
 
-/// The worst first.
+/// The drafts of all rows, the worst first.
 pub(super) fn all(case: &Case<'_>) -> Vec<Draft> {
     let (mut drafts, waiting) = replicas::find(case);
     drafts.extend(
@@ -74,6 +76,19 @@ pub(super) fn all(case: &Case<'_>) -> Vec<Draft> {
         }
     }
     drafts.extend(others);
+    add_pasted_errors(case, &mut drafts);
+    if drafts.iter().all(|draft| draft.row.code != leader::KIND.code) {
+        drafts.extend(leader::find_earlier_loss(case));
+    }
+    drafts.sort_by_cached_key(|Draft { row, .. }| {
+        let down = row.services.iter().filter(|name| is_down(case, name)).count();
+        (Reverse(row.level), row.topic.min(Topic::Nodes), Reverse(down), row.topic)
+    });
+    drafts
+}
+
+/// Adds a row for each error outside the tables of a pasted text, unless its kind has a row already.
+fn add_pasted_errors(case: &Case<'_>, drafts: &mut Vec<Draft>) {
     let mut has_pull = false;
     for (class, error) in case.pasted.iter().flat_map(|pasted| &pasted.errors) {
         let mut draft = kinds::of_error(*class).draft(&Vec::new());
@@ -85,16 +100,9 @@ pub(super) fn all(case: &Case<'_>) -> Vec<Draft> {
             drafts.push(draft);
         }
     }
-    if drafts.iter().all(|draft| draft.row.code != leader::KIND.code) {
-        drafts.extend(leader::find_earlier_loss(case));
-    }
-    drafts.sort_by_cached_key(|Draft { row, .. }| {
-        let down = row.services.iter().filter(|name| is_down(case, name)).count();
-        (Reverse(row.level), row.topic.min(Topic::Nodes), Reverse(down), row.topic)
-    });
-    drafts
 }
 
+/// A warning for a task in a pasted table that did not start in the last two minutes.
 /// People paste a table for its errors, so recent ones count even though a later task runs on another node.
 fn just_rejected(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option<Draft> {
     let end = service.replicas.iter().filter(|_| case.pasted.is_some()).find_map(|replica| {
@@ -104,7 +112,8 @@ fn just_rejected(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option<Draft>
             .first()
             .filter(|end| !end.may_have_run() && end.age.as_secs() < 120 && end.task.node_id != *node)
     })?;
-    let (name, node) = (service.name().to_owned(), case.hostname(&end.task.node_id));
+    let name = service.name().to_owned();
+    let node = case.hostname(&end.task.node_id);
     let mut draft = kinds::of_error(end.class()?).draft(&vec![
         ("services", name.clone()),
         ("service", name.clone()),
@@ -112,15 +121,18 @@ fn just_rejected(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option<Draft>
         ("node", node),
     ]);
     draft.row.text += " A later one runs on another node.";
-    (draft.row.level, draft.row.services, draft.row.evidence) =
-        (Level::Warning, vec![name], vec![case.evidence(service, end)]);
+    draft.row.level = Level::Warning;
+    draft.row.services = vec![name];
+    draft.row.evidence = vec![case.evidence(service, end)];
     Some(draft)
 }
 
+/// True if a row is about a program that exits or is unhealthy, which another service could have caused.
 fn is_program_failure(draft: &Draft) -> bool {
     [exits::EXIT.code, exits::UNHEALTHY.code, exits::COMPLETE.code].contains(&draft.row.code)
 }
 
+/// True if no replica of the service with this name works.
 fn is_down(case: &Case<'_>, name: &str) -> bool {
     case.services.iter().any(|service| {
         service.name() == name && service.replicas.iter().all(|replica| replica.working().is_none())
@@ -155,7 +167,8 @@ fn add_callers(case: &Case<'_>, drafts: &mut Vec<Draft>) {
             drafts[effect].row.notes.push(format!("It {link}, which is down: repair that first."));
             continue;
         }
-        let (row, root) = (drafts.remove(effect).row, &mut drafts[root - usize::from(effect < root)]);
+        let row = drafts.remove(effect).row;
+        let root = &mut drafts[root - usize::from(effect < root)];
         root.row.text += &format!(" {} fails too, probably because it {link}.", case.with_count(caller));
         root.row.evidence.extend(row.evidence);
         root.row.callers.extend(row.services.clone());

@@ -24,6 +24,7 @@ pub(super) struct Kind {
 /// The values of placeholders.
 pub(super) type Values = Vec<(&'static str, String)>;
 
+/// A diagnosis with the candidates for its repair, which are yet to be tried.
 pub(super) struct Draft {
     pub(super) row: Diagnosis,
     /// What to do if no candidate has worked.
@@ -38,7 +39,7 @@ type Change = Box<dyn Fn(&mut Setup) + Send + Sync>;
 /// A repair that may work.
 #[derive(Default)]
 pub(super) struct Candidate {
-    /// Its commands are those that are not simulated.
+    /// The text and the assumption, and the commands that are printed but not simulated, such as `docker login`.
     pub(super) repair: Repair,
     /// Docker commands, as words.
     pub(super) commands: Vec<Vec<String>>,
@@ -56,6 +57,7 @@ pub(super) struct Candidate {
 }
 
 impl Kind {
+    /// A draft with the texts of this kind and these values in their placeholders, at the level of a problem.
     pub(super) fn draft(&self, values: &Values) -> Draft {
         let cause = |(text, check): &(&str, &str)| Cause {
             text: fill_text(text, values),
@@ -134,6 +136,7 @@ impl Candidate {
         }
     }
 
+    /// Sets what the trial takes for granted, as a clause that follows "assuming".
     pub(super) fn assuming(mut self, clause: impl Into<String>) -> Self {
         self.repair.assumption = Some(clause.into());
         self
@@ -144,6 +147,7 @@ impl Candidate {
         self.repair.assumption = Some(others.unwrap_or_default() + clause);
     }
 
+    /// Sets the change of the set-up that stands for what the user does outside docker, such as pushing an image.
     pub(super) fn changing(self, change: impl Fn(&mut Setup) + Send + Sync + 'static) -> Self {
         Candidate { change: Some(Box::new(change)), ..self }
     }

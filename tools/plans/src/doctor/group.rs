@@ -8,6 +8,7 @@ use super::case::Case;
 use super::draft::{Candidate, Draft, Kind};
 use crate::words::{distinct, list};
 
+/// A replica with its service.
 pub(super) type Member<'c, 'a> = (&'c ServiceHistory<'a>, &'c ReplicaHistory<'a>);
 
 pub(super) struct Group<'c, 'a> {
@@ -23,14 +24,19 @@ impl<'c, 'a> Group<'c, 'a> {
         services
     }
 
-    /// Its first service.
+    /// The first service of the group.
     pub(super) fn service(&self) -> &'c ServiceHistory<'a> {
         self.members[0].0
     }
 
+    /// The first replica of the group, which stands for all.
+    pub(super) fn replica(&self) -> &'c ReplicaHistory<'a> {
+        self.members[0].1
+    }
+
     /// The task that shows the trouble of its first replica.
     pub(super) fn task(&self) -> &'c TaskRecord<'a> {
-        self.members[0].1.witness()
+        self.replica().witness()
     }
 
     /// The hostnames of the nodes on which its tasks have had this trouble.
@@ -46,8 +52,11 @@ impl<'c, 'a> Group<'c, 'a> {
         Vec::from_iter(nodes.map(|node| self.case.hostname(node)).collect::<BTreeSet<_>>())
     }
 
+    /// A draft of this kind about the services of the group, with the task of the first replica as its evidence.
     pub(super) fn draft(&self, kind: &Kind) -> Draft {
-        let (case, task, services) = (self.case, self.task(), self.services());
+        let case = self.case;
+        let task = self.task();
+        let services = self.services();
         let mut draft = kind.draft(&vec![
             ("services", list(&services.iter().map(|service| case.with_count(service)).collect::<Vec<_>>())),
             ("service", self.service().name().to_owned()),
@@ -64,7 +73,7 @@ impl<'c, 'a> Group<'c, 'a> {
             ("reference", task.task.spec.container_spec.image.clone()),
             ("registry", registry(task).to_owned()),
         ]);
-        let ends = self.members[0].1.ends.len();
+        let ends = self.replica().ends.len();
         let times = if ends > 1 && task.state.is_terminal() {
             format!("; its last {ends} tasks have ended")
         } else {
@@ -80,7 +89,8 @@ impl<'c, 'a> Group<'c, 'a> {
         Candidate::new(text, self.services().into_iter().map(|service| self.case.update(service, flags)))
     }
 
-    /// The updates that keep those of its services on the nodes with their data which could leave them.
+    /// A `service update` for each service that could leave the node with its data, with the constraint that keeps it
+    /// there.
     pub(super) fn pins(&self) -> Vec<Vec<String>> {
         self.services()
             .into_iter()
@@ -91,24 +101,9 @@ impl<'c, 'a> Group<'c, 'a> {
 
     /// A repair that is assumed to end the failures of its tasks, with the commands that then get its services going.
     pub(super) fn assumed(&self, text: impl Into<String>, assumption: &str, flags: &[&str]) -> Candidate {
-        let command = |service: &ServiceHistory<'a>| {
-            let is_given_up = self.members.iter().any(|(member, replica)| {
-                member.name() == service.name() && replica.condition == Condition::Ended
-            });
-            let command = self.case.update(
-                service,
-                &[flags, if is_given_up && !flags.contains(&"--force") { &["--force"] } else { &[] }]
-                    .concat(),
-            );
-            // One without flags resumes a paused update.
-            (is_given_up
-                || !flags.is_empty()
-                || self.case.missing_pin(service).is_some()
-                || service.is_paused())
-            .then_some(command)
-        };
         let names: Vec<String> = self.services().iter().map(|service| service.name().to_owned()).collect();
-        let commands: Vec<_> = self.services().into_iter().filter_map(command).collect();
+        let commands: Vec<_> =
+            self.services().into_iter().filter_map(|service| self.follow_up(service, flags)).collect();
         let order = match (self.pins().is_empty(), flags.is_empty() && !commands.is_empty()) {
             (false, _) => " The constraint keeps it with its data, so add that first.",
             (true, true) => " Run the update only after that.",
@@ -117,6 +112,20 @@ impl<'c, 'a> Group<'c, 'a> {
         Candidate::new(text.into() + order, commands).assuming(assumption).changing(move |setup| {
             setup.extensions_mut().initial_state.failures.retain(|name, _| !names.contains(name))
         })
+    }
+
+    /// The `service update` that a service needs once the cause is gone. None if it recovers by itself.
+    fn follow_up(&self, service: &ServiceHistory<'a>, flags: &[&str]) -> Option<Vec<String>> {
+        let is_given_up = self.members.iter().any(|(member, replica)| {
+            member.name() == service.name() && replica.condition == Condition::Ended
+        });
+        let mut flags = flags.to_vec();
+        if is_given_up && !flags.contains(&"--force") {
+            flags.push("--force");
+        }
+        // An update without flags resumes a paused one.
+        let is_needed = !flags.is_empty() || self.case.missing_pin(service).is_some() || service.is_paused();
+        is_needed.then(|| self.case.update(service, &flags))
     }
 }
 

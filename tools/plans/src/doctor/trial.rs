@@ -144,6 +144,8 @@ fn remove_control_characters(row: &mut Diagnosis) {
     }
 }
 
+/// Tries a candidate, and returns what it achieves. If the order of an update can matter, it must work with
+/// [`TIE_SEEDS`] seeds.
 fn run_in_all_orders(
     case: &Case<'_>,
     services: &[String],
@@ -202,10 +204,12 @@ fn add_pin(case: &Case<'_>, name: &str, candidate: &mut Candidate) -> bool {
 }
 
 impl Candidate {
+    /// True if a command of the candidate is about this service.
     fn updates(&self, service: &str) -> bool {
         self.pins.iter().chain(&self.commands).any(|words| words.last().is_some_and(|last| last == service))
     }
 
+    /// The repair with its printed commands. `tried` says what the trial has achieved.
     fn into_repair(self, tried: String) -> Repair {
         let shown = |word: &String| {
             if self.stand_in.as_ref() == Some(word) { "NODE".to_owned() } else { word.clone() }
@@ -233,7 +237,9 @@ fn line(words: impl Iterator<Item = String>) -> String {
     words.fold("docker".to_owned(), |line, word| format!("{line} {}", quote(&word)))
 }
 
-/// What a candidate achieves. None if that is nothing, or if it takes tasks from other services.
+/// Applies a candidate to a fresh copy and waits until `services` are stable. Returns what it has achieved, as a
+/// clause, or the risk for data. None if docker refuses it, the services do not recover, or it evicts tasks of other
+/// services.
 fn run(
     case: &Case<'_>,
     services: &[String],
@@ -328,7 +334,8 @@ fn run(
     }))
 }
 
-/// Says so if all requests along a route are answered, over several polls of its proxy.
+/// Sends requests along a route over several polls of its proxy. Returns a clause with their number if all are
+/// answered.
 fn check_route(route: &Route, service: &str, mut cluster: Cluster) -> Option<String> {
     cluster.run_for(route.poll + STABLE_PERIOD);
     let proxy = working(copy::service(&cluster, &route.proxy)?, &cluster).next()?;
@@ -341,7 +348,8 @@ fn check_route(route: &Route, service: &str, mut cluster: Cluster) -> Option<Str
         .then(|| format!("{0} of {0} requests to {1} are answered", total.sent, route.url.host))
 }
 
-/// Says so if a service has come to harm in a trial, or only had the luck to start on the node with its data.
+/// A warning if a trial has harmed the data of a service, or could have with another placement or timing. None if it is
+/// safe.
 fn data_risk<'a>(
     case: &Case<'a>,
     service: &ServiceHistory<'a>,
@@ -400,6 +408,7 @@ fn data_risk<'a>(
     }
 }
 
+/// Sentences that name the nodes with the local data of a service.
 fn where_data_is<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> String {
     let name =
         |id: &&str| case.node(id).map_or_else(|| format!("the removed node {id}"), |_| case.hostname(id));

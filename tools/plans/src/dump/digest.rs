@@ -48,7 +48,7 @@ impl Digests {
         Digests { numbers: Some(Mutex::default()), ..Digests::new("", None) }
     }
 
-    /// Those of an existing dump. None if it was made with a key, and this is another one.
+    /// The digests of an existing dump with this salt. None if the dump was made with a key, and `key` is another one.
     pub(super) fn of_salt(salt: &str, key: Option<&str>) -> Option<Self> {
         let digests = match salt.split_once(KEYED) {
             Some((salt, _)) => Digests::new(salt, key),

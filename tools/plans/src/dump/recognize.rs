@@ -26,7 +26,8 @@ pub(crate) fn recognize(
     objects: &mut Objects,
     variables: &BTreeMap<String, String>,
 ) -> Result<(), PlanError> {
-    let (mut values, mut contents) = (BTreeMap::new(), BTreeMap::new());
+    let mut values = BTreeMap::new();
+    let mut contents = BTreeMap::new();
     for digests in digests_of(dump, variables)? {
         visit_objects(objects, &mut |place, value| {
             values.insert(digests.of(place.name, value.expose()), value.clone());
@@ -56,6 +57,7 @@ pub(crate) fn has_digest(value: &str) -> bool {
     digest::find(value).is_some()
 }
 
+/// A [`Digests`] for each salt in a dump. It fails if there are too many, or if `variables` lack the right key.
 fn digests_of(dump: &mut Dump, variables: &BTreeMap<String, String>) -> Result<Vec<Digests>, PlanError> {
     let mut salts = BTreeSet::new();
     let mut note = |value: &str| salts.extend(digest::find(value).map(|(_, salt)| salt.to_owned()));
@@ -78,7 +80,8 @@ fn digests_of(dump: &mut Dump, variables: &BTreeMap<String, String>) -> Result<V
     })
 }
 
-/// A value with an unknown part has no digest. It is taken to be the one that its service has in the same place.
+/// Replaces each value of the stack that has an unknown part by the digest that the dump has in the same place, so that
+/// it counts as unchanged. Returns the assumption that names the partly known values.
 pub(crate) fn take_unknown(
     dump: &Dump,
     objects: &mut Objects,
@@ -98,7 +101,8 @@ pub(crate) fn take_unknown(
         let Some(deployed) = dump.services.iter().find(|service| service.spec.name == spec.name) else {
             continue;
         };
-        let (mut digests, service) = (BTreeMap::new(), key(stack, &deployed.spec.name));
+        let mut digests = BTreeMap::new();
+        let service = key(stack, &deployed.spec.name);
         visit_service("", &mut deployed.spec.clone(), &mut |place, value| {
             digests.extend(has_digest(value.expose()).then(|| (id(place), value.clone())));
             String::new()

@@ -29,6 +29,7 @@ pub(super) const MORE: Kind = Kind {
     advice: "",
 };
 
+/// One row for the services with too few tasks and one for those with too many, unless they have a diagnosis already.
 pub(super) fn find(case: &Case<'_>, is_diagnosed: &dyn Fn(&str) -> bool) -> Vec<Draft> {
     let mismatched = case
         .pasted

@@ -86,6 +86,7 @@ pub(super) const NO_ENGINE: Kind = Kind {
     advice: "Start the engine, or choose another context.",
 };
 
+/// The row for an engine whose `docker info` shows that it is not active, or an error other than the lack of a leader.
 pub(super) fn find(case: &Case<'_>) -> Option<Draft> {
     let engine = case.engine;
     let kind = match (engine.state.as_str(), ErrorClass::of(&engine.error)) {

@@ -4,6 +4,7 @@ use scenarios::dump::internal::{Condition, ErrorClass, ServiceHistory, TaskRecor
 use scenarios::known_images;
 use sim_core::internal::LOOP_LENGTH_MIN;
 use sim_core::model::TaskState;
+use sim_core::model::spec::HealthConfig;
 use sim_core::model::task::NonZeroExit;
 
 use super::rollback;
@@ -90,8 +91,11 @@ pub(super) const UNKNOWN: Kind = Kind {
     advice: "Correct what the error names.",
 };
 
+/// Refines the row for programs that have run and ended, by their health check, their exit code and their spec.
 pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
-    let (case, task, replica) = (group.case, group.task(), group.members[0].1);
+    let case = group.case;
+    let task = group.task();
+    let replica = group.replica();
     let spec = case.spec(group.service().name());
     if replica.condition == Condition::Looping
         && task.state == TaskState::Failed
@@ -112,26 +116,7 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
         spec.and_then(|spec| spec.task.container.health.as_ref()).filter(|check| check.test.len() > 1);
     let exit = NonZeroExit::of(task.error());
     if exit.is_some_and(|exit| exit.unhealthy) || task.state == TaskState::Complete && check.is_some() {
-        if task.state == TaskState::Complete {
-            draft.row.causes.reverse();
-        }
-        if check.is_some_and(|check| check.always_fails()) {
-            draft.set_cause("The command of the check fails whatever the program does.");
-            "Correct the health check.".clone_into(&mut draft.advice);
-            draft.candidates.push(
-                group.updates("Turn the check off until you have corrected it.", &["--no-healthcheck"]),
-            );
-            return;
-        }
-        // A task that runs has passed its check.
-        if !replica.tasks[0].runs() && task.lifetime().as_secs() < 300 {
-            let period = stack_duration(secs((task.lifetime().as_secs() / 30 + 2) * 60));
-            draft.candidates.push(group.assumed(
-                "If it only starts slowly, give it more time.",
-                "it then becomes healthy",
-                &["--health-start-period", &period],
-            ));
-        }
+        explain_unhealthy(group, check, draft);
         return;
     }
     let meaning = match exit.map(|exit| exit.code) {
@@ -163,32 +148,7 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
             )
         }
         _ => {
-            if let Some(mount) = case.local_mount(group.service())
-                && group
-                    .service()
-                    .replicas
-                    .iter()
-                    .filter_map(|sibling| sibling.working())
-                    .any(|working| working.task.node_id == task.task.node_id)
-            {
-                draft.row.causes.insert(
-                    0,
-                    Cause {
-                        text: format!(
-                            "Another task of it on that node has {} open, and may have locked it.",
-                            mount.source
-                        ),
-                        check: None,
-                    },
-                );
-                let working =
-                    group.service().replicas.iter().filter(|sibling| sibling.working().is_some()).count();
-                draft.candidates.extend((working < group.service().replicas.len()).then(|| {
-                    group.updates("Run only the replicas that work.", &["--replicas", &working.to_string()])
-                }));
-                return;
-            }
-            if missing_callee(group, draft).is_some() {
+            if locked_by_sibling(group, draft).is_some() || missing_callee(group, draft).is_some() {
                 return;
             }
             if task.state == TaskState::Complete
@@ -209,9 +169,52 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
     draft.row.causes[0].text = meaning;
 }
 
+/// Explains tasks that their health check stops. `check` is the one in their spec, if they do not use the image's.
+fn explain_unhealthy(group: &Group<'_, '_>, check: Option<&HealthConfig>, draft: &mut Draft) {
+    let task = group.task();
+    let replica = group.replica();
+    if task.state == TaskState::Complete {
+        draft.row.causes.reverse();
+    }
+    if check.is_some_and(|check| check.always_fails()) {
+        draft.set_cause("The command of the check fails whatever the program does.");
+        "Correct the health check.".clone_into(&mut draft.advice);
+        draft
+            .candidates
+            .push(group.updates("Turn the check off until you have corrected it.", &["--no-healthcheck"]));
+        return;
+    }
+    // A task that runs has passed its check.
+    if !replica.tasks[0].runs() && task.lifetime().as_secs() < 300 {
+        let period = stack_duration(secs((task.lifetime().as_secs() / 30 + 2) * 60));
+        draft.candidates.push(group.assumed(
+            "If it only starts slowly, give it more time.",
+            "it then becomes healthy",
+            &["--health-start-period", &period],
+        ));
+    }
+}
+
+/// Adds the cause that a working replica on the same node has the local data open. None if there is no such replica.
+fn locked_by_sibling(group: &Group<'_, '_>, draft: &mut Draft) -> Option<()> {
+    let service = group.service();
+    let mount = group.case.local_mount(service)?;
+    let working: Vec<_> = service.replicas.iter().filter_map(|replica| replica.working()).collect();
+    working.iter().find(|sibling| sibling.task.node_id == group.task().task.node_id)?;
+    let text = format!("Another task of it on that node has {} open, and may have locked it.", mount.source);
+    draft.row.causes.insert(0, Cause { text, check: None });
+    if working.len() < service.replicas.len() {
+        draft.candidates.push(
+            group.updates("Run only the replicas that work.", &["--replicas", &working.len().to_string()]),
+        );
+    }
+    Some(())
+}
+
 /// Adds the cause that a program names a service which it cannot reach, or which is scaled to 0.
 fn missing_callee(group: &Group<'_, '_>, draft: &mut Draft) -> Option<()> {
-    let (case, assumption) = (group.case, "that is why it exits");
+    let case = group.case;
+    let assumption = "that is why it exits";
     let (call, callee) =
         case.calls.iter().filter(|call| call.caller == group.service().name()).find_map(|call| {
             let callee = case.services.iter().find(|service| service.name() == call.service)?;
@@ -248,7 +251,8 @@ fn missing_callee(group: &Group<'_, '_>, draft: &mut Draft) -> Option<()> {
 
 /// What the spec shows about the exits of a well-known image.
 pub(super) fn known_cause<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<String> {
-    let (container, setup) = (&case.spec(service.name())?.task.container, &case.copy.as_ref()?.setup);
+    let container = &case.spec(service.name())?.task.container;
+    let setup = &case.copy.as_ref()?.setup;
     if let Some(old) = rollback::unreadable_version(case, service) {
         return Some(format!(
             "{} does not start on data of {old}. The data must be migrated first.",
@@ -292,7 +296,8 @@ pub(super) fn slow_loop(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option
         {
             return None;
         }
-        let (name, node) = (service.name(), case.hostname(&last.task.node_id));
+        let name = service.name();
+        let node = case.hostname(&last.task.node_id);
         let mut draft =
             super::kinds::of_error(last.class()?).draft(&vec![("service", name.to_owned()), ("node", node)]);
         draft.row.text = format!(
@@ -300,7 +305,8 @@ pub(super) fn slow_loop(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option
             ends.len(),
             age(longest)
         );
-        (draft.row.level, draft.row.services) = (Level::Warning, vec![name.to_owned()]);
+        draft.row.level = Level::Warning;
+        draft.row.services = vec![name.to_owned()];
         draft.row.evidence.push(case.evidence(service, last));
         Some(draft)
     })

@@ -1,15 +1,11 @@
 //! The filters of the scheduler, and what gets a task past each.
-use std::collections::BTreeSet;
-
 use scenarios::Cluster;
 use scenarios::advice::keeps_data;
 use scenarios::dump::internal::{ErrorClass, ServiceHistory, TaskRecord, is_away};
-use sim_core::model::constraint::{Operator, label_name};
-use sim_core::model::{GenericResource, Resources, Task, TaskSpec};
-use sim_core::model::{PublishMode, TaskState};
+use sim_core::model::{HostId, PortConfig, PublishMode, Task, TaskState};
 
 use super::nearest::Nearest;
-use super::nodes::successor;
+use super::{constraints, reservations};
 use crate::doctor::Topic;
 use crate::doctor::case::{Case, wanted};
 use crate::doctor::commands::words;
@@ -18,7 +14,6 @@ use crate::doctor::draft::{Candidate, Draft, Kind};
 use crate::doctor::group::{Group, image};
 use crate::specs::starts_first;
 use crate::trial::eligible_nodes;
-use crate::words::{cpus, memory};
 use crate::words::{distinct, list};
 
 pub(super) const UNAVAILABLE: Kind = Kind {
@@ -144,25 +139,22 @@ pub(super) fn kind(filter: &str) -> &'static Kind {
     kinds.into_iter().find(|(name, _)| *name == filter).map_or(&UNKNOWN, |(_, kind)| kind)
 }
 
+/// Sets the cause to what keeps tasks from the nearest node, and adds the repairs for that filter. None if the copy
+/// lacks something that this needs; the general cause then stays.
 pub(super) fn explain(
     group: &Group<'_, '_>,
     nearest: &Nearest,
     cluster: &Cluster,
     draft: &mut Draft,
 ) -> Option<()> {
-    let (case, service, host) = (group.case, group.service(), nearest.host);
-    let (spec, node) = (case.spec(service.name())?, case.hostname(&nearest.node));
+    let case = group.case;
+    let service = group.service();
+    let host = nearest.host;
+    let spec = case.spec(service.name())?;
+    let node = case.hostname(&nearest.node);
     let mut cause = format!("The closest match is {node}: {}.", nearest.details.join("; "));
-    let is_in_own_way = service.is_updating() && starts_first(spec) && group.members[0].1.working().is_some();
-    let reserves = |record: &TaskRecord<'_>| {
-        record.runs()
-            && record.task.spec.resources.reservations.iter().any(|reserved| *reserved != Default::default())
-    };
-    let holds = match nearest.filter {
-        "resources" => service.tasks().any(reserves),
-        filter => ["host ports", "max replicas"].contains(&filter),
-    };
-    if is_in_own_way && holds {
+    let is_in_own_way = service.is_updating() && starts_first(spec) && group.replica().working().is_some();
+    if is_in_own_way && holds_what_it_lacks(service, nearest.filter) {
         cause += " With start-first, the old task keeps its place until the new one runs.";
         let text = "Stop each old task first, at the price of a short gap.";
         draft.candidates.push(group.updates(text, &["--update-order", "stop-first", "--force"]));
@@ -174,131 +166,24 @@ pub(super) fn explain(
             candidates.push(activation(case, &nearest.node));
             draft.row.nodes.push(node);
         }
-        "constraints" => {
-            let repairs = for_constraints(case, &group.services(), &nearest.node, cluster)?;
-            let with_data: Vec<_> =
-                group.services().iter().flat_map(|service| case.data_nodes(service)).collect();
-            let has_rejoined = |old: &&str| {
-                case.node(old).and_then(|old| successor(case, old)).is_some_and(|new| new.id == nearest.node)
-            };
-            if !with_data.is_empty() && with_data.iter().all(has_rejoined) {
-                let labels = repairs
-                    .into_iter()
-                    .filter(|candidate| candidate.commands.iter().all(|words| words[0] == "node"));
-                candidates.extend(labels.map(|candidate| Candidate {
-                    moves_to_data: true,
-                    ..candidate.assuming(format!("you have checked that {node} still has the data"))
-                }));
-            } else {
-                candidates.extend(repairs);
-            }
-        }
+        "constraints" => candidates.extend(constraints::for_group(group, &nearest.node, cluster)?),
         "resources" => {
-            let store = cluster.store()?;
-            let holders =
-                store.tasks_of_node(store.nodes().find(|stored| stored.host == host)?.id).filter(|task| {
-                    task.status.state == TaskState::Running
-                        && task
-                            .spec
-                            .resources
-                            .as_ref()
-                            .and_then(|resources| resources.reservations.as_ref())
-                            .is_some_and(|reserved| *reserved != Default::default())
-                });
-            let holders = distinct(holders.map(|task| &task.service_annotations.name));
+            let holders = reservations::holders(cluster, host)?;
             if holders.iter().any(|name| *name != service.name()) {
                 cause += &format!(" Tasks of {} have reservations there.", list(&holders));
             }
-            candidates.extend(smaller_reservation(group, cluster));
-            let (reserved, count) = (spec.task.resources.clone()?.reservations?, group.members.len() as i64);
-            let hosts =
-                if service.is_per_node() { case.allowed[service.name()].clone() } else { [host].into() };
-            let larger = Candidate::new(
-                if case.data_nodes(service).is_empty() {
-                    "Give the nodes what they lack, or add one.".to_owned()
-                } else {
-                    format!("Give {node} what it lacks. A new node would not have the data.")
-                },
-                group.pins(),
-            )
-            .assuming("there is room then");
-            candidates.push(larger.changing(move |setup| {
-                for host in &hosts {
-                    let Some(capacity) = setup.hosts.get_mut(*host).map(|host| &mut host.resources) else { continue };
-                    capacity.nano_cpus = capacity.nano_cpus.saturating_add(reserved.nano_cpus.saturating_mul(count));
-                    capacity.memory_bytes = capacity.memory_bytes.saturating_add(reserved.memory_bytes.saturating_mul(count));
-                    for wanted in &reserved.generic {
-                        if let GenericResource::Discrete { kind, .. } = wanted {
-                            capacity.generic.retain(|(GenericResource::Discrete { kind: other, .. } | GenericResource::Named { kind: other, .. })| other != kind);
-                            capacity.generic.push(GenericResource::Discrete { kind: kind.clone(), value: i32::MAX.into() });
-                        }
-                    }
-                }
-            }));
+            candidates.extend(reservations::smaller_reservation(group, cluster));
+            candidates.push(reservations::larger_nodes(group, nearest)?);
         }
-        "plugins" => {
-            let task = &service.service.spec.task_template;
-            let volumes = task
-                .container_spec
-                .mounts
-                .iter()
-                .filter_map(|mount| mount.volume_options.as_ref()?.driver_config.as_ref());
-            let plugins = volumes
-                .map(|driver| ("Volume", driver))
-                .chain(task.log_driver.iter().map(|driver| ("Log", driver)));
-            let plugins: Vec<_> =
-                plugins.map(|(kind, driver)| (kind.to_owned(), driver.name.clone())).collect();
-            let install =
-                Candidate::new("Install the plugin on the nodes with `docker plugin install`.", group.pins())
-                    .assuming("its name is right");
-            candidates.push(install.changing(move |setup| {
-                setup.hosts.values_mut().for_each(|host| host.plugins.extend(plugins.clone()))
-            }));
-        }
-        "platform" => {
-            let (image, platforms) = (
-                image(group.task()),
-                case.copy
-                    .as_ref()?
-                    .setup
-                    .hosts
-                    .values()
-                    .map(|host| host.platform.clone())
-                    .collect::<Vec<_>>(),
-            );
-            let push = group.updates(
-                format!("Push {image} for the platform of {node}, and resolve it again."),
-                &["--image", image],
-            );
-            let image = image.to_owned();
-            candidates.push(push.assuming("it can be built for that").changing(move |setup| {
-                setup.images.listed.entry(image.clone()).or_default().profile.platforms.clone_from(&platforms)
-            }));
-        }
+        "plugins" => candidates.push(plugin_installation(group)),
+        "platform" => candidates.push(push_for_platform(group, &node)?),
         "host ports" => {
-            let ports = |task: &Task| {
-                Vec::from_iter(
-                    task.endpoint
-                        .iter()
-                        .flat_map(|endpoint| &endpoint.ports)
-                        .filter(|port| port.publish_mode == PublishMode::Host)
-                        .cloned(),
-                )
-            };
-            let (store, wanted_ports) = (cluster.store()?, ports(&nearest.task));
-            let here = store
-                .tasks_of_node(store.nodes().find(|stored| stored.host == host)?.id)
-                .filter(|task| !task.status.state.is_terminal() && task.status.state > TaskState::Pending);
-            let holders = here.filter(|task| {
-                ports(task).iter().any(|port| {
-                    wanted_ports.iter().any(|wanted| {
-                        (wanted.published_port, wanted.protocol) == (port.published_port, port.protocol)
-                    })
-                })
-            });
-            let holders = distinct(holders.map(|task| task.service_annotations.name.clone()));
+            let wanted_ports = host_ports(&nearest.task);
+            let holders = port_holders(cluster, host, &wanted_ports)?;
             cause += &format!(" A task of {} has the port.", list(&holders));
-            if let ([port], false) = (&wanted_ports[..], holders.iter().any(|name| name == service.name())) {
+            if let [port] = &wanted_ports[..]
+                && holders.iter().all(|name| name != service.name())
+            {
                 candidates.extend(super::ports::other_port(group, port));
             }
         }
@@ -336,6 +221,71 @@ pub(super) fn explain(
     Some(())
 }
 
+/// True if the running tasks of a service take up what this filter finds missing.
+fn holds_what_it_lacks(service: &ServiceHistory<'_>, filter: &str) -> bool {
+    let reserves = |record: &TaskRecord<'_>| {
+        record.runs()
+            && record.task.spec.resources.reservations.iter().any(|reserved| *reserved != Default::default())
+    };
+    match filter {
+        "resources" => service.tasks().any(reserves),
+        _ => ["host ports", "max replicas"].contains(&filter),
+    }
+}
+
+/// The repair that gives all nodes the volume and log drivers of the group's first service.
+fn plugin_installation(group: &Group<'_, '_>) -> Candidate {
+    let task = &group.service().service.spec.task_template;
+    let volume_drivers = task
+        .container_spec
+        .mounts
+        .iter()
+        .filter_map(|mount| mount.volume_options.as_ref()?.driver_config.as_ref());
+    let mut plugins: Vec<_> =
+        volume_drivers.map(|driver| ("Volume".to_owned(), driver.name.clone())).collect();
+    plugins.extend(task.log_driver.iter().map(|driver| ("Log".to_owned(), driver.name.clone())));
+    Candidate::new("Install the plugin on the nodes with `docker plugin install`.", group.pins())
+        .assuming("its name is right")
+        .changing(move |setup| setup.hosts.values_mut().for_each(|host| host.plugins.extend(plugins.clone())))
+}
+
+/// The repair that pushes the image for the platform of a node. In its trial, the image runs on all nodes.
+fn push_for_platform(group: &Group<'_, '_>, hostname: &str) -> Option<Candidate> {
+    let image = image(group.task()).to_owned();
+    let platforms: Vec<_> =
+        group.case.copy.as_ref()?.setup.hosts.values().map(|host| host.platform.clone()).collect();
+    let push = group.updates(
+        format!("Push {image} for the platform of {hostname}, and resolve it again."),
+        &["--image", &image],
+    );
+    Some(push.assuming("it can be built for that").changing(move |setup| {
+        setup.images.listed.entry(image.clone()).or_default().profile.platforms.clone_from(&platforms)
+    }))
+}
+
+/// The ports that a task publishes in host mode.
+fn host_ports(task: &Task) -> Vec<PortConfig> {
+    let ports = task.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+    ports.filter(|port| port.publish_mode == PublishMode::Host).cloned().collect()
+}
+
+/// The names of the services whose tasks have one of these ports on a host.
+fn port_holders(cluster: &Cluster, host: HostId, wanted_ports: &[PortConfig]) -> Option<Vec<String>> {
+    let store = cluster.store()?;
+    let node = store.nodes().find(|node| node.host == host)?;
+    let is_wanted = |port: &PortConfig| {
+        wanted_ports
+            .iter()
+            .any(|wanted| wanted.published_port == port.published_port && wanted.protocol == port.protocol)
+    };
+    let holders = store
+        .tasks_of_node(node.id)
+        .filter(|task| !task.status.state.is_terminal() && task.status.state > TaskState::Pending)
+        .filter(|task| host_ports(task).iter().any(is_wanted));
+    Some(distinct(holders.map(|task| task.service_annotations.name.clone())))
+}
+
+/// The repair that lets the node with this ID take tasks again: bring it back, set it to `active`, or both.
 pub(super) fn activation(case: &Case<'_>, node: &str) -> Candidate {
     if case.node(node).is_some_and(|dumped| dumped.spec.availability == "active") {
         let back = Candidate::new(format!("Bring {} back.", case.hostname(node)), []);
@@ -354,142 +304,4 @@ pub(super) fn activation(case: &Case<'_>, node: &str) -> Candidate {
     } else {
         candidate
     }
-}
-
-/// Labels for a node, or else the removal of the constraints that it does not meet.
-pub(super) fn for_constraints<'a>(
-    case: &Case<'a>,
-    services: &[&ServiceHistory<'a>],
-    node: &str,
-    cluster: &Cluster,
-) -> Option<Vec<Candidate>> {
-    let host = case.copy.as_ref()?.host(node)?;
-    let stored = cluster.store()?.nodes().find(|stored| stored.host == host)?;
-    let (mut labels, mut removals, mut has_typo) = (BTreeSet::new(), Vec::new(), false);
-    for service in services {
-        let written = &service.service.spec.task_template.placement.constraints;
-        let mut flags = Vec::new();
-        for (constraint, text) in copy::service(cluster, service.name())?
-            .spec
-            .task
-            .constraints()
-            .iter()
-            .zip(written)
-            .filter(|(constraint, _)| !constraint.holds_for(stored, 0))
-        {
-            // Another value of the label may hold other services there.
-            let label = label_name(constraint.key(), "node.labels.").filter(|_| {
-                constraint.operator() == Operator::Equal && constraint.found_on(stored, 0).is_empty()
-            });
-            labels.insert(label.map(|label| format!("{label}={}", constraint.value())));
-            flags.extend(words(&["--constraint-rm", text]));
-            let found = constraint.found_on(stored, 0);
-            if let Some(meant) = label.and_then(|label| similar_label(label, constraint.value(), cluster)) {
-                has_typo = true;
-                flags.extend([
-                    "--constraint-add".to_owned(),
-                    format!("node.labels.{meant}=={}", constraint.value()),
-                ]);
-            } else if constraint.operator() == Operator::Equal
-                && !constraint.key().eq_ignore_ascii_case("node.id")
-                && strsim::jaro(&found, constraint.value()) > 0.85
-            {
-                flags.extend(["--constraint-add".to_owned(), format!("{}=={found}", constraint.key())]);
-            }
-        }
-        removals.push(case.update(service, &flags.iter().map(String::as_str).collect::<Vec<_>>()));
-    }
-    let is_unclear = services
-        .iter()
-        .any(|service| case.local_mount(service).is_some() && case.data_nodes(service).is_empty());
-    let label = labels.into_iter().collect::<Option<Vec<String>>>().map(|labels| {
-        let flags = labels.into_iter().flat_map(|label| ["--label-add".to_owned(), label]);
-        let command =
-            words(&["node", "update"]).into_iter().chain(flags).chain([case.argument(node)]).collect();
-        if is_unclear {
-            let text = "Add the label to a node. If the service has data from earlier, that must be the node that has it, which its history does not show: look with `docker volume ls` on each.";
-            let candidate = Candidate::new(text, [command]).assuming(format!("that is {}", case.hostname(node)));
-            return Candidate { stand_in: Some(case.argument(node)), ..candidate };
-        }
-        Candidate::new(format!("Add the label, if {} is the node that is meant.", case.hostname(node)), [command])
-    });
-    // Without its constraint, a global database would start empty on every other node.
-    let setup = &case.copy.as_ref()?.setup;
-    let would_spread = services.iter().any(|service| {
-        service.is_per_node()
-            && case
-                .spec(service.name())
-                .is_some_and(|spec| setup.extensions().data_of(&spec.task.container.image).is_some())
-    });
-    let change = (!is_unclear && !would_spread)
-        .then(|| Candidate::new("Change the constraint, if it is a mistake.", removals));
-    Some(if has_typo { [change, label] } else { [label, change] }.into_iter().flatten().collect())
-}
-
-/// The label that was probably meant: no node has `name`, and one has this value under a name that differs by one typo.
-fn similar_label<'c>(name: &str, value: &str, cluster: &'c Cluster) -> Option<&'c str> {
-    let labels = || {
-        cluster
-            .store()
-            .into_iter()
-            .flat_map(|store| store.nodes())
-            .flat_map(|node| &node.spec.annotations.labels)
-    };
-    let is_similar = |label: &str| {
-        // `db1` and `db2` are meant to differ.
-        name.len() > 3
-            && strsim::osa_distance(label, name) == 1
-            && !name.ends_with(|c: char| c.is_ascii_digit())
-    };
-    let (meant, _) =
-        labels().find(|(label, label_value)| is_similar(label) && label_value.eq_ignore_ascii_case(value))?;
-    labels().all(|(label, _)| label != name).then_some(meant.as_str())
-}
-
-/// Halves what a service reserves until all its replicas fit.
-fn smaller_reservation(group: &Group<'_, '_>, cluster: &Cluster) -> Option<Candidate> {
-    const HALVINGS_MAX: u32 = 12;
-    let (store, service) = (cluster.store()?, copy::service(cluster, group.service().name())?);
-    let fitting = |amount: fn(&Resources) -> i64, unit: i64| {
-        let reserved = |spec: &TaskSpec| {
-            spec.resources.as_ref().and_then(|resources| resources.reservations.as_ref()).map_or(0, amount)
-        };
-        let free = |with_own: bool| -> Vec<i64> {
-            eligible_nodes(service, store, 0)
-                .filter_map(|node| {
-                    let others = store.tasks_of_node(node.id).filter(|task| {
-                        (with_own || task.service != Some(service.id))
-                            && (TaskState::Assigned..=TaskState::Running).contains(&task.status.state)
-                    });
-                    Some(
-                        others
-                            .fold(amount(node.description.as_ref()?.resources.as_ref()?), |free, task| {
-                                free.saturating_sub(reserved(&task.spec))
-                            })
-                            .max(0),
-                    )
-                })
-                .collect()
-        };
-        let (beside, free, present) = (free(true), free(false), reserved(&service.spec.task));
-        let fits = |size: &i64| {
-            *size > 0
-                && wanted(group.service()).map_or(free.iter().all(|free| free >= size), |count| {
-                    free.iter().map(|free| (free / size) as u64).sum::<u64>() >= count
-                })
-        };
-        // An update may begin with the replicas that wait, while the others still hold their room.
-        let waiting =
-            group.service().replicas.iter().filter(|replica| replica.working().is_none()).count() as i64;
-        let fits_beside = |size: &i64| beside.iter().map(|free| free / size).sum::<i64>() >= waiting;
-        let mut sizes = (1..=HALVINGS_MAX).map(|times| (present >> times) / unit * unit).filter(fits);
-        sizes.clone().find(fits_beside).or(sizes.next()).filter(|_| !fits(&present))
-    };
-    let reductions = [
-        ("--reserve-memory", fitting(|resources| resources.memory_bytes, 8 << 20).map(memory)),
-        ("--reserve-cpu", fitting(|resources| resources.nano_cpus, 10_000_000).map(cpus)),
-    ];
-    let flags: Vec<&str> =
-        reductions.iter().filter_map(|(flag, value)| Some([*flag, value.as_deref()?])).flatten().collect();
-    (!flags.is_empty()).then(|| group.updates("Reserve less.", &flags).assuming("the program needs no more"))
 }

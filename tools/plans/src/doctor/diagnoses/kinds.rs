@@ -83,11 +83,13 @@ const KINDS: &[&Kind] = &[
     &refusals::FILE_CHANGED,
 ];
 
+/// The kind of diagnosis that an error of this class shows.
 pub(super) fn of_error(class: ErrorClass) -> &'static Kind {
     KINDS.iter().find(|kind| kind.errors.contains(&class)).unwrap_or(&&starts::OTHER)
 }
 
-/// The scheduler names the first reason for each node. Without the specs, any of them may be the one to act on.
+/// Adds a cause for each further reason in a `no suitable node` error, and one if the error is cut off. The scheduler
+/// names the first reason for each node; without the specs, any of them may be the one to act on.
 pub(super) fn add_other_reasons(error: &str, values: &Values, draft: &mut Draft) {
     // Constraints and drains exclude nodes on purpose, so the reason that matters often follows them.
     if matches!(ErrorClass::of(error), Some(ErrorClass::Constraints | ErrorClass::Unavailable))

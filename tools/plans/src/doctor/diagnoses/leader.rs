@@ -30,7 +30,7 @@ pub(super) const KIND: Kind = Kind {
 
 const PRICE: &str = "Only if the others are lost for good, make this manager the only one. The price: changes that it has not received are lost, the other managers must leave and join again, and until then the swarm survives no loss. Back up /var/lib/docker/swarm first.";
 
-/// A pasted text has the error, and after it a table that needs a leader.
+/// A warning if a pasted text has the error that there is no leader, and after it a table that needs a leader.
 pub(super) fn find_earlier_loss(case: &Case<'_>) -> Option<Draft> {
     case.pasted.filter(|pasted| pasted.had_no_leader)?;
     let mut draft = KIND.draft(&Vec::new());
@@ -50,6 +50,7 @@ pub(super) fn find_earlier_loss(case: &Case<'_>) -> Option<Draft> {
     Some(draft)
 }
 
+/// The row for a swarm without a leader. Its repairs are tried on an empty swarm with as many managers.
 pub(super) fn find(case: &Case<'_>) -> Option<Draft> {
     let engine = case.engine;
     ErrorClass::of(&engine.error).filter(|class| *class == ErrorClass::NoLeader)?;

@@ -52,18 +52,21 @@ pub(super) fn sources(task: &TaskRecord<'_>) -> Vec<String> {
         .map_or_else(|| binds.collect(), |source| vec![source])
 }
 
+/// Names the missing sources of bind mounts and the unavailable nodes that may have them, and offers to provide them.
 pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
-    let (sources, nodes) = (sources(group.task()), group.nodes());
+    let sources = sources(group.task());
+    let nodes = group.nodes();
     let Some(node) = nodes.first().filter(|_| !sources.is_empty()) else { return };
     let mut listing = vec!["ls", "-ld"];
     listing.extend(sources.iter().map(|source| shell::or_placeholder(source, "PATH")));
     let text = format!("{} does not exist there, and Swarm does not create it.", list_with(&sources, "or"));
     draft.row.causes = vec![Cause { text, check: Some(shell::ssh(node, &listing)) }];
-    let (case, service) = (group.case, group.service().name());
+    let case = group.case;
+    let service = group.service().name();
     let untried = case.dump.nodes.iter().filter(|node| {
         // Managers are drained for good, and a row about a task that has run names its node.
         (is_away(node) || node.spec.availability != "active" && !node.is_manager())
-            && group.members[0].1.writers().next().is_none()
+            && group.replica().writers().next().is_none()
             && case.allows(service, &node.id) == Some(true)
     });
     let untried: Vec<String> =

@@ -1,4 +1,5 @@
 //! The node that comes nearest to taking a pending task, as the scheduler of the copy sees it.
+use std::cmp::Reverse;
 use std::sync::Arc;
 
 use scenarios::Cluster;
@@ -22,12 +23,32 @@ pub(super) struct Nearest {
     pub(super) details: Vec<String>,
 }
 
+/// How far a node is from taking a task. The lowest rank wins, and earlier fields count more.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    is_rejected: bool,
+    unmet_constraints: usize,
+    is_drained_manager: bool,
+    lacks_data: bool,
+    failed_filters: usize,
+    can_never_fit: bool,
+    needs_more_than_activation: bool,
+    is_new_to_service: bool,
+    /// The Levenshtein distance between what the constraints ask for and what the node has, which is small for a typo.
+    edit_distance: usize,
+    is_excluded_manager: bool,
+    free_memory: Reverse<i64>,
+}
+
+/// The node with the lowest [`Rank`] for the pending task of a replica. None if that task is not pending in the copy.
 pub(super) fn of<'a>(
     case: &Case<'a>,
     (service, replica): Member<'_, 'a>,
     cluster: &Cluster,
 ) -> Option<Nearest> {
-    let (copy, store, dumped) = (case.copy.as_ref()?, cluster.store()?, replica.witness().task);
+    let copy = case.copy.as_ref()?;
+    let store = cluster.store()?;
+    let dumped = replica.witness().task;
     let assigned_host = copy.host(&dumped.node_id);
     let mut pending = store
         .tasks_of_service(copy::service(cluster, service.name())?.id)
@@ -36,7 +57,8 @@ pub(super) fn of<'a>(
         task.slot.0 == dumped.slot && task.node.and_then(|node| Some(store.node(node)?.host)) == assigned_host
     })?;
     let explanation = cluster.simulation().view().explain_now(task.id, cluster.now())?;
-    let (constraints, with_data) = (task.spec.constraints(), case.data_nodes(service));
+    let constraints = task.spec.constraints();
+    let with_data = case.data_nodes(service);
     let with_data: Vec<String> = with_data.iter().map(|node| case.hostname(node)).collect();
     let ranked = explanation.nodes.iter().filter_map(|assessed| {
         let node =
@@ -65,11 +87,19 @@ pub(super) fn of<'a>(
             .iter()
             .map(|constraint| strsim::levenshtein(&constraint.found_on(node, 0), constraint.value()).min(3))
             .sum();
-        let rank = (
-            (!failed.is_empty(), unmet, is_reserved, lacks_data, failed.len(), is_unfit),
-            (filter != "ready", !was_there, distance, node.role == NodeRole::Manager && unmet > 0),
-            std::cmp::Reverse(free_memory(node, store)),
-        );
+        let rank = Rank {
+            is_rejected: !failed.is_empty(),
+            unmet_constraints: unmet,
+            is_drained_manager: is_reserved,
+            lacks_data,
+            failed_filters: failed.len(),
+            can_never_fit: is_unfit,
+            needs_more_than_activation: filter != "ready",
+            is_new_to_service: !was_there,
+            edit_distance: distance,
+            is_excluded_manager: node.role == NodeRole::Manager && unmet > 0,
+            free_memory: Reverse(free_memory(node, store)),
+        };
         let details = failed
             .iter()
             .map(|(filter, verdict)| filter_detail(filter, &verdict.detail, task, assessed.node, cluster))
@@ -86,14 +116,15 @@ fn is_too_small(setup: &Setup, host: HostId, task: &Task) -> bool {
         return false;
     };
     let capacity = &setup.hosts[host].resources;
-    let kind =
-        |(GenericResource::Discrete { kind, .. } | GenericResource::Named { kind, .. }): &GenericResource| {
-            kind.clone()
-        };
     capacity.nano_cpus < wanted.nano_cpus
         || capacity.memory_bytes < wanted.memory_bytes
-        || wanted
-            .generic
-            .iter()
-            .any(|wanted| capacity.generic.iter().all(|offered| kind(offered) != kind(wanted)))
+        || wanted.generic.iter().any(|wanted| {
+            capacity.generic.iter().all(|offered| resource_kind(offered) != resource_kind(wanted))
+        })
+}
+
+/// The name of a generic resource, such as `gpu`.
+pub(super) fn resource_kind(resource: &GenericResource) -> &str {
+    let (GenericResource::Discrete { kind, .. } | GenericResource::Named { kind, .. }) = resource;
+    kind
 }

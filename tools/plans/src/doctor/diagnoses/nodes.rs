@@ -53,7 +53,8 @@ pub(crate) fn successor<'a>(case: &Case<'a>, old: &DumpedNode) -> Option<&'a Dum
     namesakes.next().filter(|_| is_away(old) && namesakes.next().is_none())
 }
 
-/// `waiting` are the services that lack tasks because of such a node.
+/// A row for each stale entry of a node that has joined again, and one for all other nodes that are not Ready or are
+/// Unreachable. `waiting` are the services that lack tasks because of such a node.
 pub(super) fn find<'a>(case: &Case<'a>, waiting: &[&ServiceHistory<'a>]) -> Vec<Draft> {
     let lost =
         case.dump.nodes.iter().filter(|node| {
@@ -64,11 +65,11 @@ pub(super) fn find<'a>(case: &Case<'a>, waiting: &[&ServiceHistory<'a>]) -> Vec<
     stale.into_iter().map(|node| of_stale(case, node)).chain(of_lost(case, &lost, waiting)).collect()
 }
 
+/// One row for all `lost` nodes, with the checks for the first. None if there are none.
 fn of_lost<'a>(case: &Case<'a>, lost: &[&DumpedNode], waiting: &[&ServiceHistory<'a>]) -> Option<Draft> {
-    let (first, leader) = (
-        lost.first()?,
-        case.dump.nodes.iter().find(|node| node.manager_status.as_ref().is_some_and(|status| status.leader)),
-    );
+    let first = lost.first()?;
+    let leader =
+        case.dump.nodes.iter().find(|node| node.manager_status.as_ref().is_some_and(|status| status.leader));
     let values = vec![
         ("node", case.hostname(&first.id)),
         ("address", address(first)),
@@ -129,9 +130,11 @@ fn of_lost<'a>(case: &Case<'a>, lost: &[&DumpedNode], waiting: &[&ServiceHistory
     Some(draft)
 }
 
+/// The row for the old entry of a host that has joined again, with the commands that remove it.
 fn of_stale(case: &Case<'_>, node: &DumpedNode) -> Draft {
     let mut draft = STALE.draft(&vec![("node", case.hostname(&node.id))]);
-    (draft.row.level, draft.row.evidence) = (Level::Warning, vec![evidence(case, node)]);
+    draft.row.level = Level::Warning;
+    draft.row.evidence = vec![evidence(case, node)];
     add_quorum(case, node, &mut draft);
     let commands = node
         .is_manager()
@@ -146,6 +149,7 @@ fn of_stale(case: &Case<'_>, node: &DumpedNode) -> Draft {
     draft
 }
 
+/// Turns a row into a problem of the quorum if its node is an unreachable manager and no other can be spared.
 fn add_quorum(case: &Case<'_>, node: &DumpedNode, draft: &mut Draft) {
     if let Some((reachable, managers)) = quorum::without_margin(case).filter(|_| is_unreachable(node)) {
         let has_quorum = reachable > managers / 2;
@@ -154,8 +158,9 @@ fn add_quorum(case: &Case<'_>, node: &DumpedNode, draft: &mut Draft) {
             " {reachable} of {managers} managers {} left: {effect}.",
             plural(reachable as u64, "is", "are")
         );
-        (draft.row.code, draft.row.topic, draft.row.level) =
-            (quorum::KIND.code, Topic::Swarm, Level::Problem);
+        draft.row.code = quorum::KIND.code;
+        draft.row.topic = Topic::Swarm;
+        draft.row.level = Level::Problem;
         if has_quorum {
             draft.row.notes.push(
                 "If a manager is lost for good, demote and remove it, then promote another node.".to_owned(),
@@ -175,6 +180,7 @@ fn state(node: &DumpedNode) -> String {
     }
 }
 
+/// Where to reach a node: its advertised address as a manager, or the address that the managers see, or its hostname.
 fn address(node: &DumpedNode) -> String {
     let advertised = node.manager_status.as_ref().and_then(|status| Some(status.addr.rsplit_once(':')?.0));
     advertised
@@ -185,7 +191,7 @@ fn address(node: &DumpedNode) -> String {
         .to_owned()
 }
 
-/// The replacements of its tasks show for how long it has been away.
+/// The state of a node in one line, and for how long it has been away, which the replacements of its tasks show.
 fn evidence(case: &Case<'_>, node: &DumpedNode) -> String {
     let pairs = case
         .services

@@ -21,7 +21,8 @@ pub(super) const KIND: Kind = Kind {
     advice: "Open 7946/tcp, 7946/udp and 4789/udp between all nodes. If the peer is still missing after some minutes, restart its engine, which restarts its containers.",
 };
 
-/// Every node joins the ingress network. Behind NAT, its address there is not the one that the managers see.
+/// The row for Ready nodes that are missing among the peers of the ingress network, which every node joins. The numbers
+/// decide, because behind NAT a peer's address is not the one that the managers see.
 pub(super) fn find(case: &Case<'_>) -> Option<Draft> {
     let ingress = case.dump.networks.iter().find(|network| network.ingress)?;
     let peers: Vec<String> = case.engine.peers.get(&ingress.id)?.iter().map(ToString::to_string).collect();

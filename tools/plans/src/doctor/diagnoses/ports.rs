@@ -19,6 +19,7 @@ pub(super) const KIND: Kind = Kind {
     advice: "Free the port, or publish another one.",
 };
 
+/// Names the service that has the port in the routing mesh, and offers another port. None if there is no such service.
 pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) -> Option<()> {
     let case = group.case;
     let ports = |service: &str, mode| {
@@ -49,7 +50,8 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) -> Option<()> {
 
 /// The next port in place of one in host mode.
 pub(super) fn other_port(group: &Group<'_, '_>, port: &PortConfig) -> Option<Candidate> {
-    let (target, protocol) = (port.target_port, port.protocol.name());
+    let target = port.target_port;
+    let protocol = port.protocol.name();
     let [old, new] = [port.published_port, port.published_port.checked_add(1)?]
         .map(|port| format!("mode=host,published={port},target={target},protocol={protocol}"));
     Some(group.updates(

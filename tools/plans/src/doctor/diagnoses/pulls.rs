@@ -108,6 +108,7 @@ pub(super) const UNKNOWN: Kind = Kind {
     advice: "Make the image available in a registry; if it is private, log in and deploy with `--with-registry-auth`.",
 };
 
+/// Adds the repairs that fit the class of a failed pull: new credentials, or pushing the image.
 pub(super) fn explain(group: &Group<'_, '_>, class: ErrorClass, draft: &mut Draft) {
     if matches!(
         class,

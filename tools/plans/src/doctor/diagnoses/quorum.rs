@@ -22,7 +22,7 @@ pub(super) fn without_margin(case: &Case<'_>) -> Option<(usize, usize)> {
         .then_some((reachable, managers().count()))
 }
 
-/// If a manager is unreachable, the row about its node says this.
+/// The warning for a swarm with two managers. If one is unreachable, the row about its node says this instead.
 pub(super) fn find(case: &Case<'_>) -> Option<Draft> {
     without_margin(case).filter(|(reachable, managers)| reachable == managers)?;
     let mut draft = KIND.draft(&Vec::new());

@@ -9,7 +9,9 @@ use sim_core::model::TaskState;
 
 use super::kinds::{add_other_reasons, of_error};
 use super::nearest::{self, Nearest};
-use super::{exits, filters, mounts, ports, pulls, restarts, rollback, starts, stuck, subnets, updates};
+use super::{
+    constraints, exits, filters, mounts, ports, pulls, restarts, rollback, starts, stuck, subnets, updates,
+};
 use crate::doctor::Cause;
 use crate::doctor::case::{Case, DAY, wanted};
 use crate::doctor::commands::words;
@@ -24,14 +26,16 @@ const PERIOD_MIN: Duration = Duration::from_secs(30);
 /// The rows, and the services that only wait for a node that is Down.
 pub(super) fn find<'c, 'a>(case: &'c Case<'a>) -> (Vec<Draft>, Vec<&'c ServiceHistory<'a>>) {
     let cluster = case.copy.as_ref().map(|copy| copy.base.fork());
-    let (mut groups, mut waiting) = (BTreeMap::new(), Vec::new());
+    let mut groups = BTreeMap::new();
+    let mut waiting = Vec::new();
     let members = case
         .services
         .iter()
         .flat_map(|service| service.replicas.iter().map(move |replica| (service, replica)));
     for member in members.filter(|member| is_in_trouble(case, *member)) {
+        let (service, replica) = member;
         let is_pending =
-            member.1.witness().state == TaskState::Pending && member.1.condition != Condition::Ended;
+            replica.witness().state == TaskState::Pending && replica.condition != Condition::Ended;
         let nearest =
             cluster.as_ref().filter(|_| is_pending).and_then(|cluster| nearest::of(case, member, cluster));
         if nearest.as_ref().is_some_and(|nearest| {
@@ -40,16 +44,13 @@ pub(super) fn find<'c, 'a>(case: &'c Case<'a>) -> (Vec<Draft>, Vec<&'c ServiceHi
                     .node(&nearest.node)
                     .is_some_and(|node| is_away(node) && node.spec.availability == "active")
         }) {
-            waiting.push(member.0);
+            waiting.push(service);
             continue;
         }
         let (kind, root) = root_cause(case, member, nearest.as_ref());
-        groups
-            .entry((kind.code, root))
-            .or_insert((kind, nearest, Group { case, members: Vec::new() }))
-            .2
-            .members
-            .push(member);
+        let (_, _, group) =
+            groups.entry((kind.code, root)).or_insert((kind, nearest, Group { case, members: Vec::new() }));
+        group.members.push(member);
     }
     let mut drafts: Vec<_> = groups
         .values()
@@ -74,6 +75,7 @@ pub(super) fn find<'c, 'a>(case: &'c Case<'a>) -> (Vec<Draft>, Vec<&'c ServiceHi
     (drafts, waiting)
 }
 
+/// True if a replica needs a diagnosis. Periodic work, finished jobs, reboots and surplus slots do not.
 fn is_in_trouble<'a>(case: &Case<'a>, (service, replica): Member<'_, 'a>) -> bool {
     let task = replica.witness();
     match replica.condition {
@@ -120,6 +122,7 @@ fn is_in_trouble<'a>(case: &Case<'a>, (service, replica): Member<'_, 'a>) -> boo
     }
 }
 
+/// True if a completed task looks like periodic work: it has a long restart delay, or a command that takes long.
 fn is_periodic(task: &TaskRecord<'_>) -> bool {
     let container = &task.task.spec.container_spec;
     task.restart_delay() >= PERIOD_MIN
@@ -132,7 +135,8 @@ fn root_cause<'a>(
     (service, replica): Member<'_, 'a>,
     nearest: Option<&Nearest>,
 ) -> (&'static Kind, String) {
-    let (task, service_name) = (replica.witness(), service.name().to_owned());
+    let task = replica.witness();
+    let service_name = service.name().to_owned();
     let class = task
         .class()
         .filter(|class| *class >= ErrorClass::Resources && *class != ErrorClass::ManagerUnreachable);
@@ -187,14 +191,34 @@ fn root_cause<'a>(
     }
 }
 
+/// The row for a group of replicas. For pending tasks, `nearest` has the node that comes closest, and the copy.
 fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster)>) -> Draft {
-    let (case, replica, task, mut draft) = (group.case, group.members[0].1, group.task(), group.draft(kind));
+    let mut draft = group.draft(kind);
+    explain(kind, group, nearest, &mut draft);
+    add_general_repair(group, &mut draft);
+    note_possible_scale_down(group, &mut draft);
+    offer_last_node(group, &mut draft);
+    require_old_image(group, &mut draft);
+    note_unfinished_update(group, &mut draft);
+    if let [service] = &group.services()[..]
+        && (kind.code != restarts::KIND.code || service.is_paused())
+    {
+        rollback::offer(group.case, service, &mut draft);
+    }
+    draft
+}
+
+/// Adds the causes and candidates that are specific to a kind of trouble.
+fn explain(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster)>, draft: &mut Draft) {
+    let case = group.case;
+    let replica = group.replica();
+    let task = group.task();
     match (replica.condition, nearest, task.class()) {
-        _ if kind.code == subnets::KIND.code => subnets::explain(group, &mut draft),
-        _ if kind.code == restarts::KIND.code => restarts::explain(group, &mut draft),
-        (_, Some((Nearest { filter: "", node, .. }, _)), _) => stuck::explain(group, Some(node), &mut draft),
+        _ if kind.code == subnets::KIND.code => subnets::explain(group, draft),
+        _ if kind.code == restarts::KIND.code => restarts::explain(group, draft),
+        (_, Some((Nearest { filter: "", node, .. }, _)), _) => stuck::explain(group, Some(node), draft),
         (condition, Some((nearest, cluster)), _) => {
-            filters::explain(group, nearest, cluster, &mut draft);
+            filters::explain(group, nearest, cluster, draft);
             // A pending task without an error is one that the scheduler has dropped. Only an update replaces it.
             let is_dropped = condition == Condition::Stuck;
             for candidate in draft.candidates.iter_mut().filter(|candidate| {
@@ -203,14 +227,10 @@ fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster
                 candidate.commands.extend(group.updates("", &["--force"]).commands);
             }
         }
-        (Condition::Starting, ..) => restarts::explain_delay(group, &mut draft),
-        (Condition::Stuck, ..) => stuck::explain(group, None, &mut draft),
+        (Condition::Starting, ..) => restarts::explain_delay(group, draft),
+        (Condition::Stuck, ..) => stuck::explain(group, None, draft),
         (Condition::Unschedulable, ..) => {
-            add_other_reasons(
-                task.error(),
-                &vec![("service", group.service().name().to_owned())],
-                &mut draft,
-            );
+            add_other_reasons(task.error(), &vec![("service", group.service().name().to_owned())], draft);
             let last = replica.writers().next().and_then(|writer| case.node(&writer.task.node_id));
             if let Some(node) =
                 last.filter(|node| is_away(node) && super::nodes::successor(case, node).is_none())
@@ -227,15 +247,20 @@ fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster
                     format!("Bring {node} back first. On another node, it would lack any local data.");
             }
         }
-        (_, _, Some(class)) if class.scope() == FailureScope::Image => {
-            pulls::explain(group, class, &mut draft)
-        }
-        (_, _, Some(ErrorClass::BindSource)) => mounts::explain(group, &mut draft),
-        (_, _, Some(ErrorClass::PortInUse)) => drop(ports::explain(group, &mut draft)),
-        _ if task.may_have_run() => exits::explain(group, &mut draft),
-        (_, _, Some(ErrorClass::Limit) | None) => drop(starts::explain_limit(group, &mut draft)),
+        (_, _, Some(class)) if class.scope() == FailureScope::Image => pulls::explain(group, class, draft),
+        (_, _, Some(ErrorClass::BindSource)) => mounts::explain(group, draft),
+        (_, _, Some(ErrorClass::PortInUse)) => drop(ports::explain(group, draft)),
+        _ if task.may_have_run() => exits::explain(group, draft),
+        (_, _, Some(ErrorClass::Limit) | None) => drop(starts::explain_limit(group, draft)),
         _ => {}
     }
+}
+
+/// For tasks that keep failing: offers the general advice if there is no other candidate, and says why restarts have ended.
+fn add_general_repair(group: &Group<'_, '_>, draft: &mut Draft) {
+    let case = group.case;
+    let replica = group.replica();
+    let task = group.task();
     if replica.keeps_failing() {
         let is_upgrade = task.may_have_run() && rollback::unreadable_version(case, group.service()).is_some();
         if draft.candidates.is_empty() && !is_upgrade {
@@ -250,10 +275,13 @@ fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster
                 .map(|reason| format!(" {reason}")),
         );
     }
-    let (services, first) = (group.services(), group.service());
-    // A scale-down leaves the failed tasks of a slot in the table.
-    if replica.condition == Condition::Ended
-        && case.pasted.is_some()
+}
+
+/// Lowers a row to a warning if a pasted table may only show the failed tasks that a scale-down has left behind.
+fn note_possible_scale_down(group: &Group<'_, '_>, draft: &mut Draft) {
+    let first = group.service();
+    if group.replica().condition == Condition::Ended
+        && group.case.pasted.is_some()
         && wanted(first).is_none()
         && first.tasks().any(TaskRecord::runs)
     {
@@ -263,8 +291,14 @@ fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster
                 .to_owned(),
         );
     }
+}
+
+/// For tasks that do not start: offers to bring back the unavailable node on which their spec has last run.
+fn offer_last_node(group: &Group<'_, '_>, draft: &mut Draft) {
+    let case = group.case;
+    let replica = group.replica();
     if replica.keeps_failing()
-        && !task.may_have_run()
+        && !group.task().may_have_run()
         && let Some(node) = replica
             .writers()
             .next()
@@ -278,11 +312,17 @@ fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster
             .push(format!("It has last run on {}, which is not available now.", case.hostname(&node.id)));
         let mut back = filters::activation(case, &node.id);
         back.commands.extend(group.pins());
-        let has_data = case.local_mount(first).is_some();
+        let has_data = case.local_mount(group.service()).is_some();
         draft.candidates.insert(if has_data { 0 } else { draft.candidates.len() }, back);
     }
+}
+
+/// Ends each candidate with a return to the old image, if the new one has not started yet and would refuse the data.
+fn require_old_image(group: &Group<'_, '_>, draft: &mut Draft) {
+    let first = group.service();
+    let task = group.task();
     if !task.may_have_run()
-        && let Some(old) = rollback::unreadable_version(case, first)
+        && let Some(old) = rollback::unreadable_version(group.case, first)
     {
         draft.row.notes.push(format!(
             "{} would not start on the data of {old} either, so it has to go back to that.",
@@ -293,6 +333,13 @@ fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster
             candidate.commands.push(words(&["service", "update", "--image", old, first.name()]))
         });
     }
+}
+
+/// Says so if the trouble has paused an update, or holds it up.
+fn note_unfinished_update(group: &Group<'_, '_>, draft: &mut Draft) {
+    let case = group.case;
+    let replica = group.replica();
+    let services = group.services();
     if let Some(service) = services
         .iter()
         .find(|service| service.is_paused() || service.is_updating() && !replica.keeps_failing())
@@ -305,15 +352,10 @@ fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<(&Nearest, &Cluster
         draft.row.text += &format!(" {whose} is {}.", if service.is_paused() { "paused" } else { "stuck" });
         draft.row.evidence.extend(updates::evidence(case, service));
     }
-    if let ([service], true) =
-        (&services[..], kind.code != restarts::KIND.code || group.service().is_paused())
-    {
-        rollback::offer(case, service, &mut draft);
-    }
-    draft
 }
 
-/// A global service gets no task at all if no node is left for it.
+/// The row for a global service that has no task because no node is left for it. If its nodes are only Down, it is
+/// added to `waiting` instead.
 fn without_nodes<'c, 'a>(
     case: &Case<'a>,
     service: &'c ServiceHistory<'a>,
@@ -347,7 +389,7 @@ fn without_nodes<'c, 'a>(
         let node = case.dump.nodes.iter().min_by_key(|node| {
             (is_away(node), !service.tasks().any(|record| record.task.node_id == node.id), node.is_manager())
         })?;
-        draft.candidates = filters::for_constraints(case, &[service], &node.id, cluster).unwrap_or_default();
+        draft.candidates = constraints::for_services(case, &[service], &node.id, cluster).unwrap_or_default();
     }
     Some(draft)
 }

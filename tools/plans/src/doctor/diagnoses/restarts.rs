@@ -42,8 +42,9 @@ pub(super) fn is_delayed(case: &Case<'_>, (service, replica): Member<'_, '_>) ->
         && (last.state == TaskState::Failed || case.is_server(service))
 }
 
+/// Names the restart delay that a replica sits out, and offers to start it now.
 pub(super) fn explain_delay(group: &Group<'_, '_>, draft: &mut Draft) {
-    let last = &group.members[0].1.tasks[1];
+    let last = &group.replica().tasks[1];
     draft.row.evidence.push(group.case.evidence(group.service(), last));
     draft.set_cause(format!("Its restart delay is {}.", age(last.restart_delay())));
     draft.candidates.push(
@@ -68,8 +69,11 @@ pub(super) fn reason(group: &Group<'_, '_>) -> Option<String> {
     })
 }
 
+/// Says why the restart policy does not replace a task, and offers to start it again or to change the policy.
 pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
-    let (case, service, task) = (group.case, group.service(), group.task());
+    let case = group.case;
+    let service = group.service();
+    let task = group.task();
     let is_server = case.is_server(service);
     if !is_server && (task.state == TaskState::Complete || task.age > DAY && case.pasted.is_none()) {
         draft.row.level = Level::Warning;

@@ -37,7 +37,7 @@ fn old_image<'a>(service: &ServiceHistory<'a>) -> Option<&'a str> {
         .filter(|old| *old != service.service.spec.task_template.container_spec.image)
 }
 
-/// That image, if the present one is known to refuse its data.
+/// The last image that has worked, without its digest, if the present image is known to refuse its data.
 pub(super) fn unreadable_version<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<&'a str> {
     let old = old_image(service)?.split('@').next()?;
     // An update that was complete long ago may have worked on migrated data.
@@ -54,8 +54,8 @@ pub(super) fn refuses_data_of(case: &Case<'_>, service: &ServiceHistory<'_>, old
 
 /// Why the previous spec is not the way back, in a sentence. A trial would not show it.
 fn obstacle<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<String> {
-    let (name, previous) =
-        (service.name(), &service.service.previous_spec.as_ref()?.task_template.container_spec);
+    let name = service.name();
+    let previous = &service.service.previous_spec.as_ref()?.task_template.container_spec;
     let files = |container: &'a ContainerSpec| {
         let secrets =
             container.secrets.iter().map(|secret| ("secret", &secret.secret_name, &secret.secret_id));
@@ -86,14 +86,17 @@ fn obstacle<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<String>
     })
 }
 
-/// Adds it to the candidates of a service whose update is unfinished or recent.
+/// Adds a rollback, or a return to the old image, to the candidates of a service whose update is unfinished or recent.
+/// If that would be unsafe or useless, it adds a note instead. None if nothing is offered.
 pub(super) fn offer<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, draft: &mut Draft) -> Option<()> {
-    let (name, setup, status) =
-        (service.name(), &case.copy.as_ref()?.setup, service.service.update_status.as_ref()?);
+    let name = service.name();
+    let setup = &case.copy.as_ref()?.setup;
+    let status = service.service.update_status.as_ref()?;
     let is_unfinished = service.update? == UpdateState::Updating || service.has_failed_update();
     let is_recent =
         service.update == Some(UpdateState::Completed) && case.age(&status.completed_at) < Some(DAY / 24);
-    let (create, old) = (case.create(name).filter(|_| is_unfinished || is_recent)?, old_image(service));
+    let create = case.create(name).filter(|_| is_unfinished || is_recent)?;
+    let old = old_image(service);
     let previous = &service.service.previous_spec.as_ref()?.task_template.container_spec;
     let obstacle = obstacle(case, service);
     let is_only_previous = |task: &TaskRecord<'_>| task.is_previous && !task.is_current;

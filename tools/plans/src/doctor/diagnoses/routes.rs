@@ -24,6 +24,7 @@ pub(super) const KIND: Kind = Kind {
     advice: "Correct the setting that the row names.",
 };
 
+/// A row for each finding of `plan` about routes and ports that holds for the services as they are.
 pub(super) fn find(case: &Case<'_>) -> Vec<Draft> {
     let Some(copy) = &case.copy else { return Vec::new() };
     let services: Vec<_> = existing(&copy.setup).collect();
@@ -43,7 +44,8 @@ pub(super) fn find(case: &Case<'_>) -> Vec<Draft> {
     };
     let draft = |finding: ReportedFinding| {
         let mut draft = KIND.draft(&Vec::new());
-        (draft.row.level, draft.row.text) = (finding.level, finding.text.clone());
+        draft.row.level = finding.level;
+        draft.row.text = finding.text.clone();
         draft.row.evidence.push(
             "docker service inspect: its labels, ports and networks, and those of the proxy".to_owned(),
         );
@@ -64,12 +66,11 @@ pub(super) fn find(case: &Case<'_>) -> Vec<Draft> {
 
 /// Gives a service what it lacks of a network of the proxy, the label for that, the label for its port, and `traefik.enable`.
 fn candidate(case: &Case<'_>, name: &str) -> Option<Candidate> {
-    let (setup, create) = (
-        &case.copy.as_ref().filter(|_| case.dump.nodes.len() <= NODES_WITH_REQUESTS)?.setup,
-        case.create(name)?,
-    );
+    let setup = &case.copy.as_ref().filter(|_| case.dump.nodes.len() <= NODES_WITH_REQUESTS)?.setup;
+    let create = case.create(name)?;
     let route = Users::of("", &[create], setup).sources.iter().find_map(Source::route)?.clone();
-    let (proxy, labels) = (case.create(&route.proxy)?, TraefikLabels::of(&create.spec.annotations.labels));
+    let proxy = case.create(&route.proxy)?;
+    let labels = TraefikLabels::of(&create.spec.annotations.labels);
     let reads = Reviewer::new(label_proxy(&proxy.spec, setup)?, &proxy.spec.task.container)
         .settings()
         .reads_swarm_labels;
@@ -112,10 +113,12 @@ fn candidate(case: &Case<'_>, name: &str) -> Option<Candidate> {
             &[&["--network-add", network], &flags[..]].concat(),
         ),
     };
-    let (source, url) = (name.to_owned(), route.url.clone());
+    let source = name.to_owned();
+    let url = route.url.clone();
     let mut candidate =
         Candidate::new("Give the service what the proxy needs.", [command]).changing(move |setup| {
-            (setup.expects_traffic, setup.without_gossip) = (true, false);
+            setup.expects_traffic = true;
+            setup.without_gossip = false;
             setup.extensions_mut().urls.insert(source.clone(), url.clone());
         });
     candidate.repair.assumption = port.map(|port| format!("the program listens on port {port}"));

@@ -74,8 +74,10 @@ pub(super) const OTHER: Kind = Kind {
 
 /// Also for an error that is concealed.
 pub(super) fn explain_limit(group: &Group<'_, '_>, draft: &mut Draft) -> Option<()> {
-    let (task, case) = (group.task().task, group.case);
-    let (limits, node) = (task.spec.resources.limits.as_ref()?, &case.node(&task.node_id)?.description);
+    let task = group.task().task;
+    let case = group.case;
+    let limits = task.spec.resources.limits.as_ref()?;
+    let node = &case.node(&task.node_id)?.description;
     if limits.nano_cpus > node.resources.nano_cpus && node.resources.nano_cpus > 0 {
         let all = cpus(node.resources.nano_cpus);
         draft.set_cause(format!(

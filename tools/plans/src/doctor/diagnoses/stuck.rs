@@ -57,14 +57,16 @@ pub(super) fn kind(task: &TaskRecord<'_>) -> &'static Kind {
         .map_or(&START, |(_, kind)| kind)
 }
 
-/// `free` is the ID of a node that passes all filters.
+/// Narrows the causes down to the state in which the tasks are stuck, and adds repairs. `free` is the ID of a node that
+/// passes all filters.
 pub(super) fn explain(group: &Group<'_, '_>, free: Option<&str>, draft: &mut Draft) {
     let state = group.task().state;
     if let Some(node) = free {
         draft.row.text +=
             &format!(" {} could take one now, as far as the dump shows.", group.case.hostname(node));
     }
-    let (networks, spec) = (&group.case.dump.networks, &group.service().service.spec);
+    let networks = &group.case.dump.networks;
+    let spec = &group.service().service.spec;
     let mut attached = networks.iter().filter(|network| {
         spec.task_template.networks.iter().any(|attachment| attachment.target == network.id)
     });

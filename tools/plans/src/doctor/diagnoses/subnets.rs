@@ -50,6 +50,7 @@ pub(super) fn full<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<
     })
 }
 
+/// True if a service is on a network. A port in the routing mesh puts it on the ingress network.
 fn is_attached(case: &Case<'_>, service: &ServiceHistory<'_>, network: &DumpedNetwork) -> bool {
     let ports = || {
         case.spec(service.name())
@@ -67,6 +68,7 @@ fn is_attached(case: &Case<'_>, service: &ServiceHistory<'_>, network: &DumpedNe
             .any(|attachment| attachment.target == network.id)
 }
 
+/// Names the full network, and offers a move to a larger one unless it is the ingress network.
 pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
     let case = group.case;
     let Some((network, usable)) = full(case, group.service()) else { return };

@@ -73,6 +73,7 @@ pub(in crate::doctor) fn is_paused_at_end(service: &ServiceHistory<'_>) -> bool 
         && service.tasks().all(|task| task.is_current || !task.is_live())
 }
 
+/// The row for a service whose update is paused, has stalled, or was rolled back automatically.
 pub(super) fn find<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<Draft> {
     let status = service.service.update_status.as_ref()?;
     let began = case.age(&status.started_at).unwrap_or_default();

@@ -51,6 +51,7 @@ pub(super) const WRITERS: Kind = Kind {
 /// The folders of a container whose files a program does not need again.
 const EXPENDABLE: [&str; 3] = ["/var/log", "/var/cache", "/tmp"];
 
+/// The rows about data: files with two writers, and for each service the first sign of lost or damaged data.
 pub(super) fn find(case: &Case<'_>) -> Vec<Draft> {
     let Some(copy) = &case.copy else { return Vec::new() };
     let cluster = copy.base.fork();
@@ -68,6 +69,7 @@ pub(super) fn find(case: &Case<'_>) -> Vec<Draft> {
     two_writers(case, &cluster).into_iter().chain(lost).collect()
 }
 
+/// A row for each volume or folder that several running tasks have open, if their program is known to damage it then.
 fn two_writers(case: &Case<'_>, cluster: &Cluster) -> Vec<Draft> {
     let runs = |task| {
         cluster
@@ -117,7 +119,8 @@ fn has_overlapped<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<D
     };
     let began = case.age(&service.service.update_status.as_ref()?.started_at).filter(|age| *age < DAY)?;
     let position = replica.tasks.iter().position(|record| !record.is_current)?;
-    let (old, new) = (&replica.tasks[position], &replica.tasks[position.checked_sub(1)?]);
+    let old = &replica.tasks[position];
+    let new = &replica.tasks[position.checked_sub(1)?];
     let has_met = case.second_writer(name) == Some(SecondWriter::Damages)
         && starts_first(case.spec(name)?)
         && old.state == TaskState::Shutdown
@@ -138,7 +141,8 @@ fn has_overlapped<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<D
     ));
     "Check the data against a backup, and update the service with `--update-order stop-first`."
         .clone_into(&mut draft.advice);
-    (draft.row.level, draft.row.services) = (Level::Warning, vec![name.to_owned()]);
+    draft.row.level = Level::Warning;
+    draft.row.services = vec![name.to_owned()];
     draft.row.evidence = [new, old].map(|task| case.evidence(service, task)).into();
     Some(draft)
 }
@@ -146,7 +150,8 @@ fn has_overlapped<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<D
 /// A database whose task was replaced during the last day, and has got other storage.
 fn not_kept(case: &Case<'_>, service: &ServiceHistory<'_>, cluster: &Cluster) -> Option<Draft> {
     let (name, [replica]) = (service.name(), &service.replicas[..]) else { return None };
-    let (now, before) = (replica.working().filter(|record| record.age < DAY)?, replica.writers().nth(1)?);
+    let now = replica.working().filter(|record| record.age < DAY)?;
+    let before = replica.writers().nth(1)?;
     let container = &case.spec(name)?.task.container;
     let behaviour = case.copy.as_ref()?.setup.extensions().data_of(&container.image)?;
     let has_new_folder = behaviour.per_hostname && container.hostname.is_empty();
@@ -177,7 +182,8 @@ fn not_kept(case: &Case<'_>, service: &ServiceHistory<'_>, cluster: &Cluster) ->
     };
     let mut draft =
         OTHER.draft(&vec![("service", name.to_owned()), ("node", case.hostname(&before.task.node_id))]);
-    (draft.row.level, draft.row.services) = (Level::Warning, vec![name.to_owned()]);
+    draft.row.level = Level::Warning;
+    draft.row.services = vec![name.to_owned()];
     draft.row.evidence = [now, before].map(|task| case.evidence(service, task)).into();
     draft.set_cause(cause);
     Some(draft)
@@ -189,7 +195,8 @@ fn pushed_away<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<Draf
         return None;
     };
     case.second_writer(name).filter(|reaction| *reaction != SecondWriter::Shares)?;
-    let (now, last) = (replica.working().filter(|record| record.age < MOVE_AGE_MAX)?, replica.ends.last()?);
+    let now = replica.working().filter(|record| record.age < MOVE_AGE_MAX)?;
+    let last = replica.ends.last()?;
     let is_rejection =
         |record: &TaskRecord<'_>| !record.may_have_run() && record.task.node_id == last.task.node_id;
     if replica.ends.len() <= LOOP_LENGTH_MIN
@@ -199,28 +206,31 @@ fn pushed_away<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<Draf
     {
         return None;
     }
-    let (here, there) = (case.hostname(&now.task.node_id), case.hostname(&last.task.node_id));
+    let here = case.hostname(&now.task.node_id);
+    let there = case.hostname(&last.task.node_id);
     let mut draft = KIND.draft(&vec![("earlier", there.clone()), ("volume", mount.source.clone())]);
     draft.row.text = format!(
         "{name} runs on {here}, after {there} has rejected its tasks. If it ran on {there} before, it lacks the data from then."
     );
-    (draft.row.level, draft.row.services) = (Level::Warning, vec![name.to_owned()]);
+    draft.row.level = Level::Warning;
+    draft.row.services = vec![name.to_owned()];
     draft.row.evidence = [now, last].map(|task| case.evidence(service, task)).into();
     Some(draft)
 }
 
 /// A replica on another node, where its local volume is another one.
 fn moved<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, replica: &ReplicaHistory<'a>) -> Option<Draft> {
-    let (name, mount, setup) = (service.name(), case.local_mount(service)?, &case.copy.as_ref()?.setup);
+    let name = service.name();
+    let mount = case.local_mount(service)?;
+    let setup = &case.copy.as_ref()?.setup;
     let is_known = setup.extensions().data_of(&case.spec(name)?.task.container.image).is_some();
     // A folder is often shared, or has only logs.
     let is_volume = mount.place(setup).0 == Storage::NamedVolume;
     if !is_known && EXPENDABLE.iter().any(|folder| Path::new(&mount.target).starts_with(folder)) {
         return None;
     }
-    let (now, host) = (replica.working().filter(|_| is_known || is_volume)?, |record: &TaskRecord<'_>| {
-        case.hostname(&record.task.node_id)
-    });
+    let now = replica.working().filter(|_| is_known || is_volume)?;
+    let host = |record: &TaskRecord<'_>| case.hostname(&record.task.node_id);
     let in_use: Vec<String> = case.data_nodes(service).iter().map(|node| case.hostname(node)).collect();
     let mut writers: Vec<_> = replica.writers().collect();
     // Failures may have pushed the task that has written it out of the history.
@@ -235,11 +245,9 @@ fn moved<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, replica: &ReplicaHis
     writers
         .get(writers.iter().position(|writer| !in_use.contains(&host(writer)))?.checked_sub(1)?)
         .filter(|arrived| arrived.age < MOVE_AGE_MAX)?;
-    let (here, left) = (
-        host(now),
-        distinct(
-            writers.iter().rev().map(|writer| host(writer)).filter(|hostname| !in_use.contains(hostname)),
-        ),
+    let here = host(now);
+    let left = distinct(
+        writers.iter().rev().map(|writer| host(writer)).filter(|hostname| !in_use.contains(hostname)),
     );
     let is_back = host(writers.last()?) == here;
     if is_back && case.allowed[name].len() == 1 {
@@ -306,7 +314,8 @@ fn moved<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, replica: &ReplicaHis
     Some(draft)
 }
 
-/// `others` are the nodes with its later data.
+/// The repair that pins a service to `node`, which has its earliest data. `written_by` is the image that wrote that
+/// data, and `others` names the nodes with later data.
 fn way_back(
     case: &Case<'_>,
     service: &ServiceHistory<'_>,
