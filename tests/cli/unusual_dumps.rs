@@ -117,6 +117,7 @@ fn values_that_cannot_be_simulated_are_adjusted_with_a_remark() {
         (dump.replace("Period\":5000000000", "Period\":500000000"), "500 ms is too short"),
         (dump.replace("\"linux\"},\"Resources", "\"\"},\"Resources"), "no operating system"),
         (dump.replace("\"Leader\":true,", "").replacen("ready", "down", 1), "all managers are Down"),
+        (dump.replace("\"big\"", "\"\""), "it has no name"),
         (dump_with(&[namesake]), "several services are called web"),
         (
             dump_with(&[network("a", "10.1.0.0/24", false), network("A", "10.2.0.0/24", false)]),
@@ -159,6 +160,7 @@ fn scenario_files_with_impossible_objects_are_refused() {
         ("networks: [{ Name: Ingress }]", "is taken"),
         ("ingress: { Name: host }", "is taken"),
         ("ingress: { Driver: bridge }", "must be an overlay"),
+        ("services: [{ spec: { TaskTemplate: { ContainerSpec: { Image: a } } } }]", "has no name"),
         ("secrets: [a, A]", "is taken"),
         (&format!("services: [{{ {spec} }}, {{ {spec} }}]"), "is taken"),
         (&format!("services: [{{ {spec}, tasks: [{{ node: m, slot: 0 }}] }}]"), "slot does not fit"),

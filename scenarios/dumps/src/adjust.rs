@@ -29,6 +29,7 @@ pub(crate) fn adjust(dump: &mut Dump) -> Vec<String> {
     complete_nodes(dump, &mut remarks);
     drop_shared_addresses(dump, &mut remarks);
     revive_a_manager(dump, &mut remarks);
+    correct_service_names(dump, &mut remarks);
     drop_replaced_services(dump, &mut remarks);
     drop_replaced_networks(dump, &mut remarks);
     correct_slots(dump, &mut remarks);
@@ -155,6 +156,20 @@ fn revive_a_manager(dump: &mut Dump, remarks: &mut Vec<String>) {
             manager.description.hostname
         ));
         "ready".clone_into(&mut manager.status.state);
+    }
+}
+
+/// Drops services without a name. Docker cannot rename a service, so a rollback must not do that either.
+fn correct_service_names(dump: &mut Dump, remarks: &mut Vec<String>) {
+    for service in dump.services.extract_if(.., |service| service.spec.name.is_empty()) {
+        remarks.push(format!("the service {} was left out: it has no name", service.id));
+    }
+    for service in &mut dump.services {
+        let name = &service.spec.name;
+        if let Some(previous) = service.previous_spec.as_mut().filter(|previous| previous.name != *name) {
+            remarks.push(format!("the previous spec of {name} has another name, which is ignored"));
+            previous.name.clone_from(name);
+        }
     }
 }
 

@@ -48,6 +48,13 @@ pub(super) fn resolve(
         let resolved = reader.within(&key, |reader| read_service(reader, &service.value, cluster));
         let Some(resolved) = resolved else { continue };
         let at = reader.place(service.value.spec.at, &format!("{key}/spec"));
+        if resolved.create.spec.annotations.name.is_empty() {
+            reader.fail(
+                at.clone(),
+                Problem::Contradiction("the service has no name"),
+                "give its spec a `Name`",
+            );
+        }
         names.add(&resolved.create.spec.annotations.name, at.clone(), reader);
         // A rollback makes the previous spec the current one.
         let counted =
