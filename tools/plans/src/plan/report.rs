@@ -153,10 +153,14 @@ impl PlanReport {
 
     /// True if the length of a passing harm depends on times that no input gives.
     pub(crate) fn rests_on_assumed_times(&self, finding: &ReportedFinding) -> bool {
-        let is_assumed = |service: &ServicePlan| self.assumed_times.contains(&service.name);
-        // A service that gets no new task waits for those of others.
-        let starting = self.service(finding.service.as_deref()).filter(|own| own.new + own.replaced > 0);
-        finding.is_passing && starting.map_or(!self.assumed_times.is_empty(), is_assumed)
+        if !finding.is_passing {
+            return false;
+        }
+        match self.service(finding.service.as_deref()) {
+            Some(service) if service.new + service.replaced > 0 => self.assumed_times.contains(&service.name),
+            // A service that gets no new task waits for the tasks of others.
+            Some(_) | None => !self.assumed_times.is_empty(),
+        }
     }
 }
 

@@ -2,6 +2,7 @@
 mod basis;
 mod details;
 pub(super) mod findings;
+mod fold;
 mod json;
 mod services;
 mod standing;
@@ -11,6 +12,7 @@ use std::cmp::Reverse;
 
 use super::document::{Block, Document, Language};
 use super::formats::terminal;
+use crate::findings::ReportedFinding;
 use crate::plan::PlanReport;
 use crate::words::shortened;
 
@@ -49,6 +51,22 @@ impl Detail {
     }
 }
 
+/// The plan of one stack with its new findings, which are folded once for all versions of a document.
+struct Section<'a> {
+    report: &'a PlanReport,
+    news: Vec<ReportedFinding>,
+}
+
+impl<'a> Section<'a> {
+    fn of_each(reports: &[&'a PlanReport]) -> Vec<Self> {
+        reports.iter().map(|&report| Section { report, news: fold::folded(report, report.news()) }).collect()
+    }
+
+    fn heading(&self, detail: Detail) -> Block {
+        self.report.heading(&self.news, detail)
+    }
+}
+
 /// Ever shorter versions of a comment. All keep the findings, and say what they leave out.
 pub(super) fn comments(reports: &[&PlanReport]) -> impl Iterator<Item = Document> {
     let steps = [
@@ -62,29 +80,31 @@ pub(super) fn comments(reports: &[&PlanReport]) -> impl Iterator<Item = Document
         .map(|names| (Detail::Kinds(names), "all but the kinds of findings and their services"));
     // Several stacks never have stories.
     let steps = steps.into_iter().chain(kinds).skip(usize::from(reports.len() != 1));
-    steps.enumerate().map(|(index, (detail, left_out))| {
+    let sections = Section::of_each(reports);
+    steps.enumerate().map(move |(index, (detail, left_out))| {
         let notice = format!("Left out to fit: {left_out}. The text format with `--details` has all.");
-        document_with(reports, detail, (index > 0).then(|| Block::plain(notice)))
+        document_with(&sections, detail, (index > 0).then(|| Block::plain(notice)))
     })
 }
 
 pub(super) fn document(reports: &[&PlanReport], detail: Detail) -> Document {
-    document_with(reports, detail, None)
+    document_with(&Section::of_each(reports), detail, None)
 }
 
-fn document_with(reports: &[&PlanReport], detail: Detail, notice: Option<Block>) -> Document {
-    let (name, heading) = match reports {
-        [only] => (format!("plan: {}", only.plan.stack), only.heading(detail)),
-        _ => ("plans".to_owned(), summary::heading_of_all(reports, detail)),
+fn document_with(sections: &[Section<'_>], detail: Detail, notice: Option<Block>) -> Document {
+    let reports: Vec<&PlanReport> = sections.iter().map(|section| section.report).collect();
+    let (name, heading) = match sections {
+        [only] => (format!("plan: {}", only.report.plan.stack), only.heading(detail)),
+        _ => ("plans".to_owned(), summary::heading_of_all(&reports, detail)),
     };
     let mut blocks = vec![heading];
-    blocks.extend(match (reports, detail) {
-        (_, Detail::Kinds(names_max)) => vec![findings::kinds(reports, names_max)],
+    blocks.extend(match (sections, detail) {
+        (_, Detail::Kinds(names_max)) => vec![findings::kinds(&reports, names_max)],
         ([only], _) => body(only, detail),
-        _ => sections(reports, detail),
+        _ => several_stacks(sections, detail),
     });
     blocks.extend(notice);
-    let mut sentences = basis::sentences(reports, detail == Detail::Everything);
+    let mut sentences = basis::sentences(&reports, detail == Detail::Everything);
     if detail.is_comment() {
         let more = sentences.len().saturating_sub(SENTENCES_MAX);
         sentences = sentences.iter().take(SENTENCES_MAX).map(|sentence| shortened(sentence)).collect();
@@ -97,31 +117,38 @@ fn document_with(reports: &[&PlanReport], detail: Detail, notice: Option<Block>)
 }
 
 /// Stacks about which there is nothing to say share one line. A comment begins with the worst stack.
-fn sections(reports: &[&PlanReport], detail: Detail) -> Vec<Block> {
-    let is_shown = |report: &&PlanReport| {
-        report.has_news() || detail == Detail::Everything && !report.findings.is_empty()
-    };
-    let (mut shown, quiet): (Vec<&PlanReport>, Vec<&PlanReport>) =
-        reports.iter().copied().partition(is_shown);
+fn several_stacks(sections: &[Section<'_>], detail: Detail) -> Vec<Block> {
+    let mut shown = Vec::new();
+    let mut quiet = Vec::new();
+    for section in sections {
+        let report = section.report;
+        if report.has_news() || detail == Detail::Everything && !report.findings.is_empty() {
+            shown.push(section);
+        } else {
+            quiet.push(report);
+        }
+    }
     if detail.is_comment() {
-        shown.sort_by_key(|report| Reverse(report.news().map(|finding| finding.level).max()));
+        shown.sort_by_key(|section| Reverse(section.report.news().map(|finding| finding.level).max()));
     }
     let mut blocks = Vec::new();
-    for report in shown {
-        blocks.extend([Block::Gap, report.heading(detail)].into_iter().chain(body(report, detail)));
+    for section in shown {
+        blocks.extend([Block::Gap, section.heading(detail)]);
+        blocks.extend(body(section, detail));
     }
     blocks.extend(summary::unchanged(&quiet).into_iter().flat_map(|line| [Block::Gap, Block::plain(line)]));
     blocks
 }
 
-fn body(report: &PlanReport, detail: Detail) -> Vec<Block> {
+fn body(section: &Section<'_>, detail: Detail) -> Vec<Block> {
+    let report = section.report;
     let has_table = detail == Detail::Screen || detail >= Detail::Table;
     let mut blocks: Vec<Block> =
         report.broken.iter().map(|own| Block::Paragraph(reports::Tone::Fault, own.text())).collect();
     if has_table {
         blocks.extend(services::table(report, detail));
     }
-    blocks.extend(findings::blocks(report, report.news(), detail));
+    blocks.extend(findings::blocks(report, section.news.iter(), detail));
     let lines = report.closing_lines();
     blocks.extend(
         (!lines.is_empty()).then_some(Block::Gap).into_iter().chain(lines.into_iter().map(Block::plain)),

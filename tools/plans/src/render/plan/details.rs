@@ -1,6 +1,6 @@
 //! The details of a plan: standing and accepted findings in full, what happens if something else goes wrong, and a run.
 use super::services::SERVICES_MAX;
-use super::{Detail, findings};
+use super::{Detail, findings, fold};
 use crate::plan::PlanReport;
 use crate::render::document::{Block, Language};
 use crate::trial::what_if::{ENDS_AT_ONCE, WhatIf};
@@ -12,7 +12,8 @@ pub(super) fn of(report: &PlanReport, with_story: bool) -> Vec<Block> {
     if report.standing().next().is_some() {
         let heading = "Pre-existing findings:";
         blocks.extend([Block::Gap, Block::Heading(heading.to_owned())]);
-        blocks.extend(findings::blocks(report, report.standing(), Detail::Everything));
+        let standing = fold::folded(report, report.standing());
+        blocks.extend(findings::blocks(report, standing.iter(), Detail::Everything));
     }
     for finding in report.findings.iter().filter(|finding| finding.is_accepted) {
         let line = format!("Accepted ({}): {}", finding.code, findings::sentence(report, finding));

@@ -68,64 +68,13 @@ impl<'a> Group<'a> {
     }
 }
 
-/// The findings to print. A failed update is a reason of the finding about its cause, and so are the requests that it loses.
-pub(super) fn folded<'a>(
-    report: &PlanReport,
-    findings: impl Iterator<Item = &'a ReportedFinding>,
-) -> Vec<ReportedFinding> {
-    let has_failed = |finding: &ReportedFinding| {
-        report.service(finding.service.as_deref()).is_some_and(|service| !service.converges)
-    };
-    let mut all: Vec<ReportedFinding> = findings.cloned().collect();
-    for index in (0..all.len()).rev() {
-        let effect = &all[index];
-        let Some(step) =
-            step_in_failure(effect).filter(|_| effect.advice.is_empty() && effect.nodes.is_empty())
-        else {
-            continue;
-        };
-        let is_cause = |other: &ReportedFinding| {
-            step_in_failure(other).is_some_and(|own| own < step)
-                && other.service == effect.service
-                && other.level >= effect.level
-                && (has_failed(effect) || other.code == kinds::data_damaged::KIND.code)
-        };
-        if let Some(cause) = all.iter().position(is_cause) {
-            let harm = format!("{}.", effect.claim);
-            all[cause].reasons.insert(0, harm);
-            all.remove(index);
-        }
-    }
-    all
-}
-
-/// The place of a finding in the chain from why tasks end, over the failed update, to the lost requests.
-fn step_in_failure(finding: &ReportedFinding) -> Option<u8> {
-    let causes = [
-        &kinds::data_unusable::KIND,
-        &kinds::data_damaged::KIND,
-        &kinds::variable_missing::KIND,
-        &kinds::check_fails::KIND,
-        &kinds::volume_suspect::KIND,
-        &kinds::placeholder_check::KIND,
-    ];
-    match finding.topic()? {
-        _ if causes.iter().any(|kind| kind.code == finding.code) => {
-            (finding.level == Level::Problem).then_some(0)
-        }
-        Topic::Rollout => finding.witness.map(|_| 1),
-        Topic::Requests => finding.is_about_requests().then_some(2),
-        Topic::Refusal | Topic::Data | Topic::Reachability | Topic::Settings => None,
-    }
-}
-
-/// Findings, each group after an empty line.
+/// The blocks for findings that are already folded, each group after an empty line.
 pub(super) fn blocks<'a>(
     report: &PlanReport,
     findings: impl Iterator<Item = &'a ReportedFinding>,
     detail: Detail,
 ) -> Vec<Block> {
-    let mut findings = folded(report, findings);
+    let mut findings: Vec<ReportedFinding> = findings.cloned().collect();
     for finding in &mut findings {
         let run = match (&finding.scenario, finding.seed()) {
             (Some(file), _) => Some(format!("The scenario {} shows it.", file.name)),

@@ -28,12 +28,13 @@ const NOT_SIMULATED: [&str; 9] = [
 ];
 
 impl PlanReport {
-    /// What changes. A comment leads with the verdict instead.
-    pub(super) fn heading(&self, detail: Detail) -> Block {
+    /// The heading, which says what changes. A comment leads with the verdict instead: the first problem among `news`,
+    /// the new findings as they are printed.
+    pub(super) fn heading(&self, news: &[ReportedFinding], detail: Detail) -> Block {
         if !detail.is_comment() {
             return Block::Heading(format!("{}.", self.changes()));
         }
-        let (plan, news) = (&self.plan, findings::folded(self, self.news()));
+        let plan = &self.plan;
         let verdict = match news.iter().find(|finding| finding.level == Level::Problem) {
             Some(problem) => Some(findings::sentence(self, problem).trim_end_matches('.').to_owned()),
             None => self.all_clear().filter(|_| plan.changes() && !plan.is_new).map(str::to_owned),
