@@ -47,9 +47,19 @@ fn an_accepted_outage_is_no_problem() {
 
 #[test]
 fn lines_fit_a_terminal() {
-    let case = Case::was(STACK);
-    for plan in [Case::default().plan(STACK), case.plan(&STACK.replace("1.4", "1.5").replace("16", "17"))] {
+    let first_deployment = Case::default().plan(STACK);
+    let update = Case::was(STACK).plan(&STACK.replace("1.4", "1.5").replace("16", "17"));
+    for (plan, rows) in [(first_deployment, ["+ db", "+ web"]), (update, ["~ db", "~ web"])] {
         let text = plan.to_text(false).to_string();
+        assert!(rows.iter().all(|row| text.contains(row)), "{text}");
+
+        // A finding that is too long for one line is wrapped, and loses no word.
+        let unwrapped = text.split_whitespace().collect::<Vec<_>>().join(" ");
+        let is_wrapped = |sentence: &String| unwrapped.contains(sentence) && !text.contains(sentence);
+        let mut sentences =
+            plan.findings.iter().flat_map(|finding| finding.reasons.iter().chain([&finding.text]));
+        assert!(sentences.any(is_wrapped), "{text}");
+
         let long = text.lines().find(|line| line.chars().count() > 100);
         assert_eq!(long, None, "{text}");
     }
