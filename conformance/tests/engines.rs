@@ -137,14 +137,17 @@ fn a_planted_difference_is_found() {
 }
 
 #[test]
-fn all_recordings_are_read_and_known_differences_still_occur() {
-    let report = run(&[data()], &EngineOptions::default()).expect("the recordings are readable");
+fn recordings_are_read_and_known_differences_still_occur() {
+    let files: Vec<PathBuf> = effort::sample(effort::files(data(), "jsonl")).collect();
+    let report = run(&files, &EngineOptions::default()).expect("the recordings are readable");
     let unknown = report.variants.iter().filter(
         |variant| matches!(&variant.verdict, Verdict::NotCompared(reason) if reason.starts_with("unknown")),
     );
     assert_eq!(unknown.count(), 0, "{}", report.text());
-    let differences = report.differences();
-    for known in KNOWN_DIFFERENCES {
-        assert!(differences.iter().any(|name| name == known.figure), "{} agrees now", known.figure);
+    if effort::runs_all() {
+        let differences = report.differences();
+        for known in KNOWN_DIFFERENCES {
+            assert!(differences.iter().any(|name| name == known.figure), "{} agrees now", known.figure);
+        }
     }
 }

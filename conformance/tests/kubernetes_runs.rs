@@ -42,8 +42,13 @@ fn differences(id: &str, changes: &[(&str, &str)]) -> String {
 }
 
 #[test]
-fn all_recordings_agree() {
-    let report = run(&[data()], &KubernetesOptions::default()).unwrap();
+fn the_recordings_agree() {
+    let files: Vec<PathBuf> = effort::sample(effort::files(data(), "jsonl")).collect();
+    let report = run(&files, &KubernetesOptions::default()).unwrap();
+    assert!(report.passed(), "{}", report.text());
+    if !effort::runs_all() {
+        return;
+    }
     expect![[r#"
                                  compared  agree
         bindings                     2724   2724
@@ -55,7 +60,6 @@ fn all_recordings_agree() {
         The kubelet and kube-proxy are known from source only: no recording has them.
     "#]]
     .assert_eq(&report.text());
-    assert!(report.passed());
 }
 
 #[test]

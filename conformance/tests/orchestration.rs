@@ -36,6 +36,7 @@ fn every_recorded_case_passes_with_ties_by_id() {
 
 #[test]
 fn every_recorded_case_passes_with_drawn_ties() {
-    let report = run(&recordings(), &CaseOptions { seeds: Some(0..3) }).expect("the recordings can be read");
+    let report = run(&recordings(), &CaseOptions { seeds: Some(0..effort::cases(3).into()) })
+        .expect("the recordings can be read");
     assert!(report.passed(), "{report}");
 }

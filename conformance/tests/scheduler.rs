@@ -16,7 +16,8 @@ fn every_recorded_case_passes_with_ties_by_id() {
 
 #[test]
 fn every_recorded_case_passes_with_drawn_ties() {
-    let report = run(&recordings(), &CaseOptions { seeds: Some(2..5) }).expect("the recordings can be read");
+    let report = run(&recordings(), &CaseOptions { seeds: Some(2..2 + u64::from(effort::cases(3))) })
+        .expect("the recordings can be read");
     assert!(report.passed(), "{report}");
     assert_eq!(report.warnings(), 0, "{report}");
 }

@@ -6,11 +6,13 @@ use std::path::Path;
 
 use expect_test::expect_file;
 use serde_json::{Value, json};
-use test_each_file::test_each_path;
 
 use crate::common::{folder, run};
 
-test_each_path! { for ["yaml", "txt"] in "./tests/testdata/causes" as case => is_explained }
+#[test]
+fn each_case_is_explained() {
+    effort::check_files("tests/testdata/causes", ["yaml", "txt"], is_explained);
+}
 
 /// The lines of the story that give a reason, the sections of causes, and the first sentences of `why` at 100 s.
 fn is_explained([scenario, expected]: [&Path; 2]) {

@@ -18,12 +18,18 @@ use sim_core::internal::engine_document;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::HostId;
 use sim_core::{EngineQuery, Keep};
-use test_each_file::test_each_path;
 
 use crate::common::{files, run};
 
-test_each_path! { for ["yaml", "txt"] in "./tests/testdata/doctor/scenarios" as broken => is_diagnosed }
-test_each_path! { for ["json", "txt"] in "./tests/testdata/doctor/dumps" as dumped => has_one_present }
+#[test]
+fn broken_clusters_are_diagnosed_and_repaired() {
+    effort::check_files("tests/testdata/doctor/scenarios", ["yaml", "txt"], is_diagnosed);
+}
+
+#[test]
+fn commands_agree_on_dumps() {
+    effort::check_files("tests/testdata/doctor/dumps", ["json", "txt"], commands_agree_on_dump);
+}
 
 /// A scenario at its start, and its length.
 fn started(text: &str) -> (Cluster, SimDuration) {
@@ -97,7 +103,7 @@ fn is_diagnosed([scenario, expected]: [&Path; 2]) {
 }
 
 /// The diagnoses of a dump, and the plans for the stack files beside it.
-fn has_one_present([dump, expected]: [&Path; 2]) {
+fn commands_agree_on_dump([dump, expected]: [&Path; 2]) {
     let (folder, name) =
         (dump.parent().expect("a folder"), dump.file_name().and_then(|name| name.to_str()).expect("a name"));
     let json = |arguments: &[&str]| -> Value {

@@ -19,7 +19,6 @@ use std::fs;
 use std::path::Path;
 
 use serde_json::Value;
-use test_each_file::test_each_path;
 
 use crate::common::{files, folder, run};
 use crate::serve::Served;
@@ -48,7 +47,10 @@ enum Version {
     Corrected,
 }
 
-test_each_path! { in "./tests/testdata/findings" as case => is_seen_in_a_run }
+#[test]
+fn findings_are_seen_in_runs() {
+    effort::check_files("tests/testdata/findings", ["txt"], |[file]| is_seen_in_a_run(file));
+}
 
 #[test]
 fn every_kind_has_a_case_or_a_reason() {

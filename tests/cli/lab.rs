@@ -10,7 +10,10 @@ use serde_json::Value;
 
 use crate::common::{ProgramOutput, command, finish, folder, run};
 
-test_each_file::test_each_path! { for ["sh", "txt"] in "./tests/testdata/lab" => transcript }
+#[test]
+fn scripts_give_their_transcripts() {
+    effort::check_files("tests/testdata/lab", ["sh", "txt"], transcript);
+}
 
 /// The lines of a file print what the file beside it has, and their saved session does the same.
 fn transcript([lines, expected]: [&Path; 2]) {

@@ -100,7 +100,7 @@ fn english(sentence: &str) -> Vec<String> {
 #[test]
 fn the_english_in_korean_pages_is_known() {
     let mut left = BTreeSet::new();
-    for name in scenarios::library::names() {
+    for name in effort::sample(scenarios::library::names()) {
         let run = page(json!({ "ask": "run", "name": name, "lang": "ko" }));
         assert_eq!(run["lang"], "ko");
         for sentence in sentences(&run, scenarios::library::text(name).unwrap_or_default()) {
@@ -108,8 +108,13 @@ fn the_english_in_korean_pages_is_known() {
             left.extend(english(sentence));
         }
     }
+    let known = expect_file!["../testdata/languages/english-in-korean.txt"];
+    if !effort::runs_all() {
+        // A sample can show new English, but not that a line of the file is obsolete.
+        left.extend(known.data().lines().map(str::to_owned));
+    }
     let lines: String = left.into_iter().map(|words| words + "\n").collect();
-    expect_file!["../testdata/languages/english-in-korean.txt"].assert_eq(&lines);
+    known.assert_eq(&lines);
 }
 
 /// Errors stay English, as Docker's are. Each remark of the lab is Korean.

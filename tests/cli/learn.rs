@@ -41,14 +41,17 @@ fn own_mission() -> String {
 
 #[test]
 fn each_mission_proves_its_answer_and_only_its_solution_reaches_the_goal() {
-    let ran = learn(&folder("learn-verify"), &["--verify"], "");
-    assert_eq!(
-        (ran.code, ran.stdout.lines().count()),
-        (0, course::entries().count()),
-        "{}{}",
-        ran.stdout,
-        ran.stderr
-    );
+    let verify = |arguments: &[&str], missions: usize| {
+        let ran = learn(&folder("learn-verify"), arguments, "");
+        assert_eq!((ran.code, ran.stdout.lines().count()), (0, missions), "{}{}", ran.stdout, ran.stderr);
+    };
+    if effort::runs_all() {
+        verify(&["--verify"], course::entries().count());
+    } else {
+        for entry in effort::sample(course::entries()) {
+            verify(&[entry.name, "--verify"], 1);
+        }
+    }
 }
 
 #[test]

@@ -4,11 +4,13 @@ use std::path::Path;
 
 use crate::common::{folder, run, section};
 use expect_test::expect_file;
-use test_each_file::test_each_path;
 
-test_each_path! { for ["yaml", "txt"] in "./tests/testdata/losses" => losses_have_their_causes_and_what_prevents_them }
+#[test]
+fn losses_have_their_causes_and_what_prevents_them() {
+    effort::check_files("tests/testdata/losses", ["yaml", "txt"], check_losses);
+}
 
-fn losses_have_their_causes_and_what_prevents_them([file, expected]: [&Path; 2]) {
+fn check_losses([file, expected]: [&Path; 2]) {
     expect_file![expected].assert_eq(&section("Requests lost", file));
 }
 

@@ -1,11 +1,12 @@
 //! Problems that users of Swarm have reported in public, each as a scenario that ends as its thread does.
 use std::path::Path;
 
-use test_each_file::test_each_path;
-
 use crate::common::run;
 
-test_each_path! { in "./tests/testdata/reports" => ends_as_reported }
+#[test]
+fn scenarios_end_as_reported() {
+    effort::check_files("tests/testdata/reports", ["yaml"], |[file]| ends_as_reported(file));
+}
 
 fn ends_as_reported(file: &Path) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));

@@ -143,6 +143,8 @@ fn amounts() -> impl Strategy<Value = (bool, u64)> {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(effort::cases(256)))]
+
     #[test]
     fn updates_stay_within_surge_and_unavailability(
         replicas in 1..20_u64,

@@ -124,7 +124,7 @@ const FAULTS: &[&str] = &[
 ];
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: effort::cases(300), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 30, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: effort::cases(if effort::runs_all() { 300 } else { 40 }), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 30, ..ProptestConfig::default() })]
 
     /// No dump can show a failure that is yet to come, so the moment is one at which all have shown. A healthy update is in progress then.
     #[test]

@@ -213,9 +213,7 @@ fn assert_unchanged(stub: &Stub, stack: &str) {
 #[test]
 fn a_generated_stack_that_is_deployed_changes_nothing() {
     let number = |name: &str| std::env::var(name).ok().and_then(|number| number.parse::<u64>().ok());
-    for seed in
-        (number("PROPTEST_RNG_SEED").unwrap_or(0)..).take(number("PROPTEST_CASES").unwrap_or(6) as usize)
-    {
+    for seed in (number("PROPTEST_RNG_SEED").unwrap_or(0)..).take(effort::cases(6) as usize) {
         let stack = generated(seed);
         let stub = Stub::new("dump-generated", &deployed(&[&stack], CONTENT.as_bytes()));
         assert_eq!(stub.read("objects/service").lines().count(), 6, "{stack}");

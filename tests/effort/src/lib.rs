@@ -1,10 +1,19 @@
 //! How many of its cases a test runs: a sample in `cargo test`, and all with `ALL_CASES=1`, which `.ci/full` sets.
+mod files;
+
+pub use self::files::{check_files, files};
 
 /// A sample has one of this many cases.
 const STEP: usize = 5;
 
+/// True if all cases run, so that a test can also check totals over them.
+#[must_use]
+pub fn runs_all() -> bool {
+    std::env::var_os("ALL_CASES").is_some()
+}
+
 fn step() -> usize {
-    if std::env::var_os("ALL_CASES").is_some() { 1 } else { STEP }
+    if runs_all() { 1 } else { STEP }
 }
 
 /// The cases to run, of seeds or names. The first one is always among them.

@@ -320,7 +320,7 @@ fn survive(disturbances: &Disturbances) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: effort::cases(256), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: effort::cases(if effort::runs_all() { 256 } else { 60 }), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn storms_break_no_guarantee_and_end_in_agreement(disturbances in disturbances()) {
@@ -336,7 +336,8 @@ fn storms_cover_elections_changes_and_snapshots() {
 
     let mut runner = TestRunner::deterministic();
     let (mut elections, mut entries, mut changes, mut snapshots) = (0, 0, 0, 0);
-    for _ in 0..50 {
+    let storms = effort::share(50);
+    for _ in 0..storms {
         let disturbances = disturbances().new_tree(&mut runner).expect("a storm can be made").current();
         let mut storm = Storm::new(&disturbances);
         disturbances.events.iter().for_each(|event| storm.handle(*event));
@@ -347,5 +348,8 @@ fn storms_cover_elections_changes_and_snapshots() {
         snapshots += checker.snapshots_received;
     }
     let reached = (elections, entries, changes, snapshots);
-    assert!(elections > 50 && entries > 500 && changes > 100 && snapshots > 50, "{reached:?}");
+    assert!(
+        elections > storms && entries > 10 * storms && changes > 2 * storms && snapshots > storms,
+        "{reached:?}"
+    );
 }

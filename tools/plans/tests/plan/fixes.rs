@@ -416,7 +416,7 @@ fn advice_for_generated_stacks_keeps_their_text_and_does_no_harm() {
     let number = |name: &str, default: u64| {
         std::env::var(name).map_or(default, |text| text.parse().expect("a number"))
     };
-    let (first, count) = (number("PROPTEST_RNG_SEED", 0), number("PROPTEST_CASES", 6));
+    let (first, count) = (number("PROPTEST_RNG_SEED", 0), u64::from(effort::cases(6)));
     let fixed = (first..first + count).filter(|seed| check_that_advice_does_no_harm(*seed)).count() as u64;
-    assert!(fixed >= count / 4, "only {fixed} of {count} stacks got advice");
+    assert!(fixed >= (count / 4).max(1), "only {fixed} of {count} stacks got advice");
 }
