@@ -26,7 +26,7 @@ mod vagrant;
 
 use shell::internal::{BUILTINS, UTILITIES, call};
 
-pub(super) use self::containers::{Inside, LOOKING};
+pub(super) use self::containers::{INTERPRETED_PROGRAMS, Inside};
 pub use self::containers::{Overrides, interprets};
 pub use self::joining::adopted_address;
 pub(super) use self::kubernetes::WORDS as KUBERNETES_WORDS;
@@ -52,7 +52,7 @@ const ON_HOSTS: &[(&[&str], Command)] = &[
     (&["service"], power::service),
 ];
 
-/// Those that a container has too, and that the shell has not built in.
+/// The commands that containers have too, apart from the shell's builtins.
 const COMMANDS: &[(&[&str], Command)] = &[
     (&["curl", "wget"], curl::curl),
     (&["nslookup", "dig", "drill", "getent"], dns::look_up),
@@ -146,10 +146,11 @@ pub(super) fn find(name: &str, is_inside: bool) -> Option<Command> {
     let known = all.find(|(names, _)| names.contains(&name)).map(|(_, command)| *command);
     let known = known.or_else(|| SKIPPED.contains(&name).then_some(builtins::skip));
     let known = known.or_else(|| INSTALLING.contains(&name).then_some(builtins::skip_installation));
-    known.or_else(|| MISSING.iter().any(|(names, _)| names.contains(&name)).then_some(missing))
+    known.or_else(|| MISSING.iter().any(|(names, _)| names.contains(&name)).then_some(report_missing))
 }
 
-fn missing(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
+/// Refuses a program of [`MISSING`], with a hint at what to type instead.
+fn report_missing(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
     let words = owned(&[&[name], arguments].concat());
     let problem = format!("sh: {name}: not simulated");
     if crate::docker::command_words(&words).contains(' ') {
@@ -172,8 +173,8 @@ pub(super) fn needs_host(name: &str) -> bool {
 
 /// The names of the commands that are simulated.
 pub(super) fn names() -> impl Iterator<Item = &'static str> {
-    let own = ON_HOSTS.iter().chain(COMMANDS).flat_map(|(names, _)| *names).copied();
-    own.chain(BUILTINS).chain(UTILITIES).filter(|name| name.starts_with(char::is_alphabetic))
+    let simulated = ON_HOSTS.iter().chain(COMMANDS).flat_map(|(names, _)| *names).copied();
+    simulated.chain(BUILTINS).chain(UTILITIES).filter(|name| name.starts_with(char::is_alphabetic))
 }
 
 /// The flags and the other arguments of a command.
@@ -199,7 +200,8 @@ impl<'a> Arguments<'a> {
         let takes_value = |name: &str| {
             known.split(' ').find(|flag| flag.trim_end_matches('=') == name).map(|flag| flag.ends_with('='))
         };
-        let (mut read, mut words) = (Arguments::default(), arguments.iter().copied());
+        let mut parsed = Arguments::default();
+        let mut words = arguments.iter().copied();
         while let Some(word) = words.next() {
             if word == "--" {
                 break;
@@ -207,7 +209,7 @@ impl<'a> Arguments<'a> {
                 let (name, value) =
                     long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
                 let value = if takes_value(name)? { value.or_else(|| words.next())? } else { "" };
-                read.flags.push((name, value));
+                parsed.flags.push((name, value));
             } else if let Some(mut letters) = word.strip_prefix('-').filter(|letters| !letters.is_empty()) {
                 while let Some((name, rest)) =
                     letters.chars().next().map(|first| letters.split_at(first.len_utf8()))
@@ -217,25 +219,25 @@ impl<'a> Arguments<'a> {
                         true => Some(rest),
                         false => None,
                     };
-                    read.flags.push((name, value.unwrap_or_default()));
+                    parsed.flags.push((name, value.unwrap_or_default()));
                     letters = if value.is_some() { "" } else { rest };
                 }
             } else {
-                read.rest.push(word);
+                parsed.rest.push(word);
                 if place == Flags::First {
                     break;
                 }
             }
         }
-        read.rest.extend(words);
-        Some(read)
+        parsed.rest.extend(words);
+        Some(parsed)
     }
 
     /// The values of a flag. `names` has its names, separated by spaces.
     fn values(&self, names: &str) -> impl Iterator<Item = &'a str> {
         self.flags
             .iter()
-            .filter(move |(name, _)| names.split(' ').any(|one| one == *name))
+            .filter(move |(name, _)| names.split(' ').any(|wanted| wanted == *name))
             .map(|(_, value)| *value)
     }
 

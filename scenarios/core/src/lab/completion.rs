@@ -19,7 +19,7 @@ fn names(objects: &ObjectIndex) -> impl Iterator<Item = String> {
 #[must_use]
 pub fn completions(line: &str, objects: &ObjectIndex) -> Vec<String> {
     let command = line.rsplit(['|', ';', '&', '(', '`']).next().unwrap_or_default();
-    let (before, begun) = command.rsplit_once(' ').unwrap_or(("", command));
+    let (before, prefix) = command.rsplit_once(' ').unwrap_or(("", command));
     let before: Vec<String> =
         before.split_whitespace().skip_while(|word| *word == "sudo").map(str::to_owned).collect();
     let mut words: BTreeSet<String> = match before.split_first() {
@@ -28,11 +28,11 @@ pub fn completions(line: &str, objects: &ObjectIndex) -> Vec<String> {
         Some((first, [])) if first == "kubernetes" => commands::KUBERNETES_WORDS.map(str::to_owned).into(),
         Some(_) => BTreeSet::new(),
     };
-    words.retain(|word| word.starts_with('-') == begun.starts_with('-'));
+    words.retain(|word| word.starts_with('-') == prefix.starts_with('-'));
     if words.is_empty() {
         words.extend(names(objects));
     }
-    words.into_iter().filter(|word| word.starts_with(begun)).collect()
+    words.into_iter().filter(|word| word.starts_with(prefix)).collect()
 }
 
 /// All words that are worth completing, wherever they stand: commands, docker's commands and flags, and the first names.

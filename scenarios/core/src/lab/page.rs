@@ -47,12 +47,6 @@ pub(super) fn statements(lines: &[&str]) -> Option<Vec<Statement>> {
     }
     let is_page = !fences.is_empty();
     let (mut statements, unused) = of_fences(lines, &fences);
-    let uses_docker = |one: &Statement| {
-        let is_remote =
-            one.first_line.split(' ').take(2).any(|word| word == "ssh") && one.text.contains("docker ");
-        (one.text.trim_start_matches("sudo ").starts_with("docker ") || is_remote)
-            && placeholder(&one.text).is_none()
-    };
     if !statements.iter().any(uses_docker) {
         let inline = steps(lines, &fences, |_| true);
         let has_only_prose = is_prose(lines)
@@ -75,14 +69,7 @@ pub(super) fn statements(lines: &[&str]) -> Option<Vec<Statement>> {
         }
     }
     statements.sort_by_key(|statement| statement.row);
-    statements.dedup_by(|file, before| {
-        let is_written =
-            before.edited_file().is_some_and(|name| file.text.starts_with(&format!("cat > {name} <<")));
-        if is_written {
-            std::mem::swap(file, before);
-        }
-        is_written
-    });
+    drop_editors_of_saved_files(&mut statements);
     if statements.is_empty() {
         return Some(vec![Statement { parsed: Err(Flaw::NoCommands), ..Statement::of(0, lines.first()?) }]);
     }
@@ -92,7 +79,8 @@ pub(super) fn statements(lines: &[&str]) -> Option<Vec<Statement>> {
     fill_in(&mut statements);
     swarm::complete(&mut statements, lines, &fences);
     for statement in &mut statements {
-        (statement.is_of_page, statement.skipped_lines) = (true, 0);
+        statement.is_of_page = true;
+        statement.skipped_lines = 0;
     }
     if let Some(first) = statements.first_mut() {
         first.remarks.insert(0, ("shell-page", String::new()));
@@ -100,12 +88,33 @@ pub(super) fn statements(lines: &[&str]) -> Option<Vec<Statement>> {
     Some(statements)
 }
 
+/// True for a docker command without placeholders, also if it runs through `ssh`.
+fn uses_docker(statement: &Statement) -> bool {
+    let is_remote = statement.first_line.split(' ').take(2).any(|word| word == "ssh")
+        && statement.text.contains("docker ");
+    (statement.text.trim_start_matches("sudo ").starts_with("docker ") || is_remote)
+        && placeholder(&statement.text).is_none()
+}
+
+/// Removes each statement that opens an editor for a file which the next statement writes.
+fn drop_editors_of_saved_files(statements: &mut Vec<Statement>) {
+    // `dedup_by` removes the later of two, so they are swapped first.
+    statements.dedup_by(|file, before| {
+        let is_written =
+            before.edited_file().is_some_and(|name| file.text.starts_with(&format!("cat > {name} <<")));
+        if is_written {
+            std::mem::swap(file, before);
+        }
+        is_written
+    });
+}
+
 /// Names every block that is neither run nor saved: a doubtful one where it stands, and the others at the beginning.
 fn note_unused(unused: &[&Fence<'_>], statements: &mut [Statement]) {
     let mut rows = Vec::new();
     for fence in unused.iter().filter(|fence| fence.lines.iter().any(|line| !line.trim().is_empty())) {
-        let before = statements.partition_point(|one| one.row < fence.row).saturating_sub(1);
-        match fence.doubt() {
+        let before = statements.partition_point(|statement| statement.row < fence.row).saturating_sub(1);
+        match fence.remark_if_unused() {
             Some(remark) => statements[before].remarks.push(remark),
             None => rows.push((fence.row + 1).to_string()),
         }
@@ -117,48 +126,52 @@ fn note_unused(unused: &[&Fence<'_>], statements: &mut [Statement]) {
 
 /// The statements of the fences, each with the place and the role that the prose gives it, and the fences that have none.
 fn of_fences<'a>(lines: &[&str], fences: &'a [Fence<'a>]) -> (Vec<Statement>, Vec<&'a Fence<'a>>) {
-    let (mut statements, mut unused) = (Vec::new(), Vec::new());
+    let mut statements = Vec::new();
+    let mut unused = Vec::new();
     let shells: BTreeSet<&str> = fences.iter().filter_map(Fence::language_of_commands).collect();
     let last_join = lines.iter().rposition(|line| line.contains("swarm join "));
-    let (mut of_heading, mut title) = (None, "");
+    let mut heading_place = None;
+    let mut title = "";
     for fence in fences {
         if let Some(heading) = fence.prose.iter().rfind(|line| prose::is_heading(line)) {
-            (of_heading, title) = (prose::of_title(heading), *heading);
+            heading_place = prose::of_title(heading);
+            title = *heading;
         }
         let after = lines.get(fence.rows().end..).unwrap_or_default();
         let place =
             after.first().and_then(|end| inline::action(end).1).or_else(|| prose::of_paragraph(fence.prose));
         let first = statements.len();
-        of_heading.take_if(|_| place.is_some());
+        heading_place.take_if(|_| place.is_some());
         let paragraph = prose::last_paragraph(fence.prose);
         if fence.is_for_trouble() || !fence.add_to(&mut statements, &shells, after) {
             unused.push(fence);
         }
-        let own = statements.get_mut(first..).unwrap_or_default();
-        for one in own.iter_mut().filter(|one| stops_host(&one.text) && one.place.is_none()) {
-            one.place = place.clone().or_else(|| prose::victim(&paragraph));
-        }
-        if !send_to(place.or(of_heading.clone()), own) {
-            of_heading = None;
-        }
-        for one in own
-            .iter_mut()
-            .filter(|one| stops_host(&one.text) && one.place.is_none() && one.host_names.is_empty())
+        let added = statements.get_mut(first..).unwrap_or_default();
+        for statement in
+            added.iter_mut().filter(|statement| stops_host(&statement.text) && statement.place.is_none())
         {
-            one.remarks.push(("shell-page-no-host", String::new()));
+            statement.place = place.clone().or_else(|| prose::victim(&paragraph));
         }
-        if let Some(one) = own.first_mut().filter(|_| prose::offers(&paragraph)) {
-            one.remarks.push(("shell-page-offered", String::new()));
+        if !assign_place(place.or(heading_place.clone()), added) {
+            heading_place = None;
+        }
+        for statement in added.iter_mut().filter(|statement| {
+            stops_host(&statement.text) && statement.place.is_none() && statement.host_names.is_empty()
+        }) {
+            statement.remarks.push(("shell-page-no-host", String::new()));
+        }
+        if let Some(statement) = added.first_mut().filter(|_| prose::offers(&paragraph)) {
+            statement.remarks.push(("shell-page-offered", String::new()));
         }
         if let Some([join]) = statements.get(first..)
-            && let Some(Place::Host(name)) = join.place.as_ref().filter(|_| join.does("join"))
+            && let Some(Place::Host(name)) = join.place.as_ref().filter(|_| join.calls_swarm("join"))
             && last_join < Some(fence.rows().end)
         {
             let further: Vec<Statement> =
                 prose::further_hosts(&paragraph, name).iter().map(|name| join.again_on(name)).collect();
             statements.extend(further);
         }
-        for join in statements.iter_mut().skip(first).filter(|one| one.does("join")) {
+        for join in statements.iter_mut().skip(first).filter(|statement| statement.calls_swarm("join")) {
             join.joins_as = (join.joins_as)
                 .or_else(|| prose::role_of_host(&paragraph, join.host_names.first()?))
                 .or_else(|| prose::role_of_joiners(&paragraph))
@@ -171,20 +184,23 @@ fn of_fences<'a>(lines: &[&str], fences: &'a [Fence<'a>]) -> (Vec<Statement>, Ve
 /// Marks the statements that are typed in the shell of a container, so that none runs on the host if that fails.
 fn mark_inside(statements: &mut [Statement]) {
     let mut is_inside = false;
-    for one in statements {
-        one.is_for_container = is_inside && one.host_names.is_empty() && !one.needs_host();
-        is_inside = one.is_for_container && !one.text.starts_with("exit") || opens_shell(&one.text);
+    for statement in statements {
+        statement.is_for_container = is_inside && statement.host_names.is_empty() && !statement.needs_host();
+        is_inside =
+            statement.is_for_container && !statement.text.starts_with("exit") || opens_shell(&statement.text);
     }
 }
 
-/// Gives the statements of a fence the place that its prose names, unless they have their own. False if one of them changes
-/// the host itself.
-fn send_to(mut place: Option<Place>, statements: &mut [Statement]) -> bool {
+/// Gives the statements of a fence the place that its prose names, unless they have one. Returns false if a statement
+/// changes the host by itself (`ssh`, `eval`, `exit`); the place does not apply from there on.
+fn assign_place(mut place: Option<Place>, statements: &mut [Statement]) -> bool {
     let mut stays = true;
     for statement in statements {
         let words: Vec<&str> = statement.text.split_whitespace().take(2).collect();
         if words.iter().any(|word| ["ssh", "eval", "exit"].contains(word)) {
-            (place, statement.place, stays) = (None, None, false);
+            place = None;
+            statement.place = None;
+            stays = false;
         }
         statement.place = statement.place.take().or(place.clone());
         if let Some(Place::Host(name)) = &statement.place
@@ -218,7 +234,7 @@ pub(super) fn needs_manager(text: &str) -> bool {
     })
 }
 
-/// The lines that write a file.
+/// The shell command that writes `text` to the file `name`, with a here-document.
 #[must_use]
 pub fn writing(name: &str, text: &str) -> String {
     let mut end = "END".to_owned();

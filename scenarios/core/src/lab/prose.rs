@@ -43,7 +43,7 @@ pub(super) enum Place {
     Host(String),
     Address(Ipv4Addr),
     Role(NodeRole),
-    /// Each of them.
+    /// Every worker.
     Workers,
     /// The host that has created the swarm.
     FirstManager,
@@ -80,21 +80,23 @@ fn words_of(text: &str) -> Vec<&str> {
 }
 
 /// The host or the role with which some words begin. Any name with a number counts if `is_sure`.
-fn named(words: &[&str], is_sure: bool) -> Option<Place> {
+fn leading_place(words: &[&str], is_sure: bool) -> Option<Place> {
     let is_number = |word: &&&str| word.len() < 3 && word.bytes().all(|digit| digit.is_ascii_digit());
     let start = words.iter().position(|word| !FILLERS.contains(&&*word.to_lowercase()))?;
     // "the machine worker1"
     let is_name =
         |word: &&str| word.starts_with(char::is_alphabetic) && word.ends_with(|c: char| c.is_ascii_digit());
     // "manager, worker1 and worker2" is a list.
-    let is_same =
-        |word: &&str| role(words[start]).zip(role_in_name(word)).is_none_or(|(one, other)| one == other);
+    let is_same = |word: &&str| {
+        role(words[start]).zip(role_in_name(word)).is_none_or(|(of_word, of_name)| of_word == of_name)
+    };
     let start = start
         + usize::from(
             HOST_WORDS.contains(&words[start])
                 && words.get(start + 1).copied().filter(is_name).filter(is_same).is_some(),
         );
-    let (word, lower) = (words[start], words[start].to_lowercase());
+    let word = words[start];
+    let lower = words[start].to_lowercase();
     let stem = lower.trim_end_matches(|c: char| c.is_ascii_digit() || "-_".contains(c));
     let is_host = HOST_WORDS.iter().any(|known| stem.ends_with(known));
     let is_plural = (lower.ends_with('s')
@@ -133,24 +135,24 @@ fn named(words: &[&str], is_sure: bool) -> Option<Place> {
 fn of_sentence(sentence: &str) -> Option<Place> {
     let words = words_of(sentence);
     let lower: Vec<String> = words.iter().map(|word| word.to_lowercase()).collect();
-    let follows = |place: usize, list: &[&str]| place > 0 && list.contains(&lower[place - 1].as_str());
-    (0..words.len()).find_map(|place| {
-        let leads = match lower[place].as_str() {
-            "on" | "in" | "into" | "inside" => !follows(place, &STATES),
+    let follows = |index: usize, list: &[&str]| index > 0 && list.contains(&lower[index - 1].as_str());
+    (0..words.len()).find_map(|index| {
+        let leads = match lower[index].as_str() {
+            "on" | "in" | "into" | "inside" => !follows(index, &STATES),
             // Comments of pages in other languages.
-            "auf" | "em" | "en" | "su" | "sur" => place == 0,
+            "auf" | "em" | "en" | "su" | "sur" => index == 0,
             "from" => {
-                place == 0
-                    || follows(place, &["command", "commands", "this", "it"])
+                index == 0
+                    || follows(index, &["command", "commands", "this", "it"])
                         && !lower.contains(&"join".to_owned())
             }
-            "to" => follows(place, &MOVES),
+            "to" => follows(index, &MOVES),
             _ => false,
         };
-        named(
-            &words[place + 1..],
-            words[place] == "On"
-                || words[place] == "on" && follows(place, &["execute", "run", "this", "type"]),
+        leading_place(
+            &words[index + 1..],
+            words[index] == "On"
+                || words[index] == "on" && follows(index, &["execute", "run", "this", "type"]),
         )
         .filter(|_| leads)
     })
@@ -161,12 +163,12 @@ pub(super) fn of_title(line: &str) -> Option<Place> {
     let words = words_of(line);
     let is_label = words.iter().skip(1).all(|word| {
         ["and", "node", "nodes", "only", "machine", "server"].contains(&&*word.to_lowercase())
-            || matches!(named(&[word], false), Some(Place::Host(_)))
+            || matches!(leading_place(&[word], false), Some(Place::Host(_)))
             || word.parse::<u8>().is_ok()
             || role(&word.to_lowercase()).is_some()
     });
     let in_brackets = || role(line.trim_end().strip_suffix(')')?.rsplit_once('(')?.1).map(Place::Role);
-    of_sentence(line).or_else(|| named(&words, false).filter(|_| is_label)).or_else(in_brackets)
+    of_sentence(line).or_else(|| leading_place(&words, false).filter(|_| is_label)).or_else(in_brackets)
 }
 
 /// The hosts that a text lists after the first one: "on node2 and node3".
@@ -177,7 +179,7 @@ pub(super) fn further_hosts(text: &str, first: &str) -> Vec<String> {
         .skip_while(|word| *word != first)
         .skip(1)
         .filter(|word| !["a", "and", "as", "on"].contains(&word.as_str()) && role(word).is_none());
-    rest.take_while(|word| matches!(named(&[word], false), Some(Place::Host(_)))).cloned().collect()
+    rest.take_while(|word| matches!(leading_place(&[word], false), Some(Place::Host(_)))).cloned().collect()
 }
 
 fn lowercase_words(text: &str) -> Vec<String> {
@@ -193,22 +195,22 @@ fn roles_after(verbs: &[&str], words: &[String]) -> Vec<NodeRole> {
         .map(String::as_str)
         .filter(|word| !FILLERS.contains(word) && !SKIPPED.contains(word))
         .collect();
-    let is_choice = |place: usize| {
-        let mut rest = words[place + 1..].iter().filter(|word| !["as", "node", "nodes"].contains(word));
-        role(words[place]).is_some()
+    let is_choice = |index: usize| {
+        let mut rest = words[index + 1..].iter().filter(|word| !["as", "node", "nodes"].contains(word));
+        role(words[index]).is_some()
             && rest.next() == Some(&"or")
             && rest.next().is_some_and(|word| role(word).is_some())
     };
     if (0..words.len()).any(is_choice) {
         return Vec::new();
     }
-    let is_negated = |place: usize| {
-        words[place.saturating_sub(2)..place]
+    let is_negated = |index: usize| {
+        words[index.saturating_sub(2)..index]
             .iter()
             .any(|word| ["instead", "never", "not", "than"].contains(word))
     };
-    let places = (0..words.len()).filter(|place| verbs.contains(&words[*place]) && !is_negated(*place));
-    places.filter_map(|place| role(words.get(place + 1)?)).collect()
+    let indices = (0..words.len()).filter(|index| verbs.contains(&words[*index]) && !is_negated(*index));
+    indices.filter_map(|index| role(words.get(index + 1)?)).collect()
 }
 
 /// The role that a text gives to the nodes that join: "as a manager", "Add worker nodes".
@@ -243,8 +245,8 @@ pub(super) fn victim(text: &str) -> Option<Place> {
     const VERBS: [&str; 10] =
         ["crash", "down", "fail", "kill", "off", "poweroff", "reboot", "restart", "shutdown", "stop"];
     let words = words_of(text);
-    let is_verb = |place: &usize| VERBS.contains(&&*words[*place].to_lowercase());
-    (0..words.len()).rev().filter(is_verb).find_map(|place| named(&words[place + 1..], false))
+    let is_verb = |index: &usize| VERBS.contains(&&*words[*index].to_lowercase());
+    (0..words.len()).rev().filter(is_verb).find_map(|index| leading_place(&words[index + 1..], false))
 }
 
 /// True if the last sentence of a text offers something that the reader need not do.
@@ -261,6 +263,7 @@ pub(super) fn begins_alternative(text: &str) -> bool {
         .is_some_and(|word| ["alternative", "alternatively", "or"].contains(&word.as_str()))
 }
 
+/// The last paragraph of some prose on one line, without backticks. Code of several words becomes "it".
 pub(super) fn last_paragraph(prose: &[&str]) -> String {
     let rows = prose.iter().rev().skip_while(|line| line.trim().is_empty());
     let mut paragraph: Vec<&str> =
@@ -269,7 +272,7 @@ pub(super) fn last_paragraph(prose: &[&str]) -> String {
     let text = paragraph.join(" ");
     text.split('`')
         .enumerate()
-        .map(|(place, part)| if place % 2 == 1 && part.contains(' ') { "it" } else { part })
+        .map(|(index, part)| if index % 2 == 1 && part.contains(' ') { "it" } else { part })
         .collect()
 }
 

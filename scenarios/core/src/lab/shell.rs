@@ -41,7 +41,7 @@ pub struct Shell {
     pub(super) prompted: BTreeSet<HostId>,
     /// The container in which lines run.
     pub(super) inside: Option<Inside>,
-    /// Those that it has left without `exit`, each with its host.
+    /// The containers that the shell has left without `exit`, each with its host.
     pub(super) left_inside: Vec<(HostId, Inside)>,
     /// The name of the folder of the last `cd`, after which Compose names its project.
     pub(super) folder: String,
@@ -49,7 +49,7 @@ pub struct Shell {
     pub(super) connections: BTreeMap<(HostId, ServiceId), usize>,
     /// How often each name with several addresses has been used for such a connection.
     pub(super) lookups: BTreeMap<String, usize>,
-    /// How many `openssl rand` has made.
+    /// How many passwords `openssl rand` has made. It seeds the next one.
     pub(super) passwords: u64,
     pub(super) scope: Scope,
     /// The files that the shell has written, by absolute path. All hosts see the same.
@@ -155,7 +155,8 @@ impl Shell {
         overrides: Overrides,
         bench: &mut dyn Workbench,
     ) -> Exchange {
-        let (mut shell, client) = (Shell { host, ..Shell::default() }, Client::without_files());
+        let mut shell = Shell { host, ..Shell::default() };
+        let client = Client::without_files();
         let mut job = Job::new(&mut shell, bench, &client);
         let exit = match job.run_inside(
             host,

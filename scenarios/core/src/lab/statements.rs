@@ -1,10 +1,16 @@
 //! Splits a text into statements, as people paste it: with prompts, with the output between the commands, and with the
 //! typographic characters of web pages.
+mod lines;
+
 use std::collections::BTreeSet;
 
 use shell::internal::{LENGTH_MAX, Script, SyntaxError, assignment, first_lines};
 use sim_core::model::NodeRole;
 
+pub(super) use self::lines::{
+    begins_with_command, has_other_prompt, is_root_prompt, joined_as, suggests_join,
+};
+use self::lines::{is_typed_by_root, prompt};
 use super::prose::{self, Place};
 use super::{commands, page, vagrantfile};
 use crate::docker;
@@ -77,10 +83,10 @@ pub(super) enum Flaw {
 pub(super) fn split(text: &str) -> Vec<Statement> {
     let lines = lines_of(text);
     let mut statements = page::statements(&lines).unwrap_or_else(|| of_lines(&lines, false));
-    let joins = statements.iter().filter(|one| one.does("join"));
+    let joins = statements.iter().filter(|statement| statement.calls_swarm("join"));
     let joiners: BTreeSet<String> = joins.filter_map(|join| join.host_names.first().cloned()).collect();
-    for one in &mut statements {
-        one.is_on_joiner = one.host_names.first().is_some_and(|name| joiners.contains(name));
+    for statement in &mut statements {
+        statement.is_on_joiner = statement.host_names.first().is_some_and(|name| joiners.contains(name));
     }
     statements
 }
@@ -95,23 +101,19 @@ fn lines_of(text: &str) -> Vec<&str> {
     text.trim_start_matches('\u{feff}').lines().skip_while(|line| line.is_empty()).collect()
 }
 
-/// If any line has a prompt, a line without one is output, unless it begins with a command. The same holds for any lines
-/// that are `mixed` with output.
+/// The statements in some lines. If any line has a prompt, or if `mixed` says that they may contain output, a line without
+/// a prompt is output unless it begins with a command.
 pub(super) fn of_lines(lines: &[&str], mixed: bool) -> Vec<Statement> {
     let is_text = |line: &&&str| !line.trim().is_empty();
-    // `#` is the prompt of root if nothing is typed without it.
-    let hash_is_prompt = lines
-        .iter()
-        .filter(is_text)
-        .take(if mixed { usize::MAX } else { 1 })
-        .any(|line| is_root_prompt(line))
-        && !lines
-            .iter()
-            .any(|line| begins_with_command(line) || has_other_prompt(line) && !line.starts_with("/ #"));
+    let hash_is_prompt = hash_is_prompt(lines, mixed);
     let shows_prompts = hash_is_prompt || lines.iter().any(|line| has_other_prompt(line));
     let has_prompts = mixed || shows_prompts;
-    let (mut statements, mut next, mut names_above) = (Vec::<Statement>::new(), 0, Vec::new());
-    let (mut skipped, mut place, mut joins_as, mut further) = (0, None, None, Vec::new());
+    let mut statements: Vec<Statement> = Vec::new();
+    let mut next = 0;
+    let mut skipped = 0;
+    // The host in the first line of a prompt of two lines.
+    let mut names_above = Vec::new();
+    let mut directions = Directions::default();
     let last_vagrantfile = lines.iter().rposition(|line| vagrantfile::is_start(line));
     while let Some(line) = lines.get(next) {
         if last_vagrantfile >= Some(next) && vagrantfile::begins_like_ruby(&lines[next..]) {
@@ -122,55 +124,15 @@ pub(super) fn of_lines(lines: &[&str], mixed: bool) -> Vec<Statement> {
         }
         let is_comment = line.trim_start().starts_with('#') && !(hash_is_prompt && is_typed_by_root(line));
         let prompted = prompt(line).filter(|_| !is_comment);
-        // Output can look like a command: the join that docker suggests, and `depth=1`.
-        let before = statements.last().and_then(|last| last.pasted_output.last());
-        let is_suggested = line.starts_with("docker swarm join ")
-            && statements.last().is_some_and(|last| {
-                before.is_some_and(|line| suggests_join(line)) || last.does("init") || last.does("join-token")
-            });
-        let is_field = line.starts_with(char::is_lowercase)
-            && assignment(line.split(' ').next().unwrap_or_default()).is_some();
-        let is_variable =
-            statements.last().is_some_and(|last| last.text.ends_with("env")) && assignment(line).is_some();
-        let is_indented_join = mixed
-            && line.trim_start().starts_with("docker swarm join ")
-            && before.is_none()
-            && statements.last().is_some_and(|last| !last.does("init") && !last.does("join-token"));
-        // Docker indents only commands of `docker swarm` in what it prints.
-        let is_indented = mixed
-            && begins_with_command(line.trim_start())
-            && line.trim_start().strip_prefix("docker ").is_some_and(|rest| {
-                let words = commands::owned(&rest.split_whitespace().collect::<Vec<_>>());
-                !rest.starts_with("swarm ")
-                    && !rest.contains('[')
-                    && !docker::command_words(&words).is_empty()
-            });
-        let is_typed = match statements.is_empty() || !shows_prompts {
-            true => begins_with_command(line) || is_indented_join || is_indented && !shows_prompts,
-            // A page has a prompt before all that it types, and at most forgets it before docker.
-            false if mixed => {
-                line.trim_start_matches("sudo ").starts_with("docker ")
-                    && begins_with_command(line)
-                    && !is_suggested
-            }
-            false => {
-                begins_with_command(line) && !(is_suggested || is_variable || is_field && before.is_some())
-            }
-        };
-        let is_output = has_prompts && prompted.is_none() && !is_comment && !is_typed;
+        let is_output = has_prompts
+            && prompted.is_none()
+            && !is_comment
+            && !is_typed(line, statements.last(), mixed, shows_prompts);
         let (host_names, typed) = prompted.clone().unwrap_or((Vec::new(), line));
         if is_output || is_comment || typed.trim().is_empty() {
             skipped += usize::from(is_output && is_text(&line));
             if (is_comment || is_output && !shows_prompts && line.trim_end().ends_with(':')) && mixed {
-                if let Some(named) = prose::of_title(line) {
-                    further = if let Place::Host(first) = &named {
-                        prose::further_hosts(line, first)
-                    } else {
-                        Vec::new()
-                    };
-                    place = Some(named);
-                }
-                joins_as = prose::role_of_joiners(line).filter(|_| joined_as(line).is_none()).or(joins_as);
+                directions.read(line);
             }
             names_above = docker::host_names_of_first_line(line);
             if let Some(last) = statements.last_mut().filter(|_| is_comment) {
@@ -180,7 +142,10 @@ pub(super) fn of_lines(lines: &[&str], mixed: bool) -> Vec<Statement> {
             if let Some(last) = statements.last_mut().filter(|_| is_output && is_text(&line)) {
                 // Without prompts, it may as well be a command that is not known.
                 if (!shows_prompts
-                    || mixed && begins_with_command(line) && line.contains(' ') && !is_suggested)
+                    || mixed
+                        && begins_with_command(line)
+                        && line.contains(' ')
+                        && !is_suggested_join(line, last))
                     && last.pasted_output.is_empty()
                 {
                     last.remarks.push(("shell-page-output", line.trim().to_owned()));
@@ -192,35 +157,117 @@ pub(super) fn of_lines(lines: &[&str], mixed: bool) -> Vec<Statement> {
         }
         let above = std::mem::take(&mut names_above);
         let host_names = if host_names.is_empty() { above } else { host_names };
-        let is_id = |name: &String| name.len() == 12 && name.bytes().all(|digit| digit.is_ascii_hexdigit());
-        let has_container_prompt = prompted.is_some()
-            && (line.trim_start().starts_with('/') && line.contains(" #") || host_names.iter().any(is_id));
-        let mut statement = Statement {
-            host_names,
-            has_container_prompt,
-            place: place.clone(),
-            ..Statement::of(next, typed.trim())
-        };
+        let has_container_prompt = prompted.is_some() && is_container_prompt(line, &host_names);
+        let mut statement =
+            Statement { host_names, has_container_prompt, ..Statement::of(next, typed.trim()) };
         let above = lines[..next].iter().rfind(is_text);
         if mixed && above.is_some_and(|line| prose::begins_alternative(line)) {
             statement.remarks.push(("shell-page-offered", String::new()));
         }
         next += 1 + statement.read(typed, &lines[next + 1..], prompted.is_some());
-        let comment = statement.text.rsplit_once(" #").map_or("", |(_, comment)| comment);
-        statement.place =
-            prose::of_title(comment).filter(|_| !comment.contains(['\n', '"', '\''])).or(statement.place);
-        statement.joins_as = prose::role_of_joiners(comment).or(joins_as.take());
-        let is_for_each = (statement.does("join") || statement.does("leave"))
-            && statement.host_names.is_empty()
-            && statement.place == place;
-        let again: Vec<Statement> =
-            further.iter().filter(|_| is_for_each).map(|name| statement.again_on(name)).collect();
-        statements.extend(std::iter::once(statement).chain(again));
+        let copies = directions.apply_to(&mut statement);
+        statements.push(statement);
+        statements.extend(copies);
     }
     if let Some(first) = statements.first_mut() {
         first.skipped_lines = skipped;
     }
     statements
+}
+
+/// What comments and labels such as `# On node2 and node3` have said about the commands below them.
+#[derive(Default)]
+struct Directions {
+    place: Option<Place>,
+    /// The hosts that were listed after the one in `place`.
+    further_hosts: Vec<String>,
+    /// The role for the next statement, if it is a join.
+    joins_as: Option<NodeRole>,
+}
+
+impl Directions {
+    /// Takes the place and the role from a comment or label, as far as it names them.
+    fn read(&mut self, line: &str) {
+        if let Some(place) = prose::of_title(line) {
+            self.further_hosts =
+                if let Place::Host(first) = &place { prose::further_hosts(line, first) } else { Vec::new() };
+            self.place = Some(place);
+        }
+        self.joins_as = prose::role_of_joiners(line).filter(|_| joined_as(line).is_none()).or(self.joins_as);
+    }
+
+    /// Gives a statement its place and role; a comment at its own end takes precedence. For a join or leave, returns its
+    /// copies for the further hosts.
+    fn apply_to(&mut self, statement: &mut Statement) -> Vec<Statement> {
+        let comment = statement.text.rsplit_once(" #").map_or("", |(_, comment)| comment);
+        statement.place =
+            prose::of_title(comment).filter(|_| !comment.contains(['\n', '"', '\''])).or(self.place.clone());
+        statement.joins_as = prose::role_of_joiners(comment).or(self.joins_as.take());
+        let is_for_each = (statement.calls_swarm("join") || statement.calls_swarm("leave"))
+            && statement.host_names.is_empty()
+            && statement.place == self.place;
+        if !is_for_each {
+            return Vec::new();
+        }
+        self.further_hosts.iter().map(|name| statement.again_on(name)).collect()
+    }
+}
+
+/// True if `#` is the prompt of root in these lines, and begins no comment: nothing is typed without it. Unless they are
+/// `mixed` with output, the first line must have it.
+fn hash_is_prompt(lines: &[&str], mixed: bool) -> bool {
+    let mut candidates =
+        lines.iter().filter(|line| !line.trim().is_empty()).take(if mixed { usize::MAX } else { 1 });
+    let is_typed_otherwise =
+        |line: &&str| begins_with_command(line) || has_other_prompt(line) && !line.starts_with("/ #");
+    candidates.any(|line| is_root_prompt(line)) && !lines.iter().any(is_typed_otherwise)
+}
+
+/// True if the prompt of a line looks like `/ #`, or has the id of a container as its host name.
+fn is_container_prompt(line: &str, host_names: &[String]) -> bool {
+    let is_id = |name: &String| name.len() == 12 && name.bytes().all(|digit| digit.is_ascii_hexdigit());
+    line.trim_start().starts_with('/') && line.contains(" #") || host_names.iter().any(is_id)
+}
+
+/// True if a line is the join that docker suggests in the output of the previous statement.
+fn is_suggested_join(line: &str, previous: &Statement) -> bool {
+    let is_announced = previous.pasted_output.last().is_some_and(|output| suggests_join(output));
+    line.starts_with("docker swarm join ")
+        && (is_announced || previous.calls_swarm("init") || previous.calls_swarm("join-token"))
+}
+
+/// True if a line without a prompt is a command, and not output of the previous statement. `mixed` is as for
+/// [`of_lines`], and `shows_prompts` is true if other lines have prompts.
+fn is_typed(line: &str, previous: Option<&Statement>, mixed: bool, shows_prompts: bool) -> bool {
+    // Output can look like a command: the join that docker suggests, and `depth=1`.
+    let last_output = previous.and_then(|last| last.pasted_output.last());
+    let is_suggested = previous.is_some_and(|last| is_suggested_join(line, last));
+    let is_field = line.starts_with(char::is_lowercase)
+        && assignment(line.split(' ').next().unwrap_or_default()).is_some();
+    let is_variable = previous.is_some_and(|last| last.text.ends_with("env")) && assignment(line).is_some();
+    let is_indented_join = mixed
+        && line.trim_start().starts_with("docker swarm join ")
+        && last_output.is_none()
+        && previous.is_some_and(|last| !last.calls_swarm("init") && !last.calls_swarm("join-token"));
+    // Docker indents only commands of `docker swarm` in what it prints.
+    let is_indented = mixed
+        && begins_with_command(line.trim_start())
+        && line.trim_start().strip_prefix("docker ").is_some_and(|rest| {
+            let words = commands::owned(&rest.split_whitespace().collect::<Vec<_>>());
+            !rest.starts_with("swarm ") && !rest.contains('[') && !docker::command_words(&words).is_empty()
+        });
+    match previous.is_none() || !shows_prompts {
+        true => begins_with_command(line) || is_indented_join || is_indented && !shows_prompts,
+        // A page has a prompt before all that it types, and at most forgets it before docker.
+        false if mixed => {
+            line.trim_start_matches("sudo ").starts_with("docker ")
+                && begins_with_command(line)
+                && !is_suggested
+        }
+        false => {
+            begins_with_command(line) && !(is_suggested || is_variable || is_field && last_output.is_some())
+        }
+    }
 }
 
 /// True if the last statement of a text needs more lines.
@@ -230,6 +277,16 @@ pub fn is_incomplete(text: &str) -> bool {
         matches!(last.parsed, Err(Flaw::Syntax(SyntaxError::Incomplete | SyntaxError::InDocument(_))))
     };
     split(text).last().is_some_and(is_open)
+}
+
+/// A line that [`Statement::read`] has appended to the text of a statement.
+struct AppendedLine {
+    /// The offset of its end in the text.
+    end: usize,
+    /// True if typographic characters were replaced in it.
+    is_straightened: bool,
+    /// The number of lines up to and including it that are outside here-documents.
+    code_lines: u64,
 }
 
 impl Statement {
@@ -258,22 +315,23 @@ impl Statement {
         }
     }
 
-    /// The same for a further host that its page lists.
+    /// A copy of the statement for another host that its page lists.
     pub(super) fn again_on(&self, host: &str) -> Self {
-        let (host_names, place) = (vec![host.to_owned()], Some(Place::Host(host.to_owned())));
+        let host_names = vec![host.to_owned()];
+        let place = Some(Place::Host(host.to_owned()));
         Statement { host_names, place, joins_as: self.joins_as, ..Statement::of(self.row, &self.text) }
     }
 
-    /// Those that save a pasted Vagrantfile, and create its hosts.
+    /// The two statements that save a pasted Vagrantfile and create its hosts.
     pub(super) fn of_vagrantfile(row: usize, text: &str) -> [Self; 2] {
         [page::writing("Vagrantfile", text).as_str(), "vagrant up"].map(|line| Statement::of(row, line))
     }
 
     /// True if it calls `docker swarm` with this verb, also through `ssh`. It may have placeholders, and then does not parse.
-    pub(super) fn does(&self, verb: &str) -> bool {
+    pub(super) fn calls_swarm(&self, verb: &str) -> bool {
         let words: Vec<&str> = self.text.split(|c: char| c.is_whitespace() || "\"'();".contains(c)).collect();
         let swarm = words.windows(2).position(|pair| pair == ["swarm", verb]);
-        swarm.is_some_and(|place| words[..place].contains(&"docker") && !words[..place].contains(&"run"))
+        swarm.is_some_and(|index| words[..index].contains(&"docker") && !words[..index].contains(&"run"))
     }
 
     /// True if it cannot be meant for a container.
@@ -301,11 +359,15 @@ impl Statement {
         (programs.contains(&program) && !name.contains([' ', '<', '>', '|'])).then_some(name)
     }
 
-    /// Parses a line with as many of the following ones as it needs. Returns their number. It tries twice as many each time.
+    /// Parses a line with as many of the following ones as it needs, and returns their number. Each attempt doubles the
+    /// number of lines, so that a long statement is not parsed once for each line.
     fn read(&mut self, first: &str, following: &[&str], has_prompt: bool) -> usize {
-        let (mut text, mut taken, mut outside) = (String::new(), 0, 0);
-        // The end of each line in the text, whether it was changed, and how many so far are not in here-documents.
-        let (mut ends, mut document) = (Vec::new(), None::<String>);
+        let mut text = String::new();
+        let mut taken = 0;
+        let mut code_lines = 0;
+        let mut appended: Vec<AppendedLine> = Vec::new();
+        // The delimiter of the here-document that is open.
+        let mut document: Option<String> = None;
         let mut lines = std::iter::once(first).chain(following.iter().map(|line| {
             // The prompt of a continued line.
             let rest = line.strip_prefix("> ").or(line.strip_prefix('>').filter(|rest| rest.is_empty()));
@@ -315,13 +377,17 @@ impl Statement {
             for line in lines.by_ref().take(taken.max(1)) {
                 text.extend((taken > 0).then_some('\n'));
                 let clean = if document.is_some() { line.to_owned() } else { straightened(line) };
-                outside += u64::from(document.is_none());
+                code_lines += u64::from(document.is_none());
                 document = document.map_or_else(
                     || end_of_document(&clean),
                     |end| Some(end).filter(|end| end != line.trim()),
                 );
                 text += &clean;
-                ends.push((text.len(), !line.is_ascii() && clean != line, outside));
+                appended.push(AppendedLine {
+                    end: text.len(),
+                    is_straightened: !line.is_ascii() && clean != line,
+                    code_lines,
+                });
                 taken += 1;
             }
             match first_lines(&text) {
@@ -330,16 +396,18 @@ impl Statement {
                 None => {}
             }
         };
-        ends.truncate(ends.partition_point(|(known, ..)| *known < end) + 1);
+        appended.truncate(appended.partition_point(|line| line.end < end) + 1);
         text.truncate(end);
-        self.is_straightened = ends.iter().any(|(_, is_changed, _)| *is_changed);
-        if let Err(exceeded) = limits::SHELL_STATEMENT.check(ends.last().map_or(0, |(.., outside)| *outside))
+        self.is_straightened = appended.iter().any(|line| line.is_straightened);
+        if let Err(exceeded) =
+            limits::SHELL_STATEMENT.check(appended.last().map_or(0, |line| line.code_lines))
         {
             self.parsed = Err(Flaw::Limit(exceeded));
             return following.len();
         }
-        (self.parsed, self.text) = (parse(&text), text);
-        let taken = ends.len() - 1;
+        self.parsed = parse(&text);
+        self.text = text;
+        let taken = appended.len() - 1;
         if !matches!(
             self.parsed,
             Err(Flaw::Syntax(
@@ -407,82 +475,4 @@ fn straightened(line: &str) -> String {
 
 fn parse(text: &str) -> Result<Script, Flaw> {
     shell::internal::parse(text, Some(["secret", "create"])).map_err(Flaw::Syntax)
-}
-
-fn prompt(line: &str) -> Option<(Vec<String>, &str)> {
-    let line = line.trim();
-    let is_bare = line.contains('@')
-        && line.ends_with(['$', '#'])
-        && (!line.contains(' ') || line.starts_with('[') && line[..line.len() - 1].ends_with(']'));
-    if is_bare {
-        return Some((Vec::new(), ""));
-    }
-    if let Some(typed) = line.strip_prefix("/ #").filter(|typed| begins_with_command(typed)) {
-        return Some((Vec::new(), typed));
-    }
-    let line = line
-        .strip_prefix("$ ")
-        .filter(|rest| rest.split(' ').next().is_some_and(|word| word.contains('@')))
-        .unwrap_or(line);
-    // After `user@host:~$`, any word is a command.
-    let is_sure = |(names, typed): &(Vec<String>, &str)| {
-        let prompt = line[..line.len() - typed.len()].trim_end();
-        !names.is_empty() && prompt.contains('@') && prompt.ends_with(['$', '#'])
-    };
-    let of_unknown =
-        || docker::split_prompt(line, &|typed| typed.starts_with(char::is_alphabetic)).filter(is_sure);
-    docker::split_prompt(line, &begins_with_command)
-        .or_else(of_unknown)
-        .filter(|_| !begins_with_command(line) && !has_prompt_of_database(line))
-}
-
-/// True for a line that is typed into psql and the like, and not into a shell.
-fn has_prompt_of_database(line: &str) -> bool {
-    let word = line.split(' ').next().unwrap_or_default();
-    ["=#", "=>", "mysql>", "sqlite>", ":6379>"].iter().any(|end| word.ends_with(end))
-}
-
-/// True for the sentence with which docker introduces a join, in output that a page shows.
-pub(super) fn suggests_join(line: &str) -> bool {
-    line.trim_start().starts_with("To add a ")
-        || line.trim_end().ends_with("to this swarm, run the following command:")
-}
-
-/// The role in docker's answer to a join, which a page may show.
-pub(super) fn joined_as(line: &str) -> Option<NodeRole> {
-    prose::role(line.split_once("joined a swarm as a ")?.1.trim_end_matches(['.', ' ']))
-}
-
-pub(super) fn is_root_prompt(line: &str) -> bool {
-    line.strip_prefix("# ").is_some_and(|rest| rest.starts_with("docker ") || rest.starts_with("sudo "))
-}
-
-/// True for a command after `#`, in a text in which that is the prompt.
-fn is_typed_by_root(line: &str) -> bool {
-    is_root_prompt(line)
-        || line.strip_prefix("# ").is_some_and(|rest| begins_with_command(rest) && !prose::is_sentence(rest))
-}
-
-pub(super) fn has_other_prompt(line: &str) -> bool {
-    !line.trim_start().starts_with('#') && prompt(line).is_some()
-}
-
-/// True if a line begins with a command, a keyword or an assignment. Docker indents the commands that it suggests.
-pub(super) fn begins_with_command(line: &str) -> bool {
-    let word = line
-        .split([' ', '\t', ';'])
-        .next()
-        .filter(|_| !["[", ".", ":"].contains(&line.trim_end()))
-        .unwrap_or_default();
-    // A row of a table may begin with `docker |`, and one of a diagram with `docker run →`.
-    if has_prompt_of_database(line)
-        || line.split_whitespace().take(3).any(|word| word == "→") && word == "docker"
-        || word == "docker" && line[word.len()..].trim_start().starts_with('|')
-    {
-        return false;
-    }
-    assignment(word).is_some()
-        || ["for", "while", "until", "if"].contains(&word)
-        || commands::exists(word)
-        || word.starts_with("./")
 }

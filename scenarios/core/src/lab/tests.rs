@@ -59,7 +59,7 @@ proptest! {
         let typed: Vec<Exchange> = [join].iter().chain(&lines).flat_map(|line| lab.enter(line, &client)).collect();
         let saved = Scenario::parse(&lab.scenario().expect("it can be saved"), "saved", &ScenarioOptions::default());
         let saved = saved.unwrap_or_else(|errors| panic!("{errors}"));
-        let printed = |all: &[Exchange]| all.iter().map(|one| (one.at, one.exit, one.line.clone())).collect::<Vec<_>>();
+        let printed = |all: &[Exchange]| all.iter().map(|exchange| (exchange.at, exchange.exit, exchange.line.clone())).collect::<Vec<_>>();
         prop_assert_eq!(printed(transcript(&saved)), printed(&typed));
         lab.advance_to(saved.setup.until);
         let mut repeated = Cluster::new(Arc::new(saved.setup.clone()), saved.seed, Keep::Nothing);

@@ -46,15 +46,15 @@ pub(super) fn machines(text: &str) -> Result<Vec<Machine>, Unclear> {
 struct Reader {
     variables: Variables,
     machines: Vec<Machine>,
-    /// The index of the one whose block it is in.
+    /// The index of the machine whose `define` block is being evaluated.
     current: Option<usize>,
-    /// What is set outside such blocks.
+    /// The settings outside all `define` blocks, which apply to every machine.
     common: Machine,
     steps: usize,
 }
 
 impl Reader {
-    /// Unless it `is_sure`, the lines may run any number of times.
+    /// Evaluates lines. `is_sure` is false inside a condition or loop that is not understood, where they may run any number of times.
     fn run(&mut self, lines: &[Line], is_sure: bool) -> Result<(), Unclear> {
         lines.iter().try_for_each(|line| self.line(line, is_sure))
     }
@@ -88,6 +88,7 @@ impl Reader {
         }
     }
 
+    /// The truth of a condition. `None` if its value is not known.
     fn holds(&self, condition: &str) -> Option<bool> {
         let value = value_of(condition.trim_end_matches(" then"), &self.variables);
         (!value.is_null()).then_some(value != false)
@@ -145,7 +146,7 @@ impl Reader {
         Some(())
     }
 
-    /// Any statement that may change a variable.
+    /// Evaluates a statement that may change a variable. If it is not understood, the variable becomes unknown.
     fn assign(&mut self, text: &str, is_sure: bool) {
         let (name, rest) = text
             .split_at(text.find(|c: char| !c.is_alphanumeric() && !"_$@".contains(c)).unwrap_or(text.len()));
@@ -222,8 +223,9 @@ mod tests {
     use super::*;
 
     fn read(before: &str, inside: &str) -> String {
-        let shown = |one: Machine| {
-            let parts = [Some(one.name), one.hostname, one.address.map(|address| address.to_string())];
+        let shown = |machine: Machine| {
+            let parts =
+                [Some(machine.name), machine.hostname, machine.address.map(|address| address.to_string())];
             parts.into_iter().flatten().collect::<Vec<_>>().join(" ")
         };
         match machines(&format!("{before}\nVagrant.configure(\"2\") do |config|\n{inside}\nend")) {

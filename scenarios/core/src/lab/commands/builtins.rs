@@ -171,7 +171,7 @@ pub(super) fn printenv(job: &mut Job<'_>, _: &str, names: &[&str]) -> Outcome {
 
 /// Takes a line of standard input. Each name gets a field, and the last one the rest.
 pub(super) fn read(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
-    let Some(read) = Arguments::read(arguments, "r", Flags::First) else {
+    let Some(options) = Arguments::read(arguments, "r", Flags::First) else {
         return job.usage("read [-r] NAME...");
     };
     let Some(input) = &mut job.execution.input else {
@@ -179,18 +179,16 @@ pub(super) fn read(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     };
     let mut line: String = input.drain(..input.find('\n').map_or(input.len(), |end| end + 1)).collect();
     let is_whole = line.ends_with('\n');
-    if !read.has("r") {
+    if !options.has("r") {
         line = line.split("\\\\").map(|part| part.replace('\\', "")).collect::<Vec<_>>().join("\\");
     }
     let variables = &mut job.shell.scope.variables;
     let separators = variables.get("IFS").cloned().unwrap_or_else(|| " \t".to_owned());
     let is_blank = |c: char| c.is_whitespace() && separators.contains(c);
-    let (mut rest, names) = (
-        line.trim_end_matches('\n').trim_matches(is_blank),
-        if read.rest.is_empty() { vec!["REPLY"] } else { read.rest },
-    );
-    for (place, name) in names.iter().enumerate() {
-        let parts = rest.split_once(|c| separators.contains(c)).filter(|_| place + 1 < names.len());
+    let mut rest = line.trim_end_matches('\n').trim_matches(is_blank);
+    let names = if options.rest.is_empty() { vec!["REPLY"] } else { options.rest };
+    for (index, name) in names.iter().enumerate() {
+        let parts = rest.split_once(|c| separators.contains(c)).filter(|_| index + 1 < names.len());
         let (value, more) = parts.unwrap_or((rest, ""));
         variables.insert((*name).to_owned(), value.to_owned());
         rest = more.trim_start_matches(is_blank);
@@ -200,36 +198,39 @@ pub(super) fn read(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
 }
 
 pub(super) fn watch(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
-    let Some(read) = Arguments::read(arguments, "n= interval= d t", Flags::First) else {
+    let Some(options) = Arguments::read(arguments, "n= interval= d t", Flags::First) else {
         return job.usage("watch [-n SECONDS] COMMAND");
     };
-    let exit = evaluate(job, &read.rest.join(" "))?;
+    let exit = evaluate(job, &options.rest.join(" "))?;
     job.note("shell-watch", &[]);
     Ok(exit)
 }
 
 pub(super) fn xargs(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     const USAGE: &str = "xargs [-r] [-n COUNT] [-I TEXT] COMMAND";
-    let Some(read) = Arguments::read(arguments, "r n= I=", Flags::First) else { return job.usage(USAGE) };
-    let Ok(count @ 1..) = read.value("n").map_or(Ok(usize::MAX), str::parse) else { return job.usage(USAGE) };
+    let Some(options) = Arguments::read(arguments, "r n= I=", Flags::First) else { return job.usage(USAGE) };
+    let Ok(count @ 1..) = options.value("n").map_or(Ok(usize::MAX), str::parse) else {
+        return job.usage(USAGE);
+    };
     let input = job.execution.input.take().unwrap_or_default();
     if input.contains(['"', '\'', '\\']) {
         return job.usage(&format!("{USAGE}, with input that has no quotes or backslashes"));
     }
-    let command = if read.rest.is_empty() { vec!["echo"] } else { read.rest.clone() };
+    let command = if options.rest.is_empty() { vec!["echo"] } else { options.rest.clone() };
     let words: Vec<&str> = input.split_whitespace().collect();
-    let calls: Box<dyn Iterator<Item = Vec<String>>> = match read.value("I").filter(|mark| !mark.is_empty()) {
-        Some(mark) => {
-            let marks: usize = command.iter().map(|word| word.matches(mark).count()).sum();
-            job.has_room_for(input.len().saturating_mul(marks));
-            job.check_text()?;
-            let command = &command;
-            let lines = input.lines().map(str::trim).filter(|line| !line.is_empty());
-            Box::new(lines.map(move |line| command.iter().map(|word| word.replace(mark, line)).collect()))
-        }
-        None if words.is_empty() && !read.has("r") => Box::new(std::iter::once(owned(&command))),
-        None => Box::new(words.chunks(count).map(|some| owned(&[&command, some].concat()))),
-    };
+    let calls: Box<dyn Iterator<Item = Vec<String>>> =
+        match options.value("I").filter(|mark| !mark.is_empty()) {
+            Some(mark) => {
+                let marks: usize = command.iter().map(|word| word.matches(mark).count()).sum();
+                job.has_room_for(input.len().saturating_mul(marks));
+                job.check_text()?;
+                let command = &command;
+                let lines = input.lines().map(str::trim).filter(|line| !line.is_empty());
+                Box::new(lines.map(move |line| command.iter().map(|word| word.replace(mark, line)).collect()))
+            }
+            None if words.is_empty() && !options.has("r") => Box::new(std::iter::once(owned(&command))),
+            None => Box::new(words.chunks(count).map(|chunk| owned(&[&command, chunk].concat()))),
+        };
     let mut exit = 0;
     for words in calls {
         job.count_command()?;

@@ -1,4 +1,4 @@
-//! The shell inside a container: `docker exec`, `docker attach`, and `docker run` of a program that looks around.
+//! The shell inside a container: `docker exec`, `docker attach`, and `docker run` of a program such as `curl` or `ls`.
 use shell::internal::{Dialect, Scope, assignment, call, captured, file_name, is_shell, outline, script_at};
 use sim_core::client::full_command;
 use sim_core::internal::local::{
@@ -16,7 +16,7 @@ use super::dns::Resolved;
 use super::{Arguments, Flags, owned};
 
 /// The programs whose results depend on the cluster at the moment, or on the files that only the shell knows.
-pub(in crate::lab) const LOOKING: [&str; 16] = [
+pub(in crate::lab) const INTERPRETED_PROGRAMS: [&str; 16] = [
     "cat", "curl", "dig", "drill", "env", "getent", "hostname", "ifconfig", "ip", "ls", "nc", "nslookup",
     "ping", "printenv", "touch", "wget",
 ];
@@ -49,7 +49,7 @@ pub(in crate::lab) struct Inside {
 pub struct Overrides {
     /// Further environment variables, as `NAME=VALUE`.
     pub variables: Vec<String>,
-    /// Empty for that of the container.
+    /// The user. Empty for the user of the container.
     pub user: String,
     /// The working directory. Empty for that of the container.
     pub folder: String,
@@ -73,18 +73,19 @@ pub fn interprets(image: &str, words: &[String], attached: bool) -> bool {
     };
     let writes =
         script_at(words).is_some_and(|place| words[place].contains('>') && !words[place].contains(">&"));
-    let goes_on = |call: &Vec<String>| match &call.iter().map(|word| file_name(word)).collect::<Vec<_>>()[..]
-    {
-        ["ping", rest @ ..] => !rest.iter().any(|word| word.starts_with("-c")),
-        ["cat"] => true,
-        _ if is_listener(call) => true,
-        [name, ..] => {
-            ["while", "until", "sleep", "tail"].contains(name)
-                || !super::exists(name) && !["do", "done", "then", "fi"].contains(name)
-        }
-        [] => false,
-    };
-    (has(&LOOKING) || writes) && (attached && !has(&["while", "until"]) || !calls.iter().any(goes_on))
+    let may_run_forever =
+        |call: &Vec<String>| match &call.iter().map(|word| file_name(word)).collect::<Vec<_>>()[..] {
+            ["ping", rest @ ..] => !rest.iter().any(|word| word.starts_with("-c")),
+            ["cat"] => true,
+            _ if is_listener(call) => true,
+            [name, ..] => {
+                ["while", "until", "sleep", "tail"].contains(name)
+                    || !super::exists(name) && !["do", "done", "then", "fi"].contains(name)
+            }
+            [] => false,
+        };
+    (has(&INTERPRETED_PROGRAMS) || writes)
+        && (attached && !has(&["while", "until"]) || !calls.iter().any(may_run_forever))
 }
 
 /// True for an image whose own command is a shell.
@@ -98,18 +99,18 @@ fn is_bare_shell(words: &[impl AsRef<str>]) -> bool {
 }
 
 pub(super) fn exec(job: &mut Job<'_>, arguments: &[&str]) -> Outcome {
-    let read = Arguments::read(
+    let options = Arguments::read(
         arguments,
         "i t interactive tty privileged e= env= u= user= w= workdir=",
         Flags::First,
     );
-    let Some((read, (name, words @ [_, ..]))) =
-        read.as_ref().and_then(|read| Some((read, read.rest.split_first()?)))
+    let Some((options, (name, words @ [_, ..]))) =
+        options.as_ref().and_then(|options| Some((options, options.rest.split_first()?)))
     else {
         return job.usage("docker exec [-it] [-e NAME=VALUE] CONTAINER COMMAND [ARGUMENT...]");
     };
     let Some((host, container)) = job.running_container(name) else { return Ok(1) };
-    if read.has("i interactive") && read.has("t tty") && job.execution.input.is_some() {
+    if options.has("i interactive") && options.has("t tty") && job.execution.input.is_some() {
         return Ok(job.fail(NO_TERMINAL));
     }
     if words[0].len() >= 12 && job.host_view(host).container(words[0]).is_some() {
@@ -121,11 +122,11 @@ pub(super) fn exec(job: &mut Job<'_>, arguments: &[&str]) -> Outcome {
         job.not_executable(words[0]);
         return Ok(NOT_FOUND);
     }
-    let variables = read.values("e env").map(str::to_owned).collect();
+    let variables = options.values("e env").map(str::to_owned).collect();
     let [user, folder] =
-        ["u user", "w workdir"].map(|names| read.value(names).unwrap_or_default().to_owned());
+        ["u user", "w workdir"].map(|names| options.value(names).unwrap_or_default().to_owned());
     let overrides = Overrides { variables, user, folder };
-    if !read.has("i interactive") {
+    if !options.has("i interactive") {
         job.execution.input = None;
     } else if is_bare_shell(words) && job.execution.input.is_none() {
         return Ok(job.stay_inside(host, &container, false, overrides));
@@ -144,27 +145,28 @@ pub(super) fn attach(job: &mut Job<'_>, arguments: &[&str]) -> Outcome {
 
 /// How the shell takes part in a `docker run`.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Part {
+pub(super) enum ShellRole {
     /// It runs the command, and prints the output unless the client has detached.
     Command { detached: bool },
     /// It stays in the container until `exit`.
     Terminal,
 }
 
-impl Part {
+impl ShellRole {
+    /// The shell's role in a new container. `None` if the engine simulates its program alone.
     pub(super) fn of(spec: &StandaloneSpec, detached: bool) -> Option<Self> {
         let container = &spec.task.container;
         let words = full_command(&container.image, &container.command, &container.args);
-        let own = [&container.command[..], &container.args].concat();
+        let given_command = [&container.command[..], &container.args].concat();
         if !detached
             && ContainerOptions::of(container).open_stdin
             && (is_bare_shell(&words)
-                || is_bare_shell(&own)
-                || is_toolbox(&container.image) && own.is_empty())
+                || is_bare_shell(&given_command)
+                || is_toolbox(&container.image) && given_command.is_empty())
         {
-            return Some(Part::Terminal);
+            return Some(ShellRole::Terminal);
         }
-        interprets(&container.image, &own, !detached).then_some(Part::Command { detached })
+        interprets(&container.image, &given_command, !detached).then_some(ShellRole::Command { detached })
     }
 }
 
@@ -199,7 +201,9 @@ impl Job<'_> {
         if found.is_none() && self.is_of_page && is_copied {
             found = self.host_view(host).containers().into_iter().find(ContainerDetails::runs);
             let key = if name == SOME_CONTAINER { "shell-page-container" } else { "shell-copied-container" };
-            found.iter().for_each(|own| self.note(key, &[("name", &own.container.name)]));
+            if let Some(details) = &found {
+                self.note(key, &[("name", &details.container.name)]);
+            }
         }
         if found.is_none() && name == SOME_CONTAINER {
             self.fail("docker: this host has no running container for the placeholder of the page");
@@ -211,7 +215,7 @@ impl Job<'_> {
                 if container
                     .standalone
                     .as_ref()
-                    .is_some_and(|own| matches!(own.phase, Phase::Restarting(_))) =>
+                    .is_some_and(|standalone| matches!(standalone.phase, Phase::Restarting(_))) =>
             {
                 format!(
                     "Container {} is restarting, wait until the container is running",
@@ -225,6 +229,7 @@ impl Job<'_> {
         None
     }
 
+    /// Moves the shell into a container, with its environment, user and working directory.
     fn go_inside(&mut self, host: HostId, container: &ContainerDetails, is_main: bool, overrides: Overrides) {
         let usual = [("PATH", PATH), ("HOSTNAME", &container.hostname), ("HOME", "/root")];
         let usual = usual.into_iter().map(|(name, value)| (name.to_owned(), value.to_owned()));
@@ -233,17 +238,21 @@ impl Job<'_> {
         let scope =
             std::mem::replace(&mut self.shell.scope, Scope::new(environment.collect(), Dialect::Bash));
         let outer = (std::mem::replace(&mut self.shell.host, host), scope);
-        let (id, task, hostname) =
-            (container.container.id.clone(), container.container.task.id, container.hostname.clone());
+        let id = container.container.id.clone();
+        let task = container.container.task.id;
+        let hostname = container.hostname.clone();
         let spec = &container.container.task.spec.container;
-        let or = |own: String, other: &String| if own.is_empty() { other.clone() } else { own };
-        let (user, folder) = (or(overrides.user, &spec.user), or(overrides.folder, &spec.directory));
+        let or_default =
+            |given: String, default: &String| if given.is_empty() { default.clone() } else { given };
+        let user = or_default(overrides.user, &spec.user);
+        let folder = or_default(overrides.folder, &spec.directory);
         let user = user.split(':').next().filter(|user| !["", "0", "root"].contains(user));
         let folder = format!("/{}", folder.trim_matches('/'));
         self.shell.inside =
             Some(Inside { id, task, hostname, user: user.map(str::to_owned), folder, is_main, outer });
     }
 
+    /// Enters a container until `exit`, and says so. Returns the exit code 0.
     fn stay_inside(
         &mut self,
         host: HostId,
@@ -271,17 +280,27 @@ impl Job<'_> {
         })
     }
 
-    /// Plays its part in a container that `docker run` has just started.
-    pub(super) fn take_part(&mut self, part: Part, host: HostId, id: &str, input: Option<String>) -> Outcome {
+    /// Acts as the program of a container that `docker run` has just started: stays in it as a terminal, or runs its command
+    /// and then ends the container.
+    pub(super) fn run_as_program(
+        &mut self,
+        role: ShellRole,
+        host: HostId,
+        id: &str,
+        input: Option<String>,
+    ) -> Outcome {
         let Some(container) = self.host_view(host).container(id).filter(ContainerDetails::runs) else {
             return Ok(1);
         };
-        if part == Part::Terminal && input.is_none() {
+        if role == ShellRole::Terminal && input.is_none() {
             return Ok(self.stay_inside(host, &container, true, Overrides::default()));
         }
         let spec = &container.container.task.spec.container;
-        let words =
-            if part == Part::Terminal { owned(&["sh"]) } else { [&spec.command[..], &spec.args].concat() };
+        let words = if role == ShellRole::Terminal {
+            owned(&["sh"])
+        } else {
+            [&spec.command[..], &spec.args].concat()
+        };
         let before = self.exchange.output.len();
         self.execution.input = input;
         let (exit, mut output) = captured(self, |job| {
@@ -292,18 +311,18 @@ impl Job<'_> {
                 Overrides::default(),
             )
         })?;
-        let asides = self.exchange.output.split_off(before);
-        let detached = part == Part::Command { detached: true };
+        let messages = self.exchange.output.split_off(before);
+        let detached = role == ShellRole::Command { detached: true };
         if !detached {
             self.print(&output);
         }
         output.extend(
-            asides.iter().filter_map(|piece| {
+            messages.iter().filter_map(|piece| {
                 if let Printed::Error(text) = piece { Some(text.as_str()) } else { None }
             }),
         );
         if !detached || self.exchange.is_mistake {
-            self.exchange.output.extend(asides);
+            self.exchange.output.extend(messages);
         }
         if self.exchange.is_mistake {
             self.note("shell-exit-of-refusal", &[]);
@@ -334,6 +353,7 @@ impl Job<'_> {
         Ok(0)
     }
 
+    /// Restores the host and variables from before the container was entered. Returns the container and its host.
     fn go_outside(&mut self) -> Option<(HostId, Inside)> {
         let inside = self.shell.inside.take()?;
         let host = std::mem::replace(&mut self.shell.host, inside.outer.0);
@@ -350,7 +370,8 @@ impl Job<'_> {
         Ok(true)
     }
 
-    /// Leaves the container if it has ended, or if a statement is meant for a host. Returns to one for its prompt.
+    /// Leaves the container if it has ended, or if the statement is meant for a host. A statement with the prompt of a
+    /// container enters the one that was left last.
     pub(in crate::lab) fn leave_container_for(&mut self, statement: &Statement) {
         let Some(inside) = &self.shell.inside else {
             // A tutorial returns to the terminal that it has left in a container.
@@ -382,7 +403,7 @@ impl Job<'_> {
             }
             Some(_) | None => "shell-container-ended",
         };
-        let name = self.container().map_or(inside.hostname.clone(), |own| own.container.name);
+        let name = self.container().map_or(inside.hostname.clone(), |details| details.container.name);
         let left = self.go_outside();
         self.shell.left_inside.extend(left);
         self.note(key, &[("name", &name)]);

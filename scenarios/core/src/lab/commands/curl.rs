@@ -1,6 +1,8 @@
 //! `curl` and `wget`: one request through the simulated cluster, and the way that it took.
 mod notes;
 
+use std::net::Ipv4Addr;
+
 use serde_json::{Value, json};
 use sim_core::internal::local::{Reach, is_idle};
 use sim_core::kernel::SimDuration;
@@ -22,7 +24,7 @@ const TIMEOUT: SimDuration = SimDuration::from_secs(10);
 struct Url<'a> {
     host: &'a str,
     /// The host name that a proxy is asked for.
-    asked: &'a str,
+    host_header: &'a str,
     port: u16,
     path: String,
 }
@@ -44,7 +46,7 @@ impl<'a> Url<'a> {
             !host.is_empty() && host.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
         Some(Url {
             host,
-            asked: host,
+            host_header: host,
             port: port.ok().filter(|port| is_name && *port > 0)?,
             path: format!("/{path}"),
         })
@@ -53,13 +55,22 @@ impl<'a> Url<'a> {
 
 /// How long a client waits for its answer, and for its connection.
 #[derive(Clone, Copy)]
-struct Limits {
+struct Timeouts {
     total: SimDuration,
     connect: SimDuration,
 }
 
+/// Where a request goes, once its name is resolved.
+struct Destination<'a> {
+    name: &'a str,
+    address: Ipv4Addr,
+    /// The host that has the address, if any does.
+    entry: Option<HostId>,
+}
+
 /// What became of a request.
 enum Answer {
+    /// A task has answered simulated traffic, after this time.
     From(TaskId, SimDuration),
     /// A container of this host has answered, without the request being traffic of the simulation.
     Direct(HostId, TaskId),
@@ -72,18 +83,20 @@ enum Answer {
 pub(super) fn curl(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> Outcome {
     let usage =
         format!("{program} [-s] [-m SECONDS] [-H 'Host: NAME'] [-w '%{{http_code}}'] HOST[:PORT][/PATH]");
-    let read =
+    let options =
         Arguments::read(arguments, if program == "curl" { CURL_FLAGS } else { WGET_FLAGS }, Flags::Anywhere);
-    let Some(read) = read.filter(|read| read.rest.len() == 1) else { return job.usage(&usage) };
-    let Some(mut url) = Url::parse(read.rest[0]) else { return job.usage(&usage) };
+    let Some(options) = options.filter(|options| options.rest.len() == 1) else { return job.usage(&usage) };
+    let Some(mut url) = Url::parse(options.rest[0]) else { return job.usage(&usage) };
     if url.host.ends_with(".docker.com") {
-        job.write_file(read.value("o output").unwrap_or("/dev/null"), "", false);
+        job.write_file(options.value("o output").unwrap_or("/dev/null"), "", false);
         return skip_installation(job, program, arguments);
     }
     let limit = |names| {
-        read.value(names).map_or(Some(None), |text| duration(text).filter(|limit| !limit.is_zero()).map(Some))
+        options
+            .value(names)
+            .map_or(Some(None), |text| duration(text).filter(|limit| !limit.is_zero()).map(Some))
     };
-    let format = read.value("w write-out").unwrap_or_default();
+    let format = options.value("w write-out").unwrap_or_default();
     let has_other_fields = format.replace("%{http_code}", "").contains("%{");
     let (Some(total), Some(connect), false) =
         (limit("m max-time T timeout"), limit("connect-timeout"), has_other_fields)
@@ -91,22 +104,22 @@ pub(super) fn curl(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> Outc
         return job.usage(&usage);
     };
     let timeout = total.unwrap_or(TIMEOUT.max(connect.unwrap_or_default()));
-    let limits = Limits { total: timeout, connect: connect.unwrap_or(timeout).min(timeout) };
-    let header = read
+    let timeouts = Timeouts { total: timeout, connect: connect.unwrap_or(timeout).min(timeout) };
+    let header = options
         .values("H header")
         .filter_map(|header| header.split_once(':'))
         .find(|(name, _)| name.eq_ignore_ascii_case("host"));
-    url.asked = header.map_or(url.host, |(_, name)| name.trim());
+    url.host_header = header.map_or(url.host, |(_, name)| name.trim());
     let first_note = job.exchange.output.len();
     let is_inside = job.shell.inside.is_some() && !job.is_of_host(url.host);
-    let mut answer = job.request(&url, limits)?;
+    let mut answer = job.request(&url, timeouts)?;
     job.note_way(&url, &answer, is_inside);
     let has_failed = matches!(answer, Answer::Failed(..));
     let notes = job.exchange.output.split_off(first_note);
     if job.lacks_repository(&answer, &url) {
         answer = Answer::Status(404);
     }
-    let exit = report(job, program, &read, &url, &answer);
+    let exit = report(job, program, &options, &url, &answer);
     // In a pipe, they would come before its output.
     if job.execution.is_direct() || has_failed {
         job.exchange.output.extend(notes);
@@ -120,8 +133,10 @@ pub(super) fn curl(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> Outc
     }
     if let Answer::From(task, _) | Answer::Direct(_, task) = answer {
         let host = if let Answer::Direct(host, _) = answer { Some(host) } else { job.host_of_task(task) };
-        host.into_iter().for_each(|host| job.note_protocol(host, task));
-        if read.rest[0].starts_with("https:") {
+        if let Some(host) = host {
+            job.note_protocol(host, task);
+        }
+        if options.rest[0].starts_with("https:") {
             job.note("shell-curl-tls", &[]);
         }
     }
@@ -129,43 +144,24 @@ pub(super) fn curl(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> Outc
 }
 
 /// Prints what the program prints for an answer. Returns its exit code.
-fn report(job: &mut Job<'_>, program: &str, read: &Arguments<'_>, url: &Url<'_>, answer: &Answer) -> u8 {
+fn report(job: &mut Job<'_>, program: &str, options: &Arguments<'_>, url: &Url<'_>, answer: &Answer) -> u8 {
     let status = match *answer {
         Answer::From(task, _) | Answer::Direct(_, task) => {
             let host =
                 if let Answer::Direct(host, _) = *answer { Some(host) } else { job.host_of_task(task) };
             let body = host.map_or(String::new(), |host| job.body(host, task, url));
-            let own = url.path.rsplit('/').next().filter(|name| !name.is_empty()).unwrap_or("index.html");
-            let usual = (program == "wget" && !read.has("spider")).then_some(own);
-            match read.value("o output O").or(usual).filter(|file| *file != "-") {
-                Some(file) => {
-                    let mut file = if file.is_empty() { own } else { file }.to_owned();
-                    if usual.is_some() && !read.has("O") && job.contents(own).is_some() {
-                        if job.shell.inside.is_some() {
-                            return job.fail(&format!("wget: can't open '{own}': File exists"));
-                        }
-                        file = (1..)
-                            .map(|number| format!("{own}.{number}"))
-                            .find(|name| job.contents(name).is_none())
-                            .unwrap_or(file);
-                    }
-                    if job.write_file(&file, &body, false) && usual.is_some() && !read.has("q quiet") {
-                        job.print_error(&format!("'{file}' saved\n"));
-                    }
-                }
-                None if read.has("I head spider") => job.print("HTTP/1.1 200 OK\n"),
-                None if read.has("i include") => job.print(&format!("HTTP/1.1 200 OK\n\n{body}")),
-                None => job.print(&body),
+            if let Err(exit) = print_or_save(job, program, options, url, &body) {
+                return exit;
             }
             200
         }
-        Answer::Status(status) if read.has("f fail") || program == "wget" => {
-            let (exit, start) = as_program(job, program, 22, 8);
-            job.fail(&format!("{start}The requested URL returned error: {status}"));
+        Answer::Status(status) if options.has("f fail") || program == "wget" => {
+            let (exit, prefix) = exit_and_prefix(job, program, 22, 8);
+            job.fail(&format!("{prefix}The requested URL returned error: {status}"));
             return exit;
         }
         Answer::Status(status) => {
-            if !read.has("o output") {
+            if !options.has("o output") {
                 job.print(&match url.repository().filter(|_| status == 404) {
                     Some(name) => format!(
                         "{{\"errors\":[{{\"code\":\"NAME_UNKNOWN\",\"message\":\"repository name not known to registry\",\"detail\":{{\"name\":{}}}}}]}}\n",
@@ -178,26 +174,59 @@ fn report(job: &mut Job<'_>, program: &str, read: &Arguments<'_>, url: &Url<'_>,
         }
         Answer::Failed(..) => 0,
     };
-    let format = read.value("w write-out").unwrap_or_default();
+    let format = options.value("w write-out").unwrap_or_default();
     job.print(&format.replace("\\n", "\n").replace("%{http_code}", &format!("{status:03}")));
     let mut exit = 0;
     if let Answer::Failed(cause, took) = *answer {
-        let start;
-        let (of_curl, problem) = failure(cause, url, took);
-        (exit, start) = as_program(job, program, of_curl, 4);
+        let prefix;
+        let (curl_exit, problem) = failure(cause, url, took);
+        (exit, prefix) = exit_and_prefix(job, program, curl_exit, 4);
         let is_busybox = program == "wget" && job.shell.inside.is_some();
-        if is_busybox || !read.has("s silent q quiet") || read.has("S show-error") {
-            job.fail(&format!("{start}{problem}"));
+        if is_busybox || !options.has("s silent q quiet") || options.has("S show-error") {
+            job.fail(&format!("{prefix}{problem}"));
         }
     }
     exit
 }
 
+/// Prints the body of an answer, or saves it to a file, as the flags ask. The error is the exit code of the program.
+fn print_or_save(
+    job: &mut Job<'_>,
+    program: &str,
+    options: &Arguments<'_>,
+    url: &Url<'_>,
+    body: &str,
+) -> Result<(), u8> {
+    let remote_name = url.path.rsplit('/').next().filter(|name| !name.is_empty()).unwrap_or("index.html");
+    let default_file = (program == "wget" && !options.has("spider")).then_some(remote_name);
+    match options.value("o output O").or(default_file).filter(|file| *file != "-") {
+        Some(file) => {
+            let mut file = if file.is_empty() { remote_name } else { file }.to_owned();
+            if default_file.is_some() && !options.has("O") && job.contents(remote_name).is_some() {
+                if job.shell.inside.is_some() {
+                    return Err(job.fail(&format!("wget: can't open '{remote_name}': File exists")));
+                }
+                file = (1..)
+                    .map(|number| format!("{remote_name}.{number}"))
+                    .find(|name| job.contents(name).is_none())
+                    .unwrap_or(file);
+            }
+            if job.write_file(&file, body, false) && default_file.is_some() && !options.has("q quiet") {
+                job.print_error(&format!("'{file}' saved\n"));
+            }
+        }
+        None if options.has("I head spider") => job.print("HTTP/1.1 200 OK\n"),
+        None if options.has("i include") => job.print(&format!("HTTP/1.1 200 OK\n\n{body}")),
+        None => job.print(body),
+    }
+    Ok(())
+}
+
 /// The exit code of a program, and how its message begins. The `wget` of a container is that of BusyBox.
-fn as_program(job: &Job<'_>, program: &str, of_curl: u8, of_wget: u8) -> (u8, String) {
+fn exit_and_prefix(job: &Job<'_>, program: &str, curl_exit: u8, wget_exit: u8) -> (u8, String) {
     match program {
-        "curl" => (of_curl, format!("curl: ({of_curl}) ")),
-        _ => (if job.shell.inside.is_some() { 1 } else { of_wget }, "wget: ".to_owned()),
+        "curl" => (curl_exit, format!("curl: ({curl_exit}) ")),
+        _ => (if job.shell.inside.is_some() { 1 } else { wget_exit }, "wget: ".to_owned()),
     }
 }
 
@@ -234,25 +263,31 @@ impl Job<'_> {
             Answer::Failed(..) | Answer::Status(_) => return false,
         };
         let catalog = host.and_then(|host| self.host_view(host).catalog(task));
-        catalog.zip(url.repository()).is_some_and(|(all, name)| all.iter().all(|(own, _)| own != name))
+        catalog
+            .zip(url.repository())
+            .is_some_and(|(images, name)| images.iter().all(|(repository, _)| repository != name))
     }
 
     /// What the program of a container answers: who it is, unless it is a registry.
     fn body(&mut self, host: HostId, task: TaskId, url: &Url<'_>) -> String {
         let view = self.host_view(host);
-        let (container, catalog) =
-            (view.container(&task.container_id(self.view().seed())), view.catalog(task));
+        let container = view.container(&task.container_id(self.view().seed()));
+        let catalog = view.catalog(task);
         let is_registry = catalog.is_some();
         let of_registry =
-            catalog.and_then(|mut all| match (url.path.trim_end_matches('/'), url.repository()) {
+            catalog.and_then(|mut images| match (url.path.trim_end_matches('/'), url.repository()) {
                 ("/v2", _) => Some(json!({})),
                 ("/v2/_catalog", _) => {
-                    all.dedup_by(|one, other| one.0 == other.0);
-                    Some(json!({ "repositories": Value::from_iter(all.into_iter().map(|(name, _)| name)) }))
+                    images.dedup_by(|left, right| left.0 == right.0);
+                    Some(
+                        json!({ "repositories": Value::from_iter(images.into_iter().map(|(name, _)| name)) }),
+                    )
                 }
                 (_, name) => {
-                    let tags =
-                        all.into_iter().filter(|(own, _)| Some(own.as_str()) == name).map(|(_, tag)| tag);
+                    let tags = images
+                        .into_iter()
+                        .filter(|(repository, _)| Some(repository.as_str()) == name)
+                        .map(|(_, tag)| tag);
                     Some(json!({ "name": name?, "tags": Value::from_iter(tags) }))
                 }
             });
@@ -261,40 +296,40 @@ impl Job<'_> {
         {
             self.note_viewer(&container.container.task.spec.container.image, entry, Some(url.port));
         }
-        let has_own_files = container.as_ref().is_some_and(|one| self.has_own_files(one));
+        let has_own_files = container.as_ref().is_some_and(|details| self.has_own_files(details));
         if is_registry && of_registry.is_none() {
             self.note("shell-registry-paths", &[]);
         } else if !is_registry
             && (has_own_files
-                || url.path != "/" && container.as_ref().is_some_and(|one| one.standalone.is_some()))
+                || url.path != "/" && container.as_ref().is_some_and(|details| details.standalone.is_some()))
         {
             self.note("shell-curl-contents", &[]);
         }
         let name = container
-            .and_then(|one| one.standalone)
-            .map_or_else(|| self.cluster().objects().task_name(task), |own| own.name.clone());
+            .and_then(|details| details.standalone)
+            .map_or_else(|| self.cluster().objects().task_name(task), |standalone| standalone.name.clone());
         of_registry.map_or_else(
             || format!("Hello from {name} on {}\n", self.name_of(host)),
             |answer| format!("{answer}\n"),
         )
     }
 
-    /// A request to a service is traffic of the simulation, unless a standalone container sends it. Any other is answered by
-    /// a look at the cluster as it is.
-    fn request(&mut self, url: &Url<'_>, limits: Limits) -> Result<Answer, Stop> {
-        let (name, container) =
-            (if url.host.ends_with(".localhost") { "localhost" } else { url.host }, self.container());
+    /// Sends a request. One to a service becomes simulated traffic, unless a standalone container sends it. The answer to
+    /// any other is derived from the current state of the cluster.
+    fn request(&mut self, url: &Url<'_>, timeouts: Timeouts) -> Result<Answer, Stop> {
+        let name = if url.host.ends_with(".localhost") { "localhost" } else { url.host };
+        let container = self.container();
         let address = match self.resolve(name) {
             Resolved::Addresses(addresses) => {
                 addresses[self.shell.lookups.get(name).unwrap_or(&0) % addresses.len()]
             }
             Resolved::Internet => {
                 self.note("shell-curl-unknown-host", &[("name", name)]);
-                return self.fail_at_once(FailureCause::Unresolved, limits);
+                return self.fail_at_once(FailureCause::Unresolved, timeouts);
             }
             Resolved::Unknown => {
                 self.note_unknown_name(name);
-                return self.fail_at_once(FailureCause::Unresolved, limits);
+                return self.fail_at_once(FailureCause::Unresolved, timeouts);
             }
         };
         let reach = self.probe(address, Some((TransportProtocol::Tcp, url.port)));
@@ -306,11 +341,11 @@ impl Job<'_> {
             && let Some(service) = self.publisher(entry, url.port).filter(|name| self.may_listen(name))
         {
             let source = json!({ "to": format!("{service}:{}", url.port), "through": self.name_of(entry) });
-            return self.send_request(entry, &service, url, limits, source);
+            return self.send_request(entry, &service, url, timeouts, source);
         }
         if let Some(sender) = container
-            .filter(|own| own.standalone.is_none() && entry.is_none())
-            .map(|own| own.container.task.service_annotations.name.clone())
+            .filter(|details| details.standalone.is_none() && entry.is_none())
+            .map(|details| details.container.task.service_annotations.name.clone())
         {
             // A virtual IP leads to the same load balancer as the name of its service.
             let balanced = if let Reach::Balancer { service, .. } = reach { Some(service) } else { None };
@@ -331,9 +366,20 @@ impl Job<'_> {
                     self.note("shell-curl-any-task", &[("service", &sender)]);
                 }
                 let source = json!({ "to": format!("{name}:{}", url.port), "from": sender });
-                return self.send_request(self.shell.host, &service, url, limits, source);
+                return self.send_request(self.shell.host, &service, url, timeouts, source);
             }
         }
+        self.request_without_traffic(url, Destination { name, address, entry }, reach, timeouts)
+    }
+
+    /// Answers a request from `reach`, the result of probing its destination, and notes why it fails if it does.
+    fn request_without_traffic(
+        &mut self,
+        url: &Url<'_>,
+        Destination { name, address, entry }: Destination<'_>,
+        reach: Reach,
+        timeouts: Timeouts,
+    ) -> Result<Answer, Stop> {
         self.exchange.request = entry.map(|entry| SentRequest::new(entry, url.port, None));
         *self.shell.lookups.entry(name.to_owned()).or_default() += 1;
         let cause = match self.connect(reach) {
@@ -346,7 +392,7 @@ impl Job<'_> {
                     .host_view(host)
                     .sockets()
                     .iter()
-                    .any(|one| one.port == url.port && one.program == "docker-proxy")
+                    .any(|socket| socket.port == url.port && socket.program == "docker-proxy")
                 {
                     self.note(
                         "shell-curl-not-listening",
@@ -360,9 +406,9 @@ impl Job<'_> {
                 if let Some(host) = entry {
                     let mut sockets = self.host_view(host).sockets().into_iter();
                     let key = match sockets
-                        .find(|one| (one.protocol, one.port) == (TransportProtocol::Tcp, url.port))
+                        .find(|socket| (socket.protocol, socket.port) == (TransportProtocol::Tcp, url.port))
                     {
-                        Some(one) if one.address.is_loopback() && !address.is_loopback() => {
+                        Some(socket) if socket.address.is_loopback() && !address.is_loopback() => {
                             "shell-curl-loopback"
                         }
                         Some(_) => "shell-curl-not-listening",
@@ -386,12 +432,12 @@ impl Job<'_> {
                 FailureCause::EntryDown
             }
         };
-        self.fail_at_once(cause, limits)
+        self.fail_at_once(cause, timeouts)
     }
 
     /// A request that reaches no service, so that nothing has to be simulated but the wait for a host that is not there.
-    fn fail_at_once(&mut self, cause: FailureCause, limits: Limits) -> Result<Answer, Stop> {
-        let took = if cause == FailureCause::EntryDown { limits.connect } else { SimDuration::ZERO };
+    fn fail_at_once(&mut self, cause: FailureCause, timeouts: Timeouts) -> Result<Answer, Stop> {
+        let took = if cause == FailureCause::EntryDown { timeouts.connect } else { SimDuration::ZERO };
         self.needs_pause = true;
         self.pass(took)?;
         Ok(Answer::Failed(cause, took))
@@ -422,16 +468,17 @@ impl Job<'_> {
         entry: HostId,
         service: &str,
         url: &Url<'_>,
-        limits: Limits,
+        timeouts: Timeouts,
         mut source: Value,
     ) -> Result<Answer, Stop> {
-        (source["rate"], source["for"]) = ("1/s".into(), "1ms".into());
-        (source["timeout"], source["connect_timeout"]) =
-            (limits.total.to_string().into(), limits.connect.to_string().into());
+        source["rate"] = "1/s".into();
+        source["for"] = "1ms".into();
+        source["timeout"] = timeouts.total.to_string().into();
+        source["connect_timeout"] = timeouts.connect.to_string().into();
         if self.is_proxy(service) {
             source["path"] = url.path.as_str().into();
-            if url.asked.parse::<std::net::IpAddr>().is_err() {
-                source["host"] = url.asked.into();
+            if url.host_header.parse::<std::net::IpAddr>().is_err() {
+                source["host"] = url.host_header.into();
             }
         }
         let id = self.start_traffic("curl", source)?;
@@ -448,8 +495,10 @@ impl Job<'_> {
             return Ok(Answer::From(task, took));
         }
         self.note("shell-curl-why", &[("name", &self.view().setup().traffic[id.0 as usize].name.clone())]);
-        let failed =
-            Answer::Failed(cause.unwrap_or(FailureCause::Timeout), self.now().since(sent).min(limits.total));
+        let failed = Answer::Failed(
+            cause.unwrap_or(FailureCause::Timeout),
+            self.now().since(sent).min(timeouts.total),
+        );
         // Failures become facts once a second.
         self.pass(SimDuration::from_secs(1))?;
         self.needs_pause = false;

@@ -4,8 +4,8 @@ use std::net::{IpAddr, Ipv4Addr};
 use super::super::job::{Job, Outcome};
 
 /// The name server that an engine runs in a container, and the one that the site of the hosts is taken to have.
-const EMBEDDED: &str = "127.0.0.11";
-const OF_HOST: &str = "192.0.2.53";
+const EMBEDDED_DNS: &str = "127.0.0.11";
+const SITE_DNS: &str = "192.0.2.53";
 
 /// What a name stands for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,10 +21,10 @@ impl Job<'_> {
     /// The name server that the shell's programs ask. Containers on the default bridge have none of their own.
     pub(super) fn name_server(&self) -> &'static str {
         let mut networks = self.container().into_iter().flat_map(|container| container.endpoints);
-        if networks.any(|one| !["bridge", "host", "none"].contains(&one.network.as_str())) {
-            EMBEDDED
+        if networks.any(|endpoint| !["bridge", "host", "none"].contains(&endpoint.network.as_str())) {
+            EMBEDDED_DNS
         } else {
-            OF_HOST
+            SITE_DNS
         }
     }
 
@@ -52,22 +52,23 @@ impl Job<'_> {
             .map_or_else(|| self.ask_name_server(name), |address| Resolved::Addresses(vec![address]))
     }
 
-    /// The hosts of the cluster are taken to have names in the DNS of their site.
+    /// Resolves a name by DNS: first by the engine's embedded server, and then by the site's, which knows the cluster's hosts.
     fn ask_name_server(&self, name: &str) -> Resolved {
-        let own = self
+        let embedded_answer = self
             .shell
             .inside
             .as_ref()
-            .filter(|_| self.name_server() == EMBEDDED)
+            .filter(|_| self.name_server() == EMBEDDED_DNS)
             .map(|inside| self.host_view(self.shell.host).resolve(inside.task, name));
-        if let Some(addresses) = own.filter(|addresses| !addresses.is_empty()) {
+        if let Some(addresses) = embedded_answer.filter(|addresses| !addresses.is_empty()) {
             return Resolved::Addresses(addresses);
         }
         let endpoints = self.container().map(|container| container.endpoints);
-        let (name, has_way_out) = (name.trim_end_matches('.'), self.has_way_out());
+        let name = name.trim_end_matches('.');
+        let has_way_out = self.has_way_out();
         let ending = name.rsplit_once('.').map_or("", |(_, ending)| ending);
-        let is_of_network =
-            name.starts_with("tasks.") || endpoints.iter().flatten().any(|one| one.network == ending);
+        let is_of_network = name.starts_with("tasks.")
+            || endpoints.iter().flatten().any(|endpoint| endpoint.network == ending);
         match self.find_host(name).map(|host| self.address_of(host)) {
             Some(IpAddr::V4(address)) if has_way_out => Resolved::Addresses(vec![address]),
             _ if has_way_out
@@ -89,7 +90,7 @@ impl Job<'_> {
             .task
             .networks
             .iter()
-            .map(|one| &one.network)
+            .map(|attachment| &attachment.network)
             .filter(|network| network.spec.internal);
         let bridges = self.host_view(self.shell.host).bridges().filter(|bridge| bridge.spec.internal);
         let internal: Vec<&str> = of_swarm
@@ -99,14 +100,15 @@ impl Job<'_> {
         container
             .endpoints
             .iter()
-            .any(|one| one.network != "none" && !internal.contains(&one.network.as_str()))
+            .any(|endpoint| endpoint.network != "none" && !internal.contains(&endpoint.network.as_str()))
     }
 
     /// Says why a name may not be known.
     pub(super) fn note_unknown_name(&mut self, name: &str) {
         let service = name.strip_prefix("tasks.").unwrap_or(name);
         let mut networks = self.container().into_iter().flat_map(|container| container.endpoints);
-        let has_names = self.name_server() == EMBEDDED && networks.any(|one| one.network != "ingress");
+        let has_names =
+            self.name_server() == EMBEDDED_DNS && networks.any(|endpoint| endpoint.network != "ingress");
         let key = match (self.shell.inside.is_some(), self.cluster().service(service).exists()) {
             (false, true) => "shell-curl-service-name",
             (false, false) => "shell-dns-no-host",

@@ -16,18 +16,18 @@ use stacks::Client;
 use super::super::action::{Deed, DockerDeed};
 use super::super::job::{INTERRUPTED, Job, Outcome, Stop};
 use super::super::shell::TYPING;
-use super::containers::{self, Part};
+use super::containers::{self, ShellRole};
 use super::{Arguments, Flags, owned};
-use crate::cluster::{ANSWER_TIMEOUT, Cluster};
+use crate::cluster::{ANSWER_TIMEOUT, Cluster, CommandOutput};
 use crate::docker::{self, CommandError, ParsedCommand};
 use crate::shell::quote;
 
 /// How long the shell lets a client wait for a service that makes no progress, before it presses Ctrl-C.
 const WAIT_TIMEOUT: SimDuration = SimDuration::from_secs(60);
 /// The pause of a page after `network rm`. Containers that are stopping keep the subnet in use, which a reader would not notice.
-const CLEAN_UP: SimDuration = SimDuration::from_secs(15);
+const PAUSE_AFTER_NETWORK_RM: SimDuration = SimDuration::from_secs(15);
 /// The pause of a page after a change of a node. A new manager is unreachable for a moment.
-const NEW_ROLE: SimDuration = SimDuration::from_secs(3);
+const PAUSE_AFTER_NODE_CHANGE: SimDuration = SimDuration::from_secs(3);
 /// The longest wait for a rolling update that goes on.
 const UPDATE_MAX: SimDuration = SimDuration::from_secs(3_600);
 
@@ -128,8 +128,10 @@ impl Job<'_> {
         0
     }
 
+    /// Parses the words after `docker`, with the files and variables of the shell.
     fn read_command(&self, words: &[String], input: Option<&str>) -> Result<ReadCommand, Box<Refusal>> {
-        let (read, lacks_file) = (RefCell::new(BTreeMap::new()), Cell::new(false));
+        let read = RefCell::new(BTreeMap::new());
+        let lacks_file = Cell::new(false);
         let files = |path: &str| match self.shell.files.get(path) {
             Some(text) => {
                 read.borrow_mut().insert(path.to_owned(), text.clone());
@@ -149,24 +151,19 @@ impl Job<'_> {
         Ok(ReadCommand { parsed, files: read.take() })
     }
 
+    /// Runs a docker command on a host: adapts what a tutorial has copied from another cluster, sends the command, waits for
+    /// its client, and adds notes. Returns the exit code.
     fn run_docker(&mut self, host: HostId, mut words: Vec<String>) -> Outcome {
         let input = self.execution.input.take();
-        // An engine advertises the address at which it listens, and the author's is not that of this host.
-        if let Some(pair) = words
-            .windows(2)
-            .find(|pair| self.is_of_page && pair[0] == "--listen-addr" && !pair[1].starts_with("0.0.0.0"))
-            && words.iter().all(|word| !word.starts_with("--advertise-addr"))
-        {
-            words.push(format!("--advertise-addr={}", pair[1]));
-        }
+        self.advertise_listen_address(&mut words);
         self.adapt_node_name(&mut words);
         let mut read = self.read_command(&words, input.as_deref());
         if read.as_ref().is_ok_and(|read| self.adapt_join(host, &read.parsed.command, &mut words)) {
             read = self.read_command(&words, input.as_deref());
         }
-        let part = read.as_ref().ok().and_then(|read| {
+        let role = read.as_ref().ok().and_then(|read| {
             let LocalCommand::Run { spec, detach } = local(&read.parsed)? else { return None };
-            Part::of(spec, *detach)
+            ShellRole::of(spec, *detach)
         });
         if let Some(LocalCommand::Run { spec, detach: false }) =
             read.as_ref().ok().and_then(|read| local(&read.parsed))
@@ -177,7 +174,7 @@ impl Job<'_> {
         {
             return Ok(self.fail(containers::NO_TERMINAL));
         }
-        if part.is_some() {
+        if role.is_some() {
             words.insert(1 + usize::from(words[0] == "container"), "--interpreted".to_owned());
             read = self.read_command(&words, None);
         }
@@ -187,25 +184,11 @@ impl Job<'_> {
                 return Ok(self.docker_error(&refusal, &words, input.is_some_and(|text| !text.is_empty())));
             }
         };
-        let (parsed, command) = (read.parsed.clone(), read.parsed.command.clone());
-        for (flag, hint) in docker::internal::ignored(&line_of(&words)) {
-            self.note(
-                "shell-ignored-flag",
-                &[("hint", &hint), ("kind", flag.trim_start_matches('-')), ("names", flag)],
-            );
-        }
-        self.note_images(&parsed);
-        self.shell.created.extend_from_slice(sim_core::internal::created_services(&command));
-        if matches!(command, DockerCommand::Swarm(SwarmCommand::Unlock { .. })) && input.is_none() {
-            self.note("shell-unlock", &[]);
-        }
-        self.note_interface(host, &command);
-        if matches!(command, DockerCommand::Service(_) | DockerCommand::Stack(_))
-            && self.is_in_other_swarm(host)
-        {
-            self.note("shell-other-swarm", &[]);
-        }
-        let address = super::adopted_address(self.cluster(), host, &command);
+        let parsed = read.parsed.clone();
+        let command = &parsed.command;
+        self.note_before_sending(host, &parsed, &words, input.is_some());
+        self.shell.created.extend_from_slice(sim_core::internal::created_services(command));
+        let address = super::adopted_address(self.cluster(), host, command);
         if let Some(address) = address {
             self.note("shell-adopted", &[("host", &self.name_of(host)), ("address", &address.to_string())]);
         }
@@ -214,45 +197,19 @@ impl Job<'_> {
         // The next command of a loop gets the input that docker does not read.
         let (input, unread) = if is_read { (input, None) } else { (None, input) };
         let id = self.send(host, &words, read, input, address)?;
-        let exit = self.wait_for_client(id, &command)?;
-        self.note_tokens(&command, exit == 0);
-        let names_bridge = self
-            .host_view(host)
-            .bridges()
-            .any(|bridge| words.iter().any(|word| word.rsplit('=').next() == Some(&bridge.spec.name)));
-        if exit != 0 && names_bridge && matches!(command, DockerCommand::Service(_)) {
-            self.note("shell-bridge-service", &[]);
-        }
-        if let Some(LocalCommand::Run { spec, .. }) = local(&parsed)
-            && let container = &spec.task.container
-            && let Some(program) = container.command.iter().chain(&container.args).next()
-        {
-            self.note_lack_of_bash(&container.image, program);
-        }
-        let has_found =
-            self.cluster().command_details(id).errors.iter().all(|error| error.kind != ErrorKind::NotFound);
-        if exit != 0 && has_found && matches!(local(&parsed), Some(LocalCommand::Inspect { .. })) {
-            self.note("shell-inspect-fields", &[]);
-        }
+        let exit = self.wait_for_client(id, command)?;
+        self.note_tokens(command, exit == 0);
+        self.note_causes_of_failure(host, id, &parsed, &words, exit);
         if exit == 0 {
             self.note_result(&parsed, host);
-            if self.is_of_page && matches!(command, DockerCommand::Stack(StackCommand::Deploy(_))) {
-                self.wait_for_tasks()?;
-            } else if self.is_of_page
-                && matches!(command, DockerCommand::Network(NetworkCommand::Remove { .. }))
-            {
-                self.pass(CLEAN_UP)?;
-            } else if self.is_of_page
-                && matches!(command, DockerCommand::Node(_))
-                && !self.cluster().command_details(id).changes.is_empty()
-            {
-                self.pass(NEW_ROLE)?;
+            if self.is_of_page {
+                self.pause_as_reader(id, command)?;
             }
         }
         let is_interactive = matches!(local(&parsed), Some(LocalCommand::Run { spec, .. }) if ContainerOptions::of(&spec.task.container).open_stdin);
         let (given, unread) = if is_interactive { (unread, None) } else { (None, unread) };
-        let outcome = match (part, self.cluster().command_details(id).created.clone().filter(|_| exit == 0)) {
-            (Some(part), Some(container)) => self.take_part(part, host, &container, given),
+        let outcome = match (role, self.cluster().command_details(id).created.clone().filter(|_| exit == 0)) {
+            (Some(role), Some(container)) => self.run_as_program(role, host, &container, given),
             (None, Some(container)) => self.check_ping(host, &container),
             (_, None) => Ok(exit),
         };
@@ -260,6 +217,90 @@ impl Job<'_> {
         outcome
     }
 
+    /// In a line of a tutorial, adds `--advertise-addr` with the address of `--listen-addr`, so that the host adopts it.
+    fn advertise_listen_address(&self, words: &mut Vec<String>) {
+        // An engine advertises the address at which it listens, and the author's is not that of this host.
+        if let Some(pair) = words
+            .windows(2)
+            .find(|pair| self.is_of_page && pair[0] == "--listen-addr" && !pair[1].starts_with("0.0.0.0"))
+            && words.iter().all(|word| !word.starts_with("--advertise-addr"))
+        {
+            words.push(format!("--advertise-addr={}", pair[1]));
+        }
+    }
+
+    /// Notes what the simulation ignores or assumes in a command that is about to be sent.
+    fn note_before_sending(
+        &mut self,
+        host: HostId,
+        parsed: &ParsedCommand,
+        words: &[String],
+        has_input: bool,
+    ) {
+        let command = &parsed.command;
+        for (flag, hint) in docker::internal::ignored(&line_of(words)) {
+            self.note(
+                "shell-ignored-flag",
+                &[("hint", &hint), ("kind", flag.trim_start_matches('-')), ("names", flag)],
+            );
+        }
+        self.note_images(parsed);
+        if matches!(command, DockerCommand::Swarm(SwarmCommand::Unlock { .. })) && !has_input {
+            self.note("shell-unlock", &[]);
+        }
+        self.note_interface(host, command);
+        if matches!(command, DockerCommand::Service(_) | DockerCommand::Stack(_))
+            && self.is_in_other_swarm(host)
+        {
+            self.note("shell-other-swarm", &[]);
+        }
+    }
+
+    /// Notes the usual reasons why a command fails: a service on a bridge, an image without bash, a field that `inspect` lacks.
+    fn note_causes_of_failure(
+        &mut self,
+        host: HostId,
+        id: CommandId,
+        parsed: &ParsedCommand,
+        words: &[String],
+        exit: u8,
+    ) {
+        let names_bridge = self
+            .host_view(host)
+            .bridges()
+            .any(|bridge| words.iter().any(|word| word.rsplit('=').next() == Some(&bridge.spec.name)));
+        if exit != 0 && names_bridge && matches!(parsed.command, DockerCommand::Service(_)) {
+            self.note("shell-bridge-service", &[]);
+        }
+        if let Some(LocalCommand::Run { spec, .. }) = local(parsed)
+            && let container = &spec.task.container
+            && let Some(program) = container.command.iter().chain(&container.args).next()
+        {
+            self.note_lack_of_bash(&container.image, program);
+        }
+        let has_found =
+            self.cluster().command_details(id).errors.iter().all(|error| error.kind != ErrorKind::NotFound);
+        if exit != 0 && has_found && matches!(local(parsed), Some(LocalCommand::Inspect { .. })) {
+            self.note("shell-inspect-fields", &[]);
+        }
+    }
+
+    /// Lets a command of a tutorial take effect, as it would while a person reads on.
+    fn pause_as_reader(&mut self, id: CommandId, command: &DockerCommand) -> Result<(), Stop> {
+        if matches!(command, DockerCommand::Stack(StackCommand::Deploy(_))) {
+            self.wait_for_tasks()
+        } else if matches!(command, DockerCommand::Network(NetworkCommand::Remove { .. })) {
+            self.pass(PAUSE_AFTER_NETWORK_RM)
+        } else if matches!(command, DockerCommand::Node(_))
+            && !self.cluster().command_details(id).changes.is_empty()
+        {
+            self.pass(PAUSE_AFTER_NODE_CHANGE)
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Sends a command without waiting for its answer. The host first adopts `address`, if there is one.
     fn send(
         &mut self,
         host: HostId,
@@ -281,16 +322,14 @@ impl Job<'_> {
         code: u8,
         output: String,
     ) -> Result<(), Stop> {
-        let (words, output) = (
-            owned(&["api", "container", "exit", id, &code.to_string()]),
-            Some(output).filter(|text| !text.is_empty()),
-        );
+        let words = owned(&["api", "container", "exit", id, &code.to_string()]);
+        let output = Some(output).filter(|text| !text.is_empty());
         let read = self.read_command(&words, output.as_deref()).ok().expect("the line is right");
         self.send(host, &words, read, output, None)?;
         self.pass(SimDuration::from_millis(1))
     }
 
-    /// Runs a command for another one, which prints its own output. False after it has printed the errors.
+    /// Runs a docker command as a step of another command, and prints only its errors. Returns true if it succeeds.
     pub(super) fn send_quietly(&mut self, host: HostId, words: &[String]) -> Result<bool, Stop> {
         self.count_command()?;
         let read = match self.read_command(words, None) {
@@ -298,7 +337,8 @@ impl Job<'_> {
             Err(refusal) => return Ok(self.docker_error(&refusal, words, true) == 0),
         };
         let parsed = read.parsed.clone();
-        let (id, sent) = (self.send(host, words, read, None, None)?, self.now());
+        let id = self.send(host, words, read, None, None)?;
+        let sent = self.now();
         let answer = self.wait_for(ANSWER_TIMEOUT, |cluster| cluster.answer_to(id, sent))?;
         for error in self.cluster().command_details(id).errors.clone() {
             self.fail(&format!("Error response from daemon: {}", error.api_message));
@@ -339,6 +379,18 @@ impl Job<'_> {
             self.note("shell-no-answer", &[("seconds", &ANSWER_TIMEOUT.as_secs().to_string())]);
             return Ok(INTERRUPTED);
         };
+        self.print_answer(command, typed, &answer);
+        self.wait_for_services(command)?;
+        let mut exit = answer.exit;
+        for wait in self.cluster().waits_of(command) {
+            wait.lines.iter().for_each(|line| self.print(&format!("{line}\n")));
+            exit = exit.max(self.end_of_wait(&wait, sent));
+        }
+        Ok(exit)
+    }
+
+    /// Prints the warnings, output and errors of a command in the order in which a terminal shows them.
+    fn print_answer(&mut self, command: CommandId, typed: &DockerCommand, answer: &CommandOutput) {
         // Warnings come before the output.
         let warnings = if let DockerCommand::Stack(StackCommand::Deploy(deploy)) = typed {
             deploy.warnings.as_str()
@@ -361,24 +413,24 @@ impl Job<'_> {
         let as_text: String = remarks.iter().map(|remark| format!("{remark}\n")).collect();
         self.print_error(stderr.strip_suffix(&as_text).unwrap_or(&stderr));
         remarks.iter().for_each(|remark| self.note_on_logs(remark));
-        let (mut seen, mut since) = (None, self.now());
+    }
+
+    /// Lets time pass until the client no longer waits for a service, or that has made no progress for [`WAIT_TIMEOUT`].
+    fn wait_for_services(&mut self, command: CommandId) -> Result<(), Stop> {
+        let mut last_progress = None;
+        let mut changed_at = self.now();
         self.wait_for(UPDATE_MAX, |cluster| {
             let waits = cluster.waits_of(command);
             let Some(ServiceProgress { service, .. }) = waits.last().filter(|wait| wait.end.is_none()) else {
                 return Some(());
             };
             let (progress, pause) = progress(cluster, *service);
-            if seen.replace((*service, progress)) != Some((*service, progress)) {
-                since = cluster.now();
+            if last_progress.replace((*service, progress)) != Some((*service, progress)) {
+                changed_at = cluster.now();
             }
-            (cluster.now() >= since + WAIT_TIMEOUT + pause).then_some(())
+            (cluster.now() >= changed_at + WAIT_TIMEOUT + pause).then_some(())
         })?;
-        let mut exit = answer.exit;
-        for wait in self.cluster().waits_of(command) {
-            wait.lines.iter().for_each(|line| self.print(&format!("{line}\n")));
-            exit = exit.max(self.end_of_wait(&wait, sent));
-        }
-        Ok(exit)
+        Ok(())
     }
 
     /// Waits as the reader of a tutorial does, until no task is about to start or to be replaced.
@@ -393,6 +445,7 @@ impl Job<'_> {
         Ok(())
     }
 
+    /// Reports how a client's wait for a service has ended, and returns the exit code.
     fn end_of_wait(&mut self, wait: &ServiceProgress, sent: SimTime) -> u8 {
         match wait.end.as_ref().map(|(_, end)| end) {
             Some(ProgressEnd::Converged | ProgressEnd::JobComplete | ProgressEnd::UpdateOver) => 0,

@@ -1,7 +1,7 @@
 //! Reports a wrong docker command line in the words of the docker client, with a hint for someone at a prompt.
 use super::super::job::Job;
 use super::docker::Refusal;
-use crate::docker::{self, CommandProblem};
+use crate::docker::{self, CommandError, CommandProblem};
 use crate::suggest;
 
 /// The exit code of docker for a wrong flag.
@@ -23,50 +23,15 @@ const INSTEAD: [(&[&str], &str); 8] = [
 ];
 
 impl Job<'_> {
-    /// Returns the exit code.
+    /// Prints docker's error for a command line that does not parse, and a hint. Returns the exit code.
     pub(super) fn docker_error(&mut self, refusal: &Refusal, words: &[String], has_input: bool) -> u8 {
         let Refusal { error, lacks_file } = refusal;
         let command = format!("docker {}", docker::command_words(words)).trim_end().to_owned();
-        let more = format!("\n\nRun '{command} --help' for more information");
-        let problem = match &error.problem {
-            CommandProblem::UnknownCommand(name) => format!("docker: unknown command: docker {name}{more}"),
-            CommandProblem::UnknownFlag(flag) if flag.starts_with("--") => {
-                format!("unknown flag: {flag}{more}")
-            }
-            CommandProblem::UnknownFlag(flag) => {
-                // Docker shows the rest of a group of flags too.
-                let letter = flag.trim_start_matches('-');
-                let groups = words.iter().filter(|word| word.starts_with('-') && !word.starts_with("--"));
-                let rest =
-                    groups.filter_map(|word| word.split_once(letter)).next().map_or("", |(_, rest)| rest);
-                format!("unknown shorthand flag: '{letter}' in {flag}{rest}{more}")
-            }
-            CommandProblem::BadValue { flag, value, reason }
-                if flag.starts_with('-') && !value.is_empty() =>
-            {
-                format!("invalid argument \"{value}\" for \"{flag}\" flag: {reason}")
-            }
-            CommandProblem::StackFile(problem) => problem.clone(),
-            CommandProblem::Empty
-            | CommandProblem::UnclosedQuote
-            | CommandProblem::Shell(_)
-            | CommandProblem::UnsupportedCommand(_)
-            | CommandProblem::UnsupportedFlag(_)
-            | CommandProblem::BadValue { .. }
-            | CommandProblem::Usage(_) => format!("docker: {}", error.problem),
-        };
-        let (next, part) = (docker::next_words(words), error.part.as_str());
+        let problem = client_message(error, &command, words);
+        let next = docker::next_words(words);
+        let part = error.part.as_str();
         let next: Vec<&str> = next.iter().map(String::as_str).collect();
-        let similar = next
-            .iter()
-            .copied()
-            .find(|flag| flag.strip_prefix(part) == Some("-add"))
-            .or_else(|| {
-                next.iter()
-                    .copied()
-                    .find(|flag| part == "--port" && ["--publish", "--publish-add"].contains(flag))
-            })
-            .or_else(|| suggest::closest(part, &next));
+        let similar = similar_word(part, &next);
         let reads_input =
             !has_input && words.iter().any(|word| word == "-" || word == "-c-" || word.ends_with("=-"));
         let hint = match &error.problem {
@@ -106,4 +71,41 @@ impl Job<'_> {
             1
         }
     }
+}
+
+/// The docker client's own message for an error. `command` is the known start of the line, such as `docker service create`.
+fn client_message(error: &CommandError, command: &str, words: &[String]) -> String {
+    let more = format!("\n\nRun '{command} --help' for more information");
+    match &error.problem {
+        CommandProblem::UnknownCommand(name) => format!("docker: unknown command: docker {name}{more}"),
+        CommandProblem::UnknownFlag(flag) if flag.starts_with("--") => {
+            format!("unknown flag: {flag}{more}")
+        }
+        CommandProblem::UnknownFlag(flag) => {
+            // Docker shows the rest of a group of flags too.
+            let letter = flag.trim_start_matches('-');
+            let groups = words.iter().filter(|word| word.starts_with('-') && !word.starts_with("--"));
+            let rest = groups.filter_map(|word| word.split_once(letter)).next().map_or("", |(_, rest)| rest);
+            format!("unknown shorthand flag: '{letter}' in {flag}{rest}{more}")
+        }
+        CommandProblem::BadValue { flag, value, reason } if flag.starts_with('-') && !value.is_empty() => {
+            format!("invalid argument \"{value}\" for \"{flag}\" flag: {reason}")
+        }
+        CommandProblem::StackFile(problem) => problem.clone(),
+        CommandProblem::Empty
+        | CommandProblem::UnclosedQuote
+        | CommandProblem::Shell(_)
+        | CommandProblem::UnsupportedCommand(_)
+        | CommandProblem::UnsupportedFlag(_)
+        | CommandProblem::BadValue { .. }
+        | CommandProblem::Usage(_) => format!("docker: {}", error.problem),
+    }
+}
+
+/// The flag or subcommand among `known` that was probably meant by `wrong`.
+fn similar_word<'a>(wrong: &str, known: &[&'a str]) -> Option<&'a str> {
+    let with_add = known.iter().find(|flag| flag.strip_prefix(wrong) == Some("-add"));
+    let publish =
+        known.iter().find(|flag| wrong == "--port" && ["--publish", "--publish-add"].contains(flag));
+    with_add.or(publish).copied().or_else(|| suggest::closest(wrong, known))
 }

@@ -12,7 +12,7 @@ use crate::edit::{self, yaml};
 use crate::units::Quantity;
 use crate::{NameKind, Problem, ScenarioErrors, limits, suggest};
 
-/// What `traffic` assumes for the keys that it does not get. Each default applies unless one of the other keys is there.
+/// The defaults of `traffic`: a key, its default value, and another key whose presence also turns the default off.
 const TRAFFIC_DEFAULTS: [(&str, &str, &str); 2] = [("rate", "10/s", "users"), ("for", "60s", "for")];
 
 impl Job<'_> {
@@ -28,7 +28,8 @@ impl Job<'_> {
         Stop::Abort(MISUSE)
     }
 
-    /// The variant of a hint in other languages, and the names that it offers. Without one, they show the command's keys.
+    /// What translations need to word the hint for a problem: its kind, and the names to offer. With `None`, they list the
+    /// keys of the command.
     fn hint_for(&self, problem: &Problem) -> Option<(&'static str, String)> {
         if let Problem::UnknownName { kind: NameKind::Host | NameKind::Place, name } = problem {
             let setup = self.view().setup();
@@ -135,7 +136,9 @@ pub(super) fn traffic(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome
     }
     let id = job.start_traffic("traffic", source)?;
     let started = &job.view().setup().traffic[id.0 as usize];
-    let (name, service, lasts) = (started.name.clone(), started.service.clone(), started.lasts.to_string());
+    let name = started.name.clone();
+    let service = started.service.clone();
+    let lasts = started.lasts.to_string();
     job.note("shell-traffic", &[("name", &name), ("time", &lasts)]);
     if !job.may_listen(&service) {
         job.note("shell-traffic-idle", &[("name", &service)]);

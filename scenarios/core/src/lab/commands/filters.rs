@@ -17,41 +17,41 @@ impl Job<'_> {
 
 pub(super) fn grep(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
     const USAGE: &str = "grep [-icqvwoEF] [-A|-B|-C LINES] PATTERN [FILE]";
-    let Some(mut read) = Arguments::read(arguments, "i c q v w o E F e= A= B= C= color", Flags::Anywhere)
+    let Some(mut options) = Arguments::read(arguments, "i c q v w o E F e= A= B= C= color", Flags::Anywhere)
     else {
         return job.usage(USAGE);
     };
-    let mut patterns: Vec<&str> = read.values("e").collect();
-    if patterns.is_empty() && !read.rest.is_empty() {
-        patterns.push(read.rest.remove(0));
+    let mut patterns: Vec<&str> = options.values("e").collect();
+    if patterns.is_empty() && !options.rest.is_empty() {
+        patterns.push(options.rest.remove(0));
     }
-    let context = |names| read.value(names).map_or(Ok(0), str::parse::<usize>);
+    let context = |names| options.value(names).map_or(Ok(0), str::parse::<usize>);
     let (Ok(before), Ok(after), false) =
-        (context("B C"), context("A C"), patterns.is_empty() || read.rest.len() > 1)
+        (context("B C"), context("A C"), patterns.is_empty() || options.rest.len() > 1)
     else {
         return job.usage(USAGE);
     };
-    let translated = |pattern: &&str| match (read.has("F"), read.has("E") || name == "egrep") {
+    let translated = |pattern: &&str| match (options.has("F"), options.has("E") || name == "egrep") {
         (true, _) => regex_lite::escape(pattern),
         (false, true) => (*pattern).to_owned(),
         (false, false) => extended(pattern),
     };
     let any = patterns.iter().map(translated).collect::<Vec<_>>().join("|");
-    let any = if read.has("w") { format!(r"\b(?:{any})\b") } else { any };
-    let Some(regex) = regex(&any, read.has("i")) else {
+    let any = if options.has("w") { format!(r"\b(?:{any})\b") } else { any };
+    let Some(regex) = regex(&any, options.has("i")) else {
         return Ok(job.refuse("grep: invalid regular expression"));
     };
-    if read.has("o") && prefers_shorter(&regex) {
+    if options.has("o") && prefers_shorter(&regex) {
         return job.usage("grep -o PATTERN, with the longer of its alternatives first");
     }
-    let Some(text) = job.read_all(name, &read.rest) else { return Ok(2) };
+    let Some(text) = job.read_all(name, &options.rest) else { return Ok(2) };
     let lines: Vec<&str> = text.lines().collect();
     let found: Vec<usize> =
-        (0..lines.len()).filter(|row| regex.is_match(lines[*row]) != read.has("v")).collect();
-    if read.has("q") {
-    } else if read.has("c") {
+        (0..lines.len()).filter(|row| regex.is_match(lines[*row]) != options.has("v")).collect();
+    if options.has("q") {
+    } else if options.has("c") {
         job.print(&format!("{}\n", found.len()));
-    } else if read.has("o") {
+    } else if options.has("o") {
         let parts = found.iter().flat_map(|row| regex.find_iter(lines[*row]));
         job.print_lines(parts.map(|part| part.as_str()).filter(|part| !part.is_empty()));
     } else {
@@ -77,15 +77,18 @@ pub(super) fn regex(pattern: &str, ignores_case: bool) -> Option<Regex> {
 /// True if an alternative of an expression begins a later one. POSIX would then take the longer match, and this takes the first.
 pub(super) fn prefers_shorter(regex: &Regex) -> bool {
     let parts: Vec<&str> = regex.as_str().split('|').collect();
-    parts.iter().enumerate().any(|(place, part)| {
-        let own = part.rsplit("(?:").next().and_then(|rest| rest.rsplit('(').next()).unwrap_or(part);
-        parts[place + 1..].iter().any(|later| later.starts_with(own) && later.trim_end_matches(')') != own)
+    parts.iter().enumerate().any(|(index, part)| {
+        let alternative = part.rsplit("(?:").next().and_then(|rest| rest.rsplit('(').next()).unwrap_or(part);
+        parts[index + 1..]
+            .iter()
+            .any(|later| later.starts_with(alternative) && later.trim_end_matches(')') != alternative)
     })
 }
 
 /// Splits a text at the first `end` that no backslash protects, and drops the backslashes before the others.
 pub(super) fn delimited(text: &str, end: char) -> Option<(String, &str)> {
-    let (mut inside, mut rest) = (String::new(), text.chars());
+    let mut inside = String::new();
+    let mut rest = text.chars();
     loop {
         match rest.next()? {
             c if c == end => return Some((inside, rest.as_str())),
@@ -100,7 +103,9 @@ pub(super) fn delimited(text: &str, end: char) -> Option<(String, &str)> {
 /// A basic regular expression as an extended one: some characters have their meaning only after a backslash, or in some places.
 pub(super) fn extended(basic: &str) -> String {
     const SWAPPED: &str = "|+?(){}";
-    let (mut text, mut rest, mut before) = (String::new(), basic.chars(), None);
+    let mut text = String::new();
+    let mut rest = basic.chars();
+    let mut before = None;
     while let Some(c) = rest.next() {
         let is_first = matches!(before, None | Some((_, Some('(' | '|'))));
         let is_literal = match c {
@@ -128,14 +133,14 @@ pub(super) fn head_or_tail(job: &mut Job<'_>, name: &str, arguments: &[&str]) ->
         .first()
         .and_then(|first| first.strip_prefix('-'))
         .filter(|count| count.parse::<usize>().is_ok());
-    let Some(read) =
+    let Some(options) =
         Arguments::read(&arguments[usize::from(short.is_some())..], "n= lines=", Flags::Anywhere)
     else {
         return job.usage(&usage);
     };
-    let given = read.value("n lines").or(short).unwrap_or("10");
-    let (Ok(count), ..=1) = (given.parse::<usize>(), read.rest.len()) else { return job.usage(&usage) };
-    let Some(text) = job.read_all(name, &read.rest) else { return Ok(1) };
+    let given = options.value("n lines").or(short).unwrap_or("10");
+    let (Ok(count), ..=1) = (given.parse::<usize>(), options.rest.len()) else { return job.usage(&usage) };
+    let Some(text) = job.read_all(name, &options.rest) else { return Ok(1) };
     let lines: Vec<&str> = text.split_inclusive('\n').collect();
     let shown = match name {
         "head" => &lines[..count.min(lines.len())],
@@ -154,27 +159,27 @@ pub(super) fn wc(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
 }
 
 pub(super) fn sort(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
-    let Some(read) = Arguments::read(arguments, "n r u", Flags::Anywhere) else {
+    let Some(options) = Arguments::read(arguments, "n r u", Flags::Anywhere) else {
         return job.usage("sort [-nru] [FILE]");
     };
-    let Some(text) = job.read_all(name, &read.rest) else { return Ok(1) };
+    let Some(text) = job.read_all(name, &options.rest) else { return Ok(1) };
     // The number with which a line begins, or zero.
     let number = |line: &str| {
         let line = line.trim_start();
         let length = line.bytes().take_while(|byte| byte.is_ascii_digit() || b"-.".contains(byte)).count();
         (1..=length.min(40)).rev().find_map(|end| line[..end].parse::<f64>().ok()).unwrap_or_default() + 0.0
     };
-    let order = |one: &&str, other: &&str| match read.has("n") {
-        true => number(one).total_cmp(&number(other)),
-        false => one.cmp(other),
+    let order = |left: &&str, right: &&str| match options.has("n") {
+        true => number(left).total_cmp(&number(right)),
+        false => left.cmp(right),
     };
     let mut lines: Vec<&str> = text.lines().collect();
-    if read.has("u") {
+    if options.has("u") {
         lines.sort_by(order);
-        lines.dedup_by(|one, other| order(one, other).is_eq());
+        lines.dedup_by(|left, right| order(left, right).is_eq());
     }
-    lines.sort_by(|one, other| order(one, other).then(one.cmp(other)));
-    if read.has("r") {
+    lines.sort_by(|left, right| order(left, right).then(left.cmp(right)));
+    if options.has("r") {
         lines.reverse();
     }
     job.print_lines(lines);
@@ -182,22 +187,24 @@ pub(super) fn sort(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome
 }
 
 pub(super) fn uniq(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
-    let Some(read) = Arguments::read(arguments, "c", Flags::Anywhere) else {
+    let Some(options) = Arguments::read(arguments, "c", Flags::Anywhere) else {
         return job.usage("uniq [-c] [FILE]");
     };
-    let Some(text) = job.read_all(name, &read.rest) else { return Ok(1) };
+    let Some(text) = job.read_all(name, &options.rest) else { return Ok(1) };
     let lines: Vec<&str> = text.lines().collect();
     let line = |same: &[&str]| {
-        if read.has("c") { format!("{:7} {}", same.len(), same[0]) } else { same[0].to_owned() }
+        if options.has("c") { format!("{:7} {}", same.len(), same[0]) } else { same[0].to_owned() }
     };
-    job.print_lines(lines.chunk_by(|one, other| one == other).map(line));
+    job.print_lines(lines.chunk_by(|left, right| left == right).map(line));
     Ok(0)
 }
 
 /// The program that cuts fields out of lines. Without flags, the name is that of a fault.
 pub(super) fn cut(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
     const USAGE: &str = "cut [-d SEPARATOR] -f LIST [FILE], cut -c LIST [FILE], with a list such as 1,3-5,7-";
-    let Some(read) = Arguments::read(arguments, "d= f= c=", Flags::Anywhere) else { return job.usage(USAGE) };
+    let Some(options) = Arguments::read(arguments, "d= f= c=", Flags::Anywhere) else {
+        return job.usage(USAGE);
+    };
     let range = |text: &str| {
         let (first, last) = text.split_once('-').unwrap_or((text, text));
         let number = |text: &str, absent| {
@@ -205,13 +212,13 @@ pub(super) fn cut(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome 
         };
         Some(number(first, 1)?..=number(last, usize::MAX)?).filter(|_| !["", "-"].contains(&text))
     };
-    let ranges: Option<Vec<_>> = read.value("f c").and_then(|list| list.split(',').map(range).collect());
-    let (Some(ranges), separator) = (ranges, read.value("d").unwrap_or("\t")) else {
+    let ranges: Option<Vec<_>> = options.value("f c").and_then(|list| list.split(',').map(range).collect());
+    let (Some(ranges), separator) = (ranges, options.value("d").unwrap_or("\t")) else {
         return job.usage(USAGE);
     };
     let is_kept = |number: usize| ranges.iter().any(|range| range.contains(&number));
     let fields = |line: &str| {
-        if read.has("c") {
+        if options.has("c") {
             return (1..).zip(line.chars()).filter(|(number, _)| is_kept(*number)).map(|(_, c)| c).collect();
         }
         let kept = (1..)
@@ -219,10 +226,10 @@ pub(super) fn cut(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome 
             .filter(|(number, _)| is_kept(*number) || !line.contains(separator));
         kept.map(|(_, field)| field).collect::<Vec<_>>().join(separator)
     };
-    Ok(job.read_each(name, &read.rest, |job, text| job.print_lines(text.lines().map(&fields))))
+    Ok(job.read_each(name, &options.rest, |job, text| job.print_lines(text.lines().map(&fields))))
 }
 
-/// Only for characters that are listed one by one.
+/// `tr`, for characters that are listed one by one: ranges and classes are refused.
 pub(super) fn tr(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     let set = |text: &str| -> Vec<char> {
         text.replace("\\n", "\n").replace("\\r", "\r").replace("\\t", "\t").chars().collect()

@@ -58,9 +58,14 @@ impl Job<'_> {
         found.filter(|host| (host.0 as usize) < self.shell.host_count.unwrap_or(usize::MAX))
     }
 
+    /// The host with this name: its placeholder name, its own name, an alias, or a name like `ip-10-0-0-1`, in that order.
     fn host_called(&self, name: &str) -> Option<HostId> {
-        let (setup, placeholders) = (self.view().setup(), &self.shell.placeholders);
-        let placeholder = placeholders.iter().find(|(_, own)| **own == name).map(|(host, _)| *host);
+        let setup = self.view().setup();
+        let placeholders = &self.shell.placeholders;
+        let placeholder = placeholders
+            .iter()
+            .find(|(_, placeholder_name)| **placeholder_name == name)
+            .map(|(host, _)| *host);
         // Cloud providers name hosts after their addresses.
         let by_address = || self.cluster().host_at(name.strip_prefix("ip-")?.replace('-', ".").parse().ok()?);
         let known = || {
@@ -74,6 +79,7 @@ impl Job<'_> {
         found.filter(|host| setup.hosts.get(*host).is_some())
     }
 
+    /// True if a new host could have this name.
     pub(super) fn is_host_name(&self, name: &str) -> bool {
         name.len() <= 63
             && name.starts_with(|c: char| c.is_ascii_alphabetic())
@@ -118,7 +124,8 @@ impl Job<'_> {
         name: &str,
         address: Option<Ipv4Addr>,
     ) -> Result<Option<HostId>, Stop> {
-        let (setup, is_valid) = (self.view().setup(), self.is_host_name(name));
+        let setup = self.view().setup();
+        let is_valid = self.is_host_name(name);
         let (Some(count), true) = (self.shell.host_count, is_valid) else {
             let key = if is_valid { "shell-hosts-are-fixed" } else { "shell-host-name" };
             self.mistake(&format!("Error creating machine: cannot create \"{name}\""), key, &[]);
@@ -159,6 +166,7 @@ impl Job<'_> {
         !matches!(self.state_of(host), HostState::Off | HostState::Frozen)
     }
 
+    /// Prints the error of `ssh` for a host that does not answer, and returns its exit code.
     pub(super) fn no_route(&mut self, host: HostId) -> u8 {
         let name = self.name_of(host);
         self.fail(&format!("ssh: connect to host {name} port 22: No route to host"));
@@ -201,8 +209,8 @@ impl Job<'_> {
 }
 
 pub(super) fn ssh(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
-    let read = Arguments::read(arguments, "i= l= o= p= n t T q A", Flags::First);
-    let Some((target, command)) = read.as_ref().and_then(|read| read.rest.split_first()) else {
+    let options = Arguments::read(arguments, "i= l= o= p= n t T q A", Flags::First);
+    let Some((target, command)) = options.as_ref().and_then(|options| options.rest.split_first()) else {
         return job.usage("ssh [USER@]HOST [COMMAND]");
     };
     let name = target.rsplit('@').next().unwrap_or_default();
@@ -214,7 +222,7 @@ pub(super) fn ssh(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     };
     job.note_closed_ssh(host);
     // It reads all its input, whether the command needs that or not.
-    let keeps_input = read.as_ref().is_some_and(|read| read.has("n"));
+    let keeps_input = options.as_ref().is_some_and(|options| options.has("n"));
     let kept = job.execution.input.take_if(|_| keeps_input);
     let outcome = match job.execution.input.take_if(|_| command.is_empty()) {
         Some(script) => job.log_in(host, &[&script]),

@@ -13,6 +13,7 @@ use sim_core::model::setup::image_name;
 use sim_core::model::spec::ContainerOptions;
 use sim_core::model::{
     ContainerSpec, DockerCommand, EndpointMode, HostId, NodeRole, NodeState, PortConfig, PublishMode,
+    TaskSpec,
 };
 
 use super::super::job::Job;
@@ -55,11 +56,12 @@ fn is_viewer(image: &str) -> bool {
 }
 
 impl Job<'_> {
+    /// Notes what the simulation assumes about the images and programs that a command names.
     pub(super) fn note_images(&mut self, parsed: &ParsedCommand) {
         let command = &parsed.command;
         if let Some(LocalCommand::Run { spec, .. } | LocalCommand::Create(spec)) = local(parsed) {
             self.note_unknown_image(&spec.task.container.image, "shell-assumed-program");
-            self.note_own_command(spec);
+            self.note_standalone_command(spec);
             self.note_sleep(&spec.task.container.args);
         }
         if let Some(LocalCommand::Image(ImageCommand::Push(image) | ImageCommand::Pull(image))) =
@@ -78,36 +80,7 @@ impl Job<'_> {
             }
         }
         for task in created_services(command).iter().map(|create| &create.spec.task) {
-            let container = &task.container;
-            if self.view().setup().images.ends_at_once(container) {
-                self.note("shell-ends-at-once", &[("image", &container.image)]);
-            }
-            self.note_unknown_image(&container.image, "shell-assumed-image");
-            self.note_sleep(&container.args);
-            match container.args.first() {
-                Some(flag) if RUN_FLAGS.contains(&flag.as_str()) && container.command.is_empty() => {
-                    self.note("shell-flag-after-image", &[("name", flag)]);
-                }
-                Some(word)
-                    if !word.contains(|c: char| c.is_ascii_alphanumeric())
-                        || container.command.is_empty()
-                            && is_toolbox(&container.image)
-                            && !is_known_program(word)
-                            && !is_listener(&container.args) =>
-                {
-                    self.note("shell-assumed-command", &[("name", word)])
-                }
-                Some(_) | None => self.note_script(container),
-            }
-            if let [program, .., name] = &[&container.command[..], &container.args].concat()[..]
-                && program == "ping"
-                && name.starts_with(char::is_alphabetic)
-                && self.resolve(name) == Resolved::Unknown
-                && (task.networks.is_empty()
-                    || !self.cluster().service(name.trim_start_matches("tasks.")).exists())
-            {
-                self.note("shell-task-pings", &[("name", name)]);
-            }
+            self.note_task_program(task);
         }
         if let DockerCommand::Service(ServiceCommand::Update { changes, .. }) = command {
             for change in changes {
@@ -120,6 +93,41 @@ impl Job<'_> {
         }
     }
 
+    /// Notes what is assumed of the image and command of a new service.
+    fn note_task_program(&mut self, task: &TaskSpec) {
+        let container = &task.container;
+        if self.view().setup().images.ends_at_once(container) {
+            self.note("shell-ends-at-once", &[("image", &container.image)]);
+        }
+        self.note_unknown_image(&container.image, "shell-assumed-image");
+        self.note_sleep(&container.args);
+        match container.args.first() {
+            Some(flag) if RUN_FLAGS.contains(&flag.as_str()) && container.command.is_empty() => {
+                self.note("shell-flag-after-image", &[("name", flag)]);
+            }
+            Some(word)
+                if !word.contains(|c: char| c.is_ascii_alphanumeric())
+                    || container.command.is_empty()
+                        && is_toolbox(&container.image)
+                        && !is_known_program(word)
+                        && !is_listener(&container.args) =>
+            {
+                self.note("shell-assumed-command", &[("name", word)])
+            }
+            Some(_) | None => self.note_script(container),
+        }
+        if let [program, .., name] = &[&container.command[..], &container.args].concat()[..]
+            && program == "ping"
+            && name.starts_with(char::is_alphabetic)
+            && self.resolve(name) == Resolved::Unknown
+            && (task.networks.is_empty()
+                || !self.cluster().service(name.trim_start_matches("tasks.")).exists())
+        {
+            self.note("shell-task-pings", &[("name", name)]);
+        }
+    }
+
+    /// Notes that a script is assumed to run forever, if it neither plainly does nor has a known end.
     fn note_script(&mut self, container: &ContainerSpec) {
         let words = [&container.command[..], &container.args].concat();
         if script_at(&words).is_some_and(|place| is_unclear(&words[place]))
@@ -129,6 +137,7 @@ impl Job<'_> {
         }
     }
 
+    /// Notes a `sleep` whose argument is not a time, which would fail in a real container.
     fn note_sleep(&mut self, words: &[String]) {
         if let [program, time] = words
             && program == "sleep"
@@ -140,7 +149,7 @@ impl Job<'_> {
     }
 
     /// Notes what is assumed of the command of a new container.
-    fn note_own_command(&mut self, spec: &StandaloneSpec) {
+    fn note_standalone_command(&mut self, spec: &StandaloneSpec) {
         let container = &spec.task.container;
         let words = [&container.command[..], &container.args].concat();
         let is_usual = |program: &String| full_command(&container.image, &[], &[]).contains(program);
@@ -197,14 +206,14 @@ impl Job<'_> {
         }
         if let DockerCommand::Container(ContainerCommand::Act { containers, .. }) = &parsed.command {
             let mut stopped = containers.iter().filter_map(|name| self.host_view(host).container(name));
-            if stopped
-                .any(|one| one.standalone.is_none() && lacks_stop_handler(&one.container.task.spec.container))
-            {
+            if stopped.any(|details| {
+                details.standalone.is_none() && lacks_stop_handler(&details.container.task.spec.container)
+            }) {
                 self.note("shell-task-stops", &[]);
             }
         }
         if let Some(LocalCommand::Run { spec, .. }) = local(parsed) {
-            if !spec.ports.is_empty() && spec.networks.iter().any(|one| one.network == "host") {
+            if !spec.ports.is_empty() && spec.networks.iter().any(|request| request.network == "host") {
                 self.print_error("WARNING: Published ports are discarded when using host network mode\n");
             }
             let image = &spec.task.container.image;
@@ -213,7 +222,7 @@ impl Job<'_> {
             self.note_viewer(
                 image,
                 host,
-                spec.ports.first().map(|one| one.port.published_port).or(of_installer),
+                spec.ports.first().map(|binding| binding.port.published_port).or(of_installer),
             );
         } else if let Some(LocalCommand::Image(ImageCommand::Tag { source, target })) = local(parsed) {
             if !full_command(source, &[], &[]).is_empty() && image_name(source) != image_name(target) {
@@ -238,11 +247,12 @@ impl Job<'_> {
     /// Notes the hosts on which a standalone container has a port of the routing mesh.
     fn note_taken_port(&mut self, port: &PortConfig) {
         for host in self.hosts() {
-            let own = self.host_view(host).containers().into_iter().filter(|one| one.standalone.is_some());
+            let standalone =
+                self.host_view(host).containers().into_iter().filter(|details| details.standalone.is_some());
             let is_same = |other: &PortConfig| {
                 (other.protocol, other.published_port) == (port.protocol, port.published_port)
             };
-            if own.flat_map(|one| one.ports).any(|one| is_same(&one.port)) {
+            if standalone.flat_map(|details| details.ports).any(|binding| is_same(&binding.port)) {
                 self.note(
                     "shell-port-clash",
                     &[("host", &self.name_of(host)), ("port", &port.published_port.to_string())],

@@ -14,13 +14,14 @@ impl Job<'_> {
     /// The interfaces beside `lo`, each with its address and the length of its prefix.
     pub(super) fn interfaces(&self) -> Vec<(String, IpAddr, u8)> {
         let host = self.shell.host;
-        let container =
-            self.container().filter(|container| container.endpoints.iter().all(|one| one.network != "host"));
+        let container = self
+            .container()
+            .filter(|container| container.endpoints.iter().all(|endpoint| endpoint.network != "host"));
         let addresses: Vec<(IpAddr, u8)> = match &container {
             Some(container) => container
                 .endpoints
                 .iter()
-                .filter_map(|one| one.address)
+                .filter_map(|endpoint| endpoint.address)
                 .map(|(address, subnet, _)| (address.into(), subnet.prefix_bits))
                 .collect(),
             None => {
@@ -37,7 +38,7 @@ impl Job<'_> {
                     .collect()
             }
         };
-        let own = addresses
+        let ethernet = addresses
             .into_iter()
             .enumerate()
             .map(|(index, (address, bits))| (format!("eth{index}"), address, bits));
@@ -57,9 +58,9 @@ impl Job<'_> {
             network.subnets.first().map(|(subnet, gateway)| (name, IpAddr::V4(*gateway), subnet.prefix_bits))
         });
         // The default bridge outlives its engine.
-        let left = (networks.is_empty() && container.is_none())
+        let leftover_bridge = (networks.is_empty() && container.is_none())
             .then(|| ("docker0".to_owned(), IpAddr::from([172, 17, 0, 1]), 16));
-        own.chain(bridges).chain(left).collect()
+        ethernet.chain(bridges).chain(leftover_bridge).collect()
     }
 }
 
@@ -103,15 +104,16 @@ pub(super) fn ip(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> Outcom
 
 /// The networks of the interfaces. A default route is left out unless its gateway is known.
 fn routes(job: &mut Job<'_>) -> u8 {
-    let container = job.container().filter(|one| job.has_way_out() && one.container.task.networks.is_empty());
-    match container.and_then(|one| one.endpoints.first()?.address) {
+    let container =
+        job.container().filter(|details| job.has_way_out() && details.container.task.networks.is_empty());
+    match container.and_then(|details| details.endpoints.first()?.address) {
         Some((.., gateway)) => job.print(&format!("default via {gateway} dev eth0\n")),
         None if job.has_way_out() => job.note("shell-default-route", &[]),
         None => {}
     }
     for (name, address, bits) in job.interfaces() {
-        let IpAddr::V4(own) = address else { continue };
-        let network = Ipv4Addr::from_bits(own.to_bits() & !u32::MAX.unbounded_shr(bits.into()));
+        let IpAddr::V4(ipv4) = address else { continue };
+        let network = Ipv4Addr::from_bits(ipv4.to_bits() & !u32::MAX.unbounded_shr(bits.into()));
         job.print(&format!("{network}/{bits} dev {name} proto kernel scope link src {address}\n"));
     }
     0
@@ -128,18 +130,29 @@ pub(super) fn sockets(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> O
     if program == "lsof" {
         return lsof(job, arguments, sockets);
     }
-    let read = Arguments::read(arguments, "t u l n p a 4 tcp udp listening numeric all", Flags::Anywhere);
-    let Some(read) = read.filter(|read| read.rest.is_empty() && read.has("l a listening all")) else {
+    let options = Arguments::read(arguments, "t u l n p a 4 tcp udp listening numeric all", Flags::Anywhere);
+    let Some(options) = options.filter(|options| options.rest.is_empty() && options.has("l a listening all"))
+    else {
         return job.usage(&format!("{program} -l [-tunp]"));
     };
-    let is_tcp = |socket: &Socket| socket.protocol == TransportProtocol::Tcp;
     sockets.retain(|socket| {
-        !read.has("t u tcp udp") || read.has(if is_tcp(socket) { "t tcp" } else { "u udp" })
+        !options.has("t u tcp udp") || options.has(if is_tcp(socket) { "t tcp" } else { "u udp" })
     });
-    sockets.retain(|socket| !(read.has("4") && is_dual_stack(socket)));
-    let (is_ss, has_both) = (program == "ss", read.has("t tcp") == read.has("u udp"));
+    sockets.retain(|socket| !(options.has("4") && is_dual_stack(socket)));
+    print_sockets(job, program == "ss", &options, &sockets);
+    Ok(0)
+}
+
+fn is_tcp(socket: &Socket) -> bool {
+    socket.protocol == TransportProtocol::Tcp
+}
+
+/// Prints the table of `ss`, or else that of `netstat`.
+fn print_sockets(job: &mut Job<'_>, is_ss: bool, options: &Arguments<'_>, sockets: &[Socket]) {
+    // With only one protocol, `ss` has no column for it.
+    let has_both = options.has("t tcp") == options.has("u udp");
     let row = |[kind, state, received, sent, local, peer, owner]: [&str; 7]| {
-        let owner = if read.has("p") { owner } else { "" };
+        let owner = if options.has("p") { owner } else { "" };
         let row = match (is_ss, has_both) {
             (true, true) => {
                 format!("{kind:<6}{state:<7}{received:<7}{sent:<7}{local:>18} {peer:>17} {owner}")
@@ -166,7 +179,7 @@ pub(super) fn sockets(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> O
             format!("Active Internet connections (only servers)\n{}", row(names))
         }
     });
-    for socket in &sockets {
+    for socket in sockets {
         let owner = match (is_ss, socket.program) {
             (true, "") => String::new(),
             (true, name) => format!("users:((\"{name}\",pid={},fd=3))", process_id(name)),
@@ -185,11 +198,10 @@ pub(super) fn sockets(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> O
             (true, false) => ("6", "::".to_owned(), ":::*"),
             (false, _) => ("", socket.address.to_string(), "0.0.0.0:*"),
         };
-        let (kind, local) =
-            (format!("{}{family}", socket.protocol.name()), format!("{address}:{}", socket.port));
+        let kind = format!("{}{family}", socket.protocol.name());
+        let local = format!("{address}:{}", socket.port);
         job.print(&row([&kind, state, "0", "0", &local, peer, &owner]));
     }
-    Ok(0)
 }
 
 /// The engine has one socket for IPv6 and IPv4 at each of its ports.

@@ -15,9 +15,9 @@ use super::super::statements::{Members, Statement};
 use crate::Cluster;
 
 /// How join tokens begin.
-const TOKEN: &str = "SWMTKN-";
+const TOKEN_PREFIX: &str = "SWMTKN-";
 /// The time in which a swarm with the usual settings notices the loss of a node, even of its leader, and replaces its tasks.
-const NOTICING: SimDuration = SimDuration::from_secs(60);
+const RECOVERY_TIME: SimDuration = SimDuration::from_secs(60);
 
 /// The address that a host adopts with a command: the one that it advertises as it creates or joins a swarm, if no host
 /// has it.
@@ -33,8 +33,14 @@ pub fn adopted_address(cluster: &Cluster, host: HostId, command: &DockerCommand)
     (is_free && cluster.simulation().engine(host).is_ok() && !is_member(cluster, host)).then_some(address)
 }
 
+/// True if the engine of a host runs and is in a swarm.
 pub(super) fn is_member(cluster: &Cluster, host: HostId) -> bool {
     cluster.simulation().engine(host).is_ok_and(|engine| engine.membership().node.is_some())
+}
+
+/// True if the page shows an error as the output of a statement.
+fn shows_error(statement: &Statement) -> bool {
+    statement.pasted_output.first().is_some_and(|line| line.trim_start().starts_with("Error"))
 }
 
 impl Job<'_> {
@@ -42,7 +48,7 @@ impl Job<'_> {
     pub(in crate::lab) fn form_swarm(&mut self, members: Members, statement: &Statement) -> Result<(), Stop> {
         if !self.hosts().into_iter().any(|host| is_member(self.cluster(), host)) {
             self.note("shell-page-swarm", &[]);
-            let is_joining = statement.does("join") && !statement.host_names.is_empty();
+            let is_joining = statement.calls_swarm("join") && !statement.host_names.is_empty();
             let is_called_manager = |host: &HostId| {
                 !self.shell.placeholders.contains_key(host)
                     && prose::role_in_name(&self.name_of(*host)) == Some(NodeRole::Manager)
@@ -93,13 +99,42 @@ impl Job<'_> {
         if !statement.is_of_page || is_chosen || self.shell.inside.is_some() {
             return;
         }
-        let (simulation, current) = (self.cluster().simulation(), self.shell.host);
-        let role_of = |host: HostId| simulation.engine(host).ok().and_then(|engine| engine.membership().role);
-        let is_manager = role_of(current) == Some("manager");
+        let names_worker = match &statement.place {
+            Some(Place::Host(name)) => self.find_host(name).is_some_and(|host| self.has_role(host, "worker")),
+            place => place.as_ref().and_then(Place::role) == Some(NodeRole::Worker),
+        };
+        // A page can show that a worker refuses a command.
+        let host = if shows_error(statement) { None } else { self.intended_host(statement) };
+        if let Some(host) = host {
+            self.shell.move_to(host);
+        }
+        let names_other = matches!(&statement.place, Some(Place::Host(name)) if self.find_host(name) != Some(self.shell.host));
+        if names_worker && needs_manager(&statement.text) && !shows_error(statement) {
+            self.note("shell-page-needs-manager", &[("host", &self.name_of(self.shell.host))]);
+        } else if host.is_some() || names_other && needs_manager(&statement.text) {
+            self.note("shell-page-host", &[("host", &self.name_of(self.shell.host))]);
+        }
+    }
+
+    /// True if the engine of a host runs as a `manager`, or as a `worker`.
+    fn has_role(&self, host: HostId, role: &str) -> bool {
+        self.cluster().simulation().engine(host).is_ok_and(|engine| engine.membership().role == Some(role))
+    }
+
+    /// The first host that answers and is in no swarm.
+    fn host_outside_swarm(&self) -> Option<HostId> {
+        self.hosts().into_iter().find(|host| !is_member(self.cluster(), *host) && self.answers(*host))
+    }
+
+    /// Guesses the host for a statement from its command and the prose around it. `None` to stay on the current host.
+    fn intended_host(&self, statement: &Statement) -> Option<HostId> {
+        let simulation = self.cluster().simulation();
+        let current = self.shell.host;
+        let is_manager = self.has_role(current, "manager");
         let worker =
-            self.hosts().into_iter().find(|host| role_of(*host) == Some("worker") && self.answers(*host));
+            self.hosts().into_iter().find(|host| self.has_role(*host, "worker") && self.answers(*host));
         let founder = self.cluster().objects().nodes().next().map(|(_, node)| node.host);
-        let is_running_manager = |host: &HostId| role_of(*host) == Some("manager") && self.answers(*host);
+        let is_running_manager = |host: &HostId| self.has_role(*host, "manager") && self.answers(*host);
         let first = founder.filter(is_running_manager);
         let named = if let Some(Place::Host(name)) = &statement.place {
             self.find_host(name).filter(is_running_manager)
@@ -107,18 +142,8 @@ impl Job<'_> {
             None
         };
         let wanted = statement.place.as_ref().and_then(Place::role);
-        let names_worker = match &statement.place {
-            Some(Place::Host(name)) => {
-                self.find_host(name).is_some_and(|host| role_of(host) == Some("worker"))
-            }
-            Some(_) | None => wanted == Some(NodeRole::Worker),
-        };
-        // A page can show that a worker refuses a command.
-        let shows_error =
-            statement.pasted_output.first().is_some_and(|line| line.trim_start().starts_with("Error"));
-        let host = match statement.text.trim_start_matches("sudo ").split_whitespace().collect::<Vec<_>>()[..]
-        {
-            _ if shows_error => None,
+        let words: Vec<&str> = statement.text.trim_start_matches("sudo ").split_whitespace().collect();
+        match words[..] {
             // The host whose engine the page has stopped is still meant.
             [program, ..]
                 if program != "docker"
@@ -129,11 +154,11 @@ impl Job<'_> {
                 None
             }
             ["docker", "swarm", "join", ..] if is_member(self.cluster(), current) => {
-                self.hosts().into_iter().find(|host| !is_member(self.cluster(), *host) && self.answers(*host))
+                self.host_outside_swarm()
             }
             _ if (statement.place == Some(Place::FirstManager)
                 || wanted == Some(NodeRole::Manager) && self.shell.came_from.is_empty())
-                && !statement.does("join")
+                && !statement.calls_swarm("join")
                 && first.is_some() =>
             {
                 first.filter(|host| *host != current)
@@ -142,7 +167,7 @@ impl Job<'_> {
             _ if !is_manager && needs_manager(&statement.text) => {
                 self.view().leader().into_iter().chain(self.hosts()).find(is_running_manager)
             }
-            _ if needs_manager(&statement.text) || statement.does("join") => None,
+            _ if needs_manager(&statement.text) || statement.calls_swarm("join") => None,
             _ if let Some(Place::Address(address)) = statement.place => {
                 self.cluster().host_at(address.into()).filter(|host| *host != current && self.answers(*host))
             }
@@ -153,12 +178,7 @@ impl Job<'_> {
                 self.view().leader().or(first)
             }
             _ if is_manager && wanted == Some(NodeRole::Worker) => {
-                let outsider = || {
-                    self.hosts()
-                        .into_iter()
-                        .find(|host| !is_member(self.cluster(), *host) && self.answers(*host))
-                };
-                worker.or_else(outsider)
+                worker.or_else(|| self.host_outside_swarm())
             }
             _ if !self.shell.came_from.is_empty() && is_member(self.cluster(), current) => None,
             ["docker", "swarm", "leave", ..]
@@ -176,15 +196,6 @@ impl Job<'_> {
                 }
             }
             _ => None,
-        };
-        if let Some(host) = host {
-            self.shell.move_to(host);
-        }
-        let names_other = matches!(&statement.place, Some(Place::Host(name)) if self.find_host(name) != Some(self.shell.host));
-        if names_worker && needs_manager(&statement.text) && !shows_error {
-            self.note("shell-page-needs-manager", &[("host", &self.name_of(self.shell.host))]);
-        } else if host.is_some() || names_other && needs_manager(&statement.text) {
-            self.note("shell-page-host", &[("host", &self.name_of(self.shell.host))]);
         }
     }
 
@@ -196,8 +207,8 @@ impl Job<'_> {
     /// Waits as a reader does, if one of these hosts has stopped or left, and there are others to notice that.
     pub(in crate::lab) fn wait_after_loss(&mut self, members: &[HostId]) -> Result<(), Stop> {
         if members.len() > 1 && members.iter().any(|host| !is_member(self.cluster(), *host)) {
-            self.note("shell-page-noticed", &[("seconds", &NOTICING.as_secs().to_string())]);
-            self.pass(NOTICING)?;
+            self.note("shell-page-noticed", &[("seconds", &RECOVERY_TIME.as_secs().to_string())]);
+            self.pass(RECOVERY_TIME)?;
         }
         Ok(())
     }
@@ -209,7 +220,7 @@ impl Job<'_> {
 
     /// After a line that has succeeded, notes where its page may differ: an error, further joins, the number of nodes.
     pub(in crate::lab) fn compare_with_page(&mut self, statement: &Statement) {
-        if statement.pasted_output.first().is_some_and(|line| line.trim_start().starts_with("Error")) {
+        if shows_error(statement) {
             self.note("shell-page-error", &[]);
         }
         let is_outside = |host: &HostId| !is_member(self.cluster(), *host) && self.answers(*host);
@@ -218,13 +229,15 @@ impl Job<'_> {
         if statement.is_last_join && !outside.is_empty() {
             self.note("shell-page-outside", &[("names", &outside.join(", "))]);
         }
-        let own = self
+        let simulated = self
             .view()
             .store()
             .filter(|_| !self.is_in_other_swarm(self.shell.host))
             .map(|store| store.nodes().count());
-        if let Some((shown, own)) = listed_nodes(statement).zip(own).filter(|(shown, own)| shown != own) {
-            self.note("shell-page-nodes", &[("shown", &shown.to_string()), ("own", &own.to_string())]);
+        if let Some((shown, simulated)) =
+            listed_nodes(statement).zip(simulated).filter(|(shown, simulated)| shown != simulated)
+        {
+            self.note("shell-page-nodes", &[("shown", &shown.to_string()), ("own", &simulated.to_string())]);
         }
     }
 
@@ -236,7 +249,7 @@ impl Job<'_> {
         ) = command
             && let Some(name) =
                 advertised.text.split(':').next().filter(|name| name.starts_with(char::is_alphabetic))
-            && self.interfaces().iter().all(|(own, ..)| own != name)
+            && self.interfaces().iter().all(|(interface, ..)| interface != name)
         {
             let key =
                 if self.find_host(name).is_some() { "shell-advertised-name" } else { "shell-interface" };
@@ -244,7 +257,7 @@ impl Job<'_> {
         }
     }
 
-    /// Remembers whose join token a command prints, and that the tokens in its pasted output are such.
+    /// Remembers the role whose join token a command prints, and assigns that role to the tokens in its pasted output.
     pub(super) fn note_tokens(&mut self, command: &DockerCommand, has_succeeded: bool) {
         let role = if let DockerCommand::Swarm(SwarmCommand::JoinToken { role, .. }) = command {
             *role
@@ -257,9 +270,9 @@ impl Job<'_> {
             self.shell.last_token = role;
         }
         let words = self.pasted_output.iter().flat_map(|line| line.split_whitespace());
-        self.shell
-            .token_roles
-            .extend(words.filter(|word| word.starts_with(TOKEN)).map(|token| (token.to_owned(), role)));
+        self.shell.token_roles.extend(
+            words.filter(|word| word.starts_with(TOKEN_PREFIX)).map(|token| (token.to_owned(), role)),
+        );
     }
 
     /// Replaces the token of another swarm in the words of a join by this swarm's, and an address that no host has by the
@@ -273,21 +286,25 @@ impl Job<'_> {
             self.note("shell-join-elsewhere", &[("host", &self.name_of(host))]);
             return false;
         }
-        let (simulation, seed) = (self.cluster().simulation(), self.view().seed());
+        let simulation = self.cluster().simulation();
+        let seed = self.view().seed();
         let swarm_of = |host: HostId| simulation.engine(host).ok()?.swarm().ok();
-        let is_own = |host: HostId| swarm_of(host).is_some_and(|swarm| swarm.has_issued(token, seed));
-        let is_last = self
+        let is_issuer = |host: HostId| swarm_of(host).is_some_and(|swarm| swarm.has_issued(token, seed));
+        let is_from_this_swarm = self
             .view()
             .store()
             .and_then(|store| store.cluster())
             .is_some_and(|swarm| swarm.has_issued(token, seed));
         let manager = remote.host.or(self.view().leader());
-        let Some(manager) = manager.filter(|_| !is_last && !self.hosts().into_iter().any(is_own)) else {
+        let Some(manager) =
+            manager.filter(|_| !is_from_this_swarm && !self.hosts().into_iter().any(is_issuer))
+        else {
             return false;
         };
         // A swarm has two tokens.
-        let is_second = self.shell.token_roles.values().any(|role| *role == NodeRole::Manager);
-        let usual = if is_second && token != SOME_TOKEN { NodeRole::Worker } else { self.shell.last_token };
+        let knows_manager_token = self.shell.token_roles.values().any(|role| *role == NodeRole::Manager);
+        let usual =
+            if knows_manager_token && token != SOME_TOKEN { NodeRole::Worker } else { self.shell.last_token };
         let role = *self.shell.token_roles.entry(token.clone()).or_insert(self.joins_as.unwrap_or(usual));
         let role = self.joins_as.unwrap_or(role);
         self.shell.token_roles.remove(SOME_TOKEN);

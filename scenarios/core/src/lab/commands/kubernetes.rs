@@ -48,7 +48,7 @@ fn set(job: &mut Job<'_>, settings: Settings) {
     }
 }
 
-/// A copy of the cluster runs on while Kubernetes reacts, so the clock of the session stands still.
+/// Compares the session so far under both systems. A fork runs on until Kubernetes has settled; the session's clock stands still.
 fn compare(job: &Job<'_>) -> Comparison {
     let mut setup = Setup { until: job.now(), ..job.view().setup().clone() };
     settings(job).override_in(&mut setup);

@@ -91,6 +91,7 @@ fn create_listed(job: &mut Job<'_>) -> Result<(), Stop> {
     Ok(())
 }
 
+/// Creates a host, unless it exists. The first one replaces the hosts of an unused playground.
 pub(super) fn create(job: &mut Job<'_>, name: &str, address: Option<Ipv4Addr>) -> Outcome {
     if job.is_host_name(name) {
         job.clear_playground();
@@ -107,6 +108,7 @@ pub(super) fn create(job: &mut Job<'_>, name: &str, address: Option<Ipv4Addr>) -
     Ok(0)
 }
 
+/// Runs a verb of `docker-machine` for one host. The last arm is `rm`.
 fn on_host(job: &mut Job<'_>, verb: &str, host: HostId) -> Outcome {
     let (name, address) = (job.name_of(host), job.address_of(host));
     let printed = match verb {
@@ -174,13 +176,15 @@ fn active(job: &mut Job<'_>) -> Option<HostId> {
 }
 
 fn list(job: &mut Job<'_>, is_quiet: bool) -> u8 {
-    let (hosts, active) = (job.hosts_so_far(), active(job));
+    let hosts = job.hosts_so_far();
+    let active = active(job);
     let width = hosts.iter().map(|host| job.name_of(*host).len()).max().unwrap_or_default().max("NAME".len());
     if !is_quiet {
         job.print(&format!("{:width$}   ACTIVE   STATE     URL\n", "NAME"));
     }
     for host in hosts {
-        let (name, mark) = (job.name_of(host), if active == Some(host) { "*" } else { "-" });
+        let name = job.name_of(host);
+        let mark = if active == Some(host) { "*" } else { "-" };
         let url =
             if job.answers(host) { format!("tcp://{}:2376", job.address_of(host)) } else { String::new() };
         let row = if is_quiet {

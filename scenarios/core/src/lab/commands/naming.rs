@@ -12,7 +12,7 @@ use super::super::statements::Statement;
 use super::joining::is_member;
 
 impl Job<'_> {
-    /// Gives a host a name. Unless it is a placeholder, it keeps its own too, and docker knows only that.
+    /// Renames a placeholder, which interrupts the session to replay it. Any other host only gets an alias, unknown to docker.
     fn give_name(&mut self, host: HostId, name: &str) -> Result<(), Stop> {
         match self.shell.placeholders.remove(&host) {
             Some(_) if self.name_of(host) != name => {
@@ -57,7 +57,7 @@ impl Job<'_> {
         Ok(())
     }
 
-    /// Gives a placeholder the name that a page has for one of its nodes: that of the role in the name, if it has one.
+    /// If a page's `docker node` command names an unknown node, gives that name to a placeholder whose role fits it.
     pub(in crate::lab) fn adopt_node_name(&mut self, statement: &Statement) -> Result<(), Stop> {
         let words: Vec<&str> = statement
             .text
@@ -98,10 +98,15 @@ impl Job<'_> {
             let nodes = || self.view().store().into_iter().flat_map(|store| store.nodes());
             let fits = |host: &HostId| nodes().any(|node| node.host == *host && node.role == wanted);
             // The second worker is the third host.
-            let place =
+            let preferred =
                 number.map(|number| HostId(number.saturating_sub(u32::from(role != Some(NodeRole::Worker)))));
-            if let Some(host) =
-                self.shell.placeholders.keys().copied().filter(fits).min_by_key(|host| Some(*host) != place)
+            if let Some(host) = self
+                .shell
+                .placeholders
+                .keys()
+                .copied()
+                .filter(fits)
+                .min_by_key(|host| Some(*host) != preferred)
             {
                 self.give_name(host, name)?;
                 self.shell.prompted.insert(host);
@@ -120,25 +125,25 @@ impl Job<'_> {
                 || long.strip_prefix(short).is_some_and(|rest| rest.starts_with(['-', '.']))
         };
         let named = self.hosts().into_iter().filter(|host| !self.shell.placeholders.contains_key(host));
-        let mut alike = named
-            .map(|host| self.name_of(host))
-            .filter(|own| extends(own, name) || extends(name, own) || own.eq_ignore_ascii_case(name));
+        let mut alike = named.map(|host| self.name_of(host)).filter(|host_name| {
+            extends(host_name, name) || extends(name, host_name) || host_name.eq_ignore_ascii_case(name)
+        });
         alike.next().filter(|_| alike.next().is_none() && self.view().setup().host(name).is_none())
     }
 
-    /// Puts the name of such a host into the `docker node` command of a page.
+    /// Replaces an unknown node name at the end of a page's `docker node` command by the result of [`Job::host_like`].
     pub(super) fn adapt_node_name(&mut self, words: &mut [String]) {
         if let [first, _, .., name] = words
             && self.is_of_page
             && first == "node"
-            && let Some(own) = self.host_like(name)
+            && let Some(host_name) = self.host_like(name)
         {
-            self.note("shell-page-node", &[("name", name), ("host", &own)]);
-            *name = own;
+            self.note("shell-page-node", &[("name", name), ("host", &host_name)]);
+            *name = host_name;
         }
     }
 
-    /// Removes the hosts of a playground that nothing has been done with. False if there are none such.
+    /// Removes the hosts of a playground that is still unused. Returns true if it did.
     pub(super) fn clear_playground(&mut self) -> bool {
         let is_used = |host: HostId| {
             let engine = self.host_view(host);
@@ -155,14 +160,15 @@ impl Job<'_> {
             && self.shell.firewalls.keys().all(|host| *host == HostId(0))
             && !self.hosts().into_iter().any(is_used);
         if is_untouched {
-            (self.shell.host_count, self.shell.placeholders) = (Some(0), Default::default());
+            self.shell.host_count = Some(0);
+            self.shell.placeholders = Default::default();
             self.note("shell-own-hosts", &[]);
         }
         is_untouched
     }
 
-    /// Moves to the host that a pasted prompt names. A name that is not known is one of the current host, unless an earlier
-    /// prompt has named that.
+    /// Moves to the host that a pasted prompt names. An unknown name goes to the current host or to a placeholder, whichever
+    /// no earlier prompt has named, or else to a new host.
     pub(in crate::lab) fn follow_prompt(&mut self, statement: &Statement) -> Result<(), Stop> {
         let names = &statement.host_names;
         let Some(first) =

@@ -60,12 +60,14 @@ impl Job<'_> {
 }
 
 pub(super) fn power(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
-    let read = Arguments::read(arguments, "f force h P r", Flags::Anywhere);
-    let Some(read) = read.filter(|read| matches!(read.rest[..], [] | ["now" | "0" | "+0"])) else {
+    let options = Arguments::read(arguments, "f force h P r", Flags::Anywhere);
+    let Some(options) = options.filter(|options| matches!(options.rest[..], [] | ["now" | "0" | "+0"]))
+    else {
         return job.usage("poweroff [-f], reboot [-f], shutdown [-r] now");
     };
-    let (host, is_forced) = (job.shell.host, read.has("f force"));
-    if name == "reboot" || read.has("r") {
+    let host = job.shell.host;
+    let is_forced = options.has("f force");
+    if name == "reboot" || options.has("r") {
         job.reboot(host, is_forced)?;
     } else {
         job.switch_off(host, is_forced)?;
@@ -76,21 +78,22 @@ pub(super) fn power(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcom
 
 pub(super) fn systemctl(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     const USAGE: &str = "systemctl start|stop|restart|kill|status|is-active docker";
-    let Some(read) = Arguments::read(arguments, "now no-pager", Flags::Anywhere) else {
+    let Some(options) = Arguments::read(arguments, "now no-pager", Flags::Anywhere) else {
         return job.usage(USAGE);
     };
-    if read.rest.get(1).is_some_and(|unit| unit.starts_with("firewalld")) {
+    if options.rest.get(1).is_some_and(|unit| unit.starts_with("firewalld")) {
         return super::builtins::skip(job, "firewalld", &[]);
     }
     let is_docker = |unit: &&str| matches!(unit.split('.').next(), Some("docker" | "containerd"));
-    let Some((verb, units)) = read.rest.split_first().filter(|(_, units)| units.iter().all(is_docker)) else {
+    let Some((verb, units)) = options.rest.split_first().filter(|(_, units)| units.iter().all(is_docker))
+    else {
         return job.usage(USAGE);
     };
     let host = job.shell.host;
     let runs = job.state_of(host) == HostState::Running;
     match (*verb, units) {
         ("poweroff" | "reboot", []) => return power(job, verb, &[]),
-        ("enable", [_, ..]) if !read.has("now") => {}
+        ("enable", [_, ..]) if !options.has("now") => {}
         ("daemon-reload", []) => {}
         ("start" | "enable", [_, ..]) => job.switch_on(host)?,
         ("stop", [_, ..]) => job.stop_engine(host)?,

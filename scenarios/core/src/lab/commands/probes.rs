@@ -50,15 +50,15 @@ impl Job<'_> {
             container
                 .endpoints
                 .iter()
-                .any(|one| one.address.is_some_and(|(.., gateway)| gateway == addresses[0]))
+                .any(|endpoint| endpoint.address.is_some_and(|(.., gateway)| gateway == addresses[0]))
         };
-        let is_own =
-            self.shell.inside.is_none() && self.interfaces().iter().any(|(_, own, _)| *own == addresses[0]);
-        is_own
+        let is_local = self.shell.inside.is_none()
+            && self.interfaces().iter().any(|(_, address, _)| *address == addresses[0]);
+        is_local
             || self.cluster().host_at(addresses[0].into()).is_some()
             || self
                 .container()
-                .filter(|own| own.endpoints.iter().all(|one| one.network != "host"))
+                .filter(|details| details.endpoints.iter().all(|endpoint| endpoint.network != "host"))
                 .map_or(addresses[0].is_loopback(), is_gateway)
     }
 
@@ -77,7 +77,7 @@ impl Job<'_> {
         let Reach::Balancer { entry, service, mut backends } = reach else { return reach };
         let turn =
             *self.shell.connections.entry((entry, service)).and_modify(|count| *count += 1).or_insert(1);
-        let dead = backends.iter().filter(|one| !matches!(one, Reach::Container { .. })).count();
+        let dead = backends.iter().filter(|backend| !matches!(backend, Reach::Container { .. })).count();
         if dead > 0 && dead < backends.len() {
             self.note(
                 "shell-some-backends",
@@ -129,11 +129,11 @@ impl Job<'_> {
 
 pub(super) fn ping(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     const USAGE: &str = "ping [-c COUNT] HOST";
-    let Some(read) = Arguments::read(arguments, "c= W= w= 4 n q", Flags::Anywhere) else {
+    let Some(options) = Arguments::read(arguments, "c= W= w= 4 n q", Flags::Anywhere) else {
         return job.usage(USAGE);
     };
     let (&[name], Ok(count @ 1..)) =
-        (&read.rest[..], read.value("c").or(read.value("w")).map_or(Ok(PINGS), str::parse))
+        (&options.rest[..], options.value("c").or(options.value("w")).map_or(Ok(PINGS), str::parse))
     else {
         return job.usage(USAGE);
     };
@@ -146,22 +146,25 @@ pub(super) fn ping(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     if job.lacks_route(&job.probe(address, None)) {
         return Ok(job.fail("ping: sendto: Network unreachable"));
     }
-    let (mut times, mut last) = (Vec::new(), None);
+    let mut times = Vec::new();
+    let mut last_silence = None;
     for number in 0..count {
         job.count_command()?;
         match job.probe(address, None) {
             Reach::Host { round_trip, .. } | Reach::Container { round_trip, .. } => {
                 let micros = (round_trip.as_nanos() / 1_000).max(50);
                 times.push(micros);
-                if !read.has("q") {
+                if !options.has("q") {
                     job.print(&format!(
                         "64 bytes from {address}: seq={number} ttl=64 time={} ms\n",
                         millis(micros)
                     ));
                 }
             }
-            Reach::Silent(silence) => last = Some(silence),
-            Reach::Balancer { .. } | Reach::Refused | Reach::Outside => last = Some(Silence::NoSuchContainer),
+            Reach::Silent(silence) => last_silence = Some(silence),
+            Reach::Balancer { .. } | Reach::Refused | Reach::Outside => {
+                last_silence = Some(Silence::NoSuchContainer)
+            }
         }
         if number + 1 < count || (times.len() as u64) < count {
             job.pass(SECOND)?;
@@ -174,8 +177,10 @@ pub(super) fn ping(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
         let times = [*shortest, times.iter().sum::<u64>() / received, *longest].map(millis).join("/");
         job.print(&format!("round-trip min/avg/max = {times} ms\n"));
     }
-    last.into_iter().for_each(|silence| job.note_silence(silence));
-    if !read.has("c w") {
+    if let Some(silence) = last_silence {
+        job.note_silence(silence);
+    }
+    if !options.has("c w") {
         job.note("shell-ping-ends", &[("count", &PINGS.to_string())]);
     }
     Ok(u8::from(received == 0))
@@ -183,16 +188,16 @@ pub(super) fn ping(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
 
 pub(super) fn nc(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> Outcome {
     let usage = format!("{program} -z [-uv] [-w SECONDS] HOST PORT...");
-    let read = Arguments::read(arguments, "z v u n 4 w=", Flags::Anywhere)
-        .filter(|read| read.has("z"))
+    let options = Arguments::read(arguments, "z v u n 4 w=", Flags::Anywhere)
+        .filter(|options| options.has("z"))
         .unwrap_or_default();
     let range = |text: &&str| {
         let (first, last) = text.split_once('-').unwrap_or((text, text));
         Some(first.parse::<u16>().ok()?..=last.parse().ok()?)
     };
-    let ranges: Option<Vec<_>> = read.rest.iter().skip(1).map(range).collect();
+    let ranges: Option<Vec<_>> = options.rest.iter().skip(1).map(range).collect();
     let (Some(name), Some(ranges @ [_, ..]), Some(timeout)) =
-        (read.rest.first(), ranges.as_deref(), read.value("w").map_or(Some(TIMEOUT), duration))
+        (options.rest.first(), ranges.as_deref(), options.value("w").map_or(Some(TIMEOUT), duration))
     else {
         return job.usage(&usage);
     };
@@ -202,8 +207,9 @@ pub(super) fn nc(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> Outcom
             Ok(address) => address,
             Err(exit) => return Ok(exit),
         };
-    let protocol = if read.has("u") { TransportProtocol::Udp } else { TransportProtocol::Tcp };
-    let (mut exit, kind) = (1, protocol.name());
+    let protocol = if options.has("u") { TransportProtocol::Udp } else { TransportProtocol::Tcp };
+    let mut exit = 1;
+    let kind = protocol.name();
     for port in ranges.iter().cloned().flatten() {
         job.count_command()?;
         let reach = job.probe(address, Some((protocol, port)));
@@ -227,7 +233,7 @@ pub(super) fn nc(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> Outcom
             exit = 0;
             format!("Connection to {name} ({address}) {port} port [{kind}/*] succeeded!")
         };
-        if read.has("v") {
+        if options.has("v") {
             job.print_error(&format!("{line}\n"));
         }
         if let Reach::Container { host, task, .. } = reach {

@@ -27,66 +27,77 @@ struct Rule {
     is_in_range: bool,
 }
 
-/// The rules of a script. `None` if it has anything else.
-fn rules(script: &str, is_extended: bool) -> Option<Vec<Rule>> {
-    let compile = |text: &str, ignores_case| {
-        regex(&if is_extended { text.to_owned() } else { extended(text) }, ignores_case)
-            .filter(|_| !text.is_empty())
-    };
-    let (mut rules, mut rest) = (Vec::new(), script);
+/// Compiles a basic or extended regular expression. `None` if it is invalid or empty.
+fn compile(text: &str, is_extended: bool, ignores_case: bool) -> Option<Regex> {
+    regex(&if is_extended { text.to_owned() } else { extended(text) }, ignores_case)
+        .filter(|_| !text.is_empty())
+}
+
+/// Parses the rules of a script. `None` if it has anything that is not supported.
+fn parse_rules(script: &str, is_extended: bool) -> Option<Vec<Rule>> {
+    let mut rules = Vec::new();
+    let mut rest = script;
     loop {
         rest = rest.trim_start_matches([' ', ';', '\n']);
         if rest.is_empty() {
             return Some(rules);
         }
-        let mut addresses = Vec::new();
-        while addresses.is_empty() || addresses.len() == 1 && rest.starts_with(',') {
-            let text = if addresses.is_empty() { rest } else { &rest[1..] };
-            let digits = text.bytes().take_while(u8::is_ascii_digit).count();
-            let (address, after) = match text.strip_prefix('/') {
-                Some(text) => delimited(text, '/').and_then(|(pattern, after)| {
-                    Some((Address::Pattern(compile(&pattern, false)?), after))
-                })?,
-                None if text.starts_with('$') => (Address::Last, &text[1..]),
-                None if digits > 0 => {
-                    (Address::Line(text[..digits].parse().ok().filter(|line| *line > 0)?), &text[digits..])
-                }
-                None => break,
-            };
-            addresses.push(address);
-            rest = after;
-        }
-        let is_negated = rest.trim_start().starts_with('!');
-        let mut letters = rest.trim_start_matches([' ', '!']).chars();
-        let (action, after) = match letters.next()? {
-            'p' => (Action::Print, letters.as_str()),
-            'd' => (Action::Delete, letters.as_str()),
-            'q' => (Action::Quit, letters.as_str()),
-            's' => {
-                let end = letters.next()?;
-                let (old, after) = delimited(letters.as_str(), end)?;
-                let (new, after) = delimited(after, end)?;
-                let (flags, after) =
-                    after.split_at(after.bytes().take_while(|flag| b"giIp".contains(flag)).count());
-                let changes_case = ["\\U", "\\L", "\\u", "\\l", "\\E"]
-                    .iter()
-                    .any(|sign| new.replace("\\\\", "").contains(sign));
-                let old = compile(&old, flags.contains(['i', 'I']))
-                    .filter(|old| !changes_case && !prefers_shorter(old))?;
-                (
-                    Action::Replace { old, new, is_global: flags.contains('g'), prints: flags.contains('p') },
-                    after,
-                )
-            }
-            _ => return None,
-        };
+        let (addresses, command) = parse_addresses(rest, is_extended)?;
+        let is_negated = command.trim_start().starts_with('!');
+        let (action, after) = parse_action(command.trim_start_matches([' ', '!']), is_extended)?;
         rules.push(Rule { addresses, is_negated, action, is_in_range: false });
         rest = Some(after.trim_start_matches(' '))
             .filter(|after| after.is_empty() || after.starts_with([';', '\n']))?;
     }
 }
 
+/// Parses up to two addresses. Returns them with the rest of the script.
+fn parse_addresses(mut rest: &str, is_extended: bool) -> Option<(Vec<Address>, &str)> {
+    let mut addresses = Vec::new();
+    while addresses.is_empty() || addresses.len() == 1 && rest.starts_with(',') {
+        let text = if addresses.is_empty() { rest } else { &rest[1..] };
+        let digits = text.bytes().take_while(u8::is_ascii_digit).count();
+        let (address, after) = match text.strip_prefix('/') {
+            Some(text) => delimited(text, '/').and_then(|(pattern, after)| {
+                Some((Address::Pattern(compile(&pattern, is_extended, false)?), after))
+            })?,
+            None if text.starts_with('$') => (Address::Last, &text[1..]),
+            None if digits > 0 => {
+                (Address::Line(text[..digits].parse().ok().filter(|line| *line > 0)?), &text[digits..])
+            }
+            None => break,
+        };
+        addresses.push(address);
+        rest = after;
+    }
+    Some((addresses, rest))
+}
+
+/// Parses the command `p`, `d`, `q` or `s`. Returns it with the rest of the script.
+fn parse_action(text: &str, is_extended: bool) -> Option<(Action, &str)> {
+    let mut letters = text.chars();
+    Some(match letters.next()? {
+        'p' => (Action::Print, letters.as_str()),
+        'd' => (Action::Delete, letters.as_str()),
+        'q' => (Action::Quit, letters.as_str()),
+        's' => {
+            let end = letters.next()?;
+            let (old, after) = delimited(letters.as_str(), end)?;
+            let (new, after) = delimited(after, end)?;
+            let (flags, after) =
+                after.split_at(after.bytes().take_while(|flag| b"giIp".contains(flag)).count());
+            let changes_case =
+                ["\\U", "\\L", "\\u", "\\l", "\\E"].iter().any(|sign| new.replace("\\\\", "").contains(sign));
+            let old = compile(&old, is_extended, flags.contains(['i', 'I']))
+                .filter(|old| !changes_case && !prefers_shorter(old))?;
+            (Action::Replace { old, new, is_global: flags.contains('g'), prints: flags.contains('p') }, after)
+        }
+        _ => return None,
+    })
+}
+
 impl Rule {
+    /// True if the rule applies to the line with this number. Lines must come in order, because it tracks its range.
     fn applies(&mut self, number: usize, is_last: bool, line: &str) -> bool {
         let meets = |address: &Address| match address {
             Address::Line(wanted) => *wanted == number,
@@ -97,7 +108,8 @@ impl Rule {
             [] => true,
             [only] => meets(only),
             [first, last, ..] => {
-                let (was_in_range, begins) = (self.is_in_range, meets(first));
+                let was_in_range = self.is_in_range;
+                let begins = meets(first);
                 let ends =
                     if let Address::Line(end) = last { *end <= number } else { was_in_range && meets(last) };
                 self.is_in_range = (was_in_range || begins) && !ends;
@@ -110,7 +122,8 @@ impl Rule {
 
 /// The replacement of one match, in which `&` and `\1` stand for its parts.
 fn replacement(new: &str, found: &Captures<'_>) -> String {
-    let (mut text, mut rest) = (String::new(), new.chars());
+    let mut text = String::new();
+    let mut rest = new.chars();
     while let Some(c) = rest.next() {
         match (c, (c == '\\').then(|| rest.next()).flatten()) {
             ('&', _) => text += &found[0],
@@ -126,21 +139,24 @@ fn replacement(new: &str, found: &Captures<'_>) -> String {
 }
 
 pub(super) fn sed(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
-    let Some(mut read) = Arguments::read(arguments, "n E r i e=", Flags::Anywhere) else {
+    let Some(mut options) = Arguments::read(arguments, "n E r i e=", Flags::Anywhere) else {
         return job.usage(USAGE);
     };
-    let mut script: Vec<&str> = read.values("e").collect();
-    if script.is_empty() && !read.rest.is_empty() {
-        script.push(read.rest.remove(0));
+    let mut script: Vec<&str> = options.values("e").collect();
+    if script.is_empty() && !options.rest.is_empty() {
+        script.push(options.rest.remove(0));
     }
-    let is_complete = !script.is_empty() && (!read.has("i") || read.rest.len() == 1);
-    let Some(mut rules) = rules(&script.join("\n"), read.has("E r")).filter(|_| is_complete) else {
+    let is_complete = !script.is_empty() && (!options.has("i") || options.rest.len() == 1);
+    let Some(mut rules) = parse_rules(&script.join("\n"), options.has("E r")).filter(|_| is_complete) else {
         return job.usage(USAGE);
     };
-    let Some(text) = job.read_all(name, &read.rest) else { return Ok(2) };
-    let (count, mut output) = (text.lines().count(), String::new());
+    let Some(text) = job.read_all(name, &options.rest) else { return Ok(2) };
+    let count = text.lines().count();
+    let mut output = String::new();
     for (number, line) in (1..).zip(text.lines()) {
-        let (mut line, mut is_kept, mut quits) = (line.to_owned(), !read.has("n"), false);
+        let mut line = line.to_owned();
+        let mut is_kept = !options.has("n");
+        let mut quits = false;
         for rule in &mut rules {
             if !rule.applies(number, number == count, &line) {
                 continue;
@@ -155,10 +171,12 @@ pub(super) fn sed(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome 
                 };
                 line = old.replacen(&line, usize::from(!is_global), each).into_owned();
             }
-            output.extend((prints && job.has_room_for(line.len())).then(|| format!("{line}\n")));
+            if prints && job.has_room_for(line.len()) {
+                output += &format!("{line}\n");
+            }
             job.check_text()?;
-            (is_kept, quits) =
-                (is_kept && !matches!(rule.action, Action::Delete), matches!(rule.action, Action::Quit));
+            is_kept = is_kept && !matches!(rule.action, Action::Delete);
+            quits = matches!(rule.action, Action::Quit);
             if matches!(rule.action, Action::Delete | Action::Quit) {
                 break;
             }
@@ -168,8 +186,8 @@ pub(super) fn sed(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome 
             break;
         }
     }
-    if read.has("i") {
-        return Ok(if job.write_file(read.rest[0], &output, false) { 0 } else { 4 });
+    if options.has("i") {
+        return Ok(if job.write_file(options.rest[0], &output, false) { 0 } else { 4 });
     }
     job.print(&output);
     Ok(0)

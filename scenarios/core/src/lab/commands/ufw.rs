@@ -65,12 +65,12 @@ impl Firewall {
     }
 
     fn drops_number(&self, port: u16, protocol: &str) -> bool {
-        let matches = |ports: &Ports| ports.has(port) && ports.protocol.is_none_or(|own| own == protocol);
+        let matches = |ports: &Ports| ports.has(port) && ports.protocol.is_none_or(|name| name == protocol);
         let rule = self.rules.iter().find(|(ports, _)| matches(ports));
         self.is_enabled && !rule.map_or(self.allows_by_default, |(_, allows)| *allows)
     }
 
-    /// What it closes, each with the fault that does the same to a host.
+    /// The ports of Swarm that the firewall closes, each with the text of the fault that closes it on `host`.
     fn closed(&self, host: &str) -> Vec<(&'static str, String)> {
         let block = |port: SwarmPort| format!("block: [all, {host}], port: {}, one_way: true", port.number());
         let gossip = match (self.drops(SwarmPort::Gossip, "tcp"), self.drops(SwarmPort::Gossip, "udp")) {
@@ -108,7 +108,8 @@ pub(super) fn ufw(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
         .iter()
         .take_while(|word| **word != "comment")
         .filter(|word| !["--force", "in"].contains(word));
-    let (words, host): (Vec<&str>, _) = (words.copied().collect(), job.shell.host);
+    let words: Vec<&str> = words.copied().collect();
+    let host = job.shell.host;
     let mut firewall = job.shell.firewalls.get(&host).cloned().unwrap_or_default();
     let ports = words.last().and_then(|text| Ports::parse(text));
     let printed = match (&words[..], ports.clone()) {
@@ -177,8 +178,9 @@ pub(super) fn ufw(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
 impl Job<'_> {
     /// True if the firewall of a host drops what other hosts send to a port. Published ports bypass it.
     pub(super) fn firewall_drops(&self, host: HostId, (protocol, port): (TransportProtocol, u16)) -> bool {
-        let is_published =
-            |one: &Socket| (one.protocol, one.port, one.program) == (protocol, port, "docker-proxy");
+        let is_published = |socket: &Socket| {
+            (socket.protocol, socket.port, socket.program) == (protocol, port, "docker-proxy")
+        };
         self.shell.firewalls.get(&host).is_some_and(|firewall| firewall.drops_number(port, protocol.name()))
             && !self.host_view(host).sockets().iter().any(is_published)
     }

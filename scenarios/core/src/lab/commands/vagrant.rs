@@ -78,7 +78,7 @@ fn up(job: &mut Job<'_>, names: &[&str]) -> Outcome {
         )));
     }
     job.clear_playground();
-    for machine in machines.iter().filter(|one| !one.is_manual || names.contains(&&*one.name)) {
+    for machine in machines.iter().filter(|machine| !machine.is_manual || names.contains(&&*machine.name)) {
         let hostname = machine.hostname.as_ref().unwrap_or(&machine.name);
         let exit = match job.find_host(hostname) {
             Some(host) if job.answers(host) && !job.shell.placeholders.contains_key(&host) => 0,

@@ -30,7 +30,8 @@ pub(super) fn is_prose(lines: &[&str]) -> bool {
 
 /// The lines with those of HTML comments made empty, since no reader sees them.
 pub(super) fn without_comments<'a>(lines: &[&'a str]) -> Vec<&'a str> {
-    let (mut is_fenced, mut is_hidden) = (false, false);
+    let mut is_fenced = false;
+    let mut is_hidden = false;
     let last_end = lines.iter().rposition(|line| line.contains("-->"));
     let shown = |(row, line): (usize, &&'a str)| {
         is_hidden |= !is_fenced && line.starts_with("<!--") && last_end >= Some(row);
@@ -62,18 +63,20 @@ pub(super) fn blocks<'a>(lines: &'a [&'a str]) -> Vec<Fence<'a>> {
             || is_listed_command(line)
             || follows_gap && is_indented(lines[*row]) && !line.is_empty()
     };
-    let (mut blocks, mut next) = (Vec::new(), 0);
+    let mut blocks = Vec::new();
+    let mut next = 0;
     while let Some(row) = (next..lines.len()).find(is_start) {
-        let goes_on = |line: &&&str| match is_indented(lines[row]) {
+        let continues_block = |line: &&&str| match is_indented(lines[row]) {
             true => is_indented(line) || line.trim().is_empty(),
             false => !line.trim().is_empty() && !line.starts_with("## "),
         };
         let block: Vec<&str> = lines[row..]
             .iter()
-            .take_while(goes_on)
+            .take_while(continues_block)
             .map(|line| if is_listed_command(line) { without_bullet(line.trim_start()) } else { line })
             .collect();
-        let (prose, end) = (&lines[next..row], row + block.len());
+        let prose = &lines[next..row];
+        let end = row + block.len();
         blocks.push(Fence { row, info: "", prose, lines: block });
         next = end;
     }
@@ -170,32 +173,20 @@ pub(super) fn fences<'a>(lines: &'a [&'a str]) -> Vec<Fence<'a>> {
     }
 }
 
+/// The fenced blocks of a page, and if it has any, the unfenced blocks whose first line satisfies `is_command`.
 fn fences_with<'a>(lines: &'a [&'a str], is_command: fn(&str) -> bool) -> Vec<Fence<'a>> {
-    let mark = |line: &'a str| {
-        let text = without_bullet(line.trim_start_matches([' ', '\t', '>']));
-        // Blogs that are made with Jekyll have tags in place of fences.
-        let tag = text.strip_prefix("{% highlight").or(text.strip_prefix("{% endhighlight"));
-        let info = text
-            .strip_prefix("```")
-            .or(text
-                .strip_prefix("~~~")
-                .map(|info| info.trim_start_matches('~'))
-                .filter(|info| !info.contains('~')))
-            .or(tag)
-            .filter(|info| !info.contains("```"))?;
-        Some((&line[..line.len() - text.len()], info.trim_matches(['`', ' ', '{', '}', '%', '[', ']'])))
-    };
     let is_html = |row: usize| {
         lines[row].trim_start().starts_with("<pre")
             && lines[row].trim_end().ends_with('>')
             && !lines[row].contains("</")
     };
-    let (mut fences, mut next) = (Vec::new(), 0);
+    let mut fences = Vec::new();
+    let mut next = 0;
     while let Some((start, (indent, info))) = (next..lines.len())
-        .find_map(|row| Some((row, mark(lines[row]).or(is_html(row).then_some(("", "")))?)))
+        .find_map(|row| Some((row, fence_marker(lines[row]).or(is_html(row).then_some(("", "")))?)))
     {
         // A fence ends with at least as many of its own signs.
-        let is_alike = |row: usize| {
+        let closes_fence = |row: usize| {
             ['~', '`'].iter().all(|sign| {
                 lines[row].matches(*sign).count()
                     >= lines[start].chars().skip_while(|c| c != sign).take_while(|c| c == sign).count()
@@ -206,7 +197,7 @@ fn fences_with<'a>(lines: &'a [&'a str], is_command: fn(&str) -> bool) -> Vec<Fe
                 if is_html(start) {
                     lines[*row].contains("</pre>")
                 } else {
-                    mark(lines[*row]).is_some() && is_alike(*row)
+                    fence_marker(lines[*row]).is_some() && closes_fence(*row)
                 }
             })
             .unwrap_or(lines.len());
@@ -216,7 +207,7 @@ fn fences_with<'a>(lines: &'a [&'a str], is_command: fn(&str) -> bool) -> Vec<Fe
         let prose = add_unfenced(&lines[next..start], next, is_command, &mut fences);
         fences.push(Fence { row: start + 1, info, prose, lines: inside.collect() });
         // A line with a language begins the next fence if that has an end. The page has then left this one open.
-        let mut marks = lines[end..].iter().filter_map(|line| Some(mark(line)?.1.is_empty()));
+        let mut marks = lines[end..].iter().filter_map(|line| Some(fence_marker(line)?.1.is_empty()));
         let is_open = !is_html(start) && (marks.next(), marks.next()) == (Some(false), Some(true));
         next = lines.len().min(end + usize::from(!is_open));
     }
@@ -224,4 +215,20 @@ fn fences_with<'a>(lines: &'a [&'a str], is_command: fn(&str) -> bool) -> Vec<Fe
         add_unfenced(&lines[next..], next, is_command, &mut fences);
     }
     fences
+}
+
+/// If a line opens or closes a fence: the text before the marker, and the info string after it.
+fn fence_marker(line: &str) -> Option<(&str, &str)> {
+    let text = without_bullet(line.trim_start_matches([' ', '\t', '>']));
+    // Blogs that are made with Jekyll have tags in place of fences.
+    let tag = text.strip_prefix("{% highlight").or(text.strip_prefix("{% endhighlight"));
+    let info = text
+        .strip_prefix("```")
+        .or(text
+            .strip_prefix("~~~")
+            .map(|info| info.trim_start_matches('~'))
+            .filter(|info| !info.contains('~')))
+        .or(tag)
+        .filter(|info| !info.contains("```"))?;
+    Some((&line[..line.len() - text.len()], info.trim_matches(['`', ' ', '{', '}', '%', '[', ']'])))
 }

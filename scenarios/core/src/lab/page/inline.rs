@@ -3,19 +3,22 @@ use std::collections::BTreeSet;
 
 use super::super::prose::{self, Place};
 use super::super::statements::{Statement, begins_with_command, of_lines, suggests_join};
+use super::assign_place;
 use super::blocks::without_bullet;
 use super::fences::Fence;
-use super::send_to;
 use super::steps::{can_run, is_step, typed};
 
 /// The lines outside fences with their rows, each with the lines that continue it.
 pub(super) fn prose_of(lines: &[&str], fences: &[Fence<'_>]) -> Vec<(usize, String)> {
     let fenced: BTreeSet<usize> = fences.iter().flat_map(Fence::rows).collect();
-    let (mut found, mut next) = (Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut next = 0;
     while next < lines.len() {
         let is_continued = |row: &usize| lines[*row].trim_end().ends_with('\\') && !fenced.contains(row);
         let end = lines.len().min(next + 1 + (next..lines.len()).take_while(is_continued).count());
-        found.extend((!fenced.contains(&next)).then(|| (next, lines[next..end].join("\n"))));
+        if !fenced.contains(&next) {
+            found.push((next, lines[next..end].join("\n")));
+        }
         next = end;
     }
     found
@@ -23,7 +26,7 @@ pub(super) fn prose_of(lines: &[&str], fences: &[Fence<'_>]) -> Vec<(usize, Stri
 
 /// What stands between backticks.
 fn spans(text: &str) -> impl Iterator<Item = &str> {
-    let parts = text.split('`').enumerate().filter(|(place, part)| *place == 0 || !part.is_empty());
+    let parts = text.split('`').enumerate().filter(|(index, part)| *index == 0 || !part.is_empty());
     parts.skip(1).step_by(2).map(|(_, span)| span.trim().trim_start_matches("$ "))
 }
 
@@ -36,16 +39,16 @@ pub(super) fn action(text: &str) -> (&str, Option<Place>) {
 }
 
 /// A line without its backticks, if it has nothing but a command between them, and perhaps a bullet or a prompt.
-fn alone(text: &str) -> Option<String> {
+fn sole_command(text: &str) -> Option<String> {
     let (prompt, code) = without_bullet(action(text).0.trim()).strip_suffix('`')?.split_once('`')?;
     let code = code.trim_matches(['`', ' ']);
     let line = format!("{prompt}{code}");
     (!code.contains('`') && (prompt.is_empty() || typed(&line) == code) && can_run(code)).then_some(line)
 }
 
-/// True for such a line, which is as good as a fence.
+/// True for a line with nothing but a command between backticks, which is as good as a fence.
 pub(super) fn stands_alone(text: &str) -> bool {
-    alone(text).is_some()
+    sole_command(text).is_some()
 }
 
 /// The steps between backticks in those lines of prose that are wanted.
@@ -57,24 +60,24 @@ pub(super) fn steps(lines: &[&str], fences: &[Fence<'_>], is_wanted: fn(&str) ->
                 && (can_run(span) || span.contains("swarm join "))
                 && (!begins_with_command(text.trim_start()) || prose::is_sentence(&text))
         }) {
-            let own = [text.split(span).next().unwrap_or_default()];
-            let before = if stands_alone(&text) { &lines[row.saturating_sub(4)..row] } else { &own };
-            let line = alone(&text).unwrap_or_else(|| span.to_owned());
+            let text_before = [text.split(span).next().unwrap_or_default()];
+            let before = if stands_alone(&text) { &lines[row.saturating_sub(4)..row] } else { &text_before };
+            let line = sole_command(&text).unwrap_or_else(|| span.to_owned());
             let mut steps = of_lines(&line.lines().collect::<Vec<_>>(), false);
-            send_to(action(&text).1.or_else(|| prose::of_paragraph(before)), &mut steps);
+            assign_place(action(&text).1.or_else(|| prose::of_paragraph(before)), &mut steps);
             let is_forbidden = before
                 .iter()
                 .rfind(|line| !line.trim().is_empty())
                 .is_some_and(|line| prose::forbids(line) || suggests_join(line));
             statements
-                .extend(steps.into_iter().filter(|_| !is_forbidden).map(|one| Statement { row, ..one }));
+                .extend(steps.into_iter().filter(|_| !is_forbidden).map(|step| Statement { row, ..step }));
         }
     }
     statements
 }
 
 /// The command in a sentence without backticks: "Run docker service ps web to see its tasks".
-fn ordered(text: &str) -> Option<&str> {
+fn command_in_sentence(text: &str) -> Option<&str> {
     let start =
         text.find(" docker ").filter(|start| !text.contains('`') && prose::tells_to_run(&text[..*start]))?;
     let command = [" to ", " and ", " on ", ", ", ". ", ": "]
@@ -95,9 +98,9 @@ pub(super) fn note_left_out(lines: &[&str], fences: &[Fence<'_>], statements: &m
             bare.split_once(": ").map(|(_, rest)| rest).filter(|_| !is_step(bare)).unwrap_or(bare).trim();
         let bare =
             Some(bare).filter(|bare| bare.is_ascii() && !bare.contains('`') && !prose::is_sentence(bare));
-        let next = statements.partition_point(|one| one.row < row);
-        let after = statements.partition_point(|one| one.row <= row);
-        let is_order = prose::tells_to_run(&text) || stands_alone(&text);
+        let next = statements.partition_point(|statement| statement.row < row);
+        let after = statements.partition_point(|statement| statement.row <= row);
+        let is_instruction = prose::tells_to_run(&text) || stands_alone(&text);
         if prose::asks_to_repeat(&text) {
             statements[next.min(statements.len() - 1)]
                 .remarks
@@ -105,27 +108,29 @@ pub(super) fn note_left_out(lines: &[&str], fences: &[Fence<'_>], statements: &m
         }
         let is_command = |command: &&str| {
             is_step(command) && can_run(command)
-                || (stands_alone(&text) || is_order && typed(command).contains(' '))
+                || (stands_alone(&text) || is_instruction && typed(command).contains(' '))
                     && begins_with_command(typed(command))
         };
-        for command in spans(&text).chain(ordered(&text).or(bare)).filter(is_command).map(typed) {
-            let is_meant = |one: &Statement| {
-                plain(&one.text)
+        for command in spans(&text).chain(command_in_sentence(&text).or(bare)).filter(is_command).map(typed) {
+            let is_meant = |statement: &Statement| {
+                plain(&statement.text)
                     .strip_prefix(&plain(command))
                     .is_some_and(|rest| rest.is_empty() || rest.starts_with([' ', '=']))
             };
-            let own = Statement::of(row, command);
+            let mentioned = Statement::of(row, command);
             // The next block may be what is typed into an editor.
-            let is_saved = own.edited_file().is_some_and(|name| {
-                statements.get(next).is_some_and(|one| one.text.starts_with(&format!("cat > {name} <<")))
+            let is_saved = mentioned.edited_file().is_some_and(|name| {
+                statements
+                    .get(next)
+                    .is_some_and(|statement| statement.text.starts_with(&format!("cat > {name} <<")))
             });
-            if !statements[next.saturating_sub(usize::from(!is_order))..statements.len().min(after + 1)]
+            if !statements[next.saturating_sub(usize::from(!is_instruction))..statements.len().min(after + 1)]
                 .iter()
                 .any(is_meant)
                 && !is_saved
             {
                 // Reports have the remark, so it conceals a secret as a line does.
-                let shown = own.parsed.map_or_else(
+                let shown = mentioned.parsed.map_or_else(
                     |_| command.split(['"', '\'', '|']).next().unwrap_or_default().to_owned(),
                     |script| script.shown,
                 );

@@ -34,41 +34,47 @@ pub(super) fn placeholder(text: &str) -> Option<String> {
             && !name.contains(['|', '\n'])
     });
     let words: Vec<String> = unquoted.split_whitespace().map(str::to_owned).collect();
-    let forms_swarm = words.iter().any(|word| word == "init" || word == "join");
-    // A token is last if the page has broken its line.
-    let is_spelt_out = |word: &&String| {
-        let is_capital = word.len() > 1
-            && word.trim_end_matches(":2377").chars().all(|c| c.is_ascii_uppercase() || c == '_' || c == '-')
-            && !word.starts_with('-');
-        word.strip_prefix('{').and_then(|rest| rest.split_once('}')).is_some_and(|(name, _)| {
-            !name.is_empty() && name.chars().all(|c| c.is_ascii_alphabetic() || "_-".contains(c))
-        }) || ["containerid", "containername"].contains(&&*word.to_lowercase().replace(['_', '-'], ""))
-            && words.iter().any(|word| word == "exec")
-            || word.starts_with("your")
-                && word
-                    .split(['_', '-', ':', '/', '.'])
-                    .any(|part| ["id", "ip", "here", "address"].iter().any(|end| part.ends_with(end)))
-            || is_capital
-                && word.split(['_', '-']).any(|part| ["ID", "HERE", "YOUR"].contains(&part))
-                && words.iter().all(|word| !["-e", "--env", "--env-rm"].contains(&word.as_str()))
-            || forms_swarm
-                && (is_capital
-                    || *word == "..."
-                    || word.contains(['.', '_'])
-                        && !word.contains(['$', '='])
-                        && word.split(['.', ':', '_']).any(|part| ["address", "ip", "token"].contains(&part))
-                    || word
-                        .split(['.', ':'])
-                        .skip(1)
-                        .any(|part| !part.is_empty() && part.chars().all(|c| "xX".contains(c)))
-                    || word.starts_with("SWMTKN") && words.last() == Some(*word) && !text.contains(":2377"))
-    };
-    let spelt_out = || words.iter().find(is_spelt_out).cloned();
+    let spelt_out = || words.iter().find(|word| is_spelt_out(word, &words, text)).cloned();
     angled
         .next()
         .map(|name| format!("<{name}>"))
         .or_else(|| docker::placeholder(&words).map(|error| error.part))
         .or_else(spelt_out)
+}
+
+/// True if `word` is a placeholder without angle brackets, such as `{name}`, `your-ip`, `NODE_ID` or `192.168.x.x`.
+/// `words` are the unquoted words of the command `text`.
+fn is_spelt_out(word: &String, words: &[String], text: &str) -> bool {
+    let has_any = |wanted: &[&str]| words.iter().any(|other| wanted.contains(&other.as_str()));
+    let is_capital = word.len() > 1
+        && word.trim_end_matches(":2377").chars().all(|c| c.is_ascii_uppercase() || c == '_' || c == '-')
+        && !word.starts_with('-');
+    let is_in_braces =
+        word.strip_prefix('{').and_then(|rest| rest.split_once('}')).is_some_and(|(name, _)| {
+            !name.is_empty() && name.chars().all(|c| c.is_ascii_alphabetic() || "_-".contains(c))
+        });
+    let names_container = ["containerid", "containername"]
+        .contains(&&*word.to_lowercase().replace(['_', '-'], ""))
+        && has_any(&["exec"]);
+    let addresses_reader = word.starts_with("your")
+        && word
+            .split(['_', '-', ':', '/', '.'])
+            .any(|part| ["id", "ip", "here", "address"].iter().any(|end| part.ends_with(end)));
+    let is_capital_id = is_capital
+        && word.split(['_', '-']).any(|part| ["ID", "HERE", "YOUR"].contains(&part))
+        && !has_any(&["-e", "--env", "--env-rm"]);
+    if is_in_braces || names_container || addresses_reader || is_capital_id {
+        return true;
+    }
+    // The weaker signs only count in the addresses and tokens of `swarm init` and `swarm join`.
+    let names_value = word.contains(['.', '_'])
+        && !word.contains(['$', '='])
+        && word.split(['.', ':', '_']).any(|part| ["address", "ip", "token"].contains(&part));
+    let is_masked =
+        word.split(['.', ':']).skip(1).any(|part| !part.is_empty() && part.chars().all(|c| "xX".contains(c)));
+    // A token is last if the page has broken its line.
+    let is_broken_token = word.starts_with("SWMTKN") && words.last() == Some(word) && !text.contains(":2377");
+    has_any(&["init", "join"]) && (is_capital || word == "..." || names_value || is_masked || is_broken_token)
 }
 
 /// The role that a page gives a node that joins: by the answer that it shows, the name of the token, or the place.
@@ -86,12 +92,13 @@ fn with_own_values(text: &str, is_join: bool) -> Option<String> {
     let mut text = text.split(" #").next().unwrap_or_default().replace("\\\n", " ");
     for _ in 0..OWN_ADDRESS.len() + 5 {
         let Some(name) = placeholder(&text) else { break };
-        let place = text.find(&format!(" {name}")).map(|place| place + 1).or(text.find(&name))?;
-        text.replace_range(place..place + name.len(), GAP);
+        let start = text.find(&format!(" {name}")).map(|start| start + 1).or(text.find(&name))?;
+        text.replace_range(start..start + name.len(), GAP);
     }
-    let (own, rest) = text.split_at(text.find([';', '|', '&']).unwrap_or(text.len()));
-    let (mut words, mut has_gaps) = (Vec::new(), false);
-    for word in own
+    let (command, rest) = text.split_at(text.find([';', '|', '&']).unwrap_or(text.len()));
+    let mut words = Vec::new();
+    let mut has_gaps = false;
+    for word in command
         .split_whitespace()
         .flat_map(|word| word.splitn(if word.starts_with("--") && word.contains(GAP) { 2 } else { 1 }, '='))
     {
@@ -107,7 +114,10 @@ fn with_own_values(text: &str, is_join: bool) -> Option<String> {
         let has_address = words.windows(2).any(|pair| {
             pair[1].contains([':', '.']) && !pair[0].starts_with("--") && !pair[1].starts_with('-')
         });
-        if has_gaps && !own.contains(&format!("{GAP}:")) && words.iter().all(|word| !word.contains("token")) {
+        if has_gaps
+            && !command.contains(&format!("{GAP}:"))
+            && words.iter().all(|word| !word.contains("token"))
+        {
             words.extend(["--token", SOME_TOKEN]);
         }
         words.extend((has_gaps || !has_address).then_some(SOME_ADDRESS));
@@ -133,17 +143,17 @@ pub(super) fn fill_in(statements: &mut [Statement]) {
             })
             .map(str::to_owned)
     };
-    let joins = statements.iter().filter(|one| one.does("join"));
+    let joins = statements.iter().filter(|statement| statement.calls_swarm("join"));
     let roles: BTreeMap<String, NodeRole> =
         joins.filter_map(|join| token(join).zip(role_of_join(join))).collect();
-    for place in 0..statements.len() {
-        if let Some(join) = Some(&mut statements[place]).filter(|one| one.does("join")) {
+    for index in 0..statements.len() {
+        if let Some(join) = Some(&mut statements[index]).filter(|statement| statement.calls_swarm("join")) {
             join.joins_as = role_of_join(join).or_else(|| roles.get(&token(join)?).copied());
         }
-        let Some(name) = placeholder(&statements[place].text) else { continue };
+        let Some(name) = placeholder(&statements[index].text) else { continue };
         // Pages often show the form of a command, and then an example.
-        let is_shown_next = statements.get(place + 1).is_some_and(|next| next.does("init"));
-        let statement = &mut statements[place];
+        let is_shown_next = statements.get(index + 1).is_some_and(|next| next.calls_swarm("init"));
+        let statement = &mut statements[index];
         let filled = match statement.text.trim_start_matches("sudo ").split_whitespace().collect::<Vec<_>>()[..]
         {
             ["docker", "swarm", "init", ..] if !is_shown_next => with_own_values(&statement.text, false),
@@ -164,10 +174,11 @@ pub(super) fn fill_in(statements: &mut [Statement]) {
                 }) {
                     script.shown.clone_from(&statement.text);
                 }
-                statement
-                    .remarks
-                    .extend((!text.contains(SOME_CONTAINER)).then_some(("shell-filled-in", name)));
-                (statement.parsed, statement.text) = (parsed, text);
+                if !text.contains(SOME_CONTAINER) {
+                    statement.remarks.push(("shell-filled-in", name));
+                }
+                statement.parsed = parsed;
+                statement.text = text;
             }
             None => statement.parsed = Err(Flaw::Placeholder(name)),
         }

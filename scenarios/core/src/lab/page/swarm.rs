@@ -12,27 +12,33 @@ pub(super) fn complete(statements: &mut [Statement], lines: &[&str], fences: &[F
     let mentions =
         |word: &str| prose.iter().any(|(_, line)| line.to_lowercase().contains(word) && !suggests_join(line));
     let has_one_node = shows_one_node(statements);
-    let init = statements
-        .iter()
-        .position(|one| one.does("init") && one.parsed.is_ok() && !one.text.contains("--force-new-cluster"));
-    let has_join = statements.iter().any(|one| one.does("join"));
+    let init = statements.iter().position(|statement| {
+        statement.calls_swarm("init")
+            && statement.parsed.is_ok()
+            && !statement.text.contains("--force-new-cluster")
+    });
+    let has_join = statements.iter().any(|statement| statement.calls_swarm("join"));
     // A page may begin with an example that takes the swarm for granted, and create one in a later example.
-    let creates = |one: &Statement| {
-        needs_manager(&one.text)
-            && (one.text.contains(" create ") || one.text.contains(" deploy "))
-            && one.parsed.is_ok()
-            && one.pasted_output.iter().all(|line| !line.contains("Error"))
+    let creates = |statement: &Statement| {
+        needs_manager(&statement.text)
+            && (statement.text.contains(" create ") || statement.text.contains(" deploy "))
+            && statement.parsed.is_ok()
+            && statement.pasted_output.iter().all(|line| !line.contains("Error"))
     };
     match init {
-        Some(place) if !statements[..place].iter().any(creates) => {
-            let tokens = statements[place + 1..].iter().take_while(|one| one.does("join-token")).count();
-            statements[place + tokens].joins_others = !has_join
+        Some(index) if !statements[..index].iter().any(creates) => {
+            let tokens = statements[index + 1..]
+                .iter()
+                .take_while(|statement| statement.calls_swarm("join-token"))
+                .count();
+            statements[index + tokens].joins_others = !has_join
                 && !has_one_node
                 && !["won't add", "will not add"].into_iter().any(mentions)
                 && (tokens > 0
                     || ["join", "each worker", "add worker", "add node"].into_iter().any(mentions));
-            let prints_both =
-                statements.iter().any(|one| one.does("join-token") && one.text.contains("worker"));
+            let prints_both = statements
+                .iter()
+                .any(|statement| statement.calls_swarm("join-token") && statement.text.contains("worker"));
             let role = lines
                 .iter()
                 .filter(|line| {
@@ -40,26 +46,37 @@ pub(super) fn complete(statements: &mut [Statement], lines: &[&str], fences: &[F
                         && ["join", "add"].iter().any(|verb| line.to_lowercase().contains(verb))
                 })
                 .find_map(|line| prose::role_of_joiners(line));
-            statements[place + tokens].joins_as = role.or(prints_both.then_some(NodeRole::Worker));
+            statements[index + tokens].joins_as = role.or(prints_both.then_some(NodeRole::Worker));
         }
         Some(_) if has_join => {}
         _ => {
             let members = if has_join || has_one_node { Members::OneManager } else { Members::All };
-            let needs = |one: &Statement| needs_manager(&one.text) || one.does("join");
-            let is_needed = statements.iter().any(needs);
-            let shows = |one: &Statement| {
-                matches!(
-                    one.text.trim_start_matches("sudo ").split(' ').take(2).collect::<Vec<_>>()[..],
-                    ["docker", "info" | "network"]
-                )
-            };
-            let first = statements.iter_mut().find(|one| is_needed && (needs(one) || shows(one)));
-            first.into_iter().for_each(|first| first.needs_swarm = Some(members));
+            mark_first_use_of_swarm(statements, members);
         }
     }
-    if let Some(last) = statements.iter_mut().rfind(|one| one.does("join") && one.parsed.is_ok()) {
+    if let Some(last) =
+        statements.iter_mut().rfind(|statement| statement.calls_swarm("join") && statement.parsed.is_ok())
+    {
         last.joins_others |= last.place == Some(Place::Workers);
         last.is_last_join = !last.joins_others;
+    }
+}
+
+/// Marks the first statement that needs or shows a swarm, so that one is created before it. Does nothing if none needs one.
+fn mark_first_use_of_swarm(statements: &mut [Statement], members: Members) {
+    let needs_swarm = |statement: &Statement| needs_manager(&statement.text) || statement.calls_swarm("join");
+    let is_needed = statements.iter().any(needs_swarm);
+    let shows_swarm = |statement: &Statement| {
+        matches!(
+            statement.text.trim_start_matches("sudo ").split(' ').take(2).collect::<Vec<_>>()[..],
+            ["docker", "info" | "network"]
+        )
+    };
+    let first = statements
+        .iter_mut()
+        .find(|statement| is_needed && (needs_swarm(statement) || shows_swarm(statement)));
+    if let Some(first) = first {
+        first.needs_swarm = Some(members);
     }
 }
 

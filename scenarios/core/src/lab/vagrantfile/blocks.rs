@@ -8,7 +8,7 @@ const OPENERS: [&str; 10] =
 /// A statement without comments and here-documents.
 #[derive(Debug, Default)]
 pub(super) struct Line {
-    /// That of its first line, counted from 1.
+    /// The number of its first line, counted from 1.
     pub(super) number: usize,
     /// Without `do` and the parameters.
     pub(super) text: String,
@@ -21,7 +21,8 @@ pub(in crate::lab) fn is_start(line: &str) -> bool {
     line.trim_start().starts_with("Vagrant.configure")
 }
 
-/// True if the first of these lines may stand before that one. An assignment that a shell understands too counts if Ruby follows.
+/// True if the first of these lines is Ruby that can begin a Vagrantfile. An assignment that a shell understands too
+/// counts if Ruby follows.
 pub(in crate::lab) fn begins_like_ruby(lines: &[&str]) -> bool {
     let is_neutral = |line: &&&str| {
         line.trim().is_empty()
@@ -55,8 +56,10 @@ pub(super) fn parse(lines: &[&str]) -> Result<Vec<Line>, Unclear> {
     read(lines, false).map(|(all, _)| all)
 }
 
+/// The top-level statements, and the number of lines read. With `ends_with_settings`, it stops after `Vagrant.configure`.
 fn read(lines: &[&str], ends_with_settings: bool) -> Result<(Vec<Line>, usize), Unclear> {
-    let (mut open, mut next) = (vec![Line::default()], 0);
+    let mut open = vec![Line::default()];
+    let mut next = 0;
     while next < lines.len() {
         let number = next + 1;
         if lines[next].starts_with("=begin") {
@@ -95,9 +98,9 @@ fn read(lines: &[&str], ends_with_settings: bool) -> Result<(Vec<Line>, usize), 
 /// Turns `STATEMENT if CONDITION` into a block.
 fn with_modifier(number: usize, text: &str) -> Line {
     let line = |text: &str, body| Line { number, text: text.trim().to_owned(), parameters: Vec::new(), body };
-    let mut places = code(text).map(|(place, _)| place);
-    match places.find(|place| [" if ", " unless "].iter().any(|word| text[*place..].starts_with(word))) {
-        Some(place) => line(&text[place..], vec![line(&text[..place], Vec::new())]),
+    let mut offsets = unquoted_chars(text).map(|(offset, _)| offset);
+    match offsets.find(|offset| [" if ", " unless "].iter().any(|word| text[*offset..].starts_with(word))) {
+        Some(offset) => line(&text[offset..], vec![line(&text[..offset], Vec::new())]),
         None => line(text, Vec::new()),
     }
 }
@@ -115,9 +118,10 @@ fn block_head(text: &str) -> Option<(&str, &str)> {
     Some((head.trim_end(), parameters))
 }
 
-/// The characters of a line that are outside its strings, with their places.
-fn code(text: &str) -> impl Iterator<Item = (usize, char)> {
-    let (mut quote, mut is_escaped) = (None, false);
+/// The characters of a line that are outside its strings, with their byte offsets.
+fn unquoted_chars(text: &str) -> impl Iterator<Item = (usize, char)> {
+    let mut quote = None;
+    let mut is_escaped = false;
     text.char_indices().filter(move |(_, c)| {
         let was_outside = quote.is_none();
         match quote {
@@ -132,12 +136,15 @@ fn code(text: &str) -> impl Iterator<Item = (usize, char)> {
 
 /// The statement that begins at line `next`, which moves past it.
 fn statement(lines: &[&str], next: &mut usize) -> String {
-    let (mut text, mut depth) = (String::new(), 0);
+    let mut text = String::new();
+    let mut depth = 0;
     while let Some(line) = lines.get(*next) {
         *next += 1;
-        let line = line[..code(line).find(|(_, c)| *c == '#').map_or(line.len(), |(place, _)| place)].trim();
-        let document = code(line).find_map(|(place, _)| {
-            let word = line[place..].strip_prefix("<<")?.trim_start_matches(['-', '~', '"', '\'']);
+        let line = line
+            [..unquoted_chars(line).find(|(_, c)| *c == '#').map_or(line.len(), |(offset, _)| offset)]
+            .trim();
+        let document = unquoted_chars(line).find_map(|(offset, _)| {
+            let word = line[offset..].strip_prefix("<<")?.trim_start_matches(['-', '~', '"', '\'']);
             word.split(|c: char| !c.is_alphanumeric() && c != '_')
                 .next()
                 .filter(|end| end.starts_with(char::is_alphabetic))
@@ -146,8 +153,9 @@ fn statement(lines: &[&str], next: &mut usize) -> String {
             *next += lines[*next..].iter().position(|line| line.trim() == end).map_or(0, |last| last + 1);
         }
         let opens_block = depth == 0 && block_head(line).is_some();
-        depth +=
-            code(line).map(|(_, c)| i32::from("([{".contains(c)) - i32::from(")]}".contains(c))).sum::<i32>();
+        depth += unquoted_chars(line)
+            .map(|(_, c)| i32::from("([{".contains(c)) - i32::from(")]}".contains(c)))
+            .sum::<i32>();
         text = text + line.trim_end_matches('\\') + " ";
         if opens_block || depth <= 0 && !line.ends_with([',', '+', '\\', '=']) {
             break;

@@ -21,7 +21,7 @@ pub(super) fn value_of(text: &str, variables: &Variables) -> Value {
 /// The values and the options of a call, with or without parentheses.
 pub(super) fn arguments(text: &str, variables: &Variables) -> Option<(Vec<Value>, Map<String, Value>)> {
     let mut parser = Parser { rest: text, variables, depth: 0 };
-    let end = if parser.takes("(") { ")" } else { "" };
+    let end = if parser.eat("(") { ")" } else { "" };
     parser.items(end).filter(|_| parser.rest.trim().is_empty())
 }
 
@@ -32,8 +32,9 @@ struct Parser<'a> {
 }
 
 impl<'a> Parser<'a> {
-    fn takes(&mut self, sign: &str) -> bool {
-        self.rest.trim_start().strip_prefix(sign).inspect(|rest| self.rest = rest).is_some()
+    /// Consumes `token` and the white space before it, if it comes next.
+    fn eat(&mut self, token: &str) -> bool {
+        self.rest.trim_start().strip_prefix(token).inspect(|rest| self.rest = rest).is_some()
     }
 
     fn word(&mut self) -> &'a str {
@@ -48,9 +49,9 @@ impl<'a> Parser<'a> {
         self.depth += 1;
         limits::SHELL_DEPTH.check(self.depth).ok()?;
         let mut value = self.binary(0)?;
-        if self.takes("? ") {
+        if self.eat("? ") {
             let first = self.expression()?;
-            let second = self.takes(":").then(|| self.expression())??;
+            let second = self.eat(":").then(|| self.expression())??;
             value = if value.is_null() {
                 value
             } else if value == false {
@@ -64,10 +65,10 @@ impl<'a> Parser<'a> {
     }
 
     fn binary(&mut self, level: usize) -> Option<Value> {
-        let Some(signs) = OPERATORS.get(level) else { return self.postfix() };
+        let Some(operators) = OPERATORS.get(level) else { return self.postfix() };
         let mut value = self.binary(level + 1)?;
-        while let Some(sign) = signs.iter().find(|sign| self.takes(sign)) {
-            value = apply(sign, value, self.binary(level + 1)?).unwrap_or_default();
+        while let Some(token) = operators.iter().find(|token| self.eat(token)) {
+            value = apply(token, value, self.binary(level + 1)?).unwrap_or_default();
         }
         Some(value)
     }
@@ -75,12 +76,12 @@ impl<'a> Parser<'a> {
     fn postfix(&mut self) -> Option<Value> {
         let mut value = self.atom()?;
         loop {
-            value = if self.rest.starts_with('[') && self.takes("[") {
+            value = if self.rest.starts_with('[') && self.eat("[") {
                 call(&value, "[]", &self.items("]")?.0)
-            } else if !self.rest.starts_with("..") && self.rest.starts_with('.') && self.takes(".") {
+            } else if !self.rest.starts_with("..") && self.rest.starts_with('.') && self.eat(".") {
                 let name = self.word();
                 self.rest = self.rest.strip_prefix('?').unwrap_or(self.rest);
-                call(&value, name, &if self.takes("(") { self.items(")")?.0 } else { Vec::new() })
+                call(&value, name, &if self.eat("(") { self.items(")")?.0 } else { Vec::new() })
             } else {
                 return Some(value);
             }
@@ -89,23 +90,23 @@ impl<'a> Parser<'a> {
     }
 
     fn atom(&mut self) -> Option<Value> {
-        if self.takes("(") {
-            self.expression().filter(|_| self.takes(")"))
-        } else if self.takes("[") {
+        if self.eat("(") {
+            self.expression().filter(|_| self.eat(")"))
+        } else if self.eat("[") {
             Some(self.items("]")?.0.into())
-        } else if self.takes("{") {
+        } else if self.eat("{") {
             Some(self.items("}")?.1.into())
-        } else if self.takes("%w") {
+        } else if self.eat("%w") {
             let (words, rest) = self.rest.get(1..)?.split_once([']', ')', '}'])?;
             self.rest = rest;
             Some(words.split_whitespace().collect())
-        } else if self.takes("\"") || self.takes(":\"") {
+        } else if self.eat("\"") || self.eat(":\"") {
             self.string()
-        } else if self.takes("'") {
+        } else if self.eat("'") {
             let (text, rest) = self.rest.split_once('\'')?;
             self.rest = rest;
             Some(text.into())
-        } else if self.takes(":") {
+        } else if self.eat(":") {
             Some(self.word().into())
         } else {
             Some(match self.word() {
@@ -114,7 +115,7 @@ impl<'a> Parser<'a> {
                 "false" | "nil" => false.into(),
                 // No environment variable is set.
                 "ENV" => Map::new().into(),
-                _ if self.rest.starts_with('(') && self.takes("(") => self.items(")").map(|_| Value::Null)?,
+                _ if self.rest.starts_with('(') && self.eat("(") => self.items(")").map(|_| Value::Null)?,
                 word => word
                     .parse::<i64>()
                     .map(Value::from)
@@ -131,10 +132,10 @@ impl<'a> Parser<'a> {
         loop {
             let (plain, rest) = self.rest.split_at(self.rest.find(['"', '#', '\\'])?);
             self.rest = rest;
-            let more = if self.takes("\"") {
+            let more = if self.eat("\"") {
                 return Some(text.map(|text| text + plain).into());
-            } else if self.takes("#{") {
-                as_text(&self.expression().filter(|_| self.takes("}"))?)
+            } else if self.eat("#{") {
+                as_text(&self.expression().filter(|_| self.eat("}"))?)
             } else {
                 self.rest = self.rest.get(if rest.starts_with('#') { 1 } else { 2 }..)?;
                 None
@@ -143,28 +144,26 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// Values and pairs with commas between them, up to a sign, or else to the end.
+    /// Parses comma-separated values and key-value pairs up to the token `end`, or to the end of the text if that is empty.
     fn items(&mut self, end: &str) -> Option<(Vec<Value>, Map<String, Value>)> {
-        let (mut values, mut pairs) = (Vec::new(), Map::new());
-        while !(if end.is_empty() { self.rest.trim().is_empty() } else { self.takes(end) }) {
+        let mut values = Vec::new();
+        let mut pairs = Map::new();
+        while !(if end.is_empty() { self.rest.trim().is_empty() } else { self.eat(end) }) {
             let before = self.rest;
             let word = self.word();
-            if !word.is_empty()
-                && self.rest.starts_with(':')
-                && !self.rest.starts_with("::")
-                && self.takes(":")
+            if !word.is_empty() && self.rest.starts_with(':') && !self.rest.starts_with("::") && self.eat(":")
             {
                 pairs.insert(word.to_owned(), self.expression()?);
             } else {
                 self.rest = before;
                 let value = self.expression()?;
-                if self.takes("=>") || self.takes(":") {
+                if self.eat("=>") || self.eat(":") {
                     pairs.insert(as_text(&value)?, self.expression()?);
                 } else {
                     values.push(value);
                 }
             }
-            self.takes(",");
+            self.eat(",");
         }
         Some((values, pairs))
     }
@@ -178,21 +177,22 @@ fn range(first: i64, last: i64) -> Option<Value> {
     (last.checked_sub(first)? < RANGE_MAX).then(|| (first..=last).collect())
 }
 
-fn apply(sign: &str, left: Value, right: Value) -> Option<Value> {
-    match (sign, left, right) {
+/// The result of a binary operator. `None` if it is not known.
+fn apply(token: &str, left: Value, right: Value) -> Option<Value> {
+    match (token, left, right) {
         (_, Value::Null, _) => None,
-        ("||" | "&&", left, right) => Some(if (left == false) == (sign == "||") { right } else { left }),
+        ("||" | "&&", left, right) => Some(if (left == false) == (token == "||") { right } else { left }),
         (_, _, Value::Null) => None,
-        ("==" | "!=", left, right) => Some(((left == right) == (sign == "==")).into()),
+        ("==" | "!=", left, right) => Some(((left == right) == (token == "==")).into()),
         ("+", Value::String(left), Value::String(right)) => Some((left + &right).into()),
         ("+", Value::Array(left), Value::Array(right)) => Some([left, right].concat().into()),
         (_, left, right) => {
             let (left, right) = (left.as_i64()?, right.as_i64()?);
-            Some(match sign {
+            Some(match token {
                 ".." => range(left, right)?,
                 "..." => range(left, right.checked_sub(1)?)?,
-                "<" | ">=" => ((left < right) == (sign == "<")).into(),
-                ">" | "<=" => ((left > right) == (sign == ">")).into(),
+                "<" | ">=" => ((left < right) == (token == "<")).into(),
+                ">" | "<=" => ((left > right) == (token == ">")).into(),
                 "+" => left.checked_add(right)?.into(),
                 "-" => left.checked_sub(right)?.into(),
                 "*" => left.checked_mul(right)?.into(),
@@ -203,6 +203,7 @@ fn apply(sign: &str, left: Value, right: Value) -> Option<Value> {
     }
 }
 
+/// The result of a method call. `None` if it is not known.
 fn call(value: &Value, method: &str, arguments: &[Value]) -> Option<Value> {
     Some(match (value, method, arguments) {
         (Value::Object(table), "[]", [key]) => table.get(&as_text(key)?).cloned().unwrap_or(false.into()),

@@ -15,7 +15,7 @@ const SECTIONS: [&str; 7] = ["version", "name", "services", "networks", "volumes
 const TAGS: [&str; 2] = ["!reset", "!override"];
 /// The other keys of a file in the Compose Specification.
 const OTHER_SECTIONS: &str = "include models";
-/// Its keys of a service that are not simulated.
+/// The keys of a service in the Compose Specification that are not simulated.
 const OTHER_KEYS: &str = "annotations attach blkio_config cap_add cap_drop cgroup cgroup_parent configs cpu_count \
     cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset credential_spec develop \
     device_cgroup_rules devices dns dns_opt dns_search domainname extends external_links gpus group_add healthcheck ipc \
@@ -48,6 +48,17 @@ impl Job<'_> {
         for name in &names {
             merge(&mut file, self.compose_file(program, name, &variables)?, "");
         }
+        self.check_services(&file)?;
+        self.complete_environments(program, &mut file, &variables)?;
+        let folder =
+            first.rsplit('/').nth(1).filter(|folder| !folder.starts_with('.')).unwrap_or(&self.shell.folder);
+        let of_variable = variables.get("COMPOSE_PROJECT_NAME").map(String::as_str);
+        let name = flags.value("p project-name").or(of_variable).or(file["name"].as_str()).unwrap_or(folder);
+        Some(Project { name: name.to_lowercase(), host, file })
+    }
+
+    /// Checks that each service has an image, and uses only declared networks and volumes. `None` after an error.
+    fn check_services(&mut self, file: &Value) -> Option<()> {
         let lacks_image = |service: &Value| {
             ["image", "build", "extends", "provider"].iter().all(|key| service[key].is_null())
         };
@@ -60,17 +71,27 @@ impl Job<'_> {
             self.mistake(&problem, "shell-compose-image", &[]);
             return None;
         }
-        if let Some((service, kind, name)) = undefined(&file) {
+        if let Some((service, kind, name)) = undefined(file) {
             let problem =
                 format!("service \"{service}\" refers to undefined {kind} {name}: invalid compose project");
             let hint = if name.contains('/') { "shell-compose-path" } else { "shell-compose-undefined" };
             self.mistake(&problem, hint, &[("name", &name), ("kind", kind)]);
             return None;
         }
+        Some(())
+    }
+
+    /// Puts the variables of each service's `env_file` before those of its `environment`. `None` after an error.
+    fn complete_environments(
+        &mut self,
+        program: &str,
+        file: &mut Value,
+        variables: &BTreeMap<String, String>,
+    ) -> Option<()> {
         for service in file["services"].as_object_mut()?.values_mut().filter(|service| service.is_object()) {
-            let mut all = Vec::new();
+            let mut environment = Vec::new();
             for name in entries(&service["env_file"]) {
-                all.extend(
+                environment.extend(
                     variables_in(&self.read_file(program, &name)?)
                         .map(|(name, value)| format!("{name}={value}")),
                 );
@@ -79,29 +100,28 @@ impl Job<'_> {
             let with_value = |entry: String| {
                 variables.get(&entry).map_or(entry.clone(), |value| format!("{entry}={value}"))
             };
-            all.extend(entries(&service["environment"]).into_iter().map(with_value));
-            service["environment"] = all.into();
+            environment.extend(entries(&service["environment"]).into_iter().map(with_value));
+            service["environment"] = environment.into();
         }
-        let folder =
-            first.rsplit('/').nth(1).filter(|folder| !folder.starts_with('.')).unwrap_or(&self.shell.folder);
-        let of_variable = variables.get("COMPOSE_PROJECT_NAME").map(String::as_str);
-        let name = flags.value("p project-name").or(of_variable).or(file["name"].as_str()).unwrap_or(folder);
-        Some(Project { name: name.to_lowercase(), host, file })
+        Some(())
     }
 
     /// The project with the name on a command line, as its containers show it.
     pub(super) fn existing_project(&mut self, flags: &Arguments<'_>) -> Option<Project> {
-        let (name, host) = (flags.value("p project-name")?.to_lowercase(), self.docker_host()?);
+        let name = flags.value("p project-name")?.to_lowercase();
+        let host = self.docker_host()?;
         let mut project = Project { name, host, file: json!({ "services": {} }) };
         let prefix = format!("{}_", project.name);
-        for one in project.containers(self) {
-            project.file["services"][&one.container.labels[SERVICE_LABEL]] = json!({});
+        for details in project.containers(self) {
+            project.file["services"][&details.container.labels[SERVICE_LABEL]] = json!({});
         }
         let networks = self.host_view(host).bridges().map(|bridge| ("networks", bridge.spec.name.clone()));
         let volumes =
             self.view().volumes_of_host(host).map(|volume| ("volumes", volume.spec.name.to_string()));
         for (kind, name) in networks.chain(volumes) {
-            name.strip_prefix(&prefix).into_iter().for_each(|key| project.file[kind][key] = json!({}));
+            if let Some(key) = name.strip_prefix(&prefix) {
+                project.file[kind][key] = json!({});
+            }
         }
         Some(project)
     }
@@ -114,13 +134,15 @@ impl Job<'_> {
         main.iter().chain(other.iter().filter(|_| main.is_some())).cloned().collect()
     }
 
+    /// Reads one Compose file, substitutes its variables and checks its keys. `None` after an error.
     fn compose_file(
         &mut self,
         program: &str,
         name: &str,
         variables: &BTreeMap<String, String>,
     ) -> Option<Value> {
-        let (text, unset) = (self.read_file(program, name)?, RefCell::new(BTreeSet::new()));
+        let text = self.read_file(program, name)?;
+        let unset = RefCell::new(BTreeSet::new());
         let code: Vec<&str> =
             text.lines().map(|line| if line.trim_start().starts_with('#') { "" } else { line }).collect();
         let note = |name: &str| {
@@ -176,11 +198,15 @@ impl Project {
         let tables = |value: &'_ Value| {
             value.as_object().into_iter().flat_map(Map::values).cloned().collect::<Vec<_>>()
         };
-        keys.extend(tables(&service["depends_on"]).iter().flat_map(|one| others("depends_on.", one, &[])));
+        keys.extend(
+            tables(&service["depends_on"])
+                .iter()
+                .flat_map(|dependency| others("depends_on.", dependency, &[])),
+        );
         keys.extend(
             tables(&self.file["volumes"])
                 .iter()
-                .flat_map(|one| others("volumes.", one, &["name", "external"])),
+                .flat_map(|volume| others("volumes.", volume, &["name", "external"])),
         );
         for key in self.networks(service) {
             let settings = &self.file["networks"][key];
@@ -211,9 +237,10 @@ impl Project {
         [format!("--label={PROJECT_LABEL}={}", self.name), format!("--label=com.docker.compose.{kind}={key}")]
     }
 
-    /// Services with all that they depend on, each after those.
+    /// The given services and their dependencies in topological order: each comes after all that it depends on.
     pub(super) fn in_order(&self, services: &Map<String, Value>) -> Vec<(&String, &Value)> {
-        let (mut ordered, mut seen) = (Vec::new(), BTreeSet::new());
+        let mut ordered = Vec::new();
+        let mut seen = BTreeSet::new();
         let mut open: Vec<(&str, bool)> = services.keys().rev().map(|name| (name.as_str(), false)).collect();
         while let Some((name, is_ready)) = open.pop() {
             let Some(entry) = self.file["services"].as_object().and_then(|all| all.get_key_value(name))
@@ -283,8 +310,10 @@ fn unknown_key(file: &Value) -> Option<(String, String)> {
 /// Gives the volumes of a service the forms that `docker run` takes. Like Compose, it ignores unknown options.
 fn simplify_volumes(service: &mut Value) {
     let Some(volumes) = service.get_mut("volumes").and_then(Value::as_array_mut) else { return };
-    let tmpfs: Vec<Value> =
-        volumes.extract_if(.., |one| one["type"] == "tmpfs").map(|one| one["target"].clone()).collect();
+    let tmpfs: Vec<Value> = volumes
+        .extract_if(.., |volume| volume["type"] == "tmpfs")
+        .map(|volume| volume["target"].clone())
+        .collect();
     for volume in volumes {
         if let Some([source, target, options]) =
             volume.as_str().map(|text| text.split(':').collect::<Vec<_>>()).as_deref()
@@ -298,7 +327,8 @@ fn simplify_volumes(service: &mut Value) {
         }
     }
     // Of several volumes for one target, the last counts.
-    let (mut all, mut targets) = (entries(&service["volumes"]), BTreeSet::new());
+    let mut all = entries(&service["volumes"]);
+    let mut targets = BTreeSet::new();
     all.reverse();
     all.retain(|volume| targets.insert(target_of(volume).to_owned()));
     service["volumes"] = all.into_iter().rev().collect();
@@ -318,8 +348,9 @@ pub(super) fn is_path(source: &str) -> bool {
 
 /// The names of the volumes that a service mounts.
 pub(super) fn named_volumes(service: &Value) -> impl Iterator<Item = String> {
-    let sources =
-        entries(&service["volumes"]).into_iter().filter_map(|one| Some(one.split_once(':')?.0.to_owned()));
+    let sources = entries(&service["volumes"])
+        .into_iter()
+        .filter_map(|volume| Some(volume.split_once(':')?.0.to_owned()));
     sources.filter(|source| !is_path(source) && !source.is_empty())
 }
 
@@ -353,7 +384,7 @@ fn variables_in(text: &str) -> impl Iterator<Item = (String, String)> {
 }
 
 /// Merges a later file into an earlier one: tables by key, and lists by appending. `key` is that of the two values.
-fn merge(own: &mut Value, later: Value, key: &str) {
+fn merge(earlier: &mut Value, later: Value, key: &str) {
     let as_table = |value: &Value| match key {
         "networks" | "depends_on" if value.is_array() => {
             names(value).into_iter().map(|name| (name, Value::Null)).collect()
@@ -361,24 +392,25 @@ fn merge(own: &mut Value, later: Value, key: &str) {
         "environment" | "labels" if value.is_object() => entries(value).into(),
         _ => value.clone(),
     };
-    *own = match (as_table(own), as_table(&later)) {
-        (own, Value::Null) => own,
-        (Value::Object(mut own), Value::Object(later)) => {
-            later
-                .into_iter()
-                .for_each(|(key, value)| merge(own.entry(&key).or_insert(Value::Null), value, &key));
-            own.into()
+    *earlier = match (as_table(earlier), as_table(&later)) {
+        (earlier, Value::Null) => earlier,
+        (Value::Object(mut earlier), Value::Object(later)) => {
+            for (key, value) in later {
+                merge(earlier.entry(&key).or_insert(Value::Null), value, &key);
+            }
+            earlier.into()
         }
-        (own @ Value::Array(_), later @ Value::Array(_))
+        (earlier @ Value::Array(_), later @ Value::Array(_))
             if !["command", "entrypoint", "config"].contains(&key) =>
         {
-            let (mut own, later) = (entries(&own), entries(&later));
-            own.retain(|one| {
+            let mut earlier = entries(&earlier);
+            let later = entries(&later);
+            earlier.retain(|entry| {
                 !later
                     .iter()
-                    .any(|other| other == one || key == "volumes" && target_of(other) == target_of(one))
+                    .any(|other| other == entry || key == "volumes" && target_of(other) == target_of(entry))
             });
-            [own, later].concat().into()
+            [earlier, later].concat().into()
         }
         (_, later) => later,
     };

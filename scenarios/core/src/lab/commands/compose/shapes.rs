@@ -5,7 +5,7 @@ const PORT_KEYS: &str = "name mode host_ip target published protocol app_protoco
 const VOLUME_KEYS: &str = "type source target read_only consistency bind volume tmpfs image";
 const VOLUME_TYPES: &str = "bind volume tmpfs cluster npipe image";
 
-/// The first mistake in them, and the key of its hint.
+/// The first mistake in the ports, volumes and networks of a file, and the key of its hint.
 pub(super) fn mistake(file: &Value) -> Option<(String, &'static str)> {
     let is_misshapen = |section: &&str| !file[*section].is_null() && !file[*section].is_object();
     if let Some(section) = ["volumes", "networks"].into_iter().find(is_misshapen) {
@@ -25,14 +25,15 @@ pub(super) fn mistake(file: &Value) -> Option<(String, &'static str)> {
         }
         [("ports", PORT_KEYS), ("volumes", VOLUME_KEYS)].into_iter().find_map(|(list, known)| {
             service[list].as_array()?.iter().enumerate().find_map(|(index, item)| {
-                let (problem, hint) = of_item(item, known, list == "volumes")?;
+                let (problem, hint) = mistake_in_item(item, known, list == "volumes")?;
                 Some((format!("services.{name}.{list}.{index} {problem}"), hint))
             })
         })
     })
 }
 
-fn of_item(item: &Value, known: &str, is_volume: bool) -> Option<(String, &'static str)> {
+/// The mistake in the long form of a port or volume, and the key of its hint. `known` has its keys, separated by spaces.
+fn mistake_in_item(item: &Value, known: &str, is_volume: bool) -> Option<(String, &'static str)> {
     let is_among = |word: &str, words: &str| words.split(' ').any(|known| known == word);
     let unknown = item.as_object()?.keys().find(|key| !is_among(key, known) && !key.starts_with("x-"));
     if item["target"].is_null() {

@@ -12,7 +12,8 @@ impl Job<'_> {
     /// Notes that a program has answered which does not speak HTTP.
     pub(super) fn note_protocol(&mut self, host: HostId, task: TaskId) {
         let container = self.host_view(host).container(&task.container_id(self.view().seed()));
-        let image = container.as_ref().map_or("", |one| image_name(&one.container.task.spec.container.image));
+        let image =
+            container.as_ref().map_or("", |details| image_name(&details.container.task.spec.container.image));
         if WITHOUT_HTTP.contains(&image) {
             self.note("shell-curl-no-http", &[("image", image)]);
         }
@@ -26,12 +27,15 @@ impl Job<'_> {
         let target = if is_inside {
             Some(port)
         } else {
-            ports.find(|one| one.published_port == port).map(|one| one.target_port)
+            ports.find(|config| config.published_port == port).map(|config| config.target_port)
         };
-        target.into_iter().for_each(|target| self.note_port_of(&task.spec.container.image, target));
+        if let Some(target) = target {
+            self.note_port_of(&task.spec.container.image, target);
+        }
     }
 
-    /// The same for a container that has answered without traffic, at a port of its host or at its own.
+    /// Like [`Job::note_assumed_port`], for a container that has answered without traffic. If `is_of_host`, `port` is a
+    /// published port of its host.
     pub(in super::super) fn note_listener(
         &mut self,
         host: HostId,
@@ -43,11 +47,11 @@ impl Job<'_> {
             return;
         };
         let of_service = container.container.task.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
-        let ports = container.ports.iter().map(|one| &one.port).chain(of_service);
-        let mut bound = ports.filter(|one| is_of_host && one.published_port == port);
+        let ports = container.ports.iter().map(|binding| &binding.port).chain(of_service);
+        let mut bound = ports.filter(|config| is_of_host && config.published_port == port);
         self.note_port_of(
             &container.container.task.spec.container.image,
-            bound.next().map_or(port, |one| one.target_port),
+            bound.next().map_or(port, |config| config.target_port),
         );
     }
 
@@ -89,8 +93,10 @@ impl Job<'_> {
         {
             "shell-way-proxy"
         } else if is_inside {
-            let virtual_ips =
-                stored.iter().flat_map(|service| &service.endpoint).flat_map(|one| &one.virtual_ips);
+            let virtual_ips = stored
+                .iter()
+                .flat_map(|service| &service.endpoint)
+                .flat_map(|endpoint| &endpoint.virtual_ips);
             let is_balanced = matches!(self.resolve(url.host), Resolved::Addresses(addresses)
                 if virtual_ips.filter_map(|ip| ip.address).any(|address| addresses.contains(&address)));
             match (url.host.parse::<std::net::IpAddr>().is_ok(), is_balanced) {
