@@ -245,7 +245,8 @@ impl Cluster {
         mut holds: impl FnMut(&Cluster) -> bool,
         limit: SimDuration,
     ) -> Result<SimDuration, NotReached> {
-        let (start, end) = (self.now(), self.now() + limit);
+        let start = self.now();
+        let end = self.now() + limit;
         let mut changes = None;
         loop {
             let count = Some(self.simulation.change_count());
@@ -368,6 +369,7 @@ impl Cluster {
         self.find_host(name).unwrap_or_else(|error| panic!("{error}"))
     }
 
+    /// Applies a stimulus now. Returns its index in the timeline.
     fn stimulate(&mut self, stimulus: Stimulus) -> usize {
         self.watched(&mut NoWatcher, |simulation, observer| simulation.stimulate(stimulus, observer))
     }
@@ -425,7 +427,7 @@ impl Cluster {
     pub(crate) fn run_towards(&mut self, end: SimTime, pause: SimTime, watcher: &mut dyn Watcher) {
         const NANOSECOND: SimDuration = SimDuration::from_nanos(1);
         self.control_before(pause + NANOSECOND, watcher);
-        let end = self.next_look().map_or(end, |due| end.min(due - NANOSECOND));
+        let end = self.next_control_time().map_or(end, |due| end.min(due - NANOSECOND));
         self.single_step(watcher, |simulation, observer| simulation.step_towards(end, pause, observer));
         self.watched(watcher, |simulation, observer| simulation.run_towards(end, pause, observer));
     }
@@ -436,7 +438,7 @@ impl Cluster {
         self.advance(end, watcher);
     }
 
-    /// The same up to the next look of a controller, or the beginning of the claims.
+    /// Handles all events before `end` without calling controllers, so `end` must not be after [`Self::next_control_time`].
     fn advance(&mut self, end: SimTime, watcher: &mut dyn Watcher) {
         self.single_step(watcher, |simulation, observer| simulation.step_before(end, observer));
         self.watched(watcher, |simulation, observer| simulation.run_before(end, observer));

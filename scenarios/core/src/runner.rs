@@ -66,8 +66,8 @@ pub trait RunObserver {
         false
     }
 
-    /// From how many kept facts on those that only repeat others are left out: see [`Cluster::omit_repetitions`]. With None,
-    /// all are kept. The observer sees them all in either case.
+    /// The number of kept facts at which the run begins to drop repeated ones: see [`Cluster::omit_repetitions`]. `None`
+    /// keeps all facts. The observer sees every fact in either case.
     fn omits_repetitions_from(&self) -> Option<usize> {
         None
     }
@@ -135,14 +135,17 @@ impl Harness {
         failure.or(unreached.map(|(name, _)| RunFailure::NeverReached(name))).map_or(Ok(cluster), Err)
     }
 
-    /// The same for one of many runs.
+    /// Runs a scenario as one of many. Unlike in [`Harness::run`], a `sometimes` claim that never held is no failure.
     #[doc(hidden)]
     #[must_use]
     pub fn trial(&self, scenario: &Scenario) -> Trial {
         let run = || Trial::of(self.start(scenario), &scenario.name, |cluster| run_on(cluster, scenario));
         let mut trial = run();
-        if let Some(time) = self.runs_twice.then(run).and_then(|second| trial.parting(&second)) {
-            (trial.failure, trial.entries) = (Some(RunFailure::NotDeterministic(time)), Vec::new());
+        if self.runs_twice
+            && let Some(time) = trial.diverges_at(&run())
+        {
+            trial.failure = Some(RunFailure::NotDeterministic(time));
+            trial.entries = Vec::new();
         }
         trial
     }

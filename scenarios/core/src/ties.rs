@@ -83,8 +83,8 @@ impl<'a> TieCheck<'a> {
             false => Outcome::default(),
         };
         let count = if first.is_empty() { 0 } else { affordable };
-        let own = scenario.setup.extensions().tie_seed;
-        let tie_seeds = (1..).filter(|tie_seed| *tie_seed != own).take(count).collect();
+        let first_seed = scenario.setup.extensions().tie_seed;
+        let tie_seeds = (1..).filter(|tie_seed| *tie_seed != first_seed).take(count).collect();
         let recorded =
             if let Scope::Subject(Subject::Task(task)) = scope { recorded_tie(run, task) } else { None };
         TieCheck { scenario, work, first, tie_seeds, recorded }
@@ -136,7 +136,9 @@ fn recorded_tie(run: &RunOutcome, task: TaskId) -> Option<Words> {
     let decision = run.simulation.explanations().iter().rfind(|decision| decision.task == task)?;
     let PlacementOutcome::Placed { node, won_by: WonBy::Tie(other) } = decision.outcome else { return None };
     let census = &run.recording.census;
-    let (task, node, other) = (census.task_name(task), census.node_name(node), census.node_name(other));
+    let task = census.task_name(task);
+    let node = census.node_name(node);
+    let other = census.node_name(other);
     Some(words!("tie-as-well", task, other, node))
 }
 
@@ -148,7 +150,7 @@ impl TieEffects {
         self.line_in(command, Locale::ENGLISH)
     }
 
-    /// The same in a language.
+    /// Like [`TieEffects::line`], in the language of `locale`.
     #[must_use]
     pub fn line_in(&self, command: &str, locale: Locale) -> Text {
         let mut text = Text::new();

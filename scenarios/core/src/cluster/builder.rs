@@ -235,7 +235,7 @@ impl ClusterBuilder {
             setup.hosts.insert(HostId::from_index(index), host);
         }
         let described: Vec<String> = setup.images.listed.keys().cloned().collect();
-        known_images::describe(&mut setup, &known, &|image| described.iter().any(|own| own == image));
+        known_images::describe(&mut setup, &known, &|image| described.iter().any(|name| name == image));
         setup.until = SimTime::FAR_FUTURE;
         let keep = if drops_facts { Keep::Nothing } else { Keep::Facts };
         harness.start_setup(Arc::new(setup), seed, keep)

@@ -88,8 +88,8 @@ impl Watcher for Awaited {
 
 /// What a command printed, if this fact is its answer.
 fn answer_in(record: &FactRecord, command: CommandId) -> Option<CommandOutput> {
-    let Fact::Answer { command: of, exit, stdout, stderr, took } = &record.fact else { return None };
-    (*of == command).then(|| CommandOutput {
+    let Fact::Answer { command: answered, exit, stdout, stderr, took } = &record.fact else { return None };
+    (*answered == command).then(|| CommandOutput {
         exit: *exit,
         stdout: stdout.to_string(),
         stderr: stderr.to_string(),
@@ -108,7 +108,7 @@ impl Cluster {
         self.docker_commands(None, text, None)
     }
 
-    /// The same with standard input, for commands such as `docker stack deploy -c - shop`.
+    /// Like [`Cluster::docker`], with standard input, for commands such as `docker stack deploy -c - shop`.
     ///
     /// # Errors
     /// As for [`Cluster::docker`].
@@ -116,7 +116,7 @@ impl Cluster {
         self.docker_commands(None, text, Some(input))
     }
 
-    /// The same on one host, for commands such as `docker ps` and `docker swarm join`.
+    /// Like [`Cluster::docker`], on the named host, for commands such as `docker ps` and `docker swarm join`.
     ///
     /// # Errors
     /// As for [`Cluster::docker`].
@@ -168,7 +168,7 @@ impl Cluster {
         self.parse_command_beside(line, input, &local_client())
     }
 
-    /// The same for a docker client with other files.
+    /// Like [`Cluster::parse_command`], with the files of `client` instead of the working directory.
     ///
     /// # Errors
     /// If the line is not understood.
@@ -183,7 +183,7 @@ impl Cluster {
         Ok(self.parse_with(line, input, client, parse)?.command)
     }
 
-    /// The same for all commands, also those that [`DockerCommand`] has no variant for.
+    /// Like [`Cluster::parse_command_beside`], but also accepts commands for which [`DockerCommand`] has no variant.
     ///
     /// # Errors
     /// If the line is not understood.
@@ -197,6 +197,7 @@ impl Cluster {
         Ok(self.parse_with(line, input, client, docker::parse_extended)?)
     }
 
+    /// Parses a line with `parse`, and refuses a command that would take the cluster beyond the limit on replicas.
     pub(crate) fn parse_with(
         &self,
         line: &str,
@@ -226,7 +227,7 @@ impl Cluster {
         id
     }
 
-    /// The same for the result of [`Cluster::parse_extended_beside`].
+    /// Like [`Cluster::send_command`], for the result of [`Cluster::parse_extended_beside`].
     #[doc(hidden)]
     pub fn send_parsed(&mut self, host: Option<HostId>, line: &str, parsed: ParsedCommand) -> CommandId {
         if let Some(extended) = parsed.extended {

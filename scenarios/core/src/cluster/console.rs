@@ -41,8 +41,8 @@ impl Cluster {
         let setup = self.simulation.view().setup();
         let is_same =
             |entry: &TimelineEntry| fault_of(&entry.stimulus, setup.extensions()).as_ref() == Some(fault);
-        let of = setup.timeline.iter().rposition(is_same).expect("the fault has begun");
-        if let Some(end) = end_in(&mut self.simulation, of) {
+        let entry_index = setup.timeline.iter().rposition(is_same).expect("the fault has begun");
+        if let Some(end) = end_in(&mut self.simulation, entry_index) {
             self.stimulate(end);
         }
     }
@@ -53,14 +53,12 @@ impl Cluster {
             return Some(name.to_owned());
         }
         let store = self.store()?;
-        let near = &store.service_by_name(sender?)?.spec.task.networks;
+        let sender_networks = &store.service_by_name(sender?)?.spec.task.networks;
         let has_alias = |service: &&Arc<Service>| {
-            let mut shared = service
-                .spec
-                .task
-                .networks
-                .iter()
-                .filter(|one| near.iter().any(|other| other.network == one.network));
+            let mut shared =
+                service.spec.task.networks.iter().filter(|attachment| {
+                    sender_networks.iter().any(|other| other.network == attachment.network)
+                });
             shared.any(|attachment| attachment.aliases.iter().any(|alias| alias == name))
         };
         store.services().find(has_alias).map(|service| service.spec.annotations.name.clone())
@@ -72,11 +70,11 @@ impl Cluster {
         resolve::traffic(text, setup, self.objects(), |name, sender| self.service_called(name, sender))
     }
 
-    /// Starts such a traffic source.
+    /// Starts a traffic source that is written as for [`Cluster::read_traffic`].
     pub(crate) fn start_traffic(&mut self, text: &str) -> Result<TrafficId, ScenarioErrors> {
         let (traffic, mut extensions) = self.read_traffic(text)?;
-        let (url, network) =
-            (extensions.urls.remove(&traffic.name), extensions.clients.remove(&traffic.name));
+        let url = extensions.urls.remove(&traffic.name);
+        let network = extensions.clients.remove(&traffic.name);
         self.simulation.describe_traffic(&traffic.name, url, network);
         Ok(self.traffic(traffic))
     }

@@ -18,13 +18,13 @@ use crate::edit::yaml;
 pub(super) const ARE_VALID: &str = "the commands of controllers are valid";
 
 /// How the `id` of an entry begins that stands for the commands of a controller.
-const ID: &str = "controller-";
+const ID_PREFIX: &str = "controller-";
 
 #[derive(Clone)]
 pub(super) struct Controller {
     every: SimDuration,
-    /// How often it has looked.
-    looks: u64,
+    /// The number of whole intervals that had passed when it last ran; 0 before its first run.
+    intervals_done: u64,
     decide: Closure<Vec<String>>,
 }
 
@@ -35,11 +35,11 @@ impl Controller {
     ) -> Self {
         assert!(every >= millis(1), "a controller needs an interval of at least 1 ms, not {every}");
         let decide = Closure::new(move |cluster| decide(cluster).into_iter().map(Into::into).collect());
-        Controller { every, looks: 0, decide }
+        Controller { every, intervals_done: 0, decide }
     }
 
     fn due(&self) -> SimTime {
-        SimTime::ZERO + self.every.times(self.looks + 1)
+        SimTime::ZERO + self.every.times(self.intervals_done + 1)
     }
 }
 
@@ -53,7 +53,7 @@ impl fmt::Debug for Controller {
 #[derive(Clone, Debug)]
 pub(super) struct SentCommands {
     at: SimTime,
-    /// That of its first command among all those of controllers, from 1.
+    /// The position of the first command among all commands of controllers, from 1.
     number: usize,
     commands: Vec<(CommandId, String)>,
 }
@@ -63,7 +63,7 @@ impl SentCommands {
     pub(super) fn entry(&self) -> Value {
         let lines: Vec<&String> = self.commands.iter().map(|(_, line)| line).collect();
         let docker = if let [only] = lines[..] { json!(only) } else { json!(lines) };
-        json!({ "at": self.at.to_string(), "id": format!("{ID}{}", self.number), "docker": docker })
+        json!({ "at": self.at.to_string(), "id": format!("{ID_PREFIX}{}", self.number), "docker": docker })
     }
 
     pub(super) fn line(&self) -> String {
@@ -78,43 +78,43 @@ pub(super) struct Controllers {
     pub(super) sent: Vec<SentCommands>,
     /// All commands of controllers, also those that a scenario replays.
     commands: BTreeSet<CommandId>,
-    /// How many of those that were sent have been checked for unknown names.
+    /// How many entries of `sent` have been checked for unknown names.
     checked: usize,
-    /// No controller looks before this time.
+    /// No controller runs before this time.
     earliest: SimTime,
 }
 
 impl Controllers {
-    /// When one looks next.
+    /// The next time at which any controller runs.
     fn due(&self) -> Option<SimTime> {
         self.list.iter().map(Controller::due).min().map(|due| due.max(self.earliest))
     }
 
     pub(super) fn has_sent(&self, stimulus: &Stimulus) -> bool {
-        matches!(stimulus, Stimulus::Commands { commands, .. } if commands.iter().any(|own| self.commands.contains(&own.id)))
+        matches!(stimulus, Stimulus::Commands { commands, .. } if commands.iter().any(|command| self.commands.contains(&command.id)))
     }
 
-    pub(super) fn has_idle_one(&self) -> bool {
-        self.list.iter().any(|own| own.looks == 0)
+    pub(super) fn any_never_ran(&self) -> bool {
+        self.list.iter().any(|controller| controller.intervals_done == 0)
     }
 }
 
 impl Cluster {
-    /// Takes the entries of a scenario that controllers have sent in an earlier run for theirs.
+    /// Treats the commands of entries with an id like `controller-1`, which replay an earlier run, as sent by controllers.
     pub(crate) fn adopt_replayed_commands(&mut self, ids: &BTreeMap<String, Vec<CommandId>>) {
-        let replayed = ids.iter().filter(|(id, _)| id.starts_with(ID));
+        let replayed = ids.iter().filter(|(id, _)| id.starts_with(ID_PREFIX));
         self.controllers.commands.extend(replayed.flat_map(|(_, commands)| commands));
     }
 
-    /// When a controller looks next or the claims begin, whether or not anything happens then.
-    pub(super) fn next_look(&self) -> Option<SimTime> {
+    /// The next time at which a controller runs or the claims begin, whether or not anything else happens then.
+    pub(super) fn next_control_time(&self) -> Option<SimTime> {
         let begin = Some(self.invariants.begin).filter(|begin| *begin > self.now());
         self.controllers.due().into_iter().chain(begin).min()
     }
 
-    /// Lets time pass up to each such look before `end`.
+    /// Runs the controllers that are due before `end`, and lets time pass up to each of their runs.
     pub(super) fn control_before(&mut self, end: SimTime, watcher: &mut dyn Watcher) {
-        while let Some(due) = self.next_look().filter(|due| *due < end) {
+        while let Some(due) = self.next_control_time().filter(|due| *due < end) {
             self.advance(due, watcher);
             if self.controllers.due() != Some(due) {
                 continue;
@@ -125,12 +125,13 @@ impl Cluster {
                 continue;
             }
             self.check_names();
-            let (mut list, mut decisions) = (std::mem::take(&mut self.controllers.list), Vec::new());
+            let mut list = std::mem::take(&mut self.controllers.list);
+            let mut decisions = Vec::new();
             if self.has_failed() {
                 return;
             }
-            for controller in list.iter_mut().filter(|own| own.due() <= due) {
-                controller.looks = due.as_nanos() / controller.every.as_nanos();
+            for controller in list.iter_mut().filter(|controller| controller.due() <= due) {
+                controller.intervals_done = due.as_nanos() / controller.every.as_nanos();
                 decisions.push(controller.decide.call(self));
             }
             self.controllers.list = list;
@@ -138,7 +139,7 @@ impl Cluster {
         }
     }
 
-    /// One client runs them in order, as in an entry of a timeline.
+    /// Lets one client run the commands of a controller in order, as in an entry of a timeline.
     fn send_lines(&mut self, texts: &[String], watcher: &mut dyn Watcher) {
         let mut commands = Vec::new();
         for command in texts.iter().flat_map(|text| PastedText::read(text, true).commands) {
@@ -148,9 +149,10 @@ impl Cluster {
             }
         }
         if !commands.is_empty() {
-            let (at, number) = (self.now(), self.controllers.commands.len() + 1);
-            self.controllers.commands.extend(commands.iter().map(|own| own.id));
-            let lines = commands.iter().map(|own| (own.id, own.line.to_string())).collect();
+            let at = self.now();
+            let number = self.controllers.commands.len() + 1;
+            self.controllers.commands.extend(commands.iter().map(|command| command.id));
+            let lines = commands.iter().map(|command| (command.id, command.line.to_string())).collect();
             self.controllers.sent.push(SentCommands { at, number, commands: lines });
             self.enter(Stimulus::Commands { host: None, commands }, watcher);
         }
@@ -170,12 +172,12 @@ impl Cluster {
     pub(super) fn check_names(&mut self) {
         let first = std::mem::replace(&mut self.controllers.checked, self.controllers.sent.len());
         let sent = self.controllers.sent[first..].iter();
-        for (at, (id, line)) in sent.flat_map(|sent| sent.commands.iter().map(|own| (sent.at, own))) {
+        for (at, (id, line)) in sent.flat_map(|sent| sent.commands.iter().map(|command| (sent.at, command))) {
             let unknown =
                 self.command_details(*id).errors.iter().find(|error| error.kind == ErrorKind::NotFound);
             let has_removals = || {
-                self.objects().services().any(|(_, own)| own.removed)
-                    || self.objects().nodes().any(|(_, own)| own.removed)
+                self.objects().services().any(|(_, service)| service.removed)
+                    || self.objects().nodes().any(|(_, node)| node.removed)
             };
             if let Some(error) = unknown.filter(|_| !has_removals()) {
                 return self.blame_controller(at, line, &error.printed.trim());

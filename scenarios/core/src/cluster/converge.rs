@@ -43,7 +43,8 @@ impl Cluster {
     /// # Errors
     /// If an update is paused, or Swarm has rolled one back since the last call, or `limit` has passed.
     pub fn converge(&mut self, limit: SimDuration) -> Result<SimDuration, NotConverged> {
-        let (start, end) = (self.now(), self.now() + limit);
+        let start = self.now();
+        let end = self.now() + limit;
         let is_over = |swarm: &Cluster| swarm.failed_update().is_some() || swarm.unfinished().is_none();
         let problem = loop {
             _ = self.run_until(is_over, end.since(self.now()));
@@ -52,7 +53,8 @@ impl Cluster {
             }
             let services = self.store().into_iter().flat_map(Store::services);
             let periods = services.filter_map(|service| service.spec.update?.monitor);
-            let (monitor, left) = (periods.fold(DEFAULT_MONITOR, SimDuration::max), end.since(self.now()));
+            let monitor = periods.fold(DEFAULT_MONITOR, SimDuration::max);
+            let left = end.since(self.now());
             if self.run_until(|swarm| swarm.unfinished().is_some(), monitor.min(left)).is_err() {
                 let too_late =
                     format!("the limit of {limit} leaves no time to watch the tasks for {monitor}");
@@ -66,6 +68,7 @@ impl Cluster {
         }
     }
 
+    /// The name and problem of the first service whose update is paused, or was rolled back since the last `converge`.
     fn failed_update(&self) -> Option<(String, String)> {
         self.store()?.services().find_map(|service| {
             let status = service.update_status.as_ref()?;
@@ -80,19 +83,20 @@ impl Cluster {
         })
     }
 
-    /// Adds the error of a task that waits, or else that of the newest one that has failed. `is_current` leaves out those of other specs.
-    fn with_error(&self, state: &str, service: &Service, is_current: bool) -> String {
+    /// `state`, followed by the error of a pending task, or else of the newest failed task. With `current_spec_only`, failed
+    /// tasks of other specs are ignored.
+    fn with_error(&self, state: &str, service: &Service, current_spec_only: bool) -> String {
         let waits = |task: &Task| {
             task.status.state == TaskState::Pending && task.desired_state <= TaskState::Complete
         };
         let has_failed = |task: &Task| {
             matches!(task.status.state, TaskState::Failed | TaskState::Rejected)
-                && (!is_current || task.spec == service.spec.task)
+                && (!current_spec_only || task.spec == service.spec.task)
         };
-        let telling = self
+        let tasks_with_error = self
             .stored_tasks(service.name())
             .filter(|task| !task.status.err.is_empty() && (waits(task) || has_failed(task)));
-        let task = telling.max_by_key(|task| (waits(task), task.id));
+        let task = tasks_with_error.max_by_key(|task| (waits(task), task.id));
         task.map_or_else(|| state.to_owned(), |task| format!("{state}: {}", task.status.err))
     }
 
@@ -103,7 +107,8 @@ impl Cluster {
         };
         let statuses = self.service_statuses();
         let problem = |service: &Service| {
-            let (status, tasks) = (statuses.get(service.name())?, || store.tasks_of_service(service.id));
+            let status = statuses.get(service.name())?;
+            let tasks = || store.tasks_of_service(service.id);
             let unfinished = || {
                 tasks().filter(|task| {
                     task.desired_state <= TaskState::Complete && !task.status.state.is_terminal()

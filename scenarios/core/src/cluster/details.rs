@@ -58,9 +58,13 @@ impl Deref for TaskDetails {
 }
 
 fn reserved_by(task: &Task) -> Resources {
-    let own =
+    let reservations =
         task.spec.resources.as_ref().and_then(|resources| resources.reservations.clone()).unwrap_or_default();
-    Resources { nano_cpus: own.nano_cpus, memory_bytes: own.memory_bytes, generic: own.generic }
+    Resources {
+        nano_cpus: reservations.nano_cpus,
+        memory_bytes: reservations.memory_bytes,
+        generic: reservations.generic,
+    }
 }
 
 impl Cluster {
@@ -69,18 +73,22 @@ impl Cluster {
     pub fn node_details(&self) -> Vec<NodeDetails> {
         let listings = self.simulation.view().node_listings();
         let details = listings.iter().zip(self.nodes()).map(|(listing, status)| {
-            let (node, mut reserved) = (&listing.node, Resources::default());
+            let node = &listing.node;
+            let mut reserved = Resources::default();
             let tasks = self.store().into_iter().flat_map(|store| store.tasks_of_node(node.id));
             for task in
                 tasks.filter(|task| (TaskState::Assigned..=TaskState::Running).contains(&task.status.state))
             {
-                let own = reserved_by(task);
-                reserved.nano_cpus += own.nano_cpus;
-                reserved.memory_bytes += own.memory_bytes;
+                let reservations = reserved_by(task);
+                reserved.nano_cpus += reservations.nano_cpus;
+                reserved.memory_bytes += reservations.memory_bytes;
                 reserved.generic.extend_from_slice(&task.assigned_generic);
             }
-            let capacity =
-                node.description.as_ref().and_then(|own| own.resources.clone()).unwrap_or_default();
+            let capacity = node
+                .description
+                .as_ref()
+                .and_then(|description| description.resources.clone())
+                .unwrap_or_default();
             NodeDetails { status, labels: node.spec.annotations.labels.clone(), capacity, reserved }
         });
         details.collect()
@@ -92,7 +100,7 @@ impl Cluster {
         let is_per_node = |task: &Task| {
             task.service
                 .and_then(|id| self.objects().service(id))
-                .is_some_and(|own| matches!(own.mode, ServiceMode::Global | ServiceMode::GlobalJob))
+                .is_some_and(|entry| matches!(entry.mode, ServiceMode::Global | ServiceMode::GlobalJob))
         };
         let details = self.stored_tasks(service).map(|task| TaskDetails {
             status: self.task_status(task),

@@ -66,21 +66,23 @@ impl Cluster {
     }
 
     /// Partitions two hosts: no messages pass between them until [`Cluster::heal`]. The second can be `all`, for all others.
-    pub fn cut(&mut self, one: &str, other: &str) {
-        for (from, to) in self.links(one, other) {
+    pub fn cut(&mut self, host: &str, other: &str) {
+        for (from, to) in self.links(host, other) {
             self.inject(Fault::Cut { from, to, one_way: false });
         }
     }
 
     /// The link between two hosts works as usual again. The second can be `all`.
-    pub fn heal(&mut self, one: &str, other: &str) {
-        for (from, to) in self.links(one, other) {
+    pub fn heal(&mut self, host: &str, other: &str) {
+        for (from, to) in self.links(host, other) {
             self.inject(Fault::Heal { from, to, one_way: false });
         }
     }
 
-    fn links(&self, one: &str, other: &str) -> Vec<(Place, Place)> {
-        let (from, hosts) = (self.host(one), &self.simulation.view().setup().hosts);
+    /// The links from `host` to `other`, which is the name of a host or `all`.
+    fn links(&self, host: &str, other: &str) -> Vec<(Place, Place)> {
+        let from = self.host(host);
+        let hosts = &self.simulation.view().setup().hosts;
         let others = if other == "all" {
             hosts.ids().filter(|id| *id != from).collect()
         } else {
@@ -113,12 +115,12 @@ impl Cluster {
         Ok(self.faults_in(text)?.into_iter().filter_map(plain_fault).collect())
     }
 
-    /// The same with all its faults.
+    /// Like [`Cluster::parse_fault`], including the extended faults.
     pub(crate) fn faults_in(&self, text: &str) -> Result<Vec<FaultKind>, ScenarioErrors> {
         Ok(resolve::fault(text, self.simulation.view().setup())?.faults)
     }
 
-    /// The same as [`Cluster::fault`] after some time, for example while a command waits for its answer.
+    /// Like [`Cluster::fault`], after `span` has passed, for example while a command waits for its answer.
     ///
     /// # Errors
     /// If the text is wrong.
@@ -126,9 +128,9 @@ impl Cluster {
         let ResolvedFaults { faults, lasts } = resolve::fault(text, self.simulation.view().setup())?;
         for fault in faults {
             let beginning = fault_in(&mut self.simulation, fault);
-            let of = self.schedule(span, beginning);
-            if let Some((lasts, end)) =
-                lasts.and_then(|lasts| Some((lasts, end_in(&mut self.simulation, of)?)))
+            let entry_index = self.schedule(span, beginning);
+            if let Some(lasts) = lasts
+                && let Some(end) = end_in(&mut self.simulation, entry_index)
             {
                 self.schedule(span + lasts, end);
             }
@@ -141,7 +143,7 @@ impl Cluster {
         self.stimulate(Stimulus::Fault(Arc::new(fault)));
     }
 
-    /// The same after some time.
+    /// Like [`Cluster::inject`], after `span` has passed.
     pub fn inject_after(&mut self, span: SimDuration, fault: Fault) {
         self.schedule(span, Stimulus::Fault(Arc::new(fault)));
     }

@@ -11,7 +11,7 @@ use sim_core::policy::SharedPolicy;
 use sim_core::record::Keep;
 
 use super::controller::{ARE_VALID, Controller, SentCommands};
-use super::invariant::{Invariant, Tense};
+use super::invariant::{ClaimKind, Invariant};
 use super::{Claim, Cluster, InvariantFailure, QueryError};
 use crate::scenario::{Judgement, Verdict};
 
@@ -88,7 +88,7 @@ impl Harness {
         name: &str,
         check: impl FnMut(&Cluster) -> Result<(), E> + Clone + Send + Sync + 'static,
     ) -> Self {
-        self.invariants.push(Invariant::new(name, Tense::Always, check));
+        self.invariants.push(Invariant::new(name, ClaimKind::Always, check));
         self
     }
 
@@ -99,7 +99,7 @@ impl Harness {
         name: &str,
         claim: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
     ) -> Self {
-        self.invariants.push(Invariant::new(name, Tense::Always, claim));
+        self.invariants.push(Invariant::new(name, ClaimKind::Always, claim));
         self
     }
 
@@ -112,7 +112,7 @@ impl Harness {
         within: SimDuration,
         claim: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
     ) -> Self {
-        self.invariants.push(Invariant::new(name, Tense::Eventually(within, None), claim));
+        self.invariants.push(Invariant::new(name, ClaimKind::Eventually(within, None), claim));
         self
     }
 
@@ -124,7 +124,7 @@ impl Harness {
         name: &str,
         claim: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
     ) -> Self {
-        self.invariants.push(Invariant::new(name, Tense::Sometimes, claim));
+        self.invariants.push(Invariant::new(name, ClaimKind::Sometimes, claim));
         self
     }
 
@@ -217,13 +217,14 @@ impl Trial {
         let judgements = cluster.try_run(|cluster| {
             let judgements = run(cluster);
             cluster.check_names();
+            // Claims that must hold eventually may need time beyond the end. A fork leaves the cluster at the end.
             let mut later = cluster.fork();
             later.await_deadlines();
             sent = later.controllers.sent;
             judgements
         });
         let missed: BTreeSet<String> =
-            cluster.missed.take().and_then(|own| Some(own.lock().ok()?.clone())).unwrap_or_default();
+            cluster.missed.take().and_then(|names| Some(names.lock().ok()?.clone())).unwrap_or_default();
         let unknown = missed
             .into_iter()
             .filter_map(|name| cluster.find_past_service(&name).err().map(|error| (name, error)));
@@ -232,7 +233,7 @@ impl Trial {
                 && service.strip_prefix("app-").is_some_and(|number| number.parse::<u32>().is_ok())
         };
         let (absent, unknown): (Vec<_>, Vec<_>) = unknown.partition(|(service, _)| could_exist(service));
-        let idle = |what| {
+        let ends_before = |what| {
             Some(RunFailure::NothingToCheck(format!("the run ends at {}, before {what}", cluster.now())))
         };
         let failure = match (unknown.into_iter().next(), judgements) {
@@ -247,25 +248,26 @@ impl Trial {
                 }
                 Some(RunFailure::Invariant(broken))
             }
-            _ if cluster.invariants.begin > cluster.now() => idle("the claims begin"),
-            _ if cluster.controllers.has_idle_one() => idle("a controller first looks"),
+            _ if cluster.invariants.begin > cluster.now() => ends_before("the claims begin"),
+            _ if cluster.controllers.any_never_ran() => ends_before("a controller first looks"),
             (None, Ok(mut judgements)) => {
                 judgements.retain(|judgement| judgement.verdict == Verdict::Failed);
                 (!judgements.is_empty()).then_some(RunFailure::Expectations(judgements))
             }
         };
-        let (reached, entries) =
-            (cluster.invariants.reached().collect(), sent.iter().map(SentCommands::entry).collect());
+        let reached = cluster.invariants.reached().collect();
+        let entries = sent.iter().map(SentCommands::entry).collect();
         Trial { cluster, failure, reached, absent, entries }
     }
 
-    /// When another run of the same scenario has begun to differ.
-    pub(crate) fn parting(&self, other: &Trial) -> Option<SimTime> {
-        let [own, other] = [self, other].map(|trial| &trial.cluster);
-        (own.simulation.trace_hash() != other.simulation.trace_hash()).then(|| {
-            let first = own.facts().iter().zip(other.facts()).find(|(one, other)| one != other);
-            first.map_or(own.now(), |(one, other)| one.time.min(other.time))
-        })
+    /// The time from which another run of the same scenario differs. `None` if their traces are equal.
+    pub(crate) fn diverges_at(&self, other: &Trial) -> Option<SimTime> {
+        let (first, second) = (&self.cluster, &other.cluster);
+        if first.simulation.trace_hash() == second.simulation.trace_hash() {
+            return None;
+        }
+        let mismatch = first.facts().iter().zip(second.facts()).find(|(left, right)| left != right);
+        Some(mismatch.map_or(first.now(), |(left, right)| left.time.min(right.time)))
     }
 }
 

@@ -80,14 +80,14 @@ impl<E: fmt::Display> Claim for Result<(), E> {
 
 /// When a claim must hold, and what is known so far.
 #[derive(Clone)]
-pub(super) enum Tense {
+pub(super) enum ClaimKind {
     Always,
-    /// Within this time.
+    /// Within this time after it has become false. The second field is set while it is false.
     Eventually(SimDuration, Option<Unmet>),
     Sometimes,
 }
 
-/// A time in which a claim does not hold.
+/// A period in which an `eventually` claim does not hold.
 #[derive(Clone)]
 pub(super) struct Unmet {
     since: SimTime,
@@ -97,11 +97,19 @@ pub(super) struct Unmet {
     facts: Option<Range<usize>>,
 }
 
+/// When and how a claim has failed.
+struct Violation {
+    time: SimTime,
+    message: String,
+    /// The indices of the facts of the event that made the claim false. `None` if no event is to blame.
+    facts: Option<Range<usize>>,
+}
+
 /// A named check.
 #[derive(Clone)]
 pub(super) struct Invariant {
     name: String,
-    tense: Tense,
+    kind: ClaimKind,
     has_held: bool,
     check: Closure<Result<(), String>>,
 }
@@ -109,47 +117,42 @@ pub(super) struct Invariant {
 impl Invariant {
     pub(super) fn new<C: Claim>(
         name: &str,
-        tense: Tense,
+        kind: ClaimKind,
         mut check: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
     ) -> Self {
         Invariant {
             name: name.to_owned(),
-            tense,
+            kind,
             has_held: false,
             check: Closure::new(move |cluster| check(cluster).into_result()),
         }
     }
 
-    /// When and how it has failed, if it has, and the facts that made it false, unless it has never held. `facts` are those of the present event.
-    fn look(
-        &mut self,
-        cluster: &Cluster,
-        facts: Range<usize>,
-    ) -> Option<(SimTime, String, Option<Range<usize>>)> {
+    /// Evaluates the claim after an event, whose facts have the indices `facts`. Returns the violation if it has failed.
+    fn evaluate(&mut self, cluster: &Cluster, facts: Range<usize>) -> Option<Violation> {
         let now = cluster.now();
-        // What has made it false can lie before the first look.
-        let is_from_start = cluster.invariants.begin == SimTime::ZERO && matches!(self.tense, Tense::Always);
+        // If the claim has never held, its cause can lie before the first check, so this event is not blamed.
+        let is_from_start =
+            cluster.invariants.begin == SimTime::ZERO && matches!(self.kind, ClaimKind::Always);
         let facts = (self.has_held || is_from_start).then_some(facts);
         let has_held = self.has_held;
         let mut check = || self.check.call(cluster).map(|()| self.has_held = true).err();
-        match &mut self.tense {
-            Tense::Always => return check().map(|message| (now, message, facts)),
-            Tense::Sometimes if has_held => {}
-            Tense::Sometimes => _ = check(),
-            Tense::Eventually(within, unmet) => {
+        match &mut self.kind {
+            ClaimKind::Always => return check().map(|message| Violation { time: now, message, facts }),
+            ClaimKind::Sometimes if has_held => {}
+            ClaimKind::Sometimes => _ = check(),
+            ClaimKind::Eventually(within, unmet) => {
                 // Nothing has changed between the last event and this one.
                 if let Some(Unmet { since, deadline, message, facts: first }) =
-                    unmet.as_mut().filter(|own| own.deadline < now)
+                    unmet.as_mut().filter(|period| period.deadline < now)
                 {
-                    *deadline = cluster.put_off(*deadline, *within);
+                    *deadline = cluster.extended_deadline(*deadline, *within);
                     if *deadline < now {
                         let last =
                             if message.is_empty() { String::new() } else { format!("; at last, {message}") };
-                        return Some((
-                            *deadline,
-                            format!("it has been false since {since}, for more than {within}{last}"),
-                            first.clone(),
-                        ));
+                        let message =
+                            format!("it has been false since {since}, for more than {within}{last}");
+                        return Some(Violation { time: *deadline, message, facts: first.clone() });
                     }
                 }
                 let before = unmet.take();
@@ -164,7 +167,7 @@ impl Invariant {
 
     /// The time by which it must hold again, if it has been false ever since `time`.
     fn deadline(&self, time: SimTime) -> Option<SimTime> {
-        let Tense::Eventually(_, Some(unmet)) = &self.tense else { return None };
+        let ClaimKind::Eventually(_, Some(unmet)) = &self.kind else { return None };
         (unmet.since <= time).then_some(unmet.deadline)
     }
 }
@@ -190,8 +193,8 @@ impl Invariants {
     pub(super) fn reached(&self) -> impl Iterator<Item = (String, bool)> {
         self.list
             .iter()
-            .filter(|own| matches!(own.tense, Tense::Sometimes))
-            .map(|own| (own.name.clone(), own.has_held))
+            .filter(|invariant| matches!(invariant.kind, ClaimKind::Sometimes))
+            .map(|invariant| (invariant.name.clone(), invariant.has_held))
     }
 }
 
@@ -209,7 +212,7 @@ impl Cluster {
         name: &str,
         check: impl FnMut(&Cluster) -> Result<(), E> + Clone + Send + Sync + 'static,
     ) {
-        self.invariants.list.push(Invariant::new(name, Tense::Always, check));
+        self.invariants.list.push(Invariant::new(name, ClaimKind::Always, check));
         self.run_for(SimDuration::ZERO);
     }
 
@@ -232,12 +235,14 @@ impl Cluster {
             return;
         }
         let mut list = std::mem::take(&mut self.invariants.list);
-        let look =
-            |own: &mut Invariant| Some((own.look(self, facts_before..self.facts().len())?, own.name.clone()));
-        let broken = list.iter_mut().find_map(look);
+        let new_facts = facts_before..self.facts().len();
+        let broken = list.iter_mut().find_map(|invariant| {
+            let violation = invariant.evaluate(self, new_facts.clone())?;
+            Some((violation, invariant.name.clone()))
+        });
         self.invariants.list = list;
-        if let Some(((time, message, facts), invariant)) = broken {
-            let causes = facts.map_or_else(|| self.without_cause(time), |facts| self.causes(facts));
+        if let Some((Violation { time, message, facts }, invariant)) = broken {
+            let causes = facts.map_or_else(|| self.never_held_text(time), |facts| self.causes(facts));
             self.fail(invariant, time, message, causes);
         }
     }
@@ -247,8 +252,10 @@ impl Cluster {
         self.invariants.catcher.upgrade().is_some_and(|failure| failure.get().is_some())
     }
 
+    /// Hands a failure to the enclosing call of [`Cluster::try_run`], or panics if there is none.
     pub(super) fn fail(&self, invariant: String, time: SimTime, message: String, causes: String) {
-        let (seed, sent) = (self.simulation.view().seed(), &self.controllers.sent);
+        let seed = self.simulation.view().seed();
+        let sent = &self.controllers.sent;
         let controller_commands = sent.iter().map(SentCommands::line).collect();
         let failure = InvariantFailure { invariant, message, time, seed, causes, controller_commands };
         match self.invariants.catcher.upgrade() {
@@ -257,8 +264,8 @@ impl Cluster {
         }
     }
 
-    /// Each command, fault or repair before a deadline gives the cluster its time again. Those of controllers do not.
-    fn put_off(&self, deadline: SimTime, within: SimDuration) -> SimTime {
+    /// The deadline, moved to `within` after each command, fault or repair that precedes it. Controllers do not move it.
+    fn extended_deadline(&self, deadline: SimTime, within: SimDuration) -> SimTime {
         let outside = self.simulation.view().setup().timeline.iter().filter(|entry| {
             !matches!(entry.stimulus, Stimulus::Traffic(_)) && !self.controllers.has_sent(&entry.stimulus)
         });
@@ -272,15 +279,15 @@ impl Cluster {
     pub(super) fn await_deadlines(&mut self) {
         let end = self.now();
         loop {
-            self.invariants.list.retain(|own| own.deadline(end).is_some());
-            let next = self.invariants.list.iter().filter_map(|own| own.deadline(end)).min();
+            self.invariants.list.retain(|invariant| invariant.deadline(end).is_some());
+            let next = self.invariants.list.iter().filter_map(|invariant| invariant.deadline(end)).min();
             let Some(deadline) = next.filter(|_| !self.has_failed()) else { return };
             self.next_instant(deadline.max(self.now()) + SimDuration::from_nanos(1));
         }
     }
 
-    /// No event is to blame for what has never held. What docker would still wait for may be.
-    fn without_cause(&self, time: SimTime) -> String {
+    /// Stands in for the causes of a claim that has never held: says which service has not converged, if any.
+    fn never_held_text(&self, time: SimTime) -> String {
         let state = self.unfinished().map_or("all services run".to_owned(), |(service, problem)| {
             format!("{service} {problem}").trim_start().to_owned()
         });

@@ -83,7 +83,7 @@ impl Cluster {
         self.try_why_with(name, &self.info(), |_, _| None)
     }
 
-    /// The same with the command names of a scenario. To say why a task got its node, it repeats the time in which the
+    /// Like [`Cluster::try_why`], with the command names of a scenario. To say why a task got its node, it repeats the time in which the
     /// task waited for one. `replay` returns a copy of this cluster at the end of a span of time, having passed it to the
     /// given function at the start of the span.
     ///
@@ -99,7 +99,7 @@ impl Cluster {
         self.try_why_in(name, scenario, Locale::ENGLISH, replay)
     }
 
-    /// The same in a language.
+    /// Like [`Cluster::try_why_with`], in the language of `locale`.
     ///
     /// # Errors
     /// If nothing has this name.
@@ -139,8 +139,10 @@ impl Cluster {
     /// # Errors
     /// If no task has had this name, or if there is no decision to show.
     pub fn explain(&self, task: &str) -> Result<String, QueryError> {
-        let (id, simulation) = (self.find_task(task)?, &self.simulation);
-        let (name, name_of) = (self.objects().task_name(id), |node| self.objects().node_name(node));
+        let id = self.find_task(task)?;
+        let simulation = &self.simulation;
+        let name = self.objects().task_name(id);
+        let name_of = |node| self.objects().node_name(node);
         let of_swarmkit = simulation.explanations().iter().rfind(|decision| decision.task == id);
         let of_policy = simulation.policy_explanations().iter().rfind(|decision| decision.task == id);
         let recorded = of_swarmkit.map(|decision| decision.text_about(&name, name_of));
@@ -148,7 +150,8 @@ impl Cluster {
         {
             return Ok(text);
         }
-        let (view, now) = (simulation.view(), self.now());
+        let view = simulation.view();
+        let now = self.now();
         let text = view.explain_now(id, now).map(|decision| decision.text_about(&name, name_of));
         let text = text
             .or_else(|| view.explain_policy_now(id, now).map(|decision| decision.text_about(&name, name_of)));
@@ -206,7 +209,7 @@ impl Cluster {
     /// Succeeds if a service has had this name.
     pub(super) fn find_past_service(&self, name: &str) -> Result<(), QueryError> {
         let known = || self.objects().services().map(|(_, service)| service.name.as_str());
-        if known().any(|own| own == name) {
+        if known().any(|known_name| known_name == name) {
             Ok(())
         } else {
             Err(QueryError::unknown("service", name, known()))
@@ -214,7 +217,7 @@ impl Cluster {
     }
 
     /// Lets a harness know that a service was asked for in vain.
-    pub(super) fn miss(&self, name: &str) {
+    pub(super) fn record_missing_service(&self, name: &str) {
         if let Some(mut missed) = self.missed.as_ref().and_then(|missed| missed.lock().ok())
             && !missed.contains(name)
         {

@@ -100,7 +100,7 @@ impl Cluster {
     #[must_use]
     pub fn service(&self, name: &str) -> ServiceStatus {
         self.status_of(name).unwrap_or_else(|| {
-            self.miss(name);
+            self.record_missing_service(name);
             ServiceStatus::default()
         })
     }
@@ -113,10 +113,11 @@ impl Cluster {
         Some(self.status(id, service, tasks.filter(|(id, task)| self.runs(*id, task)).count() as u64))
     }
 
-    /// The same for all services, by name. It takes as long as [`Cluster::service`] takes for one.
+    /// The states of all services, by name. It takes as long as [`Cluster::service`] takes for one.
     #[must_use]
     pub fn service_statuses(&self) -> BTreeMap<&str, ServiceStatus> {
-        let (objects, mut running) = (self.objects(), BTreeMap::new());
+        let objects = self.objects();
+        let mut running = BTreeMap::new();
         for (_, task) in objects.tasks().filter(|(id, task)| self.runs(*id, task)) {
             *running.entry(task.service).or_default() += 1;
         }
@@ -125,6 +126,7 @@ impl Cluster {
         services.map(|(id, service)| (service.name.as_str(), self.status(id, service, count(id)))).collect()
     }
 
+    /// True if the managers want and list the task as running, and its container really runs.
     fn runs(&self, id: TaskId, task: &TaskEntry) -> bool {
         let host = || Some(self.objects().node(task.node?)?.host);
         !task.removed
@@ -160,7 +162,7 @@ impl Cluster {
     pub(super) fn stored_tasks<'a>(&'a self, name: &str) -> impl Iterator<Item = &'a Task> + use<'a> {
         let found = self.store().and_then(|store| Some((store, store.service_by_name(name)?.id)));
         if found.is_none() {
-            self.miss(name);
+            self.record_missing_service(name);
         }
         found.into_iter().flat_map(|(store, id)| store.tasks_of_service(id)).map(|task| &**task)
     }

@@ -5,7 +5,7 @@ use reports::locale::Locale;
 use sim_core::model::Setup;
 use sim_core::model::setup::TimelineEntry;
 
-use super::progress::{Judged, Progress};
+use super::progress::{JudgingWatcher, RunState};
 use super::{NoRunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
 
@@ -62,30 +62,30 @@ fn differ_only_in_timeline(left: &Scenario, right: &Scenario) -> bool {
 }
 
 impl Alike<'_> {
-    /// Runs all of them with a seed. Each outcome is that of [`run`](super::run), and comes with the index of its scenario.
+    /// Runs all scenarios with a seed. `finished` gets the index of each, and the outcome that [`run`](super::run) would give.
     pub fn run(&self, seed: u64, finished: &mut dyn FnMut(usize, &RunOutcome)) {
         self.run_from(self.start(seed), finished);
     }
 
-    /// The same without [`RunOutcome::state_hashes`], which saves a sixth of a small run.
+    /// Like [`Alike::run`], without [`RunOutcome::state_hashes`], which saves a sixth of a small run.
     #[doc(hidden)]
     pub fn run_without_state_hashes(&self, seed: u64, finished: &mut dyn FnMut(usize, &RunOutcome)) {
         self.run_from(self.start(seed).without_state_hashes(), finished);
     }
 
-    fn start(&self, seed: u64) -> Progress<'_> {
+    fn start(&self, seed: u64) -> RunState<'_> {
         let (_, first) = self.scenarios[0];
         let setup = match self.scenarios[..] {
             [(_, only)] => only.setup.clone(),
             _ => Setup { timeline: Vec::new(), ..first.setup.clone() },
         };
-        Progress::new(first, Arc::new(setup), seed, RunOptions::default())
+        RunState::new(first, Arc::new(setup), seed, RunOptions::default())
     }
 
-    fn run_from(&self, past: Progress<'_>, finished: &mut dyn FnMut(usize, &RunOutcome)) {
+    fn run_from(&self, state: RunState<'_>, finished: &mut dyn FnMut(usize, &RunOutcome)) {
         match self.scenarios[..] {
-            [(index, _)] => end(past, &[index], finished),
-            _ => branch(past, self.scenarios.clone(), 0, finished),
+            [(index, _)] => finish_group(state, &[index], finished),
+            _ => branch(state, self.scenarios.clone(), 0, finished),
         }
     }
 }
@@ -93,7 +93,7 @@ impl Alike<'_> {
 /// Continues scenarios that were the same up to an entry of their timelines, and forks the run where they differ. The
 /// largest group goes on in the loop, so the depth of the recursion is logarithmic in the number of scenarios.
 fn branch(
-    mut past: Progress<'_>,
+    mut state: RunState<'_>,
     mut scenarios: Vec<Indexed<'_>>,
     mut entry: usize,
     finished: &mut dyn FnMut(usize, &RunOutcome),
@@ -102,41 +102,42 @@ fn branch(
         let times = scenarios.iter().filter_map(|(_, scenario)| Some(scenario.setup.timeline.get(entry)?.at));
         let Some(time) = times.min() else {
             let indices: Vec<usize> = scenarios.iter().map(|(index, _)| *index).collect();
-            return end(past, &indices, finished);
+            return finish_group(state, &indices, finished);
         };
-        past.reach(time, &mut NoRunObserver);
+        state.reach(time, &mut NoRunObserver);
         // The scenarios grouped by their entry at this time; None for those that have none.
         let mut groups: Vec<(Option<&TimelineEntry>, Vec<Indexed<'_>>)> = Vec::new();
         for (index, scenario) in scenarios {
-            let now = scenario.setup.timeline.get(entry).filter(|entry| entry.at == time);
-            match groups.iter_mut().find(|(known, _)| *known == now) {
+            let next_entry = scenario.setup.timeline.get(entry).filter(|entry| entry.at == time);
+            match groups.iter_mut().find(|(known, _)| *known == next_entry) {
                 Some((_, group)) => group.push((index, scenario)),
-                None => groups.push((now, vec![(index, scenario)])),
+                None => groups.push((next_entry, vec![(index, scenario)])),
             }
         }
         let largest = (0..groups.len()).max_by_key(|index| groups[*index].1.len()).unwrap_or(0);
         let (next_of_largest, largest) = groups.swap_remove(largest);
-        for (now, group) in groups {
-            let mut fork = past.clone();
-            let entered = enter(&mut fork, now);
+        for (next_entry, group) in groups {
+            let mut fork = state.clone();
+            let entered = apply_entry(&mut fork, next_entry);
             branch(fork, group, entry + entered, finished);
         }
-        entry += enter(&mut past, next_of_largest);
+        entry += apply_entry(&mut state, next_of_largest);
         scenarios = largest;
     }
 }
 
 /// Applies an entry of the timeline, if there is one. Returns the number of applied entries.
-fn enter(past: &mut Progress<'_>, entry: Option<&TimelineEntry>) -> usize {
+fn apply_entry(state: &mut RunState<'_>, entry: Option<&TimelineEntry>) -> usize {
     let Some(entry) = entry else { return 0 };
-    let Progress { cluster, judge, .. } = past;
-    cluster.enter(entry.stimulus.clone(), &mut Judged { judge, observer: &mut NoRunObserver });
+    let RunState { cluster, judge, .. } = state;
+    cluster.enter(entry.stimulus.clone(), &mut JudgingWatcher { judge, observer: &mut NoRunObserver });
     1
 }
 
-fn end(mut past: Progress<'_>, indices: &[usize], finished: &mut dyn FnMut(usize, &RunOutcome)) {
-    past.run_to_end(&mut NoRunObserver);
-    let outcome = past.finish(Locale::ENGLISH);
+/// Runs to the end, and reports the outcome for each of `indices`, whose scenarios have equal timelines.
+fn finish_group(mut state: RunState<'_>, indices: &[usize], finished: &mut dyn FnMut(usize, &RunOutcome)) {
+    state.run_to_end(&mut NoRunObserver);
+    let outcome = state.finish(Locale::ENGLISH);
     indices.iter().for_each(|index| finished(*index, &outcome));
 }
 

@@ -56,7 +56,7 @@ impl Observation {
         Observation { holds, seen, unmet: Vec::new(), undecided: false, first_unmet: None }
     }
 
-    /// The same while a command has not ended.
+    /// A provisional result, for a command that has not ended.
     fn undecided(holds: bool, seen: Words) -> Self {
         Observation { undecided: true, ..Observation::new(holds, seen) }
     }
@@ -93,8 +93,8 @@ impl Check {
                 value = value.clone()
             )
         });
-        let alone = (!holds).then(|| value.say(Locale::ENGLISH));
-        Check { seen: words!("seen-property", name, value), mismatch, value: alone }
+        let unmet_value = (!holds).then(|| value.say(Locale::ENGLISH));
+        Check { seen: words!("seen-property", name, value), mismatch, value: unmet_value }
     }
 
     /// Compares a property that must have one value. `name` is the key of its name, and `say` puts a value into words.
@@ -174,9 +174,10 @@ fn touched_service(name: &str, objects: &ObjectIndex) -> bool {
 
 /// Checks all conditions of an expectation.
 pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>) -> Observation {
-    let (objects, extended) = (context.objects, expectation.extended_conditions());
+    let objects = context.objects;
+    let extended = expectation.extended_conditions();
     // A subject has at most one count for its extended conditions.
-    let counted = |count: u64| {
+    let check_extended = |count: u64| {
         extended.iter().map(move |condition| match condition {
             ExtendedCondition::Data(condition) => {
                 let ExpectationSubject::Service { name, .. } = &expectation.subject else {
@@ -193,29 +194,29 @@ pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>)
         ExpectationSubject::Service { name, conditions } => {
             // Containers outlive their service, and the name may have been given to another one since.
             let namesakes = objects.services().filter(|(_, service)| service.name == *name);
-            let alive = counted(namesakes.map(|(id, _)| objects.alive_of_service(id)).sum());
+            let alive = check_extended(namesakes.map(|(id, _)| objects.alive_of_service(id)).sum());
             match service(name, objects) {
-                None if conditions.is_empty() && !extended.is_empty() => all(alive),
+                None if conditions.is_empty() && !extended.is_empty() => combine(alive),
                 None => Observation::new(false, words!("seen-no-service", name = &**name)),
                 Some((id, entry)) => {
-                    let check = |condition| service_condition(condition, id, entry, context);
-                    all(conditions.iter().map(check).chain(alive))
+                    let check = |condition| check_service(condition, id, entry, context);
+                    combine(conditions.iter().map(check).chain(alive))
                 }
             }
         }
         ExpectationSubject::Node { host, number, conditions } => {
             let node = node(*host, *number, objects);
-            let checks = conditions.iter().map(|condition| node_condition(condition, node, context));
-            all(checks.chain(counted(objects.alive_on_host(*host))))
+            let checks = conditions.iter().map(|condition| check_node(condition, node, context));
+            combine(checks.chain(check_extended(objects.alive_on_host(*host))))
         }
         ExpectationSubject::Task { task, conditions } => match newest_task(task, context) {
             None => Observation::new(false, words!("seen-no-task")),
-            Some(task) => all(conditions.iter().map(|condition| task_condition(condition, &task, context))),
+            Some(task) => combine(conditions.iter().map(|condition| check_task(condition, &task, context))),
         },
         ExpectationSubject::Cluster { conditions } => {
-            all(conditions.iter().map(|condition| cluster_condition(condition, context)))
+            combine(conditions.iter().map(|condition| check_cluster(condition, context)))
         }
-        ExpectationSubject::Command { commands, outcome, .. } => command(commands, outcome, context),
+        ExpectationSubject::Command { commands, outcome, .. } => observe_commands(commands, outcome, context),
         ExpectationSubject::Traffic { traffic, over, conditions, .. } => {
             let (_, tally) = context
                 .view
@@ -223,15 +224,17 @@ pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>)
                 .find(|(id, _)| id == traffic)
                 .expect("traffic has a tally from the start");
             let counts = over.map_or(*tally.total(), |(from, to)| tally.between(from, to));
-            let checks = conditions.iter().map(|condition| traffic_condition(condition, &counts, tally));
-            all(checks.chain(counted(counts.late())))
+            let checks = conditions.iter().map(|condition| check_traffic(condition, &counts, tally));
+            combine(checks.chain(check_extended(counts.late())))
         }
     }
 }
 
 /// Combines conditions: all must hold, and the observed value of each is shown.
-fn all(checks: impl Iterator<Item = Check>) -> Observation {
-    let (mut seen, mut unmet, mut first_unmet) = (Vec::new(), Vec::new(), None);
+fn combine(checks: impl Iterator<Item = Check>) -> Observation {
+    let mut seen = Vec::new();
+    let mut unmet = Vec::new();
+    let mut first_unmet = None;
     for (index, check) in checks.enumerate() {
         first_unmet = first_unmet.or(check.value.map(|value| (index, value)));
         seen.push(check.seen);
@@ -252,7 +255,7 @@ fn service<'a>(name: &str, objects: &'a ObjectIndex) -> Option<(ServiceId, &'a S
     objects.services().filter(|(_, service)| service.name == name && !service.removed).last()
 }
 
-fn service_condition(
+fn check_service(
     condition: &ServiceCondition,
     id: ServiceId,
     entry: &ServiceEntry,
@@ -291,7 +294,7 @@ fn node(host: HostId, number: Option<u32>, objects: &ObjectIndex) -> Option<(Nod
     objects.node(id).filter(|node| !node.removed).map(|node| (id, node))
 }
 
-fn node_condition(
+fn check_node(
     condition: &NodeCondition,
     node: Option<(NodeId, &NodeEntry)>,
     context: &ConditionContext<'_>,
@@ -329,7 +332,7 @@ fn newest_task(name: &TaskName, context: &ConditionContext<'_>) -> Option<Arc<Ta
     task.cloned()
 }
 
-fn task_condition(condition: &TaskCondition, task: &Task, context: &ConditionContext<'_>) -> Check {
+fn check_task(condition: &TaskCondition, task: &Task, context: &ConditionContext<'_>) -> Check {
     let say = |state: TaskState| pretty(state.name());
     match condition {
         TaskCondition::State(wanted) => Check::equal("property-state", *wanted, task.status.state, say),
@@ -360,10 +363,11 @@ fn task_condition(condition: &TaskCondition, task: &Task, context: &ConditionCon
     }
 }
 
-fn cluster_condition(condition: &ClusterCondition, context: &ConditionContext<'_>) -> Check {
+fn check_cluster(condition: &ClusterCondition, context: &ConditionContext<'_>) -> Check {
     match condition {
         ClusterCondition::Leader(hosts) => {
-            let (leader, names) = (context.view.leader(), context.objects.names());
+            let leader = context.view.leader();
+            let names = context.objects.names();
             let holds = leader.map_or(hosts.is_empty(), |leader| hosts.contains(&leader));
             let expected = || if hosts.is_empty() { words!("seen-none") } else { text::any_of(hosts, names) };
             Check::property(
@@ -377,7 +381,7 @@ fn cluster_condition(condition: &ClusterCondition, context: &ConditionContext<'_
     }
 }
 
-fn traffic_condition(condition: &TrafficCondition, counts: &Counts, tally: &Tally) -> Check {
+fn check_traffic(condition: &TrafficCondition, counts: &Counts, tally: &Tally) -> Check {
     match condition {
         TrafficCondition::Count(count, bounds) => {
             let (noun, seen) = match count {
@@ -404,12 +408,17 @@ fn traffic_condition(condition: &TrafficCondition, counts: &Counts, tally: &Tall
 }
 
 /// Every command must end as expected. The first one that does not is shown.
-fn command(commands: &[CommandId], outcome: &CommandOutcome, context: &ConditionContext<'_>) -> Observation {
+fn observe_commands(
+    commands: &[CommandId],
+    outcome: &CommandOutcome,
+    context: &ConditionContext<'_>,
+) -> Observation {
     if *outcome == CommandOutcome::Waits {
-        return waits(commands, context);
+        return observe_waiting(commands, context);
     }
-    let (mut printed, mut shown) = (String::new(), String::new());
-
+    let mut printed = String::new();
+    // What the clients displayed while they waited for services.
+    let mut shown = String::new();
     for command in commands {
         let Some(Answered { exit, output }) = context.answers.get(command) else {
             return Observation::undecided(false, words!("seen-no-answer-yet"));
@@ -445,8 +454,8 @@ fn command(commands: &[CommandId], outcome: &CommandOutcome, context: &Condition
     Observation::new(true, seen)
 }
 
-/// True if one of the commands has begun and not ended.
-fn waits(commands: &[CommandId], context: &ConditionContext<'_>) -> Observation {
+/// An observation that holds if one of the commands has begun and not ended.
+fn observe_waiting(commands: &[CommandId], context: &ConditionContext<'_>) -> Observation {
     let clients = context.clients.expect("clients are followed if an expectation needs them");
     let mut seen = words!("seen-not-started");
     for command in commands.iter().filter(|command| context.begun.contains(command)) {

@@ -6,29 +6,29 @@ use std::sync::Arc;
 
 use sim_core::record::Keep;
 
-use super::progress::{Progress, ScenarioRun, work};
+use super::progress::{RunState, ScenarioRun, work};
 use super::{RunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
 
 /// Maximum work of all further runs together: a few seconds on an ordinary machine.
 const WORK_MAX: u64 = 10_000_000;
-/// The part of it for ties. It is small, because they are checked in every run, and not only after a loss.
+/// The share of [`WORK_MAX`] for ties. It is small, because ties are checked in every run, and not only after a loss.
 const TIES_WORK_MAX: u64 = 150_000;
 /// Maximum number of runs for ties. They miss an outcome that has a probability of 20 % in one of 200 cases.
 const TIE_RUNS_MAX: u64 = 24;
-/// Maximum number of the others.
+/// Maximum number of runs for causes and advice together.
 const RUNS_MAX: u64 = 100;
-/// How many times the work of the first run one of the others may take.
+/// How many times the work of the first run a run for causes or advice may take.
 const WORK_GROWTH: u64 = 2;
 
 /// What further runs are for.
 #[derive(Clone, Copy, Debug)]
 pub enum Purpose {
-    /// They resolve ties in other ways.
+    /// Runs that resolve ties in other ways.
     Ties,
-    /// They lack some commands and faults.
+    /// Runs without some commands and faults, to find the cause of a loss.
     Causes,
-    /// They try changes. The runs for causes count as theirs too.
+    /// Runs that try changes. Their budget includes the runs for causes.
     Advice,
 }
 
@@ -36,11 +36,11 @@ impl Purpose {
     /// How many runs can be afforded if each takes as much work as the first one.
     #[must_use]
     pub fn runs(self, first_work: u64) -> usize {
-        let others = RUNS_MAX.min((WORK_MAX - TIES_WORK_MAX) / first_work.max(1));
+        let causes_and_advice = RUNS_MAX.min((WORK_MAX - TIES_WORK_MAX) / first_work.max(1));
         (match self {
             Purpose::Ties => TIE_RUNS_MAX.min(TIES_WORK_MAX / first_work.max(1)),
-            Purpose::Causes => others.div_ceil(2),
-            Purpose::Advice => others,
+            Purpose::Causes => causes_and_advice.div_ceil(2),
+            Purpose::Advice => causes_and_advice,
         }) as usize
     }
 
@@ -65,14 +65,14 @@ impl Purpose {
         self.finish(start(variant, keep), first_work, observer)
     }
 
-    /// The same for a run that has begun.
+    /// Runs a variant that has already begun to its end. `None` if that takes too much work.
     pub(super) fn finish(
         self,
-        progress: Progress<'_>,
+        state: RunState<'_>,
         first_work: u64,
         observer: &mut impl RunObserver,
     ) -> Option<RunOutcome> {
-        let mut run = ScenarioRun::resume(progress.abridged(), observer).for_story();
+        let mut run = ScenarioRun::resume(state.abridged(), observer).for_story();
         while run.next_slice() {
             if work(run.simulation()) > self.work_max(first_work) {
                 return None;
@@ -83,9 +83,9 @@ impl Purpose {
 }
 
 /// A run at time zero.
-pub(super) fn start(scenario: &Scenario, keep: Keep) -> Progress<'_> {
+pub(super) fn start(scenario: &Scenario, keep: Keep) -> RunState<'_> {
     let options = RunOptions { keep, ..RunOptions::default() };
-    Progress::new(scenario, Arc::new(scenario.setup.clone()), scenario.seed, options)
+    RunState::new(scenario, Arc::new(scenario.setup.clone()), scenario.seed, options)
 }
 
 #[cfg(test)]

@@ -14,7 +14,7 @@ use super::progress::{Unmet, named_times};
 use super::text;
 use super::tracker::Tracker;
 use crate::scenario::Judgement;
-use crate::{Expectation, ExpectationSubject, Scenario, When};
+use crate::{ExpectationSubject, Scenario, When};
 
 /// The answer of a command.
 #[derive(Clone, Debug)]
@@ -28,13 +28,13 @@ pub(super) struct Answered {
 #[derive(Clone)]
 pub(super) struct Judge {
     trackers: Vec<Tracker>,
-    /// The open trackers that depend on when something changed. All others look once, at the end: if every answer
-    /// concerned each expectation about a command, the time would grow with the square of their number.
+    /// Indices of the undecided trackers that depend on when something changed. The others are checked once, at the end:
+    /// checking each expectation about a command after every answer would take quadratic time.
     watching: Vec<usize>,
-    /// The trackers that name each time.
+    /// For each time that expectations name, the indices of their trackers.
     by_time: Arc<BTreeMap<SimTime, Vec<usize>>>,
-    /// The trackers that have to see instants without facts too, and some that no longer do.
-    restless: Vec<usize>,
+    /// Indices of the trackers that must also be checked at instants without facts. Decided ones stay until the next pause.
+    polled: Vec<usize>,
     answers: BTreeMap<CommandId, Answered>,
     begun: BTreeSet<CommandId>,
     changes: Changes,
@@ -43,20 +43,27 @@ pub(super) struct Judge {
 impl Judge {
     pub(super) fn new(scenario: &Scenario) -> Self {
         let trackers = scenario.expectations.iter().map(Tracker::new).collect();
-        let is_watching =
-            |expectation: &Expectation| !matches!(expectation.when, When::AtEnd | When::Over(..));
-        let all = scenario.expectations.iter().enumerate();
-        let watching =
-            all.filter(|(_, expectation)| is_watching(expectation)).map(|(index, _)| index).collect();
-        let (answers, begun) = (BTreeMap::new(), BTreeSet::new());
+        let mut watching = Vec::new();
         let mut by_time: BTreeMap<SimTime, Vec<usize>> = BTreeMap::new();
         for (index, expectation) in scenario.expectations.iter().enumerate() {
+            if !matches!(expectation.when, When::AtEnd | When::Over(..)) {
+                watching.push(index);
+            }
             let mut times = named_times(expectation.when);
             times.dedup();
-            times.into_iter().for_each(|time| by_time.entry(time).or_default().push(index));
+            for time in times {
+                by_time.entry(time).or_default().push(index);
+            }
         }
-        let (by_time, restless) = (Arc::new(by_time), Vec::new());
-        Judge { trackers, watching, by_time, restless, answers, begun, changes: Changes::default() }
+        Judge {
+            trackers,
+            watching,
+            by_time: Arc::new(by_time),
+            polled: Vec::new(),
+            answers: BTreeMap::new(),
+            begun: BTreeSet::new(),
+            changes: Changes::default(),
+        }
     }
 
     /// A fact was recorded.
@@ -77,7 +84,8 @@ impl Judge {
             }
             // Clients can die with their hosts.
             Fact::Fault { .. } | Fact::Note { .. } => {
-                (self.changes.leaders, self.changes.answers) = (true, true)
+                self.changes.leaders = true;
+                self.changes.answers = true;
             }
             Fact::Traffic { .. } | Fact::RequestsFailed(_) => self.changes.traffic = true,
             _ => {}
@@ -88,7 +96,7 @@ impl Judge {
     pub(super) fn instant_over(&mut self, time: SimTime, recorder: &Recorder, view: View<'_>) {
         let changes = std::mem::take(&mut self.changes);
         let objects = recorder.objects();
-        let scene = context(&self.answers, &self.begun, recorder, view);
+        let context = condition_context(&self.answers, &self.begun, recorder, view);
         self.watching.retain(|index| self.trackers[*index].is_open());
         for index in &self.watching {
             let tracker = &mut self.trackers[*index];
@@ -98,28 +106,28 @@ impl Judge {
                 // Faults and commands can destroy data without changing a task.
                 || changes.answers && !tracker.expectation().extended_conditions().is_empty()
             {
-                tracker.look(time, &scene);
+                tracker.check(time, &context);
             }
         }
     }
 
     /// True while an expectation has to see instants without facts too.
     pub(super) fn needs_every_instant(&self) -> bool {
-        self.restless.iter().any(|index| self.trackers[*index].needs_every_instant())
+        self.polled.iter().any(|index| self.trackers[*index].needs_every_instant())
     }
 
-    /// The run pauses at a time that expectations can name: checks all of them.
+    /// Checks the open expectations that name `time`, and decides those that are due.
     pub(super) fn pause(&mut self, time: SimTime, recorder: &Recorder, view: View<'_>) {
-        let scene = context(&self.answers, &self.begun, recorder, view);
+        let context = condition_context(&self.answers, &self.begun, recorder, view);
         for index in self.by_time.get(&time).into_iter().flatten() {
             let tracker = &mut self.trackers[*index];
             if tracker.is_open() {
-                tracker.look(time, &scene);
+                tracker.check(time, &context);
                 tracker.decide(time);
-                self.restless.push(*index);
+                self.polled.push(*index);
             }
         }
-        self.restless.retain(|index| self.trackers[*index].needs_every_instant());
+        self.polled.retain(|index| self.trackers[*index].needs_every_instant());
     }
 
     /// The errors of each command that failed because an object does not exist, if it has no `id` in the scenario.
@@ -147,9 +155,9 @@ impl Judge {
         locale: Locale,
     ) -> Vec<Judgement> {
         let objects = recorder.objects();
-        let scene = context(&self.answers, &self.begun, recorder, view);
+        let context = condition_context(&self.answers, &self.begun, recorder, view);
         let judgement = |mut tracker: Tracker| {
-            tracker.run_over(scenario.setup.until, scenario.is_cut_short, &scene);
+            tracker.run_over(scenario.setup.until, scenario.is_cut_short, &context);
             let expectation = tracker.expectation();
             let expected = text::expectation(expectation, objects.names()).say(locale);
             let (at, because) = (expectation.at.clone(), expectation.because.clone());
@@ -170,7 +178,7 @@ impl Judge {
     }
 }
 
-fn context<'a>(
+fn condition_context<'a>(
     answers: &'a BTreeMap<CommandId, Answered>,
     begun: &'a BTreeSet<CommandId>,
     recorder: &'a Recorder,

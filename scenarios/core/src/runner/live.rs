@@ -1,7 +1,7 @@
 //! A run to which scripts are added one by one, without simulating its past again.
 //!
-//! It keeps two clusters. The player's answers the lines. A second one repeats the player's actions under the eyes of the
-//! expectations and of an observer, and waits at the last of them. A copy of that one runs on to the end.
+//! It keeps two clusters. The cluster of the player answers the lines of scripts. The *follower* replays the player's actions
+//! with the expectations and an observer attached, and waits after the last action. A copy of it runs on to the end.
 use std::sync::Arc;
 
 use reports::locale::Locale;
@@ -10,7 +10,7 @@ use sim_core::model::setup::{Exchange, ShellSession};
 use sim_core::model::{HostId, Setup};
 use stacks::Client;
 
-use super::progress::Progress;
+use super::progress::RunState;
 use super::{RunObserver, RunOptions, RunOutcome};
 use crate::lab::{Done, Player, Wording};
 use crate::{Scenario, edit, known_images};
@@ -20,9 +20,9 @@ pub struct LiveRun<O> {
     /// The scenario as it was read.
     read: Scenario,
     player: Player,
-    /// `None` if it has ever differed from the player.
-    follower: Option<(Progress<'static>, O)>,
-    /// If the scenario has known images: the number of forms of services to which they were fitted.
+    /// The observed run that replays the player's actions. `None` before the first run, and after its trace has diverged.
+    follower: Option<(RunState<'static>, O)>,
+    /// If the scenario has known images: the number of service specs to which they were fitted.
     fitted_to: Option<usize>,
 }
 
@@ -42,7 +42,7 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
             .unwrap_or_else(|| Player::new(scenario.setup.clone(), scenario.seed, client, wording));
         let file = edit::value(text).unwrap_or_default();
         let mut images = file["images"].as_object().into_iter().flat_map(|images| images.values());
-        let fitted_to = images.any(|image| !image["like"].is_null()).then(|| forms_of_services(&player));
+        let fitted_to = images.any(|image| !image["like"].is_null()).then(|| service_spec_count(&player));
         LiveRun { read: scenario, player, follower: None, fitted_to }
     }
 
@@ -57,7 +57,7 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
             script = script.replace(&format!("${{{name}}}"), value);
         }
         client.with_file_budget(|client| self.player.play((at, None, script), client));
-        if self.fitted_to.is_some_and(|forms| forms != forms_of_services(&self.player)) {
+        if self.fitted_to.is_some_and(|count| count != service_spec_count(&self.player)) {
             return None;
         }
         let (_, scripts) = self.player.last_script();
@@ -83,7 +83,8 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
     #[must_use]
     pub fn session(&self) -> Arc<ShellSession> {
         let mut session = ShellSession::default();
-        (session.exchanges, session.host) = (self.player.exchanges.clone(), Some(self.player.shell.host()));
+        session.exchanges = self.player.exchanges.clone();
+        session.host = Some(self.player.shell.host());
         session.container = self.player.shell.container();
         self.player.withhold_hints(&mut session.exchanges);
         Arc::new(session)
@@ -103,20 +104,21 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
     pub fn run(&mut self, until: SimTime, locale: Locale) -> (RunOutcome, O) {
         self.follow();
         // Failed requests are recorded each second and at the end, which the follower does not know.
-        let is_whole = until.as_nanos().is_multiple_of(SimDuration::from_secs(1).as_nanos());
-        let Some((mut progress, mut observer)) = self.follower.clone().filter(|_| is_whole) else {
-            let (mut observer, keep) = (O::default(), sim_core::Keep::Facts);
+        let is_whole_second = until.as_nanos().is_multiple_of(SimDuration::from_secs(1).as_nanos());
+        let Some((mut state, mut observer)) = self.follower.clone().filter(|_| is_whole_second) else {
+            let mut observer = O::default();
+            let keep = sim_core::Keep::Facts;
             let options = RunOptions { keep, ..RunOptions::default() };
             return (super::run_in(&self.scenario(until), options, &mut observer, locale), observer);
         };
-        progress.scenario.to_mut().setup.until = until;
-        progress.stops.retain(|stop| *stop < until);
-        progress.stops.insert(until);
-        progress.run_to_end(&mut observer);
-        (progress.finish(locale), observer)
+        state.scenario.to_mut().setup.until = until;
+        state.stops.retain(|stop| *stop < until);
+        state.stops.insert(until);
+        state.run_to_end(&mut observer);
+        (state.finish(locale), observer)
     }
 
-    /// Repeats the actions that the follower lacks. It starts again whenever the player has.
+    /// Replays the actions that the follower lacks. If the player has started over, so does the follower.
     fn follow(&mut self) {
         let (start, actions) = self.player.take_actions();
         if let Some(mut cluster) = start {
@@ -125,30 +127,30 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
                 cluster.start_capture();
             }
             self.follower =
-                Some((Progress::on(cluster, &self.read, RunOptions::default()).into_owned(), observer));
+                Some((RunState::on(cluster, &self.read, RunOptions::default()).into_owned(), observer));
         }
-        let repeats = |(progress, observer): &mut (Progress<'_>, O)| {
-            actions.iter().all(|done| repeat(done, progress, observer))
+        let replay_all = |(state, observer): &mut (RunState<'_>, O)| {
+            actions.iter().all(|done| replay(done, state, observer))
         };
-        self.follower.take_if(|follower| !repeats(follower));
+        self.follower.take_if(|follower| !replay_all(follower));
     }
 }
 
 /// Applies an action at its time. False if the facts up to it are not those of the player.
-fn repeat(done: &Done, progress: &mut Progress<'_>, observer: &mut dyn RunObserver) -> bool {
-    if done.at > progress.cluster.now() {
-        progress.reach(done.at, observer);
+fn replay(done: &Done, state: &mut RunState<'_>, observer: &mut dyn RunObserver) -> bool {
+    if done.at > state.cluster.now() {
+        state.reach(done.at, observer);
     }
-    let Progress { cluster, judge, .. } = progress;
-    let known = cluster.facts().len();
+    let RunState { cluster, judge, .. } = state;
+    let facts_before = cluster.facts().len();
     done.action.apply(cluster);
-    for record in &cluster.facts()[known..] {
+    for record in &cluster.facts()[facts_before..] {
         judge.fact(record);
         observer.fact(record, cluster.objects());
     }
     cluster.simulation().trace_hash() == done.trace_hash
 }
 
-fn forms_of_services(player: &Player) -> usize {
+fn service_spec_count(player: &Player) -> usize {
     known_images::services_of(player.cluster().simulation().view().setup()).len()
 }

@@ -44,17 +44,17 @@ pub fn run_for_unmet(scenario: &Scenario, locale: Locale) -> (RunOutcome, Vec<Op
     let mut observer = NoRunObserver;
     let mut run = ScenarioRun::new(scenario, RunOptions::default(), &mut observer);
     while run.next_slice() {}
-    let unmet = run.progress.judge.unmet();
-    (run.progress.finish(locale), unmet)
+    let unmet = run.state.judge.unmet();
+    (run.state.finish(locale), unmet)
 }
 
 /// Runs a scenario on its cluster, which has not started, and returns the result of each expectation.
 pub(super) fn run_on(cluster: &mut Cluster, scenario: &Scenario) -> Vec<Judgement> {
-    let mut progress = Progress::on(cluster.clone(), scenario, RunOptions::default());
-    progress.run_to_end(&mut NoRunObserver);
-    *cluster = progress.cluster;
+    let mut state = RunState::on(cluster.clone(), scenario, RunOptions::default());
+    state.run_to_end(&mut NoRunObserver);
+    *cluster = state.cluster;
     let (simulation, recorder) = cluster.parts_mut();
-    progress.judge.finish(scenario, recorder, simulation.view(), Locale::ENGLISH)
+    state.judge.finish(scenario, recorder, simulation.view(), Locale::ENGLISH)
 }
 
 /// The number of events and requests so far.
@@ -65,44 +65,44 @@ pub fn work(simulation: &Simulation) -> u64 {
 
 /// A run in progress, executed in slices.
 pub struct ScenarioRun<'a> {
-    progress: Progress<'a>,
+    state: RunState<'a>,
     slice: SimDuration,
     observer: &'a mut dyn RunObserver,
     /// The number of facts that remained when repetitions were last omitted.
-    remained: Option<usize>,
+    facts_after_omission: Option<usize>,
 }
 
 impl<'a> ScenarioRun<'a> {
     /// A run that has not started.
     pub fn new(scenario: &'a Scenario, options: RunOptions, observer: &'a mut dyn RunObserver) -> Self {
-        let mut progress = Progress::new(scenario, Arc::new(scenario.setup.clone()), scenario.seed, options);
+        let mut state = RunState::new(scenario, Arc::new(scenario.setup.clone()), scenario.seed, options);
         if observer.needs_capture() {
-            progress.cluster.start_capture();
+            state.cluster.start_capture();
         }
-        ScenarioRun::resume(progress, observer)
+        ScenarioRun::resume(state, observer)
     }
 
-    pub(super) fn resume(progress: Progress<'a>, observer: &'a mut dyn RunObserver) -> Self {
-        let until = progress.scenario.setup.until;
+    pub(super) fn resume(state: RunState<'a>, observer: &'a mut dyn RunObserver) -> Self {
+        let until = state.scenario.setup.until;
         let slice = SimDuration::from_nanos((until.as_nanos() / SLICES).max(1)).min(SLICE_MAX);
-        ScenarioRun { progress, slice, observer, remained: None }
+        ScenarioRun { state, slice, observer, facts_after_omission: None }
     }
 
     /// Keeps only the facts that the texts of reports need.
     pub fn for_story(mut self) -> Self {
-        self.progress.cluster.omit_learned_backends();
+        self.state.cluster.omit_learned_backends();
         self
     }
 
     /// Continues by a slice, or to the next stop if that is nearer. Returns false if the run is over.
     pub fn next_slice(&mut self) -> bool {
-        let Some(stop) = self.progress.stops.first().copied() else { return false };
+        let Some(stop) = self.state.stops.first().copied() else { return false };
         let end = self.simulation().now() + self.slice;
         if end < stop {
-            self.progress.go_on(stop, end, self.observer);
+            self.state.run_towards(stop, end, self.observer);
         } else {
-            self.progress.stops.pop_first();
-            self.progress.stop(stop, self.observer);
+            self.state.stops.pop_first();
+            self.state.stop(stop, self.observer);
         }
         self.observer.reached(end.min(stop));
         self.omit_repetitions();
@@ -112,49 +112,53 @@ impl<'a> ScenarioRun<'a> {
     /// Omits repetitions whenever the facts have doubled, which keeps the cost linear, and once more at the end.
     fn omit_repetitions(&mut self) {
         let Some(min) = self.observer.omits_repetitions_from() else { return };
-        let Progress { cluster, stops, .. } = &mut self.progress;
-        let is_due =
-            cluster.facts().len() >= self.remained.map_or(min, |remained| (2 * remained).max(min / 4));
-        if is_due || stops.is_empty() && self.remained.is_some() {
+        let RunState { cluster, stops, .. } = &mut self.state;
+        let is_due = cluster.facts().len()
+            >= self
+                .facts_after_omission
+                .map_or(min, |facts_after_omission| (2 * facts_after_omission).max(min / 4));
+        if is_due || stops.is_empty() && self.facts_after_omission.is_some() {
             cluster.omit_repetitions();
-            self.remained = Some(cluster.facts().len());
+            self.facts_after_omission = Some(cluster.facts().len());
         }
     }
 
     /// The current state of the simulation.
     pub fn simulation(&self) -> &Simulation {
-        self.progress.cluster.simulation()
+        self.state.cluster.simulation()
     }
 
     /// Runs to the end, and words the judgements in a language.
     pub(super) fn complete(mut self, locale: Locale) -> RunOutcome {
         while self.next_slice() {}
-        self.progress.finish(locale)
+        self.state.finish(locale)
     }
 
     /// The outcome so far.
     pub fn finish(self) -> RunOutcome {
-        self.progress.finish(Locale::ENGLISH)
+        self.state.finish(Locale::ENGLISH)
     }
 }
 
-/// How far a run is. Its copies can go on differently.
+/// An unfinished run: its cluster and the state of its expectations. A clone is an independent fork.
 #[derive(Clone)]
-pub(super) struct Progress<'a> {
+pub(super) struct RunState<'a> {
     pub(super) scenario: Cow<'a, Scenario>,
     pub(super) cluster: Cluster,
     pub(super) judge: Judge,
     /// The remaining times at which expectations look at the cluster, or its state is hashed.
     pub(super) stops: BTreeSet<SimTime>,
+    /// The stops at which the state is hashed.
     hashed: BTreeSet<SimTime>,
     state_hashes: Vec<(SimTime, u64)>,
 }
 
-impl<'a> Progress<'a> {
+impl<'a> RunState<'a> {
     pub(super) fn new(scenario: &'a Scenario, setup: Arc<Setup>, seed: u64, options: RunOptions) -> Self {
-        Progress::on(Cluster::new(setup, seed, options.keep), scenario, options)
+        RunState::on(Cluster::new(setup, seed, options.keep), scenario, options)
     }
 
+    /// Prepares a run of the scenario on a cluster that has not started.
     pub(super) fn on(mut cluster: Cluster, scenario: &'a Scenario, options: RunOptions) -> Self {
         let (simulation, recorder) = cluster.parts_mut();
         if options.check {
@@ -169,7 +173,7 @@ impl<'a> Progress<'a> {
         }
         let hashed = hashed_times(scenario, options.hash_every_second);
         let stops = stops(scenario, &hashed, judge.asks_for_clients());
-        Progress {
+        RunState {
             scenario: Cow::Borrowed(scenario),
             cluster,
             judge,
@@ -179,21 +183,21 @@ impl<'a> Progress<'a> {
         }
     }
 
-    /// The same without state hashes, and without what happens once the cluster has settled for good.
+    /// Makes the run cheaper: it hashes no state, and ends once the cluster has settled for good.
     pub(super) fn abridged(mut self) -> Self {
         self.cluster.parts_mut().0.stop_when_settled(self.scenario.setup.until);
         self.without_state_hashes()
     }
 
     pub(super) fn without_state_hashes(self) -> Self {
-        Progress { hashed: BTreeSet::new(), ..self }
+        RunState { hashed: BTreeSet::new(), ..self }
     }
 
-    /// The same with a scenario of its own, and without state hashes.
-    pub(super) fn into_owned(self) -> Progress<'static> {
-        let Progress { scenario, cluster, judge, stops, state_hashes, .. } = self;
+    /// Copies the scenario, so that the run can outlive it. No further state is hashed.
+    pub(super) fn into_owned(self) -> RunState<'static> {
+        let RunState { scenario, cluster, judge, stops, state_hashes, .. } = self;
         let scenario = Cow::Owned(scenario.into_owned());
-        Progress { scenario, cluster, judge, stops, hashed: BTreeSet::new(), state_hashes }
+        RunState { scenario, cluster, judge, stops, hashed: BTreeSet::new(), state_hashes }
     }
 
     /// Handles everything before a time.
@@ -202,8 +206,8 @@ impl<'a> Progress<'a> {
             self.stops.pop_first();
             self.stop(stop, observer);
         }
-        let Progress { cluster, judge, .. } = self;
-        cluster.run_up_to(time, &mut Judged { judge, observer });
+        let RunState { cluster, judge, .. } = self;
+        cluster.run_up_to(time, &mut JudgingWatcher { judge, observer });
     }
 
     /// Runs to the last stop.
@@ -213,16 +217,16 @@ impl<'a> Progress<'a> {
         }
     }
 
-    /// Runs to a time before the next stop.
-    pub(super) fn go_on(&mut self, stop: SimTime, to: SimTime, observer: &mut dyn RunObserver) {
-        let Progress { cluster, judge, .. } = self;
-        cluster.run_towards(stop, to, &mut Judged { judge, observer });
+    /// Handles all events up to and including `to`, which must not be after `stop`, the next stop.
+    pub(super) fn run_towards(&mut self, stop: SimTime, to: SimTime, observer: &mut dyn RunObserver) {
+        let RunState { cluster, judge, .. } = self;
+        cluster.run_towards(stop, to, &mut JudgingWatcher { judge, observer });
     }
 
     /// Runs to the end of an instant, and checks the expectations that name it.
     pub(super) fn stop(&mut self, stop: SimTime, observer: &mut dyn RunObserver) {
-        self.go_on(stop, stop, observer);
-        let Progress { cluster, judge, .. } = self;
+        self.run_towards(stop, stop, observer);
+        let RunState { cluster, judge, .. } = self;
         let (simulation, recorder) = cluster.parts_mut();
         if recorder.clients_look(stop, simulation.view()) {
             judge.client_ended();
@@ -234,7 +238,7 @@ impl<'a> Progress<'a> {
     }
 
     pub(super) fn finish(self, locale: Locale) -> RunOutcome {
-        let Progress { scenario, cluster, judge, state_hashes, .. } = self;
+        let RunState { scenario, cluster, judge, state_hashes, .. } = self;
         let (simulation, recorder) = cluster.into_parts();
         let command_errors = judge.command_errors(&scenario, simulation.view());
         let judgements = judge.finish(&scenario, &recorder, simulation.view(), locale);
@@ -259,6 +263,7 @@ fn stops(scenario: &Scenario, hashed: &BTreeSet<SimTime>, asks_for_clients: bool
     stops
 }
 
+/// The times at which the state is hashed: the last time of each expectation, the end, and every second on demand.
 fn hashed_times(scenario: &Scenario, every_second: bool) -> BTreeSet<SimTime> {
     let until = scenario.setup.until;
     let mut times: BTreeSet<SimTime> =
@@ -271,6 +276,7 @@ fn hashed_times(scenario: &Scenario, every_second: bool) -> BTreeSet<SimTime> {
     times
 }
 
+/// The times at which the run must stop for an expectation. Empty if it is only checked at the end.
 pub(super) fn named_times(when: When) -> Vec<SimTime> {
     match when {
         When::At(time) | When::By(time) => vec![time],
@@ -283,12 +289,12 @@ pub(super) fn named_times(when: When) -> Vec<SimTime> {
 }
 
 /// Checks the expectations, and passes everything on to the observer of the run.
-pub(super) struct Judged<'a> {
+pub(super) struct JudgingWatcher<'a> {
     pub(super) judge: &'a mut Judge,
     pub(super) observer: &'a mut dyn RunObserver,
 }
 
-impl Watcher for Judged<'_> {
+impl Watcher for JudgingWatcher<'_> {
     fn fact(&mut self, record: &FactRecord, recorder: &Recorder) {
         self.judge.fact(record);
         self.observer.fact(record, recorder.objects());

@@ -59,6 +59,7 @@ fn range(bounds: Bounds) -> Words {
     }
 }
 
+/// The subject of an expectation in words, and each of its conditions.
 fn subject(subject: &ExpectationSubject, names: &Names) -> (Words, Vec<Words>) {
     match subject {
         ExpectationSubject::Service { name, conditions } => {

@@ -13,23 +13,45 @@ use crate::{Expectation, ExpectationSubject, When};
 #[derive(Clone)]
 pub(super) struct Tracker {
     expectation: Arc<Expectation>,
-    last: Option<Look>,
+    last: Option<Sample>,
     /// True once its span has begun, if it has one.
     has_begun: bool,
     decided: Option<(Verdict, Words)>,
 }
 
-/// The last observation.
+/// An observation with its time, and how long its parts have been unchanged.
 #[derive(Clone)]
-struct Look {
+struct Sample {
     time: SimTime,
     observation: Observation,
-    /// Since when the conditions hold, or do not.
+    /// When `observation.holds` last changed.
     since: SimTime,
-    /// Since when the observation is the same.
+    /// When anything in the observation last changed.
     seen_since: SimTime,
-    /// Since when each of its unmet conditions has seen the same.
+    /// For each entry of `observation.unmet`, since when it has been unchanged.
     unmet_since: Vec<SimTime>,
+}
+
+impl Sample {
+    /// A sample at `time`. Whatever is unchanged since the previous sample keeps its starting time.
+    fn new(time: SimTime, observation: Observation, previous: Option<&Sample>) -> Self {
+        let same_result = previous.filter(|sample| sample.observation.holds == observation.holds);
+        let same_observation = previous.filter(|sample| sample.observation == observation);
+        let began = |mismatch| previous.and_then(|sample| sample.start_of(mismatch)).unwrap_or(time);
+        Sample {
+            time,
+            since: same_result.map_or(time, |sample| sample.since),
+            seen_since: same_observation.map_or(time, |sample| sample.seen_since),
+            unmet_since: observation.unmet.iter().map(began).collect(),
+            observation,
+        }
+    }
+
+    /// Since when this mismatch has been observed. `None` if the sample does not have it.
+    fn start_of(&self, mismatch: &Words) -> Option<SimTime> {
+        let index = self.observation.unmet.iter().position(|unmet| unmet == mismatch)?;
+        Some(self.unmet_since[index])
+    }
 }
 
 impl Tracker {
@@ -60,19 +82,10 @@ impl Tracker {
     }
 
     /// Checks the cluster after all events of this instant.
-    pub(super) fn look(&mut self, time: SimTime, scene: &ConditionContext<'_>) {
-        let observation = observe(&self.expectation, scene);
+    pub(super) fn check(&mut self, time: SimTime, context: &ConditionContext<'_>) {
+        let observation = observe(&self.expectation, context);
         let holds = observation.holds;
-        let before = self.last.take();
-        let since = before.as_ref().filter(|look| look.observation.holds == holds).map(|look| look.since);
-        let earlier = |unmet: &Words| {
-            let look = before.as_ref()?;
-            Some(look.unmet_since[look.observation.unmet.iter().position(|own| own == unmet)?])
-        };
-        let unmet_since = observation.unmet.iter().map(|unmet| earlier(unmet).unwrap_or(time)).collect();
-        let seen_since = before.filter(|look| look.observation == observation).map(|look| look.seen_since);
-        let (since, seen_since) = (since.unwrap_or(time), seen_since.unwrap_or(time));
-        self.last = Some(Look { time, observation, since, seen_since, unmet_since });
+        self.last = Some(Sample::new(time, observation, self.last.as_ref()));
         match self.expectation.when {
             When::Between(first, last) if time > first && time <= last && holds => {
                 self.pass(words!("seen-since", at = time))
@@ -102,7 +115,7 @@ impl Tracker {
     /// Decides the expectation, if its time form requires that at this time.
     pub(super) fn decide(&mut self, time: SimTime) {
         self.has_begun = true;
-        let Some(Look { observation: Observation { holds, .. }, since, seen_since, .. }) = self.last else {
+        let Some(Sample { observation: Observation { holds, .. }, since, seen_since, .. }) = self.last else {
             return;
         };
         if !self.is_open() {
@@ -111,7 +124,7 @@ impl Tracker {
         match self.expectation.when {
             When::At(_) | When::By(_) if holds => self.pass(words!("seen-since", at = since)),
             When::At(_) | When::By(_) => {
-                let unmet = self.last.iter().flat_map(|look| look.unmet_since.iter().copied()).max();
+                let unmet = self.last.iter().flat_map(|sample| sample.unmet_since.iter().copied()).max();
                 self.fail(words!("seen-ever-since", seen = self.mismatch(), at = unmet.unwrap_or(seen_since)))
             }
             When::Between(first, _) if time == first && holds => {
@@ -131,13 +144,13 @@ impl Tracker {
         }
     }
 
-    /// The run is over: expectations about the end are decided, and all other open ones were not reached. If the run
-    /// was cut short, neither were commands that have not ended.
-    pub(super) fn run_over(&mut self, until: SimTime, is_cut_short: bool, scene: &ConditionContext<'_>) {
+    /// Decides the expectation at the end of the run. If it is still open and not about the end, it is "not reached". So is
+    /// an expectation about an unfinished command, if the run was cut short.
+    pub(super) fn run_over(&mut self, until: SimTime, is_cut_short: bool, context: &ConditionContext<'_>) {
         if !self.is_open() {
             return;
         }
-        let observation = observe(&self.expectation, scene);
+        let observation = observe(&self.expectation, context);
         let mismatch = observation.mismatch();
         match (self.expectation.when, observation) {
             (When::AtEnd, Observation { undecided: true, seen, .. }) if is_cut_short => {
@@ -159,18 +172,18 @@ impl Tracker {
         self.decided.expect("the run is over")
     }
 
-    /// What the last look saw, if the expectation has failed before the end of the run.
+    /// The time and the first unmet condition of the last sample, if the expectation has failed before the end of the run.
     pub(super) fn unmet(&self) -> Option<Unmet> {
-        let look = self.last.as_ref().filter(|_| matches!(self.decided, Some((Verdict::Failed, _))))?;
-        Some(Unmet { at: look.time, condition: look.observation.first_unmet.clone() })
+        let sample = self.last.as_ref().filter(|_| matches!(self.decided, Some((Verdict::Failed, _))))?;
+        Some(Unmet { at: sample.time, condition: sample.observation.first_unmet.clone() })
     }
 
     fn seen(&self) -> Words {
-        self.last.as_ref().map_or_else(|| "".into(), |look| look.observation.seen.clone())
+        self.last.as_ref().map_or_else(|| "".into(), |sample| sample.observation.seen.clone())
     }
 
     fn mismatch(&self) -> Words {
-        self.last.as_ref().map_or_else(|| "".into(), |look| look.observation.mismatch())
+        self.last.as_ref().map_or_else(|| "".into(), |sample| sample.observation.mismatch())
     }
 
     fn pass(&mut self, seen: Words) {

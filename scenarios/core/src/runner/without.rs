@@ -6,14 +6,14 @@ use sim_core::model::FactId;
 use sim_core::record::Keep;
 
 use super::further::{Purpose, start};
-use super::progress::{Progress, work};
+use super::progress::{RunState, work};
 use super::{NoRunObserver, RunOutcome};
 use crate::Scenario;
 
-/// A run that has got to the first entry that it lacks.
+/// A run without some entries of the timeline, paused just before the first omitted entry.
 pub struct Fork {
     without: Vec<FactId>,
-    progress: Progress<'static>,
+    state: RunState<'static>,
     first_work: u64,
 }
 
@@ -23,26 +23,27 @@ impl Fork {
     #[must_use]
     pub fn all(sets: Vec<Vec<FactId>>, scenario: &Scenario, first: &RunOutcome) -> Vec<Fork> {
         let scenario = Scenario { expectations: Vec::new(), ..scenario.clone() };
-        let mut past = start(&scenario, Keep::Nothing);
+        let mut shared_run = start(&scenario, Keep::Nothing);
         let plan = |without: Vec<FactId>| {
             let omission = Omission::of(&without, &first.recording);
-            Some((omission.begins(past.cluster.simulation())?, omission, without))
+            Some((omission.begins(shared_run.cluster.simulation())?, omission, without))
         };
         let mut plans: Vec<_> = sets.into_iter().filter_map(plan).collect();
         plans.sort_by_key(|(begins, ..)| *begins);
         let fork = |(begins, omission, without): (SimTime, Omission, _)| {
-            past.reach(begins, &mut NoRunObserver);
-            let mut progress = past.clone().into_owned();
-            omission.apply(progress.cluster.parts_mut().0);
-            Fork { without, progress, first_work: work(&first.simulation) }
+            shared_run.reach(begins, &mut NoRunObserver);
+            let mut state = shared_run.clone().into_owned();
+            omission.apply(state.cluster.parts_mut().0);
+            Fork { without, state, first_work: work(&first.simulation) }
         };
         plans.into_iter().map(fork).collect()
     }
 
-    /// Runs it to the end. Returns what it lacks, and its recording without facts. None if that takes much more work than the first run.
+    /// Runs to the end. Returns the omitted commands and faults, and a recording without facts. `None` if that takes much
+    /// more work than the first run.
     #[must_use]
     pub fn run(self) -> Option<(Vec<FactId>, Recording)> {
-        let outcome = Purpose::Causes.finish(self.progress, self.first_work, &mut NoRunObserver)?;
+        let outcome = Purpose::Causes.finish(self.state, self.first_work, &mut NoRunObserver)?;
         Some((self.without, outcome.recording))
     }
 }

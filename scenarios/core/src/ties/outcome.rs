@@ -37,9 +37,9 @@ pub(super) enum Aspect {
     LostRequests(usize, String),
     /// The milliseconds for which a service had lost all its replicas.
     Downtime(String),
-    /// The milliseconds for which its replicas were lost, added up.
+    /// The milliseconds for which replicas of a service were lost, added up.
     Lost(String),
-    /// The same for those that were listed as missing.
+    /// The milliseconds for which replicas of a service were listed as missing, added up.
     Missing(String),
     /// The running tasks of a service at the end.
     Running(String),
@@ -48,12 +48,12 @@ pub(super) enum Aspect {
     /// What has become of the data of a service.
     Data(String),
     /// How often a task of a service has started without its data.
-    Moves(String),
+    StartsWithoutData(String),
     /// Whether a fault has ended a task of a service.
     FaultHit(String),
 }
 
-/// What a run has for an [`Aspect`].
+/// The value of an [`Aspect`] in one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum State {
     Node(Option<String>),
@@ -82,13 +82,14 @@ impl Aspect {
             Aspect::Running(_) => "running tasks",
             Aspect::DataLeft(_) => "volume",
             Aspect::Data(_) => "data",
-            Aspect::Moves(_) => "starts without data",
+            Aspect::StartsWithoutData(_) => "starts without data",
             Aspect::FaultHit(_) => "fault",
         }
     }
 }
 
 impl Outcome {
+    /// The aspects of a run that lie within `scope`, with their values.
     pub(super) fn within(scope: Scope, scenario: &Scenario, run: &RunOutcome) -> Self {
         let census = &run.recording.census;
         let services: BTreeSet<&str> = census.services().map(|(_, service)| service.name.as_str()).collect();
@@ -170,78 +171,35 @@ impl Difference {
     /// All differences, however small. Both scenarios have the same expectations, and both runs have kept their facts.
     #[must_use]
     pub fn all(full: (&Scenario, &RunOutcome), without: (&Scenario, &RunOutcome)) -> Vec<Difference> {
-        let (before, after) = (States::new(full.0, full.1), States::new(without.0, without.1));
-        let mut aspects: BTreeSet<Aspect> = (0..full.1.judgements.len()).map(Aspect::Expectation).collect();
-        for states in [&before, &after] {
-            let sources = states.lost.keys().filter(|name| !is_curl(name));
-            aspects.extend(sources.map(|name| Aspect::LostRequests(0, (*name).to_owned())));
-            for (_, service) in states.run.recording.census.services() {
-                aspects.insert(Aspect::Running(service.name.clone()));
-                let data = [Aspect::Data, Aspect::Moves].map(|of| of(service.name.clone()));
-                aspects.extend(data.into_iter().find(|aspect| before.of(aspect) != after.of(aspect)));
-                // Downtime leaves out first starts, and the loss of only some replicas.
-                let times =
-                    [Aspect::Downtime, Aspect::Lost, Aspect::Missing].map(|of| of(service.name.clone()));
-                aspects.extend(times.into_iter().find(|aspect| {
-                    let (State::Millis(one), State::Millis(other)) = (before.of(aspect), after.of(aspect))
-                    else {
-                        return false;
-                    };
-                    one.abs_diff(other) >= if matches!(aspect, Aspect::Downtime(_)) { 1 } else { 1_000 }
-                }));
-            }
+        let before = States::new(full.0, full.1);
+        let after = States::new(without.0, without.1);
+        let aspects = aspects_to_compare(&before, &after);
+        aspects.iter().filter_map(|aspect| Difference::in_aspect(aspect, &before, &after)).collect()
+    }
+
+    /// How the run `after` the omission differs from the full run `before` it. `None` if the aspect is equal in both.
+    fn in_aspect(aspect: &Aspect, before: &States<'_>, after: &States<'_>) -> Option<Difference> {
+        let first = before.of(aspect);
+        let second = after.of(aspect);
+        if first == second {
+            return None;
         }
-        // A command that was left out has not stopped failing.
-        let commands = after.answers.iter().filter(|(line, (successes, errors))| {
-            before.answers.get(*line).is_none_or(|first| first.0 < *successes || first.1.len() < errors.len())
-        });
-        aspects.extend(commands.map(|(line, _)| Aspect::Command((*line).to_owned())));
-        let difference = |aspect: Aspect| {
-            let (first, second) = (before.of(&aspect), after.of(&aspect));
-            if first == second {
-                return None;
-            }
-            let words = match (&aspect, &first, &second) {
-                (Aspect::Command(line), State::Count(first), State::Count(second)) => {
-                    match after.answers[line.as_str()].1.last() {
-                        Some(error) if second > first => {
-                            words!("without-command-fails", line = &**line, error = *error)
-                        }
-                        _ => words!("without-command-succeeds", line = &**line),
-                    }
-                }
-                (_, State::Verdict(verdict), _) => {
-                    let key = match verdict {
-                        Verdict::Passed => "without-held",
-                        Verdict::Failed => "without-failed",
-                        Verdict::NotReached => "without-not-reached",
-                    };
-                    words!(key, clause = clause(&aspect, &first, &second, without.1))
-                }
-                (Aspect::Data(service), State::Data(first), State::Data(second)) => {
-                    let [first, second] =
-                        [first, second].map(|state| words!("without-data-state", state = state.name()));
-                    words!("without-data", service = &**service, first, second)
-                }
-                _ => clause(&aspect, &first, &second, without.1),
-            };
-            let subject = match &aspect {
-                Aspect::Expectation(index) => json!(full.1.judgements[*index].at.line),
-                Aspect::Node { task: name, .. }
-                | Aspect::Command(name)
-                | Aspect::LostRequests(_, name)
-                | Aspect::Downtime(name)
-                | Aspect::Lost(name)
-                | Aspect::Missing(name)
-                | Aspect::Running(name)
-                | Aspect::DataLeft(name)
-                | Aspect::Data(name)
-                | Aspect::Moves(name)
-                | Aspect::FaultHit(name) => json!(name),
-            };
-            Some(Difference { kind: aspect.kind(), subject, states: [first.json(), second.json()], words })
+        let words = omission_clause(aspect, &first, &second, after);
+        let subject = match aspect {
+            Aspect::Expectation(index) => json!(before.run.judgements[*index].at.line),
+            Aspect::Node { task: name, .. }
+            | Aspect::Command(name)
+            | Aspect::LostRequests(_, name)
+            | Aspect::Downtime(name)
+            | Aspect::Lost(name)
+            | Aspect::Missing(name)
+            | Aspect::Running(name)
+            | Aspect::DataLeft(name)
+            | Aspect::Data(name)
+            | Aspect::StartsWithoutData(name)
+            | Aspect::FaultHit(name) => json!(name),
         };
-        aspects.into_iter().filter_map(difference).collect()
+        Some(Difference { kind: aspect.kind(), subject, states: [first.json(), second.json()], words })
     }
 
     /// What happens without the entries, as a clause.
@@ -250,11 +208,77 @@ impl Difference {
         self.words.say(locale)
     }
 
-    /// The same with its figures.
+    /// The difference as JSON: its kind, its subject, the values in both runs, and the English clause.
     #[must_use]
     pub fn json(&self) -> Value {
         let Difference { kind, subject, states: [full, without], .. } = self;
         json!({ "kind": kind, "subject": subject, "full": full, "without": without, "text": self.say(Locale::ENGLISH) })
+    }
+}
+
+/// The aspects in which a run may differ after entries were omitted. A service gets at most one about its data and one
+/// about lost time: the most important one that differs.
+fn aspects_to_compare(before: &States<'_>, after: &States<'_>) -> BTreeSet<Aspect> {
+    let mut aspects: BTreeSet<Aspect> = (0..before.run.judgements.len()).map(Aspect::Expectation).collect();
+    for states in [before, after] {
+        let sources = states.lost_requests.keys().filter(|name| !is_curl(name));
+        aspects.extend(sources.map(|name| Aspect::LostRequests(0, (*name).to_owned())));
+        for (_, service) in states.run.recording.census.services() {
+            let name = || service.name.clone();
+            aspects.insert(Aspect::Running(name()));
+            let data = [Aspect::Data(name()), Aspect::StartsWithoutData(name())];
+            aspects.extend(data.into_iter().find(|aspect| before.of(aspect) != after.of(aspect)));
+            // Downtime leaves out first starts, and the loss of only some replicas.
+            let times = [Aspect::Downtime(name()), Aspect::Lost(name()), Aspect::Missing(name())];
+            aspects.extend(times.into_iter().find(|aspect| time_differs(aspect, before, after)));
+        }
+    }
+    for (line, answers) in &after.answers {
+        // Only more successes or more errors count: a command that was left out has not stopped failing.
+        let has_more = before.answers.get(line).is_none_or(|full| {
+            full.successes < answers.successes || full.errors.len() < answers.errors.len()
+        });
+        if has_more {
+            aspects.insert(Aspect::Command((*line).to_owned()));
+        }
+    }
+    aspects
+}
+
+/// True if a downtime differs at all between two runs, or another span of time by a second or more.
+fn time_differs(aspect: &Aspect, before: &States<'_>, after: &States<'_>) -> bool {
+    let (State::Millis(first), State::Millis(second)) = (before.of(aspect), after.of(aspect)) else {
+        return false;
+    };
+    let threshold_millis = if matches!(aspect, Aspect::Downtime(_)) { 1 } else { 1_000 };
+    first.abs_diff(second) >= threshold_millis
+}
+
+/// What happens in the run `after` an omission, where the aspect is `second` instead of `first`.
+fn omission_clause(aspect: &Aspect, first: &State, second: &State, after: &States<'_>) -> Words {
+    match (aspect, first, second) {
+        (Aspect::Command(line), State::Count(first), State::Count(second)) => {
+            match after.answers[line.as_str()].errors.last() {
+                Some(error) if second > first => {
+                    words!("without-command-fails", line = &**line, error = *error)
+                }
+                _ => words!("without-command-succeeds", line = &**line),
+            }
+        }
+        (_, State::Verdict(verdict), _) => {
+            let key = match verdict {
+                Verdict::Passed => "without-held",
+                Verdict::Failed => "without-failed",
+                Verdict::NotReached => "without-not-reached",
+            };
+            words!(key, clause = clause(aspect, first, second, after.run))
+        }
+        (Aspect::Data(service), State::Data(first), State::Data(second)) => {
+            let [first, second] =
+                [first, second].map(|state| words!("without-data-state", state = state.name()));
+            words!("without-data", service = &**service, first, second)
+        }
+        _ => clause(aspect, first, second, after.run),
     }
 }
 
@@ -319,7 +343,7 @@ fn clause(aspect: &Aspect, first: &State, second: &State, other: &RunOutcome) ->
         (Aspect::Running(service), State::Count(first), State::Count(second)) => {
             words!("tie-running", service = &**service, count = *second, first = *first)
         }
-        (Aspect::Moves(service), State::Count(first), State::Count(second)) => {
+        (Aspect::StartsWithoutData(service), State::Count(first), State::Count(second)) => {
             words!("without-moves", service = &**service, count = *second, first = *first)
         }
         (Aspect::DataLeft(service), _, State::Happened(true)) => {
@@ -332,16 +356,25 @@ fn clause(aspect: &Aspect, first: &State, second: &State, other: &RunOutcome) ->
     }
 }
 
+/// How the commands with one command line have ended.
+#[derive(Default)]
+struct Answers<'a> {
+    successes: u64,
+    /// The first line of the first error of each failure.
+    errors: Vec<&'a str>,
+}
+
 /// Looks up the states of a run.
 struct States<'a> {
     run: &'a RunOutcome,
-    /// For each command line, how often it has succeeded, and the first error of each failure.
-    answers: BTreeMap<&'a str, (u64, Vec<&'a str>)>,
-    lost: BTreeMap<&'a str, u64>,
+    /// By command line.
+    answers: BTreeMap<&'a str, Answers<'a>>,
+    /// By the name of the traffic source. The fields below are by the name of the service.
+    lost_requests: BTreeMap<&'a str, u64>,
     running: BTreeMap<&'a str, u64>,
     left_data: BTreeSet<&'a str>,
     data: OnceCell<BTreeMap<String, DataState>>,
-    hit: BTreeSet<&'a str>,
+    hit_by_fault: BTreeSet<&'a str>,
 }
 
 impl<'a> States<'a> {
@@ -349,25 +382,25 @@ impl<'a> States<'a> {
         let recording = &run.recording;
         let present = recording.census.services().filter(|(_, service)| !service.removed);
         let running = present.map(|(_, service)| (service.name.as_str(), service.counts.running)).collect();
-        let mut lost = BTreeMap::new();
+        let mut lost_requests = BTreeMap::new();
         for (source, tally) in scenario.setup.traffic.iter().zip(&recording.tallies) {
             for name in [source.name.as_str()].into_iter().chain(is_curl(&source.name).then_some(CURLS)) {
-                *lost.entry(name).or_default() += tally.total().failed();
+                *lost_requests.entry(name).or_default() += tally.total().failed();
             }
         }
         States {
             run,
             answers: answers(recording),
-            lost,
+            lost_requests,
             running,
             left_data: services_that_left_data(recording),
             data: OnceCell::new(),
-            hit: services_hit(recording),
+            hit_by_fault: services_hit(recording),
         }
     }
 
-    /// The sum of a metric over the services of one name.
-    fn time(&self, key: &str, name: &str) -> State {
+    /// The sum of a metric of time over the services of one name.
+    fn total_time(&self, key: &str, name: &str) -> State {
         let recording = &self.run.recording;
         let services = recording.census.services().filter(|(_, service)| service.name == name);
         let spans = services.filter_map(|(id, _)| recording.measurement(key, id)?.value);
@@ -386,14 +419,14 @@ impl<'a> States<'a> {
             }
             Aspect::Expectation(index) => State::Verdict(self.run.judgements[*index].verdict),
             Aspect::Command(line) => {
-                State::Count(self.answers.get(line.as_str()).map_or(0, |(_, errors)| errors.len() as u64))
+                State::Count(self.answers.get(line.as_str()).map_or(0, |answers| answers.errors.len() as u64))
             }
             Aspect::LostRequests(_, source) => {
-                State::Count(self.lost.get(source.as_str()).copied().unwrap_or(0))
+                State::Count(self.lost_requests.get(source.as_str()).copied().unwrap_or(0))
             }
-            Aspect::Downtime(name) => self.time(keys::DOWNTIME, name),
-            Aspect::Lost(name) => self.time(keys::REPLICA_TIME_LOST, name),
-            Aspect::Missing(name) => self.time(keys::REPLICA_TIME_LISTED_AS_MISSING, name),
+            Aspect::Downtime(name) => self.total_time(keys::DOWNTIME, name),
+            Aspect::Lost(name) => self.total_time(keys::REPLICA_TIME_LOST, name),
+            Aspect::Missing(name) => self.total_time(keys::REPLICA_TIME_LISTED_AS_MISSING, name),
             Aspect::Running(service) => {
                 State::Count(self.running.get(service.as_str()).copied().unwrap_or(0))
             }
@@ -402,15 +435,15 @@ impl<'a> States<'a> {
                 let fates = self.data.get_or_init(|| reports::internal::fates_of_data(recording));
                 State::Data(fates.get(service).copied().unwrap_or(DataState::Kept))
             }
-            Aspect::Moves(name) => {
-                let recording = &self.run.recording;
-                let own = recording.census.services().filter(|(_, service)| service.name == *name);
+            Aspect::StartsWithoutData(name) => {
+                let services = recording.census.services().filter(|(_, service)| service.name == *name);
                 State::Count(
-                    own.filter_map(|(id, _)| recording.measurement(keys::STARTS_WITHOUT_DATA, id)?.value)
+                    services
+                        .filter_map(|(id, _)| recording.measurement(keys::STARTS_WITHOUT_DATA, id)?.value)
                         .sum(),
                 )
             }
-            Aspect::FaultHit(service) => State::Happened(self.hit.contains(service.as_str())),
+            Aspect::FaultHit(service) => State::Happened(self.hit_by_fault.contains(service.as_str())),
         }
     }
 }
@@ -420,16 +453,17 @@ fn is_curl(source: &str) -> bool {
     source.strip_prefix("curl-").is_some_and(|number| number.parse::<u32>().is_ok())
 }
 
-/// The value of [`States::answers`].
-fn answers(recording: &Recording) -> BTreeMap<&str, (u64, Vec<&str>)> {
-    let (mut lines, mut answers) = (BTreeMap::new(), BTreeMap::<&str, (u64, Vec<&str>)>::new());
+/// The successes and errors of each command line in a recording.
+fn answers(recording: &Recording) -> BTreeMap<&str, Answers<'_>> {
+    let mut lines = BTreeMap::new();
+    let mut answers: BTreeMap<&str, Answers<'_>> = BTreeMap::new();
     for record in &recording.facts {
         if let Fact::Command { command, line, .. } = &record.fact {
             lines.insert(*command, &**line);
         } else if let Fact::Answer { command, .. } = &record.fact
             && let Some(line) = lines.get(command)
         {
-            let (successes, errors) = answers.entry(*line).or_default();
+            let Answers { successes, errors } = answers.entry(*line).or_default();
             match recording.command_details(*command).errors.first() {
                 Some(error) => errors.push(error.description.lines().next().unwrap_or_default()),
                 None => *successes += 1,
