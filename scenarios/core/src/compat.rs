@@ -6,7 +6,7 @@ use sim_core::model::ExplainRequest;
 
 use crate::{Cluster, NoSuchTask, Scenario};
 
-/// Of the crate itself.
+/// Old names in the crate root.
 pub mod root {
     /// The old name of [`CommandOutcome`](crate::CommandOutcome).
     #[deprecated(note = "renamed to CommandOutcome")]
@@ -21,7 +21,7 @@ pub mod root {
     pub type ManagerStatus = crate::ManagerCondition;
 }
 
-/// Of `runner`.
+/// Old names in the module `runner`.
 pub mod runner {
     pub use crate::runner::{NoRunObserver as NoSpectator, RunObserver as Spectator};
 
@@ -34,7 +34,7 @@ impl Scenario {
     /// The old name of [`Scenario::explain_request`].
     ///
     /// # Errors
-    /// Those of the new one.
+    /// As for [`Scenario::explain_request`].
     #[deprecated(note = "renamed to explain_request")]
     pub fn explain_wish(&self, task: &str) -> Result<ExplainRequest, NoSuchTask> {
         self.explain_request(task)

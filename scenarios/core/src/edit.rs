@@ -33,7 +33,7 @@ pub fn with_entry(text: &str, file_name: &str, entry: &Value) -> Result<String, 
     with_entries(text, file_name, std::slice::from_ref(entry))
 }
 
-/// The same for any number of entries in the order of their times.
+/// Like [`with_entry`], for several entries, which must be sorted by time.
 ///
 /// # Errors
 /// As for [`with_entry`].
@@ -42,7 +42,7 @@ pub fn with_entries(text: &str, file_name: &str, new: &[Value]) -> Result<String
         let inline = yaml::inline(entry);
         New::Written(inline.clone(), script_block(entry).unwrap_or_else(|| vec![inline]))
     };
-    edited(text, file_name, "timeline", |document| match document.own(ROOT, "timeline") {
+    edited(text, file_name, "timeline", |document| match document.written_entry(ROOT, "timeline") {
         _ if new.is_empty() => Some(Edit::default()),
         Some((key, list)) if !document.is_null(list) => {
             let Form::List(items) = document.form(list) else { return None };
@@ -61,8 +61,8 @@ pub fn with_entries(text: &str, file_name: &str, new: &[Value]) -> Result<String
     })
 }
 
-/// The lines of an entry whose script has several, with that as a `|` block. `None` for other entries, and if a block would change
-/// the text.
+/// The YAML lines of an entry with a multi-line script, which is written as a `|` block. `None` for other entries, and
+/// if a block would change the script.
 fn script_block(entry: &Value) -> Option<Vec<String>> {
     let script = entry["script"]
         .as_str()
@@ -111,7 +111,7 @@ pub fn with_seed(text: &str, file_name: &str, seed: u64) -> Result<String, Scena
 
 fn with_scalar(text: &str, file_name: &str, key: &str, value: &str) -> Result<String, ScenarioErrors> {
     edited(text, file_name, key, |document| {
-        let may_be_json = document.is_flow(ROOT) && document.own(ROOT, key).is_none();
+        let may_be_json = document.is_flow(ROOT) && document.written_entry(ROOT, key).is_none();
         set(document, &[key], New::Value(if may_be_json { quoted(value) } else { value.to_owned() }))
     })
 }

@@ -39,21 +39,23 @@ impl WrittenEntry {
                 at = at.replace(&format!("${{{name}}}"), value);
             }
             let at = SimTime::ZERO + units::duration(&at).ok()?;
-            let (text, is_fault) = (shortened(&edit::yaml::inline(value)), !value["fault"].is_null());
+            let text = shortened(&edit::yaml::inline(value));
+            let is_fault = !value["fault"].is_null();
             let entry = WrittenEntry { index, lines, at, text, is_fault, commands: Vec::new() };
             Some((entry, !value["docker"].is_null()))
         };
         let mut entries: Vec<_> = edit::entry_lines(text).into_iter().enumerate().filter_map(read).collect();
         entries.sort_by_key(|(entry, _)| entry.at);
         // Commands are numbered in this order, and those of scripts after them.
-        let mut lists = Vec::new();
+        let mut command_lists = Vec::new();
         for entry in &scenario.setup.timeline {
             if let Stimulus::Commands { commands, .. } = &entry.stimulus {
-                lists.push(commands.iter().map(|command| command.id).collect::<Vec<_>>());
+                command_lists.push(commands.iter().map(|command| command.id).collect::<Vec<_>>());
             }
         }
-        lists.sort();
-        for ((entry, _), list) in entries.iter_mut().filter(|(_, has_docker)| *has_docker).zip(lists) {
+        command_lists.sort();
+        for ((entry, _), list) in entries.iter_mut().filter(|(_, has_docker)| *has_docker).zip(command_lists)
+        {
             entry.commands = list;
         }
         entries.into_iter().map(|(entry, _)| entry).collect()

@@ -167,7 +167,7 @@ impl ScenarioErrors {
     pub fn new(mut errors: Vec<ScenarioError>) -> Self {
         assert!(!errors.is_empty(), "there is at least one error");
         errors.sort_by_key(|error| (error.at.line, error.at.column));
-        errors.iter_mut().for_each(ScenarioError::name_deceptive);
+        errors.iter_mut().for_each(ScenarioError::hint_at_lookalikes);
         ScenarioErrors(errors)
     }
 
@@ -224,7 +224,7 @@ pub(crate) fn invisible_character(line: &str) -> Option<String> {
 
 impl ScenarioError {
     /// Adds a hint about invisible characters and typographic quotes in the marked line.
-    fn name_deceptive(&mut self) {
+    fn hint_at_lookalikes(&mut self) {
         if let Some(found) = invisible_character(&self.at.excerpt) {
             let separator = if self.help.is_empty() { "" } else { "; " };
             self.help.push_str(&format!("{separator}this line contains {found}: type it again"));
@@ -274,7 +274,8 @@ impl ScenarioError {
             let columns = |from: usize, count: usize| -> usize {
                 excerpt.chars().skip(from).take(count).map(reports::char_width).sum()
             };
-            let (before, marked) = (columns(0, *mark), columns(*mark, *width));
+            let before = columns(0, *mark);
+            let marked = columns(*mark, *width);
             text.plain(format!(" {line} | {excerpt}\n {margin} |"));
             text.push(Tone::Bad, format!(" {}{}", " ".repeat(before), "^".repeat(marked.max(1))));
             text.end_line();

@@ -21,7 +21,7 @@ pub enum ExtendedCondition {
     Data(DataCondition),
 }
 
-/// The key of such a condition in scenario files.
+/// The key of an extended condition in scenario files.
 pub fn extended_key(condition: &ExtendedCondition) -> &'static str {
     match condition {
         ExtendedCondition::Alive(_) => "alive",
@@ -38,11 +38,11 @@ pub enum DataCondition {
     Kept,
     /// A task has started without what its predecessor wrote, or that no longer exists.
     Lost,
-    /// The last task that started without it found an empty copy.
+    /// The last task that started without its predecessor's data found an empty copy.
     Empty,
-    /// The last task that started without it found an older copy.
+    /// The last task that started without its predecessor's data found an older copy.
     Older,
-    /// Two writers have damaged it.
+    /// Two writers have damaged the data.
     Damaged,
 }
 

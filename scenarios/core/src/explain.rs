@@ -77,8 +77,8 @@ impl Scenario {
         for command in commands_of(&self.setup.timeline) {
             let DockerCommand::Service(command) = command else { continue };
             if let ServiceCommand::Scale { replicas, .. } = command {
-                let own = replicas.iter().filter(|(name, _)| may_be(name));
-                most = own.fold(most, |most, (_, replicas)| most.max(*replicas));
+                let matching = replicas.iter().filter(|(name, _)| may_be(name));
+                most = matching.fold(most, |most, (_, replicas)| most.max(*replicas));
             }
             if let ServiceCommand::Update { service: name, changes, .. } = command
                 && may_be(name)

@@ -78,7 +78,8 @@ impl KnownImage {
     /// The values that a key of its `data` has in any variant: the programs of `commands`, or the `variable` that moves it.
     pub fn data_values<'a>(&'a self, key: &'a str) -> impl Iterator<Item = &'a str> {
         let variants = self.entry["variants"].as_array().into_iter().flatten();
-        let values = std::iter::once(&self.entry).chain(variants).map(move |one| &one["image"]["data"][key]);
+        let values =
+            std::iter::once(&self.entry).chain(variants).map(move |variant| &variant["image"]["data"][key]);
         values.flat_map(|value| texts(value).chain(value.as_str()))
     }
 
@@ -86,13 +87,13 @@ impl KnownImage {
     /// its own.
     #[must_use]
     pub fn health_check(&self, reference: &str) -> Option<&str> {
-        self.of_tag(reference, "check").as_str()
+        self.value_for_tag(reference, "check").as_str()
     }
 
     /// True if the image with this reference is known not to have a program.
     #[must_use]
     pub fn lacks(&self, reference: &str, program: &str) -> bool {
-        texts(self.of_tag(reference, "lacks")).any(|lacking| lacking == program)
+        texts(self.value_for_tag(reference, "lacks")).any(|lacking| lacking == program)
     }
 
     /// The environment variables of which it needs one to start without data. Each may also end in `_FILE`.
@@ -106,7 +107,7 @@ impl KnownImage {
         self.entry["used_as"] == "cache"
     }
 
-    /// The same for a container, which may ask for an append-only file.
+    /// True if the image is mostly used as a cache, and this container does not ask for an append-only file.
     #[doc(hidden)]
     #[must_use]
     pub fn is_cache_in(&self, container: &ContainerSpec) -> bool {
@@ -119,7 +120,7 @@ impl KnownImage {
     /// The bytes of memory that the image with this reference is assumed to need with its default settings.
     #[must_use]
     pub fn least_memory(&self, reference: &str) -> Option<i64> {
-        Some(self.of_tag(reference, "least_mib").as_str()?.parse::<i64>().ok()? << 20)
+        Some(self.value_for_tag(reference, "least_mib").as_str()?.parse::<i64>().ok()? << 20)
     }
 
     /// The time that it is assumed to need until it listens.
@@ -128,8 +129,8 @@ impl KnownImage {
         units::duration(self.entry["image"]["server"]["listens_after"].as_str()?).ok()
     }
 
-    /// A key beside `image`, as the variants for the tag of a reference leave it.
-    fn of_tag(&self, reference: &str, key: &str) -> &Value {
+    /// The value of a top-level key of the entry, or that of the last variant that applies to the reference's tag and has the key.
+    fn value_for_tag(&self, reference: &str, key: &str) -> &Value {
         let variants = self.variants(&fit::Usage { tag: tag_of(reference), is_version: true, services: &[] });
         variants.into_iter().rev().find_map(|variant| variant.get(key)).unwrap_or(&self.entry[key])
     }

@@ -29,7 +29,7 @@ pub fn compare(scenario: &Scenario, end: End) -> Comparison {
     compare_run(scenario, &record(scenario, scenario.setup.until), end)
 }
 
-/// The same for a scenario that has run already, and whose facts were kept. It runs again if the comparison ends later.
+/// Like [`compare`], for a scenario that has run already and kept its facts. It runs again if the comparison ends later.
 #[must_use]
 pub fn compare_run(scenario: &Scenario, recording: &Recording, end: End) -> Comparison {
     let until = end.time(&scenario.setup, recording, |until| record(scenario, until));

@@ -57,7 +57,9 @@ fn read(text: &str) -> Option<Lesson> {
     let mut head = blocks.next()?.lines();
     let title = head.next()?.to_owned();
     let mut value = |key: &str| Some(head.next()?.strip_prefix(key)?.strip_prefix(": ")?.to_owned());
-    let (scenario, proof, shows) = (value("scenario")?, value("proof")?, value("shows")?);
+    let scenario = value("scenario")?;
+    let proof = value("proof")?;
+    let shows = value("shows")?;
     let (from, to) = shows.split_once(" to ")?;
     let question = blocks.next()?.to_owned();
     let answers = blocks.next()?.lines().map(|line| {
@@ -86,12 +88,15 @@ mod tests {
         let (english, korean) = (all(Language::English), all(Language::Korean));
         assert_eq!(english.len(), 12);
         assert_eq!(english.len(), korean.len());
-        for (one, other) in english.iter().zip(&korean) {
-            assert_eq!((&one.scenario, &one.proof, one.shows), (&other.scenario, &other.proof, other.shows));
+        for (original, translation) in english.iter().zip(&korean) {
+            assert_eq!(
+                (&original.scenario, &original.proof, original.shows),
+                (&translation.scenario, &translation.proof, translation.shows)
+            );
             let right = |lesson: &Lesson| lesson.answers.iter().map(|(_, right)| *right).collect::<Vec<_>>();
-            assert_eq!(right(one), right(other), "{}", one.title);
-            assert_eq!(right(one).iter().filter(|right| **right).count(), 1, "{}", one.title);
-            assert_eq!(one.reasons.len(), other.reasons.len(), "{}", one.title);
+            assert_eq!(right(original), right(translation), "{}", original.title);
+            assert_eq!(right(original).iter().filter(|right| **right).count(), 1, "{}", original.title);
+            assert_eq!(original.reasons.len(), translation.reasons.len(), "{}", original.title);
         }
     }
 

@@ -120,7 +120,7 @@ pub fn shape_errors(root: YamlNode, source: &SourceText<'_>) -> Vec<ScenarioErro
 
 /// Parses any YAML document.
 pub fn tree(text: &str, source: &SourceText<'_>) -> Result<YamlNode, ScenarioErrors> {
-    yaml::load(text).map_err(|error| described(error, source).into())
+    yaml::load(text).map_err(|error| yaml_error(error, source).into())
 }
 
 /// A single fault or traffic source of a timeline.
@@ -173,7 +173,8 @@ fn tab_below(mistake: &YamlError, source: &SourceText<'_>) -> Option<YamlPositio
     Some(YamlPosition { line, column: tab + 1, ..YamlPosition::default() })
 }
 
-fn described(mistake: YamlError, source: &SourceText<'_>) -> ScenarioError {
+/// An error of the YAML parser as an error in a scenario, with a hint.
+fn yaml_error(mistake: YamlError, source: &SourceText<'_>) -> ScenarioError {
     let at = source.location(tab_below(&mistake, source).unwrap_or(mistake.at), "");
     let (problem, help) = match mistake.kind {
         YamlErrorKind::Syntax(message) => {

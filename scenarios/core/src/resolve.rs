@@ -46,7 +46,7 @@ use crate::scenario::{Scenario, ScenarioOptions};
 use crate::source::SourceText;
 
 /// Time between the last event in a file and the end of the run, if the file does not set the end.
-const AFTERWARDS: SimDuration = SimDuration::from_secs(30);
+const TIME_AFTER_LAST_EVENT: SimDuration = SimDuration::from_secs(30);
 
 /// A scenario in which no script has been played.
 pub(crate) struct Unplayed {
@@ -54,6 +54,8 @@ pub(crate) struct Unplayed {
     pub(crate) scripts: Vec<ScriptEntry>,
 }
 
+/// Resolves the sections of a file in the order in which they refer to each other: parameters, settings, cluster, images,
+/// timeline, expectations. `scripts` has what its scripts have created, if they were played.
 pub(crate) fn resolve(
     file: &ScenarioFile,
     source: &SourceText<'_>,
@@ -90,14 +92,17 @@ pub(crate) fn resolve(
     images.put_calls_behind(timeline.traffic.len() - calls_count);
     // Scripts can add hosts, and rename or remove those of the playground.
     cluster.names.hosts.retain(|name, id| {
-        played_hosts.is_empty() || played_hosts.get(id.0 as usize).is_some_and(|(own, _)| own != name)
+        played_hosts.is_empty()
+            || played_hosts.get(id.0 as usize).is_some_and(|(played_name, _)| played_name != name)
     });
     cluster.names.hosts.extend(played_hosts.iter().cloned());
     let expectations = expectations::resolve(&mut reader, expect, &cluster, &timeline);
     let last = expectations.iter().filter_map(|expectation| expectation.when.last()).max();
     let last = last.unwrap_or(SimTime::ZERO).max(timeline.last).max(end_of_scripts);
-    let until =
-        reader.given(&file.until, "until", Reader::time).unwrap_or(last + AFTERWARDS).max(end_of_scripts);
+    let until = reader
+        .given(&file.until, "until", Reader::time)
+        .unwrap_or(last + TIME_AFTER_LAST_EVENT)
+        .max(end_of_scripts);
     if matches!(scripts, Scripts::Played { .. }) {
         check_times(&mut reader, until, &timeline.times, &expectations);
     }

@@ -53,7 +53,8 @@ impl Definitions {
     /// The schema of a value. Alternatives become a list of types and not `anyOf`, so that an editor marks the wrong
     /// key and not the whole value.
     fn value(&mut self, shape: Shape) -> Value {
-        let (mut schema, mut types) = (json!({}), Vec::new());
+        let mut schema = json!({});
+        let mut types = Vec::new();
         self.add(shape, &mut schema, &mut types);
         if !TYPES.iter().all(|name| types.contains(name)) {
             schema["type"] = TYPES.into_iter().filter(|name| types.contains(name)).collect();

@@ -50,12 +50,12 @@ impl<'a> SourceText<'a> {
     /// A place for which the YAML parser only knows line and column, as in syntax errors.
     fn line_and_column(&self, line: usize, column: usize, pointer: &str) -> Location {
         let mut lines = self.text.split_inclusive('\n');
-        let begun: usize = lines.by_ref().take(line.saturating_sub(1)).map(str::len).sum();
+        let line_start: usize = lines.by_ref().take(line.saturating_sub(1)).map(str::len).sum();
         let Some(text) = lines.next().filter(|_| line > 0) else {
             return Location { line, column, pointer: pointer.to_owned(), ..self.whole() };
         };
         let before: usize = text.chars().take(column.saturating_sub(1)).map(char::len_utf8).sum();
-        self.mark(line, column, begun + before, begun + before, pointer)
+        self.mark(line, column, line_start + before, line_start + before, pointer)
     }
 
     /// The first occurrence of `part` within a place, or the whole place if the text does not contain it literally.
@@ -66,7 +66,7 @@ impl<'a> SourceText<'a> {
         let before = &inside[..offset];
         let line = location.line + before.matches('\n').count();
         let column = match before.rsplit_once('\n') {
-            Some((_, begun)) => begun.chars().count() + 1,
+            Some((_, last_line)) => last_line.chars().count() + 1,
             None => location.column + before.chars().count(),
         };
         self.mark(line, column, start + offset, start + offset + part.len(), &location.pointer)
@@ -96,22 +96,25 @@ impl<'a> SourceText<'a> {
 
     /// The place of some bytes whose line and column are known.
     fn mark(&self, line: usize, column: usize, start: usize, end: usize, pointer: &str) -> Location {
-        let (before, behind) = self.text.split_at(start);
+        let (before, after) = self.text.split_at(start);
         let mut before = last_of_line(before, EXCERPT_MAX + 1);
-        let mut behind = first_of_line(behind, EXCERPT_MAX + 1);
-        let (mut left, mut right) = ("", "");
-        if before.chars().count() + behind.chars().count() > EXCERPT_MAX {
+        let mut after = first_of_line(after, EXCERPT_MAX + 1);
+        let mut left = "";
+        let mut right = "";
+        if before.chars().count() + after.chars().count() > EXCERPT_MAX {
             let shown = last_of_line(before, CONTEXT);
             if shown.len() < before.len() {
-                (before, left) = (shown, "... ");
+                before = shown;
+                left = "... ";
             }
-            let shown = first_of_line(behind, EXCERPT_MAX - before.chars().count());
-            if shown.len() < behind.len() {
-                (behind, right) = (shown, " ...");
+            let shown = first_of_line(after, EXCERPT_MAX - before.chars().count());
+            if shown.len() < after.len() {
+                after = shown;
+                right = " ...";
             }
         }
-        let width = behind[..behind.len().min(end - start)].chars().count();
-        let mut excerpt = [left, before, behind, right].concat();
+        let width = after[..after.len().min(end - start)].chars().count();
+        let mut excerpt = [left, before, after, right].concat();
         if !excerpt.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
             excerpt = excerpt.replace(char::is_control, " ");
         }
@@ -129,12 +132,14 @@ impl<'a> SourceText<'a> {
     }
 }
 
-/// The first line of a text, or its first characters if it has more than `most`.
-fn first_of_line(text: &str, most: usize) -> &str {
-    let (bytes, mut end, mut count) = (text.as_bytes(), 0, 0);
+/// The first line of a text, or its first characters if it has more than `max_chars`.
+fn first_of_line(text: &str, max_chars: usize) -> &str {
+    let bytes = text.as_bytes();
+    let mut end = 0;
+    let mut count = 0;
     while end < bytes.len() && !matches!(bytes[end], b'\n' | b'\r') {
         if begins_character(bytes[end]) {
-            if count == most {
+            if count == max_chars {
                 break;
             }
             count += 1;
@@ -144,10 +149,12 @@ fn first_of_line(text: &str, most: usize) -> &str {
     &text[..end]
 }
 
-/// The last line of a text, or its last characters if it has more than `most`.
-fn last_of_line(text: &str, most: usize) -> &str {
-    let (bytes, mut start, mut count) = (text.as_bytes(), text.len(), 0);
-    while start > 0 && count < most && !matches!(bytes[start - 1], b'\n' | b'\r') {
+/// The last line of a text, or its last characters if it has more than `max_chars`.
+fn last_of_line(text: &str, max_chars: usize) -> &str {
+    let bytes = text.as_bytes();
+    let mut start = text.len();
+    let mut count = 0;
+    while start > 0 && count < max_chars && !matches!(bytes[start - 1], b'\n' | b'\r') {
         start -= 1;
         count += usize::from(begins_character(bytes[start]));
     }
@@ -165,8 +172,8 @@ mod tests {
 
     #[test]
     fn parts_of_a_line_are_counted_in_characters() {
-        assert_eq!([0, 2, 9].map(|most| first_of_line("é한x\r\nb", most)), ["", "é한", "é한x"]);
-        assert_eq!([0, 2, 9].map(|most| last_of_line("a\nxé한", most)), ["", "é한", "xé한"]);
+        assert_eq!([0, 2, 9].map(|max_chars| first_of_line("é한x\r\nb", max_chars)), ["", "é한", "é한x"]);
+        assert_eq!([0, 2, 9].map(|max_chars| last_of_line("a\nxé한", max_chars)), ["", "é한", "xé한"]);
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! Sentences that are not in a language yet. Most of what expectations and draws of ties observe is only compared.
+//! Sentences that are not translated yet. Most observations of expectations and tie checks are only compared, never printed.
 use reports::locale::{Locale, Value};
 use sim_core::kernel::SimTime;
 

@@ -55,7 +55,7 @@ impl YamlNode {
         entries.iter().find(|(name, _)| name.value == key).map(|(_, value)| value)
     }
 
-    /// The same, or the item at an index of a list.
+    /// The value of a key in a table, or the item of a list whose index is written in `key`.
     pub fn child(&self, key: &str) -> Option<&YamlNode> {
         let YamlValue::List(items) = &self.value else { return self.get(key) };
         items.get(key.parse::<usize>().ok()?)
@@ -137,7 +137,7 @@ fn position(span: &Span) -> YamlPosition {
 
 /// A list or table that is still being read.
 #[derive(Debug)]
-struct Open {
+struct OpenCollection {
     at: YamlPosition,
     anchor: usize,
     size: Size,
@@ -173,7 +173,7 @@ enum OpenKind {
 
 #[derive(Debug)]
 struct Builder {
-    open: Vec<Open>,
+    open: Vec<OpenCollection>,
     /// The values that aliases can refer to.
     anchors: BTreeMap<usize, (YamlNode, Size)>,
     /// The values that were copied for anchors and for aliases, and the bytes of both.
@@ -244,7 +244,7 @@ impl Builder {
         anchor: usize,
         kind: OpenKind,
     ) -> Result<Option<YamlNode>, YamlError> {
-        self.open.push(Open { at, anchor, size: Size::EMPTY, kind });
+        self.open.push(OpenCollection { at, anchor, size: Size::EMPTY, kind });
         if self.open.len() > DEPTH_MAX {
             return Err(too_deep(at));
         }

@@ -45,6 +45,6 @@ pub fn hosts(setup: &Setup) -> BTreeMap<String, Vec<String>> {
     let varies = |label: &&str| {
         setup.hosts.values().filter_map(|host| host.labels.get(*label)).collect::<BTreeSet<_>>().len() > 1
     };
-    let own = divided(None);
-    if own.len() > 1 { own } else { divided(labels(setup).into_iter().find(varies)) }
+    let declared = divided(None);
+    if declared.len() > 1 { declared } else { divided(labels(setup).into_iter().find(varies)) }
 }

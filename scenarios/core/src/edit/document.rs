@@ -37,7 +37,8 @@ impl<'a> Document<'a> {
     /// A scenario, which is YAML 1.2.
     #[expect(clippy::wildcard_enum_match_arm, reason = "all other events are about documents and comments")]
     pub(super) fn of_scenario(text: &'a str) -> Option<Self> {
-        let (mut nodes, mut anchors) = (Vec::<(Range<usize>, Form)>::new(), BTreeMap::new());
+        let mut nodes = Vec::<(Range<usize>, Form)>::new();
+        let mut anchors = BTreeMap::new();
         // The collections that are being read, each with its children so far.
         let mut open: Vec<(usize, Vec<usize>)> = Vec::new();
         for event in Parser::new_from_str(text) {
@@ -70,8 +71,12 @@ impl<'a> Document<'a> {
                 _ => continue,
             };
             anchors.insert(anchor, nodes.len());
-            open.last_mut().into_iter().for_each(|(_, children)| children.push(nodes.len()));
-            open.extend(matches!(form, Form::List(_) | Form::Map(_)).then(|| (nodes.len(), Vec::new())));
+            if let Some((_, siblings)) = open.last_mut() {
+                siblings.push(nodes.len());
+            }
+            if matches!(form, Form::List(_) | Form::Map(_)) {
+                open.push((nodes.len(), Vec::new()));
+            }
             nodes.push((head, form));
         }
         Some(Document::new(text, nodes))
@@ -176,18 +181,18 @@ impl<'a> Document<'a> {
         if let Form::Map(entries) = self.form(map) { entries } else { &[] }
     }
 
-    /// The entry of a key that is written in a map.
-    pub(super) fn own(&self, map: usize, key: &str) -> Option<(usize, usize)> {
-        self.entries(map).iter().copied().find(|(own, _)| self.scalar(*own) == Some(key))
+    /// The key node and value node of an entry that is written in the map itself, and not merged with `<<`.
+    pub(super) fn written_entry(&self, map: usize, key: &str) -> Option<(usize, usize)> {
+        self.entries(map).iter().copied().find(|(key_node, _)| self.scalar(*key_node) == Some(key))
     }
 
     /// The value of a key as the reader finds it: through aliases and `<<`.
     pub fn get(&self, map: usize, key: &str) -> Option<usize> {
         let map = self.resolve(map);
-        if let Some((_, value)) = self.own(map, key) {
+        if let Some((_, value)) = self.written_entry(map, key) {
             return Some(self.resolve(value));
         }
-        let (_, merged) = self.own(map, MERGE_KEY)?;
+        let (_, merged) = self.written_entry(map, MERGE_KEY)?;
         match self.form(merged) {
             Form::List(maps) => maps.iter().find_map(|map| self.get(*map, key)),
             Form::Map(_) | Form::Alias(_) | Form::Scalar { .. } | _ => self.get(merged, key),

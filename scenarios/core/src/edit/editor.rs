@@ -48,13 +48,13 @@ pub enum Style<'a> {
 
 /// Puts a value below some keys of a map.
 pub fn put(entries: &mut Vec<(String, New)>, keys: &[&str], value: New) {
-    let [key, below @ ..] = keys else { return };
-    let index = entries.iter().position(|(own, _)| own == key).unwrap_or_else(|| {
+    let [key, inner_keys @ ..] = keys else { return };
+    let index = entries.iter().position(|(name, _)| name == key).unwrap_or_else(|| {
         entries.push(((*key).to_owned(), New::Map(Vec::new())));
         entries.len() - 1
     });
     match &mut entries[index].1 {
-        New::Map(inner) if !below.is_empty() => put(inner, below, value),
+        New::Map(inner) if !inner_keys.is_empty() => put(inner, inner_keys, value),
         slot @ (New::Map(_) | New::Value(_) | New::Words(_) | New::Written(..) | New::List(_)) => {
             *slot = value
         }
@@ -96,13 +96,13 @@ impl Edit {
         let mut lines =
             (document.line_of(document.end(key)?)..document.line_count()).map(|line| document.line(line));
         let indent = lines.find_map(|line| line.find('-').filter(|dash| line[..*dash].trim().is_empty()));
-        for group in new.chunk_by(|one, other| one.0 == other.0) {
-            let (index, group): (_, Vec<New>) =
-                (group[0].0, group.iter().map(|(_, item)| item.clone()).collect());
+        for group in new.chunk_by(|(left, _), (right, _)| left == right) {
+            let index = group[0].0;
+            let group: Vec<New> = group.iter().map(|(_, item)| item.clone()).collect();
             let previous = index.checked_sub(1).and_then(|index| document.end(items[index]));
             if !document.is_flow(list) {
                 let mut lines = Vec::new();
-                editor.block(&New::List(group), indent?, &mut lines);
+                editor.write_block(&New::List(group), indent?, &mut lines);
                 editor.insert_after(previous.or(document.end(key))?, &lines);
             } else if let Some(at) = items.get(index).map(|next| document.head(*next).start) {
                 editor.splice(at..at, format!("{}, ", editor.inline_items(&group)));
@@ -118,7 +118,8 @@ impl Edit {
 pub fn apply(text: &str, offset: usize, splices: &[&Splice]) -> Option<String> {
     let mut sorted = splices.to_vec();
     sorted.sort_by_key(|splice| splice.range.start);
-    let (mut edited, mut done) = (String::new(), 0);
+    let mut edited = String::new();
+    let mut done = 0;
     for splice in sorted {
         edited.push_str(text.get(done..splice.range.start - offset)?);
         edited.push_str(&splice.text);
@@ -131,15 +132,15 @@ struct Editor<'a> {
     document: &'a Document<'a>,
     style: Style<'a>,
     edit: Edit,
-    /// The way from the top of the file to what is being edited.
+    /// The path of keys from the top of the file to the value that is being edited.
     keys: Vec<String>,
     /// The indentation of one level.
-    step: usize,
+    indent_step: usize,
 }
 
 impl<'a> Editor<'a> {
     fn new(document: &'a Document<'a>, style: Style<'a>) -> Self {
-        Editor { document, style, edit: Edit::default(), keys: Vec::new(), step: 2 }
+        Editor { document, style, edit: Edit::default(), keys: Vec::new(), indent_step: 2 }
     }
 
     fn is_scenario(&self) -> bool {
@@ -150,37 +151,43 @@ impl<'a> Editor<'a> {
         self.edit.splices.push(Splice { range, text });
     }
 
-    fn below<R>(&mut self, key: &str, work: impl FnOnce(&mut Self) -> R) -> R {
+    /// Does `work` with `key` appended to the current path.
+    fn with_key<R>(&mut self, key: &str, work: impl FnOnce(&mut Self) -> R) -> R {
         self.keys.push(key.to_owned());
         let result = work(self);
         self.keys.pop();
         result
     }
 
+    /// Sets entries of a map: edits those that are written in it, and adds the others. `None` if one cannot be set safely.
     fn set_in_map(&mut self, map: usize, wanted: &[(String, New)]) -> Option<()> {
         let document = self.document;
         self.edit.is_shared |= document.is_shared(map);
         let mut added = Vec::new();
         for (key, new) in wanted {
-            if let Some(entry) = document.own(map, key) {
-                self.below(key, |editor| editor.set_in_entry(map, entry, new))?;
+            if let Some(entry) = document.written_entry(map, key) {
+                self.with_key(key, |editor| editor.set_in_entry(map, entry, new))?;
             } else {
                 added.push((
                     key.clone(),
-                    self.below(key, |editor| editor.extend(document.get(map, key), new))?,
+                    self.with_key(key, |editor| editor.merge_with_old(document.get(map, key), new))?,
                 ));
             }
         }
-        if added.is_empty() {
-            return Some(());
-        }
+        if added.is_empty() { Some(()) } else { self.add_entries(map, added) }
+    }
+
+    /// Adds entries whose keys are not written in the map. `None` if the first key of a block does not begin its line.
+    fn add_entries(&mut self, map: usize, mut added: Vec<(String, New)>) -> Option<()> {
+        let document = self.document;
         let entries = document.entries(map);
         if document.is_flow(map) {
             // A scenario in braces may be JSON.
             for (key, _) in added.iter_mut().filter(|_| self.is_scenario() && map == ROOT) {
                 *key = quoted(key);
             }
-            let (text, at) = (self.inline_entries(&added), document.head(map).end);
+            let text = self.inline_entries(&added);
+            let at = document.head(map).end;
             match entries.last().and_then(|entry| document.entry_end(*entry)) {
                 Some(_) if self.is_scenario() => self.splice(at..at, format!(" {text},")),
                 last => self.append_in_brackets(map, last, &text),
@@ -188,13 +195,16 @@ impl<'a> Editor<'a> {
             return Some(());
         }
         let margin = entries.first().map_or("", |(key, _)| document.margin(*key));
-        margin.trim().is_empty().then_some(())?;
+        if !margin.trim().is_empty() {
+            return None;
+        }
         let mut lines = Vec::new();
-        self.block(&New::Map(added), margin.len(), &mut lines);
+        self.write_block(&New::Map(added), margin.len(), &mut lines);
         if !self.is_scenario() || map != ROOT {
             return self.insert_lines(entries, &lines);
         }
-        let (text, line_break) = (document.text, document.line_break());
+        let text = document.text;
+        let line_break = document.line_break();
         self.splice(
             text.trim_end().len()..text.len(),
             format!("{line_break}{}{line_break}", lines.join(line_break)),
@@ -202,19 +212,20 @@ impl<'a> Editor<'a> {
         Some(())
     }
 
+    /// Sets the value of an entry that is written in `map`. `None` if its form does not fit, or a scalar has an anchor.
     fn set_in_entry(&mut self, map: usize, (key, value): (usize, usize), new: &New) -> Option<()> {
         let document = self.document;
         match (document.form(value), new) {
             (Form::Map(entries), New::Map(wanted)) => {
                 if let Some((first, _)) = entries.first().filter(|_| !document.is_flow(value)) {
-                    self.step =
+                    self.indent_step =
                         document.margin(*first).len().saturating_sub(document.margin(key).len()).max(1);
                 }
                 self.set_in_map(value, wanted)
             }
             (Form::List(items), New::Map(labels)) => self.append_labels(value, items, labels),
             (Form::Scalar { .. } | Form::Alias(_), _) if document.anchor(value).is_none() => {
-                let new = self.extend(Some(document.resolve(value)), new)?;
+                let new = self.merge_with_old(Some(document.resolve(value)), new)?;
                 self.replace(map, (key, value), &new)
             }
             _ => None,
@@ -237,7 +248,7 @@ impl<'a> Editor<'a> {
             self.splice(document.text[..start].trim_end_matches([' ', '\t']).len()..end, String::new());
         }
         let mut lines = Vec::new();
-        self.block(new, document.margin(key).len() + self.step, &mut lines);
+        self.write_block(new, document.margin(key).len() + self.indent_step, &mut lines);
         self.insert_after(document.entry_end((key, value))?, &lines);
         Some(())
     }
@@ -253,23 +264,27 @@ impl<'a> Editor<'a> {
         let added: Vec<String> =
             label_items(labels)?.iter().map(|item| format!("{quote}{item}{quote}")).collect();
         if document.is_flow(list) {
-            let added: Vec<String> = added.iter().map(|item| self.word(item)).collect();
+            let added: Vec<String> = added.iter().map(|item| self.flow_scalar(item)).collect();
             self.append_in_brackets(list, last.and_then(|last| document.end(last)), &added.join(", "));
             return Some(());
         }
         let margin = document.margin(last?);
         let lines: Vec<String> = added.iter().map(|item| format!("{margin}{item}")).collect();
         let entries: Vec<(usize, usize)> = items.iter().map(|item| (*item, *item)).collect();
-        (margin.trim() == "-").then_some(())?;
+        if margin.trim() != "-" {
+            return None;
+        }
         self.insert_lines(&entries, &lines)
     }
 
+    /// Appends to a flow collection. `last_end` is the byte after its last item, or `None` if it is empty.
     fn append_in_brackets(&mut self, collection: usize, last_end: Option<usize>, text: &str) {
         let at = last_end.unwrap_or(self.document.head(collection).end);
         self.splice(at..at, if last_end.is_some() { format!(", {text}") } else { self.padded(text) });
     }
 
-    /// Adds lines to a block. In a stack file, they come as late as the next line may be shown: a diff needs that line.
+    /// Adds lines to a block: at its top in a scenario. In a stack file, they follow the last entry whose next line may be
+    /// shown, because a diff needs that line as context.
     fn insert_lines(&mut self, entries: &[(usize, usize)], lines: &[String]) -> Option<()> {
         let document = self.document;
         let open = entries.iter().rev().filter(|(_, value)| !document.ends_with_block_scalar(*value));
@@ -285,22 +300,23 @@ impl<'a> Editor<'a> {
         match end {
             Some(end) => self.insert_after(*end, lines),
             None => {
-                let (at, line_break) = (document.line_start(first_line), document.line_break());
+                let at = document.line_start(first_line);
+                let line_break = document.line_break();
                 self.splice(at..at, lines.join(line_break) + line_break);
             }
         }
         Some(())
     }
 
-    /// Adds lines below the one of a byte.
+    /// Adds lines below the line that contains `byte`.
     fn insert_after(&mut self, byte: usize, lines: &[String]) {
         let (at, line_break) = (self.document.line_end(byte), self.document.line_break());
         self.splice(at..at, format!("{line_break}{}", lines.join(line_break)));
     }
 
-    /// What to write in the place of a value from elsewhere. A local map replaces an inherited one, so it has to carry
-    /// over all of that.
-    fn extend(&mut self, old: Option<usize>, new: &New) -> Option<New> {
+    /// The value to write in place of `old`, which may be inherited through an alias or `<<`. A local map replaces an
+    /// inherited map, so it must keep all inherited entries. `None` if a variable would be lost, or the forms do not fit.
+    fn merge_with_old(&mut self, old: Option<usize>, new: &New) -> Option<New> {
         let document = self.document;
         let Some(old) = old.filter(|old| !document.is_null(*old)) else { return Some(new.clone()) };
         match (document.form(old), new) {
@@ -325,7 +341,7 @@ impl<'a> Editor<'a> {
                 for (key, new) in wanted {
                     entries.push((
                         key.clone(),
-                        self.below(key, |editor| editor.extend(document.get(old, key), new))?,
+                        self.with_key(key, |editor| editor.merge_with_old(document.get(old, key), new))?,
                     ));
                 }
                 Some(New::Map(entries))
@@ -336,11 +352,13 @@ impl<'a> Editor<'a> {
 
     fn copy_entry(&mut self, (key, value): (usize, usize)) -> (String, New) {
         let name = self.document.scalar(key).unwrap_or_default();
-        (self.document.source(key).to_owned(), self.below(name, |editor| editor.copy(value)))
+        (self.document.source(key).to_owned(), self.with_key(name, |editor| editor.copy(value)))
     }
 
+    /// A node as a value to write elsewhere: an alias if it has an anchor. Records copied scalars in [`Edit::copied`].
     fn copy(&mut self, node: usize) -> New {
-        let (document, source) = (self.document, self.document.source(node));
+        let document = self.document;
+        let source = self.document.source(node);
         if let Some(anchor) = document.anchor(node) {
             return New::Value(format!("*{anchor}"));
         }
@@ -355,7 +373,8 @@ impl<'a> Editor<'a> {
         }
     }
 
-    fn block(&self, new: &New, indent: usize, lines: &mut Vec<String>) {
+    /// Appends a value to `lines` in block style, indented by `indent` spaces.
+    fn write_block(&self, new: &New, indent: usize, lines: &mut Vec<String>) {
         let margin = " ".repeat(indent);
         let one_line = |new: &New| match new {
             New::Value(value) => value.clone(),
@@ -367,13 +386,16 @@ impl<'a> Editor<'a> {
             }
             New::List(items) => {
                 for item in items {
-                    let own =
-                        if let New::Written(_, own) = item { own.clone() } else { vec![one_line(item)] };
+                    let item_lines = if let New::Written(_, written) = item {
+                        written.clone()
+                    } else {
+                        vec![one_line(item)]
+                    };
                     let starts = std::iter::once("- ").chain(std::iter::repeat("  "));
                     let indented = |(start, line): (_, String)| {
                         if line.is_empty() { line } else { format!("{margin}{start}{line}") }
                     };
-                    lines.extend(starts.zip(own).map(indented));
+                    lines.extend(starts.zip(item_lines).map(indented));
                 }
             }
             New::Map(entries) => {
@@ -382,7 +404,7 @@ impl<'a> Editor<'a> {
                         || matches!(value, New::Map(entries) if !entries.is_empty() && !self.is_scenario());
                     if is_block {
                         lines.push(format!("{margin}{key}:"));
-                        self.block(value, indent + self.step, lines);
+                        self.write_block(value, indent + self.indent_step, lines);
                     } else {
                         lines.push(format!("{margin}{key}: {}", one_line(value)).trim_end().to_owned());
                     }
@@ -391,9 +413,10 @@ impl<'a> Editor<'a> {
         }
     }
 
+    /// A value in flow style, on one line.
     fn inline(&self, new: &New) -> String {
         match new {
-            New::Value(value) => self.word(value),
+            New::Value(value) => self.flow_scalar(value),
             New::Words(words) => self.inline(&New::List(words.iter().cloned().map(New::Value).collect())),
             New::Written(text, _) => text.clone(),
             New::List(items) => format!("[{}]", self.padded(&self.inline_items(items))),
@@ -401,7 +424,7 @@ impl<'a> Editor<'a> {
         }
     }
 
-    /// The content of brackets.
+    /// The text as it stands between brackets: scenarios have a space on each side.
     fn padded(&self, text: &str) -> String {
         if self.is_scenario() { format!(" {text} ") } else { text.to_owned() }
     }
@@ -412,12 +435,12 @@ impl<'a> Editor<'a> {
 
     fn inline_entries(&self, entries: &[(String, New)]) -> String {
         let entries =
-            entries.iter().map(|(key, value)| format!("{}: {}", self.word(key), self.inline(value)));
+            entries.iter().map(|(key, value)| format!("{}: {}", self.flow_scalar(key), self.inline(value)));
         entries.collect::<Vec<_>>().join(", ")
     }
 
     /// A scalar as it has to be written in brackets. A file in JSON stays JSON.
-    fn word(&self, written: &str) -> String {
+    fn flow_scalar(&self, written: &str) -> String {
         let is_json =
             matches!(self.style, Style::Stack { is_json: true, .. }) && written.parse::<u64>().is_err();
         let needs_quotes = is_json || written.contains([',', '?', '[', ']', '{', '}']);

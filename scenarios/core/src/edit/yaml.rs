@@ -5,7 +5,7 @@ use serde_json::{Map, Value};
 const WIDTH: usize = 110;
 
 /// How a string is written.
-type Scalar = fn(&str) -> String;
+type WriteString = fn(&str) -> String;
 
 /// A top-level key with its value. A map or list that is not empty starts on the next line. Ends with a line break.
 #[must_use]
@@ -29,7 +29,7 @@ pub fn file(keys: &Value) -> String {
 
 /// A value after a key or a dash. `indent` is the number of spaces before the lines that follow, `used` the width of
 /// what is already on the first line. Ends with a line break.
-fn write(value: &Value, indent: usize, used: usize, scalar: Scalar, text: &mut String) {
+fn write(value: &Value, indent: usize, used: usize, scalar: WriteString, text: &mut String) {
     let inline = flow(value, scalar);
     let is_scalar = !matches!(value, Value::Object(_) | Value::Array(_));
     if is_scalar || used + 1 + inline.chars().count() <= WIDTH || is_empty(value) {
@@ -43,7 +43,7 @@ fn write(value: &Value, indent: usize, used: usize, scalar: Scalar, text: &mut S
         Value::Object(fields) => {
             text.push('\n');
             for (name, value) in fields {
-                let (name, scalar) = (scalar(name), for_field(fields, name, scalar));
+                let (name, scalar) = (scalar(name), writer_for_field(fields, name, scalar));
                 text.push_str(&format!("{margin}{name}:"));
                 write(value, indent + 2, indent + name.chars().count() + 1, scalar, text);
             }
@@ -63,7 +63,7 @@ fn write(value: &Value, indent: usize, used: usize, scalar: Scalar, text: &mut S
 }
 
 /// An item of a list. The first field of a long object stands behind the dash.
-fn write_item(item: &Value, indent: usize, scalar: Scalar, text: &mut String) {
+fn write_item(item: &Value, indent: usize, scalar: WriteString, text: &mut String) {
     let is_short = indent + flow(item, scalar).chars().count() <= WIDTH;
     let Value::Object(fields) = item else { return write(item, indent, indent, scalar, text) };
     if is_short || fields.is_empty() {
@@ -71,7 +71,7 @@ fn write_item(item: &Value, indent: usize, scalar: Scalar, text: &mut String) {
     }
     let margin = " ".repeat(indent);
     for (index, (name, value)) in fields.iter().enumerate() {
-        let (name, scalar) = (scalar(name), for_field(fields, name, scalar));
+        let (name, scalar) = (scalar(name), writer_for_field(fields, name, scalar));
         let before = if index == 0 { " " } else { &margin };
         text.push_str(&format!("{before}{name}:"));
         write(value, indent + 2, indent + name.chars().count() + 1, scalar, text);
@@ -79,7 +79,7 @@ fn write_item(item: &Value, indent: usize, scalar: Scalar, text: &mut String) {
 }
 
 /// A long list of words, as many on a line as fit.
-fn write_words(items: &[Value], margin: &str, scalar: Scalar, text: &mut String) {
+fn write_words(items: &[Value], margin: &str, scalar: WriteString, text: &mut String) {
     text.push_str(" [\n");
     let mut line = margin.to_owned();
     for item in items {
@@ -102,12 +102,12 @@ pub fn inline(value: &Value) -> String {
     flow(value, scalar)
 }
 
-fn flow(value: &Value, scalar: Scalar) -> String {
+fn flow(value: &Value, scalar: WriteString) -> String {
     match value {
         Value::Object(fields) if fields.is_empty() => "{}".to_owned(),
         Value::Object(fields) => {
             let fields = fields.iter().map(|(name, value)| {
-                format!("{}: {}", scalar(name), flow(value, for_field(fields, name, scalar)))
+                format!("{}: {}", scalar(name), flow(value, writer_for_field(fields, name, scalar)))
             });
             format!("{{ {} }}", fields.collect::<Vec<_>>().join(", "))
         }
@@ -119,8 +119,9 @@ fn flow(value: &Value, scalar: Scalar) -> String {
     }
 }
 
-/// Scripts and the input of a command are read as they are, because they have variables of their own.
-fn for_field(fields: &Map<String, Value>, name: &str, scalar: Scalar) -> Scalar {
+/// How to write the strings of one field. Scripts and the input of a command keep their dollar signs, because they have
+/// shell variables and are read verbatim.
+fn writer_for_field(fields: &Map<String, Value>, name: &str, scalar: WriteString) -> WriteString {
     let is_verbatim =
         name == "input" && fields.contains_key("docker") || name == "script" && fields.contains_key("at");
     if is_verbatim && fields[name].is_string() { verbatim } else { scalar }
@@ -137,7 +138,7 @@ pub fn scalar(text: &str) -> String {
     verbatim(&text.replace('$', "$$"))
 }
 
-/// The same without doubling them.
+/// A string, quoted if it could be read as something else. Unlike [`scalar`], it does not double dollar signs.
 #[doc(hidden)]
 #[must_use]
 pub fn verbatim(text: &str) -> String {

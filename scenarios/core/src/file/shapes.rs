@@ -199,7 +199,7 @@ pub struct TableShape {
     pub keys: &'static [KeyShape],
 }
 
-/// A key of such a table.
+/// A key of a [`TableShape`].
 #[derive(Debug)]
 pub struct KeyShape {
     pub name: &'static str,
@@ -390,19 +390,7 @@ impl Fields {
         let mistakes_before = mistakes.errors.len();
         for (key, _) in &entries {
             if !known.contains(&key.value.as_str()) && !key.value.starts_with(EXTENSION_PREFIX) {
-                let help = match key.value.contains([' ', '=', '/', '"']) {
-                    true if key.value.starts_with("//") => "comments begin with `#`".to_owned(),
-                    true => "if this belongs to the text before it, put that text in quotes".to_owned(),
-                    false if known.contains(&"at") && key.value.starts_with(|c: char| c.is_ascii_digit()) => {
-                        format!("a time needs its own key: `at: {}`", key.value)
-                    }
-                    false => match key_for_synonym(&key.value, known) {
-                        Some(word) => format!("use `{word}`"),
-                        None => super::unknown_keys::help(&key.value, known).unwrap_or_else(|| {
-                            suggest::help(&key.value, known.iter().copied(), "valid keys")
-                        }),
-                    },
-                };
+                let help = help_for_unknown_key(&key.value, known);
                 mistakes.add(key.at, Problem::UnknownKey(key.value.clone()), help);
             }
         }
@@ -437,6 +425,22 @@ impl Fields {
     }
 }
 
+/// The hint for a key that is not among the `known` keys of its table.
+fn help_for_unknown_key(key: &str, known: &[&'static str]) -> String {
+    if key.starts_with("//") {
+        "comments begin with `#`".to_owned()
+    } else if key.contains([' ', '=', '/', '"']) {
+        "if this belongs to the text before it, put that text in quotes".to_owned()
+    } else if known.contains(&"at") && key.starts_with(|c: char| c.is_ascii_digit()) {
+        format!("a time needs its own key: `at: {key}`")
+    } else if let Some(word) = key_for_synonym(key, known) {
+        format!("use `{word}`")
+    } else {
+        super::unknown_keys::help(key, known)
+            .unwrap_or_else(|| suggest::help(key, known.iter().copied(), "valid keys"))
+    }
+}
+
 /// The key of which a word is a synonym.
 fn key_for_synonym(word: &str, known: &[&'static str]) -> Option<&'static str> {
     const WORDS: [(&str, &[&str]); 8] = [
@@ -458,7 +462,7 @@ const LINK_FAULTS: [&str; 6] = ["cut", "heal", "slow", "loss", "block", "gossip_
 
 /// An example for a missing key, or of the whole table.
 fn example(key: &str, table: &str) -> String {
-    let own = match key {
+    let hint = match key {
         "name" if table.is_empty() => "add a name, such as `name: worker-failure`",
         "cluster" => "add a cluster, such as `cluster: { managers: 3, workers: 3 }`",
         "at" => "add a time, such as `at: 30s`",
@@ -466,5 +470,5 @@ fn example(key: &str, table: &str) -> String {
         _ if table.is_empty() => "",
         _ => return format!("for example `{table}`"),
     };
-    own.to_owned()
+    hint.to_owned()
 }

@@ -56,7 +56,7 @@ const ELSEWHERE: &[(&[&str], &str)] = &[
     ),
 ];
 
-/// The help for such a key. `known` are the keys of its table.
+/// The hint for a key that asks for something which is not simulated or is written elsewhere. `known` are the keys of its table.
 pub(super) fn help(key: &str, known: &[&str]) -> Option<String> {
     let key = key.replace('-', "_");
     if known.contains(&key.as_str()) {

@@ -1,4 +1,4 @@
-//! Fits a known image to the services that run it. Where they may differ from it, less is claimed.
+//! Fits a known image to the services that run it. If their settings may move its ports or data, those are left out.
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
@@ -185,6 +185,7 @@ fn has_configuration(container: &ContainerSpec, data_paths: &[&str]) -> bool {
         || container.secrets.iter().any(|secret| secret.target.as_ref().is_some_and(is_placed))
 }
 
+/// True if the container has a command, a variable or a configuration file that could make it listen on other ports.
 fn may_move_ports(container: &ContainerSpec, data_paths: &[&str]) -> bool {
     let names_port = |variable: &String| {
         let name = variable.split('=').next().unwrap_or_default().to_uppercase();

@@ -8,7 +8,7 @@ use sim_core::model::{DockerCommand, ServiceSpec, Setup};
 
 use super::fit::Usage;
 use super::{KnownImage, all, of_reference, tag_of};
-use crate::error::{Problem, ScenarioError};
+use crate::error::{Location, Problem, ScenarioError};
 use crate::scenario::commands_of;
 use crate::source::SourceText;
 use crate::suggest;
@@ -31,18 +31,7 @@ pub(crate) fn expand(
         return errors;
     }
     let listed: BTreeSet<String> = entries.iter().map(|(key, _)| key.value.clone()).collect();
-    let mut users: BTreeMap<&str, BTreeMap<&str, Vec<&ServiceSpec>>> = BTreeMap::new();
-    for service in services {
-        let reference = service.task.container.image.as_str();
-        let key = if listed.contains(reference) { reference } else { image_name(reference) };
-        // The client adds the default tag.
-        let reference = if key == image_name(reference) && reference == format!("{key}:latest") {
-            key
-        } else {
-            reference
-        };
-        users.entry(key).or_default().entry(reference).or_default().push(service);
-    }
+    let mut users = services_by_entry(services, &listed);
     let mut copies = Vec::new();
     for (key, entry) in entries.iter_mut() {
         let Some(Spanned { value: YamlValue::Text(like), at }) = entry.get("like").cloned() else {
@@ -52,21 +41,13 @@ pub(crate) fn expand(
         let Some(known) =
             all().iter().find(|known| known.name() == image_name(&like)).or_else(|| of_reference(&like))
         else {
-            let mut help =
-                suggest::help(image_name(&like), all().iter().map(KnownImage::name), "known images");
-            help.push_str(". For another image, leave out `like` and write its keys");
-            let at = source.location(at, &format!("/images/{}/like", key.value));
-            errors.push(ScenarioError {
-                at,
-                problem: Problem::Invalid { what: "known image", text: like },
-                help,
-            });
+            errors.push(unknown_image(like, source.location(at, &format!("/images/{}/like", key.value))));
             continue;
         };
         let keeps_data = entry.get("data").is_some();
         let mut users = users.remove(key.value.as_str()).unwrap_or_default();
         let keys = |reference: &str, services: &[&ServiceSpec]| {
-            let is_same_image = of_reference(reference).is_some_and(|own| own.name() == known.name());
+            let is_same_image = of_reference(reference).is_some_and(|image| image.name() == known.name());
             let tags = [tag_of(&like), tag_of(reference)];
             let tag = tags.into_iter().find(|tag| !tag.is_empty()).unwrap_or_default();
             let is_version = is_same_image || !tags[0].is_empty();
@@ -82,17 +63,42 @@ pub(crate) fn expand(
             let keys = keys(reference, &services);
             if keys != usual {
                 let mut copy = entry.clone();
-                put_beneath(&mut copy, &keys, at);
+                add_defaults(&mut copy, &keys, at);
                 copies.push((Spanned { value: reference.to_owned(), at: key.at }, copy));
             }
         }
-        put_beneath(entry, &usual, at);
+        add_defaults(entry, &usual, at);
     }
     entries.append(&mut copies);
     errors
 }
 
-/// Every form that a service of a scenario has at its start or gets from a command.
+/// Groups services by the key of `images` that describes their image, and then by their image reference. The key is the
+/// whole reference if that is `listed`, and else the name without a tag.
+fn services_by_entry<'a>(
+    services: &'a [ServiceSpec],
+    listed: &BTreeSet<String>,
+) -> BTreeMap<&'a str, BTreeMap<&'a str, Vec<&'a ServiceSpec>>> {
+    let mut groups: BTreeMap<&str, BTreeMap<&str, Vec<&ServiceSpec>>> = BTreeMap::new();
+    for service in services {
+        let reference = service.task.container.image.as_str();
+        let key = if listed.contains(reference) { reference } else { image_name(reference) };
+        // The client adds the default tag.
+        let has_default_tag = key == image_name(reference) && reference == format!("{key}:latest");
+        let reference = if has_default_tag { key } else { reference };
+        groups.entry(key).or_default().entry(reference).or_default().push(service);
+    }
+    groups
+}
+
+/// The error for a value of `like` that names no known image.
+fn unknown_image(like: String, at: Location) -> ScenarioError {
+    let mut help = suggest::help(image_name(&like), all().iter().map(KnownImage::name), "known images");
+    help.push_str(". For another image, leave out `like` and write its keys");
+    ScenarioError { at, problem: Problem::Invalid { what: "known image", text: like }, help }
+}
+
+/// Every spec that a service of a scenario has at the start or gets from a command.
 #[must_use]
 pub fn services_of(setup: &Setup) -> Vec<ServiceSpec> {
     let mut specs = Vec::new();
@@ -134,7 +140,7 @@ fn specs_after(command: &DockerCommand, before: &dyn Fn(&str) -> Option<ServiceS
     }
 }
 
-/// The value of the parameter, if the text is one.
+/// The text with its first `${name}` replaced by the value from `sets`, or else from `parameters`.
 fn with_parameters(text: &str, parameters: &YamlNode, sets: &[(String, String)]) -> String {
     let Some((before, (name, after))) =
         text.split_once("${").and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
@@ -149,16 +155,17 @@ fn with_parameters(text: &str, parameters: &YamlNode, sets: &[(String, String)])
 }
 
 /// Adds the keys that a table does not have, at all depths. Errors in them point at `like`.
-fn put_beneath(own: &mut YamlNode, known: &Value, like: YamlPosition) {
-    let (YamlValue::Table(entries), Value::Object(known)) = (&mut own.value, known) else { return };
+fn add_defaults(table: &mut YamlNode, known: &Value, like: YamlPosition) {
+    let (YamlValue::Table(entries), Value::Object(known)) = (&mut table.value, known) else { return };
     for (key, value) in known {
-        match entries.iter_mut().find(|(own, _)| own.value == *key) {
-            Some((_, own)) => put_beneath(own, value, like),
+        match entries.iter_mut().find(|(name, _)| name.value == *key) {
+            Some((_, existing)) => add_defaults(existing, value, like),
             None => entries.push((Spanned { value: key.clone(), at: like }, node(value, like))),
         }
     }
 }
 
+/// A JSON value as a YAML tree whose nodes all have the position `at`.
 fn node(value: &Value, at: YamlPosition) -> YamlNode {
     let entry = |(key, value): (&String, &Value)| (Spanned { value: key.clone(), at }, node(value, at));
     let value = match value {

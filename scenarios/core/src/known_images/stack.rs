@@ -100,10 +100,14 @@ pub fn describe(
     let file = ImagesFile { name: "the known images".to_owned(), text };
     file.add_to(setup, services).expect("known images are valid however they are used");
     for reference in entries.keys() {
-        let (usual, image) = (before.profile(reference, HostId(0)), setup.images.listed.get_mut(reference));
+        let usual = before.profile(reference, HostId(0));
+        let image = setup.images.listed.get_mut(reference);
         let profile = &mut image.expect("it has been added").profile;
-        (profile.cached, profile.pull) = (usual.cached, usual.pull);
-        (profile.prepare, profile.start, profile.stop) = (usual.prepare, usual.start, usual.stop);
+        profile.cached = usual.cached;
+        profile.pull = usual.pull;
+        profile.prepare = usual.prepare;
+        profile.start = usual.start;
+        profile.stop = usual.stop;
     }
     setup.images.unlisted = before.unlisted;
     entries.into_iter().map(|(reference, _)| reference).collect()

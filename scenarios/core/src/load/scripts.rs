@@ -48,8 +48,10 @@ pub(super) fn resolve_and_play(
 /// A set-up whose scripts were played with this seed. Their ids, tokens and waiting times depend on it.
 pub(crate) fn played_with(setup: Arc<Setup>, seed: u64) -> Arc<Setup> {
     let fits = setup.extensions().shell.as_ref().is_none_or(|session| session.source.seed == seed);
-    if fits { None } else { Player::repeating(&setup, seed, Wording::default()) }
-        .map_or(setup, |player| Arc::new(player.setup()))
+    if fits {
+        return setup;
+    }
+    Player::repeating(&setup, seed, Wording::default()).map_or(setup, |player| Arc::new(player.setup()))
 }
 
 fn play(Unplayed { scenario, scripts }: &Unplayed, client: &Client<'_>) -> Player {
@@ -61,28 +63,29 @@ fn play(Unplayed { scenario, scripts }: &Unplayed, client: &Client<'_>) -> Playe
 
 /// Reports the lines that the shell has not understood.
 fn check(player: &Player, scripts: &[ScriptEntry], source: &SourceText<'_>) -> Result<(), ScenarioErrors> {
-    let lines = player
-        .exchanges
-        .iter()
-        .zip(&player.places)
-        .map(|(exchange, (index, row))| (exchange, &scripts[*index], *row));
-    let mistakes = lines.filter(|(exchange, entry, _)| exchange.is_mistake && !entry.allows_mistakes);
-    let error = |(exchange, entry, row): (&Exchange, &ScriptEntry, usize)| {
-        let (problem, help) = mistake(exchange);
-        let at = if entry.is_block { source.row(&entry.at, row) } else { entry.at.clone() };
-        ScenarioError { at, problem: Problem::Refused(problem), help }
-    };
-    let errors: Vec<ScenarioError> = mistakes.map(error).collect();
+    let mut errors = Vec::new();
+    for (exchange, &(index, row)) in player.exchanges.iter().zip(&player.places) {
+        let entry = &scripts[index];
+        if exchange.is_mistake && !entry.allows_mistakes {
+            let (problem, help) = mistake(exchange);
+            let at = if entry.is_block { source.row(&entry.at, row) } else { entry.at.clone() };
+            errors.push(ScenarioError { at, problem: Problem::Refused(problem), help });
+        }
+    }
     if errors.is_empty() { Ok(()) } else { Err(ScenarioErrors::new(errors)) }
 }
 
 /// The first line of the last error that a line has printed, and the note after it.
 fn mistake(exchange: &Exchange) -> (String, String) {
-    let (mut problem, mut help) = (String::new(), String::new());
+    let mut problem = String::new();
+    let mut help = String::new();
     for printed in &exchange.output {
         if let Printed::Error(text) = printed {
-            (problem, help) = (text.lines().next().unwrap_or_default().to_owned(), String::new());
-        } else if let (Printed::Note(key, values), true) = (printed, help.is_empty()) {
+            problem = text.lines().next().unwrap_or_default().to_owned();
+            help = String::new();
+        } else if let Printed::Note(key, values) = printed
+            && help.is_empty()
+        {
             help = reports::shell::note(key, values, Locale::ENGLISH);
         }
     }

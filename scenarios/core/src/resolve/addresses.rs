@@ -15,10 +15,10 @@ pub(super) struct Addresses {
     names: BTreeMap<String, HostId>,
     owners: BTreeMap<String, HostId>,
     /// The address that each host uses itself.
-    own: BTreeMap<HostId, Ipv4Addr>,
+    primary: BTreeMap<HostId, Ipv4Addr>,
     /// Each change: when, and of which host.
     changes: Vec<(SimTime, HostId)>,
-    /// The addresses that another host had when they were given, each with that host.
+    /// The addresses that were assigned while another host had them: the time, that other host, and the place in the file.
     taken: Vec<(SimTime, HostId, Location)>,
 }
 
@@ -28,7 +28,7 @@ impl Addresses {
         Addresses {
             names: cluster.names.hosts.clone(),
             owners: cluster.names.addresses.clone(),
-            own: cluster.hosts.iter().map(|(id, host)| (id, host.address)).collect(),
+            primary: cluster.hosts.iter().map(|(id, host)| (id, host.address)).collect(),
             changes: Vec::new(),
             taken: Vec::new(),
         }
@@ -41,7 +41,7 @@ impl Addresses {
 
     /// Gives a host another address, as the key at `place` says.
     pub(super) fn change(&mut self, time: SimTime, host: HostId, address: Ipv4Addr, place: Location) {
-        let before = self.own.insert(host, address).map(|before| before.to_string());
+        let before = self.primary.insert(host, address).map(|before| before.to_string());
         if let Some(before) = before.filter(|before| self.owners.get(before) == Some(&host)) {
             self.owners.remove(&before);
         }

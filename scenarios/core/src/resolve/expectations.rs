@@ -91,6 +91,7 @@ impl ExpectationReader<'_, '_> {
         }
     }
 
+    /// Reads a number, or a table with `min` and `max`. `None` if the key is missing or invalid.
     fn bounds(&mut self, key: &str, value: &Option<NumberOrBounds>) -> Option<Bounds> {
         let read = &number("number", 1_000_000_000);
         let table = match value.as_ref()? {

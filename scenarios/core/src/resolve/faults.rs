@@ -313,8 +313,8 @@ fn pairs(
 ) -> Option<Vec<(Place, Place)>> {
     let at = reader.place(sides.at, key);
     let help = "write two hosts or zones, such as `[az1, az2]`, or lists of them, or `all`";
-    let [one, other] = reader.pair(sides, key, "sides", help)?;
-    let (from, to) = (side(reader, one, names, key), side(reader, other, names, key));
+    let [left, right] = reader.pair(sides, key, "sides", help)?;
+    let (from, to) = (side(reader, left, names, key), side(reader, right, names, key));
     let rest = |others: &[Place]| -> Vec<Place> {
         let others: Vec<HostId> = others.iter().flat_map(|place| names.hosts_of(*place)).collect();
         names.all().filter(|host| !others.contains(host)).map(Place::Host).collect()
@@ -332,8 +332,8 @@ fn pairs(
         reader.exceed(at, exceeded);
         return None;
     }
-    let pairs: Vec<_> = from.iter().flat_map(|one| to.iter().map(|other| (*one, *other))).collect();
-    if pairs.iter().any(|(one, other)| one == other && matches!(one, Place::Host(_))) {
+    let pairs: Vec<_> = from.iter().flat_map(|left| to.iter().map(|right| (*left, *right))).collect();
+    if pairs.iter().any(|(left, right)| left == right && matches!(left, Place::Host(_))) {
         let problem = Problem::Contradiction("a host is on both sides");
         return reader.reject(&at, problem, "a host has no link to itself");
     }
@@ -341,7 +341,7 @@ fn pairs(
 }
 
 /// The places of one side; none for `all`.
-fn side(reader: &mut Reader<'_>, names_of: &NameList, names: &PlaceNames, key: &str) -> Option<Vec<Place>> {
-    let is_all = matches!(names_of, TextOrList::Text(text) if text.value == ALL);
-    (!is_all).then(|| reader.each(names_of.texts(), key, names::place(names)))
+fn side(reader: &mut Reader<'_>, list: &NameList, names: &PlaceNames, key: &str) -> Option<Vec<Place>> {
+    let is_all = matches!(list, TextOrList::Text(text) if text.value == ALL);
+    (!is_all).then(|| reader.each(list.texts(), key, names::place(names)))
 }

@@ -48,15 +48,15 @@ pub(super) fn resolve(
             }
         });
     }
-    complete(&mut reader.extensions.on_stop, &images);
-    complete(&mut reader.extensions.needs, &images);
-    complete(&mut reader.extensions.memory, &images);
-    complete(&mut reader.extensions.data, &images);
+    add_default_entries(&mut reader.extensions.on_stop, &images);
+    add_default_entries(&mut reader.extensions.needs, &images);
+    add_default_entries(&mut reader.extensions.memory, &images);
+    add_default_entries(&mut reader.extensions.data, &images);
     images
 }
 
 /// Keeps the entry of a tag from inheriting a property from the entry of its image, like all other keys.
-fn complete<T: Default>(by_image: &mut BTreeMap<String, T>, images: &Images) {
+fn add_default_entries<T: Default>(by_image: &mut BTreeMap<String, T>, images: &Images) {
     if !by_image.is_empty() {
         for image in images.listed.keys() {
             by_image.entry(image.clone()).or_default();
@@ -64,6 +64,7 @@ fn complete<T: Default>(by_image: &mut BTreeMap<String, T>, images: &Images) {
     }
 }
 
+/// Reads the entry of one image: its profile, which starts as `unlisted`, and the profiles of hosts that differ.
 fn image(
     reader: &mut Reader<'_>,
     name: &str,
@@ -73,14 +74,14 @@ fn image(
     calls: &mut Calls,
 ) -> ImageSetup {
     let mut profile = unlisted.clone();
-    change(reader, &mut profile, file, Some(name), calls);
+    apply_keys(reader, &mut profile, file, Some(name), calls);
     super::infrastructure::token_lifetime(reader, name, file, &mut profile);
     let on_stop = server::on_stop(reader, name, file, &mut profile);
     reader.within("proxy", |reader| super::proxy::of_image(reader, name, file));
     let mut image = ImageSetup { profile, on: BTreeMap::new() };
     match &file.cached {
         None => {
-            image.profile.cached = !has_to_come(file, &image.profile);
+            image.profile.cached = !must_be_pulled(file, &image.profile);
         }
         Some(cached) => {
             image.profile.cached = false;
@@ -89,17 +90,17 @@ fn image(
             }
         }
     }
-    for (host, there) in &file.on.0 {
+    for (host, host_entry) in &file.on.0 {
         reader.within(format!("on/{}", host.value), |reader| {
             let host = reader.given(host, HERE, names::host(names));
-            check_keys_of_host(reader, there);
+            check_keys_of_host(reader, host_entry);
             let usual = image.profile.clone();
             let mut unused = usual.clone();
             // Hosts with an entry by now are those that `cached` lists.
             let is_listed = host.is_some_and(|host| image.on.contains_key(&host));
             let profile = host.map_or(&mut unused, |host| image.on.entry(host).or_insert(usual));
-            change(reader, profile, &there.value, None, calls);
-            profile.cached = is_listed || profile.cached && !has_to_come(&there.value, profile);
+            apply_keys(reader, profile, &host_entry.value, None, calls);
+            profile.cached = is_listed || profile.cached && !must_be_pulled(&host_entry.value, profile);
         });
     }
     if on_stop == OnStop::Finish {
@@ -132,7 +133,7 @@ fn check_keys_of_host(reader: &mut Reader<'_>, Spanned { value: file, at }: &Spa
 }
 
 /// True if the file describes how the image is pulled, which would never happen if it were there.
-fn has_to_come(file: &ImageFile, profile: &ImageProfile) -> bool {
+fn must_be_pulled(file: &ImageFile, profile: &ImageProfile) -> bool {
     file.pull.is_some() || profile.missing || profile.private
 }
 
@@ -144,8 +145,8 @@ fn cached_on(reader: &mut Reader<'_>, cached: &NameList, names: &PlaceNames) -> 
     }
 }
 
-/// Applies the keys of the file to a profile.
-fn change(
+/// Applies the keys of the file to a profile. `image` is `None` for the entry of a single host.
+fn apply_keys(
     reader: &mut Reader<'_>,
     profile: &mut ImageProfile,
     file: &ImageFile,
@@ -235,8 +236,8 @@ pub(super) fn read_exit(reader: &mut Reader<'_>, file: &ExitFile) -> Option<Exit
 /// An image with the key `health` has a health check, with docker's defaults for what is not given.
 fn read_health(reader: &mut Reader<'_>, file: &HealthFile) -> HealthBehaviour {
     let mut duration = |text: &Option<_>, key| reader.given(text, key, Reader::duration);
-    let (healthy_after, unhealthy_after) =
-        (duration(&file.after, "after").unwrap_or_default(), duration(&file.until, "until"));
+    let healthy_after = duration(&file.after, "after").unwrap_or_default();
+    let unhealthy_after = duration(&file.until, "until");
     let check = HealthConfig {
         test: vec!["CMD".to_owned()],
         interval: duration(&file.interval, "interval"),

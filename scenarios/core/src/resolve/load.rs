@@ -8,7 +8,8 @@ use crate::limits;
 
 /// Reports the first source with which the total exceeds a limit. Requests after `until` are never sent.
 pub(super) fn check(reader: &mut Reader<'_>, timeline: &ResolvedTimeline, until: SimTime) {
-    let (mut clients, mut requests) = (0_u64, 0_u64);
+    let mut clients = 0_u64;
+    let mut requests = 0_u64;
     // The sources that send at the moment: when each ends, and its requests in one second.
     let mut sending: Vec<(SimTime, u64)> = Vec::new();
     for (source, (start, at)) in timeline.traffic.iter().zip(&timeline.traffic_starts) {

@@ -94,7 +94,7 @@ pub(super) fn place(names: &PlaceNames) -> impl Read<Place> {
 }
 
 impl Reader<'_> {
-    /// Rejects a name that is not among the known ones. `what` they are is for the hint.
+    /// Rejects a name that is not among the known ones. `what` names their kind in the hint, such as `hosts`.
     pub(super) fn unknown<'n, T>(
         &mut self,
         name: &str,

@@ -19,7 +19,8 @@ pub(super) struct FillError {
 
 impl From<Exceeded> for FillError {
     fn from(exceeded: Exceeded) -> Self {
-        let (problem, help) = (Problem::Refused(exceeded.to_string()), exceeded.help().to_owned());
+        let problem = Problem::Refused(exceeded.to_string());
+        let help = exceeded.help().to_owned();
         FillError { problem, part: String::new(), help }
     }
 }
@@ -90,13 +91,12 @@ fn fill_parameter(
     }
     let mut text = String::new();
     let mut rest = value.as_str();
-    while let Some((before, behind)) = rest.split_once('$') {
+    while let Some((before, after)) = rest.split_once('$') {
         text.push_str(before);
-        if let Some(behind) = behind.strip_prefix('$') {
+        if let Some(after) = after.strip_prefix('$') {
             text.push('$');
-            rest = behind;
-        } else if let Some((inner, behind)) = behind.strip_prefix('{').and_then(|inner| inner.split_once('}'))
-        {
+            rest = after;
+        } else if let Some((inner, after)) = after.strip_prefix('{').and_then(|inner| inner.split_once('}')) {
             fill_parameter(inner, written, filled, expansion, depth + 1)?;
             match filled.get(inner).filter(|_| written.contains_key(inner)) {
                 Some(value) => {
@@ -106,10 +106,10 @@ fn fill_parameter(
                 // There is no such parameter, which is an error with all names.
                 None => text.push_str(&fill(&format!("${{{inner}}}"), written, expansion)?),
             }
-            rest = behind;
+            rest = after;
         } else {
             text.push('$');
-            rest = behind;
+            rest = after;
         }
         if text.len() as u64 > limits::PARAMETER_LENGTH.max {
             return Err(too_long("the value of this parameter is too long"));
@@ -135,17 +135,15 @@ pub(super) fn fill(
 ) -> Result<String, FillError> {
     let mut filled = String::new();
     let mut rest = text;
-    while let Some((before, behind)) = rest.split_once('$') {
+    while let Some((before, after)) = rest.split_once('$') {
         filled.push_str(before);
-        if let Some(behind) = behind.strip_prefix('$') {
+        if let Some(after) = after.strip_prefix('$') {
             filled.push('$');
-            rest = behind;
+            rest = after;
             continue;
         }
-        let (name, behind) = behind
-            .strip_prefix('{')
-            .and_then(|inner| inner.split_once('}'))
-            .ok_or_else(|| no_name(behind))?;
+        let (name, after) =
+            after.strip_prefix('{').and_then(|inner| inner.split_once('}')).ok_or_else(|| no_name(after))?;
         let Some(value) = parameters.get(name) else {
             let help = help(name, parameters.keys().map(String::as_str).collect());
             let problem = Problem::UnknownName { kind: NameKind::Parameter, name: name.to_owned() };
@@ -153,14 +151,15 @@ pub(super) fn fill(
         };
         expansion.spend(value.len())?;
         filled.push_str(value);
-        rest = behind;
+        rest = after;
     }
     filled.push_str(rest);
     Ok(filled)
 }
 
-fn no_name(behind: &str) -> FillError {
-    let help = match behind.strip_prefix('(').and_then(|inner| inner.split_once(')')) {
+/// The error for a dollar sign that begins no parameter. `after` is the text that follows it.
+fn no_name(after: &str) -> FillError {
+    let help = match after.strip_prefix('(').and_then(|inner| inner.split_once(')')) {
         Some((command, _)) => crate::shell::substitution_hint(&format!("$({command})")),
         None => "write `${name}` for a parameter and `$$` for a dollar sign".to_owned(),
     };

@@ -81,7 +81,8 @@ fn listed_route(reader: &mut Reader<'_>, file: &RouteFile) -> Option<FixedRoute>
     let host = reader.given(&file.host, "host", host_name);
     let path = reader.given(&file.path, "path", request_path);
     let mut route = route(reader, &file.to)?;
-    (route.host, route.path) = (host, path.unwrap_or_default());
+    route.host = host;
+    route.path = path.unwrap_or_default();
     Some(route)
 }
 
@@ -90,7 +91,8 @@ fn route(reader: &mut Reader<'_>, to: &YamlText) -> Option<FixedRoute> {
     let target = traffic::target(reader, to, None)?;
     require_tcp(reader, &target, &target.at);
     let mut route = FixedRoute::default();
-    (route.name, route.port) = (target.address, target.port);
+    route.name = target.address;
+    route.port = target.port;
     Some(route)
 }
 

@@ -14,7 +14,7 @@ use crate::suggest;
 use crate::units::{self, UnitError, UnitFault};
 use crate::yaml::{Spanned, YamlPosition};
 
-/// In the place of a key: the value that is being read itself.
+/// Pass this as a key to mean the value that is being read itself, and not one of its entries.
 pub(super) const HERE: &str = "";
 
 /// Reads values and collects errors.
@@ -162,7 +162,7 @@ impl<'a> Reader<'a> {
         let value = self.filled(&text.value, &at)?;
         let errors = self.errors.len();
         let value = read(self, &value, &at);
-        self.name_sets(&text.value, errors);
+        self.mention_set_flags(&text.value, errors);
         value
     }
 
@@ -176,7 +176,7 @@ impl<'a> Reader<'a> {
         texts.into_iter().filter_map(|text| self.given(text, key, &mut read)).collect()
     }
 
-    /// The items of a list that must have two. `of` is what they are.
+    /// The items of a list that must have exactly two. `of` names them in the error, such as `zones`.
     pub(super) fn pair<'t, T>(
         &mut self,
         list: &'t Spanned<Vec<T>>,
@@ -209,7 +209,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Adds the values from the command line to the new errors about a text: the file does not show them.
-    pub(super) fn name_sets(&mut self, text: &str, known_errors: usize) {
+    pub(super) fn mention_set_flags(&mut self, text: &str, known_errors: usize) {
         for error in &mut self.errors[known_errors..] {
             for (name, value) in self.sets.iter().filter(|(name, _)| text.contains(&format!("${{{name}}}"))) {
                 let separator = if error.help.is_empty() { "" } else { "; " };

@@ -38,7 +38,7 @@ pub(super) fn resolve(
     resolved
 }
 
-/// Reads each name on the command line that has a prefix as a table with one key.
+/// Reads each `--set PREFIXkey=value` as the table `{ key: value }`, and passes that to `apply`. Errors name the flag.
 pub(super) fn apply_flags<T: FromNode>(
     reader: &mut Reader<'_>,
     sets: &[(String, String)],
@@ -49,16 +49,19 @@ pub(super) fn apply_flags<T: FromNode>(
         let Some(key) = name.strip_prefix(prefix) else { continue };
         // An empty value is a mistake, but YAML would read it as the default.
         let value = if ["", "~", "null"].contains(&value.trim()) { "\"\"" } else { value };
-        let (text, flag) = (format!("{{ {key}: {value} }}"), format!("--set {name}={value}"));
+        let text = format!("{{ {key}: {value} }}");
+        let flag = format!("--set {name}={value}");
         let source = SourceText::new(&flag, &text);
-        let mut own = Reader::new(&source);
+        let mut flag_reader = Reader::new(&source);
         match parse::table(&text, &source) {
-            Ok(file) => apply(&mut own, &file.value),
-            Err(errors) => own.errors = errors.iter().cloned().collect(),
+            Ok(file) => apply(&mut flag_reader, &file.value),
+            Err(errors) => flag_reader.errors = errors.iter().cloned().collect(),
         }
         // The flag is short enough to be shown as a whole.
         let at = Location { file: flag.clone(), ..Location::default() };
-        reader.errors.extend(own.errors.into_iter().map(|error| ScenarioError { at: at.clone(), ..error }));
+        reader
+            .errors
+            .extend(flag_reader.errors.into_iter().map(|error| ScenarioError { at: at.clone(), ..error }));
     }
 }
 
@@ -67,7 +70,7 @@ pub(super) fn is_setting(name: &str) -> bool {
     name.starts_with(PREFIX) || name.starts_with(super::kubernetes::PREFIX)
 }
 
-/// The name on the command line of what someone took for a parameter.
+/// `settings.NAME`, if the name of an unknown parameter is that of a setting.
 pub(super) fn taken_for_parameter(name: &str) -> Option<String> {
     let text = format!("{{ {name}: 1 }}");
     let is_setting = parse::table::<SettingsFile>(&text, &SourceText::new("", &text)).is_ok();

@@ -78,7 +78,7 @@ struct Timeline<'a> {
     /// The targets of requests.
     targets: Vec<TrafficTarget>,
     /// The last time that does not depend on a parameter.
-    fixed: SimTime,
+    last_fixed_time: SimTime,
     /// References to services, checked when all services are known.
     mentioned: Vec<(String, Location)>,
 }
@@ -111,7 +111,7 @@ pub(super) fn resolve(
         ),
         faults: Budget::new(&limits::FAULTS),
         targets: calls.targets,
-        fixed: SimTime::ZERO,
+        last_fixed_time: SimTime::ZERO,
         mentioned: Vec::new(),
     };
     let at_start = existing.at_start.services.iter().map(|service| &service.create);
@@ -125,30 +125,8 @@ pub(super) fn resolve(
         reader.within(format!("timeline/{index}"), |reader| timeline.add(reader, time, entry));
     }
     timeline.addresses.check(reader);
-    for (name, at) in std::mem::take(&mut timeline.mentioned) {
-        service(reader, &timeline.resolved.services, &name, &at);
-    }
-    for TrafficTarget { service: name, at, .. } in &timeline.targets {
-        if !timeline.aliases.contains_key(name) && timeline.owner_of_task(name).is_none() {
-            service(reader, &timeline.resolved.services, name, at);
-        }
-    }
-    for target in &timeline.targets {
-        super::proxy::check_target(reader, target, timeline.first_images.get(&target.service));
-    }
-    let mut traffic = std::mem::take(&mut timeline.resolved.traffic);
-    traffic.extend(calls.traffic);
-    if let (Err(exceeded), Some(last)) =
-        (limits::TRAFFIC_SOURCES.check(traffic.len() as u64), timeline.targets.last())
-    {
-        reader.exceed(last.at.clone(), exceeded);
-    }
-    for source in traffic.iter_mut().filter(|source| !timeline.resolved.services.contains(&source.service)) {
-        let of_alias = timeline.owner_of_alias(&source.service, &source.origin);
-        if let Some(owner) = of_alias.or_else(|| timeline.owner_of_task(&source.service)) {
-            owner.clone_into(&mut source.service);
-        }
-    }
+    timeline.check_references(reader);
+    let traffic = timeline.take_traffic(reader, calls.traffic);
     // At the same time, repairs come before new faults.
     let entries = &timeline.resolved.entries;
     let mut order: Vec<usize> = (0..entries.len()).collect();
@@ -166,12 +144,12 @@ pub(super) fn service(reader: &mut Reader<'_>, known: &BTreeSet<String>, name: &
 
 /// The entries with these indices, in this order. The end of a fault must come with its beginning.
 pub(crate) fn selected(timeline: &[TimelineEntry], order: &[usize]) -> Vec<TimelineEntry> {
-    let places: BTreeMap<usize, usize> =
-        order.iter().enumerate().map(|(place, index)| (*index, place)).collect();
+    let new_indices: BTreeMap<usize, usize> =
+        order.iter().enumerate().map(|(new_index, index)| (*index, new_index)).collect();
     let moved = |index: &usize| {
         let mut entry = timeline[*index].clone();
         if let Stimulus::Healing { of, .. } = &mut entry.stimulus {
-            *of = places[&*of];
+            *of = new_indices[&*of];
         }
         entry
     };
@@ -179,11 +157,46 @@ pub(crate) fn selected(timeline: &[TimelineEntry], order: &[usize]) -> Vec<Timel
 }
 
 impl Timeline<'_> {
+    /// Reports references to services that nothing creates, and requests with a URL whose target is no proxy.
+    fn check_references(&mut self, reader: &mut Reader<'_>) {
+        for (name, at) in std::mem::take(&mut self.mentioned) {
+            service(reader, &self.resolved.services, &name, &at);
+        }
+        for TrafficTarget { service: name, at, .. } in &self.targets {
+            if !self.aliases.contains_key(name) && self.owner_of_task(name).is_none() {
+                service(reader, &self.resolved.services, name, at);
+            }
+        }
+        for target in &self.targets {
+            super::proxy::check_target(reader, target, self.first_images.get(&target.service));
+        }
+    }
+
+    /// The traffic sources of the timeline, followed by `calls`. Targets that are aliases or host names of tasks are replaced
+    /// by their services.
+    fn take_traffic(&mut self, reader: &mut Reader<'_>, calls: Vec<Traffic>) -> Vec<Traffic> {
+        let mut traffic = std::mem::take(&mut self.resolved.traffic);
+        traffic.extend(calls);
+        if let (Err(exceeded), Some(last)) =
+            (limits::TRAFFIC_SOURCES.check(traffic.len() as u64), self.targets.last())
+        {
+            reader.exceed(last.at.clone(), exceeded);
+        }
+        for source in traffic.iter_mut().filter(|source| !self.resolved.services.contains(&source.service)) {
+            let of_alias = self.owner_of_alias(&source.service, &source.origin);
+            if let Some(owner) = of_alias.or_else(|| self.owner_of_task(&source.service)) {
+                owner.clone_into(&mut source.service);
+            }
+        }
+        traffic
+    }
+
+    /// Adds an entry of the file, which must have exactly one action and only the keys that go with it.
     fn add(&mut self, reader: &mut Reader<'_>, time: SimTime, entry: &Spanned<EntryFile>) {
         let EntryFile { at: _, id, on, ip, input, docker, script, allow_mistakes, fault, traffic, note } =
             &entry.value;
         let place = reader.place(entry.at, HERE);
-        let things = [
+        let actions = [
             ("docker", docker.is_some()),
             ("script", script.is_some()),
             ("fault", fault.is_some()),
@@ -191,7 +204,7 @@ impl Timeline<'_> {
             ("note", note.is_some()),
         ];
         let help = "every entry does exactly one thing: write one entry per action";
-        if reader.exactly_one(&things, &place, help).is_none() {
+        if reader.exactly_one(&actions, &place, help).is_none() {
             let traffic = traffic.as_ref().map(|traffic| &traffic.value.name);
             for name in [id.as_ref(), traffic].into_iter().flatten() {
                 reader.leave_undefined(&name.value);
@@ -219,7 +232,8 @@ impl Timeline<'_> {
             let allows_mistakes =
                 reader.given(allow_mistakes, "allow_mistakes", Reader::boolean) == Some(true);
             let script = (time, host, reader.with_known_parameters(text, "script"));
-            let (at, is_block) = (reader.place(text.at, "script"), text.at.is_block);
+            let at = reader.place(text.at, "script");
+            let is_block = text.at.is_block;
             self.resolved.scripts.push(ScriptEntry { script, at, is_block, allows_mistakes });
         }
         if let Some(fault) = fault {
@@ -236,7 +250,7 @@ impl Timeline<'_> {
     /// The time of an entry, which must not be earlier than the previous one. A time that depends on a parameter may be
     /// anywhere, so that a fault can come before, during or after an update.
     fn time(&mut self, reader: &mut Reader<'_>, at: &YamlText, key: &str) -> SimTime {
-        let before = self.fixed;
+        let before = self.last_fixed_time;
         let Some(time) = reader.given(at, key, Reader::time) else { return before };
         let place = reader.place(at.at, key);
         if at.value.contains("${") {
@@ -249,7 +263,7 @@ impl Timeline<'_> {
             return before;
         }
         self.resolved.times.push((time, place));
-        self.fixed = time;
+        self.last_fixed_time = time;
         time
     }
 
@@ -283,12 +297,13 @@ impl Timeline<'_> {
                     None => return,
                 }
             }
-            let (names, place) = (self.names, self.resolved.entries.len());
+            let names = self.names;
+            let entry_index = self.resolved.entries.len();
             let name = |place| names.name(place);
             let fault = fault_stimulus(fault, &mut reader.extensions, &name);
-            let end = resolved
-                .lasts
-                .and_then(|span| Some((span, end_stimulus((place, &fault), &mut reader.extensions, &name)?)));
+            let end = resolved.lasts.and_then(|span| {
+                Some((span, end_stimulus((entry_index, &fault), &mut reader.extensions, &name)?))
+            });
             self.push(time, fault);
             if let Some((span, end)) = end {
                 self.repairs.insert(self.resolved.entries.len());

@@ -53,12 +53,17 @@ pub(super) fn source(
     check_keys(reader, file, protocol);
     let client = ClientBehaviour { kept_connections: clients(reader, file, &client), ..client };
     client_network::of_source(reader, name.as_deref().unwrap_or_default(), file, protocol);
-    let (mut target, origin) = (target?, origin?);
+    let mut target = target?;
+    let origin = origin?;
     let url = [file.host.as_ref(), file.path.as_ref()];
     super::proxy::of_source(reader, name.as_deref().unwrap_or_default(), url, &mut target);
     let TrafficTarget { address, service, port, .. } = &target;
-    let (address, service, port) = (address.clone(), service.clone(), *port);
-    let (name, load, lasts) = (name?, load?, lasts?);
+    let address = address.clone();
+    let service = service.clone();
+    let port = *port;
+    let name = name?;
+    let load = load?;
+    let lasts = lasts?;
     let traffic = Traffic { name, address, service, port, protocol, origin, load, client, lasts };
     Some((traffic, target))
 }
@@ -215,7 +220,8 @@ fn check_of(reader: &mut Reader<'_>, file: &Spanned<CheckFile>) -> EntryCheck {
     let every = reader.given(every, "every", Reader::positive_duration);
     let mut count =
         |text: &Option<YamlText>, key| reader.given(text, key, positive("number of checks", 1_000));
-    let (falls, rises) = (count(falls, "falls"), count(rises, "rises"));
+    let falls = count(falls, "falls");
+    let rises = count(rises, "rises");
     EntryCheck {
         every: every.unwrap_or(CHECK.every),
         falls: falls.unwrap_or(CHECK.falls),
@@ -296,7 +302,8 @@ fn client(reader: &mut Reader<'_>, file: ClientFile<'_>, protocol: TransportProt
     let keeps_addresses = reader.given(file.dns, "dns", mode);
     let retries = reader.given(file.retries, "retries", number("number of retries", RETRIES_MAX));
     if protocol == TransportProtocol::Udp {
-        let (reason, help) = ("UDP has no connections", "use `timeout` instead");
+        let reason = "UDP has no connections";
+        let help = "use `timeout` instead";
         reader.forbid("connect_timeout", position(file.connect_timeout), reason, help);
     } else if let (Some(text), Some(connect)) = (file.connect_timeout, connect)
         && connect > timeout

@@ -12,8 +12,9 @@ impl ExpectationReader<'_, '_> {
     /// Checks that there is a condition, and that all conditions apply to the subject.
     pub(super) fn check_conditions(&mut self, subject: &str) -> Option<()> {
         let keys = keys(self.file);
-        let own = keys.iter().filter(|(_, _, subjects)| subjects.contains(&subject)).map(|(key, ..)| *key);
-        let help = format!("conditions for `{subject}`: {}", own.collect::<Vec<_>>().join(", "));
+        let allowed =
+            keys.iter().filter(|(_, _, subjects)| subjects.contains(&subject)).map(|(key, ..)| *key);
+        let help = format!("conditions for `{subject}`: {}", allowed.collect::<Vec<_>>().join(", "));
         let mut count = 0;
         for (key, position, subjects) in keys {
             count += usize::from(position.is_some());

@@ -56,7 +56,8 @@ impl ExpectationReader<'_, '_> {
     }
 
     pub(super) fn task(&mut self) -> Option<ExpectationSubject> {
-        let (names, services) = (self.names, &self.timeline.services);
+        let names = self.names;
+        let services = &self.timeline.services;
         let task = self.reader.given(&self.file.task, "task", |reader, text, at| {
             let task = task_name(reader, text, at, names)?;
             timeline::service(reader, services, &task.service, at);

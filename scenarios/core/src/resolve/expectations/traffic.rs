@@ -12,7 +12,7 @@ impl ExpectationReader<'_, '_> {
     pub(super) fn traffic(&mut self, when: Option<When>) -> Option<ExpectationSubject> {
         let known = &self.timeline.traffic;
         let name = self.reader.given(&self.file.traffic, "traffic", Reader::text)?;
-        let Some(place) = known.iter().position(|traffic| traffic.name == name) else {
+        let Some(index) = known.iter().position(|traffic| traffic.name == name) else {
             let names = known.iter().map(|traffic| &traffic.name);
             return self.reader.unknown(&name, &self.at, NameKind::Traffic, names, "traffic sources");
         };
@@ -39,22 +39,22 @@ impl ExpectationReader<'_, '_> {
             conditions.extend(self.latency(percent, number.as_ref()));
         }
         let over = if let Some(When::Over(first, last)) = when {
-            self.only_counts_of_seconds(&conditions)?;
+            self.check_usable_with_over(&conditions)?;
             Some((first, last))
         } else {
             None
         };
-        Some(ExpectationSubject::Traffic { traffic: TrafficId::from_index(place), name, over, conditions })
+        Some(ExpectationSubject::Traffic { traffic: TrafficId::from_index(index), name, over, conditions })
     }
 
-    /// Latencies, retries and tasks are only known for all requests together.
-    fn only_counts_of_seconds(&mut self, conditions: &[TrafficCondition]) -> Option<()> {
-        let is_whole = |condition: &TrafficCondition| match condition {
+    /// Rejects conditions on latencies, retries and tasks, which are only known for all requests together, not per second.
+    fn check_usable_with_over(&mut self, conditions: &[TrafficCondition]) -> Option<()> {
+        let needs_all_requests = |condition: &TrafficCondition| match condition {
             TrafficCondition::Count(RequestCount::Retries | RequestCount::Tasks, _)
             | TrafficCondition::Latency { .. } => true,
             TrafficCondition::Count(..) => false,
         };
-        if !conditions.iter().any(is_whole) {
+        if !conditions.iter().any(needs_all_requests) {
             return Some(());
         }
         let problem = Problem::Contradiction("latencies, retries and tasks cannot be checked with `over`");

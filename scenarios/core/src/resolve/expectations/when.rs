@@ -42,7 +42,7 @@ impl ExpectationReader<'_, '_> {
         })
     }
 
-    /// Requests are counted per second, and only requests can be counted over an interval.
+    /// The time form `over`. It requires traffic and whole seconds, because requests are counted per second.
     fn over(&mut self, first: SimTime, last: SimTime, span: &Spanned<Vec<YamlText>>) -> Option<When> {
         let at = self.reader.place(span.at, "over");
         let is_whole = |time: SimTime| time.as_nanos().is_multiple_of(1_000_000_000);
@@ -61,7 +61,8 @@ impl ExpectationReader<'_, '_> {
         let help = "write the first and the last time, such as `[39s, 47s]`";
         let texts = self.reader.pair(span, key, "times", help)?;
         let [first, last] = texts.each_ref().map(|text| self.reader.given(text, key, Reader::time));
-        let (first, last) = (first?, last?);
+        let first = first?;
+        let last = last?;
         if first > last || (first == last && key == "between") {
             let at = self.reader.place(span.at, key);
             return self.reader.reject(&at, Problem::EmptyInterval, "write the earlier time first");

@@ -27,15 +27,21 @@ struct Input {
     is_read: Cell<bool>,
 }
 
-/// Gives the commands that ask for it what the user types.
-fn type_in(reader: &mut Reader<'_>, commands: &mut [ClientCommand], input: &YamlText, mut is_read: bool) {
+/// Gives the `input` of an entry to its `swarm unlock` commands, unless a command has read it already. Reports unused input.
+fn supply_input(
+    reader: &mut Reader<'_>,
+    commands: &mut [ClientCommand],
+    input: &YamlText,
+    mut is_read: bool,
+) {
     if is_read {
         return;
     }
     let Some(text) = reader.given(input, "input", Reader::text) else { return };
     for command in commands {
         if let DockerCommand::Swarm(SwarmCommand::Unlock { key }) = Arc::make_mut(&mut command.command) {
-            (*key, is_read) = (docker::typed_key(&text), true);
+            *key = docker::typed_key(&text);
+            is_read = true;
         }
     }
     if !is_read {
@@ -53,6 +59,7 @@ fn has_foreign_token(command: &DockerCommand) -> bool {
 }
 
 impl Timeline<'_> {
+    /// Adds the commands of a `docker` entry as one list, which a single client runs in order.
     pub(super) fn add_commands(
         &mut self,
         reader: &mut Reader<'_>,
@@ -88,7 +95,7 @@ impl Timeline<'_> {
             reader.fail(at, Problem::Contradiction("this list of commands is empty"), "");
         }
         if let Some(input) = input {
-            type_in(reader, &mut commands, input, typed.is_read.get());
+            supply_input(reader, &mut commands, input, typed.is_read.get());
         }
         let ids: Vec<CommandId> = commands.iter().map(|command| command.id).collect();
         self.push(time, Stimulus::Commands { host, commands });
@@ -138,16 +145,7 @@ impl Timeline<'_> {
                     if let Some(note) = note {
                         self.push(time, Stimulus::Note(note.into()));
                     }
-                    if has_foreign_token(&command.command) {
-                        self.push(time, Stimulus::Note(FOREIGN_TOKEN.into()));
-                    }
-                    for image in self.without_work(&command) {
-                        let note = format!(
-                            "containers of {image} end at once, because their program has neither a command nor input; \
-                             add a command such as `sleep 1d`, or an entry under `images` if yours run on"
-                        );
-                        self.push(time, Stimulus::Note(note.into()));
-                    }
+                    self.note_pitfalls(time, &command);
                     commands.push((host, command));
                 }
                 // The host of this name or address has been refused.
@@ -159,7 +157,7 @@ impl Timeline<'_> {
                     reader.fail(at, Problem::Command(error.problem), help);
                 }
             }
-            reader.name_sets(&pasted_command.line, errors);
+            reader.mention_set_flags(&pasted_command.line, errors);
             if reader.errors.len() > errors {
                 self.add_wrong_command(reader, &pasted_command.line);
             }
@@ -167,12 +165,28 @@ impl Timeline<'_> {
         commands
     }
 
-    fn without_work(&self, command: &ClientCommand) -> Vec<String> {
+    /// Adds notes on a copied join token, and on images whose containers have nothing to do.
+    fn note_pitfalls(&mut self, time: SimTime, command: &ClientCommand) {
+        if has_foreign_token(&command.command) {
+            self.push(time, Stimulus::Note(FOREIGN_TOKEN.into()));
+        }
+        for image in self.images_that_exit_at_once(command) {
+            let note = format!(
+                "containers of {image} end at once, because their program has neither a command nor input; \
+                 add a command such as `sleep 1d`, or an entry under `images` if yours run on"
+            );
+            self.push(time, Stimulus::Note(note.into()));
+        }
+    }
+
+    fn images_that_exit_at_once(&self, command: &ClientCommand) -> Vec<String> {
         let containers = created_services(&command.command).iter().map(|create| &create.spec.task.container);
         let idle = containers.filter(|container| self.images.ends_at_once(container));
         idle.map(|container| container.image.clone()).collect()
     }
 
+    /// Parses one line, gives it the next id, and records the services that it creates. `Ok(None)` if a parameter in it is
+    /// wrong, which has been reported.
     fn command(
         &mut self,
         reader: &mut Reader<'_>,
@@ -215,6 +229,7 @@ impl Timeline<'_> {
         Ok(Some(ClientCommand { id, line: line.into(), command: Arc::new(command) }))
     }
 
+    /// Guesses which service an invalid command would have created, so that references to it cause no further errors.
     fn add_wrong_command(&mut self, reader: &mut Reader<'_>, line: &str) {
         let words: Vec<&str> = line.split_whitespace().collect();
         let next = words.iter().zip(words.iter().skip(1)).find(|(flag, _)| **flag == "--name");
