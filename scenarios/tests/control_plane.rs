@@ -14,10 +14,12 @@ fn failures(text: &str, name: &str, seed: u64) -> Vec<String> {
     let scenario = Scenario::parse(text, name, &options).unwrap_or_else(|errors| panic!("{errors}"));
     let outcome =
         runner::run(&scenario, RunOptions { check: true, ..RunOptions::default() }, &mut NoRunObserver);
-    let failed = outcome.judgements.iter().filter(|one| one.verdict != Verdict::Passed);
-    let failed =
-        failed.map(|one| format!("{name}:{} seed {seed}: {}: {}", one.at.line, one.expected, one.seen));
-    let violated = outcome.simulation.violations().iter().map(|one| format!("{name} seed {seed}: {one:?}"));
+    let failed = outcome.judgements.iter().filter(|judgement| judgement.verdict != Verdict::Passed);
+    let failed = failed.map(|judgement| {
+        format!("{name}:{} seed {seed}: {}: {}", judgement.at.line, judgement.expected, judgement.seen)
+    });
+    let violated =
+        outcome.simulation.violations().iter().map(|violation| format!("{name} seed {seed}: {violation:?}"));
     failed.chain(violated).collect()
 }
 

@@ -7,10 +7,9 @@ const MINUTES: u32 = 8;
 
 /// True if one of the first storms violates an invariant when the cluster has a defect.
 fn is_found(defect: Defect, invariant: &str) -> bool {
-    let is_it =
-        |finding: &Finding| matches!(finding, Finding::Violation { invariant: it, .. } if *it == invariant);
+    let is_expected = |finding: &Finding| matches!(finding, Finding::Violation { invariant: broken, .. } if *broken == invariant);
     let found = |seed| findings_until(&StormPlan::drawn(seed, MINUTES), invariant, Sabotage::of(defect));
-    (0..100).any(|seed| found(seed).iter().any(is_it))
+    (0..100).any(|seed| found(seed).iter().any(is_expected))
 }
 
 #[test]

@@ -100,15 +100,15 @@ fn every_kind_of_fault_is_told_explained_and_measured() {
     let (mut seen, mut transcript) = (BTreeSet::new(), String::new());
     for (fault, subject) in CASES {
         with_run(&swarm_with(fault), |run| {
-            let (recording, told) = (run.recording, story(run.recording).to_string());
+            let (recording, story_text) = (run.recording, story(run.recording).to_string());
             let faults = recording.census.faults().all();
             seen.extend(faults.iter().map(|fault| number(&fault.kind)));
-            let lines: Vec<&str> = told
+            let lines: Vec<&str> = story_text
                 .lines()
                 .filter(|line| line.contains(" s  fault: ") || line.contains(" s  repair: "))
                 .collect();
             let times: BTreeSet<SimTime> = faults.iter().map(|fault| fault.time).collect();
-            assert!(lines.len() >= times.len(), "{fault}:\n{told}");
+            assert!(lines.len() >= times.len(), "{fault}:\n{story_text}");
             writeln!(transcript, "{fault}\n{}", lines.join("\n")).expect("written");
             if !subject.is_empty() {
                 let answer = why(run, subject);

@@ -112,10 +112,10 @@ fn parameters_seed_and_end_can_be_set_from_outside() {
     let Stimulus::Commands { commands, .. } = &scenario.setup.timeline[0].stimulus else {
         panic!("a command")
     };
-    let told =
+    let summary =
         format!("{} {} {} {}", scenario.seed, scenario.setup.until, scenario.is_unchanged, commands[0].line);
     expect!["9 40s false service create --name web --replicas 5 --publish 8080:80 nginx:1.28"]
-        .assert_eq(&told);
+        .assert_eq(&summary);
 }
 
 #[test]

@@ -49,8 +49,8 @@ fn references_are_matched_by_their_repository() {
 
 #[test]
 fn own_keys_override_single_keys() {
-    let own = "db: { like: '${db}', server: { listens_after: 40s }, data: { reads: any } }";
-    let (profile, data) = described(own, &[], "db");
+    let entry = "db: { like: '${db}', server: { listens_after: 40s }, data: { reads: any } }";
+    let (profile, data) = described(entry, &[], "db");
     assert_eq!(
         (profile.server.listens_after.as_secs(), profile.server.ports.map(|ports| ports[0].1)),
         (40, Some(3306))
@@ -69,9 +69,12 @@ fn each_tag_gets_the_keys_of_its_version() {
         [volume("postgres:17.2"), volume("postgres:18")],
         ["/var/lib/postgresql/data", "/var/lib/postgresql"]
     );
-    let (_, own) =
+    let (_, private_data) =
         described("shop/db: { like: 'postgres:16' }", &["service create shop/db:20"], "shop/db:20");
-    assert_eq!((own.volumes[0].as_str(), own.reads), ("/var/lib/postgresql/data", Reads::Any));
+    assert_eq!(
+        (private_data.volumes[0].as_str(), private_data.reads),
+        ("/var/lib/postgresql/data", Reads::Any)
+    );
 }
 
 #[test]

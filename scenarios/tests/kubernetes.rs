@@ -63,26 +63,28 @@ fn the_side_of_swarm_has_the_metrics_of_its_own_run() {
         let has_stops = |id| {
             recording.facts.iter().any(|record| {
                 matches!(record.fact, Fact::Container { task, event: ContainerEvent::StopSignal, .. }
-                    if recording.census.task(task).is_some_and(|own| own.service == Some(id)))
+                    if recording.census.task(task).is_some_and(|entry| entry.service == Some(id)))
             })
         };
         // What runs once is measured as a job too.
         let is_job = |name: &str| comparison.metric(Measure::Completions, name).is_some();
-        for (id, service) in
-            recording.census.services().filter(|(_, own)| !is_job(&own.name) && is_unique(&own.name))
+        for (id, service) in recording
+            .census
+            .services()
+            .filter(|(_, service)| !is_job(&service.name) && is_unique(&service.name))
         {
             for (key, measure) in
                 [(keys::REPLICA_TIME_LOST, Measure::ReplicaTimeLost), (keys::DOWNTIME, Measure::Downtime)]
             {
-                let own =
+                let measured =
                     recording.measurement(key, id).and_then(|measurement| measurement.value).unwrap_or(0);
                 let beside =
                     &comparison.metric(measure, &service.name).expect("every service has metrics").swarm;
                 let beside = if let Value::Time(time) = beside { time.as_nanos() } else { 0 };
                 // The metrics of a run also count a task that is stopping.
-                let is_right = if has_stops(id) { beside >= own } else { beside == own };
-                assert!(is_right, "{name}: {key} of {} is {own}, not {beside}", service.name);
-                compared += usize::from(own > 0);
+                let is_right = if has_stops(id) { beside >= measured } else { beside == measured };
+                assert!(is_right, "{name}: {key} of {} is {measured}, not {beside}", service.name);
+                compared += usize::from(measured > 0);
             }
         }
     }
@@ -93,12 +95,14 @@ fn the_side_of_swarm_has_the_metrics_of_its_own_run() {
 fn storms_are_translated_and_told_the_same_way_twice() {
     for seed in effort::sample(0..12) {
         let scenario = parse(&StormPlan::drawn(seed, 10).text());
-        let [one, other] = [(); 2]
+        let [first, second] = [(); 2]
             .map(|()| kubernetes::compare(&scenario, End::WhenSettled).with_trials().with_details(true));
-        assert_eq!(one.json(), other.json(), "seed {seed}");
-        assert!(one.text(100).to_string().lines().count() > 10 && one.text(40).to_string().contains("k8s"));
-        for pod in one.json()["pods"].as_array().expect("a list").iter().take(20) {
-            let explanation = one.why(pod["name"].as_str().expect("a name")).expect("the pod exists");
+        assert_eq!(first.json(), second.json(), "seed {seed}");
+        assert!(
+            first.text(100).to_string().lines().count() > 10 && first.text(40).to_string().contains("k8s")
+        );
+        for pod in first.json()["pods"].as_array().expect("a list").iter().take(20) {
+            let explanation = first.why(pod["name"].as_str().expect("a name")).expect("the pod exists");
             assert!(!explanation.history.is_empty(), "seed {seed}: {pod}");
         }
     }

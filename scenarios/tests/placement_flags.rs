@@ -14,9 +14,10 @@ fn goes_as_in_docker(file: &Path) {
     let text = fs::read_to_string(file).expect("scenarios are text");
     for seed in 0..3 {
         let outcome = played(&text, seed);
-        let failed = outcome.judgements.iter().filter(|one| one.verdict != Verdict::Passed);
-        let failed: Vec<String> =
-            failed.map(|one| format!("{}: {}: {}", one.at.line, one.expected, one.seen)).collect();
+        let failed = outcome.judgements.iter().filter(|judgement| judgement.verdict != Verdict::Passed);
+        let failed: Vec<String> = failed
+            .map(|judgement| format!("{}: {}: {}", judgement.at.line, judgement.expected, judgement.seen))
+            .collect();
         assert!(failed.is_empty(), "seed {seed}:\n{}", failed.join("\n"));
     }
 }

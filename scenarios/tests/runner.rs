@@ -29,13 +29,13 @@ fn run(scenario: &Scenario, options: RunOptions) -> RunOutcome {
 /// One line per expectation.
 fn judgements(outcome: &RunOutcome) -> String {
     let mut text = String::new();
-    for one in &outcome.judgements {
-        let verdict = match one.verdict {
+    for judgement in &outcome.judgements {
+        let verdict = match judgement.verdict {
             Verdict::Passed => "pass",
             Verdict::Failed => "FAIL",
             Verdict::NotReached => "skip",
         };
-        writeln!(text, "{verdict} {}: {}: {}", one.at.line, one.expected, one.seen)
+        writeln!(text, "{verdict} {}: {}: {}", judgement.at.line, judgement.expected, judgement.seen)
             .expect("a text takes everything");
     }
     text

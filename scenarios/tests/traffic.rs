@@ -44,9 +44,9 @@ fn report(outcome: &RunOutcome) -> String {
             writeln!(text, "{}", failure(record, failed, outcome)).unwrap();
         }
     }
-    for one in &outcome.judgements {
-        let verdict = if one.verdict == Verdict::Passed { "pass" } else { "FAIL" };
-        writeln!(text, "{verdict} {}: {}", one.expected, one.seen).unwrap();
+    for judgement in &outcome.judgements {
+        let verdict = if judgement.verdict == Verdict::Passed { "pass" } else { "FAIL" };
+        writeln!(text, "{verdict} {}: {}", judgement.expected, judgement.seen).unwrap();
     }
     text
 }
@@ -80,7 +80,8 @@ fn requests_meet_the_cluster_as_it_is([path, expected]: [&Path; 2]) {
     let outcome = run(path);
     expect_file![expected].assert_eq(&report(&outcome));
     assert_eq!(outcome.simulation.violations(), []);
-    let failed: Vec<_> = outcome.judgements.iter().filter(|one| one.verdict != Verdict::Passed).collect();
+    let failed: Vec<_> =
+        outcome.judgements.iter().filter(|judgement| judgement.verdict != Verdict::Passed).collect();
     assert!(failed.is_empty(), "{failed:?}");
     check_counts(&outcome);
 

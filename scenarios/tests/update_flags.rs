@@ -23,9 +23,10 @@ test_each_path! { for ["yaml"] in "./scenarios/testdata/updates" => goes_as_in_d
 fn goes_as_in_docker([file]: [&Path; 1]) {
     for seed in 0..3 {
         let outcome = played(file, Some(seed));
-        let failed = outcome.judgements.iter().filter(|one| one.verdict != Verdict::Passed);
-        let failed: Vec<String> =
-            failed.map(|one| format!("{}: {}: {}", one.at.line, one.expected, one.seen)).collect();
+        let failed = outcome.judgements.iter().filter(|judgement| judgement.verdict != Verdict::Passed);
+        let failed: Vec<String> = failed
+            .map(|judgement| format!("{}: {}: {}", judgement.at.line, judgement.expected, judgement.seen))
+            .collect();
         assert!(failed.is_empty(), "seed {seed}:\n{}", failed.join("\n"));
         assert_eq!(outcome.simulation.violations(), []);
     }

@@ -27,7 +27,7 @@ fn prepared() -> Result<Cluster, Box<dyn std::error::Error>> {
 }
 
 fn created_tasks(swarm: &Cluster, since: SimTime) -> usize {
-    swarm.facts_since(since).iter().filter(|it| matches!(it.fact, Fact::TaskCreated { .. })).count()
+    swarm.facts_since(since).iter().filter(|record| matches!(record.fact, Fact::TaskCreated { .. })).count()
 }
 
 #[test]

@@ -38,11 +38,11 @@ fn leaves(schema: &Json, node: &Json, path: &str, all: &mut BTreeSet<String>) {
         leaves(schema, form, path, all);
     }
     for (key, below) in node["properties"].as_object().into_iter().flatten() {
-        let own = if path.is_empty() { key.clone() } else { format!("{path}.{key}") };
-        if !own.starts_with("cluster.managers.") && !own.starts_with("images.on.") {
+        let key_path = if path.is_empty() { key.clone() } else { format!("{path}.{key}") };
+        if !key_path.starts_with("cluster.managers.") && !key_path.starts_with("images.on.") {
             all.remove(path);
-            all.insert(own.clone());
-            leaves(schema, below, &own, all);
+            all.insert(key_path.clone());
+            leaves(schema, below, &key_path, all);
         }
     }
 }
@@ -53,11 +53,11 @@ fn every_key_has_a_case() {
     leaves(&schema, &schema, "", &mut all);
     assert!(all.contains("timeline.fault.crash") && all.len() > 150, "{all:?}");
     let listed: Vec<&str> = cases().skip(1).flat_map(|[_, keys, _]| keys.split(',')).collect();
-    let covers = |own: &str, key: &str| {
-        key.strip_prefix(own).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+    let covers = |prefix: &str, key: &str| {
+        key.strip_prefix(prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
     };
-    let missing: Vec<_> = all.iter().filter(|key| !listed.iter().any(|own| covers(own, key))).collect();
-    let unknown: Vec<_> = listed.iter().filter(|own| !all.iter().any(|key| covers(own, key))).collect();
+    let missing: Vec<_> = all.iter().filter(|key| !listed.iter().any(|prefix| covers(prefix, key))).collect();
+    let unknown: Vec<_> = listed.iter().filter(|prefix| !all.iter().any(|key| covers(prefix, key))).collect();
     assert!(
         missing.is_empty() && unknown.is_empty(),
         "without a case: {missing:?}; not in the format: {unknown:?}"
@@ -67,15 +67,15 @@ fn every_key_has_a_case() {
 fn is_harmless(control: &Comparison, case: &Comparison) -> bool {
     use Measure::{Completions, Downtime, RequestsLost, ServingAtEnd, TimeToHeal, TimeToUpdate};
     let judged = [TimeToHeal, Downtime, TimeToUpdate, ServingAtEnd, Completions, RequestsLost];
-    control.metrics().iter().filter(|own| judged.contains(&own.measure)).all(|own| {
-        match (&own.swarm, case.metric(own.measure, &own.subject).map(|other| &other.swarm)) {
-            (Value::Time(one), Some(Value::Time(other))) => {
-                one.as_millis().abs_diff(other.as_millis()) <= 1_000
+    control.metrics().iter().filter(|metric| judged.contains(&metric.measure)).all(|metric| {
+        match (&metric.swarm, case.metric(metric.measure, &metric.subject).map(|actual| &actual.swarm)) {
+            (Value::Time(expected), Some(Value::Time(actual))) => {
+                expected.as_millis().abs_diff(actual.as_millis()) <= 1_000
             }
-            (Value::Count(one), Some(Value::Count(other))) if own.measure == RequestsLost => {
-                one.abs_diff(*other) <= 3
+            (Value::Count(expected), Some(Value::Count(actual))) if metric.measure == RequestsLost => {
+                expected.abs_diff(*actual) <= 3
             }
-            (one, other) => Some(one) == other,
+            (expected, actual) => Some(expected) == actual,
         }
     })
 }
@@ -93,8 +93,8 @@ fn every_case_has_its_class() {
         merge(&mut file, part);
         let case = compare(&file);
         let (before, after, has_figures) = (control.json(), case.json(), case.withheld().is_empty());
-        let values = |own: &Comparison| {
-            own.metrics().iter().map(|metric| metric.kubernetes.clone()).collect::<Vec<_>>()
+        let values = |comparison: &Comparison| {
+            comparison.metrics().iter().map(|metric| metric.kubernetes.clone()).collect::<Vec<_>>()
         };
         let [known, named] = [&before, &after].map(|json| json["not_translated"].as_array().expect("a list"));
         let holds = match *class {

@@ -31,8 +31,8 @@ fn what_has_acted_only_under_swarm_withholds_the_figures() {
         let json = comparison.json();
         assert_eq!(json["has_all_faults"], false, "{name}");
         for subject in json["withheld"][0]["subjects"].as_array().expect("a list") {
-            let mut own = comparison.metrics().iter().filter(|metric| *subject == metric.subject);
-            assert!(own.all(|metric| metric.kubernetes == Value::NotSimulated), "{name}: {subject}");
+            let mut metrics = comparison.metrics().iter().filter(|metric| *subject == metric.subject);
+            assert!(metrics.all(|metric| metric.kubernetes == Value::NotSimulated), "{name}: {subject}");
         }
         first_lines(&comparison)
     });
@@ -106,8 +106,11 @@ fn what_runs_once_is_a_job_with_as_many_attempts() {
         ("--mode replicated-job --restart-max-attempts 2 bad", 0, 3),
     ] {
         let comparison = compare(&keys, &[&format!("at: 0s, docker: service create -d --name once {flags}")]);
-        let values: Vec<_> =
-            comparison.metrics().iter().map(|own| [own.swarm.clone(), own.kubernetes.clone()]).collect();
+        let values: Vec<_> = comparison
+            .metrics()
+            .iter()
+            .map(|metric| [metric.swarm.clone(), metric.kubernetes.clone()])
+            .collect();
         assert_eq!(
             values,
             [completions, created].map(|count| [Value::Count(count), Value::Count(count)]),
@@ -217,7 +220,7 @@ fn a_rollback_reverses_the_last_change_of_any_kind() {
         let (json, update) =
             (comparison.json(), comparison.metric(Measure::TimeToUpdate, "web").expect("there is an update"));
         assert_eq!(
-            [&update.swarm, &update.kubernetes].map(|own| *own == Value::RolledBack),
+            [&update.swarm, &update.kubernetes].map(|value| *value == Value::RolledBack),
             [change.contains("image"); 2]
         );
         let all = json["pods"].as_array().expect("a list");
@@ -422,7 +425,7 @@ fn requests_go_to_host_ports_and_begin_when_both_are_ready() {
         );
         let comparison = compare(&format!("{THREE}\n{keys}"), &[&create, &traffic]);
         let [lost, sent] = [Measure::RequestsLost, Measure::RequestsSent]
-            .map(|own| comparison.metric(own, "users").expect("it exists"));
+            .map(|measure| comparison.metric(measure, "users").expect("it exists"));
         format!("{} of {}, {} of {}\n", lost.swarm, sent.swarm, lost.kubernetes, sent.kubernetes)
     };
     let host = "--publish mode=host,published=80,target=80";

@@ -47,25 +47,28 @@ pub fn check(name: &str, outcome: &RunOutcome) -> bool {
     }
     expected.count_events(&trace);
     for (index, kind) in METRICS.iter().enumerate() {
-        let own: Vec<&Measurement> =
+        let measurements: Vec<&Measurement> =
             recording.measurements.iter().filter(|found| found.metric == index).collect();
         let context = format!("{name}: {}", kind.name);
         match kind.name {
-            "time_to_lead_ns" => check_time_to_lead(&own, &trace, view.leader().is_some(), &context),
-            keys::TIME_UNTIL_LISTED_AS_HEALED => expected.check_listed_as_healed(&own, &trace, &context),
-            keys::STARTS_WITHOUT_DATA | keys::SECOND_WRITERS => {
-                own.iter().for_each(|found| check_data(found, recording, &context));
+            "time_to_lead_ns" => check_time_to_lead(&measurements, &trace, view.leader().is_some(), &context),
+            keys::TIME_UNTIL_LISTED_AS_HEALED => {
+                expected.check_listed_as_healed(&measurements, &trace, &context)
             }
-            "raft_entries_total" | "messages_total" => check_lower_bound(own[0], &trace, &context),
+            keys::STARTS_WITHOUT_DATA | keys::SECOND_WRITERS => {
+                measurements.iter().for_each(|found| check_data(found, recording, &context));
+            }
+            "raft_entries_total" | "messages_total" => check_lower_bound(measurements[0], &trace, &context),
             metric if metric.starts_with("request") => {
-                own.iter().for_each(|found| check_requests(found, &trace, &context));
+                measurements.iter().for_each(|found| check_requests(found, &trace, &context));
             }
             metric => {
                 let values = expected.values.iter().filter(|((name, _), _)| *name == metric);
                 let values: Vec<_> = values.map(|((_, labels), value)| (labels.clone(), *value)).collect();
-                let mut found: Vec<_> = own.iter().map(|found| (found.labels.clone(), found.value)).collect();
+                let mut found: Vec<_> =
+                    measurements.iter().map(|found| (found.labels.clone(), found.value)).collect();
                 found.sort();
-                for measurement in own {
+                for measurement in measurements {
                     let history = expected.histories.remove(&(metric, measurement.labels.clone()));
                     assert_eq!(measurement.history, history.clone().unwrap_or_default(), "{context}");
                     expected
@@ -153,13 +156,13 @@ impl Expected {
             }
             let mut vacancies = desired.saturating_sub(wanted);
             for replica in lost.keys().copied().collect::<Vec<_>>() {
-                let own = || tasks.iter().filter(|task| task.replica == replica);
+                let replica_tasks = || tasks.iter().filter(|task| task.replica == replica);
                 let just_finished = |task: &TaskAt<'_>| {
                     task.has_finished && task.container.last().is_some_and(|end| end.time == now)
                 };
-                let is_healed = serving.contains(&replica) || own().any(just_finished);
-                let (loss, newest) = (&lost[&replica], own().next_back().expect("it had a task"));
-                let is_dropped = if is_healed || is_removed || own().any(|task| is_wanted(&task)) {
+                let is_healed = serving.contains(&replica) || replica_tasks().any(just_finished);
+                let (loss, newest) = (&lost[&replica], replica_tasks().next_back().expect("it had a task"));
+                let is_dropped = if is_healed || is_removed || replica_tasks().any(|task| is_wanted(&task)) {
                     is_removed
                 } else if loss.incident.is_none() && newest.id == loss.last_served {
                     true
@@ -253,8 +256,8 @@ impl Expected {
     }
 
     /// Each time ends when a task is listed as running, with which none is missing any more.
-    fn check_listed_as_healed(&self, own: &[&Measurement], trace: &Trace<'_>, context: &str) {
-        for found in own {
+    fn check_listed_as_healed(&self, measurements: &[&Measurement], trace: &Trace<'_>, context: &str) {
+        for found in measurements {
             let [Label::Fault(fault), service] = found.labels[..] else { panic!("{context}: {found:?}") };
             let Some(took) = found.value else { continue };
             let end = trace.recording.fact(fault).expect("faults are kept").time.as_nanos() + took;
@@ -327,9 +330,9 @@ fn takeovers<'a>(trace: &Trace<'a>) -> Vec<(&'a FactRecord, HostId)> {
 }
 
 /// Each time ends with the first takeover after its fault, and each takeover that a new fault causes has one.
-fn check_time_to_lead(own: &[&Measurement], trace: &Trace<'_>, has_leader: bool, context: &str) {
+fn check_time_to_lead(measurements: &[&Measurement], trace: &Trace<'_>, has_leader: bool, context: &str) {
     let (takeovers, mut measured) = (takeovers(trace), BTreeSet::new());
-    for found in own {
+    for found in measurements {
         let Label::Fault(fault) = found.labels[0] else { panic!("{context}: {found:?}") };
         let Some(took) = found.value else {
             assert!(!has_leader, "{context}");
@@ -397,10 +400,10 @@ fn check_requests(found: &Measurement, trace: &Trace<'_>, context: &str) {
             // The fact of a failed call names the node of that call, and likewise that of a failure behind a proxy.
             let has_proxy =
                 trace.recording.facts.iter().any(|record| trace.recording.proxy_failure(record.id).is_some());
-            let (own, of_calls): (Vec<_>, Vec<_>) =
+            let (direct, of_calls): (Vec<_>, Vec<_>) =
                 failures.partition(|failed| failed.via.is_none() && !has_proxy);
             let least: u64 =
-                own.iter().filter(|failed| failed.entry == Some(*host)).map(|failed| failed.count).sum();
+                direct.iter().filter(|failed| failed.entry == Some(*host)).map(|failed| failed.count).sum();
             let most = least + of_calls.iter().map(|failed| failed.count).sum::<u64>();
             found.value.map(|value| value.clamp(least, most))
         }
