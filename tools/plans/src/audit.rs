@@ -105,7 +105,7 @@ pub struct Audit {
     pub workers: usize,
     /// The names of the services that were judged.
     pub services: Vec<String>,
-    /// Those of them that got no requests, and were judged by their tasks.
+    /// The judged services that got no requests, and were judged by their tasks.
     pub without_requests: Vec<String>,
     /// The number of forks, those for fixes included.
     pub trials: usize,
@@ -188,7 +188,7 @@ pub struct RiskCase {
     pub is_until_assumed: bool,
     /// The host names and ports whose requests have failed.
     pub sites: Vec<String>,
-    /// All this in one sentence.
+    /// The event and its harm in one sentence.
     pub text: String,
 }
 
@@ -203,7 +203,7 @@ impl Audit {
     }
 }
 
-/// The events that were tried, and what each has done.
+/// The events that were tried, and the outcome of each at the same index.
 struct Trials<'a> {
     model: &'a Model,
     events: Vec<Event>,
@@ -218,12 +218,26 @@ impl Trials<'_> {
         let numbered = (self.events.len()..).zip(&events).collect();
         let results = in_parallel(numbered, self.tick, |(index, event)| {
             let outcome = trial::run(self.model, &self.model.base, event);
-            (harm::cases(self.model, (index, event), &outcome), outcome)
+            (harm::cases(self.model, index, event, &outcome), outcome)
         });
         let (cases, outcomes): (Vec<_>, Vec<_>) = results.into_iter().unzip();
         self.events.extend(events);
         self.outcomes.extend(outcomes);
         cases.concat()
+    }
+
+    /// The losses of single hosts again, while the registry is down. A registry only matters where `cases` show that a
+    /// service has come back on another node.
+    fn losses_without_registry(&self, cases: &[Case]) -> Vec<Event> {
+        let mut losses = Vec::new();
+        for (index, event) in self.events.iter().enumerate() {
+            let has_recovered =
+                |case: &Case| case.event == index && matches!(case.harm, Harm::Down(Length::Seconds(_)));
+            if event.kind == Kind::Loss && event.hits_one_host() && cases.iter().any(has_recovered) {
+                losses.push(Event { lacks_registry: true, ..event.clone() });
+            }
+        }
+        losses
     }
 }
 
@@ -243,16 +257,8 @@ pub fn audit(
     let model = Model::new(input, options.images.as_ref())?;
     let mut trials = Trials { model: &model, events: Vec::new(), outcomes: Vec::new(), tick };
     let mut cases = trials.add(events::all(&model));
-    // A registry only matters where a service has come back on another node.
-    let has_moved = |index: &usize| {
-        let event = &trials.events[*index];
-        let is_back =
-            |case: &Case| case.event == *index && matches!(case.harm, Harm::Down(Length::Seconds(_)));
-        event.kind == Kind::Loss && event.is_of_host() && cases.iter().any(is_back)
-    };
-    let without_registry = |index: usize| Event { lacks_registry: true, ..trials.events[index].clone() };
-    let further = (0..trials.events.len()).filter(has_moved).map(without_registry).collect();
-    cases.extend(trials.add(further));
-    let (rows, fix_trials) = rows::of(&trials, &cases);
+    let without_registry = trials.losses_without_registry(&cases);
+    cases.extend(trials.add(without_registry));
+    let (rows, fix_trials) = rows::ranked_rows(&trials, &cases);
     Ok(summary::audit(&trials, &cases, &rows, fix_trials))
 }

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use reports::plural;
 use serde_json::json;
 
-use super::dead::{Death, Symptom};
-use super::model::{Model, Site};
+use super::dead::{Symptom, TaskFailure};
+use super::model::{Model, ReachabilityProblem, Site};
 use super::{Risk, RiskCase, RiskFix, room, scenario, trial};
 use crate::doctor::{Diagnosis, Repair, Topic};
 use crate::findings::causes::{UNHEALTHY, of_unseen_kill};
@@ -14,98 +14,110 @@ use crate::specs::existing;
 use crate::trial::exits::unseen_kill;
 use crate::words::{Names, grouped, plain};
 
+/// The risks for stacks that docker refuses, services without tasks, and services that cannot be reached.
 pub(super) fn risks(model: &Model) -> Vec<Risk> {
-    let mut by_code = grouped(model.unreachable.iter().map(|own| ((own.0.code, own.0.level), own)));
-    by_code.sort_by_key(|(kind, _)| *kind);
-    let mut by_death = grouped(model.dead.iter().map(|(name, death)| (death, name)));
-    by_death.sort();
-    let refused = model.input.refused.iter().map(|(stack, reason)| refused(model, stack, reason));
-    let dead = by_death.iter().map(|(death, names)| dead(model, death, names));
-    refused.chain(dead).chain(by_code.iter().map(|(_, findings)| unreachable(model, findings))).collect()
+    let mut risks = Vec::new();
+    for (stack, reason) in &model.input.refused {
+        risks.push(refused_stack(model, stack, reason));
+    }
+    let mut by_failure = grouped(model.dead.iter().map(|(name, failure)| (failure, name)));
+    by_failure.sort();
+    for (failure, names) in &by_failure {
+        risks.push(services_without_tasks(model, failure, names));
+    }
+    let problems = model.unreachable.iter();
+    let mut by_kind =
+        grouped(problems.map(|problem| ((problem.finding.code, problem.finding.level), problem)));
+    by_kind.sort_by_key(|(kind, _)| *kind);
+    for (_, problems) in &by_kind {
+        risks.push(unreachable_services(model, problems));
+    }
+    risks
 }
 
-/// What `doctor` finds in the dump.
+/// A risk for each diagnosis that `doctor` has made of the dump.
 pub(super) fn diagnoses(model: &Model) -> Vec<Risk> {
-    let row = |own: &Diagnosis| {
-        // The codes of services without tasks are older than the diagnoses.
-        let code = [(Topic::FailingTasks, "tasks-fail"), (Topic::WaitingTasks, "no-node")]
-            .into_iter()
-            .find(|(topic, _)| *topic == own.topic)
-            .map_or(own.code, |(_, code)| code);
-        let (text, is_of_data) = (
-            format!("{}: {}", if own.level == Level::Problem { "Broken already" } else { "Now" }, own.text),
-            own.topic == Topic::Data,
-        );
-        let causes: Vec<&str> = own.causes.iter().map(|cause| &*cause.text).collect();
-        let possible = if causes.len() > 1 {
-            "Possible causes, which `swarm-sim doctor` helps to tell apart: "
-        } else {
-            ""
+    model.input.diagnoses.iter().map(|diagnosis| diagnosed_risk(model, diagnosis)).collect()
+}
+
+fn diagnosed_risk(model: &Model, diagnosis: &Diagnosis) -> Risk {
+    // The codes of services without tasks are older than the diagnoses.
+    let code = [(Topic::FailingTasks, "tasks-fail"), (Topic::WaitingTasks, "no-node")]
+        .into_iter()
+        .find(|(topic, _)| *topic == diagnosis.topic)
+        .map_or(diagnosis.code, |(_, code)| code);
+    let opening = if diagnosis.level == Level::Problem { "Broken already" } else { "Now" };
+    let text = format!("{opening}: {}", diagnosis.text);
+    let is_of_data = diagnosis.topic == Topic::Data;
+
+    let mut cases = Vec::new();
+    let mut expectations = Vec::new();
+    for name in &diagnosis.services {
+        let service = model.services.get(name);
+        let is_down = service.is_none_or(|service| service.hosts.is_empty());
+        let harm = match (is_of_data, is_down) {
+            (true, _) => "data-lost",
+            (false, true) => "down",
+            (false, false) => "errors",
         };
-        let cause = format!("{}. {possible}{}", own.evidence.join(". "), causes.join(" "));
-        let cause = own.notes.iter().fold(cause, |cause, note| format!("{cause} {note}"));
-        let is_down = |name: &String| model.services.get(name).is_none_or(|service| service.hosts.is_empty());
-        let harm = |name| {
-            if is_of_data {
-                "data-lost"
-            } else if is_down(name) {
-                "down"
-            } else {
-                "errors"
-            }
-        };
-        let cases = own
-            .services
-            .iter()
-            .map(|name| RiskCase {
-                harm: harm(name),
-                hosts: own.nodes.clone(),
-                ..case(name, Vec::new(), text.clone())
-            })
-            .collect();
-        let expectations = own
-            .services
-            .iter()
-            .filter(|name| model.services.contains_key(*name) && is_down(name))
-            .map(|name| json!({ "at": format!("{}s", model.settled_at), "service": name, "running": 0 }));
-        let scenario = scenario::as_it_is(model, code, &text, Vec::new(), &expectations.collect::<Vec<_>>());
-        let mut risk =
-            Risk { level: own.level, is_of_data, ..risk(scenario, model, code, (text, cause), cases) };
-        if let Some(Repair { text, commands, assumption, tried }) = own.repairs.first() {
-            let assumed =
-                assumption.as_ref().map(|clause| format!(", assuming {clause}")).unwrap_or_default();
-            risk.fix = tried.as_ref().map(|tried| RiskFix {
-                text: text[..1].to_lowercase() + text[1..].trim_end_matches('.'),
-                remains: format!("{tried}{assumed}"),
-                commands: commands.clone(),
-            });
-            risk.why_no_fix = if risk.fix.is_some() { String::new() } else { format!("Not tried: {text}") };
+        cases.push(RiskCase {
+            harm,
+            hosts: diagnosis.nodes.clone(),
+            ..down_case(name, Vec::new(), text.clone())
+        });
+        if service.is_some() && is_down {
+            expectations
+                .push(json!({ "at": format!("{}s", model.settled_at), "service": name, "running": 0 }));
         }
-        risk
+    }
+    let scenario = scenario::without_event(model, code, &text, Vec::new(), &expectations);
+    let cause = diagnosed_cause(diagnosis);
+    let mut risk = Risk {
+        level: diagnosis.level,
+        is_of_data,
+        ..problem_without_fix(scenario, model, code, text, cause, cases)
     };
-    model.input.diagnoses.iter().map(row).collect()
+    if let Some(repair) = diagnosis.repairs.first() {
+        risk.fix = tried_fix(repair);
+        risk.why_no_fix =
+            if risk.fix.is_some() { String::new() } else { format!("Not tried: {}", repair.text) };
+    }
+    risk
+}
+
+/// The evidence, the possible causes and the notes of a diagnosis as one paragraph.
+fn diagnosed_cause(diagnosis: &Diagnosis) -> String {
+    let causes: Vec<&str> = diagnosis.causes.iter().map(|cause| &*cause.text).collect();
+    let introduction =
+        if causes.len() > 1 { "Possible causes, which `swarm-sim doctor` helps to tell apart: " } else { "" };
+    let mut paragraph = format!("{}. {introduction}{}", diagnosis.evidence.join(". "), causes.join(" "));
+    paragraph.extend(diagnosis.notes.iter().map(|note| format!(" {note}")));
+    paragraph
+}
+
+/// A repair by `doctor` as the fix of a risk. None if it was not tried.
+fn tried_fix(repair: &Repair) -> Option<RiskFix> {
+    let result = repair.tried.as_ref()?;
+    let assumed = repair.assumption.as_ref().map(|clause| format!(", assuming {clause}")).unwrap_or_default();
+    Some(RiskFix {
+        text: repair.text[..1].to_lowercase() + repair.text[1..].trim_end_matches('.'),
+        remains: format!("{result}{assumed}"),
+        commands: repair.commands.clone(),
+    })
 }
 
 /// Sentences about what is left out because it does not work in the simulation, and may well in reality.
 pub(super) fn caveats(model: &Model) -> Vec<String> {
     let names = model.names();
-    let is_explained = |site: &Site| model.unreachable.iter().any(|own| site.confirms(&own.0));
-    let silent: BTreeSet<String> =
-        model.silent_sites.iter().filter(|site| !is_explained(site)).map(Site::name).collect();
-    let is_judged = |name: &String| model.services.get(name).is_some_and(|service| service.is_judged);
-    let placed: Vec<&String> = model.input.without_tasks.iter().filter(|name| is_judged(name)).collect();
-    let sites = model.sites.iter().chain(&model.silent_sites);
-    let asked: BTreeSet<(String, String)> = sites.map(|site| (site.service.clone(), site.name())).collect();
-    // One host name stands for all of a route.
-    let unasked = model.routes.iter().filter(|(service, names)| {
-        let is_asked = names.iter().any(|name| asked.contains(&(service.clone(), name.clone())));
-        is_judged(service) && !is_asked && !model.setup.without_gossip
-    });
-    let unasked: BTreeSet<String> =
-        unasked.map(|(service, routes)| format!("{} of {}", routes[0], names.of(service))).collect();
+    let is_explained = |site: &Site| model.unreachable.iter().any(|problem| site.confirms(&problem.finding));
+    let unexplained_sites: BTreeSet<String> =
+        model.broken_sites.iter().filter(|site| !is_explained(site)).map(Site::name).collect();
+    let placed: Vec<&String> =
+        model.input.without_tasks.iter().filter(|name| model.is_judged(name)).collect();
     let cluster = if model.is_assumed { "on the assumed cluster" } else { "in the simulation" };
-    let unseen_kills =
-        existing(&model.setup).map(|create| &create.spec).filter(|spec| is_judged(&spec.annotations.name));
+    let unseen_kills = existing(&model.setup)
+        .map(|create| &create.spec)
+        .filter(|spec| model.is_judged(&spec.annotations.name));
     let unseen_kills = unseen_kills.filter_map(|spec| {
         Some(of_unseen_kill(names.of(&spec.annotations.name), unseen_kill(&model.setup, spec)?))
     });
@@ -122,18 +134,37 @@ pub(super) fn caveats(model: &Model) -> Vec<String> {
             .any(&model.repeating)
             .map(|list| format!("Left out, because tasks exit with code 0 and are restarted: {list}.")),
         Names(None)
-            .any(&silent)
+            .any(&unexplained_sites)
             .map(|list| format!("Left out, because requests fail {cluster} from the start: {list}.")),
         Names(None)
-            .any(&unasked)
+            .any(routes_without_requests(model))
             .map(|list| format!("No requests were sent to {list}: the rule or the proxy is not simulated.")),
     ];
     sentences.into_iter().flatten().collect()
 }
 
-/// The row of those of these services whose update finds no node.
+/// The routes of judged services to which no requests were sent, each as `shop.example of web`. Empty for a cluster
+/// that is too large for any requests.
+fn routes_without_requests(model: &Model) -> BTreeSet<String> {
+    let sites = model.sites.iter().chain(&model.broken_sites);
+    let requested: BTreeSet<(String, String)> =
+        sites.map(|site| (site.service.clone(), site.name())).collect();
+    let mut routes = BTreeSet::new();
+    for (service, host_names) in &model.routes {
+        // One host name stands for all of a route.
+        let is_requested = host_names.iter().any(|name| requested.contains(&(service.clone(), name.clone())));
+        if model.is_judged(service) && !is_requested && !model.setup.without_gossip {
+            routes.insert(format!("{} of {}", host_names[0], model.names().of(service)));
+        }
+    }
+    routes
+}
+
+/// Updates `services` on a fork, and reports the ones whose new task finds no node. None if all updates end.
 pub(super) fn hanging_updates(model: &Model, services: Vec<String>) -> Option<Risk> {
-    services.first()?;
+    if services.is_empty() {
+        return None;
+    }
     let (hanging, outcome) = room::hanging_updates(model, &model.base, services);
     let first = hanging.first()?;
     let text = |style: Names<'_>, names: &[&String]| {
@@ -146,7 +177,7 @@ pub(super) fn hanging_updates(model: &Model, services: Vec<String>) -> Option<Ri
     let case = |name: &String| RiskCase {
         event: "update",
         harm: "update-hangs",
-        ..case(name, Vec::new(), text(model.names(), &[name]))
+        ..down_case(name, Vec::new(), text(model.names(), &[name]))
     };
     let names: Vec<&String> = hanging.iter().collect();
     let is_assumed = names.iter().any(|name| model.input.assumes_nodes_of(&model.services[*name].spec));
@@ -156,36 +187,37 @@ pub(super) fn hanging_updates(model: &Model, services: Vec<String>) -> Option<Ri
         if starts_first { "With start-first, the old task keeps its place, and no" } else { "No" },
         if is_assumed { " (on the assumed nodes)" } else { "" }
     );
-    let or =
+    let alternative =
         if starts_first { ", or use order: stop-first, which takes each replica down first" } else { "" };
     let code = "update-hangs";
     let scenario =
-        scenario::of_hanging_update(model, (code, &plain(&text(Names(None), &[first]))), &outcome, first);
+        scenario::of_hanging_update(model, code, &plain(&text(Names(None), &[first])), &outcome, first);
     Some(Risk {
         level: Level::Warning,
-        why_no_fix: format!("Not tried: add a node that can take the task{or}."),
-        ..risk(
+        why_no_fix: format!("Not tried: add a node that can take the task{alternative}."),
+        ..problem_without_fix(
             scenario,
             model,
             code,
-            (text(model.names(), &names), cause),
+            text(model.names(), &names),
+            cause,
             hanging.iter().map(case).collect(),
         )
     })
 }
 
-/// A stack that cannot be deployed.
-fn refused(model: &Model, stack: &str, reason: &str) -> Risk {
+/// The risk for a stack that cannot be deployed.
+fn refused_stack(model: &Model, stack: &str, reason: &str) -> Risk {
     let text = format!("Broken already: docker refuses the stack {stack}, which the audit leaves out.");
-    let cases = vec![RiskCase { service: None, ..case(stack, Vec::new(), text.clone()) }];
+    let cases = vec![RiskCase { service: None, ..down_case(stack, Vec::new(), text.clone()) }];
     let cause = format!("Docker says: {}.", reason.trim_end_matches('.'));
-    let scenario = scenario::as_it_is(model, "refused", &plain(&text), Vec::new(), &[]);
-    risk(scenario, model, "refused", (text, cause), cases)
+    let scenario = scenario::without_event(model, "refused", &plain(&text), Vec::new(), &[]);
+    problem_without_fix(scenario, model, "refused", text, cause, cases)
 }
 
-/// The services that have no task for one reason.
-fn dead(model: &Model, death: &Death, names: &[&String]) -> Risk {
-    let (code, one, several, what) = match death.symptom {
+/// The risk for services that all have the same failure.
+fn services_without_tasks(model: &Model, failure: &TaskFailure, names: &[&String]) -> Risk {
+    let (code, singular_claim, plural_claim, explanation) = match failure.symptom {
         Symptom::Wait => ("no-node", "has no task", "have no task", "The task is pending"),
         Symptom::Fail => ("tasks-fail", "has no task", "have no task", "New tasks fail"),
         Symptom::Loop => (
@@ -199,38 +231,51 @@ fn dead(model: &Model, death: &Death, names: &[&String]) -> Risk {
         Symptom::Unhealthy => ("tasks-fail", "fails its health check", "fail their health checks", UNHEALTHY),
     };
     let text = |style: Names<'_>, names: &[&String]| {
-        format!("Broken already: {} {}.", style.list(names), plural(names.len() as u64, one, several))
+        format!(
+            "Broken already: {} {}.",
+            style.list(names),
+            plural(names.len() as u64, singular_claim, plural_claim)
+        )
     };
-    let cases = names.iter().map(|name| case(name, Vec::new(), text(model.names(), &[*name]))).collect();
+    let cases = names.iter().map(|name| down_case(name, Vec::new(), text(model.names(), &[*name]))).collect();
     let [now, end] = [model.settled_at, model.watched_until].map(|second| format!("{second}s"));
     let expectation = match model.services[names[0]].hosts.len() {
         0 => json!({ "at": now, "service": names[0], "running": 0 }),
-        all => json!({ "sometimes": [now, end], "service": names[0], "running": { "max": all - 1 } }),
+        task_count => {
+            json!({ "sometimes": [now, end], "service": names[0], "running": { "max": task_count - 1 } })
+        }
     };
-    let cause = match death.error.as_str() {
-        "" if death.symptom == Symptom::Unhealthy => what.to_owned(),
-        "" if death.symptom == Symptom::Complete => format!("{what}, and are restarted again and again."),
-        "" => format!("{what}. `docker service ps --no-trunc` shows the error."),
-        error => format!("{what}: {error}."),
+    let cause = match failure.error.as_str() {
+        "" if failure.symptom == Symptom::Unhealthy => explanation.to_owned(),
+        "" if failure.symptom == Symptom::Complete => {
+            format!("{explanation}, and are restarted again and again.")
+        }
+        "" => format!("{explanation}. `docker service ps --no-trunc` shows the error."),
+        error => format!("{explanation}: {error}."),
     };
-    let cause = death.kill.iter().chain(&death.end).fold(cause, |cause, more| format!("{cause} {more}"));
+    let cause = failure.kill.iter().chain(&failure.end).fold(cause, |cause, more| format!("{cause} {more}"));
     let about = plain(&text(Names(None), &names[..1]));
-    let scenario = scenario::as_it_is(model, code, &about, Vec::new(), &[expectation]);
-    risk(scenario, model, code, (text(model.names(), names), cause), cases)
+    let scenario = scenario::without_event(model, code, &about, Vec::new(), &[expectation]);
+    problem_without_fix(scenario, model, code, text(model.names(), names), cause, cases)
 }
 
-/// Findings of one kind and level about routes, networks and ports. They come from rules, which requests may have confirmed.
-fn unreachable(model: &Model, findings: &[&(ReportedFinding, String)]) -> Risk {
-    let silent = |finding: &ReportedFinding| model.silent_sites.iter().find(|site| site.confirms(finding));
-    let (first, about) = findings.iter().find(|own| silent(&own.0).is_some()).unwrap_or(&findings[0]);
-    let others = findings.iter().map(|own| &own.0).filter(|finding| !std::ptr::eq(*finding, first));
+/// The risk for problems of one kind and level with routes, networks and ports. They come from rules. A problem that
+/// failed requests confirm is named first.
+fn unreachable_services(model: &Model, problems: &[&ReachabilityProblem]) -> Risk {
+    let confirming_site =
+        |finding: &ReportedFinding| model.broken_sites.iter().find(|site| site.confirms(finding));
+    let confirmed = problems.iter().find(|problem| confirming_site(&problem.finding).is_some());
+    let ReachabilityProblem { finding: first, text_with_full_names } = confirmed.unwrap_or(&problems[0]);
+    let others =
+        problems.iter().map(|problem| &problem.finding).filter(|finding| !std::ptr::eq(*finding, first));
     let cases = std::iter::once(first).chain(others).map(|finding| {
-        let sites = model.silent_sites.iter().filter(|site| site.confirms(finding)).map(Site::name).collect();
-        case(finding.service.as_deref().unwrap_or_default(), sites, finding.text.clone())
+        let sites = model.broken_sites.iter().filter(|site| site.confirms(finding)).map(Site::name).collect();
+        down_case(finding.service.as_deref().unwrap_or_default(), sites, finding.text.clone())
     });
     let cases: Vec<RiskCase> = cases.collect();
-    let (start, seconds) = (model.settled_at, trial::probe_time(model).as_secs());
-    let (mut cause, timeline, expectations) = match silent(first) {
+    let start = model.settled_at;
+    let seconds = trial::probe_time(model).as_secs();
+    let (mut cause, timeline, expectations) = match confirming_site(first) {
         Some(site) => (
             format!("Requests to {} fail in the simulation.", site.name()),
             vec![scenario::traffic(site, &model.services[&site.entry].hosts, start, seconds)],
@@ -240,17 +285,24 @@ fn unreachable(model: &Model, findings: &[&(ReportedFinding, String)]) -> Risk {
         ),
         None => ("The settings show it; no request confirms it.".to_owned(), Vec::new(), Vec::new()),
     };
-    let (own, others): (Vec<_>, Vec<_>) = cases[1..].iter().partition(|case| case.service == first.service);
-    cause.extend(own.iter().map(|case| format!(" Also: {}", case.text)));
+    let (of_same_service, others): (Vec<_>, Vec<_>) =
+        cases[1..].iter().partition(|case| case.service == first.service);
+    cause.extend(of_same_service.iter().map(|case| format!(" Also: {}", case.text)));
     let others = model.names().any(others.iter().flat_map(|case| &case.service).collect::<BTreeSet<_>>());
     cause.extend(others.map(|others| format!(" There is a mistake of this kind in {others}, too.")));
-    let texts = (format!("Broken already: {}", first.text), cause);
+    let text = format!("Broken already: {}", first.text);
     let why_no_fix = format!("Not tried: {}", first.reasons.join(" "));
-    let scenario = scenario::as_it_is(model, first.code, &plain(about), timeline, &expectations);
-    Risk { level: first.level, why_no_fix, ..risk(scenario, model, first.code, texts, cases) }
+    let scenario =
+        scenario::without_event(model, first.code, &plain(text_with_full_names), timeline, &expectations);
+    Risk {
+        level: first.level,
+        why_no_fix,
+        ..problem_without_fix(scenario, model, first.code, text, cause, cases)
+    }
 }
 
-fn case(service: &str, sites: Vec<String>, text: String) -> RiskCase {
+/// The case of a service that is down without any event, until an operator acts.
+fn down_case(service: &str, sites: Vec<String>, text: String) -> RiskCase {
     RiskCase {
         event: "none",
         lacks_registry: false,
@@ -266,11 +318,13 @@ fn case(service: &str, sites: Vec<String>, text: String) -> RiskCase {
     }
 }
 
-fn risk(
+/// A risk at the level of a problem, about the services of `cases`. Callers override what differs.
+fn problem_without_fix(
     scenario: String,
     model: &Model,
     code: &'static str,
-    (text, cause): (String, String),
+    text: String,
+    cause: String,
     cases: Vec<RiskCase>,
 ) -> Risk {
     let services: BTreeSet<String> = cases.iter().flat_map(|case| case.service.clone()).collect();

@@ -62,7 +62,7 @@ pub(super) struct Event {
 
 /// An entry of a timeline.
 #[derive(Clone, Debug)]
-pub(super) enum Step {
+pub(super) enum TimelineEntry {
     Fault(Value),
     Docker(String),
 }
@@ -78,30 +78,30 @@ impl Event {
     }
 
     /// True if it hits a single host.
-    pub(super) fn is_of_host(&self) -> bool {
+    pub(super) fn hits_one_host(&self) -> bool {
         matches!(self.kind, Kind::Loss | Kind::Drain) && self.zone.is_none()
     }
 
-    /// True if `other` is a smaller event that this one contains: what that does is not news here.
+    /// True if `other` is a part of this event: the same fault with a working registry, or on one host of its zone.
     pub(super) fn contains(&self, other: &Event) -> bool {
         let hits = |host: &String| self.hosts.contains(host);
         match (self.lacks_registry, &self.zone) {
             _ if other.lacks_registry || other.kind != self.kind => false,
             (true, _) => other.hosts == self.hosts,
-            (false, Some(_)) => other.is_of_host() && other.all_hosts().any(hits),
+            (false, Some(_)) => other.hits_one_host() && other.all_hosts().any(hits),
             (false, None) => false,
         }
     }
 
     /// The steps that cause it.
-    pub(super) fn steps(&self, model: &Model) -> Vec<Step> {
-        let mut steps = self.registries(model, "away");
-        let update = |service: &String, flags: &str| Step::Docker(update_line(service, flags));
-        steps.extend(availability(model, &self.paused, "pause"));
+    pub(super) fn steps(&self, model: &Model) -> Vec<TimelineEntry> {
+        let mut steps = self.set_registries(model, "away");
+        let update = |service: &String, flags: &str| TimelineEntry::Docker(update_line(service, flags));
+        steps.extend(set_availability(model, &self.paused, "pause"));
         match self.kind {
             Kind::Nothing => {}
-            Kind::Loss | Kind::ColdStart => steps.push(Step::Fault(json!({ "crash": self.hosts }))),
-            Kind::Drain => steps.extend(availability(model, &self.hosts, "drain")),
+            Kind::Loss | Kind::ColdStart => steps.push(TimelineEntry::Fault(json!({ "crash": self.hosts }))),
+            Kind::Drain => steps.extend(set_availability(model, &self.hosts, "drain")),
             Kind::Update => steps.extend(self.services.iter().map(|service| update(service, "--force"))),
             Kind::BrokenImage | Kind::MissingImage => {
                 for service in &self.services {
@@ -113,12 +113,12 @@ impl Event {
         steps
     }
 
-    /// The steps that end it. Empty if only an operator can.
-    pub(super) fn repairs(&self, model: &Model) -> Vec<Step> {
+    /// The steps that end the event. Empty if only an operator can end it.
+    pub(super) fn repairs(&self, model: &Model) -> Vec<TimelineEntry> {
         match self.kind {
-            _ if self.lacks_registry => self.registries(model, "well"),
+            _ if self.lacks_registry => self.set_registries(model, "well"),
             Kind::Loss => vec![self.restart()],
-            Kind::Drain => availability(model, &self.hosts, "active"),
+            Kind::Drain => set_availability(model, &self.hosts, "active"),
             Kind::Nothing | Kind::ColdStart | Kind::Update | Kind::BrokenImage | Kind::MissingImage => {
                 Vec::new()
             }
@@ -126,23 +126,24 @@ impl Event {
     }
 
     /// Switches its hosts on again.
-    pub(super) fn restart(&self) -> Step {
-        Step::Fault(json!({ "restart": self.hosts }))
+    pub(super) fn restart(&self) -> TimelineEntry {
+        TimelineEntry::Fault(json!({ "restart": self.hosts }))
     }
 
-    fn registries(&self, model: &Model, state: &str) -> Vec<Step> {
+    /// The faults that put the registries of all images into `state`. Empty unless the event lacks the registry.
+    fn set_registries(&self, model: &Model, state: &str) -> Vec<TimelineEntry> {
         let images = model.services.values().map(|service| &service.spec.task.container.image);
         let images = images.filter(|_| self.lacks_registry).filter_map(|image| ImageReference::parse(image));
         let names: BTreeSet<&str> = images.map(ImageReference::registry).collect();
-        names.into_iter().map(|name| Step::Fault(json!({ "registry": name, "is": state }))).collect()
+        names.into_iter().map(|name| TimelineEntry::Fault(json!({ "registry": name, "is": state }))).collect()
     }
 }
 
-/// The commands that set the availability of those of these hosts that are active at first.
-fn availability(model: &Model, hosts: &[String], availability: &str) -> Vec<Step> {
+/// The commands that set the availability of `hosts`. Nodes that were not active before the event are left alone.
+fn set_availability(model: &Model, hosts: &[String], availability: &str) -> Vec<TimelineEntry> {
     let is_hit = |host: &&Host| host.availability == Availability::Active && hosts.contains(&host.name);
     let line = |host: &Host| format!("node update --availability {availability} {}", quote(&host.argument));
-    model.hosts.iter().filter(is_hit).map(|host| Step::Docker(line(host))).collect()
+    model.hosts.iter().filter(is_hit).map(|host| TimelineEntry::Docker(line(host))).collect()
 }
 
 /// The command that updates a service without waiting for its tasks.
@@ -157,33 +158,53 @@ pub(super) fn bad_image(image: &str, kind: Kind) -> String {
 
 /// All events but the loss of a host without a registry, which is only tried where tasks have moved.
 pub(super) fn all(model: &Model) -> Vec<Event> {
+    let mut events = host_events(model);
+    events.extend(update_events(model));
+    events
+}
+
+/// The loss and the drain of each kind of host and of each zone, and cold starts with and without the registry.
+fn host_events(model: &Model) -> Vec<Event> {
+    let mut losses = Vec::new();
+    for mut hosts in alike_hosts(model) {
+        let alike = hosts.split_off(1);
+        losses.push(Event { hosts, alike, ..Event::of(Kind::Loss) });
+    }
+    for (zone, hosts) in zones(model) {
+        losses.push(Event { hosts, zone: Some(zone), ..Event::of(Kind::Loss) });
+    }
     let mut events = Vec::new();
-    let hosts = alike_hosts(model).into_iter().map(|mut hosts| (None, hosts.split_off(1), hosts));
-    let zones = zones(model).into_iter().map(|(zone, hosts)| (Some(zone), Vec::new(), hosts));
-    for (zone, alike, hosts) in hosts.chain(zones) {
-        let loss = Event { hosts, alike, zone, ..Event::of(Kind::Loss) };
+    for loss in losses {
         let drain = Event { kind: Kind::Drain, ..loss.clone() };
         events.push(loss);
-        events.extend((!drain.steps(model).is_empty()).then_some(drain));
+        if !drain.steps(model).is_empty() {
+            events.push(drain);
+        }
     }
-    let everywhere: Vec<String> = model.hosts.iter().map(|host| host.name.clone()).collect();
+    let all_hosts: Vec<String> = model.hosts.iter().map(|host| host.name.clone()).collect();
     for lacks_registry in [false, true] {
-        events.push(Event { hosts: everywhere.clone(), lacks_registry, ..Event::of(Kind::ColdStart) });
+        events.push(Event { hosts: all_hosts.clone(), lacks_registry, ..Event::of(Kind::ColdStart) });
     }
-    let names = |wanted: &dyn Fn(&Service) -> bool| -> Vec<String> {
-        let own = model.services.iter().filter(|(_, service)| service.is_judged && wanted(service));
-        own.map(|(name, _)| name.clone()).collect()
+    events
+}
+
+/// Forced updates of the services with data, and bad releases of all judged services.
+fn update_events(model: &Model) -> Vec<Event> {
+    let services_where = |is_wanted: &dyn Fn(&Service) -> bool| -> Vec<String> {
+        let wanted = model.services.iter().filter(|(_, service)| service.is_judged && is_wanted(service));
+        wanted.map(|(name, _)| name.clone()).collect()
     };
-    let mut update = |kind, services: Vec<String>| {
+    let mut events = Vec::new();
+    let mut add_event = |kind, services: Vec<String>| {
         events.extend((!services.is_empty()).then(|| Event { services, ..Event::of(kind) }));
     };
-    update(Kind::Update, names(&|service| service.has_data));
+    add_event(Kind::Update, services_where(&|service| service.has_data));
     for kind in [Kind::BrokenImage, Kind::MissingImage] {
         // A broken proxy would hide what the services behind it do. A task that fails on a node can make
         // the paused update of a global service go on there. Others do not affect each other.
         let is_alone = |service: &Service| service.is_proxy || service.spec.mode == ServiceMode::Global;
-        names(&is_alone).into_iter().for_each(|name| update(kind, vec![name]));
-        update(kind, names(&|service| !is_alone(service)));
+        services_where(&is_alone).into_iter().for_each(|name| add_event(kind, vec![name]));
+        add_event(kind, services_where(&|service| !is_alone(service)));
     }
     // The scheduler prefers another node for the new task, which hides what happens if the two tasks meet.
     let may_miss_data = |service: &Service| {
@@ -191,7 +212,7 @@ pub(super) fn all(model: &Model) -> Vec<Event> {
             || service.eligible.len() > service.hosts.len()
                 && paths_that_look_shared(&model.setup, &service.spec).next().is_some()
     };
-    for name in names(&|service| may_miss_data(service) && service.starts_first()) {
+    for name in services_where(&|service| may_miss_data(service) && service.starts_first()) {
         let service = &model.services[&name];
         let paused = service.eligible.iter().filter(|host| !service.hosts.contains(host)).cloned().collect();
         events.push(Event { services: vec![name], paused, ..Event::of(Kind::Update) });
@@ -213,7 +234,8 @@ fn alike_hosts(model: &Model) -> Vec<Vec<String>> {
     grouped(keyed).into_iter().map(|(_, hosts)| hosts).collect()
 }
 
-/// The zones with several hosts, but not all. An assumed cluster has none.
+/// The zones that have several hosts but not all, each as its label and value with its hosts. An assumed cluster has
+/// none.
 fn zones(model: &Model) -> Vec<((String, String), Vec<String>)> {
     let labels = scenarios::zones::labels(&model.setup);
     let mut zones: BTreeMap<_, Vec<String>> = BTreeMap::new();

@@ -23,9 +23,9 @@ pub(super) struct Fix {
     pub(super) changes: Vec<Change>,
     /// The nodes that are promoted afterwards.
     pub(super) promoted: Vec<String>,
-    /// The worst that remains.
+    /// The worst harm that remains with the fix.
     pub(super) remains: Option<Harm>,
-    /// True if that is a crash loop which is assumed to go on.
+    /// True if the remaining harm is a crash loop that is assumed to go on.
     pub(super) is_assumed_to_last: bool,
     /// What it costs together with the fixes of earlier rows.
     pub(super) conflicts: Shortage,
@@ -49,102 +49,145 @@ impl Fix {
     /// True if other services may have fewer nodes to go to afterwards.
     pub(super) fn takes_room(&self, model: &Model) -> bool {
         self.changes.iter().any(|change| change.takes_room)
-            || !self.promoted.is_empty() && model.services.values().any(|own| own.asks_for_role("worker"))
+            || !self.promoted.is_empty()
+                && model.services.values().any(|service| service.asks_for_role("worker"))
     }
 }
 
-/// Tries the remedy of a row. `all` are the cases without any remedy. Returns the parts of the row that it helps, does
-/// not help and has no command for, and the number of trials.
-pub(super) fn tried(trials: &Trials<'_>, all: &[Case], row: Row) -> (Vec<Row>, usize) {
-    let (first, _) = candidate(trials, all, &row);
-    if first.commands().is_empty() {
+/// Tries the remedy of a row. `baseline` has all cases without any remedy. Splits the row into the parts that the remedy
+/// helps, does not help, has no command for, and lacks room for. Also returns the number of trials.
+pub(super) fn try_remedy(trials: &Trials<'_>, baseline: &[Case], row: Row) -> (Vec<Row>, usize) {
+    let (whole_fix, _) = candidate_fix(trials, baseline, &row);
+    if whole_fix.commands().is_empty() {
         return (vec![row], 0);
     }
-    // None stands for the whole swarm.
-    let subject = |case: &Case| case.service.clone().filter(|_| row.remedy != Remedy::Promote);
-    let subjects = Vec::from_iter(row.cases.iter().map(subject).collect::<BTreeSet<_>>());
-    let part = |is_wanted: &dyn Fn(&Option<String>) -> bool| Row {
-        cases: row.cases.iter().filter(|case| is_wanted(&subject(case))).cloned().collect(),
-        ..row.clone()
-    };
-    let mut attempts: Vec<Attempt> = Vec::new();
-    let (verdicts, confirmed) = confirm(subjects.len(), |open| {
-        let open: Vec<&Option<String>> = open.iter().map(|index| &subjects[*index]).collect();
-        let row = part(&|name| open.contains(&name));
-        let (fix, own_events) = candidate(trials, all, &row);
-        fix.commands().first()?;
-        if attempts.last().is_none_or(|last| last.fix.commands() != fix.commands()) {
-            attempts.push(Attempt::run(trials, all, fix.clone(), own_events));
-        }
-        let attempt = attempts.last()?;
-        let remains = open.iter().filter_map(|name| attempt.worst(&row, name)).max();
-        let is_assumed_to_last = attempt.cases.iter().any(|case| {
-            case.is_assumed_to_last && Some(case.harm) == remains && open.contains(&&subject(case))
-        });
-        let measurements = open.iter().map(|name| attempt.measure(trials, all, &row, name)).collect();
-        Some((Fix { remains, is_assumed_to_last, ..fix }, measurements))
-    });
+    let subjects =
+        Vec::from_iter(row.cases.iter().map(|case| subject_of(&row, case)).collect::<BTreeSet<_>>());
+    let Confirmation { verdicts, fix, attempts } = confirm_remedy(trials, baseline, &row, &subjects);
+
     let is_helped =
-        |name: &Option<String>| subjects.iter().zip(&verdicts).any(|pair| pair == (name, &Verdict::Helps));
-    let commanded = || first.changes.iter().filter(|change| change.command().is_some());
-    let has_command =
-        |name: &Option<String>| name.iter().all(|name| commanded().any(|own| own.service == *name));
-    let blocking = |name: &Option<String>| attempts.iter().rfind(|own| own.blocks(name));
-    let is_blocked = |name: &Option<String>| !is_helped(name) && blocking(name).is_some();
-    let mut count = attempts.iter().map(|attempt| attempt.forks).sum();
-    let mut parts = vec![
-        Row { fix: confirmed, is_tried: true, ..part(&is_helped) },
-        Row { is_tried: true, ..part(&|name| !is_helped(name) && !is_blocked(name) && has_command(name)) },
-        part(&|name| !is_helped(name) && !has_command(name)),
-    ];
-    let blocked = part(&is_blocked);
-    if (row.remedy, row.cause) == (Remedy::RollbackStartFirst, Cause::NoRollback) {
-        let (rows, more) = tried(trials, all, Row { remedy: Remedy::Rollback, ..blocked });
+        |subject: &Subject| subjects.iter().zip(&verdicts).any(|pair| pair == (subject, &Verdict::Helps));
+    let has_command = |subject: &Subject| {
+        subject.as_ref().is_none_or(|name| {
+            whole_fix.changes.iter().any(|change| change.service == *name && change.command().is_some())
+        })
+    };
+    let blocking_attempt =
+        |subject: &Subject| attempts.iter().rfind(|attempt| attempt.causes_shortage(subject));
+    let is_blocked = |subject: &Subject| !is_helped(subject) && blocking_attempt(subject).is_some();
+
+    let helped = part_of(&row, &is_helped);
+    let not_helped =
+        part_of(&row, &|subject| !is_helped(subject) && !is_blocked(subject) && has_command(subject));
+    let without_command = part_of(&row, &|subject| !is_helped(subject) && !has_command(subject));
+    let blocked = part_of(&row, &is_blocked);
+    let mut parts =
+        vec![Row { fix, is_tried: true, ..helped }, Row { is_tried: true, ..not_helped }, without_command];
+    let mut trial_count = attempts.iter().map(|attempt| attempt.forks).sum();
+    if row.remedy == Remedy::RollbackStartFirst && row.cause == Cause::NoRollback {
+        // A rollback without start-first needs no room for a second task.
+        let (rows, further_trials) =
+            try_remedy(trials, baseline, Row { remedy: Remedy::Rollback, ..blocked });
         parts.extend(rows);
-        count += more;
+        trial_count += further_trials;
     } else {
         let mut shortage = Shortage::default();
-        for attempt in subjects.iter().filter(|name| is_blocked(name)).filter_map(blocking) {
+        for attempt in subjects.iter().filter(|subject| is_blocked(subject)).filter_map(blocking_attempt) {
             shortage.updates.extend(attempt.shortage.updates.iter().cloned());
             shortage.tasks.extend(attempt.shortage.tasks.iter().cloned());
         }
         parts.push(Row { is_tried: true, shortage, ..blocked });
     }
-    (parts.into_iter().filter(|row| !row.cases.is_empty()).collect(), count)
+    parts.retain(|part| !part.cases.is_empty());
+    (parts, trial_count)
+}
+
+/// The service for which a remedy is judged. None stands for the whole swarm.
+type Subject = Option<String>;
+
+/// The service of a case, or the whole swarm if the remedy of the row is to promote workers.
+fn subject_of(row: &Row, case: &Case) -> Subject {
+    if row.remedy == Remedy::Promote { None } else { case.service.clone() }
+}
+
+/// A copy of a row with only the cases of the wanted subjects.
+fn part_of(row: &Row, is_wanted: &dyn Fn(&Subject) -> bool) -> Row {
+    let cases = row.cases.iter().filter(|case| is_wanted(&subject_of(row, case))).cloned().collect();
+    Row { cases, ..row.clone() }
+}
+
+/// The result of [`confirm_remedy`].
+struct Confirmation {
+    /// One verdict for each subject, in their order.
+    verdicts: Vec<Verdict<Harm>>,
+    /// The fix for the subjects that it has helped.
+    fix: Option<Fix>,
+    attempts: Vec<Attempt>,
+}
+
+/// Tries the remedy of a row for all subjects at once, and again without the subjects that it has not helped.
+fn confirm_remedy(trials: &Trials<'_>, baseline: &[Case], row: &Row, subjects: &[Subject]) -> Confirmation {
+    let mut attempts: Vec<Attempt> = Vec::new();
+    let (verdicts, fix) = confirm(subjects.len(), |indices| {
+        let remaining: Vec<&Subject> = indices.iter().map(|index| &subjects[*index]).collect();
+        let part = part_of(row, &|subject| remaining.contains(&subject));
+        let (fix, target_events) = candidate_fix(trials, baseline, &part);
+        if fix.commands().is_empty() {
+            return None;
+        }
+        if attempts.last().is_none_or(|last| last.fix.commands() != fix.commands()) {
+            attempts.push(Attempt::run(trials, baseline, fix.clone(), target_events));
+        }
+        let attempt = attempts.last()?;
+        let remains = remaining.iter().filter_map(|subject| attempt.worst_harm(&part, subject)).max();
+        let is_assumed_to_last = attempt.cases.iter().any(|case| {
+            case.is_assumed_to_last
+                && Some(case.harm) == remains
+                && remaining.contains(&&subject_of(row, case))
+        });
+        let measurements =
+            remaining.iter().map(|subject| attempt.measure(trials, baseline, &part, subject)).collect();
+        Some((Fix { remains, is_assumed_to_last, ..fix }, measurements))
+    });
+    Confirmation { verdicts, fix, attempts }
 }
 
 /// Tries the fix of each row after those of earlier rows, where they may compete for room. Returns the number of trials.
-pub(super) fn find_conflicts(trials: &Trials<'_>, all: &[Case], rows: &mut [Row]) -> usize {
-    let (model, mut earlier, mut count) = (trials.model, Fix::default(), 0);
+pub(super) fn find_conflicts(trials: &Trials<'_>, baseline: &[Case], rows: &mut [Row]) -> usize {
+    let model = trials.model;
+    let mut earlier = Fix::default();
+    let mut trial_count = 0;
     let shown = rows.iter_mut().filter(|row| !row.remedy.leaves_data_behind());
     for fix in shown.filter_map(|row| row.fix.as_mut()) {
-        let mut both = earlier.clone();
-        both.changes.extend(fix.changes.iter().cloned());
-        both.promoted.extend(fix.promoted.iter().filter(|node| !earlier.promoted.contains(node)).cloned());
-        let may_hang = |own: &Change| {
-            (own.sets_start_first || model.services[&own.service].starts_first())
-                && earlier.changes(&own.service)
-                && fix.changes(&own.service)
+        let mut combined = earlier.clone();
+        combined.changes.extend(fix.changes.iter().cloned());
+        combined
+            .promoted
+            .extend(fix.promoted.iter().filter(|node| !earlier.promoted.contains(node)).cloned());
+        let may_hang = |change: &Change| {
+            (change.sets_start_first || model.services[&change.service].starts_first())
+                && earlier.changes(&change.service)
+                && fix.changes(&change.service)
         };
         let competes = fix.takes_room(model) && !earlier.commands().is_empty()
-            || earlier.takes_room(model) && fix.changes.iter().any(|own| own.sets_start_first);
-        if competes || both.changes.iter().any(may_hang) {
-            let (fixed, _) = trial::prepare(model, &model.base, &both.commands());
-            fix.conflicts = Shortage::after(trials, all, &fixed, &both);
-            count += 1 + fix.conflicts.forks;
+            || earlier.takes_room(model) && fix.changes.iter().any(|change| change.sets_start_first);
+        if competes || combined.changes.iter().any(may_hang) {
+            let (fixed, _) = trial::prepare(model, &model.base, &combined.commands());
+            fix.conflicts = Shortage::after(trials, baseline, &fixed, &combined);
+            trial_count += 1 + fix.conflicts.forks;
         }
         if fix.conflicts.is_empty() {
-            earlier = both;
+            earlier = combined;
         }
     }
-    count
+    trial_count
 }
 
 /// A fix that was applied, and the events that followed it.
 struct Attempt {
     fix: Fix,
-    /// The events in which it has to help.
-    own_events: BTreeSet<usize>,
+    /// The indices of the events in which the fix has to help.
+    target_events: BTreeSet<usize>,
     /// What its commands have done.
     applied: Outcome,
     /// What all events have done.
@@ -154,8 +197,10 @@ struct Attempt {
 }
 
 impl Attempt {
-    fn run(trials: &Trials<'_>, all: &[Case], fix: Fix, own_events: BTreeSet<usize>) -> Self {
-        let of_data = all
+    /// Applies a fix on a fork. Then tries the target events, the updates of the changed services, and each event that
+    /// has harmed their data.
+    fn run(trials: &Trials<'_>, baseline: &[Case], fix: Fix, target_events: BTreeSet<usize>) -> Self {
+        let of_data = baseline
             .iter()
             .filter(|case| case.harm.is_of_data() && case.service.iter().any(|name| fix.changes(name)));
         let updates = (0..trials.events.len()).filter(|index| {
@@ -163,76 +208,83 @@ impl Attempt {
             event.kind == Kind::Update && event.services.iter().any(|name| fix.changes(name))
         });
         let events: BTreeSet<usize> =
-            of_data.map(|case| case.event).chain(updates).chain(own_events.iter().copied()).collect();
+            of_data.map(|case| case.event).chain(updates).chain(target_events.iter().copied()).collect();
         let (fixed, applied) = trial::prepare(trials.model, &trials.model.base, &fix.commands());
-        let shortage = Shortage::after(trials, all, &fixed, &fix);
+        let shortage = Shortage::after(trials, baseline, &fixed, &fix);
         let mut events: Vec<(usize, Event)> =
             events.iter().map(|index| (*index, trials.events[*index].clone())).collect();
         if fix.promoted.is_empty() {
-            events.extend(own_events.iter().flat_map(|index| at_new_hosts(trials, &fixed, &fix, *index)));
+            events.extend(target_events.iter().flat_map(|index| at_new_hosts(trials, &fixed, &fix, *index)));
         }
         let forks = events.len() + 1 + shortage.forks;
         let cases = in_parallel(events, trials.tick, |(index, mut event)| {
             event.services.retain(|name| fix.changes(name));
-            harm::cases(trials.model, (index, &event), &trial::run(trials.model, &fixed, &event))
+            harm::cases(trials.model, index, &event, &trial::run(trials.model, &fixed, &event))
         });
-        Attempt { fix, own_events, applied, cases: cases.concat(), shortage, forks }
+        Attempt { fix, target_events, applied, cases: cases.concat(), shortage, forks }
     }
 
     /// True if the change of a service, or the whole fix, is to blame for a shortage.
-    fn blocks(&self, name: &Option<String>) -> bool {
+    fn causes_shortage(&self, name: &Subject) -> bool {
         let Some(name) = name else { return !self.shortage.is_empty() };
-        let takes_room = self.fix.changes.iter().any(|own| own.service == *name && own.takes_room);
+        let takes_room = self.fix.changes.iter().any(|change| change.service == *name && change.takes_room);
         // A change that leaves its own service short of room is dropped first, and the others are tried again.
-        let is_of_others = || self.shortage.services().all(|own| !self.fix.changes(own));
-        self.shortage.services().any(|own| own == name || takes_room && is_of_others())
+        let is_of_others = || self.shortage.services().all(|short_service| !self.fix.changes(short_service));
+        self.shortage.services().any(|short_service| short_service == name || takes_room && is_of_others())
     }
 
     /// The worst that a service, or the whole swarm, still suffers in the events of a row.
-    fn worst(&self, row: &Row, name: &Option<String>) -> Option<Harm> {
-        let is_own = |case: &&Case| {
-            self.own_events.contains(&case.event) && row.cases.iter().any(|own| own.service == case.service)
+    fn worst_harm(&self, row: &Row, name: &Subject) -> Option<Harm> {
+        let is_of_row = |case: &&Case| {
+            self.target_events.contains(&case.event)
+                && row.cases.iter().any(|row_case| row_case.service == case.service)
         };
-        let harms = concerning(&self.cases, name).filter(is_own).map(|case| case.harm);
+        let harms = cases_of(&self.cases, name).filter(is_of_row).map(|case| case.harm);
         harms.filter(|harm| name.is_some() || !harm.is_of_data()).max()
     }
 
-    /// Its side effect is harm to data.
+    /// Compares the harm to a subject without and with the fix. Harm to data counts as a side effect. A fix that docker
+    /// refuses, or that causes a shortage, counts as no improvement.
     fn measure(
         &self,
         trials: &Trials<'_>,
-        all: &[Case],
+        baseline: &[Case],
         row: &Row,
-        name: &Option<String>,
+        name: &Subject,
     ) -> Measurement<Option<Harm>, Harm> {
-        let worst = self.worst(row, name);
+        let worst = self.worst_harm(row, name);
         let no_quorum = self.cases.iter().map(|case| case.harm).find(|harm| *harm == Harm::NoQuorum);
         let (before, after) = match name.is_none() && row.cause == Cause::NoQuorum {
             true => (Some(Harm::NoQuorum), no_quorum),
-            false => (concerning(&row.cases, name).map(|case| case.harm).max(), worst),
+            false => (cases_of(&row.cases, name).map(|case| case.harm).max(), worst),
         };
         let is_applied = !self.applied.is_refused && name.iter().all(|name| self.fix.changes(name));
         let by_commands = (trials.model.services.iter())
-            .filter(|(own, _)| !row.remedy.leaves_data_behind() && name.iter().all(|name| name == *own))
-            .find_map(|(own, service)| Some(harm::data_harm(trials.model, own, service, &self.applied)?.0));
+            .filter(|(service_name, _)| {
+                !row.remedy.leaves_data_behind() && name.iter().all(|name| name == *service_name)
+            })
+            .find_map(|(service_name, service)| {
+                Some(harm::data_harm(trials.model, service_name, service, &self.applied)?.harm)
+            });
         // Harm to data may only remain if the same event did it before, and the row is about something else.
         let is_tolerable = |case: &&Case| {
             let is_same =
                 |old: &Case| (old.event, &old.service, old.harm) == (case.event, &case.service, case.harm);
-            (row.family != Family::Data || case.harm != row.harm()) && all.iter().any(is_same)
+            (row.family != Family::Data || case.harm != row.harm()) && baseline.iter().any(is_same)
         };
-        let by_events =
-            concerning(&self.cases, name).filter(|case| !is_tolerable(case)).map(|case| case.harm);
+        let by_events = cases_of(&self.cases, name).filter(|case| !is_tolerable(case)).map(|case| case.harm);
         let side_effect = by_events.chain(worst).chain(by_commands).find(|harm| harm.is_of_data());
-        let after = if is_applied && !self.blocks(name) { after } else { before };
+        let after = if is_applied && !self.causes_shortage(name) { after } else { before };
         Measurement { before: impact(before), after: impact(after), side_effect }
     }
 }
 
 /// The event of a host again, at each host to which a fix has moved or spread a service from there. A worker is preferred.
 fn at_new_hosts(trials: &Trials<'_>, fixed: &Base, fix: &Fix, index: usize) -> Vec<(usize, Event)> {
-    let (model, event, cluster) = (trials.model, &trials.events[index], fixed.fork());
-    let is_hit = |host: &String| event.is_of_host() && event.hosts.contains(host);
+    let model = trials.model;
+    let event = &trials.events[index];
+    let cluster = fixed.fork();
+    let is_hit = |host: &String| event.hits_one_host() && event.hosts.contains(host);
     let is_manager = |name: &String| model.hosts.iter().any(|host| host.name == *name && host.is_manager);
     let new_host = |change: &Change| {
         let hosts = trial::hosts_of(&cluster, &change.service);
@@ -246,8 +298,8 @@ fn at_new_hosts(trials: &Trials<'_>, fixed: &Base, fix: &Fix, index: usize) -> V
     hosts.into_iter().map(|host| (index, Event { hosts: vec![host], ..event.clone() })).collect()
 }
 
-/// The cases of a service, or all.
-fn concerning<'a>(cases: &'a [Case], name: &'a Option<String>) -> impl Iterator<Item = &'a Case> {
+/// The cases of one service, or all cases for the whole swarm.
+fn cases_of<'a>(cases: &'a [Case], name: &'a Subject) -> impl Iterator<Item = &'a Case> {
     cases.iter().filter(move |case| name.is_none() || case.service == *name)
 }
 
@@ -256,29 +308,33 @@ fn impact(harm: Option<Harm>) -> Impact<Option<Harm>> {
     Impact { kind: harm.map(Harm::class), outage: secs(seconds), failed_requests: 0 }
 }
 
-/// What is tried for a row, and the events in which it has to help.
-fn candidate(trials: &Trials<'_>, all: &[Case], row: &Row) -> (Fix, BTreeSet<usize>) {
+/// The fix to try for a row, and the indices of the events in which it has to help.
+fn candidate_fix(trials: &Trials<'_>, baseline: &[Case], row: &Row) -> (Fix, BTreeSet<usize>) {
     if row.remedy == Remedy::Promote {
         let events = row.cases.iter().map(|case| case.event).collect();
-        return (promotion(trials, all, &events).unwrap_or_default(), events);
+        return (promotion(trials, baseline, &events).unwrap_or_default(), events);
     }
-    let (mut fix, mut events) = (Fix::default(), BTreeSet::new());
+    let mut fix = Fix::default();
+    let mut events = BTreeSet::new();
     for (name, case) in row.services() {
         fix.changes.extend(row.remedy.change(trials.model, name, &trials.events[case.event]));
         // Both kinds of a bad release are tried, and otherwise the worst event of each service.
         let is_tried = |other: &&Case| other.event == case.event || row.family == Family::Release;
         events.extend(row.cases.iter().filter(is_tried).map(|case| case.event));
     }
-    fix.changes.sort_by(|one, other| one.service.cmp(&other.service));
+    fix.changes.sort_by(|left, right| left.service.cmp(&right.service));
     (fix, events)
 }
 
-/// More managers. A swarm that keeps its quorum moves tasks, so services with data are pinned first.
-fn promotion(trials: &Trials<'_>, all: &[Case], events: &BTreeSet<usize>) -> Option<Fix> {
+/// The fix that promotes workers. A swarm that keeps its quorum moves tasks, so services with data are pinned first.
+/// None if no promotion keeps the quorum, or if it is unclear which node has the data of such a service.
+fn promotion(trials: &Trials<'_>, baseline: &[Case], events: &BTreeSet<usize>) -> Option<Fix> {
     let model = trials.model;
     let workers = workers_to_promote(model, &trials.events)?;
     let mut changes = Vec::new();
-    for (name, service) in model.services.iter().filter(|(_, own)| own.has_data && own.hosts.len() == 1) {
+    for (name, service) in
+        model.services.iter().filter(|(_, service)| service.has_data && service.hosts.len() == 1)
+    {
         let is_hit = |event: &&Event| event.all_hosts().any(|host| *host == service.hosts[0]);
         let Some(event) = events.iter().map(|index| &trials.events[*index]).find(is_hit) else { continue };
         let has_role = service.has_constraint("node.role");
@@ -286,7 +342,7 @@ fn promotion(trials: &Trials<'_>, all: &[Case], events: &BTreeSet<usize>) -> Opt
         // A pin does nothing for data that each restart loses, or that all nodes have.
         if can_move
             && !has_only_shared_data(&model.setup, &service.spec)
-            && !harm::loses_data_on_restart(all, name)
+            && !harm::loses_data_on_restart(baseline, name)
         {
             if service.unclear_data.is_some() {
                 return None;

@@ -11,7 +11,7 @@ use sim_core::model::{DataCertainty, DataEvent, Storage};
 use super::events::{Event, Kind};
 use super::model::{Model, Service};
 use super::sharing;
-use super::trial::{FINAL_WINDOW, Outcome, REQUEST_TIMEOUT, Second};
+use super::trial::{FINAL_WINDOW, Outcome, REQUEST_TIMEOUT, SecondCounts};
 use crate::specs::restarts_always;
 
 /// Folders of a container for sockets, caches and temporary files. A volume there holds nothing that has to last.
@@ -27,7 +27,7 @@ pub(super) enum Length {
     Forever,
 }
 
-/// What is suffered. The worse is the greater.
+/// The harm of an event to a service or to the swarm. A worse harm compares as greater.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Harm {
     /// A part of the requests fail.
@@ -54,12 +54,12 @@ impl Harm {
         if let Harm::Errors(length) | Harm::Down(length) = self { Some(length) } else { None }
     }
 
-    /// That of one that ends by itself.
+    /// The seconds of an outage that ends by itself. None for any other harm.
     pub(super) fn seconds(self) -> Option<u64> {
         if let Length::Seconds(seconds) = self.length()? { Some(seconds) } else { None }
     }
 
-    /// The same without a number of seconds.
+    /// This harm with its seconds set to zero, so that outages which differ only in their seconds are equal.
     pub(super) fn class(self) -> Harm {
         let class = if matches!(self, Harm::Down(_)) { Harm::Down } else { Harm::Errors };
         self.seconds().map_or(self, |_| class(Length::Seconds(0)))
@@ -77,7 +77,7 @@ pub(super) enum Cause {
     SharedByReplicas,
     /// Its constraints leave no other node.
     Tied,
-    /// They do, but the scheduler finds none.
+    /// Its constraints allow other nodes, but the scheduler finds no room there.
     NoRoom,
     NoQuorum,
     NoImage,
@@ -119,10 +119,32 @@ pub(super) struct Case {
     pub(super) is_assumed_to_last: bool,
     pub(super) cause: Cause,
     pub(super) proof: Proof,
-    /// The sites whose requests fail.
+    /// The indices of the sites whose requests fail.
     pub(super) sites: Vec<usize>,
     /// The volume or path with the data.
     pub(super) place: String,
+}
+
+impl Case {
+    fn new(event: usize, service: Option<&str>, harm: Harm, cause: Cause, proof: Proof) -> Self {
+        Case {
+            event,
+            service: service.map(str::to_owned),
+            harm,
+            is_assumed_to_last: false,
+            cause,
+            proof,
+            sites: Vec::new(),
+            place: String::new(),
+        }
+    }
+}
+
+/// Harm to the data of a service, with the note of the run that shows it.
+pub(super) struct DataHarm<'a> {
+    pub(super) harm: Harm,
+    cause: Cause,
+    note: &'a DataNote,
 }
 
 /// An outage, and the seconds that show it.
@@ -133,21 +155,11 @@ struct Outage {
     failed: u64,
 }
 
-/// All cases of an event.
-pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Outcome) -> Vec<Case> {
-    let case = |service: Option<&String>, harm, cause, proof| Case {
-        event: index,
-        service: service.cloned(),
-        harm,
-        is_assumed_to_last: false,
-        cause,
-        proof,
-        sites: Vec::new(),
-        place: String::new(),
-    };
+/// All cases of an event: a lost quorum, and for each judged service the harm to its data and its worst outage.
+pub(super) fn cases(model: &Model, event_index: usize, event: &Event, outcome: &Outcome) -> Vec<Case> {
     let mut cases = Vec::new();
     if !outcome.has_quorum && model.hosts.len() > 1 {
-        cases.push(case(None, Harm::NoQuorum, Cause::NoQuorum, Proof::NoLeader));
+        cases.push(Case::new(event_index, None, Harm::NoQuorum, Cause::NoQuorum, Proof::NoLeader));
     }
     let mut failing = failing_sites(model, event, outcome);
     for (name, service) in model.services.iter().filter(|(_, service)| service.is_judged) {
@@ -156,9 +168,9 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
         }
         // A broken program writes nothing, and where the old one comes back is what an update shows.
         let data = data_harm(model, name, service, outcome).filter(|_| event.kind.bad_tag().is_none());
-        if let Some((harm, cause, note)) = &data {
+        if let Some(DataHarm { harm, cause, note }) = &data {
             let place = note.fact.copy.source.to_string();
-            cases.push(Case { place, ..case(Some(name), *harm, *cause, Proof::Data) });
+            cases.push(Case { place, ..Case::new(event_index, Some(name), *harm, *cause, Proof::Data) });
         }
         let sites = failing.remove(name.as_str()).unwrap_or_default();
         let of_requests = sites.iter().max_by_key(|(_, outage)| outage.harm).map(|(site, outage)| {
@@ -178,11 +190,11 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
         let is_host_missing =
             event.lacks_registry && event.kind == Kind::Loss && observed.length() == Some(Length::Forever);
         let is_tied = service.eligible.iter().all(|host| event.hosts.contains(host));
-        let waits_for_host = is_host_missing && outcome.well_with_hosts.contains(name);
+        let waits_for_host = is_host_missing && outcome.recovered_with_hosts.contains(name);
         let lacks_room = waits_for_host && outcome.pending.contains(name);
         let harm = match (matches!(observed, Harm::Down(_)), observed.length()) {
             (true, _) if lacks_room && !is_tied => Harm::Down(Length::UntilRepair),
-            // The loss of the host alone tells of it, or the service that it waits for does.
+            // The case for the loss of the host alone reports this, or the case of the service that it waits for.
             _ if waits_for_host || is_host_missing && is_tied => continue,
             // No old task is left, and the new ones only take turns.
             (true, Some(Length::Seconds(_))) if is_looping && !has_no_gap => Harm::Down(Length::Forever),
@@ -201,13 +213,14 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
         let is_short = harm.seconds().is_some();
         // An update is what plans are for, and no setting keeps a service up while all hosts are off.
         let is_expected = event.kind == Kind::Update || event.kind == Kind::ColdStart && is_short;
-        let cause = if lacks_room { Cause::NoRoom } else { cause(name, service, harm, event, outcome) };
+        let cause =
+            if lacks_room { Cause::NoRoom } else { outage_cause(name, service, harm, event, outcome) };
         if cause == Cause::NoImage || !is_expected && (data.is_none() || !is_short || service.is_proxy) {
             let sites = sites.iter().filter(|(_, outage)| outage.harm.class() == harm.class());
             cases.push(Case {
                 is_assumed_to_last,
                 sites: sites.map(|(site, _)| *site).collect(),
-                ..case(Some(name), harm, cause, proof)
+                ..Case::new(event_index, Some(name), harm, cause, proof)
             });
         }
     }
@@ -216,8 +229,8 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
 
 /// True if the cases show that a service loses its data whenever its task is replaced.
 pub(super) fn loses_data_on_restart(cases: &[Case], service: &str) -> bool {
-    let mut own = cases.iter().filter(|case| case.service.as_deref() == Some(service));
-    own.any(|case| matches!(case.cause, Cause::InContainer | Cause::FolderPerHostname))
+    let mut of_service = cases.iter().filter(|case| case.service.as_deref() == Some(service));
+    of_service.any(|case| matches!(case.cause, Cause::InContainer | Cause::FolderPerHostname))
 }
 
 /// The seconds until all services had tasks again, and until no request failed any more. None if one stays down.
@@ -226,9 +239,10 @@ pub(super) fn time_to_recover(model: &Model, outcome: &Outcome) -> Option<(u64, 
     let mut of_tasks = judged.filter_map(|(name, _)| task_outage(name, outcome));
     let mut of_sites =
         outcome.visits.iter().filter_map(|visits| outage(&visits.seconds, visits.round, outcome));
-    let later = |latest: u64, own: Outage| own.harm.seconds().map(|_| latest.max(own.seconds.end as u64));
-    let tasks = of_tasks.try_fold(0, later)?;
-    Some((tasks, of_sites.try_fold(tasks, later)?))
+    let latest_end =
+        |latest: u64, outage: Outage| outage.harm.seconds().map(|_| latest.max(outage.seconds.end as u64));
+    let tasks = of_tasks.try_fold(0, latest_end)?;
+    Some((tasks, of_sites.try_fold(tasks, latest_end)?))
 }
 
 /// The sites with failed requests, by the service that is to blame: the proxy if it is down, or if it has lost a task
@@ -250,33 +264,35 @@ fn failing_sites<'a>(
         let of_service = task_outage(&site.service, outcome).map(|outage| outage.harm.class());
         let has_moved =
             site.is_host_port && is_hit(&site.entry) && Some(outage.harm.class()) > of_service.max(of_proxy);
-        let is_proxy = of_proxy.is_some() && (of_proxy >= of_service || has_moved)
+        let is_proxy_to_blame = of_proxy.is_some() && (of_proxy >= of_service || has_moved)
             || is_hit(&site.entry) && !is_hit(&site.service);
         // The tasks of a crash loop answer some requests, and how many is chance.
         if let Harm::Errors(length @ (Length::UntilRepair | Length::Forever)) = outage.harm
-            && (if is_proxy { of_proxy } else { of_service }) == Some(Harm::Down(length))
+            && (if is_proxy_to_blame { of_proxy } else { of_service }) == Some(Harm::Down(length))
         {
             outage.harm = Harm::Down(length);
         }
-        let blamed = if is_proxy { &site.entry } else { &site.service };
+        let blamed = if is_proxy_to_blame { &site.entry } else { &site.service };
         failing.entry(blamed).or_default().push((visits.site, outage));
     }
     failing
 }
 
+/// The outage in which a service had no running task. None if it always had one.
 fn task_outage(service: &str, outcome: &Outcome) -> Option<Outage> {
     let counts = outcome.running.get(service).filter(|counts| counts.contains(&0))?;
-    let seconds: Vec<Second> =
-        counts.iter().map(|count| Second { tried: 1, failed: u64::from(*count == 0) }).collect();
+    let seconds: Vec<SecondCounts> =
+        counts.iter().map(|count| SecondCounts { tried: 1, failed: u64::from(*count == 0) }).collect();
     let outage = outage(&seconds, 0, outcome)?;
     // Tasks that come and go serve nobody in between.
     let harm = if let Harm::Errors(length) = outage.harm { Harm::Down(length) } else { outage.harm };
     Some(Outage { harm, ..outage })
 }
 
-/// The outage in a series of seconds. A lasting failure may show only once in `round` of them.
-fn outage(seconds: &[Second], round: usize, outcome: &Outcome) -> Option<Outage> {
-    let has_failures = |second: &Second| second.failed > 0;
+/// Finds the outage in a series of seconds, and how long it lasts. It counts as down if at least three in four attempts
+/// fail. A lasting failure may show only once in `round` seconds.
+fn outage(seconds: &[SecondCounts], round: usize, outcome: &Outcome) -> Option<Outage> {
+    let has_failures = |second: &SecondCounts| second.failed > 0;
     let first = seconds.iter().position(has_failures)?;
     let last = seconds.iter().rposition(has_failures)?;
     let final_seconds = (FINAL_WINDOW.as_secs() as usize).max(2 * round);
@@ -297,8 +313,9 @@ fn outage(seconds: &[Second], round: usize, outcome: &Outcome) -> Option<Outage>
     });
     let short = (Length::Seconds((until - first) as u64), first..until);
     let judge = |(length, window): (Length, Range<usize>)| {
-        let (tried, failed) =
-            seconds[window.clone()].iter().fold((0, 0), |sum, one| (sum.0 + one.tried, sum.1 + one.failed));
+        let (tried, failed) = seconds[window.clone()]
+            .iter()
+            .fold((0, 0), |sum, second| (sum.0 + second.tried, sum.1 + second.failed));
         let is_total = failed * 4 >= tried * 3 && tried >= 2 * seconds[first].tried;
         let harm = if is_total { Harm::Down(length) } else { Harm::Errors(length) };
         Outage { harm, seconds: window, failed }
@@ -313,54 +330,64 @@ pub(super) fn data_harm<'a>(
     name: &str,
     service: &Service,
     outcome: &'a Outcome,
-) -> Option<(Harm, Cause, &'a DataNote)> {
-    let judge = |note: &'a DataNote| {
-        let own = &note.fact.copy;
-        let mut mounts =
-            service.spec.task.container.mounts.iter().filter(|mount| mount.source == *own.source);
-        let is_scratch =
-            |mount: &Mount| SCRATCH_FOLDERS.iter().any(|folder| Path::new(&mount.target).starts_with(folder));
-        if note.certainty != DataCertainty::Declared && mounts.any(is_scratch) {
-            return None;
-        }
-        if let DataEvent::SecondWriter { outcome, .. } = &note.fact.event {
-            let harm = match outcome {
-                Some(SecondWriter::Damages) => Harm::DataDamaged,
-                Some(_) => return None,
-                None => Harm::TwoWriters,
-            };
-            let is_update = service.starts_first() && service.hosts.windows(2).all(|pair| pair[0] != pair[1]);
-            let is_shared = sharing::is_shared_by_replicas(&model.setup, service, &own.source);
-            // An update adds nothing where several tasks write all the time.
-            if is_update
-                && harm == Harm::TwoWriters
-                && (is_shared || sharing::has_other_writer(model, service, &own.source))
-            {
-                return None;
-            }
-            return Some((
-                harm,
-                if is_update && !is_shared { Cause::StartFirst } else { Cause::SharedByReplicas },
-                note,
-            ));
-        }
-        let left = &note.fact.event.left()?.copy;
-        let cause = match left.storage {
-            Storage::AnonymousVolume | Storage::Container => Cause::InContainer,
-            _ if left.folder != own.folder || left.host == own.host => Cause::FolderPerHostname,
-            _ if sharing::looks_shared(&model.setup, left.storage, &left.source) => return None,
-            Storage::HostPath => Cause::HostPath,
-            Storage::NamedVolume | Storage::NetworkShare | Storage::SharedFolder | Storage::Plugin | _ => {
-                Cause::LocalVolume
-            }
-        };
-        Some((Harm::DataLost, cause, note))
-    };
-    let notes = outcome.data.iter().filter(|(owner, _)| owner == name).filter_map(|(_, note)| judge(note));
-    notes.max_by_key(|(harm, cause, note)| (*harm, note.certainty, std::cmp::Reverse(*cause)))
+) -> Option<DataHarm<'a>> {
+    let notes = outcome.data.iter().filter(|(owner, _)| owner == name);
+    let harms = notes.filter_map(|(_, note)| judge_data_note(model, service, note));
+    harms.max_by_key(|data| (data.harm, data.note.certainty, std::cmp::Reverse(data.cause)))
 }
 
-fn cause(name: &str, service: &Service, harm: Harm, event: &Event, outcome: &Outcome) -> Cause {
+/// The harm that one note about the data of a service shows. None if the note is harmless.
+fn judge_data_note<'a>(model: &Model, service: &Service, note: &'a DataNote) -> Option<DataHarm<'a>> {
+    let opened = &note.fact.copy;
+    let mut mounts = service.spec.task.container.mounts.iter().filter(|mount| mount.source == *opened.source);
+    if note.certainty != DataCertainty::Declared && mounts.any(is_scratch) {
+        return None;
+    }
+    if let DataEvent::SecondWriter { outcome, .. } = &note.fact.event {
+        let harm = match outcome {
+            Some(SecondWriter::Damages) => Harm::DataDamaged,
+            Some(_) => return None,
+            None => Harm::TwoWriters,
+        };
+        let cause = second_writer_cause(model, service, harm, &opened.source)?;
+        return Some(DataHarm { harm, cause, note });
+    }
+    let left_behind = &note.fact.event.left()?.copy;
+    let cause = match left_behind.storage {
+        Storage::AnonymousVolume | Storage::Container => Cause::InContainer,
+        _ if left_behind.folder != opened.folder || left_behind.host == opened.host => {
+            Cause::FolderPerHostname
+        }
+        _ if sharing::looks_shared(&model.setup, left_behind.storage, &left_behind.source) => return None,
+        Storage::HostPath => Cause::HostPath,
+        Storage::NamedVolume | Storage::NetworkShare | Storage::SharedFolder | Storage::Plugin | _ => {
+            Cause::LocalVolume
+        }
+    };
+    Some(DataHarm { harm: Harm::DataLost, cause, note })
+}
+
+fn is_scratch(mount: &Mount) -> bool {
+    SCRATCH_FOLDERS.iter().any(|folder| Path::new(&mount.target).starts_with(folder))
+}
+
+/// Why two tasks of a service write to the volume or path `source` at once. None if that is not worth reporting.
+fn second_writer_cause(model: &Model, service: &Service, harm: Harm, source: &str) -> Option<Cause> {
+    let has_one_task_per_host = service.hosts.windows(2).all(|pair| pair[0] != pair[1]);
+    let is_update = service.starts_first() && has_one_task_per_host;
+    let is_shared = sharing::is_shared_by_replicas(&model.setup, service, source);
+    // An update adds nothing where several tasks write all the time.
+    if is_update
+        && harm == Harm::TwoWriters
+        && (is_shared || sharing::has_other_writer(model, service, source))
+    {
+        return None;
+    }
+    Some(if is_update && !is_shared { Cause::StartFirst } else { Cause::SharedByReplicas })
+}
+
+/// Why a service is down or fails requests in an event. The first rule that matches decides.
+fn outage_cause(name: &str, service: &Service, harm: Harm, event: &Event, outcome: &Outcome) -> Cause {
     let is_hit = |host: &String| event.hosts.contains(host);
     let is_lasting = matches!(harm, Harm::Down(Length::UntilRepair | Length::Forever));
     match harm {
@@ -370,7 +397,8 @@ fn cause(name: &str, service: &Service, harm: Harm, event: &Event, outcome: &Out
         Harm::Errors(_) if !outcome.has_quorum => Cause::NoQuorum,
         Harm::Errors(_) => Cause::StaleRoute,
         Harm::Down(Length::Forever)
-            if service.has_host_port() && task_outage(name, outcome).is_none_or(|own| own.harm < harm) =>
+            if service.has_host_port()
+                && task_outage(name, outcome).is_none_or(|outage| outage.harm < harm) =>
         {
             Cause::HostPort
         }

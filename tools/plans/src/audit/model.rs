@@ -16,7 +16,7 @@ use sim_core::model::{
 };
 use sim_core::record::Keep;
 
-use super::dead::{self, Death, Outlook, Symptom};
+use super::dead::{self, LongRun, Symptom, TaskFailure};
 pub(super) use super::site::Site;
 use super::site::sites;
 use super::start::{Input, Start};
@@ -32,6 +32,7 @@ use crate::trial::exits::has_ended_unhealthy;
 use crate::trial::{Base, eligible_nodes, start_cluster};
 use crate::words::Names;
 
+/// The settled cluster from which all trials fork, with its hosts, services and sites.
 pub(super) struct Model {
     pub(super) input: Input,
     pub(super) start: Start,
@@ -39,6 +40,7 @@ pub(super) struct Model {
     pub(super) base: Base,
     /// The second of the run in which it had settled.
     pub(super) settled_at: u64,
+    /// True if the cluster is assumed for stack files, and false for a dump.
     pub(super) is_assumed: bool,
     /// The hosts that are up.
     pub(super) hosts: Vec<Host>,
@@ -46,26 +48,32 @@ pub(super) struct Model {
     pub(super) managers: usize,
     pub(super) leader: Option<String>,
     pub(super) services: BTreeMap<String, Service>,
-    /// Those that answer.
+    /// The sites that answer requests.
     pub(super) sites: Vec<Site>,
-    /// Those that do not, although nothing has happened.
-    pub(super) silent_sites: Vec<Site>,
+    /// The sites whose requests fail although nothing has happened.
+    pub(super) broken_sites: Vec<Site>,
     /// The routes that labels ask for, each as its service and its names.
     pub(super) routes: BTreeSet<(String, Vec<String>)>,
     /// The services that should run and are known to have no task.
-    pub(super) dead: BTreeMap<String, Death>,
-    /// Those that have none in the simulation, and may well have one in reality.
+    pub(super) dead: BTreeMap<String, TaskFailure>,
+    /// The services that have no task in the simulation, and may well have one in reality.
     pub(super) idle: Vec<String>,
-    /// Those without users whose tasks exit with code 0, and are restarted.
+    /// The services without users whose tasks exit with code 0, and are restarted.
     pub(super) repeating: Vec<String>,
     /// The second of the run until which tasks that end by themselves were watched.
     pub(super) watched_until: u64,
-    /// The problems with routes, networks and ports that the settings show, each also in a sentence with full names.
-    pub(super) unreachable: Vec<(ReportedFinding, String)>,
+    pub(super) unreachable: Vec<ReachabilityProblem>,
     /// The time that programs need to listen, and then proxies to find them, in whole seconds.
     pub(super) warm_up: SimDuration,
     /// The longest interval at which a proxy asks for the tasks of its routes.
     pub(super) poll: Option<SimDuration>,
+}
+
+/// A problem with a route, a network or a port that the settings show.
+pub(super) struct ReachabilityProblem {
+    pub(super) finding: ReportedFinding,
+    /// The text of the finding with `shop_web` for `web`, as scenarios need it.
+    pub(super) text_with_full_names: String,
 }
 
 pub(super) struct Host {
@@ -86,7 +94,7 @@ pub(super) struct Service {
     pub(super) hosts: Vec<String>,
     /// The hosts that could take a task, as far as its constraints go.
     pub(super) eligible: Vec<String>,
-    /// Those of them that have its image.
+    /// The eligible hosts that have its image.
     pub(super) hosts_with_image: Vec<String>,
     /// True if its tasks end by themselves, and none lasts.
     is_exiting: bool,
@@ -150,51 +158,38 @@ impl Service {
 }
 
 impl Model {
+    /// Brings the cluster up, and finds its sites and the services to judge. Fails if the swarm has no quorum, or if
+    /// there is nothing to audit.
     pub(super) fn new(input: Input, images: Option<&ImagesFile>) -> Result<Self, PlanError> {
-        let (start, whole) = Start::of(&input, images)?;
+        let (start, with_values) = Start::of(&input, images)?;
         let mut setup = start.setup()?;
         let is_large = setup.hosts.len() > NODES_WITH_REQUESTS;
-        (setup.until, setup.expects_traffic, setup.without_gossip) =
-            (SimTime::FAR_FUTURE, !is_large, is_large);
-        let users = Users::of("", &creates(&setup), &setup);
+        setup.until = SimTime::FAR_FUTURE;
+        setup.expects_traffic = !is_large;
+        setup.without_gossip = is_large;
+        let users = Users::of("", &existing_services(&setup), &setup);
         let sites = sites(&users);
         for site in &sites {
             setup.extensions_mut().urls.extend(site.url.clone().map(|url| (site.source.clone(), url)));
         }
-        let listens = setup.images.listed.values().map(|image| image.profile.server.listens_after).max();
         let poll = users.sources.iter().filter_map(|source| Some(source.route()?.poll)).max();
-        let warm_up =
-            secs((poll.unwrap_or_default() + listens.unwrap_or_default()).as_nanos().div_ceil(1_000_000_000));
+        let warm_up = warm_up_time(&setup, poll);
         let setup = Arc::new(setup);
-        let mut cluster = start_cluster(Arc::clone(&setup), 0, Keep::Nothing);
-        cluster.run_for(SimTime::from_secs(1).since(cluster.now()));
-        trial::bring_up(&mut cluster);
-        cluster.run_for(warm_up + secs(1));
+        let cluster = settled_cluster(&setup, warm_up)?;
         let leader = cluster.leader().map(str::to_owned);
-        if leader.is_none()
-            || setup.managers().filter(|host| setup.extensions().initial_state.down.contains(host)).count()
-                * 2
-                >= setup.managers().count()
-        {
-            let problem = "the swarm has no leader, because too many of its managers are down";
-            return Err(PlanError::refused(
-                problem,
-                "bring them back, and make a new dump; `swarm-sim doctor` says more",
-            ));
-        }
-        let mut own = creates(&whole);
-        own.retain(|create| !input.is_assumed_proxy(&create.spec.annotations.name));
-        let unreachable = unreachable(&own, &setup, &input);
-        let outlook = Outlook::of(&cluster, &setup);
-        let latest = outlook.as_ref().map_or(&cluster, |outlook| &outlook.cluster);
+        let mut real_services = existing_services(&with_values);
+        real_services.retain(|create| !input.is_assumed_proxy(&create.spec.annotations.name));
+        let unreachable = reachability_problems(&real_services, &setup, &input);
+        let long_run = LongRun::of(&cluster, &setup);
+        let latest = long_run.as_ref().map_or(&cluster, |long_run| &long_run.cluster);
         let mut model = Model {
             is_assumed: input.is_assumed,
-            hosts: hosts(&cluster, &setup),
+            hosts: ready_hosts(&cluster, &setup),
             managers: setup.managers().count(),
-            services: services(&cluster, (&setup, &whole), &input, outlook.as_ref()),
+            services: services(&cluster, &setup, &with_values, &input, long_run.as_ref()),
             sites: Vec::new(),
-            silent_sites: Vec::new(),
-            routes: reach::routes(&own, &setup, &input.unknown),
+            broken_sites: Vec::new(),
+            routes: reach::routes(&real_services, &setup, &input.unknown),
             dead: BTreeMap::new(),
             idle: Vec::new(),
             repeating: Vec::new(),
@@ -209,78 +204,100 @@ impl Model {
             warm_up,
             poll,
         };
-        for site in &sites {
-            model.services.entry(site.service.clone()).and_modify(|own| own.has_users |= own.is_exiting);
-        }
-        let running = |name: &String| {
-            model.services.get(name).is_some_and(|own| !own.hosts.is_empty() && !own.is_exiting)
-        };
-        let is_served = |site: &Site| {
-            running(&site.entry) && running(&site.service) && !model.input.is_assumed_proxy(&site.service)
-        };
-        model.sites = sites.into_iter().filter(is_served).collect();
+        model.add_served_sites(sites);
         if !is_large {
             model.keep_answering_sites();
         }
         // A warning only counts if requests confirm it. An undefined middleware needs none if the proxy is known.
-        model.unreachable.retain(|(finding, _)| {
+        model.unreachable.retain(|ReachabilityProblem { finding, .. }| {
             finding.level == Level::Problem
-                || model.input.images.is_empty() && no_route::is_about_middleware(finding, &own)
-                || model.silent_sites.iter().any(|site| site.confirms(finding))
+                || model.input.images.is_empty() && no_route::is_about_middleware(finding, &real_services)
+                || model.broken_sites.iter().any(|site| site.confirms(finding))
         });
-        model.find_users(&whole);
+        model.find_users(&with_values);
         model.find_judged(&cluster, latest);
         model.find_dead(latest);
         model.find_unclear_data();
-        model.sites.retain(|_| !is_large);
-        if model.services.values().all(|service| !service.is_judged)
-            && model.dead.is_empty()
-            && model.input.diagnoses.is_empty()
-        {
-            let problem = "there is nothing to audit, because no service keeps a task running";
-            let help = match model.repeating.as_slice() {
-                [] => "jobs, one-time tasks and services without replicas are left out; `swarm-sim run` shows why a task does not start".to_owned(),
-                names => format!("the tasks of {} exit with code 0, and are restarted again and again", model.names().list(names)),
-            };
-            return Err(PlanError::refused(problem, help));
+        if is_large {
+            model.sites.clear();
         }
+        model.check_has_something_to_audit()?;
         Ok(model)
+    }
+
+    /// Adds the sites whose service and proxy both keep a task running.
+    fn add_served_sites(&mut self, sites: Vec<Site>) {
+        // A service whose tasks keep exiting loses its sites here, but still has their users.
+        for site in &sites {
+            if let Some(service) = self.services.get_mut(&site.service) {
+                service.has_users |= service.is_exiting;
+            }
+        }
+        let is_running = |name: &String| {
+            self.services.get(name).is_some_and(|service| !service.hosts.is_empty() && !service.is_exiting)
+        };
+        for site in sites {
+            if is_running(&site.entry)
+                && is_running(&site.service)
+                && !self.input.is_assumed_proxy(&site.service)
+            {
+                self.sites.push(site);
+            }
+        }
+    }
+
+    fn check_has_something_to_audit(&self) -> Result<(), PlanError> {
+        let has_judged_service = self.services.values().any(|service| service.is_judged);
+        if has_judged_service || !self.dead.is_empty() || !self.input.diagnoses.is_empty() {
+            return Ok(());
+        }
+        let problem = "there is nothing to audit, because no service keeps a task running";
+        let help = match self.repeating.as_slice() {
+            [] => "jobs, one-time tasks and services without replicas are left out; `swarm-sim run` shows why a task does not start".to_owned(),
+            names => format!("the tasks of {} exit with code 0, and are restarted again and again", self.names().list(names)),
+        };
+        Err(PlanError::refused(problem, help))
     }
 
     /// Keeps the sites that answer: all routes, and one port of each service that no route goes through.
     fn keep_answering_sites(&mut self) {
-        let mut silent = trial::silent_sites(self);
+        let mut failure_causes = trial::broken_sites(self);
         let mut entries = BTreeSet::new();
         let mut sites: Vec<(usize, Site)> = std::mem::take(&mut self.sites).into_iter().enumerate().collect();
         sites.sort_by_key(|(_, site)| site.url.is_none());
         for (index, site) in sites {
-            if let Some(causes) = silent.remove(&index) {
-                self.silent_sites.push(Site { causes, ..site });
+            if let Some(causes) = failure_causes.remove(&index) {
+                self.broken_sites.push(Site { causes, ..site });
             } else if entries.insert(site.entry.clone()) || site.url.is_some() {
                 self.sites.push(site);
             }
         }
-        self.silent_sites.retain(|site| site.url.is_some() || !entries.contains(&site.entry));
+        self.broken_sites.retain(|site| site.url.is_some() || !entries.contains(&site.entry));
     }
 
-    /// Finds out who depends on each service. `whole` has the values of variables.
-    fn find_users(&mut self, whole: &Setup) {
-        for site in self.sites.iter().chain(&self.silent_sites) {
+    /// Finds out who depends on each service. `with_values` is the set-up with the values of variables.
+    fn find_users(&mut self, with_values: &Setup) {
+        for site in self.sites.iter().chain(&self.broken_sites) {
             for name in [&site.entry, &site.service] {
                 self.services.entry(name.clone()).and_modify(|service| service.has_users = true);
             }
         }
-        for source in Users::of("", &creates(whole), whole).sources {
+        for source in Users::of("", &existing_services(with_values), with_values).sources {
             if let (Way::Call(call), Some(service)) = (source.way, self.services.get_mut(&source.service)) {
                 service.callers.extend(call.resolves.then_some(call.caller));
             }
         }
-        let mut news: Vec<String> =
-            self.services.iter().filter(|(_, own)| own.has_users).map(|(name, _)| name.clone()).collect();
-        while let Some(noticed) = news.pop() {
-            for (name, service) in self.services.iter_mut().filter(|(_, own)| !own.is_noticed) {
+        // Users notice a service that they reach, and everything that it calls, directly or not.
+        let mut to_visit: Vec<String> = self
+            .services
+            .iter()
+            .filter(|(_, service)| service.has_users)
+            .map(|(name, _)| name.clone())
+            .collect();
+        while let Some(noticed) = to_visit.pop() {
+            for (name, service) in self.services.iter_mut().filter(|(_, service)| !service.is_noticed) {
                 service.is_noticed = *name == noticed || service.callers.contains(&noticed);
-                news.extend(service.is_noticed.then(|| name.clone()));
+                to_visit.extend(service.is_noticed.then(|| name.clone()));
             }
         }
     }
@@ -295,20 +312,26 @@ impl Model {
             let tasks = latest.tasks(name);
             let has_completed = tasks.iter().any(|task| task.state == TaskState::Complete);
             let is_restarted = has_completed && tasks.iter().any(|task| task.desired <= TaskState::Running);
-            let own = latest.objects().tasks().filter(|(_, task)| task.service == Some(service.id));
-            let ended = own.filter(|(_, task)| task.ended.is_some()).map(|(id, _)| id);
+            let all_tasks = latest.objects().tasks().filter(|(_, task)| task.service == Some(service.id));
+            let ended = all_tasks.filter(|(_, task)| task.ended.is_some()).map(|(id, _)| id);
             let is_unhealthy =
                 service.is_exiting && ended.max().is_some_and(|last| has_ended_unhealthy(last, latest));
             match (is_restarted && service.is_exiting, service.has_users) {
                 _ if is_unhealthy => {
-                    self.dead.insert(name.clone(), Death::without_error(Symptom::Unhealthy));
+                    self.dead.insert(name.clone(), TaskFailure::without_error(Symptom::Unhealthy));
                 }
-                (true, true) => drop(self.dead.insert(name.clone(), Death::without_error(Symptom::Complete))),
+                (true, true) => {
+                    drop(self.dead.insert(name.clone(), TaskFailure::without_error(Symptom::Complete)))
+                }
                 (true, false) => self.repeating.push(name.clone()),
                 _ if service.is_judged || has_completed || tasks.is_empty() => {}
                 _ => self.idle.push(name.clone()),
             }
         }
+    }
+
+    pub(super) fn is_judged(&self, name: &str) -> bool {
+        self.services.get(name).is_some_and(|service| service.is_judged)
     }
 
     pub(super) fn is_up(&self, host: &str) -> bool {
@@ -327,27 +350,25 @@ impl Model {
         self.repeating.retain(|name| !broken.contains(name));
         for (name, service) in &mut self.services {
             service.is_judged &= !broken.contains(name);
-            let death = self
-                .idle
-                .contains(name)
-                .then(|| dead::in_simulation(cluster, service.id, self.is_assumed))
-                .flatten();
+            if !self.idle.contains(name) {
+                continue;
+            }
+            let Some(failure) = dead::task_failure(cluster, service.id, self.is_assumed) else { continue };
             // Assumed nodes and unknown values prove nothing.
-            let is_known = |death: &Death| {
-                !(self.input.assumes_nodes_of(&service.spec) && death.symptom == Symptom::Wait
-                    || self.input.unknown.is_in(&death.error))
-            };
-            if let Some(death) = death.filter(is_known) {
+            let waits_for_assumed_node =
+                self.input.assumes_nodes_of(&service.spec) && failure.symptom == Symptom::Wait;
+            if !waits_for_assumed_node && !self.input.unknown.is_in(&failure.error) {
                 service.is_judged = false;
-                self.dead.insert(name.clone(), death);
+                self.dead.insert(name.clone(), failure);
             }
         }
         self.idle.retain(|name| !self.dead.contains_key(name));
     }
 
+    /// Marks the services for which the dump does not show that they run on the node with their data.
     fn find_unclear_data(&mut self) {
         let hostnames: BTreeMap<_, _> =
-            self.setup.hosts.values().map(|own| (&own.name, hostname_of(own))).collect();
+            self.setup.hosts.values().map(|host| (&host.name, hostname_of(host))).collect();
         for (name, nodes) in data_nodes::of(&self.input.dump).into_iter().filter(|_| !self.input.is_assumed) {
             let Some(service) = self.services.get_mut(&name).filter(|service| service.can_leave_data) else {
                 continue;
@@ -358,27 +379,56 @@ impl Model {
     }
 }
 
-fn unreachable(services: &[&ServiceCreate], setup: &Setup, input: &Input) -> Vec<(ReportedFinding, String)> {
-    let is_of_known_proxy = |own: &ReportedFinding| {
-        own.finding.code == proxy_network::KIND.code && own.level == Level::Warning && input.images.is_empty()
+/// The longest time until a program listens, plus the longest `poll` of a proxy, rounded up to whole seconds.
+fn warm_up_time(setup: &Setup, poll: Option<SimDuration>) -> SimDuration {
+    let listens_after = setup.images.listed.values().map(|image| image.profile.server.listens_after).max();
+    secs((poll.unwrap_or_default() + listens_after.unwrap_or_default()).as_nanos().div_ceil(1_000_000_000))
+}
+
+/// Runs a new cluster until its managers are idle and `warm_up` has passed. Fails if the swarm has no quorum.
+fn settled_cluster(setup: &Arc<Setup>, warm_up: SimDuration) -> Result<Cluster, PlanError> {
+    let mut cluster = start_cluster(Arc::clone(setup), 0, Keep::Nothing);
+    cluster.run_for(SimTime::from_secs(1).since(cluster.now()));
+    trial::bring_up(&mut cluster);
+    cluster.run_for(warm_up + secs(1));
+    let managers_down =
+        setup.managers().filter(|host| setup.extensions().initial_state.down.contains(host)).count();
+    if cluster.leader().is_none() || managers_down * 2 >= setup.managers().count() {
+        return Err(PlanError::refused(
+            "the swarm has no leader, because too many of its managers are down",
+            "bring them back, and make a new dump; `swarm-sim doctor` says more",
+        ));
+    }
+    Ok(cluster)
+}
+
+/// The problems that the rules about routes, networks and ports find, and the warnings that requests may confirm.
+fn reachability_problems(
+    services: &[&ServiceCreate],
+    setup: &Setup,
+    input: &Input,
+) -> Vec<ReachabilityProblem> {
+    let is_of_known_proxy = |finding: &ReportedFinding| {
+        finding.code == proxy_network::KIND.code && finding.level == Level::Warning && input.images.is_empty()
     };
+    // The rules run twice, to word each finding with full and with short names of services.
     let [full, short] = ["", input.stack.as_deref().unwrap_or_default()].map(|stack| {
         let findings = reach::of_services(stack, services, !input.is_assumed, setup, &input.unknown);
-        findings.into_iter().filter(|own| {
-            own.level == Level::Problem
-                || no_route::is_about_middleware(own, services)
-                || is_of_known_proxy(own)
+        findings.into_iter().filter(|finding| {
+            finding.level == Level::Problem
+                || no_route::is_about_middleware(finding, services)
+                || is_of_known_proxy(finding)
         })
     });
     full.zip(short)
         .map(|(full, mut short)| {
             short.service = full.finding.service;
-            (short, full.finding.text)
+            ReachabilityProblem { finding: short, text_with_full_names: full.finding.text }
         })
         .collect()
 }
 
-fn creates(setup: &Setup) -> Vec<&ServiceCreate> {
+fn existing_services(setup: &Setup) -> Vec<&ServiceCreate> {
     existing(setup).collect()
 }
 
@@ -386,14 +436,15 @@ fn hostname_of(host: &HostSetup) -> &String {
     host.hostname.as_ref().unwrap_or(&host.name)
 }
 
-fn hosts(cluster: &Cluster, setup: &Setup) -> Vec<Host> {
+fn ready_hosts(cluster: &Cluster, setup: &Setup) -> Vec<Host> {
     let ready = setup.hosts.values().filter(|host| cluster.node(&host.name) == Some(NodeState::Ready));
     let host = |host: &HostSetup| {
         let hostname = hostname_of(host);
-        let (key, argument) = match setup.hosts.values().filter(|own| hostname_of(own) == hostname).count() {
-            1 => ("hostname", hostname.clone()),
-            _ => ("id", format!("{}#1", host.name)),
-        };
+        let (key, argument) =
+            match setup.hosts.values().filter(|other| hostname_of(other) == hostname).count() {
+                1 => ("hostname", hostname.clone()),
+                _ => ("id", format!("{}#1", host.name)),
+            };
         Host {
             name: host.name.clone(),
             constraint: format!("node.{key}=={argument}"),
@@ -406,26 +457,29 @@ fn hosts(cluster: &Cluster, setup: &Setup) -> Vec<Host> {
     ready.map(host).collect()
 }
 
-/// `whole` is the set-up with the values of variables and commands.
+/// All services but jobs, by name. `with_values` is the set-up with the values of variables and commands.
 fn services(
     cluster: &Cluster,
-    (setup, whole): (&Setup, &Setup),
+    setup: &Setup,
+    with_values: &Setup,
     input: &Input,
-    outlook: Option<&Outlook>,
+    long_run: Option<&LongRun>,
 ) -> BTreeMap<String, Service> {
-    let databases = Databases::of(existing(whole), setup, &input.unknown);
-    let (view, Some(store)) = (cluster.simulation().view(), cluster.store()) else { return BTreeMap::new() };
+    let databases = Databases::of(existing(with_values), setup, &input.unknown);
+    let view = cluster.simulation().view();
+    let Some(store) = cluster.store() else { return BTreeMap::new() };
     let name_of = |host: HostId| view.host_name(host).to_owned();
     let service = |stored: &Arc<sim_core::model::Service>| {
-        let (name, spec) = (stored.name(), &stored.spec);
-        let create = existing(whole).find(|create| create.spec.annotations.name == name)?;
+        let name = stored.name();
+        let spec = &stored.spec;
+        let create = existing(with_values).find(|create| create.spec.annotations.name == name)?;
         let container = &spec.task.container;
         let allowed = || eligible_nodes(stored, store, view.seed()).map(|node| node.host);
         let with_image = allowed().filter(|host| setup.images.profile(&container.image, *host).cached);
         let known = known_images::of_reference(&container.image).map(|known| known.name());
         let second_writer = setup.extensions().data_of(&container.image).and_then(|data| data.second_writer);
-        let (hosts, eligible): (_, Vec<String>) =
-            (trial::hosts_of(cluster, name), allowed().map(name_of).collect());
+        let hosts = trial::hosts_of(cluster, name);
+        let eligible: Vec<String> = allowed().map(name_of).collect();
         let has_local_data = cluster
             .volumes()
             .replicas_of(name)
@@ -437,7 +491,7 @@ fn services(
             hosts,
             eligible,
             hosts_with_image: with_image.map(name_of).collect(),
-            is_exiting: outlook.is_some_and(|outlook| outlook.exiting.contains(&stored.id)),
+            is_exiting: long_run.is_some_and(|long_run| long_run.exiting.contains(&stored.id)),
             unclear_data: None,
             is_judged: false,
             is_proxy: label_proxy(spec, setup).is_some(),

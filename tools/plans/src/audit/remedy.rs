@@ -29,7 +29,7 @@ pub(super) struct Change {
 }
 
 impl Change {
-    /// None if it changes nothing.
+    /// The `service update` command for this change. None if it changes nothing.
     pub(super) fn command(&self) -> Option<String> {
         let pin = self.pin.iter().map(|constraint| format!("--constraint-add {}", quote(constraint)));
         let flags: Vec<String> = self.flags.iter().cloned().chain(pin).collect();
@@ -42,13 +42,13 @@ impl Change {
 pub(super) enum Remedy {
     /// A constraint for the node on which it runs.
     Pin,
-    /// That, and a named volume.
+    /// A pin, and a named volume.
     Volume,
-    /// That, and a host name of its own.
+    /// A pin, and a fixed host name.
     Hostname,
     StopFirst,
     SecondReplica,
-    /// That, without the constraints that tie it to a node.
+    /// At least two replicas, without the constraints that tie the service to a node.
     Loosen,
     /// Its tasks on other nodes, or in other zones.
     Spread,
@@ -84,14 +84,14 @@ pub(super) enum Reason {
 }
 
 impl Remedy {
-    /// What is tried against one of all these cases.
-    pub(super) fn against(model: &Model, all: &[Case], case: &Case) -> Self {
+    /// The remedy to try against a case. `baseline` has all cases without any remedy.
+    pub(super) fn against(model: &Model, baseline: &[Case], case: &Case) -> Self {
         let Some(name) = &case.service else { return Remedy::Promote };
         let service = &model.services[name];
         let remedy = Remedy::for_cause(model, service, case);
         if matches!(remedy, Remedy::Promote | Remedy::Withheld(_)) || remedy.leaves_data_behind() {
             remedy
-        } else if super::harm::loses_data_on_restart(all, name) {
+        } else if super::harm::loses_data_on_restart(baseline, name) {
             Remedy::Withheld(Reason::LosesDataOnRestart)
         } else if remedy.pins(service) && service.unclear_data.is_some() {
             Remedy::Withheld(Reason::UnclearData)
@@ -100,10 +100,12 @@ impl Remedy {
         }
     }
 
+    /// The usual remedy for the cause of a case, unless it is unsafe for this service.
     fn for_cause(model: &Model, service: &Service, case: &Case) -> Self {
         let is_single = service.spec.mode == ServiceMode::Replicated { replicas: 1 };
-        let single = |remedy| if is_single { remedy } else { Remedy::Withheld(Reason::DataPerReplica) };
-        let more_tasks = |remedy| match service.why_not_twice() {
+        let if_single_replica =
+            |remedy| if is_single { remedy } else { Remedy::Withheld(Reason::DataPerReplica) };
+        let if_safe_twice = |remedy| match service.why_not_twice() {
             Some(reason) => Remedy::Withheld(reason),
             None if service.spec.mode == ServiceMode::Global => Remedy::Withheld(Reason::NoneKnown),
             None => remedy,
@@ -111,26 +113,28 @@ impl Remedy {
         let can_start_first =
             service.why_not_twice().is_none() && !service.has_host_port() && !service.starts_first();
         match case.cause {
-            Cause::LocalVolume | Cause::HostPath => single(Remedy::Pin),
-            Cause::InContainer => single(Remedy::Volume),
-            Cause::FolderPerHostname => single(Remedy::Hostname),
+            Cause::LocalVolume | Cause::HostPath => if_single_replica(Remedy::Pin),
+            Cause::InContainer => if_single_replica(Remedy::Volume),
+            Cause::FolderPerHostname => if_single_replica(Remedy::Hostname),
             Cause::StartFirst => Remedy::StopFirst,
             Cause::HostPort if is_single => Remedy::Pin,
             Cause::NoQuorum => Remedy::Promote,
             Cause::NotRestarted if service.is_migration && !service.has_users => {
                 Remedy::Withheld(Reason::IsMigration)
             }
-            Cause::NotRestarted if service.can_leave_data => single(Remedy::Restart),
+            Cause::NotRestarted if service.can_leave_data => if_single_replica(Remedy::Restart),
             Cause::NotRestarted => Remedy::Restart,
             Cause::Tied if model.hosts.len() == 1 => Remedy::Withheld(Reason::NoneKnown),
             Cause::Tied if !service.has_data && service.reads_its_node() => {
                 Remedy::Withheld(Reason::NeedsItsNode)
             }
             Cause::Tied if service.needs_more_managers() => Remedy::Promote,
-            Cause::Tied if service.loosened().0.is_empty() => more_tasks(Remedy::Withheld(Reason::NoneKnown)),
-            Cause::Tied => more_tasks(Remedy::Loosen),
+            Cause::Tied if service.tying_constraints().is_empty() => {
+                if_safe_twice(Remedy::Withheld(Reason::NoneKnown))
+            }
+            Cause::Tied => if_safe_twice(Remedy::Loosen),
             Cause::SingleReplica | Cause::NoImage | Cause::NoRoom if is_single => {
-                more_tasks(Remedy::SecondReplica)
+                if_safe_twice(Remedy::SecondReplica)
             }
             Cause::Together if service.has_data => Remedy::Withheld(Reason::HasData),
             Cause::Together => Remedy::Spread,
@@ -140,7 +144,7 @@ impl Remedy {
             },
             Cause::NoRollback if service.may_migrate_data => Remedy::Withheld(Reason::MayMigrateData),
             Cause::NoRollback => Remedy::Rollback,
-            Cause::SlowRollback => more_tasks(Remedy::Withheld(Reason::NoneKnown)),
+            Cause::SlowRollback => if_safe_twice(Remedy::Withheld(Reason::NoneKnown)),
             Cause::SharedByReplicas => Remedy::Withheld(Reason::DataPerReplica),
             Cause::HostPort
             | Cause::SingleReplica
@@ -168,30 +172,10 @@ impl Remedy {
         let host = model.hosts.iter().find(|host| service.hosts.first() == Some(&host.name))?;
         let flags = match self {
             Remedy::Pin | Remedy::StopFirst => String::new(),
-            Remedy::Volume => {
-                let data = model.setup.extensions().data_of(&service.spec.task.container.image)?;
-                let mounts = &service.spec.task.container.mounts;
-                let is_kept = |path: &&String| {
-                    mounts.iter().any(|mount| mount.target == **path && !mount.source.is_empty())
-                };
-                let mount = |(index, path): (usize, &String)| {
-                    let number = if index == 0 { String::new() } else { (index + 1).to_string() };
-                    format!(" --mount-add {}", quote(&format!("source={name}_data{number},target={path}")))
-                };
-                let hostname =
-                    if data.per_hostname { format!(" --hostname {}", hostname(name)) } else { String::new() };
-                let unkept = data.paths.iter().filter(|path| !is_kept(path));
-                unkept.enumerate().map(mount).chain([hostname]).collect()
-            }
+            Remedy::Volume => volume_flags(model, name, service)?,
             Remedy::Hostname => format!("--hostname {}", hostname(name)),
             Remedy::SecondReplica => "--replicas 2".to_owned(),
-            Remedy::Loosen => {
-                let (dropped, needs_manager) = service.loosened();
-                let mut flags: String =
-                    dropped.iter().map(|text| format!("--constraint-rm {} ", quote(text))).collect();
-                flags.push_str(if needs_manager { "--constraint-add node.role==manager " } else { "" });
-                flags + if service.hosts.len() == 1 { "--replicas 2" } else { "--force" }
-            }
+            Remedy::Loosen => loosening_flags(service),
             Remedy::Spread => match &event.zone {
                 Some((label, _)) => {
                     format!("--placement-pref-add {} --force", quote(&format!("spread=node.labels.{label}")))
@@ -221,13 +205,47 @@ impl Remedy {
         })
     }
 
-    /// True if the old and the new task of a service would meet on its data with it, unless the old one stops first.
+    /// True if this remedy also sets `stop-first`, because the old and the new task would otherwise open the same data.
     pub(super) fn adds_stop_first(self, service: &Service) -> bool {
         service.overlaps_on_data()
             && (self.pins(service) || self.leaves_data_behind() || self == Remedy::Restart)
     }
 }
 
+/// The flags that mount a named volume at each data path of the image that has none. None if the paths are not known.
+fn volume_flags(model: &Model, name: &str, service: &Service) -> Option<String> {
+    let container = &service.spec.task.container;
+    let data = model.setup.extensions().data_of(&container.image)?;
+    let is_mounted =
+        |path: &str| container.mounts.iter().any(|mount| mount.target == path && !mount.source.is_empty());
+    let mut flags = String::new();
+    for (index, path) in data.paths.iter().filter(|path| !is_mounted(path)).enumerate() {
+        let number = if index == 0 { String::new() } else { (index + 1).to_string() };
+        flags.push_str(&format!(
+            " --mount-add {}",
+            quote(&format!("source={name}_data{number},target={path}"))
+        ));
+    }
+    if data.per_hostname {
+        flags.push_str(&format!(" --hostname {}", hostname(name)));
+    }
+    Some(flags)
+}
+
+/// The flags that remove the constraints which tie a service to nodes, and add a second replica or place its tasks anew.
+fn loosening_flags(service: &Service) -> String {
+    let mut flags = String::new();
+    for constraint in service.tying_constraints() {
+        flags.push_str(&format!("--constraint-rm {} ", quote(constraint)));
+    }
+    // Only the docker socket of a manager answers questions about the swarm.
+    if has_socket(&service.spec) && !service.has_constraint("node.role") {
+        flags.push_str("--constraint-add node.role==manager ");
+    }
+    flags + if service.hosts.len() == 1 { "--replicas 2" } else { "--force" }
+}
+
+/// The name of a service as a host name: `shop-db` for `shop_db`.
 fn hostname(service: &str) -> String {
     service.replace(|c: char| !c.is_ascii_alphanumeric(), "-")
 }
@@ -240,8 +258,9 @@ pub(super) fn workers_to_promote<'a>(model: &'a Model, events: &[Event]) -> Opti
     let zones: Vec<&Event> =
         events.iter().filter(|event| event.kind == Kind::Loss && event.zone.is_some()).collect();
     let mut managers: Vec<&Host> = model.hosts.iter().filter(|host| host.is_manager).collect();
-    let (existing, down) = (managers.len(), model.managers - managers.len());
-    let in_zone = |zone: &Event, managers: &[&Host]| {
+    let existing = managers.len();
+    let down = model.managers - managers.len();
+    let managers_in_zone = |zone: &Event, managers: &[&Host]| {
         managers.iter().filter(|host| zone.hosts.contains(&host.name)).count()
     };
     while managers.len() + down < MANAGERS_MAX {
@@ -250,13 +269,13 @@ pub(super) fn workers_to_promote<'a>(model: &'a Model, events: &[Event]) -> Opti
                 && !bound.contains(&host.name)
                 && managers.iter().all(|known| known.name != host.name)
         };
-        let crowding = |host: &&Host| -> usize {
-            let own = zones.iter().filter(|zone| zone.hosts.contains(&host.name));
-            own.map(|zone| in_zone(zone, &managers)).sum()
+        let managers_nearby = |host: &&Host| -> usize {
+            let zones_of_host = zones.iter().filter(|zone| zone.hosts.contains(&host.name));
+            zones_of_host.map(|zone| managers_in_zone(zone, &managers)).sum()
         };
-        let next = model.hosts.iter().filter(is_free).min_by_key(crowding)?;
+        let next = model.hosts.iter().filter(is_free).min_by_key(managers_nearby)?;
         managers.push(next);
-        let most_lost = zones.iter().map(|zone| in_zone(zone, &managers)).max().unwrap_or(0).max(1);
+        let most_lost = zones.iter().map(|zone| managers_in_zone(zone, &managers)).max().unwrap_or(0).max(1);
         let total = managers.len() + down;
         if total % 2 == 1 && (managers.len() - most_lost) * 2 > total {
             return Some(managers.split_off(existing));
@@ -275,18 +294,18 @@ impl Service {
     /// True if its tasks reserve resources or a port of their node.
     fn reserves(&self) -> bool {
         self.has_host_port()
-            || self.spec.task.resources.as_ref().is_some_and(|own| own.reservations.is_some())
+            || self.spec.task.resources.as_ref().is_some_and(|resources| resources.reservations.is_some())
     }
 
     /// True if a constraint admits only nodes with this role.
     pub(super) fn asks_for_role(&self, role: &str) -> bool {
-        self.spec.task.constraints().iter().any(|own| asks_for_role(own, role))
+        self.spec.task.constraints().iter().any(|constraint| asks_for_role(constraint, role))
     }
 
     /// True if it may move, and only the role of manager ties it. A global service would get further tasks.
     fn needs_more_managers(&self) -> bool {
         self.asks_for_role("manager")
-            && self.loosened().0.is_empty()
+            && self.tying_constraints().is_empty()
             && !self.has_data
             && self.spec.mode != ServiceMode::Global
     }
@@ -310,14 +329,13 @@ impl Service {
         })
     }
 
-    /// The constraints that name nodes or their labels, and whether it needs a new one for managers without them.
-    pub(super) fn loosened(&self) -> (Vec<&String>, bool) {
+    /// Its constraints that name nodes or their labels, rather than a role or a platform.
+    fn tying_constraints(&self) -> Vec<&String> {
         let is_general = |text: &&String| {
             ["node.role", "node.platform"]
                 .iter()
                 .any(|key| text.trim_start().to_ascii_lowercase().starts_with(key))
         };
-        let dropped = self.constraints().iter().filter(|text| !is_general(text)).collect();
-        (dropped, has_socket(&self.spec) && !self.has_constraint("node.role"))
+        self.constraints().iter().filter(|text| !is_general(text)).collect()
     }
 }

@@ -10,7 +10,7 @@ use super::trial::{self, Outcome};
 use crate::specs::starts_first;
 use crate::trial::{Base, in_parallel};
 
-/// What a fix costs. None of it happens without the fix.
+/// The lack of room on nodes that a fix causes. None of it happens without the fix.
 #[derive(Clone, Default)]
 pub(super) struct Shortage {
     /// The services whose update hangs, because it starts a task first and that finds no node.
@@ -24,27 +24,20 @@ pub(super) struct Shortage {
 impl Shortage {
     /// Tries the updates of a cluster with a fix. If that takes up room, it also tries each loss and drain again.
     /// A service that the fix pins waits for its node on purpose.
-    pub(super) fn after(trials: &Trials<'_>, all: &[Case], fixed: &Base, fix: &Fix) -> Self {
-        let (model, cluster, takes_room) = (trials.model, fixed.fork(), fix.takes_room(trials.model));
-        let judged = || model.services.iter().filter(|(_, own)| own.is_judged).map(|(name, _)| name);
+    pub(super) fn after(trials: &Trials<'_>, baseline: &[Case], fixed: &Base, fix: &Fix) -> Self {
+        let model = trials.model;
+        let cluster = fixed.fork();
+        let takes_room = fix.takes_room(model);
         let needs_room = |name: &&String| {
-            let service = cluster.store().and_then(|store| store.service_by_name(name));
-            (takes_room || fix.changes(name)) && service.is_some_and(|own| starts_first(&own.spec))
+            let stored = cluster.store().and_then(|store| store.service_by_name(name));
+            (takes_room || fix.changes(name)) && stored.is_some_and(|service| starts_first(&service.spec))
         };
+        let judged = model.services.iter().filter(|(_, service)| service.is_judged).map(|(name, _)| name);
         let mut shortage = Shortage::default();
-        let services: Vec<String> = judged().filter(needs_room).cloned().collect();
-        if !services.is_empty() {
-            shortage.updates = hanging_updates(model, fixed, services).0;
-            shortage.forks += 1;
-        }
-        if !shortage.updates.is_empty() {
-            let (before, _) = hanging_updates(model, &model.base, shortage.updates.iter().cloned().collect());
-            shortage.updates.retain(|name| !before.contains(name));
-            shortage.forks += 1;
-        }
+        shortage.find_hanging_updates(model, fixed, judged.filter(needs_room).cloned().collect());
         if takes_room {
             shortage.tasks = &trial::pending(&cluster) - &trial::pending(&model.base.fork());
-            let stranded = shortage.stranded(trials, all, fixed);
+            let stranded = shortage.stranded(trials, baseline, fixed);
             shortage.tasks.extend(stranded);
             shortage.tasks.retain(|name| !fix.pins(name));
         }
@@ -54,7 +47,7 @@ impl Shortage {
         if shortage.is_empty() && !updates.is_empty() {
             let mut after_updates = |base: &Base| {
                 shortage.forks += 1;
-                shortage.stranded(trials, all, &trial::prepare(model, base, &updates).0)
+                shortage.stranded(trials, baseline, &trial::prepare(model, base, &updates).0)
             };
             let mut stranded = after_updates(fixed);
             stranded.retain(|name| !fix.pins(name));
@@ -65,8 +58,23 @@ impl Shortage {
         shortage
     }
 
-    /// The services that stay down for lack of a node while one is away, and do not in `all` the first cases.
-    fn stranded(&mut self, trials: &Trials<'_>, all: &[Case], fixed: &Base) -> BTreeSet<String> {
+    /// Records the `services` whose update hangs on the `fixed` cluster, but not without the fix.
+    fn find_hanging_updates(&mut self, model: &Model, fixed: &Base, services: Vec<String>) {
+        if !services.is_empty() {
+            self.updates = hanging_updates(model, fixed, services).0;
+            self.forks += 1;
+        }
+        if !self.updates.is_empty() {
+            let (without_fix, _) =
+                hanging_updates(model, &model.base, self.updates.iter().cloned().collect());
+            self.updates.retain(|name| !without_fix.contains(name));
+            self.forks += 1;
+        }
+    }
+
+    /// Tries each loss and drain on the `fixed` cluster. Returns the services that stay down for lack of a node, and did
+    /// not in `baseline`, the cases without a fix.
+    fn stranded(&mut self, trials: &Trials<'_>, baseline: &[Case], fixed: &Base) -> BTreeSet<String> {
         let model = trials.model;
         let is_of_nodes = |(_, event): &(usize, &Event)| {
             matches!(event.kind, Kind::Loss | Kind::Drain) && !event.lacks_registry
@@ -75,11 +83,13 @@ impl Shortage {
         self.forks += events.len();
         let is_lasting = |case: &Case| matches!(case.harm, Harm::Down(Length::UntilRepair | Length::Forever));
         let is_new = |case: &Case| {
-            !all.iter().any(|old| (old.event, &old.service) == (case.event, &case.service) && is_lasting(old))
+            !baseline
+                .iter()
+                .any(|old| (old.event, &old.service) == (case.event, &case.service) && is_lasting(old))
         };
         let stranded = in_parallel(events, trials.tick, |(index, event)| {
             let outcome = trial::run(model, fixed, event);
-            let cases = harm::cases(model, (index, event), &outcome).into_iter();
+            let cases = harm::cases(model, index, event, &outcome).into_iter();
             let names = cases.filter(|case| is_lasting(case) && is_new(case)).filter_map(|case| case.service);
             names.filter(|name| outcome.pending.contains(name)).collect::<Vec<_>>()
         });

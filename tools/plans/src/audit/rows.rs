@@ -17,7 +17,7 @@ use crate::trial::in_parallel;
 /// The events that a row is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Family {
-    /// Any that harms data.
+    /// Any event that harms data.
     Data,
     Node,
     ColdStart,
@@ -38,9 +38,9 @@ pub(super) struct Row {
     pub(super) fix: Option<Fix>,
     /// True if its remedy was simulated for each of its services.
     pub(super) is_tried: bool,
-    /// What its remedy has cost, if it is withheld for that.
+    /// The lack of room that its remedy has caused, if the remedy is withheld for that.
     pub(super) shortage: Shortage,
-    /// The same outage while the registry is down, if it has the same remedy.
+    /// The row for this outage while the registry is down, if both have the same remedy.
     pub(super) without_registry: Option<Box<Row>>,
 }
 
@@ -61,6 +61,7 @@ impl Row {
         named.filter(|(name, _)| seen.insert(*name)).collect()
     }
 
+    /// True if users notice one of its services.
     pub(super) fn is_noticed(&self, model: &Model) -> bool {
         self.services().iter().any(|(name, _)| model.services[*name].is_noticed)
     }
@@ -70,6 +71,7 @@ impl Row {
         self.cases.iter().all(|case| is_inherent(model, case, self.remedy))
     }
 
+    /// Its severity. Problems are certain harm to data, and lasting outages that users notice.
     pub(super) fn level(&self, model: &Model) -> Level {
         let is_certain = !self.rests_on_assumption && self.family != Family::Registry;
         let is_database = self.services().iter().any(|(name, _)| model.services[*name].is_database);
@@ -91,29 +93,54 @@ impl Row {
 }
 
 /// The rows, the worst first, and the number of trials for their fixes.
-pub(super) fn of(trials: &Trials<'_>, cases: &[Case]) -> (Vec<Row>, usize) {
-    let model = trials.model;
-    let tried = in_parallel(merged(trials, cases), &|| (), |row| fix::tried(trials, cases, row));
-    let count: usize = tried.iter().map(|(_, count)| count).sum();
-    let mut rows = joined(trials, tried.into_iter().flat_map(|(rows, _)| rows).collect());
-    rows.sort_by_cached_key(|row| {
-        let (harm, level) = (row.harm(), row.level(model));
-        let is_lasting = harm >= Harm::Down(Length::UntilRepair);
-        let is_noticed = row.is_noticed(model) && !harm.is_of_data() && harm > Harm::NoQuorum;
-        let is_proxy = row.services().iter().any(|(name, _)| model.services[*name].is_proxy);
-        let weight = (level, harm.is_of_data(), is_noticed || row.cause == Cause::NoQuorum && is_lasting);
-        let is_single_fault = row.family != Family::Registry;
-        (
-            row.is_inherent(model),
-            Reverse((weight, is_single_fault, is_lasting)),
-            row.family,
-            Reverse((is_proxy && is_noticed, harm, row.cases.len())),
-        )
-    });
-    let count = count + fix::find_conflicts(trials, cases, &mut rows);
-    (rows, count)
+pub(super) fn ranked_rows(trials: &Trials<'_>, cases: &[Case]) -> (Vec<Row>, usize) {
+    let results =
+        in_parallel(group_into_rows(trials, cases), &|| (), |row| fix::try_remedy(trials, cases, row));
+    let remedy_trials: usize = results.iter().map(|(_, count)| count).sum();
+    let mut rows = join_related(trials, results.into_iter().flat_map(|(rows, _)| rows).collect());
+    rows.sort_by_cached_key(|row| Reverse(Urgency::of(row, trials.model)));
+    let conflict_trials = fix::find_conflicts(trials, cases, &mut rows);
+    (rows, remedy_trials + conflict_trials)
 }
 
+/// The sort key of a row: the greatest comes first, and earlier fields weigh more.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Urgency {
+    is_avoidable: bool,
+    level: Level,
+    is_of_data: bool,
+    /// True for an outage that users notice, or that lasts because the quorum is lost.
+    is_major_outage: bool,
+    is_single_fault: bool,
+    is_lasting: bool,
+    family: Reverse<Family>,
+    is_proxy_outage: bool,
+    harm: Harm,
+    case_count: usize,
+}
+
+impl Urgency {
+    fn of(row: &Row, model: &Model) -> Self {
+        let harm = row.harm();
+        let is_lasting = harm >= Harm::Down(Length::UntilRepair);
+        let is_noticed_outage = row.is_noticed(model) && matches!(harm, Harm::Down(_));
+        let has_proxy = row.services().iter().any(|(name, _)| model.services[*name].is_proxy);
+        Urgency {
+            is_avoidable: !row.is_inherent(model),
+            level: row.level(model),
+            is_of_data: harm.is_of_data(),
+            is_major_outage: is_noticed_outage || row.cause == Cause::NoQuorum && is_lasting,
+            is_single_fault: row.family != Family::Registry,
+            is_lasting,
+            family: Reverse(row.family),
+            is_proxy_outage: has_proxy && is_noticed_outage,
+            harm,
+            case_count: row.cases.len(),
+        }
+    }
+}
+
+/// True if no setting avoids a case: a bad release of a service with data, or the loss of the only node.
 fn is_inherent(model: &Model, case: &Case, remedy: Remedy) -> bool {
     let has_data = case.service.iter().any(|name| model.services[name].has_data);
     let is_of_release = matches!(case.cause, Cause::NoRollback | Cause::SlowRollback);
@@ -131,11 +158,11 @@ fn family(case: &Case, event: &Event) -> Family {
     }
 }
 
-/// The cases that are no news in a smaller event.
-pub(super) fn news<'a>(events: &[Event], cases: &'a [Case]) -> Vec<&'a Case> {
+/// The cases whose harm no smaller event already does to their service, such as the loss of one host of a zone.
+pub(super) fn uncovered_cases<'a>(events: &[Event], cases: &'a [Case]) -> Vec<&'a Case> {
     let mut by_service: BTreeMap<&Option<String>, Vec<&Case>> = BTreeMap::new();
     cases.iter().for_each(|case| by_service.entry(&case.service).or_default().push(case));
-    let is_known = |case: &Case| {
+    let is_covered = |case: &Case| {
         let covers = |other: &&Case| {
             // The search for a node with the image makes an outage longer, also if it ends by itself.
             let is_longer = case.cause == Cause::NoImage && case.harm > other.harm;
@@ -145,31 +172,37 @@ pub(super) fn news<'a>(events: &[Event], cases: &'a [Case]) -> Vec<&'a Case> {
         };
         by_service[&case.service].iter().any(covers)
     };
-    cases.iter().filter(|case| !is_known(case)).collect()
+    cases.iter().filter(|case| !is_covered(case)).collect()
 }
 
-fn merged(trials: &Trials<'_>, all: &[Case]) -> Vec<Row> {
-    let (model, events) = (trials.model, &trials.events);
-    let mut cases = news(events, all);
+/// Groups cases into rows whose remedies are not tried yet. For each service, family and cause, only the worst class of
+/// harm is kept.
+fn group_into_rows(trials: &Trials<'_>, baseline: &[Case]) -> Vec<Row> {
+    let model = trials.model;
+    let events = &trials.events;
+    let mut cases = uncovered_cases(events, baseline);
     let is_noticed = |case: &Case| case.service.as_ref().is_some_and(|name| model.services[name].is_noticed);
     cases.sort_by_key(|case| {
         (Reverse((case.harm.class(), is_noticed(case), case.harm)), events[case.event].kind)
     });
-    let mut worst = BTreeMap::new();
+    let mut worst_classes = BTreeMap::new();
     let mut rows: BTreeMap<_, Vec<Case>> = BTreeMap::new();
     for case in cases {
-        let (event, cause, class) = (&events[case.event], case.cause, case.harm.class());
+        let event = &events[case.event];
+        let cause = case.cause;
+        let class = case.harm.class();
         let family = family(case, event);
-        if *worst.entry((&case.service, family, cause)).or_insert(class) != class {
+        if *worst_classes.entry((&case.service, family, cause)).or_insert(class) != class {
             continue;
         }
-        let remedy = Remedy::against(model, all, case);
+        let remedy = Remedy::against(model, baseline, case);
         let service =
             case.service.as_ref().map(|name| &model.services[name]).filter(|_| cause != Cause::NoQuorum);
         let is_uncertain = case.service.as_ref().is_some_and(|name| model.input.uncertain.contains(name));
         let rests_on_assumption = is_uncertain
-            || service
-                .is_some_and(|own| model.input.assumes_nodes_of(&own.spec) && depends_on_nodes(own, cause));
+            || service.is_some_and(|service| {
+                model.input.assumes_nodes_of(&service.spec) && depends_on_nodes(service, cause)
+            });
         // A proxy that takes its sites with it has a row of its own, and so have databases.
         let kind = service.map(|service| {
             let is_apart = match family {
@@ -183,9 +216,16 @@ fn merged(trials: &Trials<'_>, all: &[Case]) -> Vec<Row> {
         });
         rows.entry((family, cause, remedy, rests_on_assumption, kind)).or_default().push(case.clone());
     }
-    let row = |((family, cause, remedy, rests_on_assumption, _), cases)| {
-        let (fix, is_tried, shortage, without_registry) = (None, false, Shortage::default(), None);
-        Row { family, cause, remedy, rests_on_assumption, cases, fix, is_tried, shortage, without_registry }
+    let row = |((family, cause, remedy, rests_on_assumption, _), cases)| Row {
+        family,
+        cause,
+        remedy,
+        rests_on_assumption,
+        cases,
+        fix: None,
+        is_tried: false,
+        shortage: Shortage::default(),
+        without_registry: None,
     };
     rows.into_iter().map(row).collect()
 }
@@ -193,45 +233,50 @@ fn merged(trials: &Trials<'_>, all: &[Case]) -> Vec<Row> {
 /// True if a cause follows from the labels, sizes or placement of an assumed cluster.
 fn depends_on_nodes(service: &Service, cause: Cause) -> bool {
     let constraints = service.spec.task.constraints();
-    let has_label = constraints.iter().any(|own| constraint::label_name(own.key(), "node.labels.").is_some());
+    let has_label = constraints
+        .iter()
+        .any(|constraint| constraint::label_name(constraint.key(), "node.labels.").is_some());
     cause == Cause::Tied && has_label && !service.has_constraint("node.hostname")
         || matches!(cause, Cause::NoRoom | Cause::Together)
 }
 
 /// Joins rows that tell one story: all that is tied to the same hosts and has no remedy, and an outage with and without
 /// the registry.
-fn joined(trials: &Trials<'_>, rows: Vec<Row>) -> Vec<Row> {
+fn join_related(trials: &Trials<'_>, rows: Vec<Row>) -> Vec<Row> {
     let hosts = |row: &Row| -> BTreeSet<&String> {
         row.cases.iter().flat_map(|case| &trials.events[case.event].hosts).collect()
     };
     let is_stuck = |row: &Row| row.cause == Cause::Tied && matches!(row.remedy, Remedy::Withheld(_));
-    let shares_hosts = |known: &Row, row: &Row| {
-        is_stuck(known) && is_stuck(row) && known.family == row.family && hosts(known) == hosts(row)
+    let shares_hosts = |earlier: &Row, row: &Row| {
+        is_stuck(earlier) && is_stuck(row) && earlier.family == row.family && hosts(earlier) == hosts(row)
     };
-    let lacks_registry = |known: &Row, row: &Row| {
-        let is_known = |case: &Case| known.cases.iter().any(|own| own.service == case.service);
-        (known.cause, row.cause) == (Cause::SingleReplica, Cause::NoImage)
-            && (known.remedy, known.is_tried, known.fix.is_some())
+    let repeats_without_registry = |earlier: &Row, row: &Row| {
+        let is_known = |case: &Case| earlier.cases.iter().any(|other| other.service == case.service);
+        (earlier.cause, row.cause) == (Cause::SingleReplica, Cause::NoImage)
+            && (earlier.remedy, earlier.is_tried, earlier.fix.is_some())
                 == (row.remedy, row.is_tried, row.fix.is_some())
             && row.harm() == Harm::Down(Length::UntilRepair)
-            && known.without_registry.is_none()
+            && earlier.without_registry.is_none()
             && row.cases.iter().all(is_known)
     };
     let mut joined: Vec<Row> = Vec::new();
     for row in rows {
-        let fits = |known: &&mut Row| {
-            known.rests_on_assumption == row.rests_on_assumption
-                && (shares_hosts(known, &row) || lacks_registry(known, &row))
+        let fits = |earlier: &&mut Row| {
+            earlier.rests_on_assumption == row.rests_on_assumption
+                && (shares_hosts(earlier, &row) || repeats_without_registry(earlier, &row))
         };
         match joined.iter_mut().find(fits) {
-            Some(known) if row.cause == Cause::NoImage => known.without_registry = Some(Box::new(row)),
-            Some(known) => {
-                known.remedy =
-                    if known.remedy == row.remedy { row.remedy } else { Remedy::Withheld(Reason::NoneKnown) };
-                known.cases.extend(row.cases);
+            Some(earlier) if row.cause == Cause::NoImage => earlier.without_registry = Some(Box::new(row)),
+            Some(earlier) => {
+                earlier.remedy = if earlier.remedy == row.remedy {
+                    row.remedy
+                } else {
+                    Remedy::Withheld(Reason::NoneKnown)
+                };
+                earlier.cases.extend(row.cases);
                 let is_proxy =
                     |case: &Case| case.service.iter().any(|name| trials.model.services[name].is_proxy);
-                known.cases.sort_by_key(|case| !is_proxy(case));
+                earlier.cases.sort_by_key(|case| !is_proxy(case));
             }
             None => joined.push(row),
         }

@@ -3,7 +3,7 @@ use scenarios::edit::yaml;
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
 
-use super::events::{Step, bad_image};
+use super::events::{TimelineEntry, bad_image};
 use super::harm::{Case, Harm, Proof};
 use super::model::Model;
 use super::trial::{Outcome, RATE, REQUEST_TIMEOUT};
@@ -14,22 +14,34 @@ const SITES_MAX: usize = 8;
 
 /// The scenario of a case.
 pub(super) fn of_case(trials: &Trials<'_>, case: &Case, name: &str, about: &str) -> String {
-    let (model, event, outcome) = (trials.model, &trials.events[case.event], &trials.outcomes[case.event]);
+    let model = trials.model;
+    let event = &trials.events[case.event];
+    let outcome = &trials.outcomes[case.event];
     let at = |second: usize| format!("{}s", outcome.start + second as u64);
     let mut timeline = users(model, case, outcome);
     // With several tasks, the time of each release decides how far it gets, so the file has all that were tried together.
     let is_alone = |name: &&String| event.kind.bad_tag().is_some() && model.services[*name].hosts.len() == 1;
     let alone = case.service.as_ref().filter(is_alone);
-    let released = alone.and_then(|name| event.services.iter().position(|own| own == name));
+    let only_step = alone.and_then(|name| event.services.iter().position(|service| service == name));
     let bad_images: Vec<String> = (event.services.iter())
         .filter(|name| event.kind.bad_tag().is_some() && alone.is_none_or(|alone| alone == *name))
         .map(|name| bad_image(&model.services[name].spec.task.container.image, event.kind))
         .collect();
-    let steps =
-        outcome.timeline.iter().enumerate().filter(|(index, _)| released.is_none_or(|own| own == *index));
-    timeline.extend(steps.map(|(_, step)| entry(step)));
+    let steps = outcome
+        .timeline
+        .iter()
+        .enumerate()
+        .filter(|(index, _)| only_step.is_none_or(|position| position == *index));
+    timeline.extend(steps.map(|(_, step)| timeline_entry(step)));
+    let end = at(outcome.length + REQUEST_TIMEOUT.as_secs() as usize + 1);
+    scenario_text(model, name, about, &bad_images, timeline, &end, &[expectation(model, case, outcome)])
+}
+
+/// The entry of `expect` that holds if a run shows the harm of a case.
+fn expectation(model: &Model, case: &Case, outcome: &Outcome) -> Value {
+    let at = |second: usize| format!("{}s", outcome.start + second as u64);
     let whole = [at(0), at(outcome.length)];
-    let expectation = match &case.proof {
+    match &case.proof {
         Proof::Data if case.harm == Harm::TwoWriters => {
             let tasks = case.service.as_ref().map_or(1, |name| model.services[name].hosts.len());
             json!({ "sometimes": whole, "service": case.service, "alive": { "min": tasks.max(2) } })
@@ -55,32 +67,39 @@ pub(super) fn of_case(trials: &Trials<'_>, case: &Case, name: &str, about: &str)
             };
             json!({ "over": over, "traffic": model.sites[*site].source, "failed": { "min": least } })
         }
-    };
-    let end = at(outcome.length + REQUEST_TIMEOUT.as_secs() as usize + 1);
-    write(model, (name, about), &bad_images, timeline, &end, &[expectation])
+    }
 }
 
 /// The scenario of a trial in which the update of a service does not end.
 pub(super) fn of_hanging_update(
     model: &Model,
-    title: (&str, &str),
+    name: &str,
+    about: &str,
     outcome: &Outcome,
     service: &str,
 ) -> String {
     let end = format!("{}s", outcome.start + outcome.length as u64);
     let expectation = json!({ "at": end, "service": service, "update": "updating", "pending": { "min": 1 } });
-    write(model, title, &[], outcome.timeline.iter().map(entry).collect(), &end, &[expectation])
+    scenario_text(
+        model,
+        name,
+        about,
+        &[],
+        outcome.timeline.iter().map(timeline_entry).collect(),
+        &end,
+        &[expectation],
+    )
 }
 
-fn entry((time, step): &(SimTime, Step)) -> Value {
+fn timeline_entry((time, step): &(SimTime, TimelineEntry)) -> Value {
     match step {
-        Step::Fault(fault) => json!({ "at": time.to_string(), "fault": fault }),
-        Step::Docker(line) => json!({ "at": time.to_string(), "docker": line }),
+        TimelineEntry::Fault(fault) => json!({ "at": time.to_string(), "fault": fault }),
+        TimelineEntry::Docker(line) => json!({ "at": time.to_string(), "docker": line }),
     }
 }
 
 /// The scenario in which nothing happens but this timeline.
-pub(super) fn as_it_is(
+pub(super) fn without_event(
     model: &Model,
     name: &str,
     about: &str,
@@ -90,7 +109,7 @@ pub(super) fn as_it_is(
     let end = model.settled_at + (super::trial::probe_time(model) + REQUEST_TIMEOUT).as_secs();
     let is_watched = expectations.iter().any(|expectation| expectation.get("sometimes").is_some());
     let end = if is_watched { end.max(model.watched_until) } else { end };
-    write(model, (name, about), &[], timeline, &format!("{end}s"), expectations)
+    scenario_text(model, name, about, &[], timeline, &format!("{end}s"), expectations)
 }
 
 /// An entry of the timeline that sends requests to a site.
@@ -105,7 +124,8 @@ pub(super) fn traffic(site: &super::model::Site, through: &[String], start: u64,
         "for": format!("{seconds}s"),
     });
     if let Some(url) = &site.url {
-        (traffic["host"], traffic["path"]) = (url.host.as_str().into(), url.path.as_str().into());
+        traffic["host"] = url.host.as_str().into();
+        traffic["path"] = url.path.as_str().into();
     }
     json!({ "at": format!("{start}s"), "traffic": traffic })
 }
@@ -114,8 +134,8 @@ pub(super) fn traffic(site: &super::model::Site, through: &[String], start: u64,
 fn users(model: &Model, case: &Case, outcome: &Outcome) -> Vec<Value> {
     let shown = |site: usize| match case.proof {
         _ if matches!(case.harm, Harm::Errors(_)) => true,
-        Proof::Requests { site: own, .. } => {
-            own == site || case.sites.iter().take(SITES_MAX).any(|other| *other == site)
+        Proof::Requests { site: proving_site, .. } => {
+            proving_site == site || case.sites.iter().take(SITES_MAX).any(|other| *other == site)
         }
         Proof::Data | Proof::NoLeader | Proof::NoTask(_) => {
             Some(&model.sites[site].service) == case.service.as_ref()
@@ -123,12 +143,14 @@ fn users(model: &Model, case: &Case, outcome: &Outcome) -> Vec<Value> {
     };
     let visits = outcome.visits.iter().filter(|visits| shown(visits.site));
     let length = outcome.length as u64;
-    visits.map(|own| traffic(&model.sites[own.site], &own.through, outcome.start, length)).collect()
+    visits.map(|visits| traffic(&model.sites[visits.site], &visits.through, outcome.start, length)).collect()
 }
 
-fn write(
+/// The YAML text of a scenario on the audited cluster. `bad_images` are the images that its bad releases deploy.
+fn scenario_text(
     model: &Model,
-    (name, about): (&str, &str),
+    name: &str,
+    about: &str,
     bad_images: &[String],
     timeline: Vec<Value>,
     until: &str,

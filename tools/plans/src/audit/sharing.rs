@@ -41,17 +41,22 @@ pub(super) fn is_local(setup: &Setup, storage: Storage, source: &str) -> bool {
     matches!(storage, Storage::NamedVolume | Storage::HostPath) && !looks_shared(setup, storage, source)
 }
 
-/// The places to which a service can write.
-fn places<'a>(setup: &'a Setup, spec: &'a ServiceSpec) -> impl Iterator<Item = (Storage, String)> + 'a {
+/// The volumes and paths to which a service can write, each with its kind of storage.
+fn writable_places<'a>(
+    setup: &'a Setup,
+    spec: &'a ServiceSpec,
+) -> impl Iterator<Item = (Storage, String)> + 'a {
     WritableMount::all(spec).map(WritableMount::mount).map(|mount: &Mount| mount.place(setup))
 }
 
-/// Those of them that only look shared. The simulation still gives each node its own.
+/// The writable paths of a service that only look shared. The simulation still gives each node its own copy.
 pub(super) fn paths_that_look_shared<'a>(
     setup: &'a Setup,
     spec: &'a ServiceSpec,
 ) -> impl Iterator<Item = String> + 'a {
-    places(setup, spec).filter(|(storage, path)| looks_shared(setup, *storage, path)).map(|(_, path)| path)
+    writable_places(setup, spec)
+        .filter(|(storage, path)| looks_shared(setup, *storage, path))
+        .map(|(_, path)| path)
 }
 
 /// True if a service writes only to places that all nodes have, or that follow its task.
@@ -60,20 +65,20 @@ pub(super) fn has_only_shared_data(setup: &Setup, spec: &ServiceSpec) -> bool {
         matches!(storage, Storage::SharedFolder | Storage::NetworkShare | Storage::Plugin)
             || looks_shared(setup, storage, &source)
     };
-    places(setup, spec).next().is_some() && places(setup, spec).all(is_shared)
+    writable_places(setup, spec).next().is_some() && writable_places(setup, spec).all(is_shared)
 }
 
 /// True if replicas on different nodes write to one place.
 pub(super) fn is_shared_by_replicas(setup: &Setup, service: &Service, source: &str) -> bool {
     service.hosts.len() > 1
-        && places(setup, &service.spec)
-            .any(|(storage, own)| own == source && !is_local(setup, storage, source))
+        && writable_places(setup, &service.spec)
+            .any(|(storage, place)| place == source && !is_local(setup, storage, source))
 }
 
 /// True if another running service can write to a place.
 pub(super) fn has_other_writer(model: &Model, service: &Service, source: &str) -> bool {
     let others = model.services.values().filter(|other| other.id != service.id && !other.hosts.is_empty());
-    others.flat_map(|other| places(&model.setup, &other.spec)).any(|(_, own)| own == source)
+    others.flat_map(|other| writable_places(&model.setup, &other.spec)).any(|(_, place)| place == source)
 }
 
 /// The sentence that names the paths which only look shared.

@@ -15,7 +15,7 @@ pub(super) struct Site {
     pub(super) source: String,
     /// The service that answers.
     pub(super) service: String,
-    /// The service that publishes the port: the same, or a proxy.
+    /// The service that publishes the port: the one that answers, or its proxy.
     pub(super) entry: String,
     pub(super) port: u16,
     pub(super) is_host_port: bool,
@@ -28,9 +28,10 @@ impl Site {
     /// True if its requests fail because of a finding.
     pub(super) fn confirms(&self, finding: &ReportedFinding) -> bool {
         let (Some(failing), Some(url)) = (&finding.failing, &self.url) else { return false };
-        let is_own = finding.service.as_ref() == Some(&self.service);
+        let is_same_service = finding.service.as_ref() == Some(&self.service);
         self.causes.iter().any(|cause| {
-            is_own && failing.includes(url, *cause) || failing.includes_other(&self.service, url, *cause)
+            is_same_service && failing.includes(url, *cause)
+                || failing.includes_other(&self.service, url, *cause)
         })
     }
 

@@ -27,43 +27,15 @@ use crate::words::key;
 /// other one remains.
 pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> Result<Input, PlanError> {
     let mut unknown = Unknown::default();
-    let mut read: Vec<ReadStack> = Vec::new();
-    let mut uncertain = BTreeSet::new();
-    let mut refused = Vec::new();
-    for (index, audited) in stacks.iter().enumerate() {
-        unknown.settings.clear();
-        let stack = match read_named(audited, &mut unknown) {
-            Err(PlanError::Stack(error)) if !read.is_empty() || index + 1 < stacks.len() => {
-                refused.push((audited.name.to_owned(), error.to_string()));
-                continue;
-            }
-            other => other?,
-        };
-        let name = &stack.deploy.stack;
-        if read.iter().any(|known| known.deploy.stack == *name) {
-            return Err(PlanError::refused(
-                format!("two stacks are named {name}"),
-                "give each stack a name of its own",
-            ));
-        }
-
-        let names = stack.objects.services.iter().map(|service| &service.name);
-        uncertain.extend(names.filter(|own| unknown.is_setting(key(name, own), "deploy.replicas")).cloned());
-        read.push(stack);
-    }
-    let mut stated = StatedCluster::default();
-    for stack in &read {
-        let own = StatedCluster::of(&stack.stack)?;
-        stated.add(&own, &stack.deploy.stack)?;
-        stated.ignored.extend(own.ignored);
-    }
-    stated.flags = options.cluster.unwrap_or(ClusterFlags::nodes(options.managers, options.workers));
+    let ReadStacks { mut read, uncertain, mut refused } = read_all(stacks, &mut unknown)?;
+    let stated = stated_cluster(&read, options)?;
+    // Each refusal removes a stack, and the others are deployed to a new cluster.
     loop {
-        let (setup, assumptions) = assumed_cluster(&read, (&stated, &unknown), options)?;
+        let (setup, assumptions) = assumed_cluster(&read, &stated, &unknown, options)?;
         match deploy(&setup, &read) {
             Ok(cluster) => {
                 let stack = (stacks.len() == 1).then(|| read[0].deploy.stack.clone());
-                let input = described(&cluster, &setup, &read);
+                let input = as_dump(&cluster, &setup, &read);
                 return Ok(Input {
                     stack,
                     unknown,
@@ -77,7 +49,8 @@ pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> R
                 });
             }
             Err((index, refusal)) => {
-                let (stack, reason) = (read.remove(index).deploy.stack, unknown.show(&refusal.to_string()));
+                let stack = read.remove(index).deploy.stack;
+                let reason = unknown.show(&refusal.to_string());
                 if read.is_empty() {
                     let help = refusal.remedy().unwrap_or("`swarm-sim plan -c FILE` says more");
                     return Err(PlanError::refused(
@@ -91,10 +64,63 @@ pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> R
     }
 }
 
+/// The result of reading the files of all stacks.
+#[derive(Default)]
+struct ReadStacks {
+    read: Vec<ReadStack>,
+    /// The services whose number of replicas is unknown.
+    uncertain: BTreeSet<String>,
+    /// The stacks whose files docker refuses, each with the reason.
+    refused: Vec<(String, String)>,
+}
+
+/// Reads each stack. Fails if docker refuses all of them, or if two have the same name.
+fn read_all(stacks: &[AuditedStack<'_>], unknown: &mut Unknown) -> Result<ReadStacks, PlanError> {
+    let mut result = ReadStacks::default();
+    for (index, audited) in stacks.iter().enumerate() {
+        unknown.settings.clear();
+        let has_other_stacks = !result.read.is_empty() || index + 1 < stacks.len();
+        let stack = match read_named(audited, unknown) {
+            Err(PlanError::Stack(error)) if has_other_stacks => {
+                result.refused.push((audited.name.to_owned(), error.to_string()));
+                continue;
+            }
+            other => other?,
+        };
+        let name = &stack.deploy.stack;
+        if result.read.iter().any(|earlier| earlier.deploy.stack == *name) {
+            return Err(PlanError::refused(
+                format!("two stacks are named {name}"),
+                "give each stack a name of its own",
+            ));
+        }
+        for service in &stack.objects.services {
+            if unknown.is_setting(key(name, &service.name), "deploy.replicas") {
+                result.uncertain.insert(service.name.clone());
+            }
+        }
+        result.read.push(stack);
+    }
+    Ok(result)
+}
+
+/// What all stack files and the options together say about the cluster.
+fn stated_cluster(read: &[ReadStack], options: &AuditOptions) -> Result<StatedCluster, PlanError> {
+    let mut stated = StatedCluster::default();
+    for stack in read {
+        let in_stack = StatedCluster::of(&stack.stack)?;
+        stated.add(&in_stack, &stack.deploy.stack)?;
+        stated.ignored.extend(in_stack.ignored);
+    }
+    stated.flags = options.cluster.unwrap_or(ClusterFlags::nodes(options.managers, options.workers));
+    Ok(stated)
+}
+
 /// A cluster with all that the stacks need, and what that assumes.
 fn assumed_cluster(
     read: &[ReadStack],
-    (stated, unknown): (&StatedCluster, &Unknown),
+    stated: &StatedCluster,
+    unknown: &Unknown,
     options: &AuditOptions,
 ) -> Result<(Arc<Setup>, Vec<String>), PlanError> {
     let mut setup = stated.setup()?;
@@ -121,16 +147,17 @@ fn assumed_cluster(
     let known = known_images::describe(&mut setup, &specs, &|image| described.contains(image));
     required::apply(&mut setup, &all, &[], &known, unknown);
     assumptions.extend(assumed::proxy(&mut setup, &[&all]));
-    (setup.until, setup.without_gossip) = (SimTime::FAR_FUTURE, true);
+    setup.until = SimTime::FAR_FUTURE;
+    setup.without_gossip = true;
     Ok((Arc::new(setup), assumptions.into_iter().map(|assumption| assumption.text).collect()))
 }
 
 /// The cluster as a dump.
-fn described(cluster: &Cluster, setup: &Setup, read: &[ReadStack]) -> Input {
+fn as_dump(cluster: &Cluster, setup: &Setup, read: &[ReadStack]) -> Input {
     let mut input = Input { is_assumed: true, images: proxy_images(setup), ..Input::default() };
     let mut names = BTreeSet::new();
-    let own = read.iter().flat_map(|stack| &stack.objects.networks).cloned();
-    input.dump.networks = own.filter(|spec| names.insert(spec.name.clone())).map(network).collect();
+    let networks = read.iter().flat_map(|stack| &stack.objects.networks).cloned();
+    input.dump.networks = networks.filter(|spec| names.insert(spec.name.clone())).map(network).collect();
     complete(&mut input.dump, setup, &[]);
     let services = read.iter().flat_map(|stack| &stack.objects.services).cloned();
     // Jobs have ended by the time that anything happens.
@@ -142,7 +169,7 @@ fn described(cluster: &Cluster, setup: &Setup, read: &[ReadStack]) -> Input {
     input
 }
 
-/// Reads a stack. A name that is only a guess gives way to the one in its labels, and to the names of its services.
+/// Reads a stack. A guessed name is replaced by the name in its labels, or cut so that the names of its services fit.
 fn read_named(audited: &AuditedStack<'_>, unknown: &mut Unknown) -> Result<ReadStack, PlanError> {
     let AuditedStack { name, files, client, is_name_guessed } = *audited;
     let stack = read_stack(name, files, client, unknown)?;
@@ -165,11 +192,12 @@ fn merged(read: &[ReadStack]) -> Option<StackDeploy> {
         all.services.extend(deploy.services.iter().cloned());
         all.files.extend(deploy.files.iter().cloned());
     }
-    let is_own = |file: &FileSpec, stack: &ReadStack| stack.deploy.files.iter().any(|own| is_same(own, file));
+    let is_defined_by =
+        |file: &FileSpec, stack: &ReadStack| stack.deploy.files.iter().any(|defined| is_same(defined, file));
     // A secret that another stack uses must exist from the start, whichever is deployed first.
     let is_shared = |file: &FileSpec| {
         let mut services =
-            read.iter().filter(|stack| !is_own(file, stack)).flat_map(|stack| &stack.deploy.services);
+            read.iter().filter(|stack| !is_defined_by(file, stack)).flat_map(|stack| &stack.deploy.services);
         services.any(|create| {
             create.spec.task.container.files(file.kind).iter().any(|used| used.name == file.annotations.name)
         })
@@ -186,8 +214,10 @@ fn deploy(setup: &Arc<Setup>, read: &[ReadStack]) -> Result<Cluster, (usize, Ref
         let mut deploy = deploy.clone();
         let exists = |name: &str| cluster.store().is_some_and(|store| store.network_by_name(name).is_some());
         let is_provided = |name: &str| existing.networks.iter().any(|known| known.annotations.name == name);
-        deploy.networks.retain(|own| !exists(&own.annotations.name) && !is_provided(&own.annotations.name));
-        deploy.files.retain(|own| !existing.files.iter().any(|known| is_same(own, known)));
+        deploy
+            .networks
+            .retain(|network| !exists(&network.annotations.name) && !is_provided(&network.annotations.name));
+        deploy.files.retain(|file| !existing.files.iter().any(|known| is_same(file, known)));
         deploy_stack(&mut cluster, deploy).map_err(|refusal| (index, refusal))?;
         cluster.run_for(secs(1));
     }
@@ -202,7 +232,7 @@ fn tasks(cluster: &Cluster, spec: &api::ServiceSpec) -> Vec<DumpedTask> {
     let stored = cluster.store().and_then(|store| store.service_by_name(&spec.name));
     let check = stored.and_then(|service| service.spec.task.container.health.as_ref());
     let will_run =
-        !all.iter().any(|task| task.state.is_terminal()) && !check.is_some_and(|own| own.always_fails());
+        !all.iter().any(|task| task.state.is_terminal()) && !check.is_some_and(|check| check.always_fails());
     let runs = |state| state == TaskState::Running || will_run && state < TaskState::Running;
     let placed = all.into_iter().filter(|task| task.desired == TaskState::Running && runs(task.state));
     let hosts = placed.filter_map(|task| task.host);

@@ -31,7 +31,7 @@ pub(super) struct Input {
     pub(super) is_assumed: bool,
     /// What stack files and flags say about the cluster.
     pub(super) stated: StatedCluster,
-    /// True if they say how many nodes it has.
+    /// True if the stack files or the flags say how many nodes the cluster has.
     pub(super) has_stated_nodes: bool,
     /// The cluster to which stack files were deployed.
     pub(super) assumed_setup: Option<Arc<Setup>>,
@@ -56,14 +56,14 @@ impl Input {
     pub(super) fn broken_services(&self) -> BTreeSet<&String> {
         self.diagnoses
             .iter()
-            .filter(|own| own.level == Level::Problem && own.topic != Topic::Data)
-            .flat_map(|own| &own.services)
+            .filter(|diagnosis| diagnosis.level == Level::Problem && diagnosis.topic != Topic::Data)
+            .flat_map(|diagnosis| &diagnosis.services)
             .collect()
     }
 
     /// True if the nodes that can take a task of a service rest on assumptions.
     pub(super) fn assumes_nodes_of(&self, spec: &ServiceSpec) -> bool {
-        let is_open = |own| is_open(own, &self.stated, &self.unknown);
+        let is_open = |constraint| is_open(constraint, &self.stated, &self.unknown);
         self.is_assumed
             && (!self.has_stated_nodes
                 || has_cluster_volume(spec)
@@ -78,6 +78,7 @@ impl Input {
         self.images.contains_key(service)
     }
 
+    /// The input for a real cluster, with the diagnoses of `doctor`. Fails if the dump has no manager or no services.
     pub(super) fn of_dump(dump: &Dump, engine: &LocalEngine) -> Result<Self, PlanError> {
         let lacks = match dump.nodes.iter().any(DumpedNode::is_manager) {
             true => dump.services.is_empty().then_some("services"),
@@ -88,7 +89,7 @@ impl Input {
             return Err(PlanError::refused(format!("the dump has no {what}"), help));
         }
         let mut diagnoses = Checkup::of_dump(dump, engine, &|| ()).diagnoses;
-        diagnoses.retain(|own| own.topic != Topic::Routes);
+        diagnoses.retain(|diagnosis| diagnosis.topic != Topic::Routes);
         let mut input = Input { dump: dump.clone(), diagnoses, ..Input::default() };
         let leads = |node: &DumpedNode| node.manager_status.as_ref().is_some_and(|status| status.leader);
         // The first manager of a scenario leads.
@@ -120,24 +121,12 @@ pub(super) struct Start {
 }
 
 impl Start {
-    /// Also returns the set-up with all values.
-    pub(super) fn of(input: &Input, own: Option<&ImagesFile>) -> Result<(Self, Setup), PlanError> {
-        let mut whole = parse(&input.dump.to_scenario(Values::Keep).text)?;
+    /// Describes the cluster without values that may be secret. Also returns the set-up with all values.
+    pub(super) fn of(input: &Input, images_file: Option<&ImagesFile>) -> Result<(Self, Setup), PlanError> {
+        let mut with_values = parse(&input.dump.to_scenario(Values::Keep).text)?;
         let shared_folders = input.stated.shared_folders();
-        whole.extensions_mut().shared_folders.clone_from(&shared_folders);
-        let mut dump = input.dump.clone();
-        // Nothing is rolled back by hand, and no config is read.
-        dump.services.iter_mut().for_each(|service| service.previous_spec = None);
-        dump.configs.iter_mut().for_each(|config| config.data.clear());
-        let is_assumed = |service: &DumpedService| input.is_assumed_proxy(&service.spec.name);
-        let proxies: Vec<DumpedService> =
-            dump.services.extract_if(.., |service| is_assumed(service)).collect();
-        let tasks: Vec<DumpedTask> =
-            dump.tasks.extract_if(.., |task| input.is_assumed_proxy(&task.service_id)).collect();
-        let mut dump = Concealer::new(&whole).dump(dump, existing(&whole));
-        dump.services.extend(proxies);
-        dump.tasks.extend(tasks);
-        let mut file = scenario_of(&dump);
+        with_values.extensions_mut().shared_folders.clone_from(&shared_folders);
+        let mut file = scenario_of(&concealed_dump(input, &with_values));
         if !shared_folders.is_empty() {
             file["cluster"]["shared_folders"] = json!(shared_folders);
         }
@@ -148,16 +137,24 @@ impl Start {
 
             known_images: Vec::new(),
         };
-        let mut own = own.map_or(Value::Null, |own| with_single_dollars(own.entries().into()));
+        let mut given_images =
+            images_file.map_or(Value::Null, |file| with_single_dollars(file.entries().into()));
         for (name, entry) in &input.images {
-            own[name] = entry.clone();
+            given_images[name] = entry.clone();
         }
-        start.describe_images(&whole, input.assumed_setup.as_deref(), &own, &file["images"]);
-        Ok((start, whole))
+        start.describe_images(&with_values, input.assumed_setup.as_deref(), &given_images, &file["images"]);
+        Ok((start, with_values))
     }
 
-    /// Gives each image an entry. Only the nodes of its tasks have it.
-    fn describe_images(&mut self, setup: &Setup, assumed: Option<&Setup>, own: &Value, dumped: &Value) {
+    /// Adds an entry for each image and for its bad releases. `given_images` win over known images, and `dumped` adds
+    /// pull times. Only the nodes of its tasks have an image cached.
+    fn describe_images(
+        &mut self,
+        setup: &Setup,
+        assumed: Option<&Setup>,
+        given_images: &Value,
+        dumped: &Value,
+    ) {
         let services = &setup.initial.existing.services;
         let specs: Vec<ServiceSpec> = services.iter().map(|service| service.create.spec.clone()).collect();
         let known = required::known_entries(assumed.unwrap_or(setup), &specs);
@@ -171,7 +168,7 @@ impl Start {
             hosts.entry(&service.create.spec.task.container.image).or_default().extend(names);
         }
         for (image, hosts) in hosts {
-            let written = own.get(image).or(own.get(image_name(image)));
+            let written = given_images.get(image).or(given_images.get(image_name(image)));
             self.known_images
                 .extend((written.is_none() && known.contains_key(image)).then(|| image.to_owned()));
             let mut entry =
@@ -187,8 +184,8 @@ impl Start {
             self.bad_images.insert(bad_image(image, Kind::BrokenImage), broken);
             self.bad_images.insert(bad_image(image, Kind::MissingImage), json!({ "missing": true }));
             // Under a tag, `missing` would mean that the repository exists.
-            let lacks_repository =
-                own.get(image).is_none() && entry.get("missing").is_some_and(|missing| *missing == "true");
+            let lacks_repository = given_images.get(image).is_none()
+                && entry.get("missing").is_some_and(|missing| *missing == "true");
             self.images
                 .insert(if lacks_repository { image_name(image) } else { image }.to_owned(), entry.into());
         }
@@ -207,6 +204,22 @@ impl Start {
     pub(super) fn setup(&self) -> Result<Setup, PlanError> {
         parse(&format!("name: audit\n{}", self.text(&|_| true)))
     }
+}
+
+/// The dump of the input without values that may be secret. Assumed proxies have none, and stay as they are.
+fn concealed_dump(input: &Input, with_values: &Setup) -> Dump {
+    let mut dump = input.dump.clone();
+    // Nothing is rolled back by hand, and no config is read.
+    dump.services.iter_mut().for_each(|service| service.previous_spec = None);
+    dump.configs.iter_mut().for_each(|config| config.data.clear());
+    let proxies: Vec<DumpedService> =
+        dump.services.extract_if(.., |service| input.is_assumed_proxy(&service.spec.name)).collect();
+    let proxy_tasks: Vec<DumpedTask> =
+        dump.tasks.extract_if(.., |task| input.is_assumed_proxy(&task.service_id)).collect();
+    let mut dump = Concealer::new(with_values).dump(dump, existing(with_values));
+    dump.services.extend(proxies);
+    dump.tasks.extend(proxy_tasks);
+    dump
 }
 
 pub(super) fn parse(text: &str) -> Result<Setup, PlanError> {

@@ -23,24 +23,13 @@ const UNKNOWN_MAX: usize = 4;
 /// The seconds that gossip needs to spread the addresses of new tasks, unless a node misses them.
 const GOSSIP_TIME: u64 = 10;
 
+/// The result of an audit. `rows` are ranked, and `fix_trials` is the number of forks that their fixes took.
 pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trials: usize) -> Audit {
     let model = trials.model;
-    let shown = |text: &String| plain(&model.input.unknown.show(text));
-    let is_first = |row: &&Row| row.harm().is_of_data() && row.level(model) == Level::Problem;
-    let (first, rest) = rows.split_at(rows.iter().take_while(is_first).count());
-    let (problems, rest) = rest.split_at(rest.partition_point(|row| row.level(model) == Level::Problem));
-    let waiting: Vec<String> = never_released(trials).into_iter().cloned().collect();
-    let forks = trials.events.len() + fix_trials + usize::from(!waiting.is_empty());
-    let broken =
-        super::broken::risks(model).into_iter().chain(super::broken::hanging_updates(model, waiting));
-    let (broken, doubtful) = broken.partition(|risk| risk.level == Level::Problem);
-    let (mut risks, mut earlier) = (super::broken::diagnoses(model), Earlier::default());
-    for (rows, broken) in [(first, broken), (problems, doubtful), (rest, Vec::new())] {
-        for row in rows {
-            risks.push(risk(trials, row, (risks.len() + 1, &mut earlier)));
-        }
-        risks.extend(broken);
-    }
+    let printable = |text: &String| plain(&model.input.unknown.show(text));
+    let may_hang: Vec<String> = never_released(trials).into_iter().cloned().collect();
+    let forks = trials.events.len() + fix_trials + usize::from(!may_hang.is_empty());
+    let mut risks = ordered_risks(trials, rows, may_hang);
     for (index, risk) in risks.iter_mut().enumerate() {
         risk.file_name = format!("{:02}-{}.yaml", index + 1, risk.code);
         let fix = risk.fix.iter_mut().flat_map(|fix| fix.commands.iter_mut().chain([&mut fix.text]));
@@ -48,10 +37,14 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
             risk.cases.iter_mut().flat_map(|case| std::iter::once(&mut case.text).chain(&mut case.sites));
         let texts =
             [&mut risk.text, &mut risk.cause, &mut risk.why_no_fix].into_iter().chain(fix).chain(cases);
-        texts.for_each(|text| *text = shown(text));
+        texts.for_each(|text| *text = printable(text));
     }
-    let services: Vec<String> =
-        model.services.iter().filter(|(_, own)| own.is_judged).map(|(name, _)| name.clone()).collect();
+    let services: Vec<String> = model
+        .services
+        .iter()
+        .filter(|(_, service)| service.is_judged)
+        .map(|(name, _)| name.clone())
+        .collect();
     let visited: BTreeSet<&String> =
         model.sites.iter().flat_map(|site| [&site.service, &site.entry]).collect();
     Audit {
@@ -64,67 +57,103 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
         services,
         trials: forks,
         risks,
-        fine: fine(trials, cases).iter().map(shown).collect(),
-        caveats: caveats(trials, cases).iter().map(shown).collect(),
-        assumptions: assumptions(model).iter().map(shown).collect(),
+        fine: fine(trials, cases).iter().map(printable).collect(),
+        caveats: caveats(trials, cases).iter().map(printable).collect(),
+        assumptions: assumptions(model).iter().map(printable).collect(),
     }
+}
+
+/// All risks in the order of printing: diagnoses of the dump, problems with data, what is broken already, other problems,
+/// what may be broken, and the rest. The updates of the services in `may_hang` are tried for it.
+fn ordered_risks(trials: &Trials<'_>, rows: &[Row], may_hang: Vec<String>) -> Vec<Risk> {
+    let model = trials.model;
+    let is_data_problem = |row: &&Row| row.harm().is_of_data() && row.level(model) == Level::Problem;
+    let (data_problems, rest) = rows.split_at(rows.iter().take_while(is_data_problem).count());
+    let (problems, rest) = rest.split_at(rest.partition_point(|row| row.level(model) == Level::Problem));
+    let present =
+        super::broken::risks(model).into_iter().chain(super::broken::hanging_updates(model, may_hang));
+    let (broken, doubtful) = present.partition(|risk| risk.level == Level::Problem);
+
+    let mut risks = super::broken::diagnoses(model);
+    let mut earlier = EarlierFixes::default();
+    for (rows, following) in [(data_problems, broken), (problems, doubtful), (rest, Vec::new())] {
+        for row in rows {
+            risks.push(risk(trials, row, risks.len() + 1, &mut earlier));
+        }
+        risks.extend(following);
+    }
+    risks
 }
 
 /// The numbers of the rows whose commands pin each service, and promote each node.
 #[derive(Default)]
-struct Earlier {
+struct EarlierFixes {
     pins: BTreeMap<String, usize>,
     promotions: BTreeMap<String, usize>,
 }
 
-/// A fix without the pins and promotions of earlier rows, and the numbers of those rows.
-fn without_earlier(
-    fix: &Fix,
-    (number, Earlier { pins, promotions }): (usize, &mut Earlier),
-) -> (Fix, BTreeSet<usize>) {
-    let (mut fix, mut earlier) = (fix.clone(), BTreeSet::new());
-    for change in fix.changes.iter_mut().filter(|change| change.pin.is_some()) {
-        let first = *pins.entry(change.service.clone()).or_insert(number);
-        if first != number {
-            change.pin = None;
-            earlier.insert(first);
+impl EarlierFixes {
+    /// Records the fix of the row with this number. Returns the fix without the pins and promotions that earlier rows
+    /// already have, and the numbers of those rows.
+    fn deduplicate(&mut self, fix: &Fix, number: usize) -> (Fix, BTreeSet<usize>) {
+        let mut fix = fix.clone();
+        let mut earlier_rows = BTreeSet::new();
+        for change in fix.changes.iter_mut().filter(|change| change.pin.is_some()) {
+            let first = *self.pins.entry(change.service.clone()).or_insert(number);
+            if first != number {
+                change.pin = None;
+                earlier_rows.insert(first);
+            }
         }
+        fix.promoted.retain(|node| {
+            let first = *self.promotions.entry(node.clone()).or_insert(number);
+            if first != number {
+                earlier_rows.insert(first);
+            }
+            first == number
+        });
+        (fix, earlier_rows)
     }
-    fix.promoted.retain(|node| {
-        let first = *promotions.entry(node.clone()).or_insert(number);
-        earlier.extend((first != number).then_some(first));
-        first == number
-    });
-    (fix, earlier)
 }
 
-fn risk(trials: &Trials<'_>, row: &Row, place: (usize, &mut Earlier)) -> Risk {
-    let (model, wording) = (trials.model, Wording::new(trials, row, trials.model.names()));
-    let fix = row.fix.as_ref().map(|fix| {
-        let has_commands = !row.remedy.leaves_data_behind();
-        let (mut shown, earlier) =
-            if has_commands { without_earlier(fix, place) } else { Default::default() };
-        if model.is_assumed {
-            let pins = shown.changes.iter_mut().filter_map(|change| change.pin.as_mut());
-            pins.for_each(|pin| "node.hostname==NODE".clone_into(pin));
-            shown.promoted.fill("NODE".to_owned());
+/// The fix of the row with this number as it is printed. It refers to earlier rows instead of repeating their commands.
+fn risk_fix(trials: &Trials<'_>, row: &Row, number: usize, earlier: &mut EarlierFixes) -> Option<RiskFix> {
+    let fix = row.fix.as_ref()?;
+    let has_commands = !row.remedy.leaves_data_behind();
+    let (mut shown, earlier_rows) =
+        if has_commands { earlier.deduplicate(fix, number) } else { Default::default() };
+    if trials.model.is_assumed {
+        for pin in shown.changes.iter_mut().filter_map(|change| change.pin.as_mut()) {
+            "node.hostname==NODE".clone_into(pin);
         }
-        let numbers: Vec<String> = earlier.iter().map(usize::to_string).collect();
-        let rows = plural(numbers.len() as u64, "row", "rows");
-        let after = (!numbers.is_empty()).then(|| match shown.commands().is_empty() {
-            true => format!(" (as in {rows} {})", list(&numbers)),
-            false => format!(" (run the commands of {rows} {} first)", list(&numbers)),
-        });
-        RiskFix {
-            text: wording.remedy(Some(fix)) + &after.unwrap_or_default(),
-            remains: wording.remains(fix),
-            commands: shown.commands().iter().map(|line| format!("docker {line}")).collect(),
-        }
-    });
+        shown.promoted.fill("NODE".to_owned());
+    }
+    let numbers: Vec<String> = earlier_rows.iter().map(usize::to_string).collect();
+    let rows = plural(numbers.len() as u64, "row", "rows");
+    let reference = if numbers.is_empty() {
+        String::new()
+    } else if shown.commands().is_empty() {
+        format!(" (as in {rows} {})", list(&numbers))
+    } else {
+        format!(" (run the commands of {rows} {} first)", list(&numbers))
+    };
+    let wording = Wording::new(trials, row, trials.model.names());
+    Some(RiskFix {
+        text: wording.remedy(Some(fix)) + &reference,
+        remains: wording.remains(fix),
+        commands: shown.commands().iter().map(|line| format!("docker {line}")).collect(),
+    })
+}
+
+/// A row as the risk with this number, counted from 1. The caller sets its file name.
+fn risk(trials: &Trials<'_>, row: &Row, number: usize, earlier: &mut EarlierFixes) -> Risk {
+    let model = trials.model;
+    let wording = Wording::new(trials, row, model.names());
+    let fix = risk_fix(trials, row, number, earlier);
     let mut cases: Vec<RiskCase> = Vec::new();
     for row in std::iter::once(row).chain(row.without_registry.as_deref()) {
         let wording = Wording::new(trials, row, model.names());
-        cases.extend(row.cases.iter().map(|own| case(trials, own, wording.case(own))));
+        cases.extend(row.cases.iter().map(|case| risk_case(trials, case, wording.case(case))));
     }
     let mut seen = BTreeSet::new();
     cases.retain(|case| seen.insert(case.text.clone()));
@@ -146,8 +175,9 @@ fn risk(trials: &Trials<'_>, row: &Row, place: (usize, &mut Earlier)) -> Risk {
     }
 }
 
-fn case(trials: &Trials<'_>, case: &Case, text: String) -> RiskCase {
-    let (model, event) = (trials.model, &trials.events[case.event]);
+fn risk_case(trials: &Trials<'_>, case: &Case, text: String) -> RiskCase {
+    let model = trials.model;
+    let event = &trials.events[case.event];
     let harm = match case.harm {
         Harm::Errors(_) => "errors",
         Harm::NoQuorum => "no-quorum",
@@ -184,87 +214,135 @@ fn case(trials: &Trials<'_>, case: &Case, text: String) -> RiskCase {
     }
 }
 
-/// The events without a case.
+/// A phrase for each kind of event that was tried and did no harm.
 fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
-    let (model, events) = (trials.model, &trials.events);
+    let model = trials.model;
     // Nothing can harm services that are all broken already.
     if model.services.values().all(|service| !service.is_judged) {
         return Vec::new();
     }
+    // An event whose command docker has refused was not shown to be harmless.
     let refused =
         trials.outcomes.iter().enumerate().filter(|(_, outcome)| outcome.is_refused).map(|(index, _)| index);
     let harmful: BTreeSet<usize> = cases.iter().map(|case| case.event).chain(refused).collect();
-    let of_kind = |kind: Kind| {
-        events.iter().enumerate().filter(move |(_, event)| event.kind == kind && !event.lacks_registry)
-    };
-    let harmless = |kind, is_of_host: bool| {
-        let own = of_kind(kind)
-            .filter(|(index, event)| !harmful.contains(index) && event.is_of_host() == is_of_host);
-        let names = |(_, event): (usize, &Event)| match wording::zone(event) {
-            Some(zone) => vec![zone],
-            None => event.all_hosts().cloned().collect(),
-        };
-        own.flat_map(names).collect::<Vec<String>>()
-    };
-    let mut fine = Vec::new();
-    let (lost, mut drained) = (harmless(Kind::Loss, true), harmless(Kind::Drain, true));
-    drained.retain(|host| !lost.contains(host));
-    let hosts = |names: &[String], is_rest: bool| match names {
-        _ if names.len() == model.hosts.len() => "any node".to_owned(),
-        _ if is_rest && names.len() + lost.len() == model.hosts.len() => "any node".to_owned(),
-        _ if model.is_assumed => "any other node".to_owned(),
-        _ => list(names),
-    };
-    fine.extend((!lost.is_empty()).then(|| format!("the loss of {}", hosts(&lost, false))));
-    let is_told = !model.is_assumed || drained.len() + lost.len() == model.hosts.len();
-    fine.extend((!drained.is_empty() && is_told).then(|| format!("a drain of {}", hosts(&drained, true))));
-    let zones = harmless(Kind::Loss, false);
-    fine.extend((!zones.is_empty()).then(|| format!("the loss of {}", list(&zones))));
-    let leader = of_kind(Kind::Loss)
-        .find(|(_, event)| event.is_of_host() && event.hosts.first() == model.leader.as_ref());
-    let leader = leader.map(|(index, _)| &trials.outcomes[index]).filter(|outcome| outcome.has_quorum);
-    let seconds = |count| span(SimDuration::from_secs(count));
-    fine.extend(leader.map(|outcome| format!("a new leader is elected in {}", seconds(outcome.leaderless))));
-    let cold = of_kind(Kind::ColdStart).find(|(index, _)| !harmful.contains(index));
-    let took = cold.and_then(|(index, _)| harm::time_to_recover(model, &trials.outcomes[index]));
-    fine.extend(took.map(|(tasks, requests)| {
-        let is_late = requests > tasks + model.warm_up.as_secs() + GOSSIP_TIME;
-        match [tasks, requests].map(|took| seconds(took.saturating_sub(trial::POWER_OFF_TIME.as_secs()))) {
-            [tasks, requests] if is_late => format!(
-                "tasks run {tasks} after a cold start (some requests failed for {requests}, which varies widely from run to run)"
-            ),
-            [_, requests] => format!("a cold start takes {requests}"),
-        }
-    }));
-    let needs_registry = rows::news(events, cases).iter().any(|case| events[case.event].lacks_registry);
-    // A service that moves without its data is not tried again without the registry.
-    let is_open = cases.iter().any(|case| case.harm == Harm::DataLost);
-    fine.extend(
-        (!needs_registry && !is_open)
-            .then(|| "a registry outage adds no downtime to a node failure or cold start".to_owned()),
-    );
-    let of_releases = cases.iter().filter(|case| events[case.event].kind.bad_tag().is_some());
-    let hurt: BTreeSet<&String> = of_releases.flat_map(|case| &case.service).collect();
-    let tried = of_kind(Kind::BrokenImage).filter(|(index, _)| !trials.outcomes[*index].is_refused);
-    let unhurt = tried.flat_map(|(_, event)| &event.services).filter(|name| !hurt.contains(name));
-    let blocked = never_released(trials);
-    let looping = unseen_loops(trials, cases);
-    let unhurt = unhurt.filter(|name| !blocked.contains(name) && !looping.contains(name));
-    let pauses = |name: &&String| {
-        of_kind(Kind::BrokenImage)
-            .any(|(index, _)| trials.outcomes[index].paused.contains(&model.services[*name].id))
-    };
-    let (paused, safe): (Vec<&String>, Vec<&String>) = unhurt.partition(pauses);
-    fine.extend(model.names().any(safe).map(|safe| format!("a bad release of {safe}")));
-    let but = "but the update stays paused until an operator intervenes";
-    fine.extend(
-        model.names().any(paused).map(|paused| format!("old tasks of {paused} outlast a bad release, {but}")),
-    );
-    if let (Some(first), Some(broken)) = (fine.first_mut(), model.names().any(model.input.broken_services()))
+
+    let mut phrases = harmless_losses_and_drains(trials, &harmful);
+    phrases.extend(leader_election(trials));
+    phrases.extend(harmless_cold_start(trials, &harmful));
+    if is_registry_outage_harmless(&trials.events, cases) {
+        phrases.push("a registry outage adds no downtime to a node failure or cold start".to_owned());
+    }
+    phrases.extend(harmless_bad_releases(trials, cases));
+    if let Some(first) = phrases.first_mut()
+        && let Some(broken) = model.names().any(model.input.broken_services())
     {
         *first = format!("apart from {broken}, {first}");
     }
-    fine
+    phrases
+}
+
+/// The events of one kind in which the registry works, each with its index.
+fn events_of_kind(events: &[Event], kind: Kind) -> impl Iterator<Item = (usize, &Event)> {
+    events.iter().enumerate().filter(move |(_, event)| event.kind == kind && !event.lacks_registry)
+}
+
+/// `the loss of w1 and w2`, `a drain of any node`, `the loss of zone=a`. `harmful` has the indices of the other events.
+fn harmless_losses_and_drains(trials: &Trials<'_>, harmful: &BTreeSet<usize>) -> Vec<String> {
+    let model = trials.model;
+    let harmless = |kind| {
+        events_of_kind(&trials.events, kind)
+            .filter(|(index, _)| !harmful.contains(index))
+            .map(|(_, event)| event)
+    };
+    let harmless_hosts = |kind| -> Vec<String> {
+        harmless(kind).filter(|event| event.hits_one_host()).flat_map(Event::all_hosts).cloned().collect()
+    };
+    let lost = harmless_hosts(Kind::Loss);
+    let mut drained = harmless_hosts(Kind::Drain);
+    drained.retain(|host| !lost.contains(host));
+    let zones: Vec<String> = harmless(Kind::Loss).filter_map(wording::zone).collect();
+
+    // The names of assumed nodes mean nothing to the reader.
+    let describe = |hosts: &[String], are_all: bool| match (are_all, model.is_assumed) {
+        (true, _) => "any node".to_owned(),
+        (false, true) => "any other node".to_owned(),
+        (false, false) => list(hosts),
+    };
+    let mut phrases = Vec::new();
+    if !lost.is_empty() {
+        phrases.push(format!("the loss of {}", describe(&lost, lost.len() == model.hosts.len())));
+    }
+    let can_drain_any = drained.len() + lost.len() == model.hosts.len();
+    if !drained.is_empty() && (can_drain_any || !model.is_assumed) {
+        phrases.push(format!("a drain of {}", describe(&drained, can_drain_any)));
+    }
+    if !zones.is_empty() {
+        phrases.push(format!("the loss of {}", list(&zones)));
+    }
+    phrases
+}
+
+/// `a new leader is elected in 12 s`, if the swarm keeps its quorum when the leader is lost.
+fn leader_election(trials: &Trials<'_>) -> Option<String> {
+    let (index, _) = events_of_kind(&trials.events, Kind::Loss)
+        .find(|(_, event)| event.hits_one_host() && event.hosts.first() == trials.model.leader.as_ref())?;
+    let outcome = &trials.outcomes[index];
+    let took = span(SimDuration::from_secs(outcome.leaderless));
+    outcome.has_quorum.then(|| format!("a new leader is elected in {took}"))
+}
+
+/// `a cold start takes 40 s`, counted from when the power is back. None if the event is among the `harmful` ones.
+fn harmless_cold_start(trials: &Trials<'_>, harmful: &BTreeSet<usize>) -> Option<String> {
+    let (index, _) =
+        events_of_kind(&trials.events, Kind::ColdStart).find(|(index, _)| !harmful.contains(index))?;
+    let (tasks_back, requests_back) = harm::time_to_recover(trials.model, &trials.outcomes[index])?;
+    let since_power_on =
+        |second: u64| span(SimDuration::from_secs(second.saturating_sub(trial::POWER_OFF_TIME.as_secs())));
+    let tasks = since_power_on(tasks_back);
+    let requests = since_power_on(requests_back);
+    Some(if requests_back > tasks_back + trials.model.warm_up.as_secs() + GOSSIP_TIME {
+        format!(
+            "tasks run {tasks} after a cold start (some requests failed for {requests}, which varies widely from run to run)"
+        )
+    } else {
+        format!("a cold start takes {requests}")
+    })
+}
+
+/// True if the trials show that no event gets worse while the registry is down.
+fn is_registry_outage_harmless(events: &[Event], cases: &[Case]) -> bool {
+    let needs_registry =
+        rows::uncovered_cases(events, cases).iter().any(|case| events[case.event].lacks_registry);
+    // A service that moves without its data is not tried again without the registry.
+    let is_untried = cases.iter().any(|case| case.harm == Harm::DataLost);
+    !needs_registry && !is_untried
+}
+
+/// `a bad release of web`, and a second phrase for the services that it does not harm but leaves with a paused update.
+fn harmless_bad_releases(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
+    let model = trials.model;
+    let of_releases = cases.iter().filter(|case| trials.events[case.event].kind.bad_tag().is_some());
+    let mut affected: BTreeSet<&String> = of_releases.flat_map(|case| &case.service).collect();
+    affected.extend(never_released(trials));
+    affected.extend(unseen_loops(trials, cases));
+
+    let releases = || events_of_kind(&trials.events, Kind::BrokenImage);
+    let tried = releases().filter(|(index, _)| !trials.outcomes[*index].is_refused);
+    let unharmed = tried.flat_map(|(_, event)| &event.services).filter(|name| !affected.contains(name));
+    let pauses = |name: &&String| {
+        releases().any(|(index, _)| trials.outcomes[index].paused.contains(&model.services[*name].id))
+    };
+    let (paused, safe): (Vec<&String>, Vec<&String>) = unharmed.partition(pauses);
+
+    let mut phrases = Vec::new();
+    if let Some(safe) = model.names().any(safe) {
+        phrases.push(format!("a bad release of {safe}"));
+    }
+    if let Some(paused) = model.names().any(paused) {
+        let drawback = "but the update stays paused until an operator intervenes";
+        phrases.push(format!("old tasks of {paused} outlast a bad release, {drawback}"));
+    }
+    phrases
 }
 
 /// The services whose bad release has done no harm only because no node could take its first task.
@@ -281,16 +359,18 @@ fn never_released<'a>(trials: &'a Trials<'_>) -> Vec<&'a String> {
 fn unseen_loops<'a>(trials: &'a Trials<'_>, cases: &[Case]) -> Vec<&'a String> {
     let looping = trials.outcomes.iter().enumerate().flat_map(|(index, outcome)| {
         let has_case = move |name: &String| {
-            cases.iter().any(|own| own.event == index && own.service.as_ref() == Some(name))
+            cases.iter().any(|case| case.event == index && case.service.as_ref() == Some(name))
         };
         outcome.looping.iter().filter(move |name| !has_case(name))
     });
     looping.filter(|name| trials.model.services[*name].has_users).collect()
 }
 
+/// Sentences about what the audit has left out or could not know.
 fn caveats(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     let model = trials.model;
-    let mut caveats: Vec<String> = model.input.stated.ignored.iter().map(|own| own.text.clone()).collect();
+    let mut caveats: Vec<String> =
+        model.input.stated.ignored.iter().map(|ignored_key| ignored_key.text.clone()).collect();
     caveats.extend(super::broken::caveats(model));
     caveats.extend(model.names().any(unseen_loops(trials, cases)).map(|names| {
         format!("A bad release leaves tasks of {names} in a crash loop. No request of the trial failed, but with more traffic some can.")
@@ -319,10 +399,10 @@ fn caveats(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     caveats
 }
 
-/// The services that may keep data in their containers unnoticed. Those whose names suggest it come first.
+/// A sentence that names the services which may keep data in their containers unnoticed, the likeliest first.
 fn unchecked_data(model: &Model) -> Option<String> {
     let mut unchecked: Vec<_> =
-        model.services.iter().filter(|(_, own)| own.is_judged && !own.has_data).collect();
+        model.services.iter().filter(|(_, service)| service.is_judged && !service.has_data).collect();
     unchecked.retain(|(_, service)| {
         let image = &service.spec.task.container.image;
         known_images::of_reference(image).is_none() && model.setup.extensions().data_of(image).is_none()
@@ -336,6 +416,7 @@ fn unknown_sentence(model: &Model) -> Option<String> {
     shown::summary(&model.input.unknown, false).map(|unknown| unknown.text)
 }
 
+/// Sentences about what the audit assumes of users, images and hosts.
 fn assumptions(model: &Model) -> Vec<String> {
     let mut assumptions = model.input.assumptions.clone();
     assumptions.extend(unknown_sentence(model).filter(|_| model.input.unknown.all().len() > UNKNOWN_MAX));

@@ -13,7 +13,7 @@ use sim_core::record::Keep;
 use sim_core::traffic::Counts;
 use sim_core::{DataNote, Store};
 
-use super::events::{Event, Kind, Step};
+use super::events::{Event, Kind, TimelineEntry};
 use super::model::{Model, Service};
 use crate::specs::{has_check, restart_delay, restart_policy};
 use crate::trial::exits::{BAD_NODES_MAX, DELAY_MAX};
@@ -30,30 +30,30 @@ pub(super) const POWER_OFF_TIME: SimDuration = secs(10);
 pub(super) const FINAL_WINDOW: SimDuration = secs(12);
 /// How long an outage is observed after the managers have done all they can, besides the time that programs and proxies need.
 const OBSERVATION_TIME: SimDuration = secs(20);
-/// The same if it may still end by itself. Nodes can take minutes to find each other again by gossip, and so can the
-/// scheduler to try a node that has the image.
+/// How long an outage is observed if it may still end by itself. Nodes can take minutes to find each other again by
+/// gossip, and so can the scheduler to try a node that has the image.
 const LONG_OBSERVATION_TIME: SimDuration = secs(240);
 /// The most seconds that a cluster gets to settle.
-const LOOKS_MAX: usize = 600;
+const SETTLE_SECONDS_MAX: usize = 600;
 
-/// How many of the attempts in one second failed: requests, or one look at the tasks.
+/// How many of the attempts in one second failed. An attempt is a request, or one sample of the running tasks.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Second {
+pub(super) struct SecondCounts {
     pub(super) tried: u64,
     pub(super) failed: u64,
 }
 
 /// The requests to a site.
 #[derive(Clone)]
-pub(super) struct Visits {
-    /// Its index in the model.
+pub(super) struct SiteTraffic {
+    /// The index of the site in the model.
     pub(super) site: usize,
     source: TrafficId,
-    /// The hosts that got them.
+    /// The hosts that got the requests.
     pub(super) through: Vec<String>,
-    /// The seconds until each of these hosts has got one, if they can fail on their own. Otherwise zero.
+    /// For a port in host mode, the seconds until each host has got a request. Zero for the routing mesh.
     pub(super) round: usize,
-    pub(super) seconds: Vec<Second>,
+    pub(super) seconds: Vec<SecondCounts>,
 }
 
 /// What an event has done. Seconds count from its start.
@@ -67,22 +67,23 @@ pub(super) struct Outcome {
     pub(super) repaired_at: Option<usize>,
     /// True if all services and sites were up in the end.
     pub(super) is_healthy: bool,
-    pub(super) timeline: Vec<(SimTime, Step)>,
+    pub(super) timeline: Vec<(SimTime, TimelineEntry)>,
     /// The number of tasks of each service that ran, in each second.
     pub(super) running: BTreeMap<String, Vec<u64>>,
     /// The seconds in which a service had no container at all, not even one that is starting.
     pub(super) without_containers: BTreeSet<(ServiceId, usize)>,
-    pub(super) visits: Vec<Visits>,
+    pub(super) visits: Vec<SiteTraffic>,
     /// What tasks have found in their volumes, each with its service.
     pub(super) data: Vec<(String, DataNote)>,
     /// False if there was no leader when the cluster had settled.
     pub(super) has_quorum: bool,
     /// The seconds without a leader.
     pub(super) leaderless: u64,
-    /// The services with a task that had no node then. After an outage of the registry, those that still have one.
+    /// The services with a pending task when the cluster had settled. After an outage of the registry: when it had
+    /// ended.
     pub(super) pending: BTreeSet<String>,
-    /// The services that are well once the lost hosts are back too, if the end of a registry's outage was not enough.
-    pub(super) well_with_hosts: BTreeSet<String>,
+    /// The services that recover once the lost hosts are back too, if the end of a registry's outage was not enough.
+    pub(super) recovered_with_hosts: BTreeSet<String>,
     /// The services whose update is paused in the end.
     pub(super) paused: BTreeSet<ServiceId>,
     /// The services whose update has not ended.
@@ -102,6 +103,7 @@ impl Outcome {
     }
 }
 
+/// A fork of the cluster, and what has been observed on it so far.
 struct Trial<'a> {
     model: &'a Model,
     cluster: Cluster,
@@ -137,7 +139,7 @@ pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
     if event.lacks_registry {
         trial.outcome.pending = pending(&trial.cluster);
         if !lost.is_empty() && !trial.outcome.is_healthy {
-            trial.outcome.well_with_hosts = trial.well_with_hosts(event);
+            trial.outcome.recovered_with_hosts = trial.recovered_with_hosts(event);
         }
     }
     trial.finish()
@@ -146,14 +148,14 @@ pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
 /// Runs docker commands on a fork, and lets it settle. Returns the fork, and what the commands have done.
 pub(super) fn prepare(model: &Model, base: &Base, commands: &[String]) -> (Base, Outcome) {
     let mut trial = Trial::new(model, base);
-    trial.apply(commands.iter().cloned().map(Step::Docker).collect());
+    trial.apply(commands.iter().cloned().map(TimelineEntry::Docker).collect());
     trial.settle(&Event::of(Kind::Nothing), &[]);
     trial.watch(model.warm_up);
     (Base::new(trial.cluster.fork()), trial.finish())
 }
 
 /// The indices of the sites that fail although nothing happens. Each has its causes, if there are findings to compare them with.
-pub(super) fn silent_sites(model: &Model) -> BTreeMap<usize, Vec<Cause>> {
+pub(super) fn broken_sites(model: &Model) -> BTreeMap<usize, Vec<Cause>> {
     // Only facts have the causes, and the base keeps none.
     let with_facts = (!model.unreachable.is_empty()).then(|| {
         let mut cluster = start_cluster(Arc::clone(&model.setup), 0, Keep::Facts);
@@ -164,9 +166,9 @@ pub(super) fn silent_sites(model: &Model) -> BTreeMap<usize, Vec<Cause>> {
     trial.start_users(&Event::of(Kind::Nothing));
     trial.watch(probe_time(model));
     let mut causes = with_facts.map(|_| failure_causes(&trial.cluster.recording())).unwrap_or_default();
-    let fails = |visits: &Visits| visits.seconds.iter().any(|second| second.failed > 0);
-    let silent = trial.finish().visits.into_iter().filter(fails);
-    silent.map(|visits| (visits.site, causes.remove(&visits.source).unwrap_or_default())).collect()
+    let fails = |visits: &SiteTraffic| visits.seconds.iter().any(|second| second.failed > 0);
+    let failing = trial.finish().visits.into_iter().filter(fails);
+    failing.map(|visits| (visits.site, causes.remove(&visits.source).unwrap_or_default())).collect()
 }
 
 /// How long sites are probed. A proxy that draws the network of a task at each poll may answer for a while.
@@ -177,12 +179,12 @@ pub(super) fn probe_time(model: &Model) -> SimDuration {
 /// Lets a new cluster run until its managers have done all they can, to a whole second.
 pub(super) fn bring_up(cluster: &mut Cluster) {
     let newest = newest_task(cluster);
-    let look = || {
+    let sample = || {
         cluster.run_for(secs(1));
         let is_busy = cluster.store().is_some_and(|store| has_work(store, cluster, newest));
         Look { is_idle: !is_busy, is_well: !is_busy, has_progress: is_busy, ..Look::default() }
     };
-    settle(STABLE_PERIOD, std::iter::repeat_with(look).take(LOOKS_MAX));
+    settle(STABLE_PERIOD, std::iter::repeat_with(sample).take(SETTLE_SECONDS_MAX));
 }
 
 /// How long tasks that cannot pull their image may be rejected until one gets a node that has it, or the restart policy gives up.
@@ -211,7 +213,8 @@ impl<'a> Trial<'a> {
         let running = model.services.keys().map(|name| (name.clone(), Vec::new())).collect();
         let outcome =
             Outcome { start: cluster.now().since(SimTime::ZERO).as_secs(), running, ..Outcome::default() };
-        let (first_note, newest) = (cluster.volumes().notes().len(), newest_task(&cluster));
+        let first_note = cluster.volumes().notes().len();
+        let newest = newest_task(&cluster);
         Trial { model, cluster, first_note, newest, outcome }
     }
 
@@ -231,24 +234,32 @@ impl<'a> Trial<'a> {
                 continue;
             };
             let source = self.cluster.send(requests.every(millis(1_000 / RATE)).with(|traffic| {
-                (traffic.client.timeout, traffic.client.connect_timeout) = (REQUEST_TIMEOUT, REQUEST_TIMEOUT);
+                traffic.client.timeout = REQUEST_TIMEOUT;
+                traffic.client.connect_timeout = REQUEST_TIMEOUT;
             }));
             let round = if site.is_host_port { through.len().div_ceil(RATE as usize) } else { 0 };
-            self.outcome.visits.push(Visits { site: index, source, through, round, seconds: Vec::new() });
+            self.outcome.visits.push(SiteTraffic {
+                site: index,
+                source,
+                through,
+                round,
+                seconds: Vec::new(),
+            });
         }
     }
 
-    fn apply(&mut self, steps: Vec<Step>) {
+    /// Causes faults and runs docker commands, and adds them to the timeline.
+    fn apply(&mut self, steps: Vec<TimelineEntry>) {
         for step in steps {
             let now = self.cluster.now();
             match &step {
-                Step::Fault(fault) => {
+                TimelineEntry::Fault(fault) => {
                     let keys = fault.as_object().into_iter().flatten();
                     let keys: Vec<String> =
                         keys.map(|(key, value)| format!("{key}: {}", inline(value))).collect();
                     self.cluster.fault(&keys.join(", ")).expect("its hosts and registries exist");
                 }
-                Step::Docker(line) => self.outcome.is_refused |= self.cluster.docker(line).is_err(),
+                TimelineEntry::Docker(line) => self.outcome.is_refused |= self.cluster.docker(line).is_err(),
             }
             self.outcome.timeline.push((now, step));
         }
@@ -258,7 +269,8 @@ impl<'a> Trial<'a> {
         (0..time.as_secs()).for_each(|_| self.watch_second());
     }
 
-    /// Runs to the end of the next second that has not been looked at, unless a command has taken longer.
+    /// Runs to the end of the next second, unless a command has already taken longer, and records the tasks and the
+    /// leader.
     fn watch_second(&mut self) {
         self.outcome.length += 1;
         let end = SimTime::from_secs(self.outcome.start + self.outcome.length as u64);
@@ -275,62 +287,107 @@ impl<'a> Trial<'a> {
     }
 
     /// Lets time pass until nothing more is going to change. Returns true if all services and sites are up then.
+    /// `lost` are the hosts that are off meanwhile.
     fn settle(&mut self, event: &Event, lost: &[String]) -> bool {
-        let (model, newest) = (self.model, newest_task(&self.cluster));
-        let managers = self.cluster.nodes().into_iter().filter(|node| node.role == NodeRole::Manager);
-        let is_up = |host: &String| !lost.contains(host) && model.is_up(host);
-        let (up, down): (Vec<String>, Vec<String>) = managers.map(|node| node.host).partition(is_up);
-        let expects_leader = up.len() > down.len();
-        let round = self.outcome.visits.iter().map(|visits| visits.round as u64).max().unwrap_or(0);
-        let usual = OBSERVATION_TIME + model.warm_up + secs(2 * round).saturating_sub(FINAL_WINDOW);
-        let delays = model.services.values().filter(|own| own.is_judged).map(|own| restart_delay(&own.spec));
-        let delays = delays.filter(|delay| *delay <= DELAY_MAX && event.kind.bad_tag().is_none());
-        let delay = delays.max().unwrap_or_default();
-        // A task that is rejected during its delay is replaced only after it, and its successor waits again.
-        let usual = if event.lacks_registry { usual.max(delay + STABLE_PERIOD) } else { usual };
-        let mut observed = usual;
-        let look = || {
+        let newest = newest_task(&self.cluster);
+        let expects_leader = self.keeps_quorum(lost);
+        let usual_time = self.usual_observation_time(event);
+        let seconds_max = self.settle_seconds_max(event, lost);
+
+        let mut observation_time = usual_time;
+        let sample = || {
             self.watch_second();
             let is_idle = !self.is_busy(lost, expects_leader, newest);
-            let lacks_registry = event.lacks_registry && self.outcome.repaired_at.is_none();
-            let may_change = is_idle && expects_leader && !event.hosts.is_empty();
-            // It never shrinks during a wait, or the trial would end just when a service has come back.
-            observed = if is_idle { observed } else { usual };
-            if may_change && self.fails_with_tasks() {
-                observed = observed.max(LONG_OBSERVATION_TIME);
-            }
-            if may_change && lacks_registry {
-                let down = model.services.iter().filter(|(name, service)| self.is_missed(name, service));
-                observed =
-                    down.map(|(_, service)| time_without_image(service, lost)).fold(observed, Ord::max);
+            if !is_idle {
+                observation_time = usual_time;
+            } else if expects_leader && !event.hosts.is_empty() {
+                // It never shrinks during a wait, or the trial would end just when a service has come back.
+                observation_time = observation_time.max(self.time_for_late_recovery(event, lost));
             }
             let is_well = is_idle && expects_leader && self.is_healthy();
-            // The first look comes after a second.
-            Look { is_idle, is_well, has_progress: !is_idle, timeout: observed.saturating_sub(secs(1)) }
+            // The first sample comes after a second.
+            Look {
+                is_idle,
+                is_well,
+                has_progress: !is_idle,
+                timeout: observation_time.saturating_sub(secs(1)),
+            }
         };
-        let searches = model.services.values().filter(|_| event.lacks_registry);
-        let search = searches.map(|service| time_without_image(service, lost)).max().unwrap_or_default();
-        let looks = LOOKS_MAX + (delay.times(2) + search).as_secs() as usize;
-        settle(STABLE_PERIOD, std::iter::repeat_with(look).take(looks)).is_some()
+        settle(STABLE_PERIOD, std::iter::repeat_with(sample).take(seconds_max)).is_some()
+    }
+
+    /// True if a majority of the managers still runs without the `lost` hosts.
+    fn keeps_quorum(&self, lost: &[String]) -> bool {
+        let mut managers = self.cluster.nodes();
+        managers.retain(|node| node.role == NodeRole::Manager);
+        let survivors =
+            managers.iter().filter(|node| !lost.contains(&node.host) && self.model.is_up(&node.host)).count();
+        survivors > managers.len() / 2
+    }
+
+    /// How long an outage is observed once the managers are idle, if nothing suggests a late recovery.
+    fn usual_observation_time(&self, event: &Event) -> SimDuration {
+        // A failure of one host with a port in host mode only counts as lasting after two rounds of requests.
+        let longest_round = self.outcome.visits.iter().map(|visits| visits.round as u64).max().unwrap_or(0);
+        let time =
+            OBSERVATION_TIME + self.model.warm_up + secs(2 * longest_round).saturating_sub(FINAL_WINDOW);
+        // A task that is rejected during its delay is replaced only after it, and its successor waits again.
+        if event.lacks_registry { time.max(self.longest_restart_delay(event) + STABLE_PERIOD) } else { time }
+    }
+
+    /// How long the current outages may still take to end by themselves: through gossip, or when a task gets a node that
+    /// has its image. Zero if neither is awaited.
+    fn time_for_late_recovery(&self, event: &Event, lost: &[String]) -> SimDuration {
+        let mut time = if self.fails_with_tasks() { LONG_OBSERVATION_TIME } else { SimDuration::ZERO };
+        let is_registry_down = event.lacks_registry && self.outcome.repaired_at.is_none();
+        if is_registry_down {
+            for (name, service) in &self.model.services {
+                if self.is_down_but_wanted(name, service) {
+                    time = time.max(time_without_image(service, lost));
+                }
+            }
+        }
+        time
+    }
+
+    /// The seconds after which a trial ends even if the managers are still busy.
+    fn settle_seconds_max(&self, event: &Event, lost: &[String]) -> usize {
+        let mut extra_time = self.longest_restart_delay(event).times(2);
+        if event.lacks_registry {
+            let searches = self.model.services.values().map(|service| time_without_image(service, lost));
+            extra_time = extra_time + searches.max().unwrap_or_default();
+        }
+        SETTLE_SECONDS_MAX + extra_time.as_secs() as usize
+    }
+
+    /// The longest restart delay of a judged service, leaving out delays above [`DELAY_MAX`]. Zero for a bad release.
+    fn longest_restart_delay(&self, event: &Event) -> SimDuration {
+        if event.kind.bad_tag().is_some() {
+            return SimDuration::ZERO;
+        }
+        let judged = self.model.services.values().filter(|service| service.is_judged);
+        let delays = judged.map(|service| restart_delay(&service.spec));
+        delays.filter(|delay| *delay <= DELAY_MAX).max().unwrap_or_default()
     }
 
     /// The services that are up and answer on a fork in which the hosts of an event come back.
-    fn well_with_hosts(&self, event: &Event) -> BTreeSet<String> {
+    fn recovered_with_hosts(&self, event: &Event) -> BTreeSet<String> {
         let mut later = Trial::new(self.model, &Base::new(self.cluster.fork()));
         later.outcome.visits.clone_from(&self.outcome.visits);
         later.apply(vec![event.restart()]);
         later.settle(event, &[]);
-        let is_well = |name: &&String| {
-            let mut own =
-                later.outcome.visits.iter().filter(|own| self.model.sites[own.site].service == **name);
-            later.is_up(name) && own.all(|own| later.is_answered(own.source))
+        let has_recovered = |name: &&String| {
+            let mut of_service =
+                later.outcome.visits.iter().filter(|visits| self.model.sites[visits.site].service == **name);
+            later.is_up(name) && of_service.all(|visits| later.is_answered(visits.source))
         };
-        self.model.services.keys().filter(is_well).cloned().collect()
+        self.model.services.keys().filter(has_recovered).cloned().collect()
     }
 
     /// Finds the crash loops that a broken image leaves. They may fail only one request in a hundred, so that is waited for.
     fn watch_loops(&mut self, event: &Event) {
-        let (model, tag) = (self.model, format!(":{}", event.kind.bad_tag().unwrap_or_default()));
+        let model = self.model;
+        let tag = format!(":{}", event.kind.bad_tag().unwrap_or_default());
         let is_looping = |name: &&String| {
             let service = &model.services[*name];
             let mut tasks =
@@ -344,14 +401,14 @@ impl<'a> Trial<'a> {
         };
         self.outcome.looping = event.services.iter().filter(is_looping).cloned().collect();
         for _ in 0..LONG_OBSERVATION_TIME.as_secs() {
-            let is_spared = |name: &String| {
-                let is_own = |own: &&Visits| {
-                    [&model.sites[own.site].service, &model.sites[own.site].entry].contains(&name)
+            let has_no_failure_yet = |name: &String| {
+                let reaches_service = |visits: &&SiteTraffic| {
+                    [&model.sites[visits.site].service, &model.sites[visits.site].entry].contains(&name)
                 };
-                let failed = |own: &Visits| self.cluster.requests(own.source).total().failed();
-                self.outcome.visits.iter().filter(is_own).map(failed).max() == Some(0)
+                let failed = |visits: &SiteTraffic| self.cluster.requests(visits.source).total().failed();
+                self.outcome.visits.iter().filter(reaches_service).map(failed).max() == Some(0)
             };
-            if !self.outcome.looping.iter().any(is_spared) {
+            if !self.outcome.looping.iter().any(has_no_failure_yet) {
                 break;
             }
             self.watch_second();
@@ -359,11 +416,13 @@ impl<'a> Trial<'a> {
     }
 
     /// True if a service is down, and the managers still want a task of it.
-    fn is_missed(&self, name: &str, service: &Service) -> bool {
-        let wanted = self.cluster.objects().service(service.id).map_or(0, |own| own.counts.wanted);
+    fn is_down_but_wanted(&self, name: &str, service: &Service) -> bool {
+        let wanted = self.cluster.objects().service(service.id).map_or(0, |entry| entry.counts.wanted);
         service.is_judged && wanted > 0 && !self.is_up(name)
     }
 
+    /// True if the managers still have work: a leader has to be elected or to step down, a node has to come back, or
+    /// tasks are changing. `newest` is the newest task before the wait.
     fn is_busy(&self, lost: &[String], expects_leader: bool, newest: Option<TaskId>) -> bool {
         let has_leader = self.cluster.leader().is_some();
         let Some(store) = self.cluster.store().filter(|_| has_leader && expects_leader) else {
@@ -375,6 +434,7 @@ impl<'a> Trial<'a> {
         unready.any(|node| is_awaited(view.host_name(node.host))) || has_work(store, &self.cluster, newest)
     }
 
+    /// True if all judged services are up, and all sites answer.
     fn is_healthy(&self) -> bool {
         let mut services = self.model.services.iter().filter(|(_, service)| service.is_judged);
         services.all(|(name, _)| self.is_up(name))
@@ -404,9 +464,13 @@ impl<'a> Trial<'a> {
         counts.answered == counts.sent
     }
 
+    /// Completes the outcome with the requests of each second, the states of updates, rejected tasks and notes about
+    /// data.
     fn finish(mut self) -> Outcome {
-        let second =
-            |(_, own): (_, &Counts)| Second { tried: own.answered + own.failed(), failed: own.failed() };
+        let second = |(_, counts): (_, &Counts)| SecondCounts {
+            tried: counts.answered + counts.failed(),
+            failed: counts.failed(),
+        };
         for visits in &mut self.outcome.visits {
             visits.seconds = self.cluster.requests(visits.source).seconds().map(second).collect();
         }

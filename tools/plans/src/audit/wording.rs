@@ -20,6 +20,7 @@ pub(super) struct Wording<'a> {
     model: &'a Model,
     events: &'a [Event],
     row: &'a Row,
+    /// The services of the row, each with its worst case.
     services: Vec<(&'a str, &'a Case)>,
     names: Names<'a>,
 }
@@ -55,6 +56,7 @@ impl<'a> Wording<'a> {
         Wording { model: trials.model, events: &trials.events, row, services: row.services(), names }
     }
 
+    /// The services of the row.
     fn members(&self) -> impl Iterator<Item = &Service> {
         self.services.iter().map(|(name, _)| &self.model.services[*name])
     }
@@ -65,15 +67,15 @@ impl<'a> Wording<'a> {
     }
 
     /// The singular or the plural, by the number of services.
-    fn form(&self, one: &'a str, several: &'a str) -> &'a str {
-        if self.services.len() > 1 { several } else { one }
+    fn inflect(&self, singular: &'a str, plural: &'a str) -> &'a str {
+        if self.services.len() > 1 { plural } else { singular }
     }
 
-    /// The hosts whose own loss or drain does it, for one service or for all.
+    /// The hosts whose loss or drain alone harms `service`, or any service of the row if it is None.
     fn hosts(&self, service: Option<&str>) -> BTreeSet<&'a str> {
         let cases =
             self.row.cases.iter().filter(|case| service.is_none() || case.service.as_deref() == service);
-        let events = cases.map(|case| &self.events[case.event]).filter(|event| event.is_of_host());
+        let events = cases.map(|case| &self.events[case.event]).filter(|event| event.hits_one_host());
         events.flat_map(Event::all_hosts).map(String::as_str).collect()
     }
 
@@ -89,10 +91,11 @@ impl<'a> Wording<'a> {
         format!("If {}, {}.", self.condition(), self.effect())
     }
 
+    /// The events of the row as a clause: `worker-2 fails or is drained`.
     fn condition(&self) -> String {
         let events: Vec<&Event> = self.row.cases.iter().map(|case| &self.events[case.event]).collect();
         let has = |kind: Kind, of_host: bool| {
-            events.iter().any(|event| event.kind == kind && event.is_of_host() == of_host)
+            events.iter().any(|event| event.kind == kind && event.hits_one_host() == of_host)
         };
         let verbs = |of_host| match (has(Kind::Loss, of_host), has(Kind::Drain, of_host)) {
             (true, true) => Some("fails or is drained"),
@@ -105,11 +108,11 @@ impl<'a> Wording<'a> {
         let zones: BTreeSet<String> = events.iter().filter_map(|event| zone(event)).collect();
         parts.extend(verbs(false).map(|verbs| format!("{} {verbs}", any_of(&Vec::from_iter(zones)))));
         // A node that fails is enough to name.
-        let is_open = parts.is_empty();
-        if has(Kind::ColdStart, false) && is_open {
+        let names_no_host = parts.is_empty();
+        if has(Kind::ColdStart, false) && names_no_host {
             parts.push("all hosts restart".to_owned());
         }
-        if has(Kind::Update, false) && (is_open || self.row.cause == Cause::InContainer) {
+        if has(Kind::Update, false) && (names_no_host || self.row.cause == Cause::InContainer) {
             let is_forced = events.iter().all(|event| event.kind != Kind::Update || !event.paused.is_empty());
             let meanwhile = if is_forced { " while no other node can take its task" } else { "" };
             parts.push(format!("the service is updated{meanwhile}"));
@@ -130,6 +133,7 @@ impl<'a> Wording<'a> {
         format!("{}{meanwhile}", parts.join(", or "))
     }
 
+    /// The node that fails, as the subject of a clause: `w1 or w2`, `a manager`, `the node of db`.
     fn node(&self) -> String {
         let hosts: Vec<&str> = self.hosts(None).into_iter().collect();
         let is_single = self.services.iter().all(|(name, _)| self.hosts(Some(name)).len() <= 1);
@@ -152,6 +156,7 @@ impl<'a> Wording<'a> {
         list(&self.services.iter().map(with_host).collect::<Vec<_>>())
     }
 
+    /// The worst harm of the row as a clause: `db starts without its data`.
     fn effect(&self) -> String {
         let harm = self.row.harm();
         let is_named = self.services.len() == 1 && self.model.is_assumed && !self.hosts(None).is_empty();
@@ -170,12 +175,12 @@ impl<'a> Wording<'a> {
             },
             Harm::Errors(until) => format!("some requests to {names} fail {}", self.length(until)),
             Harm::DataLost if self.row.cause == Cause::InContainer => {
-                format!("{names} {} data", self.form("loses its", "lose their"))
+                format!("{names} {} data", self.inflect("loses its", "lose their"))
             }
             Harm::DataLost => {
                 let unless =
                     if self.row.cause == Cause::HostPath { ", unless the path is shared" } else { "" };
-                format!("{names} {} data{unless}", self.form("starts without its", "start without their"))
+                format!("{names} {} data{unless}", self.inflect("starts without its", "start without their"))
             }
             Harm::DataDamaged => {
                 format!("two tasks of {names} write to the same files, which damages the data")
@@ -188,8 +193,8 @@ impl<'a> Wording<'a> {
 
     fn outage_verb(&self) -> &'a str {
         match self.services.iter().any(|(_, case)| matches!(case.proof, Proof::Requests { .. })) {
-            true => self.form("is down", "are down"),
-            false => self.form("has no task", "have no task"),
+            true => self.inflect("is down", "are down"),
+            false => self.inflect("has no task", "have no task"),
         }
     }
 
@@ -199,7 +204,8 @@ impl<'a> Wording<'a> {
         let routed = |site: &&Site| site.entry == *name && site.url.is_some();
         let all: BTreeSet<String> = self.model.sites.iter().filter(routed).map(|site| site.name()).collect();
         let hit = case.sites.iter().map(|site| &self.model.sites[*site]).filter(routed);
-        let (hit, name) = (hit.map(|site| site.name()).collect::<BTreeSet<_>>(), self.names.of(name));
+        let hit = hit.map(|site| site.name()).collect::<BTreeSet<_>>();
+        let name = self.names.of(name);
         Some(match hit.len() {
             0 => return None,
             1 => format!("{} behind {name} is", hit.first()?),
@@ -208,17 +214,18 @@ impl<'a> Wording<'a> {
         })
     }
 
+    /// The length of the row's outage: `for about 18 s`, or `for up to 18 s` if its cases differ.
     fn length(&self, length: Length) -> String {
         let is_uniform = self.row.cases.iter().all(|case| case.harm == self.row.harm());
         let is_assumed = self.row.cases.iter().any(|case| case.is_assumed_to_last);
         self.how_long(length, if is_uniform { "about" } else { "up to" }, is_assumed)
     }
 
-    /// `is_assumed` says that no trial has shown an outage to last.
-    fn how_long(&self, length: Length, about: &str, is_assumed: bool) -> String {
+    /// `for about 18 s` or `until the node is back`. `is_assumed` says that no trial has shown the outage to last.
+    fn how_long(&self, length: Length, qualifier: &str, is_assumed: bool) -> String {
         let event = self.event();
         match length {
-            Length::Seconds(seconds) => format!("for {about} {}", span(SimDuration::from_secs(seconds))),
+            Length::Seconds(seconds) => format!("for {qualifier} {}", span(SimDuration::from_secs(seconds))),
             Length::UntilRepair if event.lacks_registry && self.row.cause != Cause::NoRoom => {
                 "until the registry is back".to_owned()
             }
@@ -231,18 +238,37 @@ impl<'a> Wording<'a> {
         }
     }
 
+    /// Why the harm happens, followed by remarks on its length and on what else it hits.
     pub(super) fn cause(&self) -> String {
-        let (it, its) = (self.form("it", "them"), self.form("Its", "Their"));
+        let mut text = self.cause_clause();
+        let ends_by_itself = self.row.harm().seconds().is_some();
+        if self.row.cause == Cause::NoImage && ends_by_itself {
+            text.push_str(", so tasks are rejected until one gets a node that has it");
+        }
+        text.push_str(&self.assumption());
+        text.push('.');
+        if ends_by_itself {
+            text.push_str(&self.remarks_on_length());
+        }
+        text + &self.remarks_on_consequences()
+    }
+
+    /// The cause of the row as a sentence without its full stop.
+    fn cause_clause(&self) -> String {
+        let pronoun = self.inflect("it", "them");
+        let possessive = self.inflect("Its", "Their");
         let place = |noun: &str| match self.services.as_slice() {
             [(_, case)] => format!("Its {noun} {} is", self.names.of(&case.place)),
             _ => format!("Their {noun}s are"),
         };
         let event = self.event();
         let together = if event.zone.is_some() { "in that zone" } else { "on one node" };
-        let mut text = match self.row.cause {
-            Cause::LocalVolume => format!("{} local, and nothing keeps {it} on that node", place("volume")),
+        match self.row.cause {
+            Cause::LocalVolume => {
+                format!("{} local, and nothing keeps {pronoun} on that node", place("volume"))
+            }
             Cause::HostPath => {
-                format!("{} on the host, and nothing keeps {it} on that node", place("folder"))
+                format!("{} on the host, and nothing keeps {pronoun} on that node", place("folder"))
             }
             Cause::InContainer => {
                 let is_problem = self.row.level(self.model) == Level::Problem;
@@ -256,9 +282,9 @@ impl<'a> Wording<'a> {
                 "With start-first, the new task opens the data while the old one runs".to_owned()
             }
             Cause::SharedByReplicas => "Several replicas open one copy of the data".to_owned(),
-            Cause::Tied => self.tie(),
+            Cause::Tied => self.why_tied(),
             Cause::NoRoom => {
-                format!("No other node has the memory, CPU, platform, port or replica slot for {it}")
+                format!("No other node has the memory, CPU, platform, port or replica slot for {pronoun}")
             }
             Cause::NoQuorum => format!(
                 "{} the loss: no task is replaced, and no deployment works",
@@ -272,27 +298,31 @@ impl<'a> Wording<'a> {
                 "The new node has to pull the image (assumed, as it has run no task of it)".to_owned()
             }
             Cause::HostPort => {
-                format!("{its} port is in host mode: the task moves, and users keep asking the old node")
+                format!(
+                    "{possessive} port is in host mode: the task moves, and users keep asking the old node"
+                )
             }
-            Cause::NotRestarted => format!("{its} restart_policy gives up, so the task is not replaced"),
+            Cause::NotRestarted => {
+                format!("{possessive} restart_policy gives up, so the task is not replaced")
+            }
             Cause::SingleReplica => {
-                format!("{} one replica, which has to start elsewhere", self.form("It has", "Each has"))
+                format!("{} one replica, which has to start elsewhere", self.inflect("It has", "Each has"))
             }
-            Cause::Together => format!("All {} replicas are {together}", self.form("its", "their")),
+            Cause::Together => format!("All {} replicas are {together}", self.inflect("its", "their")),
             Cause::StaleRoute => "Requests go to a lost task until Swarm or the proxy notices".to_owned(),
             Cause::NoRollback => "The update stops old tasks, and nothing rolls it back".to_owned(),
             Cause::SlowRollback => "The old task is gone before the update is rolled back".to_owned(),
             Cause::Unknown => "`swarm-sim why` explains it in the scenario".to_owned(),
-        };
-        let is_short = self.row.harm().seconds().is_some();
-        if self.row.cause == Cause::NoImage && is_short {
-            text.push_str(", so tasks are rejected until one gets a node that has it");
         }
-        text.push_str(&self.assumption());
-        text.push('.');
+    }
+
+    /// Sentences on what the length of an outage includes: an election, or the poll of a proxy. Each begins with a space.
+    fn remarks_on_length(&self) -> String {
+        let event = self.event();
+        let mut text = String::new();
         let is_leader = self.model.leader.iter().any(|leader| event.hosts.contains(leader));
         // Two managers or fewer have no quorum without the leader.
-        if is_short && event.kind == Kind::Loss && is_leader && self.model.managers > 2 {
+        if event.kind == Kind::Loss && is_leader && self.model.managers > 2 {
             text.push_str(if self.model.is_assumed {
                 " That time is for a node that is also the leader."
             } else {
@@ -303,13 +333,19 @@ impl<'a> Wording<'a> {
             case.sites.iter().any(|site| self.model.sites[*site].entry != *name)
         };
         if let Some(poll) =
-            self.model.poll.filter(|poll| is_short && !poll.is_zero() && self.services.iter().any(is_routed))
+            self.model.poll.filter(|poll| !poll.is_zero() && self.services.iter().any(is_routed))
         {
             text.push_str(&format!(
                 " The proxy polls every {}, so the time can vary by that much.",
                 span(poll)
             ));
         }
+        text
+    }
+
+    /// Sentences on the sites and callers that suffer too, and on an outage of the registry. Each begins with a space.
+    fn remarks_on_consequences(&self) -> String {
+        let mut text = String::new();
         if self.services.len() > 1 && self.row.cause == Cause::Tied {
             text.extend(self.sites_behind_proxy().map(|sites| format!(" So {sites} down, too.")));
         }
@@ -319,7 +355,9 @@ impl<'a> Wording<'a> {
             let whom = if is_all { String::new() } else { format!(" for {}", self.names.list(&names)) };
             text.push_str(&format!(" If the registry is down, the outage lasts{whom} until that is back (assumed: the new node lacks the image)."));
         }
-        if let ([(name, _)], false) = (self.services.as_slice(), self.row.family == Family::Data) {
+        if let [(name, _)] = self.services.as_slice()
+            && self.row.family != Family::Data
+        {
             let callers: Vec<&String> = self.model.services[*name].callers.iter().collect();
             let depend = plural(callers.len() as u64, "depends", "depend");
             text.extend(
@@ -329,13 +367,14 @@ impl<'a> Wording<'a> {
         text
     }
 
-    fn tie(&self) -> String {
-        let all: BTreeSet<&[String]> = self.members().map(Service::constraints).collect();
-        let it = self.form("it", "them");
-        match all.first().filter(|first| all.len() == 1 || first.is_empty()) {
+    /// Why no other node can take the services of the row.
+    fn why_tied(&self) -> String {
+        let constraint_sets: BTreeSet<&[String]> = self.members().map(Service::constraints).collect();
+        let pronoun = self.inflect("it", "them");
+        match constraint_sets.first().filter(|first| constraint_sets.len() == 1 || first.is_empty()) {
             Some([]) => "There is no other active node".to_owned(),
             Some(common) => format!("Only that node satisfies {}", list(common)),
-            None => format!("Constraints tie {it} there"),
+            None => format!("Constraints tie {pronoun} there"),
         }
     }
 
@@ -351,7 +390,7 @@ impl<'a> Wording<'a> {
         } else if self.model.is_assumed
             && !self.model.input.has_stated_nodes
             && moves
-            && self.members().any(|own| own.asks_for_role("manager"))
+            && self.members().any(|service| service.asks_for_role("manager"))
         {
             format!(" (assumed: {})", counted(self.model.managers as u64, "manager"))
         } else {
@@ -380,6 +419,7 @@ pub(super) fn zone(event: &Event) -> Option<String> {
     event.zone.as_ref().map(|(label, value)| format!("{label}={value}"))
 }
 
+/// `w1, w2 or w3`, or `any of` with a shortened list.
 fn any_of<S: AsRef<str>>(names: &[S]) -> String {
     if names.len() <= NAMES_MAX { list_with(names, "or") } else { format!("any of {}", list(names)) }
 }

@@ -19,7 +19,7 @@ const NONE_KNOWN: &str = "No safe fix is known.";
 
 impl Wording<'_> {
     /// The services of the row that meet a condition.
-    fn those(&self, meets: impl Fn(&Service) -> bool) -> Vec<&str> {
+    fn services_where(&self, meets: impl Fn(&Service) -> bool) -> Vec<&str> {
         let names = self.services.iter().map(|(name, _)| *name);
         names.filter(|name| meets(&self.model.services[*name])).collect()
     }
@@ -49,24 +49,25 @@ impl Wording<'_> {
 
     /// The remedy as an instruction, without a full stop.
     pub(in crate::audit) fn remedy(&self, fix: Option<&Fix>) -> String {
-        let it = self.form("it", "each");
+        let pronoun = self.inflect("it", "each");
         let remedy = self.row.remedy;
-        let pinned = self.those(|service| remedy.pins(service));
-        let whom = if pinned.len() == self.services.len() { it.to_owned() } else { self.names.list(&pinned) };
+        let pinned = self.services_where(|service| remedy.pins(service));
+        let whom =
+            if pinned.len() == self.services.len() { pronoun.to_owned() } else { self.names.list(&pinned) };
         let node = match pinned.as_slice() {
             [name] if !self.model.is_assumed => self.model.services[*name].hosts[0].as_str(),
             _ if self.row.cause == Cause::HostPort || remedy.leaves_data_behind() => "its node",
             _ => "the node that has its data",
         };
         let order = self.with_stop_first(
-            &self.those(|service| remedy != Remedy::StopFirst && remedy.adds_stop_first(service)),
+            &self.services_where(|service| remedy != Remedy::StopFirst && remedy.adds_stop_first(service)),
         );
         let pin = format!("pin {whom} to {node}{order}");
         let and_pin = if pinned.is_empty() { order.clone() } else { format!(", and {pin}") };
         let by_hand = |change: &str| {
             let and_pin = if pinned.is_empty() { order.clone() } else { format!(", {pin}") };
             format!(
-                "back up the data first, as the change starts {it} empty. Then {change}{and_pin}, and restore the data"
+                "back up the data first, as the change starts {pronoun} empty. Then {change}{and_pin}, and restore the data"
             )
         };
         let are_proxies = self.members().all(|service| is_proxy(&service.spec, &self.model.setup));
@@ -75,47 +76,49 @@ impl Wording<'_> {
             Remedy::Volume => by_hand(&format!("mount a named volume{}", self.data_paths())),
             Remedy::Hostname => by_hand("set a hostname"),
             Remedy::StopFirst => format!("order: stop-first{and_pin}"),
-            Remedy::SecondReplica => format!("replicas: 2, if {it} can run twice"),
+            Remedy::SecondReplica => format!("replicas: 2, if {pronoun} can run twice"),
             Remedy::Loosen => {
-                let is_single = !self.those(|service| service.hosts.len() == 1).is_empty();
+                let is_single = !self.services_where(|service| service.hosts.len() == 1).is_empty();
                 let more = if is_single { " and run at least 2 replicas" } else { "" };
-                format!("if nothing needs {it} there, drop that constraint{more}")
+                format!("if nothing needs {pronoun} there, drop that constraint{more}")
             }
             Remedy::Spread => match &self.event().zone {
-                Some((label, _)) => format!("spread {it} over node.labels.{label}, and update with --force"),
+                Some((label, _)) => {
+                    format!("spread {pronoun} over node.labels.{label}, and update with --force")
+                }
                 None => "spread the replicas with an update with --force".to_owned(),
             },
-            Remedy::Promote => {
-                let changes = fix.iter().flat_map(|fix| &fix.changes);
-                let pinned: Vec<&str> = changes.map(|change| change.service.as_str()).collect();
-                let mut overlapping = pinned.clone();
-                overlapping.retain(|name| self.model.services[*name].overlaps_on_data());
-                let (names, order) = (self.names.list(&pinned), self.with_stop_first(&overlapping));
-                let first =
-                    (!pinned.is_empty()).then(|| format!("pin {names}, which could then move{order}, and "));
-                let count = fix.map(|fix| counted(fix.promoted.len() as u64, "worker"));
-                format!(
-                    "{}promote {}",
-                    first.unwrap_or_default(),
-                    count.unwrap_or_else(|| "workers".to_owned())
-                )
-            }
+            Remedy::Promote => self.promotion(fix),
             Remedy::Restart => format!(
-                "restart_policy with condition: any and no max_attempts, which restarts {it}{and_pin}"
+                "restart_policy with condition: any and no max_attempts, which restarts {pronoun}{and_pin}"
             ),
             Remedy::Rollback if are_proxies => "failure_action: rollback".to_owned(),
             Remedy::RollbackStartFirst if are_proxies => {
-                format!("failure_action: rollback and order: start-first, if {it} can run twice")
+                format!("failure_action: rollback and order: start-first, if {pronoun} can run twice")
             }
             Remedy::Rollback => "failure_action: rollback, unless releases migrate a database".to_owned(),
             Remedy::RollbackStartFirst => {
                 format!(
-                    "failure_action: rollback and order: start-first, if {it} can run twice and no release migrates a database"
+                    "failure_action: rollback and order: start-first, if {pronoun} can run twice and no release migrates a database"
                 )
             }
-            Remedy::StartFirst => format!("order: start-first, if {it} can run twice"),
+            Remedy::StartFirst => format!("order: start-first, if {pronoun} can run twice"),
             Remedy::Withheld(_) => String::new(),
         }
+    }
+
+    /// `promote 2 workers`, after the pins that the fix needs first.
+    fn promotion(&self, fix: Option<&Fix>) -> String {
+        let Some(fix) = fix else { return "promote workers".to_owned() };
+        let workers = counted(fix.promoted.len() as u64, "worker");
+        let pinned: Vec<&str> = fix.changes.iter().map(|change| change.service.as_str()).collect();
+        if pinned.is_empty() {
+            return format!("promote {workers}");
+        }
+        let mut overlapping = pinned.clone();
+        overlapping.retain(|name| self.model.services[*name].overlaps_on_data());
+        let order = self.with_stop_first(&overlapping);
+        format!("pin {}, which could then move{order}, and promote {workers}", self.names.list(&pinned))
     }
 
     /// What remains with a fix, without a full stop.
@@ -139,7 +142,7 @@ impl Wording<'_> {
             Some(Harm::Errors(length)) => Some(format!("some requests fail {}", time(length))),
             _ if gain.is_some() => None,
             _ if self.services.iter().any(|(_, case)| self.events[case.event].kind == Kind::ColdStart) => {
-                Some(format!("{} back after the restart", self.form("it comes", "they come")))
+                Some(format!("{} back after the restart", self.inflect("it comes", "they come")))
             }
             _ => Some(if had_requests { "no request fails" } else { "a task runs all the time" }.to_owned()),
         };
@@ -150,6 +153,7 @@ impl Wording<'_> {
             + &conflict.unwrap_or_default()
     }
 
+    /// The updates and tasks that lack room, as a clause.
     fn shortage(&self, shortage: &Shortage) -> String {
         let updates = self.names.any(&shortage.updates);
         let updates =
@@ -161,12 +165,14 @@ impl Wording<'_> {
         updates.into_iter().chain(tasks).collect::<Vec<_>>().join(", and ")
     }
 
+    /// Why the row has no fix: none is safe, or the one that was tried did not help.
     pub(in crate::audit) fn why_no_fix(&self) -> String {
-        let (it, has) = (self.form("it", "they"), self.form("it has", "they have"));
+        let pronoun = self.inflect("it", "they");
+        let has = self.inflect("it has", "they have");
         let no_rollback = || {
-            let data = match self.those(|service| !service.has_data).is_empty() {
+            let data = match self.services_where(|service| !service.has_data).is_empty() {
                 true => format!("{has} data"),
-                false => format!("{it} may use a database"),
+                false => format!("{pronoun} may use a database"),
             };
             format!(
                 "{data} that a new version may migrate, so a rollback is not advised. Try releases on a copy."
@@ -184,19 +190,19 @@ impl Wording<'_> {
             }
             Remedy::Withheld(Reason::HasData) => format!("No fix tried: {has} data, so a second task needs replication in the program itself."),
             Remedy::Withheld(Reason::MayMigrateData) => format!("No fix tried: {}", no_rollback()),
-            Remedy::Withheld(Reason::IsMigration) => format!("No fix tried: {it} may run a migration, which a restart would repeat."),
+            Remedy::Withheld(Reason::IsMigration) => format!("No fix tried: {pronoun} may run a migration, which a restart would repeat."),
             Remedy::Withheld(Reason::DataPerReplica) => {
                 "No fix tried: Swarm cannot pin single replicas. Give each a pinned service and a volume of its own.".to_owned()
             }
             Remedy::Withheld(Reason::MayRunOnce) => "No fix tried: two replicas may be unsafe.".to_owned(),
             Remedy::Withheld(Reason::NeedsItsNode) => format!("No fix tried: {has} mounts that other nodes may lack."),
             Remedy::Withheld(Reason::LosesDataOnRestart) => {
-                format!("No fix tried: any update may restart {} empty. Save the data first.", self.form("it", "them"))
+                format!("No fix tried: any update may restart {} empty. Save the data first.", self.inflect("it", "them"))
             }
             Remedy::Withheld(Reason::UnclearData) => {
                 let histories: Vec<&str> = self.members().filter_map(|service| service.unclear_data.as_deref()).collect();
-                let order = self.with_stop_first(&self.those(Service::overlaps_on_data));
-                format!("No command, because {}. {CHECK_COPIES}, and pin {} to that node{order}.", list(&histories), self.form("it", "each"))
+                let order = self.with_stop_first(&self.services_where(Service::overlaps_on_data));
+                format!("No command, because {}. {CHECK_COPIES}, and pin {} to that node{order}.", list(&histories), self.inflect("it", "each"))
             }
             Remedy::Withheld(Reason::NoneKnown) => NONE_KNOWN.to_owned(),
             Remedy::Promote if self.row.is_tried && self.row.cause == Cause::Tied => failure(),
