@@ -12,7 +12,7 @@ use crate::findings::Level;
 use crate::words::{Names, plain};
 
 /// The lines of one screen.
-const SCREEN: usize = 30;
+const SCREEN_LINES: usize = 30;
 /// The most commands or cases of one row in a comment.
 const LINES_MAX: usize = 50;
 
@@ -35,11 +35,17 @@ pub(super) enum Medium<'a> {
     },
 }
 
+/// The audit with as many rows and details as its medium asks for.
 pub(super) fn document(audit: &Audit, medium: Medium<'_>) -> Document {
-    let fitting = if let Medium::Screen { shown, .. } = medium { Some(shown) } else { None };
-    let all = if matches!(medium, Medium::Comment { .. }) { rows(audit) } else { audit.risks.len() };
-    let (shown, mut footnote) = (fitting.unwrap_or(all), basis(audit));
-    footnote.extend(audit.assumptions.iter().filter(|_| fitting.is_none()).cloned());
+    let shown = match medium {
+        Medium::Screen { shown, .. } => shown,
+        Medium::Comment { .. } => actionable_count(audit),
+        Medium::Terminal | Medium::Page { .. } => audit.risks.len(),
+    };
+    let mut footnote = basis(audit);
+    if !matches!(medium, Medium::Screen { .. }) {
+        footnote.extend(audit.assumptions.iter().cloned());
+    }
     let mut blocks = vec![match medium {
         Medium::Screen { .. } | Medium::Terminal => Block::Paragraph(Tone::Heading, headline(audit)),
         Medium::Comment { .. } => Block::Heading(format!("Audit of {}", headline(audit))),
@@ -66,11 +72,11 @@ pub(super) fn document(audit: &Audit, medium: Medium<'_>) -> Document {
 }
 
 /// The number of risks that the owner can act on. They come first.
-fn rows(audit: &Audit) -> usize {
+fn actionable_count(audit: &Audit) -> usize {
     audit.risks.iter().filter(|risk| !risk.is_inherent).count()
 }
 
-/// The other risks, in one sentence.
+/// One sentence about the risks that no setting avoids. None if there are none.
 fn inherent(audit: &Audit) -> Option<String> {
     let cases = audit.risks.iter().filter(|risk| risk.is_inherent).flat_map(|risk| &risk.cases);
     let (of_releases, of_node): (Vec<_>, Vec<_>) =
@@ -86,16 +92,17 @@ fn inherent(audit: &Audit) -> Option<String> {
 
 /// As much as fits on a screen. Every problem is shown, and the first three rows are explained, even if that takes more.
 pub(super) fn screen(audit: &Audit) -> Document {
-    let all = rows(audit);
+    let all = actionable_count(audit);
     let problems =
         audit.risks.iter().rposition(|risk| risk.level == Level::Problem).map_or(0, |last| last + 1);
     let version = |explained, shown| document(audit, Medium::Screen { explained, shown });
     // The hint at the end takes a line.
     let fits = |explained, shown| {
-        terminal::text(&version(explained, shown).blocks).to_string().lines().count() < SCREEN
+        terminal::text(&version(explained, shown).blocks).to_string().lines().count() < SCREEN_LINES
     };
     let mut explained = all.min(3);
     let mut shown = problems.max(explained);
+    // Free lines go to explaining the problems first, then to showing more rows, and then to explaining those.
     explained += (explained + 1..=problems).take_while(|more| fits(*more, shown)).count();
     shown += (shown + 1..=all).take_while(|more| fits(explained, *more)).count();
     explained += (explained + 1..=shown).take_while(|more| fits(*more, shown)).count();
@@ -132,7 +139,7 @@ fn entry(risk: &Risk, index: usize, medium: Medium<'_>) -> Entry {
     Entry { level: risk.level, label, text, place: None, reasons: Vec::new(), body, alert: None }
 }
 
-/// Its commands, its cases and its scenario.
+/// The commands, the cases and the scenario of a risk. Commands and cases are each cut at `lines_max`.
 fn details(risk: &Risk, lines_max: usize) -> impl Iterator<Item = Block> {
     let more = |count: usize| (count > lines_max).then(|| format!("and {} more", count - lines_max));
     let commands = risk.fix.as_ref().map(|fix| &fix.commands).filter(|all| !all.is_empty()).map(|all| {
@@ -169,7 +176,7 @@ fn headline(audit: &Audit) -> String {
     let nothing = if audit.risks.is_empty() { "no harm found" } else { "only inherent risks" };
     let found = if counts.is_empty() { nothing.to_owned() } else { counts.join(", ") };
     let stack = audit.stack.as_ref().map(|stack| format!(" of {}", plain(stack))).unwrap_or_default();
-    // Those that are broken already are not judged.
+    // Services that are broken already are not judged, but count here.
     let reported = audit.risks.iter().flat_map(|risk| &risk.services);
     let services: BTreeSet<&String> = audit.services.iter().chain(reported).collect();
     format!("{}{stack} on {nodes}: {found}.", counted(services.len() as u64, "service"))

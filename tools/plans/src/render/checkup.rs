@@ -9,14 +9,14 @@ use crate::findings::Level;
 use crate::words::list;
 
 /// The lines of one screen.
-const SCREEN: usize = 45;
+const SCREEN_LINES: usize = 45;
 
 impl Checkup {
     /// Without `has_details`, rows that do not fit on one screen have only their sentence. The first two are always whole.
     #[must_use]
     pub fn to_text(&self, has_details: bool) -> Text {
         let text = |explained| terminal::text(&self.document(explained).blocks);
-        let fits = |explained: &usize| text(*explained).to_string().lines().count() <= SCREEN;
+        let fits = |explained: &usize| text(*explained).to_string().lines().count() <= SCREEN_LINES;
         text(if has_details { usize::MAX } else { 2 + (3..=self.diagnoses.len()).take_while(fits).count() })
     }
 
@@ -29,7 +29,7 @@ impl Checkup {
     /// One JSON object. `docs/reference/formats.md` lists its keys.
     #[must_use]
     pub fn to_json(&self) -> Value {
-        let worst = self.diagnoses.iter().map(|own| own.level).max();
+        let worst = self.diagnoses.iter().map(|diagnosis| diagnosis.level).max();
         json!({
             "schema": "swarm-sim/doctor/1",
             "verdict": worst.map_or("fine", Level::name),
@@ -40,11 +40,12 @@ impl Checkup {
         })
     }
 
+    /// The document in which the first `explained` diagnoses have their evidence, causes and repairs.
     fn document(&self, explained: usize) -> Document {
         let mut blocks = vec![Block::Heading(self.headline())];
-        for (index, own) in self.diagnoses.iter().enumerate() {
+        for (index, diagnosis) in self.diagnoses.iter().enumerate() {
             blocks.extend((index <= explained).then_some(Block::Gap));
-            blocks.push(own.block(index < explained));
+            blocks.push(diagnosis.block(index < explained));
         }
         let mut notes = self.caveats.clone();
         notes.extend(
@@ -52,19 +53,17 @@ impl Checkup {
         );
         notes.extend((explained < self.diagnoses.len()).then(|| "--details explains all rows.".to_owned()));
         if !notes.is_empty() {
-            blocks.extend(
-                (!self.diagnoses.is_empty())
-                    .then_some(Block::Gap)
-                    .into_iter()
-                    .chain([Block::Footnote(notes)]),
-            );
+            if !self.diagnoses.is_empty() {
+                blocks.push(Block::Gap);
+            }
+            blocks.push(Block::Footnote(notes));
         }
         Document { name: "doctor".to_owned(), blocks }
     }
 
     fn headline(&self) -> String {
         let count = |level: Level| {
-            Some(self.diagnoses.iter().filter(|own| own.level == level).count() as u64)
+            Some(self.diagnoses.iter().filter(|diagnosis| diagnosis.level == level).count() as u64)
                 .filter(|count| *count > 0)
                 .map(|count| counted(count, level.name()))
         };
@@ -80,16 +79,23 @@ impl Checkup {
 }
 
 impl Diagnosis {
-    /// The whole row.
+    /// The diagnosis as text, with its evidence, causes and repairs.
     #[must_use]
     pub fn to_text(&self) -> Text {
         terminal::text(&[self.block(true)])
     }
 
-    /// The same for programs.
+    /// The diagnosis as one JSON object.
     #[must_use]
     pub fn to_json(&self) -> Value {
-        let repair = |own: &Repair| json!({ "text": own.text, "commands": own.commands, "assumption": own.assumption, "tried": own.tried });
+        let repair_json = |repair: &Repair| {
+            json!({
+                "text": repair.text,
+                "commands": repair.commands,
+                "assumption": repair.assumption,
+                "tried": repair.tried,
+            })
+        };
         json!({
             "code": self.code,
             "level": self.level.name(),
@@ -97,8 +103,8 @@ impl Diagnosis {
             "services": self.services,
             "nodes": self.nodes,
             "evidence": self.evidence,
-            "causes": self.causes.iter().map(|own| json!({ "text": own.text, "check": own.check })).collect::<Value>(),
-            "repairs": self.repairs.iter().map(repair).collect::<Value>(),
+            "causes": self.causes.iter().map(|cause| json!({ "text": cause.text, "check": cause.check })).collect::<Value>(),
+            "repairs": self.repairs.iter().map(repair_json).collect::<Value>(),
             "notes": self.notes,
         })
     }
@@ -126,7 +132,8 @@ impl Diagnosis {
             body.extend((!commands.is_empty()).then(|| Block::Code(Language::Shell, commands.join("\n"))));
         }
         body.retain(|_| is_explained);
-        let (level, text) = (self.level, self.text.clone());
+        let level = self.level;
+        let text = self.text.clone();
         Block::Entries(vec![Entry {
             level,
             label: level.name().to_uppercase(),

@@ -104,7 +104,7 @@ pub(super) struct Entry {
 /// What code scanning needs to follow an entry from commit to commit.
 pub(super) struct Alert {
     pub(super) rule: &'static str,
-    /// It has neither lines nor figures, so it stays when these change.
+    /// The key by which an alert is recognized. It has neither lines nor figures, so it stays when these change.
     pub(super) identity: String,
     pub(super) is_new: bool,
     pub(super) is_accepted: bool,

@@ -26,11 +26,15 @@ pub(super) enum Detail {
     Screen,
     /// The kinds of findings, with up to this many of their services.
     Kinds(usize),
+    /// One sentence for each new finding.
     Sentences,
+    /// Also their reasons and advice.
     Reasons,
+    /// Also the table of the services that change.
     Table,
     /// Pre-existing findings in full, and what happens if something else goes wrong.
     Standing,
+    /// Also the story of a run.
     Story,
     /// A terminal with `--details`.
     Everything,
@@ -91,6 +95,7 @@ pub(super) fn document(reports: &[&PlanReport], detail: Detail) -> Document {
     document_with(&Section::of_each(reports), detail, None)
 }
 
+/// The document for one or more stacks. `notice` says what a shortened comment leaves out.
 fn document_with(sections: &[Section<'_>], detail: Detail, notice: Option<Block>) -> Document {
     let reports: Vec<&PlanReport> = sections.iter().map(|section| section.report).collect();
     let (name, heading) = match sections {
@@ -116,7 +121,7 @@ fn document_with(sections: &[Section<'_>], detail: Detail, notice: Option<Block>
     Document { name, blocks }
 }
 
-/// Stacks about which there is nothing to say share one line. A comment begins with the worst stack.
+/// A heading and a body for each stack. Stacks without news share one line. A comment begins with the worst stack.
 fn several_stacks(sections: &[Section<'_>], detail: Detail) -> Vec<Block> {
     let mut shown = Vec::new();
     let mut quiet = Vec::new();
@@ -144,15 +149,16 @@ fn body(section: &Section<'_>, detail: Detail) -> Vec<Block> {
     let report = section.report;
     let has_table = detail == Detail::Screen || detail >= Detail::Table;
     let mut blocks: Vec<Block> =
-        report.broken.iter().map(|own| Block::Paragraph(reports::Tone::Fault, own.text())).collect();
+        report.broken.iter().map(|problem| Block::Paragraph(reports::Tone::Fault, problem.text())).collect();
     if has_table {
         blocks.extend(services::table(report, detail));
     }
     blocks.extend(findings::blocks(report, section.news.iter(), detail));
     let lines = report.closing_lines();
-    blocks.extend(
-        (!lines.is_empty()).then_some(Block::Gap).into_iter().chain(lines.into_iter().map(Block::plain)),
-    );
+    if !lines.is_empty() {
+        blocks.push(Block::Gap);
+        blocks.extend(lines.into_iter().map(Block::plain));
+    }
     let details =
         if detail >= Detail::Standing { details::of(report, detail >= Detail::Story) } else { Vec::new() };
     if detail.is_comment() && !details.is_empty() {

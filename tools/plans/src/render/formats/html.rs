@@ -12,7 +12,7 @@ pub(in crate::render) fn page(document: &Document) -> String {
     page.replacen("<!-- content -->", &write(&document.blocks, 0), 1)
 }
 
-/// Of the folds in one row of a ranking, only one is open at a time.
+/// Blocks as HTML. `row` is the number of their entry in a ranking, of whose folds only one is open at a time.
 fn write(blocks: &[Block], row: usize) -> String {
     let fold = |title: &str, content: &str| {
         format!("<details name=\"row-{row}\"><summary>{}</summary>{content}</details>\n", escape(title))
@@ -39,13 +39,14 @@ fn write(blocks: &[Block], row: usize) -> String {
         }
         Block::Fold(title, blocks) => fold(title, &write(blocks, row)),
         Block::File { title, name, text } => {
-            let (name, text) = (escape(name), escape(text));
+            let name = escape(name);
+            let text = escape(text);
             fold(title, &format!("<p><a download=\"{name}\">Save {name}</a></p><pre>{text}</pre>"))
         }
         Block::Frame { title, page } => {
             // The page of a run keeps its time in its own address.
-            let (title, page) =
-                (escape(title), escape(&page.replacen("<head>", "<head><base href=\"about:srcdoc\">", 1)));
+            let title = escape(title);
+            let page = escape(&page.replacen("<head>", "<head><base href=\"about:srcdoc\">", 1));
             format!(
                 "<template><iframe title=\"{title}\" sandbox=\"allow-scripts\" srcdoc=\"{page}\"></iframe></template>"
             )
@@ -56,7 +57,8 @@ fn write(blocks: &[Block], row: usize) -> String {
 
 fn numbered((number, entry): (usize, &Entry)) -> String {
     let count = entry.body.iter().take_while(|block| matches!(block, Block::Paragraph(..))).count();
-    let (paragraphs, folds) = (write(&entry.body[..count], number), write(&entry.body[count..], number));
+    let paragraphs = write(&entry.body[..count], number);
+    let folds = write(&entry.body[count..], number);
     format!(
         "<li class=\"{}\"><span class=\"number\">{number}</span><span class=\"level\">{}</span><div>\n<h2>{}</h2>\n\
          {paragraphs}<div class=\"more\">\n{folds}</div></div></li>\n",

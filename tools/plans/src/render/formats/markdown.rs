@@ -24,13 +24,13 @@ fn write(blocks: &[Block]) -> String {
         Block::Heading(text) => format!("{} {}\n", if index == 0 { "###" } else { "####" }, escape(text)),
         Block::Paragraph(_, text) => format!("{}\n\n", escape(text)),
         Block::Gap | Block::File { .. } | Block::Frame { .. } => String::new(),
-        Block::Footnote(sentences) => format!("<sub>{}</sub>\n", escaped(sentences, " ")),
+        Block::Footnote(sentences) => format!("<sub>{}</sub>\n", escape_and_join(sentences, " ")),
         Block::List(items) => list(items.iter().map(|item| line(item))),
         Block::Table { header: [], rows, more } => {
-            list(rows.iter().map(|row| escaped(row, ": ")).chain(more.clone()))
+            list(rows.iter().map(|row| escape_and_join(row, ": ")).chain(more.clone()))
         }
         Block::Table { header, rows, more } => {
-            table(header, rows.iter().map(|row| escaped(row, " | ")).chain(more.clone()))
+            table(header, rows.iter().map(|row| escape_and_join(row, " | ")).chain(more.clone()))
         }
         Block::Changes { header, rows, more } => table(header, rows.iter().map(change).chain(more.clone())),
         Block::Code(Language::Text, text) => fenced("text", text),
@@ -47,7 +47,7 @@ fn write(blocks: &[Block]) -> String {
     blocks.iter().enumerate().map(write_block).collect()
 }
 
-fn escaped(texts: &[String], separator: &str) -> String {
+fn escape_and_join(texts: &[String], separator: &str) -> String {
     texts.iter().map(|text| escape(text)).collect::<Vec<_>>().join(separator)
 }
 
@@ -88,12 +88,13 @@ fn change(row: &Change) -> String {
 fn labelled(entry: &Entry) -> String {
     let place = entry.place.as_ref().map(|place| format!(" ({})", code(place))).unwrap_or_default();
     let sentences = [std::slice::from_ref(&entry.text), &entry.reasons].concat();
-    format!("**{}**{place}: {}", entry.label, escaped(&sentences, " "))
+    format!("**{}**{place}: {}", entry.label, escape_and_join(&sentences, " "))
 }
 
 /// A table with the paragraphs of the entries. Their folds follow it.
 fn ranking(header: &[&str], entries: &[Entry]) -> String {
-    let (mut rows, mut folds) = (Vec::new(), String::new());
+    let mut rows = Vec::new();
+    let mut folds = String::new();
     for (number, entry) in (1..).zip(entries) {
         let mut cells = vec![entry.text.clone()];
         for block in &entry.body {
@@ -103,7 +104,7 @@ fn ranking(header: &[&str], entries: &[Entry]) -> String {
                 folds.push_str(&fold(&format!("{number}: {title}"), blocks));
             }
         }
-        rows.push(format!("{number} | **{}** | {}", entry.label, escaped(&cells, " | ")));
+        rows.push(format!("{number} | **{}** | {}", entry.label, escape_and_join(&cells, " | ")));
     }
     table(header, rows.into_iter()) + &folds
 }
@@ -117,10 +118,12 @@ fn fenced(language: &str, text: &str) -> String {
 /// A value as code, also inside a table. Its delimiter is longer than any in the value.
 fn code(value: &str) -> String {
     let value = shortened(value).replace('|', "\\|");
-    let (ticks, gap) = ("`".repeat(longest_run(&value, '`') + 1), if value.contains('`') { " " } else { "" });
+    let ticks = "`".repeat(longest_run(&value, '`') + 1);
+    let gap = if value.contains('`') { " " } else { "" };
     format!("{ticks}{gap}{value}{gap}{ticks}")
 }
 
+/// A sentence as Markdown that shows exactly its text, with paths and other values as code.
 fn escape(text: &str) -> String {
     sentence(text, escape_all, code)
 }
@@ -173,6 +176,7 @@ fn escape_all(text: &str) -> String {
     escaped
 }
 
+/// The length of the longest run of one ASCII character in a text.
 fn longest_run(text: &str, wanted: char) -> usize {
     text.split(|c| c != wanted).map(str::len).max().unwrap_or(0)
 }

@@ -40,7 +40,9 @@ fn write(blocks: &[Block], indent: usize, text: &mut Text) {
                 more.iter().for_each(|more| table.line(more.clone()));
                 text.append(table.to_text());
             }
-            Block::Code(language, lines) => lines.lines().for_each(|own| code(indent, *language, own, text)),
+            Block::Code(language, lines) => {
+                lines.lines().for_each(|code_line| code(indent, *language, code_line, text))
+            }
             Block::Entries(entries) => entries.iter().for_each(|entry| labelled(entry, text)),
             Block::Ranking { entries, .. } => {
                 (1..).zip(entries).for_each(|(number, entry)| numbered(number, entry, text))
@@ -61,7 +63,7 @@ fn line(indent: usize, tone: Tone, line: &str, text: &mut Text) {
 }
 
 fn paragraph(indent: usize, tone: Tone, sentences: &str, text: &mut Text) {
-    wrap(sentences, WIDTH - indent).iter().for_each(|own| line(indent, tone, own, text));
+    wrap(sentences, WIDTH - indent).iter().for_each(|wrapped_line| line(indent, tone, wrapped_line, text));
 }
 
 fn code(indent: usize, language: Language, code: &str, text: &mut Text) {
@@ -78,7 +80,7 @@ fn code(indent: usize, language: Language, code: &str, text: &mut Text) {
     }
 }
 
-/// The lines of a row are its last column if they all fit there, and otherwise follow it.
+/// The table of changes. The lines of a row are its last column if they all fit there, and otherwise follow it.
 fn changes(rows: &[Change]) -> Table {
     let widest =
         |cell: fn(&Change) -> &str| rows.iter().map(|row| cell(row).chars().count()).max().unwrap_or(0);
@@ -122,8 +124,8 @@ fn hanging(entry: &Entry, margin: &str, lines: &[String], indent: usize, text: &
         Level::Note => Tone::Faint,
     };
     text.push(tone, margin);
-    for (index, own) in lines.iter().enumerate() {
-        line(if index == 0 { 0 } else { indent }, Tone::Plain, own, text);
+    for (index, wrapped_line) in lines.iter().enumerate() {
+        line(if index == 0 { 0 } else { indent }, Tone::Plain, wrapped_line, text);
     }
     paragraph(indent, Tone::Plain, &entry.reasons.join(" "), text);
     write(&entry.body, indent, text);

@@ -22,7 +22,7 @@ pub(super) fn sentences(reports: &[&PlanReport], with_details: bool) -> Vec<Stri
     if with_details {
         let has_known_images = tried.iter().any(|report| !report.known_images.is_empty());
         let programs = if has_known_images { "unknown programs" } else { "programs" };
-        sentences.extend(inputs(&tried));
+        sentences.extend(based_on(&tried));
         sentences.extend(
             assumes_pull.then(|| format!("Assumed: a pull takes 5 s, and {programs} listen at once.")),
         );
@@ -30,20 +30,25 @@ pub(super) fn sentences(reports: &[&PlanReport], with_details: bool) -> Vec<Stri
         return distinct(sentences);
     }
     let says_something = |report: &&PlanReport| {
-        report.plan.changes() || report.is_refused() || report.news().any(|own| own.level != Level::Note)
+        report.plan.changes()
+            || report.is_refused()
+            || report.news().any(|finding| finding.level != Level::Note)
     };
     let has_answer = reports.iter().any(says_something);
     // That nothing changes holds only for the time of a dump.
     let has_dump = tried.iter().any(|report| report.plan.basis.cluster.is_some());
-    sentences.extend(inputs(&tried).filter(|_| has_answer || has_dump));
+    sentences.extend(based_on(&tried).filter(|_| has_answer || has_dump));
     let has_before = reports.iter().any(|report| !report.plan.is_new);
-    sentences.extend(assumptions.iter().filter_map(|own| unknown(own, has_before)));
+    sentences
+        .extend(assumptions.iter().filter_map(|assumption| sentence_about_unknown(assumption, has_before)));
     let printed = reports
         .iter()
         .flat_map(|report| report.news().chain(report.standing().filter(|finding| finding.is_passing)));
     let printed: Vec<&ReportedFinding> = printed.collect();
     let pull = assumes_pull.then(|| "pulls take 5 s".to_owned());
-    let phrases = pull.into_iter().chain(assumptions.iter().filter_map(|own| phrase(own, reports, &printed)));
+    let phrases = pull
+        .into_iter()
+        .chain(assumptions.iter().filter_map(|assumption| phrase(assumption, reports, &printed)));
     let phrases = distinct(phrases);
     if has_answer && !phrases.is_empty() {
         sentences.push(format!("Assumed: {} (--details).", phrases.join("; ")));
@@ -52,7 +57,7 @@ pub(super) fn sentences(reports: &[&PlanReport], with_details: bool) -> Vec<Stri
 }
 
 /// The sentence of an assumption about what the inputs leave open. None for other assumptions.
-fn unknown(assumption: &Assumption, has_before: bool) -> Option<String> {
+fn sentence_about_unknown(assumption: &Assumption, has_before: bool) -> Option<String> {
     let names = &assumption.subjects;
     let width = |count: &usize| names[..*count].iter().map(|name| name.len() + 2).sum::<usize>();
     let shown = (2..=names.len()).take_while(|count| width(count) <= NAMES_WIDTH).last().unwrap_or(1);
@@ -71,17 +76,22 @@ fn phrase(assumption: &Assumption, reports: &[&PlanReport], printed: &[&Reported
     let subjects = &assumption.subjects;
     let about = |topic: Topic| printed.iter().filter(move |finding| finding.topic() == Some(topic));
     let lacks_node = printed.iter().any(|finding| !finding.nodes.is_empty());
-    let those =
-        |is_meant: &dyn Fn(&String) -> bool| Names(None).any(subjects.iter().filter(|own| is_meant(own)));
+    let subjects_where = |is_meant: &dyn Fn(&String) -> bool| {
+        Names(None).any(subjects.iter().filter(|subject| is_meant(subject)))
+    };
     match assumption.code {
         "start" => {
             let services = || reports.iter().flat_map(|report| &report.plan.services);
-            let images = those(&|image| services().any(|own| own.image == *image && !own.stays()))?;
+            let images = subjects_where(&|image| {
+                services().any(|service| service.image == *image && !service.stays())
+            })?;
             Some(format!("the usual behaviour of {images}"))
         }
         "slow-pulls" => Some(format!("pulls as slow as the starts in the dump ({})", list(subjects))),
         "calls" => {
-            let called = those(&|name| about(Topic::Requests).any(|own| own.service.as_ref() == Some(name)))?;
+            let called = subjects_where(&|name| {
+                about(Topic::Requests).any(|finding| finding.service.as_ref() == Some(name))
+            })?;
             Some(format!("calls to {called}"))
         }
         "proxy" => (about(Topic::Requests).chain(about(Topic::Reachability)).next())
@@ -95,8 +105,8 @@ fn phrase(assumption: &Assumption, reports: &[&PlanReport], printed: &[&Reported
     }
 }
 
-/// None if nothing was simulated.
-fn inputs(reports: &[&PlanReport]) -> Option<String> {
+/// `Based on 3 managers and 5 workers, 20 runs.` None if nothing was simulated.
+fn based_on(reports: &[&PlanReport]) -> Option<String> {
     let bases = || reports.iter().map(|report| &report.plan.basis);
     let first = bases().next()?;
     let dump =
@@ -105,7 +115,8 @@ fn inputs(reports: &[&PlanReport]) -> Option<String> {
         (Some(name), Some(age)) => format!("{} ({} old)", plain(name), format_age(age)),
         (Some(name), None) => plain(name),
         (None, _) => {
-            let (managers, workers) = (first.nodes.0 as u64, first.nodes.1 as u64);
+            let managers = first.nodes.0 as u64;
+            let workers = first.nodes.1 as u64;
             let nodes = [counted(managers, "manager"), counted(workers, "worker")];
             nodes.join(" and ")
                 + if reports[0].knows_nodes { "" } else { " (assumed; --cluster reads yours)" }

@@ -8,7 +8,8 @@ use crate::words::span;
 
 /// The details, each part after an empty line.
 pub(super) fn of(report: &PlanReport, with_story: bool) -> Vec<Block> {
-    let (plan, mut blocks) = (&report.plan, Vec::new());
+    let plan = &report.plan;
+    let mut blocks = Vec::new();
     if report.standing().next().is_some() {
         let heading = "Pre-existing findings:";
         blocks.extend([Block::Gap, Block::Heading(heading.to_owned())]);
@@ -19,21 +20,21 @@ pub(super) fn of(report: &PlanReport, with_story: bool) -> Vec<Block> {
         let line = format!("Accepted ({}): {}", finding.code, findings::sentence(report, finding));
         blocks.extend([Block::Gap, Block::plain(line)]);
     }
-    let mut table = |header: &'static [&'static str], rows: Vec<Vec<String>>| {
+    let mut add_table = |header: &'static [&'static str], rows: Vec<Vec<String>>| {
         if !rows.is_empty() {
             blocks.extend([Block::Gap, Block::Table { header, rows, more: None }]);
         }
     };
-    table(
+    add_table(
         &["what if", "running tasks", "failed requests", "the update"],
-        plan.what_if.iter().zip(&report.what_if_endings).map(what_if).collect(),
+        plan.what_if.iter().zip(&report.what_if_endings).map(what_if_row).collect(),
     );
     let reserved = plan.memory.iter().filter(|node| with_story && node.before + node.after > 0);
     let reserved = reserved.take(SERVICES_MAX).map(|node| {
         let before = format!("{} of {}", gibibytes(node.before), gibibytes(node.total));
         vec![node.node.clone(), before, gibibytes(node.after)]
     });
-    table(&["node", "memory reserved", "after the deployment"], reserved.collect());
+    add_table(&["node", "memory reserved", "after the deployment"], reserved.collect());
     if with_story && !plan.story.trim().is_empty() {
         let run = report
             .story_seed
@@ -52,7 +53,8 @@ fn gibibytes(bytes: i64) -> String {
     format!("{}{fraction} GiB", tenths / 10)
 }
 
-fn what_if((case, ending): (&WhatIf, &String)) -> Vec<String> {
+/// The cells for one case: what goes wrong, the running tasks, the failed requests, and how the update ends.
+fn what_if_row((case, ending): (&WhatIf, &String)) -> Vec<String> {
     // A trial sees too few rounds of a crash loop to know the share of the requests that it costs.
     let loops_beside_old_tasks =
         case.case == ENDS_AT_ONCE && case.fewest > 0 && case.outcome != "rolled-back";

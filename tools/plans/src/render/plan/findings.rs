@@ -26,16 +26,18 @@ impl<'a> Group<'a> {
     fn all(findings: &'a [ReportedFinding]) -> Vec<Self> {
         let keyed = findings.iter().enumerate().map(|(index, finding)| {
             let settings = finding.advice.first().map(|advice| &advice.settings);
-            let alone = (!finding.nodes.is_empty() || finding.diff.is_some()).then_some(index);
-            ((alone, finding.code, finding.level, settings), finding)
+            // A finding with a table of nodes or a diff has a group to itself.
+            let unshared_key = (!finding.nodes.is_empty() || finding.diff.is_some()).then_some(index);
+            ((unshared_key, finding.code, finding.level, settings), finding)
         });
         grouped(keyed).into_iter().map(|(_, findings)| Group(findings)).collect()
     }
 
     /// The reasons that hold for each of several findings.
     fn shared_reasons(&self) -> Vec<&'a str> {
-        let is_shared =
-            |reason: &&String| self.0.len() > 1 && self.0.iter().all(|own| own.reasons.contains(reason));
+        let is_shared = |reason: &&String| {
+            self.0.len() > 1 && self.0.iter().all(|finding| finding.reasons.contains(reason))
+        };
         self.0[0].reasons.iter().filter(is_shared).map(String::as_str).collect()
     }
 
@@ -44,9 +46,13 @@ impl<'a> Group<'a> {
         let finding = self.0[0];
         let were_sent = self.0.iter().all(|finding| report.was_sent_requests(finding.service.as_deref()));
         let service = finding.service.as_deref().unwrap_or_default();
-        let is_price = finding.topic() == Some(Topic::Data);
+        let protects_data = finding.topic() == Some(Topic::Data);
         let impact = |advice| {
-            if is_price { price(advice, were_sent) } else { result(report, finding, advice, were_sent) }
+            if protects_data {
+                price_of_advice(advice, were_sent)
+            } else {
+                advice_result(report, finding, advice, were_sent)
+            }
         };
         // A proxy reads a label too late for the deployment that brings it.
         let has_label = advice.settings.iter().any(Setting::is_label) && advice.lost > 0;
@@ -57,11 +63,12 @@ impl<'a> Group<'a> {
             return format!("Add to each of them ({tried}: {}):", impact(worst));
         }
         let before = report.plan.services.iter().find(|plan| plan.name == service && plan.converges);
-        let (before, took) = (before.map(|plan| span(plan.took.1)), span(advice.took));
+        let before = before.map(|plan| span(plan.took.1));
+        let took = span(advice.took);
         let instead = before.filter(|before| *before != took).map(|before| format!(" instead of {before}"));
         let result = format!("{}, the update takes {took}{}", impact(advice), instead.unwrap_or_default());
         match finding.diff {
-            Some(_) if is_price => format!("This keeps the tasks apart ({tried}: {result}):"),
+            Some(_) if protects_data => format!("This keeps the tasks apart ({tried}: {result}):"),
             Some(_) => format!("This helps ({tried}: {result}):"),
             None => format!("Add to services.{service} ({tried}: {result}):"),
         }
@@ -95,7 +102,9 @@ pub(super) fn blocks<'a>(
     }
     let (groups_max, members_max) =
         if detail == Detail::Screen { (GROUPS_MAX, MEMBERS_MAX) } else { (usize::MAX, usize::MAX) };
-    let (mut blocks, mut left_out, mut follows_note) = (Vec::new(), Vec::new(), false);
+    let mut blocks = Vec::new();
+    let mut left_out = Vec::new();
+    let mut follows_note = false;
     for (index, mut group) in Group::all(&findings).into_iter().enumerate() {
         if index >= groups_max {
             left_out.extend(group.0);
@@ -103,7 +112,10 @@ pub(super) fn blocks<'a>(
         }
         left_out.extend(group.0.split_off(members_max.min(group.0.len())));
         let is_brief = group.0[0].level == Level::Note && detail == Detail::Screen;
-        blocks.extend((!(is_brief && follows_note)).then_some(Block::Gap));
+        // Brief notes follow each other without an empty line.
+        if !(is_brief && follows_note) {
+            blocks.push(Block::Gap);
+        }
         follows_note = is_brief;
         blocks.push(if is_brief { headlines(&group.0) } else { in_full(report, &group) });
     }
@@ -116,16 +128,18 @@ pub(super) fn blocks<'a>(
 
 /// Each finding of the plans as it is, with its advice as a sentence, for code scanning.
 pub(in crate::render) fn all(reports: &[PlanReport]) -> Document {
-    let advised = |report: &PlanReport, finding: &ReportedFinding| {
-        let (mut entry, group) = (entry(report, finding), Group(vec![finding]));
-        let advice = finding.advice.first();
-        entry.reasons.extend(
-            advice.map(|own| format!("{} {}.", group.introduction(report, own), in_words(&own.settings))),
-        );
-        entry
-    };
+    let advised =
+        |report: &PlanReport, finding: &ReportedFinding| {
+            let mut entry = entry(report, finding);
+            let group = Group(vec![finding]);
+            let advice = finding.advice.first();
+            entry.reasons.extend(advice.map(|advice| {
+                format!("{} {}.", group.introduction(report, advice), in_words(&advice.settings))
+            }));
+            entry
+        };
     let entries = |report: &PlanReport| {
-        Block::Entries(report.findings.iter().map(|own| advised(report, own)).collect())
+        Block::Entries(report.findings.iter().map(|finding| advised(report, finding)).collect())
     };
     Document { name: "plans".to_owned(), blocks: reports.iter().map(entries).collect() }
 }
@@ -140,7 +154,8 @@ pub(in crate::render) fn rules() -> Vec<Rule> {
 
 /// Markdown without its links, which lead to pages beside the manual.
 fn without_links(markdown: &str) -> String {
-    let (mut text, mut rest) = (String::new(), markdown);
+    let mut text = String::new();
+    let mut rest = markdown;
     while let Some((before, after)) = rest.split_once("](") {
         let (outside, label) = before.rsplit_once('[').unwrap_or((before, ""));
         text.extend([outside, label]);
@@ -178,8 +193,11 @@ pub(super) fn kinds(reports: &[&PlanReport], names_max: usize) -> Block {
     Block::List(grouped(named).into_iter().map(line).collect())
 }
 
+/// A finding with its reasons, but without its nodes and advice.
 fn entry(report: &PlanReport, finding: &ReportedFinding) -> Entry {
-    let (stack, level, service) = (&report.plan.stack, finding.level, finding.service.as_deref());
+    let stack = &report.plan.stack;
+    let level = finding.level;
+    let service = finding.service.as_deref();
     let label = match level {
         Level::Problem => "Problem",
         Level::Warning => "Warning",
@@ -205,9 +223,11 @@ fn entry(report: &PlanReport, finding: &ReportedFinding) -> Entry {
     }
 }
 
-/// What the findings of a group share follows the last one.
+/// The findings of a group with their reasons. The reasons that they share, the nodes and the advice follow the last
+/// one.
 fn in_full(report: &PlanReport, group: &Group<'_>) -> Block {
-    let (first, shared) = (group.0[0], group.shared_reasons());
+    let first = group.0[0];
+    let shared = group.shared_reasons();
     let mut entries: Vec<Entry> = group.0.iter().map(|finding| entry(report, finding)).collect();
     entries.iter_mut().for_each(|entry| entry.reasons.retain(|reason| !shared.contains(&reason.as_str())));
     let body = &mut entries[group.0.len() - 1].body;
@@ -235,8 +255,10 @@ pub(super) fn sentence(report: &PlanReport, finding: &ReportedFinding) -> String
     }
 }
 
+/// The advice of a group: one piece as a diff or as YAML, or several alternatives as a table.
 fn advice(report: &PlanReport, group: &Group<'_>) -> Vec<Block> {
-    let (finding, service) = (group.0[0], group.0[0].service.as_deref());
+    let finding = group.0[0];
+    let service = group.0[0].service.as_deref();
     let were_sent = report.was_sent_requests(service);
     let diff = finding.diff.clone().map(|diff| Block::Code(Language::Diff, diff));
     match finding.advice.as_slice() {
@@ -252,7 +274,7 @@ fn advice(report: &PlanReport, group: &Group<'_>) -> Vec<Block> {
                 let result = format!(
                     "done after {}, {}",
                     span(advice.took),
-                    result(report, finding, advice, were_sent)
+                    advice_result(report, finding, advice, were_sent)
                 );
                 vec![in_words(&advice.settings), result]
             };
@@ -267,8 +289,10 @@ fn advice(report: &PlanReport, group: &Group<'_>) -> Vec<Block> {
 }
 
 /// What a piece of advice achieves.
-fn result(report: &PlanReport, finding: &ReportedFinding, advice: &Advice, were_sent: bool) -> String {
-    match report.service(finding.service.as_deref()).is_some_and(|own| own.before() == 0) && !were_sent {
+fn advice_result(report: &PlanReport, finding: &ReportedFinding, advice: &Advice, were_sent: bool) -> String {
+    match report.service(finding.service.as_deref()).is_some_and(|service| service.before() == 0)
+        && !were_sent
+    {
         true => "its tasks start".to_owned(),
         false => remaining_impact(advice, were_sent),
     }
@@ -290,7 +314,7 @@ fn remaining_impact(advice: &Advice, were_sent: bool) -> String {
 }
 
 /// What a piece of advice that protects data costs.
-fn price(advice: &Advice, were_sent: bool) -> String {
+fn price_of_advice(advice: &Advice, were_sent: bool) -> String {
     match (advice.silence.is_zero(), were_sent) {
         (true, _) => remaining_impact(advice, were_sent),
         (false, true) => format!("all requests then fail for {}", span(advice.silence)),
@@ -298,6 +322,7 @@ fn price(advice: &Advice, were_sent: bool) -> String {
     }
 }
 
+/// `Both are needed: with X alone, ...`. None unless each setting of the advice was also tried alone.
 fn why_all_are_needed(advice: &Advice, were_sent: bool) -> Option<String> {
     let alone = advice.alone.iter().map(|(name, silence)| match (silence.is_zero(), were_sent) {
         (true, _) => format!("with {name} alone, some requests still fail"),
@@ -311,20 +336,20 @@ fn why_all_are_needed(advice: &Advice, were_sent: bool) -> Option<String> {
 /// Settings as YAML below a service, with common keys written once.
 fn yaml(settings: &[Setting]) -> String {
     let mut text = String::new();
-    let mut open: Vec<&str> = Vec::new();
+    let mut open_keys: Vec<&str> = Vec::new();
     for setting in settings {
         let keys = setting.keys();
-        let (last, outer) = keys.split_last().expect("a path has a key");
-        let shared = open.iter().zip(outer).take_while(|(left, right)| left == right).count();
-        for (depth, key) in outer.iter().enumerate().skip(shared) {
+        let (last, parents) = keys.split_last().expect("a path has a key");
+        let shared = open_keys.iter().zip(parents).take_while(|(left, right)| left == right).count();
+        for (depth, key) in parents.iter().enumerate().skip(shared) {
             text.push_str(&format!("{}{key}:\n", "  ".repeat(depth)));
         }
-        open = outer.to_vec();
+        open_keys = parents.to_vec();
         let remark =
             if setting.remark.is_empty() { String::new() } else { format!("   # {}", setting.remark) };
         // The value of a label is a string.
         let quote = if setting.is_label() { "\"" } else { "" };
-        let indent = "  ".repeat(outer.len());
+        let indent = "  ".repeat(parents.len());
         text.push_str(&format!("{indent}{last}: {quote}{}{quote}{remark}\n", setting.value));
     }
     text

@@ -37,12 +37,21 @@ impl PlanReport {
     /// As [`Plan::to_json`], with what is new, the lines of findings, and the assumptions.
     #[must_use]
     pub fn to_json(&self) -> Value {
-        let (plan, basis) = (&self.plan, &self.plan.basis);
+        let plan = &self.plan;
+        let basis = &self.plan.basis;
         let assumed = [basis.assumes_pull.then_some("pull"), basis.cluster.is_none().then_some("cluster")];
         let start = (!self.known_images.is_empty()).then_some("start");
         let codes = self.assumptions.iter().map(|assumption| assumption.code);
         let assumed = distinct(assumed.into_iter().flatten().chain(codes).chain(start));
-        let broken = self.broken.iter().map(|own| json!({ "code": own.diagnosis.code, "services": own.diagnosis.services, "text": own.text(), "repaired": own.is_repaired, "assumed": own.is_assumed }));
+        let broken = self.broken.iter().map(|problem| {
+            json!({
+                "code": problem.diagnosis.code,
+                "services": problem.diagnosis.services,
+                "text": problem.text(),
+                "repaired": problem.is_repaired,
+                "assumed": problem.is_assumed,
+            })
+        });
         json!({
             "schema": "swarm-sim/plan/1",
             "stack": plan.stack,
@@ -62,11 +71,11 @@ impl PlanReport {
                 "assumptions": self.assumptions.iter().map(assumption).collect::<Vec<_>>(),
                 "known_images": self.known_images,
             },
-            "services": plan.services.iter().map(|own| service(self, own)).collect::<Vec<_>>(),
-            "intended_services": self.intended.iter().map(|own| service(self, own)).collect::<Vec<_>>(),
+            "services": plan.services.iter().map(|service| service_json(self, service)).collect::<Vec<_>>(),
+            "intended_services": self.intended.iter().map(|service| service_json(self, service)).collect::<Vec<_>>(),
             "new_networks": plan.new_networks,
             "ignored_keys": plan.ignored_keys,
-            "findings": self.findings.iter().map(|own| finding(self, own)).collect::<Vec<_>>(),
+            "findings": self.findings.iter().map(|finding| finding_json(self, finding)).collect::<Vec<_>>(),
             "what_if": plan.what_if.iter().map(|case| what_if(self, case)).collect::<Vec<_>>(),
         })
     }
@@ -76,7 +85,7 @@ fn assumption(assumption: &Assumption) -> Value {
     json!({ "code": assumption.code, "subjects": assumption.subjects, "text": assumption.text })
 }
 
-fn service(report: &PlanReport, service: &ServicePlan) -> Value {
+fn service_json(report: &PlanReport, service: &ServicePlan) -> Value {
     json!({
         "name": service.name,
         "action": service.action.name(),
@@ -105,13 +114,14 @@ fn field(field: &Field) -> Value {
         None => object["hidden"] = true.into(),
     }
     if let Some(items) = field.items() {
-        (object["added"], object["removed"]) = (json!(items.added), json!(items.removed));
+        object["added"] = json!(items.added);
+        object["removed"] = json!(items.removed);
     }
     object["replaces_tasks"] = field.replaces_tasks.into();
     object
 }
 
-fn finding(report: &PlanReport, finding: &ReportedFinding) -> Value {
+fn finding_json(report: &PlanReport, finding: &ReportedFinding) -> Value {
     let mut object = Map::new();
     let mut set = |key: &str, value: Value| object.insert(key.to_owned(), value);
     set("code", finding.code.into());
@@ -137,12 +147,12 @@ fn finding(report: &PlanReport, finding: &ReportedFinding) -> Value {
         set("requests", requests(loss));
     }
     if !finding.nodes.is_empty() {
-        let node =
-            |own: &NodeReason| json!({ "names": own.names, "reason": own.filter, "detail": own.detail });
+        let node = |reason: &NodeReason| json!({ "names": reason.names, "reason": reason.filter, "detail": reason.detail });
         set("nodes", finding.nodes.iter().map(node).collect());
     }
+    // Only the first piece of advice has a diff.
     let diffs = std::iter::once(finding.diff.as_deref()).chain(std::iter::repeat(None));
-    set("advice", finding.advice.iter().zip(diffs).map(|(own, diff)| advice(own, diff)).collect());
+    set("advice", finding.advice.iter().zip(diffs).map(|(advice, diff)| advice_json(advice, diff)).collect());
     set("diff", json!(finding.diff));
     Value::Object(object)
 }
@@ -151,7 +161,7 @@ fn requests(loss: &RequestLoss) -> Value {
     json!({ "sent": loss.sent, "lost": loss.lost, "causes": loss.causes, "lasting": loss.is_lasting })
 }
 
-fn advice(advice: &Advice, diff: Option<&str>) -> Value {
+fn advice_json(advice: &Advice, diff: Option<&str>) -> Value {
     json!({
         "set": settings(&advice.settings),
         "diff": diff,

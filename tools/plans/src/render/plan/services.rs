@@ -13,6 +13,7 @@ const FIELDS_MAX: usize = 6;
 /// How many services are listed without details.
 pub(super) const SERVICES_MAX: usize = 60;
 
+/// The table of the services that change, after an empty line. Empty if none does.
 pub(super) fn table(report: &PlanReport, detail: Detail) -> Vec<Block> {
     let changed = report.changed_services();
     if changed.is_empty() {
@@ -26,42 +27,45 @@ pub(super) fn table(report: &PlanReport, detail: Detail) -> Vec<Block> {
             Action::Update | Action::None => (Tone::Command, '~'),
         },
         name: service.name.clone(),
-        effect: match report.endings.get(&service.name).filter(|_| !report.refuses_edit) {
-            Some(Ending::RunsAgain) => "runs again".to_owned(),
-            Some(Ending::RunsOnce) => "runs once and exits".to_owned(),
-            Some(Ending::FirstRun) => "the job runs".to_owned(),
-            Some(Ending::FailedJob(End::Stuck(_))) => "the job does not start".to_owned(),
-            Some(Ending::FailedJob(_)) => "the job runs and fails".to_owned(),
-            Some(Ending::Run(End::RolledBack)) => "rolled back".to_owned(),
-            Some(Ending::PausedRollback) => "the rollback pauses".to_owned(),
-            Some(Ending::Refused { may_be_reached: true })
-                if matches!(service.action, Action::Create | Action::Update) =>
-            {
-                "may be deployed first".to_owned()
-            }
-            Some(Ending::Refused { may_be_reached: false }) => "not deployed".to_owned(),
-            Some(Ending::Run(_) | Ending::Refused { .. }) | None => service.tasks(),
-        },
+        effect: effect(report, service),
         lines: service.change_lines(detail),
     };
-    let most = if detail == Detail::Everything { usize::MAX } else { SERVICES_MAX };
-    let more = changed.len().saturating_sub(most) as u64;
+    let rows_max = if detail == Detail::Everything { usize::MAX } else { SERVICES_MAX };
+    let more = changed.len().saturating_sub(rows_max) as u64;
     let more =
         (more > 0).then(|| format!("and {} ({})", counted(more, "more service"), detail.flags_for_all()));
-    let rows = changed.iter().take(most).map(row).collect();
+    let rows = changed.iter().take(rows_max).map(row).collect();
     let table = Block::Changes { header: ["service", "tasks", "change"], rows, more };
-    let intended = Block::plain("With new names for the edited configs or secrets, this would change:");
-    (report.refuses_edit && !report.intended.is_empty())
-        .then_some(intended)
-        .into_iter()
-        .chain([Block::Gap, table])
-        .collect()
+    let mut blocks = Vec::new();
+    if report.refuses_edit && !report.intended.is_empty() {
+        blocks.push(Block::plain("With new names for the edited configs or secrets, this would change:"));
+    }
+    blocks.extend([Block::Gap, table]);
+    blocks
+}
+
+/// What becomes of the tasks of a service: `rolled back`, or `3 of 3 tasks replaced`.
+fn effect(report: &PlanReport, service: &ServicePlan) -> String {
+    let is_deployed = matches!(service.action, Action::Create | Action::Update);
+    let words = match report.endings.get(&service.name).filter(|_| !report.refuses_edit) {
+        Some(Ending::RunsAgain) => "runs again",
+        Some(Ending::RunsOnce) => "runs once and exits",
+        Some(Ending::FirstRun) => "the job runs",
+        Some(Ending::FailedJob(End::Stuck(_))) => "the job does not start",
+        Some(Ending::FailedJob(_)) => "the job runs and fails",
+        Some(Ending::Run(End::RolledBack)) => "rolled back",
+        Some(Ending::PausedRollback) => "the rollback pauses",
+        Some(Ending::Refused { may_be_reached: true }) if is_deployed => "may be deployed first",
+        Some(Ending::Refused { may_be_reached: false }) => "not deployed",
+        Some(Ending::Run(_) | Ending::Refused { .. }) | None => return service.tasks(),
+    };
+    words.to_owned()
 }
 
 impl ServicePlan {
     /// `3 of 3 tasks replaced, one by one`
     fn tasks(&self) -> String {
-        let all = self.before();
+        let old_tasks = self.before();
         match self.action {
             Action::Create => return counted(self.new, "task"),
             Action::Remove => return format!("{} stopped", counted(self.stopped, "task")),
@@ -70,25 +74,25 @@ impl ServicePlan {
         }
         if !self.converges && self.stopped > 0 && self.replaced + self.new == 0 {
             let stop = plural(self.stopped, "stops", "stop");
-            return format!("{} of {} {stop}, no new one stays up", self.stopped, counted(all, "task"));
+            return format!("{} of {} {stop}, no new one stays up", self.stopped, counted(old_tasks, "task"));
         }
-        if !self.converges && all + self.new == 0 {
+        if !self.converges && old_tasks + self.new == 0 {
             return "no task lasts".to_owned();
         }
         let mut parts = Vec::new();
         let has_new_task_spec = self.fields.iter().any(|field| field.replaces_tasks);
         if self.replaced > 0 || has_new_task_spec && self.stopped == 0 {
             let pace = match self.parallelism {
-                _ if all < 2 || !has_new_task_spec || self.replaced == 0 => String::new(),
+                _ if old_tasks < 2 || !has_new_task_spec || self.replaced == 0 => String::new(),
                 1 => ", one by one".to_owned(),
                 0 => ", all at once".to_owned(),
-                many if many >= all => ", all at once".to_owned(),
+                many if many >= old_tasks => ", all at once".to_owned(),
                 many => format!(", {many} at a time"),
             };
-            parts.push(format!("{} of {} replaced{pace}", self.replaced, counted(all, "task")));
+            parts.push(format!("{} of {} replaced{pace}", self.replaced, counted(old_tasks, "task")));
         }
         if self.stopped > 0 {
-            parts.push(format!("{} of {} stopped", self.stopped, counted(all, "task")));
+            parts.push(format!("{} of {} stopped", self.stopped, counted(old_tasks, "task")));
         }
         if self.new > 0 {
             parts.push(format!("{} added", counted(self.new, "task")));
@@ -102,11 +106,15 @@ impl ServicePlan {
         if self.action == Action::Create {
             return self.placement_lines().into_iter().map(line).collect();
         }
-        let most = if detail == Detail::Everything { usize::MAX } else { FIELDS_MAX };
+        let fields_max = if detail == Detail::Everything { usize::MAX } else { FIELDS_MAX };
         let mut lines: Vec<Vec<Span>> =
-            self.fields.iter().take(most).map(|field| field.line(detail)).collect();
-        if self.fields.len() > most {
-            lines.push(line(format!("and {} more ({})", self.fields.len() - most, detail.flags_for_all())));
+            self.fields.iter().take(fields_max).map(|field| field.line(detail)).collect();
+        if self.fields.len() > fields_max {
+            lines.push(line(format!(
+                "and {} more ({})",
+                self.fields.len() - fields_max,
+                detail.flags_for_all()
+            )));
         }
         lines.extend(
             (self.action == Action::Remove && detail.is_comment()).then(|| line("removed".to_owned())),
@@ -133,8 +141,8 @@ impl ServicePlan {
 impl Field {
     /// Its path, followed by `web:1.4 -> web:1.5`, `added: s_golf`, or just `changed`.
     fn line(&self, detail: Detail) -> Vec<Span> {
-        let (words, code) =
-            (|text: &str| Span::Words(text.to_owned()), |text: &str| Span::Code(text.to_owned()));
+        let words = |text: &str| Span::Words(text.to_owned());
+        let code = |text: &str| Span::Code(text.to_owned());
         let (gap, arrow) = if detail.is_comment() { (" ", " → ") } else { ("  ", " -> ") };
         let mut line = vec![code(&self.path), words(gap)];
         match (&self.values, self.change, self.items().filter(|items| items.kept + items.edited.len() > 0)) {

@@ -22,14 +22,14 @@ pub(super) fn line(report: &PlanReport) -> Option<String> {
         others.into_iter().partition(|finding| finding.topic() == Some(Topic::Data));
 
     let opening = if data.is_empty() { "As before" } else { "Also as before" };
-    let is_broken = report.broken.iter().any(|own| !own.diagnosis.services.is_empty());
+    let is_broken = report.broken.iter().any(|problem| !problem.diagnosis.services.is_empty());
     let state = if is_broken { " in this state" } else { "" };
     let parts = [
         (!passing.is_empty())
             .then(|| format!("As with any update{state}: {}.", interruptions(report, &passing))),
         remedies(&passing),
-        part("As before, data is at risk", &data),
-        part(opening, &others),
+        summary_by_kind("As before, data is at risk", &data),
+        summary_by_kind(opening, &others),
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
     let has_diff =
@@ -38,22 +38,22 @@ pub(super) fn line(report: &PlanReport) -> Option<String> {
     (!parts.is_empty()).then(|| format!("{} ({flags})", parts.join(" ")))
 }
 
-/// What was tried against interruptions and saves all requests.
+/// `Tried: with X, no request to web fails.`, for the advice that saves all requests. None if there is no such advice.
 fn remedies(findings: &[&ReportedFinding]) -> Option<String> {
     let advised = findings.iter().filter_map(|finding| Some((finding.advice.first()?, *finding)));
     let remedies = advised
         .filter(|(advice, _)| advice.lost == 0)
         .map(|(advice, finding)| (in_short(&advice.settings), finding));
-    let clause = |(settings, own): (String, Vec<&ReportedFinding>)| {
+    let clause = |(settings, group): (String, Vec<&ReportedFinding>)| {
         let mut advised =
-            own.iter().flat_map(|finding| finding.advice.first()).flat_map(|advice| &advice.settings);
+            group.iter().flat_map(|finding| finding.advice.first()).flat_map(|advice| &advice.settings);
         // The deployment that adds a label ends tasks before the proxy has read it.
         match advised.any(Setting::is_label) {
             true => format!(
                 "with {settings}, hardly any request to {} fails once the label is deployed",
-                list(&names(&own))
+                list(&service_names(&group))
             ),
-            false => format!("with {settings}, no request to {} fails", list(&names(&own))),
+            false => format!("with {settings}, no request to {} fails", list(&service_names(&group))),
         }
     };
     let clauses: Vec<String> = grouped(remedies).into_iter().map(clause).collect();
@@ -68,92 +68,121 @@ fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
     };
     let (restarts, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
         findings.iter().copied().partition(is_restart);
-    let up_to = |findings: &[&ReportedFinding]| {
-        let times = findings.iter().filter_map(|finding| finding.times);
-        let longest = times
-            .map(|(from, to)| to.as_nanos().saturating_sub(from.as_nanos()))
-            .chain(findings.iter().filter_map(|own| Some(own.partial_loss?.as_nanos())))
-            .max();
-        let is_assumed = findings.iter().any(|finding| report.rests_on_assumed_times(finding));
-        let assumed = if is_assumed { format!(" {ASSUMED_TIMES}") } else { String::new() };
-        format!("for up to {}{assumed}", span(SimDuration::from_nanos(longest.unwrap_or(0))))
-    };
     let mut clauses = Vec::new();
     if !restarts.is_empty() {
-        let (verb, each, they) = match names(&restarts).len() {
-            1 => ("restarts", "", "it takes"),
-            _ => ("restart", " each", "they take"),
-        };
-        let is_measured = |finding: &&ReportedFinding| {
-            finding.counts_start || report.was_sent_requests(finding.service.as_deref())
-        };
-        let time = match restarts.iter().any(|finding| report.rests_on_assumed_times(finding)) {
-            true => format!("down at least as long as {they} to start"),
-            false if restarts.iter().all(is_measured) => format!("down {}", up_to(&restarts)),
-            // Its program may take much longer to answer.
-            false if restarts.iter().any(|own| own.counts_start) => {
-                format!("no task runs or listens {}", up_to(&restarts))
-            }
-            false => format!("no task runs {}", up_to(&restarts)),
-        };
-        clauses.push(format!("{} {verb} (one replica{each}; {time})", list(&names(&restarts))));
+        clauses.push(restart_clause(report, &restarts));
     }
-    let kind = |finding: &ReportedFinding| {
-        let is_measured = report.was_sent_requests(finding.service.as_deref());
-        (
-            finding.code == kinds::outage::KIND.code,
-            finding.partial_loss.is_some() && finding.code == kinds::outage::KIND.code,
-            is_measured,
-            finding.counts_start,
-            finding.until.clone(),
-        )
-    };
-    for ((is_outage, is_mixed, is_measured, counts_start, until), own) in
-        grouped(others.into_iter().map(|own| (kind(own), own)))
+    for (interruption, group) in
+        grouped(others.into_iter().map(|finding| (Interruption::of(report, finding), finding)))
     {
-        let (services, time) = (list(&names(&own)), up_to(&own));
-        let until = until.map(|until| format!(", {until}")).unwrap_or_default();
-        clauses.push(match (is_outage, is_measured) {
-            _ if is_mixed => format!("some requests to {services}, and at times all, fail {time}{until}"),
-            (true, true) => format!("requests to {services} fail {time}{until}"),
-            (true, false) if counts_start => format!("no task of {services} listens {time}{until}"),
-            (true, false) => format!("no task of {services} runs {time}{until}"),
-            (false, _) => format!("some requests to {services} fail {time}{until}"),
-        });
+        clauses.push(interruption.clause(&list(&service_names(&group)), &longest_time(report, &group)));
     }
     clauses.join("; ")
 }
 
+/// `db restarts (one replica; down for up to 12 s)`, for services whose only task is replaced.
+fn restart_clause(report: &PlanReport, restarts: &[&ReportedFinding]) -> String {
+    let names = service_names(restarts);
+    let count = names.len() as u64;
+    let is_measured = |finding: &&ReportedFinding| {
+        finding.counts_start || report.was_sent_requests(finding.service.as_deref())
+    };
+    let time = if restarts.iter().any(|finding| report.rests_on_assumed_times(finding)) {
+        format!("down at least as long as {} to start", plural(count, "it takes", "they take"))
+    } else if restarts.iter().all(is_measured) {
+        format!("down {}", longest_time(report, restarts))
+    } else if restarts.iter().any(|finding| finding.counts_start) {
+        // A program that was not measured may take much longer to answer.
+        format!("no task runs or listens {}", longest_time(report, restarts))
+    } else {
+        format!("no task runs {}", longest_time(report, restarts))
+    };
+    let verb = plural(count, "restarts", "restart");
+    let each = plural(count, "", " each");
+    format!("{} {verb} (one replica{each}; {time})", list(&names))
+}
+
+/// `for up to 12 s`: the longest interruption among these findings, and whether it rests on assumed times.
+fn longest_time(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
+    let times = findings.iter().filter_map(|finding| finding.times);
+    let lengths = times.map(|(from, to)| to.as_nanos().saturating_sub(from.as_nanos()));
+    let partial_losses = findings.iter().filter_map(|finding| Some(finding.partial_loss?.as_nanos()));
+    let longest = SimDuration::from_nanos(lengths.chain(partial_losses).max().unwrap_or(0));
+    let is_assumed = findings.iter().any(|finding| report.rests_on_assumed_times(finding));
+    let assumed = if is_assumed { format!(" {ASSUMED_TIMES}") } else { String::new() };
+    format!("for up to {}{assumed}", span(longest))
+}
+
+/// How an update interrupts a service. Findings with equal values share one clause.
+#[derive(PartialEq)]
+struct Interruption<'a> {
+    is_outage: bool,
+    /// True for an outage around which some requests fail for longer.
+    is_mixed: bool,
+    was_sent_requests: bool,
+    /// True if the time includes the start of the program, although no requests were sent.
+    counts_start: bool,
+    /// What ends the interruption: `until Traefik's next poll`.
+    until: Option<&'a str>,
+}
+
+impl<'a> Interruption<'a> {
+    fn of(report: &PlanReport, finding: &'a ReportedFinding) -> Self {
+        let is_outage = finding.code == kinds::outage::KIND.code;
+        Interruption {
+            is_outage,
+            is_mixed: is_outage && finding.partial_loss.is_some(),
+            was_sent_requests: report.was_sent_requests(finding.service.as_deref()),
+            counts_start: finding.counts_start,
+            until: finding.until.as_deref(),
+        }
+    }
+
+    fn clause(&self, services: &str, time: &str) -> String {
+        let until = self.until.map(|until| format!(", {until}")).unwrap_or_default();
+        match (self.is_outage, self.was_sent_requests) {
+            _ if self.is_mixed => {
+                format!("some requests to {services}, and at times all, fail {time}{until}")
+            }
+            (true, true) => format!("requests to {services} fail {time}{until}"),
+            (true, false) if self.counts_start => format!("no task of {services} listens {time}{until}"),
+            (true, false) => format!("no task of {services} runs {time}{until}"),
+            (false, _) => format!("some requests to {services} fail {time}{until}"),
+        }
+    }
+}
+
 /// The first finding of each of the worst kinds in short, and the number of the others.
-fn part(opening: &str, findings: &[&ReportedFinding]) -> Option<String> {
+fn summary_by_kind(opening: &str, findings: &[&ReportedFinding]) -> Option<String> {
     let kinds = grouped(findings.iter().map(|finding| (finding.code, *finding)));
-    let sentence = |(_, own): &(&str, Vec<&ReportedFinding>)| {
+    let sentence = |(_, group): &(&str, Vec<&ReportedFinding>)| {
         let more =
-            if own.len() > 1 { format!(", and {} more like it", own.len() - 1) } else { String::new() };
-        let remedy = own[0].advice.first().filter(|_| own.len() == 1 && own[0].topic() == Some(Topic::Data));
+            if group.len() > 1 { format!(", and {} more like it", group.len() - 1) } else { String::new() };
+        let remedy =
+            group[0].advice.first().filter(|_| group.len() == 1 && group[0].topic() == Some(Topic::Data));
         let remedy = remedy.map(|advice| format!("; {} prevents that", in_short(&advice.settings)));
-        let nodes = if own[0].rests_on_assumed_nodes { format!(" {ASSUMED_NODES}") } else { String::new() };
-        format!("{}{nodes}{more}{}.", own[0].claim, remedy.unwrap_or_default())
+        let nodes = if group[0].rests_on_assumed_nodes { format!(" {ASSUMED_NODES}") } else { String::new() };
+        format!("{}{nodes}{more}{}.", group[0].claim, remedy.unwrap_or_default())
     };
     let mut sentences: Vec<String> = kinds.iter().take(KINDS_MAX).map(sentence).collect();
-    let rest: u64 = kinds.iter().skip(KINDS_MAX).map(|(_, own)| own.len() as u64).sum();
+    let rest: u64 = kinds.iter().skip(KINDS_MAX).map(|(_, group)| group.len() as u64).sum();
     sentences.extend((rest > 0).then(|| format!("And {}.", counted(rest, "other finding"))));
     (!sentences.is_empty()).then(|| format!("{opening}: {}", sentences.join(" ")))
 }
 
 /// The services of findings, each once.
-fn names<'a>(findings: &[&'a ReportedFinding]) -> Vec<&'a str> {
+fn service_names<'a>(findings: &[&'a ReportedFinding]) -> Vec<&'a str> {
     distinct(
         findings
             .iter()
             .filter_map(|finding| finding.service.as_deref())
-            .chain(findings.iter().flat_map(|own| &own.other_services).map(String::as_str)),
+            .chain(findings.iter().flat_map(|finding| &finding.other_services).map(String::as_str)),
     )
 }
 
 /// `outage (db, worker), key-ignored`
 pub(super) fn by_kind(findings: &[&ReportedFinding]) -> String {
-    let kind = |(code, own): (&str, Vec<&ReportedFinding>)| match names(&own).as_slice() {
+    let kind = |(code, group): (&str, Vec<&ReportedFinding>)| match service_names(&group).as_slice() {
         [] => code.to_owned(),
         names => format!("{code} ({})", names.join(", ")),
     };
@@ -163,7 +192,7 @@ pub(super) fn by_kind(findings: &[&ReportedFinding]) -> String {
 
 /// What a bad release does to a service, the worst first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Ending {
+enum BadReleaseEnding {
     Down,
     RolledBackLate { minutes: u64 },
     RolledBackAfterOutage,
@@ -172,41 +201,50 @@ enum Ending {
     StopsWithAll,
 }
 
-impl Ending {
-    /// None if the update completes, as if nothing were wrong.
+impl BadReleaseEnding {
+    /// How the bad release of a case ends. None if the update completes, as if nothing were wrong.
     fn of(case: &WhatIf) -> Option<Self> {
         Some(match (case.outcome, case.fewest) {
             ("done", _) => return None,
             ("rolled-back", 0) if case.took >= SLOW_ROLLBACK => {
-                Ending::RolledBackLate { minutes: (case.took.as_secs() + 30) / 60 }
+                BadReleaseEnding::RolledBackLate { minutes: (case.took.as_secs() + 30) / 60 }
             }
-            ("rolled-back", 0) => Ending::RolledBackAfterOutage,
-            ("rolled-back", _) => Ending::RolledBack,
-            (_, 0) => Ending::Down,
-            (_, running) if running < case.before => Ending::StopsWithSome { running, of: case.before },
-            _ => Ending::StopsWithAll,
+            ("rolled-back", 0) => BadReleaseEnding::RolledBackAfterOutage,
+            ("rolled-back", _) => BadReleaseEnding::RolledBack,
+            (_, 0) => BadReleaseEnding::Down,
+            (_, running) if running < case.before => {
+                BadReleaseEnding::StopsWithSome { running, of: case.before }
+            }
+            _ => BadReleaseEnding::StopsWithAll,
         })
     }
 
     fn clause(self, names: &[&str]) -> String {
-        let (is, names) = (plural(names.len() as u64, "is", "are"), list(names));
+        let is = plural(names.len() as u64, "is", "are");
+        let names = list(names);
         match self {
-            Ending::Down => format!("{names} {is} down until an operator intervenes"),
-            Ending::RolledBackLate { minutes } => {
+            BadReleaseEnding::Down => format!("{names} {is} down until an operator intervenes"),
+            BadReleaseEnding::RolledBackLate { minutes } => {
                 let took = span(SimDuration::from_secs(minutes * 60));
                 format!(
                     "{names} {is} down until Swarm has rolled back and the old tasks run, which takes {took}"
                 )
             }
-            Ending::RolledBackAfterOutage => format!("{names} {is} down until Swarm has rolled back"),
-            Ending::StopsWithSome { running, of } => {
+            BadReleaseEnding::RolledBackAfterOutage => {
+                format!("{names} {is} down until Swarm has rolled back")
+            }
+            BadReleaseEnding::StopsWithSome { running, of } => {
                 format!(
                     "{names} {is} left with {running} of {} until an operator intervenes",
                     counted(of, "task")
                 )
             }
-            Ending::RolledBack => format!("{names} {is} rolled back, with a task running all the time"),
-            Ending::StopsWithAll => format!("the update of {names} stops, and the old tasks keep running"),
+            BadReleaseEnding::RolledBack => {
+                format!("{names} {is} rolled back, with a task running all the time")
+            }
+            BadReleaseEnding::StopsWithAll => {
+                format!("the update of {names} stops, and the old tasks keep running")
+            }
         }
     }
 }
@@ -216,8 +254,8 @@ pub(super) fn bad_release(report: &PlanReport) -> Option<String> {
     let worst = |service: &ServicePlan| {
         let cases = report.plan.what_if.iter().filter(|case| case.service == service.name && case.before > 0);
         let cases: Vec<&WhatIf> = cases.filter(|case| case.is_bad_release()).collect();
-        let ending = cases.iter().filter_map(|case| Ending::of(case)).min()?;
-        let causes = cases.iter().filter(|case| Ending::of(case) == Some(ending));
+        let ending = cases.iter().filter_map(|case| BadReleaseEnding::of(case)).min()?;
+        let causes = cases.iter().filter(|case| BadReleaseEnding::of(case) == Some(ending));
         let causes =
             causes.map(|case| if case.case == what_if::IMAGE_MISSING { "missing" } else { "broken" });
         Some((ending, causes.collect::<Vec<_>>().join(" or ")))

@@ -48,10 +48,9 @@ impl PlanReport {
     fn changes(&self) -> String {
         let plan = &self.plan;
         let stack = plain(&plan.stack);
-        let number = |action| plan.services.iter().filter(|service| service.action == action).count() as u64;
         if self.is_refused() && (!plan.changes() || !self.intended.is_empty()) {
-            let is_chance = |own: &ReportedFinding| {
-                own.topic() == Some(Topic::Refusal) && own.subject == kinds::refused::BY_CHANCE
+            let is_chance = |finding: &ReportedFinding| {
+                finding.topic() == Some(Topic::Refusal) && finding.subject == kinds::refused::BY_CHANCE
             };
             return format!(
                 "{stack} {}",
@@ -64,14 +63,14 @@ impl PlanReport {
         }
         if plan.is_new {
             let tasks: u64 = plan.services.iter().map(|service| service.new).sum();
-            let mut parts = vec![counted(number(Action::Create), "service"), counted(tasks, "task")];
+            let mut parts = vec![counted(self.count_of(Action::Create), "service"), counted(tasks, "task")];
             if plan.new_networks > 0 {
                 parts.push(counted(plan.new_networks, "network"));
             }
             return format!("{stack} is new: {}", parts.join(", "));
         }
         if !plan.changes() {
-            let may_move = self.news().any(|own| own.code == kinds::image_may_have_moved::KIND.code);
+            let may_move = self.news().any(|finding| finding.code == kinds::image_may_have_moved::KIND.code);
             return format!(
                 "{stack}: {}",
                 if may_move {
@@ -83,24 +82,41 @@ impl PlanReport {
                 }
             );
         }
-        let ending = |own: &ServicePlan, ending: Ending| self.endings.get(&own.name) == Some(&ending);
-        let again = plan
+        format!("{stack}: {}", self.counted_changes())
+    }
+
+    fn count_of(&self, action: Action) -> u64 {
+        self.plan.services.iter().filter(|service| service.action == action).count() as u64
+    }
+
+    /// `1 service changes, 2 stay as they are`, for a stack that exists and changes.
+    fn counted_changes(&self) -> String {
+        let plan = &self.plan;
+        let ends_with =
+            |service: &ServicePlan, ending: Ending| self.endings.get(&service.name) == Some(&ending);
+        let rerun_count = plan
             .services
             .iter()
-            .filter(|own| own.fields.is_empty() && ending(own, Ending::RunsAgain))
+            .filter(|service| service.fields.is_empty() && ends_with(service, Ending::RunsAgain))
             .count() as u64;
-        let undone = plan
+        let rolled_back_count = plan
             .services
             .iter()
-            .filter(|own| own.action == Action::Update && ending(own, Ending::Run(End::RolledBack)))
+            .filter(|service| {
+                service.action == Action::Update && ends_with(service, Ending::Run(End::RolledBack))
+            })
             .count() as u64;
         let kinds = [
-            (number(Action::Update) - again - undone, "changes", "change"),
-            (undone, "changes and is rolled back", "change and are rolled back"),
-            (again, "runs again", "run again"),
-            (number(Action::Create), "is new", "are new"),
-            (number(Action::Remove), "is removed", "are removed"),
-            (number(Action::None) + number(Action::Orphan), "stays as it is", "stay as they are"),
+            (self.count_of(Action::Update) - rerun_count - rolled_back_count, "changes", "change"),
+            (rolled_back_count, "changes and is rolled back", "change and are rolled back"),
+            (rerun_count, "runs again", "run again"),
+            (self.count_of(Action::Create), "is new", "are new"),
+            (self.count_of(Action::Remove), "is removed", "are removed"),
+            (
+                self.count_of(Action::None) + self.count_of(Action::Orphan),
+                "stays as it is",
+                "stay as they are",
+            ),
         ];
         let mut parts = Vec::new();
         for (number, singular, several) in kinds.into_iter().filter(|(number, ..)| *number > 0) {
@@ -108,10 +124,7 @@ impl PlanReport {
             let subject = if parts.is_empty() { counted(number, "service") } else { number.to_string() };
             parts.push(format!("{subject} {}", plural(number, singular, several)));
         }
-        match parts.is_empty() {
-            true => format!("{stack}: {}", counted(plan.new_networks, "new network")),
-            false => format!("{stack}: {}", parts.join(", ")),
-        }
+        if parts.is_empty() { counted(plan.new_networks, "new network") } else { parts.join(", ") }
     }
 
     /// What follows the new findings: the summary, what is standing, what a bad release does, and what is accepted.
@@ -123,17 +136,19 @@ impl PlanReport {
         let summary =
             (is_calm && self.plan.changes()).then(|| self.summary()).filter(|line| !line.is_empty());
         let bad_release = standing::bad_release(self).filter(|_| is_calm);
-        let is_marked = |own: &ReportedFinding| {
-            own.rests_on_assumed_nodes && (own.is_new || own.level != Level::Note) && !own.is_accepted
+        let is_marked = |finding: &ReportedFinding| {
+            finding.rests_on_assumed_nodes
+                && (finding.is_new || finding.level != Level::Note)
+                && !finding.is_accepted
         };
-        let settle = self.findings.iter().any(is_marked).then(|| match self.knows_nodes {
+        let node_hint = self.findings.iter().any(is_marked).then(|| match self.knows_nodes {
             true => {
                 "The sizes or labels of the nodes are assumed. State yours under `x-swarm-sim` in the file."
                     .to_owned()
             }
             false => format!("The nodes are assumed. {HOW_TO_STATE}"),
         });
-        [summary, standing::line(self), bad_release, accepted, settle].into_iter().flatten().collect()
+        [summary, standing::line(self), bad_release, accepted, node_hint].into_iter().flatten().collect()
     }
 
     /// `no problem found`, or `no new problem` if there are standing ones. None if there is a new problem or warning.
@@ -141,35 +156,42 @@ impl PlanReport {
         let matters = |finding: &ReportedFinding| finding.level != Level::Note;
         match (
             self.news().any(matters),
-            self.standing().any(matters) || self.broken.iter().any(|own| own.is_repaired != Some(true)),
+            self.standing().any(matters)
+                || self.broken.iter().any(|problem| problem.is_repaired != Some(true)),
         ) {
             (true, _) => None,
-            _ if self.broken.iter().any(|own| own.is_assumed && own.is_repaired == Some(true)) => {
+            _ if self
+                .broken
+                .iter()
+                .any(|problem| problem.is_assumed && problem.is_repaired == Some(true)) =>
+            {
                 Some("no new problem, if the new tasks work")
             }
-            _ if self.news().any(|own| own.is_passing) => Some("no problem besides the pause"),
+            _ if self.news().any(|finding| finding.is_passing) => Some("no problem besides the pause"),
             (false, true) => Some("no new problem"),
-            _ if self.findings.iter().any(|own| own.is_accepted && matters(own)) => {
+            _ if self.findings.iter().any(|finding| finding.is_accepted && matters(finding)) => {
                 Some("no problem besides those accepted")
             }
-            _ if self.standing().any(|own| own.is_dormant) => Some("no new problem"),
+            _ if self.standing().any(|finding| finding.is_dormant) => Some("no new problem"),
             (false, false) => Some("no problem found"),
         }
     }
 
+    /// The verdict, how long the deployment takes, and what happens to requests. It may be empty.
     fn summary(&self) -> String {
-        let moving = self.plan.services.iter();
-        let moving: Vec<&ServicePlan> =
-            moving.filter(|service| matches!(service.action, Action::Create | Action::Update)).collect();
-        let least = moving.iter().map(|service| service.took.0).max().unwrap_or_default();
-        let most = moving.iter().map(|service| service.took.1).max().unwrap_or_default();
-        let is_assumed = moving.iter().any(|service| self.assumed_times.contains(&service.name));
-        let is_open = least.as_secs() == 0 && most.as_secs() > 0;
-        let range = if is_open { format!("up to {}", span(most)) } else { spans(least, most) };
+        let deployed = self.plan.services.iter();
+        let deployed: Vec<&ServicePlan> =
+            deployed.filter(|service| matches!(service.action, Action::Create | Action::Update)).collect();
+        let least = deployed.iter().map(|service| service.took.0).max().unwrap_or_default();
+        let most = deployed.iter().map(|service| service.took.1).max().unwrap_or_default();
+        let is_assumed = deployed.iter().any(|service| self.assumed_times.contains(&service.name));
+        let may_be_instant = least.as_secs() == 0 && most.as_secs() > 0;
+        let range = if may_be_instant { format!("up to {}", span(most)) } else { spans(least, most) };
         let time = format!("{range} {}", if is_assumed { ASSUMED_TIMES } else { "" });
         let time = time.trim_end();
-        let converges = moving.iter().all(|service| service.converges);
-        if self.news().any(|own| own.level == Level::Warning && NOT_SIMULATED.contains(&own.code)) {
+        let converges = deployed.iter().all(|service| service.converges);
+        if self.news().any(|finding| finding.level == Level::Warning && NOT_SIMULATED.contains(&finding.code))
+        {
             return match converges && !most.is_zero() {
                 true => format!("If the new tasks work all the same, as the runs assume, it takes {time}."),
                 false => String::new(),
@@ -181,7 +203,7 @@ impl PlanReport {
         let mut sentences: Vec<String> =
             self.all_clear().map(|words| format!("N{}.", &words[1..])).into_iter().collect();
         let replaced: Vec<&ServicePlan> =
-            moving.iter().copied().filter(|service| service.replaced > 0).collect();
+            deployed.iter().copied().filter(|service| service.replaced > 0).collect();
         if converges && replaced.is_empty() && most.is_zero() {
             let stops = self.plan.services.iter().any(|service| service.stopped > 0)
                 || self.endings.values().any(|ending| *ending == Ending::RunsAgain);
@@ -193,40 +215,29 @@ impl PlanReport {
                     ", and all tasks run all the time".to_owned()
                 }
                 [only] if only.fewest > 0 => {
-                    let (all, run) = (counted(only.before(), "task"), plural(only.fewest, "runs", "run"));
+                    let all = counted(only.before(), "task");
+                    let run = plural(only.fewest, "runs", "run");
                     format!(", and at least {} of {all} {run} all the time", only.fewest)
                 }
                 _ => String::new(),
             };
             sentences.push(format!("It takes {time}{tasks}."));
         }
-        sentences.extend(self.requests(&moving));
+        sentences.extend(self.requests(&deployed));
         sentences.join(" ")
     }
 
     /// What happened to the requests to services whose tasks change, where no finding says it.
-    fn requests(&self, moving: &[&ServicePlan]) -> Vec<String> {
-        let has_finding = |service: &ServicePlan| {
-            let own = |finding: &&ReportedFinding| finding.service.as_ref() == Some(&service.name);
-            self.findings.iter().filter(own).any(|finding| {
-                // Requests that had no way to the service were sent, but say nothing about its update.
-                finding.is_about_requests()
-                    || (finding.code, &*finding.subject)
-                        == (kinds::wrong_port::KIND.code, kinds::wrong_port::SWITCH)
-                    || [&kinds::port_changes::KIND, &kinds::stale_address::KIND]
-                        .iter()
-                        .any(|kind| kind.code == finding.code)
-                    || finding.topic() == Some(Topic::Reachability)
-                        && !self.was_sent_requests(Some(&service.name))
-            })
-        };
-        let touched = moving.iter().copied().filter(|service| service.action == Action::Update);
+    fn requests(&self, deployed: &[&ServicePlan]) -> Vec<String> {
+        let has_finding = |service: &ServicePlan| self.has_finding_about_requests(&service.name);
+        let touched = deployed.iter().copied().filter(|service| service.action == Action::Update);
         let touched = touched.filter(|service| service.replaced + service.stopped + service.new > 0);
         let (sent, unsent): (Vec<&ServicePlan>, Vec<&ServicePlan>) = touched
             .filter(|service| !has_finding(service))
             .partition(|service| service.lost > 0 || self.was_sent_requests(Some(&service.name)));
-        let names =
-            |services: &[&ServicePlan]| list(&services.iter().map(|own| &own.name).collect::<Vec<_>>());
+        let names = |services: &[&ServicePlan]| {
+            list(&services.iter().map(|service| &service.name).collect::<Vec<_>>())
+        };
         let is_all = unsent.is_empty()
             && self.plan.services.iter().all(|service| service.lost == 0 && !has_finding(service));
         let failed = sent.iter().map(|service| service.lost).max().map(|lost| match lost {
@@ -234,7 +245,8 @@ impl PlanReport {
             0 => format!("No request to {} fails.", names(&sent)),
             _ => {
                 let each = if sent.len() == 1 { "" } else { "each of " };
-                let (requests, fail) = (counted(lost, "request"), plural(lost, "fails", "fail"));
+                let requests = counted(lost, "request");
+                let fail = plural(lost, "fails", "fail");
                 format!("At most {requests} to {each}{} {fail}.", names(&sent))
             }
         });
@@ -243,6 +255,22 @@ impl PlanReport {
             .into_iter()
             .chain(is_known.then(|| format!("No requests were sent to {}.", names(&unsent))))
             .collect()
+    }
+
+    /// True if a finding already says what happens to the requests to a service.
+    fn has_finding_about_requests(&self, service: &str) -> bool {
+        let mut of_service =
+            self.findings.iter().filter(|finding| finding.service.as_deref() == Some(service));
+        of_service.any(|finding| {
+            let switches_port =
+                finding.code == kinds::wrong_port::KIND.code && finding.subject == kinds::wrong_port::SWITCH;
+            let changes_address =
+                [kinds::port_changes::KIND.code, kinds::stale_address::KIND.code].contains(&finding.code);
+            // Requests that had no way to the service were sent, but say nothing about its update.
+            let is_unreachable =
+                finding.topic() == Some(Topic::Reachability) && !self.was_sent_requests(Some(service));
+            finding.is_about_requests() || switches_port || changes_address || is_unreachable
+        })
     }
 }
 
