@@ -1,6 +1,6 @@
 //! What a plan takes for granted because its inputs do not say.
 
-/// One such assumption. The last lines of a plan have its sentence, and JSON has all its parts.
+/// Something that a plan takes for granted. The last lines of a plan have its sentence, and JSON has all its parts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Assumption {
     /// Its kind, for programs: `proxy`.

@@ -85,7 +85,7 @@ impl<'a> Directory<'a> {
         let is_local = container.hostname == host
             || container.hosts.iter().any(|line| line.split([' ', ':']).any(|word| word == host));
         let owners = self.0.get(&name).filter(|_| !is_local);
-        meant(caller, &name, owners?)
+        resolve_name(caller, &name, owners?)
     }
 }
 
@@ -94,7 +94,8 @@ pub(crate) fn of(services: &[&ServiceCreate]) -> Vec<Call> {
     let directory = Directory::of(services);
     let mut calls: Vec<Call> = Vec::new();
     for caller in services {
-        let (first, container) = (calls.len(), &caller.spec.task.container);
+        let first_of_caller = calls.len();
+        let container = &caller.spec.task.container;
         let addresses = hosts(container).into_iter().map(|found| (found, true));
         for ((variable, host, port), is_address) in
             addresses.chain(namesakes(container).map(|found| (found, false)))
@@ -103,8 +104,9 @@ pub(crate) fn of(services: &[&ServiceCreate]) -> Vec<Call> {
                 continue;
             };
 
-            let is_new =
-                calls[first..].iter().all(|known| known.host != host || is_address && known.port != port);
+            let is_new = calls[first_of_caller..]
+                .iter()
+                .all(|known| known.host != host || is_address && known.port != port);
             if is_new && (is_address || resolves) {
                 calls.push(Call {
                     caller: caller.spec.annotations.name.clone(),
@@ -120,10 +122,12 @@ pub(crate) fn of(services: &[&ServiceCreate]) -> Vec<Call> {
     calls
 }
 
-/// The same, and then the calls to addresses in commands, such as `db:5432`. They have no variable. A command may also only wait
-/// for a service once, so they say what a program needs and not where requests go.
+/// The calls that variables show, followed by the calls to addresses in commands, such as `db:5432`. The latter have no
+/// variable. A command may also only wait for a service once, so they say what a program needs and not where requests
+/// go.
 pub(crate) fn with_commands(services: &[&ServiceCreate]) -> Vec<Call> {
-    let (directory, mut calls) = (Directory::of(services), of(services));
+    let directory = Directory::of(services);
+    let mut calls = of(services);
     for caller in services {
         let container = &caller.spec.task.container;
         for (host, port) in
@@ -142,7 +146,7 @@ pub(crate) fn with_commands(services: &[&ServiceCreate]) -> Vec<Call> {
     calls
 }
 
-/// What may be host names in the environment of a container, each after its variable and before its port.
+/// What may be host names in the environment of a container, each as variable, host and port.
 pub(crate) fn hosts(container: &ContainerSpec) -> Vec<(&str, &str, Option<u16>)> {
     let variables: BTreeMap<&str, &str> =
         container.env.iter().filter_map(|variable| variable.split_once('=')).collect();
@@ -167,7 +171,7 @@ fn namesakes(container: &ContainerSpec) -> impl Iterator<Item = (&str, &str, Opt
 }
 
 /// The service that a caller means by a name, and whether the name resolves. None if it means itself, or none of these.
-fn meant<'a>(
+fn resolve_name<'a>(
     caller: &ServiceCreate,
     name: &str,
     owners: &[&'a ServiceCreate],
@@ -175,7 +179,7 @@ fn meant<'a>(
     let is_full_name = |owner: &ServiceCreate| owner.spec.annotations.name.eq_ignore_ascii_case(name);
     let resolves = |owner: &ServiceCreate| {
         owner.networks.iter().any(|network| {
-            caller.networks.iter().any(|own| own.network == network.network)
+            caller.networks.iter().any(|attachment| attachment.network == network.network)
                 && (is_full_name(owner)
                     || network.aliases.iter().any(|alias| alias.eq_ignore_ascii_case(name)))
         })
@@ -204,25 +208,7 @@ pub(crate) fn addresses<'a>(variable: &str, value: &'a str) -> Vec<(&'a str, Opt
         && (HOST_WORDS.contains(&last) || last.ends_with("HOST") || last.ends_with("HOSTS"));
     let mut found = Vec::new();
     for item in value.split(|letter: char| letter.is_whitespace() || ",;\"'[]{}".contains(letter)) {
-        let (address, is_certain) = if let Some((scheme, rest)) = item.split_once("://") {
-            let scheme =
-                scheme.rsplit(|letter: char| !letter.is_ascii_alphanumeric()).next().unwrap_or(scheme);
-            if SCHEMES_WITHOUT_HOST.contains(&scheme) {
-                continue;
-            }
-            // A password may contain a slash, and a query an at sign.
-            let rest = rest.split('?').next().unwrap_or(rest);
-            (rest.rsplit('@').next().unwrap_or(rest), true)
-        } else if let Some((_, rest)) = item.split_once("tcp(") {
-            (rest, true)
-        } else if let Some((key, rest)) = item.split_once('=') {
-            (rest, HOST_KEYS.iter().any(|known| key.eq_ignore_ascii_case(known)))
-        } else if let Some((_, rest)) = item.rsplit_once('@') {
-            (rest, false)
-        } else {
-            (item, is_host && !item.contains('/'))
-        };
-        let address = address.split(['/', '#', ')']).next().unwrap_or(address);
+        let Some((address, is_certain)) = address_in(item, is_host) else { continue };
         match address.split_once(':').map(|(host, port)| (host, port.parse::<u16>().ok())) {
             Some((host, port)) if is_certain => found.push((host, port)),
             // Lower numbers are versions.
@@ -234,6 +220,29 @@ pub(crate) fn addresses<'a>(variable: &str, value: &'a str) -> Vec<(&'a str, Opt
         }
     }
     found
+}
+
+/// The part of a URL, a connection string or a word that may be `host` or `host:port`, and whether it certainly is.
+/// `is_host` says that the name of its variable promises a host. None for a URL that has no host.
+fn address_in(item: &str, is_host: bool) -> Option<(&str, bool)> {
+    let (address, is_certain) = if let Some((scheme, rest)) = item.split_once("://") {
+        let scheme = scheme.rsplit(|letter: char| !letter.is_ascii_alphanumeric()).next().unwrap_or(scheme);
+        if SCHEMES_WITHOUT_HOST.contains(&scheme) {
+            return None;
+        }
+        // A password may contain a slash, and a query an at sign.
+        let rest = rest.split('?').next().unwrap_or(rest);
+        (rest.rsplit('@').next().unwrap_or(rest), true)
+    } else if let Some((_, rest)) = item.split_once("tcp(") {
+        (rest, true)
+    } else if let Some((key, rest)) = item.split_once('=') {
+        (rest, HOST_KEYS.iter().any(|known| key.eq_ignore_ascii_case(known)))
+    } else if let Some((_, rest)) = item.rsplit_once('@') {
+        (rest, false)
+    } else {
+        (item, is_host && !item.contains('/'))
+    };
+    Some((address.split(['/', '#', ')']).next().unwrap_or(address), is_certain))
 }
 
 /// The value of `DB_PORT` for `DB_HOST`.

@@ -44,7 +44,8 @@ impl<'a> Databases<'a> {
         unknown: &'a Unknown,
     ) -> Self {
         let with_data = services.into_iter().filter(|create| keeps_data(setup, &create.spec));
-        let networks = with_data.flat_map(|create| &create.networks).map(|own| own.network.as_str());
+        let networks =
+            with_data.flat_map(|create| &create.networks).map(|attachment| attachment.network.as_str());
         Databases { setup, unknown, networks: networks.collect() }
     }
 
@@ -59,7 +60,7 @@ impl<'a> Databases<'a> {
         let mut texts = container.env.iter().chain(files).chain(&container.command).chain(&container.args);
         keeps_data(self.setup, &create.spec)
             || is_migration(&create.spec)
-            || create.networks.iter().any(|own| self.networks.contains(own.network.as_str()))
+            || create.networks.iter().any(|attachment| self.networks.contains(attachment.network.as_str()))
             || texts
                 .any(|text| has_word(text, &DATABASE_WORDS) || self.unknown.is_in(text) || has_digest(text))
     }

@@ -19,6 +19,7 @@ pub use self::fix::{AppliedAdvice, FixedFiles, fix};
 pub use self::report::{PlanReport, PlanSet};
 pub(crate) use self::report::{is_calm, merged};
 use crate::assumption::Assumption;
+use crate::doctor::Diagnosis;
 use crate::error::PlanError;
 use crate::findings::accept::{Acceptance, Accepted};
 use crate::findings::kinds::refused;
@@ -26,9 +27,7 @@ use crate::findings::{self, Evidence, Finding, Level, ReportedFinding, baseline}
 use crate::inputs::assumed::NodeSize;
 use crate::inputs::{Basis, Inputs, Prepared, Question, Target};
 use crate::trial::exits::fails_unseen;
-use crate::trial::{
-    Action, NodeMemory, Runs, ServiceOutcome, ServicePlan, Trial, WhatIf, full_name, what_if,
-};
+use crate::trial::{Action, NodeMemory, Outcome, Runs, ServicePlan, Trial, WhatIf, full_name, what_if};
 use crate::words::{distinct, list, plain, span};
 
 /// The largest number of runs.
@@ -121,7 +120,7 @@ pub fn plan(question: &Question<'_>, tick: &(dyn Fn() + Sync)) -> Result<Plan, P
     plan_with(question, &PlanOptions::default(), tick)
 }
 
-/// What a [`Question`] has no field for.
+/// The settings of a plan besides those of its [`Question`].
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct PlanOptions {
@@ -214,74 +213,79 @@ pub fn plan_report(
         let problem = format!("docker refuses the stack as it was: {error}");
         return Err(PlanError::refused(problem, "give --was the files that are deployed now"));
     }
-    let moves = |service: &&ServiceOutcome| service.replaced + service.new + service.stopped > 0;
-    let moving = first.services.values().filter(moves).count().max(1) as u64;
-    let count = (WORK_MAX / first.work.max(1)).min(CHANGES_MAX / moving + 1).clamp(1, RUNS_MAX);
-    runs.add(2..=count);
-    let stack = &prepared.deploy.stack;
+    let run_count = affordable_runs(first);
+    runs.add(2..=run_count);
+    let mut report = report_of_runs(question, options, &runs, &accepted, diagnoses);
+    restore::restore(&mut report, &prepared.unknown);
+    Ok(report)
+}
+
+/// How many runs a plan makes, going by the cost of the first. The cost is counted in events and not in seconds, so that
+/// all machines give the same plan.
+fn affordable_runs(first: &Outcome) -> u64 {
+    let changed =
+        first.services.values().filter(|service| service.replaced + service.new + service.stopped > 0);
+    let changed_count = changed.count().max(1) as u64;
+    (WORK_MAX / first.work.max(1)).min(CHANGES_MAX / changed_count + 1).clamp(1, RUNS_MAX)
+}
+
+/// Judges the runs, and makes further ones for advice, bad releases and the story. `diagnoses` say what is broken before
+/// the deployment. The report still has the placeholders for unknown values.
+fn report_of_runs(
+    question: &Question<'_>,
+    options: &PlanOptions,
+    runs: &Runs<'_>,
+    accepted: &Accepted,
+    diagnoses: Vec<Diagnosis>,
+) -> PlanReport {
+    let prepared = runs.prepared;
     let services = runs.services();
     let is_new = services.iter().all(|service| service.action == Action::Create);
-    let evidence = Evidence { runs: &runs, services: &services, is_new, accepted: &accepted };
+    let evidence = Evidence { runs, services: &services, is_new, accepted };
+
     let mut findings = evidence.findings();
     baseline::judge(&mut findings, &evidence);
-    let files = advice::Files::new(question, &prepared);
+    let files = advice::Files::new(question, prepared);
     let fixed = advice::add_to(&mut findings, &evidence, &files, options.is_for_files);
-    findings::rank(&mut findings, &accepted);
+    findings::rank(&mut findings, accepted);
     findings.iter_mut().for_each(|finding| finding.locate(&prepared.stack));
     if options.writes_scenarios && !options.is_for_files {
-        replay::add_to(&mut findings, &runs, options.images.as_ref());
+        replay::add_to(&mut findings, runs, options.images.as_ref());
     }
-    let mut basis = Basis { runs: runs.outcomes.len(), ..prepared.basis.clone() };
-    let rates =
-        runs.outcomes[0].services.values().filter_map(|service| Some(service.requests.as_ref()?.rate));
-    basis.load = rates.collect::<BTreeSet<u64>>().into_iter().collect();
-    basis.assumes_pull = services.iter().any(|service| has_unknown_pull_time(&prepared, service));
+
     let has_details = !options.is_for_files && !options.omits_details;
-    let tells_of_bad_release = has_details || !options.is_for_files && is_calm(&findings);
-    let what_if =
-        if tells_of_bad_release { what_if::cases(&runs, &services, has_details) } else { Vec::new() };
+    let tries_bad_releases = has_details || !options.is_for_files && is_calm(&findings);
+    let what_if = if tries_bad_releases { what_if::cases(runs, &services, has_details) } else { Vec::new() };
     let (what_if, what_if_endings): (Vec<_>, _) =
         what_if.into_iter().map(|case| (case.what_if, case.ending)).unzip();
     let against_bad_release = advice::against_bad_release(&what_if, &evidence, &findings, &files);
+
     // The story is that of the run which shows the worst finding.
     let seed = findings.iter().find_map(ReportedFinding::seed).filter(|_| has_details).unwrap_or(1);
-    let again =
+    let rerun =
         runs.all((seed > 1).then(|| Trial { keeps_story: true, ..runs.trial(seed) }).into_iter().collect());
-    let told = again.first().unwrap_or(&runs.outcomes[0]);
+    let story_run = rerun.first().unwrap_or(&runs.outcomes[0]);
     let ignored = |(service, key)| format!("services.{service}.{key}");
     let plan = Plan {
-        stack: stack.clone(),
+        stack: prepared.deploy.stack.clone(),
         is_new,
         new_networks: runs.outcomes[0].new_networks,
         ignored_keys: prepared.stack.ignored_keys().into_iter().map(ignored).collect(),
         findings: findings.iter().map(|reported| reported.finding.clone()).collect(),
         what_if,
-        story: told.story.clone(),
-        begins: told.start,
+        story: story_run.story.clone(),
+        begins: story_run.start,
+        memory: story_run.memory.clone(),
+        basis: basis_of(runs, &services),
         services,
-        memory: told.memory.clone(),
-        basis,
     };
-    let known_images = prepared.known_images.clone();
-    let start = |text| Assumption { code: "start", subjects: known_images.clone(), text };
+
     let mut assumptions = prepared.assumptions.clone();
-    let is_started =
-        |image: &&String| plan.services.iter().any(|service| service.image == **image && !service.stays());
-    let started = known_images.iter().filter(is_started);
-    assumptions.extend(known_images::sentence(&prepared.setup, started, &prepared.specs()).map(start));
-    assumptions.extend(late_failures(&prepared, &plan.services));
-    assumptions.extend(slow_pulls(&prepared, &plan.services, question, options));
-    let names = |has: &dyn Fn(&ServicePlan) -> bool| -> BTreeSet<String> {
-        plan.services.iter().filter(|service| has(service)).map(|service| service.name.clone()).collect()
-    };
-    let was_sent = |run: &ServiceOutcome| run.requests.is_some();
-    let requested = Some(names(&|service| runs.of(&full_name(&runs, &service.name)).any(was_sent)));
-    let assumed_times = names(&|service| {
-        has_unknown_pull_time(&prepared, service)
-            || service.new + service.replaced > 0 && known_images.contains(&service.image)
-    });
-    let broken = present::judge(diagnoses, &findings, &runs);
-    let mut report = PlanReport {
+    assumptions.extend(known_image_behaviour(prepared, &plan.services));
+    assumptions.extend(late_failures(prepared, &plan.services));
+    assumptions.extend(slow_pulls(prepared, &plan.services, question, options));
+    let broken = present::judge(diagnoses, &findings, runs);
+    PlanReport {
         findings,
         fixed,
         story_seed: Some(seed),
@@ -290,17 +294,52 @@ pub fn plan_report(
         endings: plan.services.iter().map(|service| (service.name.clone(), runs.ending(service))).collect(),
         ends: plan.services.iter().map(|service| (service.name.clone(), runs.ends(service))).collect(),
         broken,
-        intended: refused::intended(&runs),
+        intended: refused::intended(runs),
         what_if_endings,
         against_bad_release,
-        known_images,
+        known_images: prepared.known_images.clone(),
         assumptions,
-        requested,
-        assumed_times,
+        requested: Some(services_with_requests(runs, &plan.services)),
+        assumed_times: services_with_assumed_times(prepared, &plan.services),
         ..PlanReport::of(plan)
-    };
-    restore::restore(&mut report, &prepared.unknown);
-    Ok(report)
+    }
+}
+
+/// The inputs of a plan, with the number of its runs and their rates of requests.
+fn basis_of(runs: &Runs<'_>, services: &[ServicePlan]) -> Basis {
+    let rates =
+        runs.outcomes[0].services.values().filter_map(|service| Some(service.requests.as_ref()?.rate));
+    Basis {
+        runs: runs.outcomes.len(),
+        load: rates.collect::<BTreeSet<u64>>().into_iter().collect(),
+        assumes_pull: services.iter().any(|service| has_unknown_pull_time(runs.prepared, service)),
+        ..runs.prepared.basis.clone()
+    }
+}
+
+/// The names of the services to which any run has sent requests.
+fn services_with_requests(runs: &Runs<'_>, services: &[ServicePlan]) -> BTreeSet<String> {
+    let names = services.iter().map(|service| &service.name);
+    names.filter(|name| runs.of(&full_name(runs, name)).any(|run| run.requests.is_some())).cloned().collect()
+}
+
+/// The names of the services whose new tasks take an assumed time to pull their image or to start.
+fn services_with_assumed_times(prepared: &Prepared, services: &[ServicePlan]) -> BTreeSet<String> {
+    let assumed = services.iter().filter(|service| {
+        let starts_known_image =
+            service.new + service.replaced > 0 && prepared.known_images.contains(&service.image);
+        starts_known_image || has_unknown_pull_time(prepared, service)
+    });
+    assumed.map(|service| service.name.clone()).collect()
+}
+
+/// Says how the known images of the services that change are assumed to behave.
+fn known_image_behaviour(prepared: &Prepared, services: &[ServicePlan]) -> Option<Assumption> {
+    let is_started =
+        |image: &&String| services.iter().any(|service| service.image == **image && !service.stays());
+    let started = prepared.known_images.iter().filter(is_started);
+    let text = known_images::sentence(&prepared.setup, started, &prepared.specs())?;
+    Some(Assumption { code: "start", subjects: prepared.known_images.clone(), text })
 }
 
 /// Names the images that new tasks are slow to pull only because tasks of the dump were slow to start.
@@ -313,7 +352,7 @@ fn slow_pulls(
     let written = options.images.as_ref().map(ImagesFile::entries).unwrap_or_default();
     let is_given = |name: &str| {
         written.contains_key(name)
-            || question.images.as_ref().is_some_and(|own| own.listed.contains_key(name))
+            || question.images.as_ref().is_some_and(|images| images.listed.contains_key(name))
     };
     let slow = |service: &ServicePlan| {
         let name = image_name(&service.image);
@@ -333,8 +372,9 @@ fn slow_pulls(
 
 /// Names the services whose new tasks fail after the runs have ended.
 fn late_failures(prepared: &Prepared, services: &[ServicePlan]) -> Option<Assumption> {
-    let late =
-        services.iter().filter(|own| own.new + own.replaced > 0 && fails_unseen(&prepared.setup, &own.image));
+    let late = services.iter().filter(|service| {
+        service.new + service.replaced > 0 && fails_unseen(&prepared.setup, &service.image)
+    });
     let subjects: Vec<String> = late.map(|service| service.name.clone()).collect();
     let text =
         format!("Not checked: tasks of {} hang or turn unhealthy after more than an hour.", list(&subjects));

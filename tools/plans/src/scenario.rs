@@ -19,7 +19,7 @@ use crate::inputs::stated::ClusterFlags;
 use crate::inputs::users::{Route, Source, Users, label_proxy, published_ports};
 use crate::inputs::{Inputs, Prepared, Question, Target, required};
 use crate::trial::exits::{WAIT_MAX, lifetime};
-use crate::trial::{End, Runs, ServiceOutcome, TaskEnd};
+use crate::trial::{End, Outcome, Runs, ServiceOutcome, TaskEnd};
 use crate::unknown::Missing;
 use crate::words::{cpus, key, memory};
 
@@ -107,6 +107,7 @@ fn csv_field(path: &str) -> String {
     }
 }
 
+/// Simulates the first deployment once, and writes a scenario whose times and expectations come from that run.
 fn first_scenario_on(
     question: &Question<'_>,
     paths: &[String],
@@ -126,75 +127,123 @@ fn first_scenario_on(
     }
     let users = Users::of(stack, &prepared.deploy.services.iter().collect::<Vec<_>>(), &prepared.setup);
     let (traffic, caveats) = traffic(&users, &prepared);
+    let unset_variables = unset_variables_sentence(&prepared);
+    let ignored_keys: Vec<String> =
+        prepared.stated.ignored.iter().map(|ignored| ignored.text.clone()).collect();
+    let notes = known_images.iter().chain(&unset_variables).chain(&caveats).chain(&ignored_keys);
+    let notes: Vec<&str> = notes.map(String::as_str).collect();
+    let has_assumed_labels = prepared.assumptions.iter().any(|assumption| assumption.code == "node-labels");
+    let schedule = Schedule::of(&runs, &users);
+
+    let mut text = heading(&prepared, has_assumed_labels, &notes);
+    write_cluster(&prepared, &mut text);
+    write_images(&prepared, images, &mut text);
+    write_deployment(&prepared, paths, piped_input(question, paths)?, &mut text);
+    write_traffic(&traffic, schedule.traffic_start, &mut text);
+    // An example of a fault, as a comment. It hits a worker if there is one.
+    if let Some(host) = prepared.setup.hosts.values().min_by_key(|host| host.part == SwarmPart::Manager) {
+        let _ =
+            writeln!(text, "  # - {{at: {}s, fault: {{crash: {}}}}}", schedule.traffic_start + 10, host.name);
+    }
+    write_expectations(outcome, &prepared.setup, &traffic, &schedule, &mut text);
+    Ok(FirstScenario { ignored_keys, text, known_images, has_assumed_labels, unset_variables })
+}
+
+/// The times of a scenario, in seconds from its start.
+struct Schedule {
+    /// When all services are expected to run and listen.
+    ready: u64,
+    traffic_start: u64,
+    end: u64,
+}
+
+impl Schedule {
+    /// The times that the first run suggests, with some seconds to spare.
+    fn of(runs: &Runs<'_>, users: &Users) -> Self {
+        let services = &runs.outcomes[0].services;
+        let took = services.values().map(|service| service.took).max().unwrap_or_default();
+        let ready = (took + runs.trial(1).time_to_listen()).as_nanos().div_ceil(1_000_000_000) + 5;
+        // A proxy finds the tasks at its next poll.
+        let routes = users.sources.iter().filter_map(Source::route);
+        let poll = routes.filter(|route| !route.is_assumed).map(|route| route.poll).max();
+        let traffic_start = ready + poll.unwrap_or_default().as_nanos().div_ceil(1_000_000_000);
+        let failures = services.values().filter_map(|service| time_to_fail(service, &runs.prepared.setup));
+        let observed = failures.fold(TRAFFIC_SECONDS, |longest, time| longest.max(time.as_secs()));
+        Schedule { ready, traffic_start, end: traffic_start + observed + 10 }
+    }
+}
+
+/// The sentence that names the variables which the files use and the client lacks. None if there are none.
+fn unset_variables_sentence(prepared: &Prepared) -> Option<String> {
     let name = |missing: &Missing| match missing {
         Missing::Variable(name) => Some(name.clone()),
         Missing::Unnamed(_) => Some("a variable in a value that may be secret".to_owned()),
         Missing::Placeholder(_) | Missing::Concealed(_) | Missing::File(_) => None,
     };
     let unset: BTreeSet<String> = prepared.unset.all().into_iter().filter_map(name).collect();
-    let unset_variables = (!unset.is_empty()).then(|| {
+    (!unset.is_empty()).then(|| {
         format!(
             "Not set, and so empty: {}. Programs are assumed to start all the same.",
             reports::phrases::list(unset)
         )
-    });
-    let ignored_keys: Vec<String> = prepared.stated.ignored.iter().map(|own| own.text.clone()).collect();
-    let notes: Vec<&str> = known_images
-        .iter()
-        .chain(&unset_variables)
-        .chain(&caveats)
-        .chain(&ignored_keys)
-        .map(String::as_str)
-        .collect();
-    let known = if notes.is_empty() { String::new() } else { format!(". {}", notes.join(" ")) };
-    let has_assumed_labels = prepared.assumptions.iter().any(|own| own.code == "node-labels");
+    })
+}
+
+/// The opening comment, `name`, and `about` with these notes.
+fn heading(prepared: &Prepared, has_assumed_labels: bool, notes: &[&str]) -> String {
+    let stack = &prepared.deploy.stack;
+    let notes = if notes.is_empty() { String::new() } else { format!(". {}", notes.join(" ")) };
     let is_labelled = has_assumed_labels && prepared.setup.hosts.values().any(|host| !host.labels.is_empty());
     let assumed = if is_labelled { " that is assumed to have the node labels which it asks for" } else { "" };
-    let mut text = format!(
+    format!(
         "# The first deployment of a stack. Add commands, faults, requests and expectations to see what happens.\n\
-         name: {}\nabout: {}\ncluster:\n",
+         name: {}\nabout: {}\n",
         scalar(stack),
-        scalar(&format!("The stack {stack} is deployed to a new cluster{assumed}{known}"))
-    );
-    write_hosts(&prepared.setup, &mut text);
-    let existing = &prepared.setup.initial.existing;
-    let list = |key: &str, names: Vec<String>, text: &mut String| {
-        if !names.is_empty() {
-            let _ = writeln!(text, "  {key}: [{}]", names.join(", "));
+        scalar(&format!("The stack {stack} is deployed to a new cluster{assumed}{notes}"))
+    )
+}
+
+/// Writes `cluster`: the hosts, and the folders, networks, secrets and configs that exist before the deployment.
+fn write_cluster(prepared: &Prepared, text: &mut String) {
+    text.push_str("cluster:\n");
+    write_hosts(&prepared.setup, text);
+    let mut write_list = |key: &str, items: Vec<String>| {
+        if !items.is_empty() {
+            let _ = writeln!(text, "  {key}: [{}]", items.join(", "));
         }
     };
-    list(
+    write_list(
         "shared_folders",
         prepared.stated.shared_folders().iter().map(|folder| scalar(folder)).collect(),
-        &mut text,
     );
-    let names = existing.networks.iter().map(|network| scalar(&network.annotations.name));
-    list("networks", names.map(|name| format!("{{Name: {name}, Attachable: true}}")).collect(), &mut text);
+    let existing = &prepared.setup.initial.existing;
+    let networks = existing.networks.iter().map(|network| scalar(&network.annotations.name));
+    write_list("networks", networks.map(|name| format!("{{Name: {name}, Attachable: true}}")).collect());
     for kind in sim_core::model::FileKind::ALL {
         let files = existing.files.iter().filter(|file| file.kind == kind);
-        let key = format!("{}s", kind.name());
-        list(&key, files.map(|file| scalar(&file.annotations.name)).collect(), &mut text);
+        write_list(&format!("{}s", kind.name()), files.map(|file| scalar(&file.annotations.name)).collect());
     }
-    write_images(&prepared, images, &mut text);
+}
+
+/// Begins `timeline` with the command that deploys the stack. `input` is a file that it reads from standard input.
+fn write_deployment(prepared: &Prepared, paths: &[String], input: Option<&str>, text: &mut String) {
     let files: Vec<String> = paths.iter().map(|path| format!("-c {}", quote(path))).collect();
     let flag = match prepared.deploy.resolve_image {
         ResolveImage::Always => "",
         ResolveImage::Changed => " --resolve-image changed",
         ResolveImage::Never => " --resolve-image never",
     };
-    let line = format!("stack deploy{flag} {} {stack}", files.join(" "));
-    let input = piped_input(question, paths)?
-        .map(|input| format!(", input: {}", scenarios::edit::yaml::verbatim(input)));
+    let line = format!("stack deploy{flag} {} {}", files.join(" "), prepared.deploy.stack);
+    let input = input.map(|input| format!(", input: {}", scenarios::edit::yaml::verbatim(input)));
     let _ =
         write!(text, "timeline:\n  - {{at: 0s, docker: {}{}}}\n", scalar(&line), input.unwrap_or_default());
-    let took = outcome.services.values().map(|service| service.took).max().unwrap_or_default();
-    let ready = (took + runs.trial(1).time_to_listen()).as_nanos().div_ceil(1_000_000_000) + 5;
-    // A proxy finds the tasks at its next poll.
-    let routes = users.sources.iter().filter_map(Source::route);
-    let delay = routes.filter(|route| !route.is_assumed).map(|route| route.poll).max();
-    let begin = ready + delay.unwrap_or_default().as_nanos().div_ceil(1_000_000_000);
-    for Traffic { name, to, url } in &traffic {
-        let (name, to) = (scalar(name), scalar(to));
+}
+
+/// Adds an entry to the timeline for each source of requests, at the second `begin`.
+fn write_traffic(traffic: &[Traffic<'_>], begin: u64, text: &mut String) {
+    for Traffic { name, to, url } in traffic {
+        let name = scalar(name);
+        let to = scalar(to);
         let url =
             url.as_ref().map(|url| format!(", host: {}, path: {}", scalar(&url.host), scalar(&url.path)));
         let _ = writeln!(
@@ -203,11 +252,17 @@ fn first_scenario_on(
             url.unwrap_or_default()
         );
     }
-    if let Some(host) = prepared.setup.hosts.values().min_by_key(|host| host.part == SwarmPart::Manager) {
-        let _ = writeln!(text, "  # - {{at: {}s, fault: {{crash: {}}}}}", begin + 10, host.name);
-    }
-    let failures = outcome.services.values().filter_map(|service| time_to_fail(service, &prepared.setup));
-    let end = begin + failures.fold(TRAFFIC_SECONDS, |longest, time| longest.max(time.as_secs())) + 10;
+}
+
+/// Writes `until` and `expect`: each service runs all its replicas, and each route answers.
+fn write_expectations(
+    outcome: &Outcome,
+    setup: &Setup,
+    traffic: &[Traffic<'_>],
+    schedule: &Schedule,
+    text: &mut String,
+) {
+    let Schedule { ready, end, .. } = schedule;
     let _ = write!(text, "until: {end}s\nexpect:\n");
     for (name, service) in &outcome.services {
         // A service that does not converge must fail its expectation.
@@ -223,7 +278,7 @@ fn first_scenario_on(
             (_, Some(ServiceMode::Global)) => service.new.max(1),
             _ => service.new,
         };
-        let when = match time_to_fail(service, &prepared.setup) {
+        let when = match time_to_fail(service, setup) {
             Some(_) => format!("always: [{ready}s, {end}s]"),
             None => format!("by: {ready}s"),
         };
@@ -232,29 +287,31 @@ fn first_scenario_on(
     for source in traffic.iter().filter(|source| source.url.is_some()) {
         let _ = writeln!(text, "  - {{at: {end}s, traffic: {}, ok: {{min: 1}}}}", scalar(&source.name));
     }
-    Ok(FirstScenario { ignored_keys, text, known_images, has_assumed_labels, unset_variables })
 }
 
-/// How long a task of a service runs, if they start and then keep failing.
+/// How long each task of a service runs before it fails. None for a job, and unless its tasks keep failing.
 fn time_to_fail(service: &ServiceOutcome, setup: &Setup) -> Option<SimDuration> {
     let fails = matches!(service.end, End::Exits(..)) && service.task_end != Some(TaskEnd::Completed);
     let spec = service.after.as_ref().filter(|spec| fails && !spec.mode.is_job())?;
     Some(lifetime(setup, spec).or(service.memory_kill.map(|_| WAIT_MAX)).unwrap_or_default())
 }
 
-fn write_images(prepared: &Prepared, own: Option<&ImagesFile>, text: &mut String) {
+/// Writes `images`: the given entries, and an entry for each other image of the stack.
+fn write_images(prepared: &Prepared, given: Option<&ImagesFile>, text: &mut String) {
     text.push_str("# No host has these images yet. Write how long yours take: {cached: none, pull: 20s, start: 2s}.\nimages:\n");
-    let (specs, own) = (prepared.specs(), own.map(ImagesFile::entries).unwrap_or_default());
+    let specs = prepared.specs();
+    let given = given.map(ImagesFile::entries).unwrap_or_default();
     let known = required::known_entries(&prepared.setup, &specs);
     let images: BTreeSet<&String> = specs.iter().map(|spec| &spec.task.container.image).collect();
-    for image in
-        images.into_iter().filter(|image| !own.contains_key(*image) && !own.contains_key(image_name(image)))
+    for image in images
+        .into_iter()
+        .filter(|image| !given.contains_key(*image) && !given.contains_key(image_name(image)))
     {
         let keys = known.get(image).and_then(Value::as_object).into_iter().flatten();
         let keys: String = keys.map(|(key, value)| format!("{key}: {}, ", inline(value))).collect();
         let _ = writeln!(text, "  {}: {{{keys}cached: none}}", scalar(image));
     }
-    for (image, keys) in &own {
+    for (image, keys) in &given {
         let _ = writeln!(text, "  {}: {}", scalar(image), inline(keys));
     }
 }
@@ -270,6 +327,7 @@ fn piped_input<'a>(question: &Question<'a>, paths: &[String]) -> Result<Option<&
     })
 }
 
+/// Writes the managers and the workers: as a number if all have default names and keys, and otherwise as a list.
 fn write_hosts(setup: &Setup, text: &mut String) {
     for (key, part) in [("managers", SwarmPart::Manager), ("workers", SwarmPart::Worker)] {
         let hosts = setup.hosts.values().filter(|host| host.part == part);
@@ -304,12 +362,16 @@ fn assumed_keys(host: &HostSetup) -> String {
         GenericResource::Discrete { kind, value } => Some((kind, value.to_string())),
         GenericResource::Named { .. } => None,
     });
-    let (usual, own) = (HostSetup::new(&host.name, host.zone, host.address), &host.resources);
+    let usual = HostSetup::new(&host.name, host.zone, host.address);
+    let resources = &host.resources;
     let platform = format!("{}/{}", host.platform.os, host.platform.architecture);
     let keys = [
         ("hostname", host.hostname.as_deref().map(scalar)),
-        ("cpus", (own.nano_cpus != usual.resources.nano_cpus).then(|| cpus(own.nano_cpus))),
-        ("memory", (own.memory_bytes != usual.resources.memory_bytes).then(|| memory(own.memory_bytes))),
+        ("cpus", (resources.nano_cpus != usual.resources.nano_cpus).then(|| cpus(resources.nano_cpus))),
+        (
+            "memory",
+            (resources.memory_bytes != usual.resources.memory_bytes).then(|| memory(resources.memory_bytes)),
+        ),
         ("generic", table(&mut generic)),
         ("platform", (host.platform != usual.platform).then(|| scalar(&platform))),
         (
@@ -334,9 +396,12 @@ struct Traffic<'a> {
 /// The requests from outside: to the routes of each proxy of the stack, and to the ports of other services. With them come
 /// sentences about the routes that get no requests.
 fn traffic<'a>(users: &'a Users, prepared: &Prepared) -> (Vec<Traffic<'a>>, Vec<String>) {
-    let (mut traffic, mut caveats, mut names) = (Vec::new(), Vec::new(), BTreeSet::new());
+    let mut traffic = Vec::new();
+    let mut caveats = Vec::new();
+    let mut names = BTreeSet::new();
     for create in &prepared.deploy.services {
-        let (name, ports) = (&create.spec.annotations.name, published_ports(&create.spec));
+        let name = &create.spec.annotations.name;
+        let ports = published_ports(&create.spec);
         let all = users.sources.iter().filter_map(Source::route);
         let mut routes: Vec<&Route> = Vec::new();
         for route in all.filter(|route| route.proxy == *name && is_plain(&route.url)) {
@@ -353,9 +418,9 @@ fn traffic<'a>(users: &'a Users, prepared: &Prepared) -> (Vec<Traffic<'a>>, Vec<
             routes.truncate(ROUTES_MAX);
             caveats.push(format!("Only the first {ROUTES_MAX} routes of {name} get requests."));
         }
-        let mut add = |whose: String, port: u16, url| {
-            let numbered = (2..).map(|number| format!("users-of-{whose}-{number}"));
-            let mut candidates = std::iter::once(format!("users-of-{whose}")).chain(numbered);
+        let mut add = |target: String, port: u16, url| {
+            let numbered = (2..).map(|number| format!("users-of-{target}-{number}"));
+            let mut candidates = std::iter::once(format!("users-of-{target}")).chain(numbered);
             let source = candidates.find(|name| names.insert(name.clone())).expect("numbers never end");
             traffic.push(Traffic { name: source, to: format!("{name}:{port}"), url });
         };

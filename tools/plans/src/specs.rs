@@ -13,7 +13,8 @@ pub(crate) fn existing(setup: &Setup) -> impl Iterator<Item = &ServiceCreate> + 
     setup.initial.existing.services.iter().map(|service| &service.create)
 }
 
-/// The same with the older specs of their tasks, whose images may have written data.
+/// The services that a cluster has from the start, and the older specs of their tasks, whose images may have written
+/// data.
 pub(crate) fn existing_and_older(setup: &Setup) -> impl Iterator<Item = &ServiceCreate> {
     let tasks = setup.initial.existing.services.iter().flat_map(|service| &service.tasks);
     existing(setup).chain(tasks.filter_map(|task| task.older.as_deref()))
@@ -51,11 +52,12 @@ pub(crate) fn replicas(spec: &ServiceSpec) -> Option<u64> {
 
 /// The restart policy of a task, with all defaults filled in.
 pub(crate) fn restart_policy(task: &TaskSpec) -> RestartPolicy {
-    let own = task
+    let policy = task
         .restart
         .unwrap_or(RestartPolicy { condition: RestartCondition::Any, ..RestartPolicy::default() });
-    let (delay, window) = (own.delay.or(Some(DEFAULT_RESTART_DELAY)), own.window.or(Some(SimDuration::ZERO)));
-    RestartPolicy { delay, window, ..own }
+    let delay = policy.delay.or(Some(DEFAULT_RESTART_DELAY));
+    let window = policy.window.or(Some(SimDuration::ZERO));
+    RestartPolicy { delay, window, ..policy }
 }
 
 /// True if each task that ends is replaced, however it ends and however often.

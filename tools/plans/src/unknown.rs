@@ -9,7 +9,7 @@ use scenarios::dump::internal::Secret;
 /// How each word begins.
 const MARK: &str = "zq";
 /// The length of a word.
-const LENGTH: usize = 9;
+const WORD_LENGTH: usize = 9;
 /// The ports that stand for unknown ones: above those that Swarm and Linux choose, and rare in stack files.
 const PORTS: std::ops::Range<u16> = 61_000..65_000;
 
@@ -21,12 +21,13 @@ pub(crate) enum Missing {
     Unnamed(String),
     /// A placeholder that a script replaces before it deploys, as it is written: `{{version}}`.
     Placeholder(String),
-    /// One that stands only where values may be secret, and may be a part of a password: `pa{{word}}`.
+    /// A placeholder that stands only where values may be secret, and may be a part of a password: `pa{{word}}`.
     Concealed(Secret),
     /// A file, by its path from the folder of the stack.
     File(String),
 }
 
+/// What a made-up word stands for.
 #[derive(Clone, Debug)]
 enum Meaning {
     Missing(Missing),
@@ -69,10 +70,11 @@ pub(crate) fn hash(text: &str) -> u64 {
         .fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3))
 }
 
+/// The made-up word for a key: [`MARK`], followed by letters from the hash of the key.
 fn word_for(key: &str) -> String {
     let digits = std::iter::successors(Some(hash(key)), |rest| Some(rest / 26));
     let letters = digits.map(|rest| char::from(b'a' + (rest % 26) as u8));
-    MARK.chars().chain(letters).take(LENGTH).collect()
+    MARK.chars().chain(letters).take(WORD_LENGTH).collect()
 }
 
 impl Unknown {
@@ -95,12 +97,13 @@ impl Unknown {
         self.words.is_empty()
     }
 
+    /// True if a text contains a made-up word.
     pub(crate) fn has_word(&self, text: &str) -> bool {
         self.words_in(text).next().is_some()
     }
 
     pub(crate) fn starts_with_word(&self, text: &str) -> bool {
-        text.get(..LENGTH).is_some_and(|start| self.words.contains_key(start))
+        text.get(..WORD_LENGTH).is_some_and(|start| self.words.contains_key(start))
     }
 
     pub(crate) fn is_word(&self, text: &str) -> bool {
@@ -109,7 +112,7 @@ impl Unknown {
 
     /// The first word of a text, which must start with one, and the rest.
     pub(crate) fn split_word(text: &str) -> (&str, &str) {
-        text.split_at(LENGTH)
+        text.split_at(WORD_LENGTH)
     }
 
     /// The file that a word stands for.
@@ -126,7 +129,7 @@ impl Unknown {
 
     /// The missing file that a content stands for.
     pub(crate) fn file_with(&self, content: &[u8]) -> Option<&str> {
-        self.file_of(std::str::from_utf8(content.get(..LENGTH)?).ok()?)
+        self.file_of(std::str::from_utf8(content.get(..WORD_LENGTH)?).ok()?)
     }
 
     /// All that is unknown.
@@ -169,7 +172,8 @@ impl Unknown {
     /// A text as the files have it: with `${TAG}` for its placeholder.
     pub(crate) fn show(&self, text: &str) -> String {
         let text = self.with_words(text);
-        let (mut shown, mut done) = (String::new(), 0);
+        let mut shown = String::new();
+        let mut done = 0;
         for (at, missing) in self.words_in(&text).filter_map(|(at, meaning)| Some((at, meaning.missing()?))) {
             shown.push_str(text.get(done..at).unwrap_or_default());
             shown.push_str(&match missing {
@@ -180,18 +184,19 @@ impl Unknown {
                 Missing::Concealed(text) => text.expose().to_owned(),
                 Missing::File(path) => self.show(path),
             });
-            done = at + LENGTH;
+            done = at + WORD_LENGTH;
         }
         shown + &text[done..]
     }
 
-    /// True if some values of what is unknown make `pattern` this text.
+    /// True if `text` matches `pattern`, in which each made-up word is a wildcard.
     pub(crate) fn matches(&self, pattern: &str, text: &str) -> bool {
         let pattern = self.unfitted(pattern);
-        let (mut parts, mut done) = (Vec::new(), 0);
+        let mut parts = Vec::new();
+        let mut done = 0;
         for (at, _) in self.words_in(&pattern) {
             parts.push(pattern.get(done..at).unwrap_or_default());
-            done = at + LENGTH;
+            done = at + WORD_LENGTH;
         }
         let Some((first, middle)) = parts.split_first() else { return pattern == text };
         let rest = text.strip_prefix(first).and_then(|rest| rest.strip_suffix(&pattern[done..]));
@@ -203,11 +208,13 @@ impl Unknown {
     pub(crate) fn differ(&self, left: &str, right: &str) -> bool {
         let (left, right) = (self.with_words(left), self.with_words(right));
         let (left, right) = (self.symbols(&left), self.symbols(&right));
-        let (mut left, mut right) = (&left[..], &right[..]);
+        let mut left = &left[..];
+        let mut right = &right[..];
+        // The common prefix and suffix say nothing about a difference.
         loop {
             (left, right) = match (left, right) {
-                ([one, left @ ..], [other, right @ ..]) if one == other => (left, right),
-                ([left @ .., one], [right @ .., other]) if one == other => (left, right),
+                ([in_left, left @ ..], [in_right, right @ ..]) if in_left == in_right => (left, right),
+                ([left @ .., in_left], [right @ .., in_right]) if in_left == in_right => (left, right),
                 _ => break,
             };
         }
@@ -218,7 +225,7 @@ impl Unknown {
             (false, false) => [left.first().zip(right.first()), left.last().zip(right.last())]
                 .into_iter()
                 .flatten()
-                .any(|(one, other)| is_known(one) && is_known(other)),
+                .any(|(in_left, in_right)| is_known(in_left) && is_known(in_right)),
         }
     }
 
@@ -227,14 +234,14 @@ impl Unknown {
         let mut symbols = Vec::new();
         while let Some(first) = text.chars().next() {
             let (symbol, rest) =
-                text.split_at(if self.starts_with_word(text) { LENGTH } else { first.len_utf8() });
+                text.split_at(if self.starts_with_word(text) { WORD_LENGTH } else { first.len_utf8() });
             symbols.push(symbol);
             text = rest;
         }
         symbols
     }
 
-    /// A text whose only placeholders are the words for what is missing.
+    /// A text with made-up ports and fitted words expanded, so that only the words for what is missing remain.
     fn with_words(&self, text: &str) -> String {
         let mut text = text.to_owned();
         let ports: Vec<_> =
@@ -247,15 +254,16 @@ impl Unknown {
 
     /// A text without what was added to make it valid.
     fn unfitted(&self, text: &str) -> String {
-        let (mut plain, mut done) = (String::new(), 0);
+        let mut plain = String::new();
+        let mut done = 0;
         for (at, meaning) in self.words_in(text) {
             let Meaning::Fitted { before, text: meant, after } = meaning else { continue };
             let start = text.get(done..at).unwrap_or_default();
-            let is_whole = start.ends_with(before) && text[at + LENGTH..].starts_with(after);
+            let is_whole = start.ends_with(before) && text[at + WORD_LENGTH..].starts_with(after);
             let (before, after) = if is_whole { (before.len(), after.len()) } else { (0, 0) };
             plain.push_str(&start[..start.len() - before]);
             plain.push_str(&self.unfitted(meant));
-            done = at + LENGTH + after;
+            done = at + WORD_LENGTH + after;
         }
         plain + &text[done..]
     }
@@ -263,7 +271,7 @@ impl Unknown {
     /// The words of a text, each with its first byte.
     fn words_in<'a, 't>(&'a self, text: &'t str) -> impl Iterator<Item = (usize, &'a Meaning)> + use<'a, 't> {
         text.match_indices(MARK)
-            .filter_map(move |(at, _)| Some((at, self.words.get(text.get(at..at + LENGTH)?)?)))
+            .filter_map(move |(at, _)| Some((at, self.words.get(text.get(at..at + WORD_LENGTH)?)?)))
     }
 }
 

@@ -78,7 +78,7 @@ pub(crate) fn list<S: AsRef<str>>(names: &[S]) -> String {
     list_with(names, "and")
 }
 
-/// The same with any conjunction.
+/// `w1, w2 or w3` with any conjunction. More than [`NAMES_MAX`] names end with the number of the rest.
 pub(crate) fn list_with<S: AsRef<str>>(names: &[S], conjunction: &str) -> String {
     let (named, more) = names.split_at(if names.len() > NAMES_MAX { NAMES_MAX - 1 } else { names.len() });
     let more = (!more.is_empty()).then(|| format!("{} more", more.len()));
@@ -120,7 +120,7 @@ impl Names<'_> {
 pub(crate) fn grouped<K: PartialEq, V>(pairs: impl Iterator<Item = (K, V)>) -> Vec<(K, Vec<V>)> {
     let mut groups: Vec<(K, Vec<V>)> = Vec::new();
     for (key, value) in pairs {
-        match groups.iter_mut().find(|(own, _)| *own == key) {
+        match groups.iter_mut().find(|(group_key, _)| *group_key == key) {
             Some((_, values)) => values.push(value),
             None => groups.push((key, vec![value])),
         }
@@ -145,7 +145,7 @@ pub fn shortened(text: &str) -> String {
 
 /// True if labels say that an object belongs to a stack.
 pub(crate) fn belongs(labels: &Labels, stack: &str) -> bool {
-    labels.get(STACK_LABEL).is_some_and(|own| own == stack)
+    labels.get(STACK_LABEL).is_some_and(|label| label == stack)
 }
 
 /// `, "the readable part of an error"`, if it has one.
@@ -177,7 +177,7 @@ mod tests {
     fn spans_are_rounded_as_people_say_them() {
         let texts = [0, 40, 1_170, 17_490, 125_000].map(|millis| span(SimDuration::from_millis(millis)));
         assert_eq!(texts, ["0 s", "0.1 s", "1 s", "17 s", "2 min"]);
-        let from_to = |one, other| spans(SimDuration::from_secs(one), SimDuration::from_secs(other));
+        let from_to = |least, most| spans(SimDuration::from_secs(least), SimDuration::from_secs(most));
         assert_eq!(
             [from_to(38, 46), from_to(5, 5), from_to(50, 300)],
             ["38 to 46 s", "5 s", "50 s to 5 min"]

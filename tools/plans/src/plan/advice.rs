@@ -17,7 +17,7 @@ use scenarios::advice::{Symptom, keeps_data};
 pub(crate) use self::bad_release::against_bad_release;
 use self::confirm::{Confirmed, Goal};
 pub(crate) use self::files::Files;
-use self::files::{Edited, Unwritten};
+use self::files::{Edited, Patch, Unwritten};
 use self::remedy::{Drafter, Remedy};
 use self::search::{Found, impact, is_unmeasured};
 use super::{AppliedAdvice, FixedFiles};
@@ -28,11 +28,11 @@ use crate::trial::{End, full_name};
 /// The services that need a remedy, each with the index of its finding.
 #[derive(Default)]
 struct Cases {
-    /// Their next task finds no node.
+    /// Services whose next task finds no node.
     stuck: Vec<(usize, String)>,
-    /// Their tasks share data during an update.
+    /// Services whose tasks share data during an update.
     sharing: Vec<(usize, String)>,
-    /// They lose requests.
+    /// Services that lose requests.
     losing: Vec<(usize, String)>,
 }
 
@@ -48,7 +48,8 @@ pub(crate) fn add_to(
     let cases = Cases::of(findings, evidence);
     let fixed =
         cases.all().next().and_then(|_| try_remedies(&cases, findings, evidence, files, is_for_files));
-    for finding in findings.iter_mut().filter(|own| own.advice.is_empty() && is_overlap_in_update(own, runs))
+    for finding in
+        findings.iter_mut().filter(|finding| finding.advice.is_empty() && is_overlap_in_update(finding, runs))
     {
         let untried =
             "With `order: stop-first`, the old task ends before the new one starts, at the price of a pause.";
@@ -74,56 +75,30 @@ fn try_remedies(
     let drafter = Drafter::new(evidence.runs);
     let losing: Vec<&str> = cases.losing.iter().map(|(_, service)| service.as_str()).collect();
     let found = search::against_outage(&drafter, &losing);
-    // Each finding with its goal, and the remedies that are alternatives.
-    let mut all: Vec<(usize, Goal<'_>, Vec<Remedy>)> = Vec::new();
-    for (finding, service) in &cases.stuck {
-        let rules = drafter.rules(service, Symptom::Unschedulable).into_iter();
-        let remedies = rules.filter_map(|rule| drafter.remedy(service, &[rule]));
-        all.push((*finding, Goal::Convergence, remedies.collect()));
-    }
-    for (finding, service) in &cases.sharing {
-        all.push((*finding, Goal::OneWriter, drafter.stop_first(service).into_iter().collect()));
-    }
-    for ((finding, _), found) in cases.losing.iter().zip(&found) {
-        all.extend(
-            found.as_ref().map(|found| (*finding, Goal::FewerFailures(found), vec![found.remedy.clone()])),
-        );
-    }
+    let attempts = cases.attempts(&drafter, &found);
     let mut fixed = None;
-    for round in 0..all.iter().map(|(.., remedies)| remedies.len()).max().unwrap_or(0) {
-        let (indices, candidates): (Vec<usize>, Vec<_>) = all
-            .iter()
-            .filter_map(|(finding, goal, remedies)| Some((*finding, (remedies.get(round)?, *goal))))
-            .unzip();
+    // Each round tries the next alternative of every finding, all in one deployment.
+    for round in 0..attempts.iter().map(|attempt| attempt.alternatives.len()).max().unwrap_or(0) {
+        let remaining: Vec<_> =
+            attempts.iter().filter(|attempt| round < attempt.alternatives.len()).collect();
+        let candidates: Vec<_> =
+            remaining.iter().map(|attempt| (&attempt.alternatives[round], attempt.goal)).collect();
         let (verdicts, confirmed) = confirm::together(evidence, findings, files, &candidates, is_for_files);
         let Confirmed { advice, edited } = confirmed.unwrap_or_default();
-        let (mut helpful, mut applied) = (advice.into_iter(), Vec::new());
-        for ((index, (remedy, goal)), verdict) in indices.into_iter().zip(candidates).zip(verdicts) {
-            let finding = &mut findings[index];
-            // The last reason introduces the table of nodes.
-            let at = finding.reasons.len().saturating_sub(usize::from(!finding.nodes.is_empty()));
-            if let Verdict::Harms(text) = verdict {
-                let settings = in_words(&remedy.settings());
-                let tried = match goal {
-                    Goal::Convergence => format!("Tried: with {settings}, it finishes, at a price."),
-                    Goal::FewerFailures(_) | Goal::OneWriter | Goal::SurvivesBadRelease => {
-                        format!("Tried, and not advised: {settings}.")
-                    }
-                };
-                finding.reasons.insert(at, format!("{tried} {text}"));
+        let mut helpful = advice.into_iter();
+        let mut applied = Vec::new();
+        for (attempt, verdict) in remaining.into_iter().zip(verdicts) {
+            let finding = &mut findings[attempt.finding];
+            let remedy = &attempt.alternatives[round];
+            if let Verdict::Harms(side_effect) = verdict {
+                add_reasons(finding, [explain_side_effect(remedy, attempt.goal, &side_effect)]);
             } else if verdict == Verdict::Helps
                 && let Some((mut advice, patch)) = helpful.next()
             {
                 if finding.advice.is_empty() {
-                    let authored = confirm::is_left_to_author(evidence, files, (remedy, goal))
-                        .then_some(Unwritten::Authored);
-                    finding.unwritten = patch.as_ref().err().copied().or(authored).map(Unwritten::why);
-                    finding.diff = patch.as_ref().ok().and_then(|patch| files.diff(patch));
-                    if finding.diff.is_none() {
-                        finding.reasons.splice(at..at, explain_missing_diff(files, patch.err(), remedy));
-                    }
+                    add_diff(finding, evidence, files, remedy, attempt.goal, patch);
                 }
-                if let Goal::FewerFailures(found) = goal {
+                if let Goal::FewerFailures(found) = attempt.goal {
                     finding.reasons.extend(remedy.has_label().then(|| explain_late_label(found)));
                     advice.alone.clone_from(&found.alone);
                 }
@@ -137,13 +112,56 @@ fn try_remedies(
     fixed
 }
 
+/// The remedies to try for one finding, and what they have to achieve.
+struct Attempt<'a> {
+    /// The index of the finding.
+    finding: usize,
+    goal: Goal<'a>,
+    alternatives: Vec<Remedy>,
+}
+
+/// Gives a finding the diff for its first piece of advice, or the reasons why there is none.
+fn add_diff(
+    finding: &mut ReportedFinding,
+    evidence: &Evidence<'_>,
+    files: &Files<'_>,
+    remedy: &Remedy,
+    goal: Goal<'_>,
+    patch: Result<Patch, Unwritten>,
+) {
+    let authored = confirm::is_left_to_author(evidence, files, (remedy, goal)).then_some(Unwritten::Authored);
+    finding.unwritten = patch.as_ref().err().copied().or(authored).map(Unwritten::why);
+    finding.diff = patch.as_ref().ok().and_then(|patch| files.diff(patch));
+    if finding.diff.is_none() {
+        add_reasons(finding, explain_missing_diff(files, patch.err(), remedy));
+    }
+}
+
+/// Appends reasons to a finding. If it has a table of nodes, the reason that introduces the table stays the last.
+fn add_reasons(finding: &mut Finding, reasons: impl IntoIterator<Item = String>) {
+    let at = finding.reasons.len().saturating_sub(usize::from(!finding.nodes.is_empty()));
+    finding.reasons.splice(at..at, reasons);
+}
+
+/// Says that a remedy was tried, and which new finding it has brought.
+fn explain_side_effect(remedy: &Remedy, goal: Goal<'_>, side_effect: &str) -> String {
+    let settings = in_words(&remedy.settings());
+    match goal {
+        Goal::Convergence => format!("Tried: with {settings}, it finishes, at a price. {side_effect}"),
+        Goal::FewerFailures(_) | Goal::OneWriter | Goal::SurvivesBadRelease => {
+            format!("Tried, and not advised: {settings}. {side_effect}")
+        }
+    }
+}
+
 impl Cases {
-    /// At most one for each service. A task without a node comes first, since it is the cause of any outage. Requests are not
-    /// saved for a service whose tasks share data.
+    /// Chooses at most one finding for each service. A task without a node comes first, since it is the cause of any
+    /// outage. Requests are not saved for a service whose tasks share data.
     fn of(findings: &[ReportedFinding], evidence: &Evidence<'_>) -> Self {
         let runs = evidence.runs;
         let mut cases = Cases::default();
-        let overlaps: Vec<&ReportedFinding> = findings.iter().filter(|own| is_overlap(own, runs)).collect();
+        let overlaps: Vec<&ReportedFinding> =
+            findings.iter().filter(|finding| is_overlap(finding, runs)).collect();
         for (index, finding) in findings.iter().enumerate() {
             let Some(name) = finding.service.as_deref() else { continue };
             let service = full_name(runs, name);
@@ -177,6 +195,26 @@ impl Cases {
         cases
     }
 
+    /// The remedies to try for each case. `found` has the result of the search for each service that loses requests.
+    fn attempts<'a>(&self, drafter: &Drafter<'_>, found: &'a [Option<Found>]) -> Vec<Attempt<'a>> {
+        let mut attempts = Vec::new();
+        for (finding, service) in &self.stuck {
+            let rules = drafter.rules(service, Symptom::Unschedulable).into_iter();
+            let alternatives = rules.filter_map(|rule| drafter.remedy(service, &[rule])).collect();
+            attempts.push(Attempt { finding: *finding, goal: Goal::Convergence, alternatives });
+        }
+        for (finding, service) in &self.sharing {
+            let alternatives = drafter.stop_first(service).into_iter().collect();
+            attempts.push(Attempt { finding: *finding, goal: Goal::OneWriter, alternatives });
+        }
+        for ((finding, _), found) in self.losing.iter().zip(found) {
+            let Some(found) = found else { continue };
+            let alternatives = vec![found.remedy.clone()];
+            attempts.push(Attempt { finding: *finding, goal: Goal::FewerFailures(found), alternatives });
+        }
+        attempts
+    }
+
     fn all(&self) -> impl Iterator<Item = &(usize, String)> {
         self.stuck.iter().chain(&self.sharing).chain(&self.losing)
     }
@@ -193,7 +231,7 @@ fn explain_late_label(found: &Found) -> String {
     )
 }
 
-/// Says what the settings of advice without a diff leave open.
+/// Says why advice has no diff, and which `version` its settings need.
 fn explain_missing_diff(files: &Files<'_>, unwritten: Option<Unwritten>, remedy: &Remedy) -> Vec<String> {
     let name = &remedy.name;
     let secret = || format!("A diff for {name} would show lines that may be secret.");

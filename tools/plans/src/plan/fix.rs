@@ -54,12 +54,13 @@ pub fn fix(
     tick: &(dyn Fn() + Sync),
 ) -> Result<FixedFiles, PlanError> {
     let options = PlanOptions { is_for_files: true, ..options.clone() };
-    let mut all = FixedFiles { files: question.files.to_vec(), applied: Vec::new(), version: None };
+    let mut result = FixedFiles { files: question.files.to_vec(), applied: Vec::new(), version: None };
     for _ in 0..ROUNDS_MAX {
-        let report = plan_report(&Question { files: &all.files, ..question.clone() }, &options, tick)?;
+        let report = plan_report(&Question { files: &result.files, ..question.clone() }, &options, tick)?;
         let Some(fixed) = report.fixed else { break };
-        all.applied.extend(fixed.applied);
-        (all.files, all.version) = (fixed.files, fixed.version.or(all.version));
+        result.applied.extend(fixed.applied);
+        result.files = fixed.files;
+        result.version = fixed.version.or(result.version);
     }
-    Ok(all)
+    Ok(result)
 }

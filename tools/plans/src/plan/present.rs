@@ -34,9 +34,10 @@ pub(crate) struct Broken {
     compares_earlier: bool,
 }
 
-/// Routes are left out, because the findings have them.
+/// The problems that `doctor` finds in a dump without trials. Routes are left out, because the findings have them.
 pub(super) fn diagnoses(dump: &Dump) -> Vec<Diagnosis> {
-    let matters = |own: &Diagnosis| own.level == Level::Problem && own.topic != Topic::Routes;
+    let matters =
+        |diagnosis: &Diagnosis| diagnosis.level == Level::Problem && diagnosis.topic != Topic::Routes;
     Checkup::untried(dump).diagnoses.into_iter().filter(matters).collect()
 }
 
@@ -46,25 +47,28 @@ pub(super) fn assume_callers_recover(prepared: &mut Prepared, diagnoses: &[Diagn
         return;
     }
     free_addresses(prepared);
-    doubt_writers(prepared);
+    forget_doubtful_writers(prepared);
     leave_failing_nodes(prepared);
-    let before = reach(existing(&prepared.setup));
-    let after = reach(existing(&prepared.setup).chain(&prepared.deploy.services));
+    let before = reachable_names(existing(&prepared.setup));
+    let after = reachable_names(existing(&prepared.setup).chain(&prepared.deploy.services));
     let mut callers: Vec<&String> = after.difference(&before).map(|(caller, _)| caller).collect();
-    if diagnoses.iter().any(|own| !own.callers.is_empty()) {
+    if diagnoses.iter().any(|diagnosis| !diagnosis.callers.is_empty()) {
         let mut runs = Runs::new(prepared, &|| ());
         runs.add(1..=1);
-        let is_back = |own: &&Diagnosis| {
-            let seen = seen(own, &runs);
-            !seen.is_empty() && seen.iter().all(|run| run.is_well && !run.is_down)
+        let is_back = |diagnosis: &&Diagnosis| {
+            let outcomes = outcomes_of(diagnosis, &runs);
+            !outcomes.is_empty() && outcomes.iter().all(|run| run.is_well && !run.is_down)
         };
-        callers.extend(diagnoses.iter().filter(is_back).flat_map(|own| &own.callers));
+        callers.extend(diagnoses.iter().filter(is_back).flat_map(|diagnosis| &diagnosis.callers));
     }
     let state = &prepared.setup.extensions().initial_state;
     for service in &prepared.setup.initial.existing.services {
         let name = &service.create.spec.annotations.name;
         let is_failing = |index| {
-            state.tasks.get(&(name.clone(), index)).is_some_and(|own| own.flags.contains(&TaskFlag::Failing))
+            state
+                .tasks
+                .get(&(name.clone(), index))
+                .is_some_and(|task| task.flags.contains(&TaskFlag::Failing))
         };
         let working = service
             .tasks
@@ -76,25 +80,25 @@ pub(super) fn assume_callers_recover(prepared: &mut Prepared, diagnoses: &[Diagn
         }
     }
     let failures = &mut Arc::make_mut(&mut prepared.setup).extensions_mut().initial_state.failures;
-    for (_, own) in failures.iter_mut().filter(|(name, _)| callers.contains(name)) {
-        own.retain(|failure| failure.depends_on != FailureScope::Container);
+    for (_, of_service) in failures.iter_mut().filter(|(name, _)| callers.contains(name)) {
+        of_service.retain(|failure| failure.depends_on != FailureScope::Container);
     }
 }
 
 /// An import takes the previous spec to have written the data if no task in the history has. If the files go back to a version
 /// that could not read that, the previous spec may just as well have refused the data too.
-fn doubt_writers(prepared: &mut Prepared) {
+fn forget_doubtful_writers(prepared: &mut Prepared) {
     let goes_back = |service: &&ExistingService| {
         let name = &service.create.spec.annotations.name;
-        let new = prepared.deploy.services.iter().find(|own| own.spec.annotations.name == *name);
+        let new = deployed_service(prepared, name);
         let is_older = service.previous.as_ref().zip(new).is_some_and(|(old, new)| {
             let (old, new) = (&old.spec.task.container.image, &new.spec.task.container.image);
             is_downgrade(old, new) && refuses_data(&prepared.setup, new, old) == Some(true)
         });
-        prepared.data_nodes.get(name).is_some_and(|own| !own.has_writers()) && is_older
+        prepared.data_nodes.get(name).is_some_and(|nodes| !nodes.has_writers()) && is_older
     };
     let services = prepared.setup.initial.existing.services.iter().filter(goes_back);
-    let names: Vec<String> = services.map(|own| own.create.spec.annotations.name.clone()).collect();
+    let names: Vec<String> = services.map(|service| service.create.spec.annotations.name.clone()).collect();
     let tasks = &mut Arc::make_mut(&mut prepared.setup).extensions_mut().initial_state.tasks;
     for (_, task) in tasks.iter_mut().filter(|((name, _), _)| names.contains(name)) {
         task.flags.retain(|flag| *flag != TaskFlag::LastWriter);
@@ -106,8 +110,7 @@ fn leave_failing_nodes(prepared: &mut Prepared) {
     let setup = &prepared.setup;
     let leaves = |service: &&ExistingService| {
         let old = &service.create.spec;
-        let new =
-            prepared.deploy.services.iter().find(|own| own.spec.annotations.name == old.annotations.name);
+        let new = deployed_service(prepared, &old.annotations.name);
         new.filter(|new| new.spec.task.constraints() != old.task.constraints()).is_some_and(|new| {
             let allowed = eligible(setup, &new.spec);
             let mut failed = service
@@ -118,10 +121,10 @@ fn leave_failing_nodes(prepared: &mut Prepared) {
         })
     };
     let services = setup.initial.existing.services.iter().filter(leaves);
-    let names: Vec<String> = services.map(|own| own.create.spec.annotations.name.clone()).collect();
+    let names: Vec<String> = services.map(|service| service.create.spec.annotations.name.clone()).collect();
     let failures = &mut Arc::make_mut(&mut prepared.setup).extensions_mut().initial_state.failures;
-    for (_, own) in failures.iter_mut().filter(|(name, _)| names.contains(name)) {
-        own.retain(|failure| {
+    for (_, of_service) in failures.iter_mut().filter(|(name, _)| names.contains(name)) {
+        of_service.retain(|failure| {
             matches!(failure.depends_on, FailureScope::User | FailureScope::Program | FailureScope::Limits)
         });
     }
@@ -130,29 +133,30 @@ fn leave_failing_nodes(prepared: &mut Prepared) {
 /// Ends the rejections for lack of addresses if the deployment scales a service down. The runs allocate addresses themselves.
 fn free_addresses(prepared: &mut Prepared) {
     let has_fewer = |old: &ServiceCreate| {
-        let new = prepared
-            .deploy
-            .services
-            .iter()
-            .find(|own| own.spec.annotations.name == old.spec.annotations.name);
+        let new = deployed_service(prepared, &old.spec.annotations.name);
         new.is_some_and(|new| replicas(&new.spec) < replicas(&old.spec))
     };
     let lacks_address = |failure: &TaskFailure| matches!(&failure.end, FailureEnd::Rejected(error) if ErrorClass::of(error) == Some(ErrorClass::NoAddress));
     if existing(&prepared.setup).any(has_fewer) {
         let failures = &mut Arc::make_mut(&mut prepared.setup).extensions_mut().initial_state.failures;
-        failures.values_mut().for_each(|own| own.retain(|failure| !lacks_address(failure)));
+        failures.values_mut().for_each(|of_service| of_service.retain(|failure| !lacks_address(failure)));
     }
 }
 
+/// The service with this full name as the new files have it.
+fn deployed_service<'a>(prepared: &'a Prepared, name: &str) -> Option<&'a ServiceCreate> {
+    prepared.deploy.services.iter().find(|create| create.spec.annotations.name == name)
+}
+
 /// Each service with each of its networks and each name that it resolves. Of services with one name, the last counts.
-fn reach<'a>(services: impl Iterator<Item = &'a ServiceCreate>) -> BTreeSet<(String, String)> {
-    let by_name: BTreeMap<_, _> = services.map(|own| (&own.spec.annotations.name, own)).collect();
+fn reachable_names<'a>(services: impl Iterator<Item = &'a ServiceCreate>) -> BTreeSet<(String, String)> {
+    let by_name: BTreeMap<_, _> = services.map(|create| (&create.spec.annotations.name, create)).collect();
     let calls = calls::with_commands(
-        &by_name.values().copied().filter(|own| replicas(&own.spec) != Some(0)).collect::<Vec<_>>(),
+        &by_name.values().copied().filter(|create| replicas(&create.spec) != Some(0)).collect::<Vec<_>>(),
     );
-    let networks = by_name
-        .into_iter()
-        .flat_map(|(name, own)| own.networks.iter().map(|own| (name.clone(), own.network.clone())));
+    let networks = by_name.into_iter().flat_map(|(name, create)| {
+        create.networks.iter().map(|attachment| (name.clone(), attachment.network.clone()))
+    });
     calls
         .into_iter()
         .filter(|call| call.resolves)
@@ -161,66 +165,71 @@ fn reach<'a>(services: impl Iterator<Item = &'a ServiceCreate>) -> BTreeSet<(Str
         .collect()
 }
 
-fn seen<'a>(diagnosis: &'a Diagnosis, runs: &'a Runs<'_>) -> Vec<&'a ServiceOutcome> {
+/// The outcome in each run of each service of a diagnosis, without the services that only fail as its callers.
+fn outcomes_of<'a>(diagnosis: &'a Diagnosis, runs: &'a Runs<'_>) -> Vec<&'a ServiceOutcome> {
     let services = diagnosis.services.iter().filter(|name| !diagnosis.callers.contains(name));
     services.flat_map(|name| runs.of(name)).collect()
 }
 
-/// What the runs do about those diagnoses that concern the stack.
+/// Judges whether the deployment repairs each diagnosis that concerns the stack, the swarm or its nodes.
 pub(super) fn judge(diagnoses: Vec<Diagnosis>, findings: &[ReportedFinding], runs: &Runs<'_>) -> Vec<Broken> {
-    let broken = |diagnosis: Diagnosis| {
-        let seen = seen(&diagnosis, runs);
-        let is_own = |own: &ReportedFinding| {
-            own.service.as_ref().is_some_and(|name| diagnosis.services.contains(&full_name(runs, name)))
-        };
-        let has_failed_before =
-            findings.iter().any(|own| own.code == kinds::failed_before::KIND.code && is_own(own));
-        let is_stopped =
-            |run: &&ServiceOutcome| run.after.as_deref().is_none_or(|spec| replicas(spec) == Some(0));
-        let runs_again = seen.iter().all(|run| run.is_well || is_stopped(run));
-        // A service that runs again without its data is not repaired.
-        let loses_data = |own: &ReportedFinding| {
-            [kinds::volume_left_behind::KIND.code, kinds::starts_without_data::KIND.code].contains(&own.code)
-                && own.level == Level::Problem
-                && is_own(own)
-        };
-        let is_repaired = (!seen.iter().all(is_stopped)
-            && diagnosis.topic != Topic::Data
-            && !(runs_again && findings.iter().any(loses_data)))
-        .then_some(runs_again);
-        let fails = diagnosis.topic == Topic::FailingTasks || diagnosis.hides_failure;
-        let is_assumed = match is_repaired {
-            Some(true) => fails || has_failed_before,
-            Some(false) => diagnosis.services.iter().any(|name| {
-                runs.prepared
-                    .setup
-                    .extensions()
-                    .initial_state
-                    .failures
-                    .get(name)
-                    .is_some_and(|own| !own.is_empty())
-            }),
-            None => false,
-        };
-        let goes_back = fails && !has_failed_before && seen.iter().all(|run| goes_back(run));
-        let compares_earlier =
-            diagnosis.services.iter().any(|name| runs.prepared.last_working(name).is_some())
-                && findings.iter().any(|own| {
-                    is_own(own)
-                        && own.level != Level::Note
-                        && own.topic() == Some(findings::Topic::Settings)
-                        && own.code != kinds::failed_before::KIND.code
-                });
+    let is_relevant = |diagnosis: &Diagnosis| {
         let is_of_stack = diagnosis.services.iter().any(|name| runs.of(name).next().is_some());
-        (is_of_stack || matches!(diagnosis.topic, Topic::Swarm | Topic::Nodes)).then_some(Broken {
-            diagnosis,
-            is_repaired,
-            is_assumed,
-            goes_back,
-            compares_earlier,
-        })
+        is_of_stack || matches!(diagnosis.topic, Topic::Swarm | Topic::Nodes)
     };
-    diagnoses.into_iter().filter_map(broken).collect()
+    diagnoses
+        .into_iter()
+        .filter(is_relevant)
+        .map(|diagnosis| judge_diagnosis(diagnosis, findings, runs))
+        .collect()
+}
+
+fn judge_diagnosis(diagnosis: Diagnosis, findings: &[ReportedFinding], runs: &Runs<'_>) -> Broken {
+    let outcomes = outcomes_of(&diagnosis, runs);
+    let is_diagnosed = |name: &str| diagnosis.services.contains(&full_name(runs, name));
+    let related: Vec<&ReportedFinding> =
+        findings.iter().filter(|finding| finding.service.as_deref().is_some_and(is_diagnosed)).collect();
+    let is_repaired = is_repaired(&diagnosis, &outcomes, &related);
+
+    let tasks_fail = diagnosis.topic == Topic::FailingTasks || diagnosis.hides_failure;
+    let has_failed_before = related.iter().any(|finding| finding.code == kinds::failed_before::KIND.code);
+    let assumed_failures = &runs.prepared.setup.extensions().initial_state.failures;
+    let keeps_failing =
+        |name: &String| assumed_failures.get(name).is_some_and(|failures| !failures.is_empty());
+    let is_assumed = match is_repaired {
+        Some(true) => tasks_fail || has_failed_before,
+        Some(false) => diagnosis.services.iter().any(keeps_failing),
+        None => false,
+    };
+    let goes_back = tasks_fail && !has_failed_before && outcomes.iter().all(|run| goes_back(run));
+
+    let has_earlier_spec = diagnosis.services.iter().any(|name| runs.prepared.last_working(name).is_some());
+    let has_finding_about_settings = related.iter().any(|finding| {
+        finding.level != Level::Note
+            && finding.topic() == Some(findings::Topic::Settings)
+            && finding.code != kinds::failed_before::KIND.code
+    });
+    let compares_earlier = has_earlier_spec && has_finding_about_settings;
+    Broken { diagnosis, is_repaired, is_assumed, goes_back, compares_earlier }
+}
+
+/// True if the services of a diagnosis run again in all `outcomes`. None if that shows no repair: they are all stopped,
+/// the diagnosis is about data, or their `findings` say that they run without their data.
+fn is_repaired(
+    diagnosis: &Diagnosis,
+    outcomes: &[&ServiceOutcome],
+    findings: &[&ReportedFinding],
+) -> Option<bool> {
+    let is_stopped =
+        |run: &&ServiceOutcome| run.after.as_deref().is_none_or(|spec| replicas(spec) == Some(0));
+    if outcomes.iter().all(is_stopped) || diagnosis.topic == Topic::Data {
+        return None;
+    }
+    let runs_again = outcomes.iter().all(|run| run.is_well || is_stopped(run));
+    let data_losses = [kinds::volume_left_behind::KIND.code, kinds::starts_without_data::KIND.code];
+    let loses_data =
+        findings.iter().any(|finding| data_losses.contains(&finding.code) && finding.level == Level::Problem);
+    if runs_again && loses_data { None } else { Some(runs_again) }
 }
 
 /// True if the tasks get the spec that they had before the last change.
@@ -233,7 +242,7 @@ fn goes_back(run: &ServiceOutcome) -> bool {
 }
 
 impl Broken {
-    /// In sentences.
+    /// The paragraph that begins with `Broken now:`, and says whether the deployment repairs the problem.
     pub(crate) fn text(&self) -> String {
         let Diagnosis { text, topic, notes, callers, .. } = &self.diagnosis;
         let effect = match (self.is_repaired, topic) {

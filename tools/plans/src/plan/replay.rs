@@ -35,19 +35,22 @@ const SEEDS_MAX: u64 = 10;
 
 /// Gives a scenario to each finding that a run shows.
 pub(super) fn add_to(findings: &mut [ReportedFinding], runs: &Runs<'_>, images: Option<&ImagesFile>) {
-    let shown: Vec<_> = findings.iter_mut().filter(|own| own.witness.is_some()).take(SCENARIOS_MAX).collect();
-    let seeds = Vec::from_iter(shown.iter().filter_map(|own| own.seed()).collect::<BTreeSet<u64>>());
+    let shown: Vec<_> =
+        findings.iter_mut().filter(|finding| finding.witness.is_some()).take(SCENARIOS_MAX).collect();
+    let seeds = Vec::from_iter(shown.iter().filter_map(|finding| finding.seed()).collect::<BTreeSet<u64>>());
     let outcomes =
         runs.all(seeds.iter().map(|seed| Trial { keeps_story: true, ..runs.trial(*seed) }).collect());
-    let (prepared, service) =
-        (runs.prepared, |own: &ReportedFinding| full_name(runs, own.service.as_deref().unwrap_or_default()));
-    let cases = (1..).zip(shown).map(|(number, finding)| (number, service(finding), finding)).collect();
+    let prepared = runs.prepared;
+    let service_of =
+        |finding: &ReportedFinding| full_name(runs, finding.service.as_deref().unwrap_or_default());
+    let cases = (1..).zip(shown).map(|(number, finding)| (number, service_of(finding), finding)).collect();
     in_parallel(cases, &|| (), |(number, service, finding): (usize, String, &mut ReportedFinding)| {
         let Some(witness) = finding.witness else { return };
         let outcome = &outcomes[seeds.partition_point(|seed| *seed < witness.seed)];
         let stack: String = stack_name(&prepared.deploy.stack).chars().take(32).collect();
         let name = format!("{stack}-{}", finding.code);
-        let Some(body) = Replay::of(prepared, outcome, images).and_then(|own| own.body(&service, witness))
+        let Some(body) =
+            Replay::of(prepared, outcome, images).and_then(|replay| replay.body(&service, witness))
         else {
             return;
         };
@@ -68,6 +71,7 @@ fn heading(prepared: &Prepared) -> String {
     )
 }
 
+/// True if a scenario can be read, and its run meets its expectations.
 fn passes(text: &str) -> bool {
     Scenario::parse(text, "the scenario", &ScenarioOptions::default())
         .is_ok_and(|scenario| runner::run(&scenario, RunOptions::default(), &mut NoRunObserver).passed())
@@ -78,7 +82,7 @@ struct Replay<'a> {
     prepared: &'a Prepared,
     outcome: &'a Outcome,
     images: Option<&'a ImagesFile>,
-    /// With the timeline of the run.
+    /// The set-up, with the timeline of the run.
     setup: &'a Setup,
     end: SimTime,
     concealer: Concealer<'a>,
@@ -89,18 +93,20 @@ struct Replay<'a> {
 impl<'a> Replay<'a> {
     fn of(prepared: &'a Prepared, outcome: &'a Outcome, images: Option<&'a ImagesFile>) -> Option<Self> {
         let (setup, end) = outcome.script.as_ref().map(|(setup, end)| (setup, *end))?;
-        let (concealer, mut dump) =
-            (Concealer::new(setup), prepared.dump.as_deref().cloned().unwrap_or_default());
+        let concealer = Concealer::new(setup);
+        let mut dump = prepared.dump.as_deref().cloned().unwrap_or_default();
         complete(&mut dump, setup, &prepared.objects[1].networks);
         let mut dump = concealer.dump(dump, existing(setup));
         add_proxies(&mut dump, setup);
         Some(Replay { prepared, outcome, images, setup, end, concealer, dump })
     }
 
+    /// All keys of the scenario from `until` on. None if the finding cannot be written as an expectation.
     fn body(&self, service: &str, witness: Witness) -> Option<String> {
         let (expectation, until) = self.expectation(service, witness.proof)?;
         let mut file = scenario_of(&self.dump);
-        let (mut cluster, shared_folders) = (file["cluster"].take(), self.prepared.stated.shared_folders());
+        let mut cluster = file["cluster"].take();
+        let shared_folders = self.prepared.stated.shared_folders();
         if self.setup.settings.ties == Ties::Seeded {
             cluster["settings"]["ties"] = "seeded".into();
         }
@@ -136,6 +142,7 @@ impl<'a> Replay<'a> {
         Some((expectation, self.end))
     }
 
+    /// The expectation that the deployment of a service fails as it did in `run`, and the end of the scenario.
     fn ending(&self, service: &str, run: &ServiceOutcome) -> Option<(Value, SimTime)> {
         let at_end = |key: &str, value| {
             (json!({ "at": self.end.to_string(), "service": service, key: value }), self.end)
@@ -155,7 +162,8 @@ impl<'a> Replay<'a> {
         })
     }
 
-    /// As in the run, nodes have only the images of their tasks. `dumped` has the times of pulls.
+    /// The entries of `images`. As in the run, nodes have only the images of their tasks. `dumped` has the times of
+    /// pulls.
     fn images(&self, dumped: &Value) -> Map<String, Value> {
         let Prepared { was, deploy, .. } = self.prepared;
         let all = existing_and_older(self.setup)
@@ -163,11 +171,12 @@ impl<'a> Replay<'a> {
             .chain(&deploy.services);
         let specs: Vec<ServiceSpec> = all.map(|create| create.spec.clone()).collect();
         let known = required::known_entries(self.setup, &specs);
-        let own = with_single_dollars(self.images.map(ImagesFile::entries).unwrap_or_default().into());
-        let mut images = own.as_object().cloned().unwrap_or_default();
+        let given = with_single_dollars(self.images.map(ImagesFile::entries).unwrap_or_default().into());
+        let mut images = given.as_object().cloned().unwrap_or_default();
         images.extend(proxy_images(self.setup));
         for container in specs.iter().map(|spec| &spec.task.container) {
-            let (image, name) = (&container.image, image_name(&container.image));
+            let image = &container.image;
+            let name = image_name(&container.image);
             // An entry would give a bare system a program of its own.
             if !images.contains_key(image)
                 && !images.contains_key(name)
@@ -184,6 +193,7 @@ impl<'a> Replay<'a> {
         images
     }
 
+    /// The deployments and sources of requests of the run, as YAML entries of `timeline`.
     fn timeline(&self) -> String {
         let mut text = String::new();
         for entry in &self.setup.timeline {
@@ -210,7 +220,8 @@ impl<'a> Replay<'a> {
     fn deployment(&self, deploy: &StackDeploy, is_old: bool) -> String {
         let mut objects = self.prepared.objects[usize::from(is_old)].clone();
         for (spec, create) in objects.services.iter_mut().zip(&deploy.services) {
-            let constraints = create.spec.task.placement.iter().flat_map(|own| own.constraints.clone());
+            let constraints =
+                create.spec.task.placement.iter().flat_map(|placement| placement.constraints.clone());
             spec.task_template.placement.constraints = constraints.collect();
         }
         let objects = json!(self.concealer.objects(objects, &deploy.services));
@@ -220,7 +231,7 @@ impl<'a> Replay<'a> {
         });
         let resolve = RESOLVE_IMAGE
             .iter()
-            .find(|(_, own)| *own == deploy.resolve_image && *own != ResolveImage::Always);
+            .find(|(_, mode)| *mode == deploy.resolve_image && *mode != ResolveImage::Always);
         let flags = resolve.map(|(word, _)| format!("--resolve-image={word} ")).unwrap_or_default();
         let line =
             format!("api stack deploy {}{flags}{}", if deploy.prune { "--prune " } else { "" }, deploy.stack);
@@ -231,22 +242,24 @@ impl<'a> Replay<'a> {
         )
     }
 
+    /// The value of `traffic` for a source that sends requests from `start` to the end of the run.
     fn traffic(&self, source: TrafficId, start: SimTime) -> Value {
-        let own = &self.setup.traffic[source.index()];
-        let interval = if let Load::Constant(interval) = own.load { interval } else { secs(1) };
+        let sender = &self.setup.traffic[source.index()];
+        let interval = if let Load::Constant(interval) = sender.load { interval } else { secs(1) };
         let mut traffic = json!({
             "name": source_name(source),
-            "to": format!("{}:{}", own.address, own.port),
+            "to": format!("{}:{}", sender.address, sender.port),
             "rate": format!("{}/s", secs(1).as_nanos() / interval.as_nanos().max(1)),
             "for": self.end.since(start).to_string(),
         });
-        match &own.origin {
+        match &sender.origin {
             Origin::Outside { through, .. } => {
-                let (names, nodes) = (node_names(&self.dump.nodes), &self.dump.nodes);
+                let names = node_names(&self.dump.nodes);
+                let nodes = &self.dump.nodes;
                 let in_order = nodes
                     .iter()
-                    .filter(|own| own.is_manager())
-                    .chain(nodes.iter().filter(|own| !DumpedNode::is_manager(own)));
+                    .filter(|node| node.is_manager())
+                    .chain(nodes.iter().filter(|node| !DumpedNode::is_manager(node)));
                 let hosts: Vec<&String> = in_order.map(|node| &names[node.id.as_str()]).collect();
                 traffic["through"] =
                     through.iter().filter_map(|host| Some(json!(hosts.get(host.0 as usize)?))).collect();
@@ -254,8 +267,9 @@ impl<'a> Replay<'a> {
             Origin::Tasks { service } => traffic["from"] = service.as_str().into(),
             Origin::Calls { .. } => {}
         }
-        if let Some(url) = self.setup.extensions().urls.get(&own.name) {
-            (traffic["host"], traffic["path"]) = (url.host.as_str().into(), url.path.as_str().into());
+        if let Some(url) = self.setup.extensions().urls.get(&sender.name) {
+            traffic["host"] = url.host.as_str().into();
+            traffic["path"] = url.path.as_str().into();
         }
         traffic
     }

@@ -26,7 +26,7 @@ pub struct PlanReport {
     pub(crate) broken: Vec<super::present::Broken>,
     /// What becomes of each service, by its name in the files.
     pub(crate) endings: BTreeMap<String, Ending>,
-    /// In how many runs each of them has which end.
+    /// For each service, the number of runs with each kind of end.
     pub(crate) ends: BTreeMap<String, BTreeMap<&'static str, usize>>,
     /// False if `--fix` cannot edit the files, or has just done so.
     #[doc(hidden)]
@@ -57,8 +57,10 @@ pub struct PlanReport {
 impl PlanReport {
     /// The report of a plan about which nothing else is known. All its findings are new.
     pub(crate) fn of(plan: Plan) -> Self {
-        let assumed =
-            plan.services.iter().filter(|own| plan.basis.assumes_pull && own.new + own.replaced > 0);
+        let assumed = plan
+            .services
+            .iter()
+            .filter(|service| plan.basis.assumes_pull && service.new + service.replaced > 0);
         PlanReport {
             findings: plan.findings.iter().cloned().map(ReportedFinding::from).collect(),
             known_images: Vec::new(),
@@ -114,7 +116,7 @@ impl PlanReport {
         self.findings.iter().filter(|finding| is_news(finding) && !finding.is_accepted)
     }
 
-    /// The other findings that are not accepted, the worst first.
+    /// The pre-existing findings that are not accepted, the worst first.
     pub(crate) fn standing(&self) -> impl Iterator<Item = &ReportedFinding> {
         self.findings.iter().filter(|finding| !is_news(finding) && !finding.is_accepted)
     }
@@ -123,11 +125,11 @@ impl PlanReport {
     pub(crate) fn has_news(&self) -> bool {
         self.plan.changes()
             || self.is_refused()
-            || self.broken.iter().any(|own| own.is_repaired.is_some())
+            || self.broken.iter().any(|problem| problem.is_repaired.is_some())
             || self.news().next().is_some()
     }
 
-    /// The rows of its table.
+    /// The services that change. If docker refuses the files, the services that they would change.
     pub(crate) fn changed_services(&self) -> Vec<&ServicePlan> {
         let all = if self.intended.is_empty() { &self.plan.services } else { &self.intended };
         all.iter().filter(|service| service.action != Action::None).collect()
@@ -164,7 +166,7 @@ impl PlanReport {
     }
 }
 
-/// True if no problem is news. Only then does a plan go on to what a bad release would do.
+/// True if all problems are pre-existing or accepted. Only then does a plan go on to what a bad release would do.
 pub(crate) fn is_calm(findings: &[ReportedFinding]) -> bool {
     !findings
         .iter()

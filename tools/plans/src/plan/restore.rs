@@ -36,9 +36,11 @@ fn restore_service(service: &mut ServicePlan, unknown: &Unknown) {
     service.fields.iter_mut().for_each(|field| restore_field(field, &service.name, unknown));
 }
 
+/// Restores the path and the values of a field. A variable that stands for a missing env file becomes `env_file`.
 fn restore_field(field: &mut Field, service: &str, unknown: &Unknown) {
     if let Some(file) = field.path.strip_prefix("environment.").and_then(|name| unknown.file_of(name)) {
-        let (none, file) = ("none".to_owned(), file.to_owned());
+        let none = "none".to_owned();
+        let file = file.to_owned();
         field.values = Some(if field.change == Change::Added { (none, file) } else { (file, none) });
         "env_file".clone_into(&mut field.path);
     }

@@ -73,8 +73,9 @@ impl PlanReport {
     #[must_use]
     pub fn is_uneventful(&self, has_same_text: bool) -> bool {
         // A job runs again with any deployment.
-        let is_same = |own: &crate::ServicePlan| {
-            own.stays() || own.fields.is_empty() && self.endings.get(&own.name) == Some(&Ending::RunsAgain)
+        let is_same = |service: &crate::ServicePlan| {
+            service.stays()
+                || service.fields.is_empty() && self.endings.get(&service.name) == Some(&Ending::RunsAgain)
         };
         let only_runs_jobs =
             self.plan.changes() && self.plan.services.iter().all(is_same) && self.news().next().is_none();

@@ -11,7 +11,7 @@ use crate::findings::{Evidence, ReportedFinding, Setting};
 use crate::trial::{WhatIf, full_name};
 use crate::words::distinct;
 
-/// A plan that can afford fewer runs than these does without the three of this trial.
+/// The fewest runs that a plan must be able to afford before it spends three more on advice against a bad release.
 const RUNS_MIN: usize = 6;
 /// The options that decide what a bad release does.
 const OPTIONS: [ServiceOption; 3] =

@@ -29,9 +29,9 @@ pub(super) enum Goal<'a> {
 /// The trial in which all remedies have helped.
 #[derive(Default)]
 pub(super) struct Confirmed {
-    /// In the order of these remedies.
+    /// The advice for each remedy in their order, with its patch or the reason why it has none.
     pub(super) advice: Vec<(Advice, Result<Patch, Unwritten>)>,
-    /// The files with them, if any can be written.
+    /// The files with the remedies, if any can be written.
     pub(super) edited: Option<Edited>,
 }
 
@@ -45,14 +45,15 @@ pub(super) fn together(
     is_for_files: bool,
 ) -> (Vec<Verdict<String>>, Option<Confirmed>) {
     let planned = evidence.runs;
-    confirm(candidates.len(), |open| {
-        open.retain(|index| !is_for_files || !is_left_to_author(evidence, files, candidates[*index]));
+    confirm(candidates.len(), |remaining| {
+        remaining.retain(|index| !is_for_files || !is_left_to_author(evidence, files, candidates[*index]));
         let (patches, edited) =
-            files.write(&open.iter().map(|index| candidates[*index].0).collect::<Vec<_>>());
-        let writable = open.iter().copied().zip(patches).filter(|(_, patch)| patch.is_ok() || !is_for_files);
+            files.write(&remaining.iter().map(|index| candidates[*index].0).collect::<Vec<_>>());
+        let writable =
+            remaining.iter().copied().zip(patches).filter(|(_, patch)| patch.is_ok() || !is_for_files);
         let (indices, patches): (Vec<usize>, Vec<_>) = writable.unzip();
-        *open = indices;
-        let tried: Vec<(&Remedy, Goal<'_>)> = open.iter().map(|index| candidates[*index]).collect();
+        *remaining = indices;
+        let tried: Vec<(&Remedy, Goal<'_>)> = remaining.iter().map(|index| candidates[*index]).collect();
         let remedies = || tried.iter().map(|(remedy, _)| *remedy);
         let is_for_bad_release = matches!(tried.first()?.1, Goal::SurvivesBadRelease);
         let seeds = match remedies().any(|remedy| remedy.is_behind_proxy) {
@@ -66,10 +67,10 @@ pub(super) fn together(
         let findings = Evidence { runs: &runs, services: &services, ..*evidence }.findings();
         let bad_releases =
             if is_for_bad_release { what_if::cases(&runs, &services, false) } else { Vec::new() };
-        let trial = Trial { planned, runs: &runs, tried: &tried, known, findings, bad_releases };
+        let comparison = Comparison { planned, runs: &runs, tried: &tried, known, findings, bad_releases };
         let measurements = tried.iter().map(|(remedy, goal)| {
-            let (before, after) = trial.impacts(remedy, *goal);
-            Measurement { before, after, side_effect: trial.side_effect(remedy) }
+            let (before, after) = comparison.impacts(remedy, *goal);
+            Measurement { before, after, side_effect: comparison.side_effect(remedy) }
         });
         let advice = remedies().map(|remedy| advice(remedy, &runs)).zip(patches).collect();
         Some((Confirmed { advice, edited }, measurements.collect()))
@@ -87,7 +88,7 @@ pub(super) fn is_left_to_author(
 }
 
 /// A deployment with remedies, beside the planned one.
-struct Trial<'a> {
+struct Comparison<'a> {
     planned: &'a Runs<'a>,
     runs: &'a Runs<'a>,
     tried: &'a [(&'a Remedy, Goal<'a>)],
@@ -97,25 +98,28 @@ struct Trial<'a> {
     bad_releases: Vec<what_if::Case>,
 }
 
-impl Trial<'_> {
+impl Comparison<'_> {
     /// The impact on the service of a remedy, without it and with it.
     fn impacts(&self, remedy: &Remedy, goal: Goal<'_>) -> (Impact, Impact) {
-        let (unresolved, now) = (unresolved_if(true, Impact::default()), impact(self.runs, &remedy.service));
+        let unresolved = unresolved_if(true, Impact::default());
+        let with_remedy = impact(self.runs, &remedy.service);
         match goal {
-            Goal::Convergence => (unresolved, now),
+            Goal::Convergence => (unresolved, with_remedy),
             Goal::FewerFailures(found) => {
                 let before = loss(self.planned, &remedy.service);
-                let now = unresolved_if(is_unmeasured(self.runs, &remedy.service), now);
+                let with_remedy = unresolved_if(is_unmeasured(self.runs, &remedy.service), with_remedy);
                 // The deployment that adds a label ends tasks before the proxy has read it, so it only has to lose less.
-                let loses_less = now.kind == before.kind
-                    && now.failed_requests < before.failed_requests
-                    && now.outage.times(10) <= before.outage.times(11);
-                (before, if remedy.has_label() && loses_less { found.impact } else { now })
+                let loses_less = with_remedy.kind == before.kind
+                    && with_remedy.failed_requests < before.failed_requests
+                    && with_remedy.outage.times(10) <= before.outage.times(11);
+                (before, if remedy.has_label() && loses_less { found.impact } else { with_remedy })
             }
             Goal::OneWriter => {
-                let overlaps =
-                    self.findings.iter().any(|own| is_about(own, remedy) && is_overlap(own, self.runs));
-                (unresolved, unresolved_if(overlaps, now))
+                let overlaps = self
+                    .findings
+                    .iter()
+                    .any(|finding| is_about(finding, remedy) && is_overlap(finding, self.runs));
+                (unresolved, unresolved_if(overlaps, with_remedy))
             }
             Goal::SurvivesBadRelease => {
                 let cases = self
@@ -132,15 +136,15 @@ impl Trial<'_> {
     /// The text of a new finding about the service of a remedy, or about one without a remedy: any may have caused that.
     fn side_effect(&self, remedy: &Remedy) -> Option<String> {
         let goal = |finding: &ReportedFinding| {
-            self.tried.iter().find(|(own, _)| is_about(finding, own)).map(|(_, goal)| *goal)
+            self.tried.iter().find(|(tried_remedy, _)| is_about(finding, tried_remedy)).map(|(_, goal)| *goal)
         };
         let is_price = |finding: &ReportedFinding| {
             finding.is_about_requests() && matches!(goal(finding), Some(Goal::OneWriter))
         };
         let new =
             || self.findings.iter().filter(|finding| !is_known(finding, self.known) && !is_price(finding));
-        let own = new().find(|finding| is_about(finding, remedy));
-        Some(own.or_else(|| new().find(|finding| goal(finding).is_none()))?.text.clone())
+        let of_service = new().find(|finding| is_about(finding, remedy));
+        Some(of_service.or_else(|| new().find(|finding| goal(finding).is_none()))?.text.clone())
     }
 }
 
@@ -148,7 +152,7 @@ fn is_about(finding: &ReportedFinding, remedy: &Remedy) -> bool {
     finding.service.as_ref() == Some(&remedy.name)
 }
 
-/// The deployment with remedies, as the edited files have it. Those that they lack are added.
+/// The deployment with remedies, as the edited files have it. Remedies that the files lack are added.
 fn prepare<'a>(
     prepared: &Prepared,
     files: &Files<'_>,
@@ -168,7 +172,8 @@ fn prepare<'a>(
     Prepared { deploy, ..prepared.clone() }
 }
 
-/// True if the plan has a finding of other runs. What remains of a loss of requests is not another finding.
+/// True if the plan already has a finding that the runs with remedies show. What remains of a loss of requests is
+/// known, too.
 fn is_known(new: &ReportedFinding, known: &[ReportedFinding]) -> bool {
     known.iter().filter(|old| old.service == new.service).any(|old| {
         let is_same = (old.code, &old.subject) == (new.code, &new.subject);
@@ -181,12 +186,12 @@ fn is_known(new: &ReportedFinding, known: &[ReportedFinding]) -> bool {
 
 /// A remedy with the worst that its runs have shown.
 fn advice(remedy: &Remedy, runs: &Runs<'_>) -> Advice {
-    let seen = || runs.of(&remedy.service);
+    let outcomes = || runs.of(&remedy.service);
     Advice {
         settings: remedy.settings(),
-        lost: seen().map(ServiceOutcome::failed_requests).max().unwrap_or_default(),
-        silence: seen().map(ServiceOutcome::outage).max().unwrap_or_default(),
-        took: seen().map(|run| run.took).max().unwrap_or_default(),
+        lost: outcomes().map(ServiceOutcome::failed_requests).max().unwrap_or_default(),
+        silence: outcomes().map(ServiceOutcome::outage).max().unwrap_or_default(),
+        took: outcomes().map(|run| run.took).max().unwrap_or_default(),
         alone: Vec::new(),
     }
 }

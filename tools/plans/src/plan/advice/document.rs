@@ -45,6 +45,7 @@ impl<'a> StackDocument<'a> {
         Some(StackDocument { secret_lines, ..document })
     }
 
+    /// Adds the lines with values that may be secret in and below `node` to `lines`. `keys` is the path to that node.
     fn find_secrets<'b>(&'b self, node: usize, keys: &mut Vec<&'b str>, lines: &mut BTreeSet<usize>) {
         let hide = |node: usize, lines: &mut BTreeSet<usize>| {
             let start = self.line_of(self.head(node).start);

@@ -10,7 +10,7 @@ use stacks::{Client, StackFile};
 
 use super::diff;
 use super::document::StackDocument;
-use super::remedy::{Remedy, Step};
+use super::remedy::{Remedy, RemedySetting};
 use crate::fields::differences;
 use crate::inputs::{Prepared, Question, read_stack};
 
@@ -19,7 +19,7 @@ pub(crate) struct Files<'a> {
     files: &'a [StackFile],
     client: &'a Client<'a>,
     prepared: &'a Prepared,
-    /// The last of them. None if it cannot be edited.
+    /// The last file, into which advice is written. None if it cannot be edited.
     document: OnceCell<Option<StackDocument<'a>>>,
     unedited: OnceCell<Option<StackDeploy>>,
 }
@@ -63,7 +63,7 @@ pub(super) struct Patch {
 /// Files with remedies in them.
 pub(super) struct Edited {
     pub(super) files: Vec<StackFile>,
-    /// What the reader makes of them.
+    /// The deployment that the edited files describe.
     pub(super) deploy: StackDeploy,
     pub(super) version: Option<String>,
 }
@@ -76,7 +76,8 @@ impl<'a> Files<'a> {
 
     /// Reads files with the placeholders of the plan. None if docker refuses them.
     fn read(&self, files: &[StackFile]) -> Option<StackDeploy> {
-        let (stack, mut unknown) = (&self.prepared.deploy.stack, self.prepared.unknown.clone());
+        let stack = &self.prepared.deploy.stack;
+        let mut unknown = self.prepared.unknown.clone();
         read_stack(stack, files, self.client, &mut unknown).ok().map(|read| read.deploy)
     }
 
@@ -119,6 +120,7 @@ impl<'a> Files<'a> {
         }
     }
 
+    /// The edit that writes a remedy, or why it cannot be written.
     fn patch(&self, remedy: &Remedy) -> Result<Patch, Unwritten> {
         if !remedy.is_complete() {
             return Err(Unwritten::UnknownCheck);
@@ -142,15 +144,17 @@ impl<'a> Files<'a> {
     pub(super) fn version_for(&self, remedy: &Remedy) -> Option<String> {
         let document = self.document()?;
         let written = document.scalar(document.get(ROOT, "version")?)?;
-        let raise = |version: Option<String>, step: &Step| {
+        let raise = |version: Option<String>, step: &RemedySetting| {
             version_needed(version.as_deref().unwrap_or(written), &path(remedy, step)).or(version)
         };
         remedy.steps.iter().fold(None, raise)
     }
 
-    /// All settings go into the last file: it decides, and the others may serve further stacks.
+    /// The edit that puts the settings of a remedy into the last file: that one decides, and the others may serve
+    /// further stacks.
     fn place(&self, remedy: &Remedy) -> Option<Patch> {
-        let (document, mut wanted) = (self.document()?, Vec::new());
+        let document = self.document()?;
+        let mut wanted = Vec::new();
         remedy.steps.iter().for_each(|step| edit::put(&mut wanted, &path(remedy, step), value(step)));
         let style = Style::Stack {
             is_json: document.name.ends_with(".json"),
@@ -161,15 +165,19 @@ impl<'a> Files<'a> {
 
     /// The files with these patches. None unless they then differ in exactly the settings of the remedies.
     fn apply(&self, patches: &[(&Remedy, &Patch)]) -> Option<Edited> {
-        patches.first()?;
+        if patches.is_empty() {
+            return None;
+        }
         let versions = patches.iter().filter_map(|(_, patch)| patch.version.as_deref());
         let version = versions.max_by_key(|version| (version.len(), *version));
-        let (document, mut files) = (self.document()?, self.files.to_vec());
+        let document = self.document()?;
+        let mut files = self.files.to_vec();
         let raised = raise_version(document, version)?;
-        let own = patches.iter().flat_map(|(_, patch)| &patch.edit.splices);
+        let splices = patches.iter().flat_map(|(_, patch)| &patch.edit.splices);
         files.last_mut()?.contents =
-            edit::apply(document.text, 0, &own.chain(&raised).collect::<Vec<_>>())?.into_bytes();
-        let (before, deploy) = (self.unedited()?, self.read(&files)?);
+            edit::apply(document.text, 0, &splices.chain(&raised).collect::<Vec<_>>())?.into_bytes();
+        let before = self.unedited()?;
+        let deploy = self.read(&files)?;
         let is_intended = |(old, new): (&ServiceCreate, &ServiceCreate)| match patches
             .iter()
             .find(|(remedy, _)| remedy.service == old.spec.annotations.name)
@@ -177,15 +185,15 @@ impl<'a> Files<'a> {
             Some((remedy, _)) => differs_by(remedy, old, new),
             None => old == new,
         };
-        let rest = |deploy: &StackDeploy| {
+        let apart_from_services = |deploy: &StackDeploy| {
             (deploy.services.len(), StackDeploy { services: Vec::new(), ..deploy.clone() })
         };
-        let is_exact =
-            rest(before) == rest(&deploy) && before.services.iter().zip(&deploy.services).all(is_intended);
+        let is_exact = apart_from_services(before) == apart_from_services(&deploy)
+            && before.services.iter().zip(&deploy.services).all(is_intended);
         is_exact.then(|| Edited { files, deploy, version: version.map(str::to_owned) })
     }
 
-    /// None if the diff would show a value that may be secret.
+    /// A patch as a unified diff. None if the diff would show a value that may be secret.
     pub(super) fn diff(&self, patch: &Patch) -> Option<String> {
         let mut copied = patch.edit.copied.iter();
         if copied.any(|keys| !may_be_shown(&keys.iter().map(String::as_str).collect::<Vec<_>>())) {
@@ -197,11 +205,11 @@ impl<'a> Files<'a> {
 }
 
 /// The keys of a setting from the top of a file.
-fn path<'a>(remedy: &'a Remedy, step: &'a Step) -> Vec<&'a str> {
+fn path<'a>(remedy: &'a Remedy, step: &'a RemedySetting) -> Vec<&'a str> {
     [vec!["services", remedy.name.as_str()], step.setting.keys()].concat()
 }
 
-fn value(step: &Step) -> New {
+fn value(step: &RemedySetting) -> New {
     match step.command {
         Some(command) => New::Words(vec!["CMD-SHELL".to_owned(), quoted(&command.replace('$', "$$"))]),
         None if step.setting.is_label() => New::Value(quoted(&step.setting.value)),
@@ -209,7 +217,8 @@ fn value(step: &Step) -> New {
     }
 }
 
-/// Replaces the number, and keeps its quotes. None if the file does not have it.
+/// The splice that replaces the number after `version`, and keeps its quotes. Empty if no version is needed, and None
+/// if the file has none.
 fn raise_version(document: &StackDocument<'_>, version: Option<&str>) -> Option<Vec<Splice>> {
     let Some(version) = version else { return Some(Vec::new()) };
     let node = document.get(ROOT, "version")?;
@@ -224,7 +233,8 @@ fn differs_by(remedy: &Remedy, old: &ServiceCreate, new: &ServiceCreate) -> bool
     remedy.apply_to(&mut expected);
     // The parts that advice sets are compared by their meaning, since the reader writes out defaults.
     let mut undone = new.clone();
-    (undone.spec.update, undone.spec.mode) = (old.spec.update, old.spec.mode);
+    undone.spec.update = old.spec.update;
+    undone.spec.mode = old.spec.mode;
     undone.spec.annotations.labels.clone_from(&old.spec.annotations.labels);
     let task = Arc::make_mut(&mut undone.spec.task);
     task.container.health.clone_from(&old.spec.task.container.health);

@@ -25,16 +25,16 @@ pub(super) struct Remedy {
     /// Its name in the files.
     pub(super) name: String,
     pub(super) rules: Vec<&'static Rule>,
-    pub(super) steps: Vec<Step>,
+    pub(super) steps: Vec<RemedySetting>,
     /// True if requests reach the service through a proxy, so that their fate depends on when that polls.
     pub(super) is_behind_proxy: bool,
-    /// The service with all of them.
+    /// The spec of the service with all rules applied.
     spec: ServiceSpec,
 }
 
 /// An option with its value.
 #[derive(Clone)]
-pub(super) struct Step {
+pub(super) struct RemedySetting {
     option: ServiceOption,
     pub(super) setting: Setting,
     /// The shell command of a health check, if it is certain to work.
@@ -60,16 +60,17 @@ impl Remedy {
         self.steps.iter().map(|step| step.setting.clone()).collect()
     }
 
-    /// Gives its settings to another reading of the service.
+    /// Copies the settings of the remedy into another spec of its service.
     pub(super) fn apply_to(&self, spec: &mut ServiceSpec) {
-        for Step { setting, .. } in &self.steps {
-            let (task, own) = (Arc::make_mut(&mut spec.task), &self.spec.task);
+        for RemedySetting { setting, .. } in &self.steps {
+            let task = Arc::make_mut(&mut spec.task);
+            let remedied = &self.spec.task;
             match setting.keys()[..] {
                 ["deploy", "labels", label] => {
                     drop(spec.annotations.labels.insert(label.to_owned(), setting.value.clone()))
                 }
-                ["healthcheck", ..] => task.container.health.clone_from(&own.container.health),
-                ["deploy", "resources", ..] => task.resources.clone_from(&own.resources),
+                ["healthcheck", ..] => task.container.health.clone_from(&remedied.container.health),
+                ["deploy", "resources", ..] => task.resources.clone_from(&remedied.resources),
                 ["deploy", "replicas"] => spec.mode = self.spec.mode,
                 _ => spec.update = self.spec.update,
             }
@@ -84,8 +85,9 @@ pub(super) fn with_remedies<'a>(
 ) -> StackDeploy {
     let mut deploy = deploy.clone();
     for remedy in remedies {
-        let own = deploy.services.iter_mut().filter(|create| create.spec.annotations.name == remedy.service);
-        own.for_each(|create| remedy.apply_to(&mut create.spec));
+        let matching =
+            deploy.services.iter_mut().filter(|create| create.spec.annotations.name == remedy.service);
+        matching.for_each(|create| remedy.apply_to(&mut create.spec));
     }
     deploy
 }
@@ -113,7 +115,8 @@ pub(super) struct Drafter<'a> {
 
 impl<'a> Drafter<'a> {
     pub(super) fn new(runs: &'a Runs<'a>) -> Self {
-        let (deploy, setup) = (&runs.prepared.deploy, &runs.prepared.setup);
+        let deploy = &runs.prepared.deploy;
+        let setup = &runs.prepared.setup;
         let sources = Users::of(&deploy.stack, &deploy.services.iter().collect::<Vec<_>>(), setup).sources;
         let empty =
             StackDeploy { services: Vec::new(), networks: Vec::new(), files: Vec::new(), ..deploy.clone() };
@@ -122,14 +125,15 @@ impl<'a> Drafter<'a> {
         Drafter { runs, setup: RefCell::new(None), sources, databases, empty }
     }
 
-    fn create(&self, service: &str) -> Option<&'a ServiceCreate> {
+    fn deployed_service(&self, service: &str) -> Option<&'a ServiceCreate> {
         self.runs.prepared.deploy.services.iter().find(|create| create.spec.annotations.name == service)
     }
 
     /// The rules against a symptom that apply to a service and are safe for it, the preferred ones first.
     pub(super) fn rules(&self, service: &str, symptom: Symptom) -> Vec<&'static Rule> {
-        let Some(create) = self.create(service) else { return Vec::new() };
-        let (spec, setup) = (&create.spec, &self.runs.prepared.setup);
+        let Some(create) = self.deployed_service(service) else { return Vec::new() };
+        let spec = &create.spec;
+        let setup = &self.runs.prepared.setup;
         let image = &spec.task.container.image;
         let starts_slowly = !setup.images.profile(image, HostId(0)).server.listens_after.is_zero()
             || !setup.extensions().needs_of(image).start.is_empty();
@@ -167,13 +171,15 @@ impl<'a> Drafter<'a> {
     /// The image of the proxy in front of a service, unless it is assumed.
     fn proxy_image(&self, service: &str) -> Option<&'a str> {
         let route = self.routes(service).find(|route| !route.is_assumed)?;
-        let mut all = self.create(&route.proxy).into_iter().chain(existing(&self.runs.prepared.setup));
+        let mut all =
+            self.deployed_service(&route.proxy).into_iter().chain(existing(&self.runs.prepared.setup));
         Some(&all.find(|create| create.spec.annotations.name == route.proxy)?.spec.task.container.image)
     }
 
-    /// None if one of the rules does not apply, or is not a setting of a stack file.
+    /// Applies rules to a service. None if one of the rules does not apply, or is not a setting of a stack file.
     pub(super) fn remedy(&self, service: &str, rules: &[&'static Rule]) -> Option<Remedy> {
-        let (prepared, create) = (self.runs.prepared, self.create(service)?);
+        let prepared = self.runs.prepared;
+        let create = self.deployed_service(service)?;
         let deploy = StackDeploy { services: vec![create.clone()], ..self.empty.clone() };
         let setup = self.setup.take().unwrap_or_else(|| (*prepared.setup).clone());
         let free_memory = self.runs.of(service).find_map(|run| run.free_memory);
@@ -192,26 +198,30 @@ impl<'a> Drafter<'a> {
             let (value, remark) = setting.yaml();
             let [path, value, remark] =
                 [setting.option.stack_key(), value, remark.unwrap_or_default()].map(str::to_owned);
-            let mut step =
-                Step { option: setting.option, setting: Setting { path, value, remark }, command: None };
+            let mut step = RemedySetting {
+                option: setting.option,
+                setting: Setting { path, value, remark },
+                command: None,
+            };
             if setting.value == SettingValue::HealthProbe {
                 use_known_check(&mut step, &mut spec);
             }
             steps.push(step);
         }
         // Keys with a common parent stay together.
-        steps.sort_by_key(|Step { option, setting, .. }| {
+        steps.sort_by_key(|RemedySetting { option, setting, .. }| {
             (setting.keys()[0] != "healthcheck", setting.is_label(), *option == ServiceOption::Replicas)
         });
         let name = key(&prepared.deploy.stack, service).to_owned();
         let is_behind_proxy = self.routes(service).next().is_some();
-        let (service, rules) = (service.to_owned(), rules.to_vec());
+        let service = service.to_owned();
+        let rules = rules.to_vec();
         Some(Remedy { service, name, rules, steps, is_behind_proxy, spec })
     }
 }
 
 /// Replaces the placeholder of a health check by the command for a known image.
-fn use_known_check(step: &mut Step, spec: &mut ServiceSpec) {
+fn use_known_check(step: &mut RemedySetting, spec: &mut ServiceSpec) {
     let image = &spec.task.container.image;
     let Some(known) = known_images::of_reference(image) else { return };
     let Some(command) = known.health_check(image) else { return };

@@ -20,31 +20,31 @@ const RUNS_PER_TRY: usize = 4;
 
 /// Whether a harm ends with the deployment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Harm {
+pub(super) enum Persistence {
     #[default]
     Passing,
-    /// It does not, or no run has shown that it does.
+    /// The harm outlasts the deployment, or no run has shown that it ends.
     Unresolved,
 }
 
 /// The impact of a deployment on a service, in the worst of some runs. A negligible loss of requests counts as none.
-pub(super) type Impact = reports::internal::Impact<Harm>;
+pub(super) type Impact = reports::internal::Impact<Persistence>;
 
-/// The harm is unresolved unless the service has converged in each run.
+/// The worst impact on a service in any run. It is unresolved unless the service has converged in each run.
 pub(super) fn impact(runs: &Runs<'_>, service: &str) -> Impact {
     let mut worst = Impact::default();
     for outcome in &runs.outcomes {
-        let Some(seen) = outcome.services.get(service) else { return unresolved_if(true, worst) };
-        worst = unresolved_if(seen.end != End::Converged || outcome.refusal.is_some(), worst);
-        worst.outage = worst.outage.max(seen.outage());
-        let loss = seen.requests.as_ref().filter(|loss| !loss.is_small());
+        let Some(run) = outcome.services.get(service) else { return unresolved_if(true, worst) };
+        worst = unresolved_if(run.end != End::Converged || outcome.refusal.is_some(), worst);
+        worst.outage = worst.outage.max(run.outage());
+        let loss = run.requests.as_ref().filter(|loss| !loss.is_small());
         worst.failed_requests = worst.failed_requests.max(loss.map_or(0, |loss| loss.lost));
     }
     worst
 }
 
 pub(super) fn unresolved_if(condition: bool, impact: Impact) -> Impact {
-    if condition { Impact { kind: Harm::Unresolved, ..impact } } else { impact }
+    if condition { Impact { kind: Persistence::Unresolved, ..impact } } else { impact }
 }
 
 /// True if a run has sent no requests to a service.
@@ -54,7 +54,7 @@ pub(super) fn is_unmeasured(runs: &Runs<'_>, service: &str) -> bool {
 
 /// The loss that a remedy has to halve, whether or not the service converges without it.
 pub(super) fn loss(runs: &Runs<'_>, service: &str) -> Impact {
-    Impact { kind: Harm::Passing, ..impact(runs, service) }
+    Impact { kind: Persistence::Passing, ..impact(runs, service) }
 }
 
 /// The number of runs with a remedy, besides those for the worst cases.
@@ -89,18 +89,23 @@ pub(super) struct Found {
 
 /// A remedy for each of these services, by their full names.
 pub(super) fn against_outage(drafter: &Drafter<'_>, services: &[&str]) -> Vec<Option<Found>> {
-    let all: Vec<Vec<&Rule>> =
+    let rules_by_service: Vec<Vec<&Rule>> =
         services.iter().map(|service| drafter.rules(service, Symptom::Outage)).collect();
     let without = |left_out: &[ServiceOption]| {
         let is_kept = |rule: &&Rule| !left_out.iter().any(|option| sets(rule, *option));
-        all.iter().map(|rules| rules.iter().copied().filter(is_kept).collect()).enumerate().collect()
+        rules_by_service
+            .iter()
+            .map(|rules| rules.iter().copied().filter(is_kept).collect())
+            .enumerate()
+            .collect()
     };
     // The two ways to overlap tasks are alternatives, and the nodes may have room for neither.
-    let (order, replicas) = (ServiceOption::UpdateOrder, ServiceOption::Replicas);
+    let order = ServiceOption::UpdateOrder;
+    let replicas = ServiceOption::Replicas;
     let rounds = vec![without(&[replicas]), without(&[order]), without(&[order, replicas])];
     let mut subjects: Vec<_> =
         services.iter().map(|service| Subject::new(loss(drafter.runs, service), false)).collect();
-    let prepared = with_labels_deployed(drafter, services, &all);
+    let prepared = with_labels_deployed(drafter, services, &rules_by_service);
     search(&mut Deployments { drafter, services, prepared }, &mut subjects, rounds);
     let found = |subject: &Subject<Deployments<'_>>| {
         let (remedy, impact) = subject.found()?;
@@ -122,7 +127,7 @@ struct Deployments<'a> {
 impl Experiment for Deployments<'_> {
     type Step = &'static Rule;
     type Remedy = Remedy;
-    type Harm = Harm;
+    type Harm = Persistence;
     const SHARES_TRIALS: bool = true;
 
     fn work(&self) -> u64 {
@@ -133,8 +138,8 @@ impl Experiment for Deployments<'_> {
         self.drafter.remedy(self.services[subject], rules)
     }
 
-    /// A health check that the user would have to write goes first. The label for the proxy stays: a few runs can do without
-    /// it, if their polls happen to come at the right moment.
+    /// The rules that the search may drop from a remedy. A health check that the user would have to write goes first.
+    /// The label for the proxy stays: a few runs can do without it, if their polls happen to come at the right moment.
     fn optional_steps(&self, remedy: &Remedy) -> Vec<&'static Rule> {
         let mut rules: Vec<&Rule> =
             remedy.rules.iter().rev().copied().filter(|rule| !sets_label(rule)).collect();
@@ -147,10 +152,10 @@ impl Experiment for Deployments<'_> {
         self.prepared.deploy =
             with_remedies(&planned.prepared.deploy, remedies.iter().chain(others.iter().copied()));
         let runs = planned.variant(&self.prepared, seeds(planned, tries(planned), remedies));
-        let own = |remedy: &Remedy| {
+        let impact_with = |remedy: &Remedy| {
             unresolved_if(is_unmeasured(&runs, &remedy.service), impact(&runs, &remedy.service))
         };
-        remedies.iter().map(own).map(Some).collect()
+        remedies.iter().map(impact_with).map(Some).collect()
     }
 }
 
