@@ -15,11 +15,11 @@ fn stack(image: &str, mount: &str, deploy: &str) -> String {
 
 /// The findings about data, as `level code: text`.
 fn about_data(plan: &Plan) -> Vec<String> {
-    let own = plan
+    let findings = plan
         .findings
         .iter()
         .filter(|finding| finding.code.contains("data") || finding.code.contains("volume"));
-    own.map(|finding| format!("{} {}: {}", finding.level.name(), finding.code, finding.text)).collect()
+    findings.map(|finding| format!("{} {}: {}", finding.level.name(), finding.code, finding.text)).collect()
 }
 
 fn remounted(image: &str, old: &str, new: &str) -> Vec<String> {

@@ -260,7 +260,7 @@ fn behind_traefik_the_label_is_spelled_like_the_others() {
         let settings = Release::of(&[&stack]).slow("shop/web").advice().0;
         let label = format!("deploy.labels.traefik.{spelling}.lbswarm");
         for path in ["healthcheck.test", "deploy.update_config.order", &label] {
-            assert!(settings.iter().any(|own| own == path), "{settings:?}");
+            assert!(settings.iter().any(|setting| setting == path), "{settings:?}");
         }
     }
 }

@@ -18,9 +18,9 @@ fn check(code: &str, services: &str, cases: &[(&str, &str, &str)]) {
     for (from, to, part) in cases {
         let plan = changed(services, from, to);
         let all = plan.to_text(true).to_string();
-        let own: Vec<_> = plan.findings.iter().filter(|finding| finding.code == code).collect();
-        assert_eq!(own.len(), usize::from(!part.is_empty()), "{to}:\n{all}");
-        assert!(own.iter().all(|finding| finding.text.contains(part)), "no `{part}` in:\n{all}");
+        let of_kind: Vec<_> = plan.findings.iter().filter(|finding| finding.code == code).collect();
+        assert_eq!(of_kind.len(), usize::from(!part.is_empty()), "{to}:\n{all}");
+        assert!(of_kind.iter().all(|finding| finding.text.contains(part)), "no `{part}` in:\n{all}");
         assert!(!all.contains("hunter"), "{all}");
     }
 }

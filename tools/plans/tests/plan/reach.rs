@@ -244,7 +244,10 @@ fn a_dump_shows_that_a_middleware_does_not_exist() {
     let new = edited(&old, ENABLE, &and("http.routers.web.middlewares=auth"));
     let plan = case.plan(&edited(&new, "entrypoints=http", "entrypoints=nope"));
     for name in ["\"auth\"", "\"nope\""] {
-        assert!(plan.findings.iter().any(|own| own.level == Problem && own.text.contains(name)), "{name}");
+        assert!(
+            plan.findings.iter().any(|finding| finding.level == Problem && finding.text.contains(name)),
+            "{name}"
+        );
     }
 }
 

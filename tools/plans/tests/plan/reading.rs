@@ -7,7 +7,7 @@ const PINNED: &str = "placement: {constraints: [node.labels.disk == ssd]}";
 const ROUTED: &str = "labels: [traefik.enable=true, 'traefik.http.routers.web.rule=Host(`shop.example`)', \
                       traefik.http.services.web.loadbalancer.server.port=8070]";
 
-/// Its text on one line.
+/// The text of a report on one line.
 fn read(report: &PlanReport, with_details: bool) -> String {
     report.to_text(with_details).to_string().split_whitespace().collect::<Vec<_>>().join(" ")
 }
@@ -37,7 +37,7 @@ fn the_only_advice_for_two_tasks_on_one_volume_is_stop_first() {
     for [old, new] in [["postgres:16.3", "postgres:16.4"], ["own:1.0", "own:1.1"]] {
         let report = Case::was(&database(old, "start-first")).report(&database(new, "start-first"));
         let settings =
-            report.findings.iter().flat_map(|finding| &finding.advice).flat_map(|own| &own.settings);
+            report.findings.iter().flat_map(|finding| &finding.advice).flat_map(|advice| &advice.settings);
         let settings: Vec<&str> = settings.map(|setting| setting.value.as_str()).collect();
         let text = read(&report, true);
         assert_eq!(settings, ["stop-first"], "{text}");

@@ -213,7 +213,7 @@ fn what_takes_the_place_of_a_mount_is_no_loss() {
     assert_found("not-mounted", &[(socket, "", "the mount at /var/run/docker.sock")]);
     assert_absent("not-mounted", &[(socket, "environment: {DOCKER_HOST: 'tcp://engine.example:2375'}")]);
     let owner = |name: &str| {
-        let mount = |own| if own == name { ", volumes: ['data:/prometheus']" } else { "" };
+        let mount = |service| if service == name { ", volumes: ['data:/prometheus']" } else { "" };
         format!(
             "services: {{a: {{image: prom/prometheus{}}}, b: {{image: prom/prometheus{}}}}}\nvolumes: {{data: {{}}}}",
             mount("a"),

@@ -47,7 +47,7 @@ impl Case {
         Case { dump: Some(dump(text, text, places)), ..Case::default() }
     }
 
-    /// The same after a change by hand from `before` to `text`.
+    /// A real cluster whose stack was changed by hand from `before` to `text`, with its tasks on the given nodes.
     pub(crate) fn changed(before: &str, text: &str, places: &[(&str, &[&str])]) -> Self {
         Case { dump: Some(dump(before, text, places)), ..Case::default() }
     }
@@ -89,7 +89,7 @@ impl Case {
         self.try_report(text).map(|report| report.plan)
     }
 
-    /// The same with what is new.
+    /// What happens if this file is deployed, and which findings are new.
     pub(crate) fn report(&self, text: &str) -> PlanReport {
         self.try_report(text).unwrap_or_else(|error| panic!("{error}"))
     }
