@@ -15,16 +15,18 @@ pub fn check_causes(
     outcome: &mut RunOutcome,
     mut run: impl FnMut(Vec<Fork>, fn(Fork) -> Option<Counterfactual>) -> Vec<Counterfactual>,
 ) {
-    let (budget, mut tried) = (Purpose::Causes.runs(work(&outcome.simulation)), BTreeSet::new());
-    let mut made = Vec::new();
+    let budget = Purpose::Causes.runs(work(&outcome.simulation));
+    let mut tried = BTreeSet::new();
+    let mut new_runs = Vec::new();
+    // The results of some runs can make further ones necessary.
     loop {
-        Counterfactual::add(made, &mut outcome.recording);
+        Counterfactual::add(new_runs, &mut outcome.recording);
         let mut wanted = wanted_experiments(&outcome.recording);
         wanted.retain(|without| tried.len() < budget && tried.insert(without.clone()));
         if wanted.is_empty() {
             return;
         }
         let finish = |fork: Fork| fork.run().map(|(without, run)| counterfactual(without, &run));
-        made = run(Fork::all(wanted, scenario, outcome), finish);
+        new_runs = run(Fork::all(wanted, scenario, outcome), finish);
     }
 }

@@ -52,6 +52,7 @@ impl ServiceOption {
         self.spellings().1
     }
 
+    /// Its docker flag and its key in stack files.
     fn spellings(self) -> (&'static str, &'static str) {
         match self {
             ServiceOption::HealthTest => ("--health-cmd", "healthcheck.test"),
@@ -94,7 +95,7 @@ pub struct Setting {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum SettingValue {
-    /// The same text on a command line and in a stack file: `start-first`, `5s`.
+    /// A value that is spelled alike on a command line and in a stack file: `start-first`, `5s`.
     Literal(String),
     /// A command that queries the program, which only its author knows.
     HealthProbe,
@@ -156,15 +157,15 @@ pub enum Change {
     },
     /// The firewall lets a port through between the nodes.
     OpenPort(SwarmPort),
-    /// The same for several ports.
+    /// The firewall lets several ports through between the nodes.
     OpenPorts(Vec<SwarmPort>),
-    /// The same for packets that are not those of a usual port.
+    /// The firewall lets other packets through between the nodes: ESP, or those of a custom data path port.
     LetThrough(sim_core::model::Packets),
-    /// The clients: `{before}clients{after}`.
+    /// A change to the clients, worded as `{before}clients{after}`.
     Clients {
         /// The words before `clients`: `one retry by the `.
         before: String,
-        /// The words after it.
+        /// The words after `clients`.
         after: &'static str,
     },
 }

@@ -186,7 +186,7 @@ impl Draft {
         self.programs().next()
     }
 
-    /// The same for all versions of the service.
+    /// The behaviour of the image in each version of the service.
     pub(super) fn programs(&self) -> impl Iterator<Item = &ImageProfile> {
         self.specs()
             .chain(&self.history)
@@ -198,7 +198,7 @@ impl Draft {
         self.sources.iter().map(|source| &self.setup.traffic[source.index()])
     }
 
-    /// Edits these sources. `edit` returns true if it has changed one, and so does this function.
+    /// Edits the sources whose requests failed. `edit` returns true if it has changed one, and so does this function.
     pub(super) fn edit_traffic(&mut self, edit: impl Fn(&mut Traffic) -> bool) -> bool {
         let mut has_changed = false;
         for source in &self.sources {
@@ -283,8 +283,9 @@ impl Draft {
         });
         for command in commands_mut(&mut self.setup) {
             if let DockerCommand::Service(ServiceCommand::Scale { replicas, .. }) = command {
-                let own = replicas.iter_mut().filter(|(name, _)| *name == self.service);
-                own.for_each(|(_, replicas)| overrules |= raise(replicas));
+                for (_, count) in replicas.iter_mut().filter(|(name, _)| *name == self.service) {
+                    overrules |= raise(count);
+                }
             }
         }
         self.overrules_commands |= overrules;
@@ -308,6 +309,7 @@ impl Draft {
         }
     }
 
+    /// The images that the definitions and updates of the service give it.
     fn image_references(&self) -> Vec<String> {
         let defined = self.specs().map(|spec| spec.task.container.image.clone());
         let updated = self.updates().flatten().filter_map(|change| {
@@ -362,6 +364,7 @@ fn definitions_mut(command: &mut DockerCommand) -> &mut [ServiceCreate] {
     }
 }
 
+/// True if two changes set the same flag, whatever their values.
 fn is_same_flag(left: &SpecChange, right: &SpecChange) -> bool {
     match (left, right) {
         (SpecChange::Update(left), SpecChange::Update(right))

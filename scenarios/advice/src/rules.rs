@@ -74,7 +74,7 @@ pub struct Rule {
     pub(super) is_per_source: bool,
     /// Its weight when fixes are ranked. Of two that help equally, the lighter one is preferred.
     pub(super) weight: usize,
-    /// Returns None if its precondition does not hold.
+    /// Edits the draft and describes the edit. Returns None if the precondition of the rule does not hold.
     edit: fn(&mut Draft) -> Option<Change>,
 }
 
@@ -83,7 +83,7 @@ pub struct Rule {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum DataRisk {
-    /// It cannot.
+    /// The advice cannot harm data.
     None,
     /// It removes what keeps two tasks off one node. That is a risk if two can run at once.
     Colocation,
@@ -107,7 +107,7 @@ pub enum Symptom {
     BadRelease,
 }
 
-/// No task was there to take the request.
+/// The failures in which no task was there to take the request.
 const NO_TASK: &[Failure] = &[
     Failure::PortClosed,
     Failure::NoBackend,

@@ -10,9 +10,9 @@ use sim_core::model::{DataEvent, RestartCondition, ServiceSpec, Setup};
 
 /// Words in the name, image or command of a program that changes a schema.
 const MIGRATION_WORDS: [&str; 3] = ["migrate", "migration", "migrations"];
-/// The same for a program that runs on a schedule.
+/// Words in the name, image or command of a program that runs on a schedule.
 const SCHEDULER_WORDS: [&str; 7] = ["beat", "celerybeat", "cron", "crond", "cronjob", "scheduler", "ofelia"];
-/// Parts of the names of services and images whose program does either, or keeps state in memory.
+/// Parts of the names of services and images whose program migrates, runs on a schedule, or keeps state in memory.
 const SINGLETON_PARTS: [&str; 17] = [
     "redis",
     "valkey",
@@ -65,7 +65,7 @@ pub fn is_harm(note: &DataNote) -> bool {
 /// migration, a cache, a queue or a controller of the engine.
 #[must_use]
 pub fn must_run_once(spec: &ServiceSpec, setup: &Setup) -> bool {
-    let names = format!("{} {}", own_name(spec), image_name(&spec.task.container.image)).to_lowercase();
+    let names = format!("{} {}", name_in_stack(spec), image_name(&spec.task.container.image)).to_lowercase();
     let is_singleton = SINGLETON_PARTS.iter().any(|part| names.contains(part));
     let is_proxy = setup
         .extensions()
@@ -94,12 +94,13 @@ pub fn is_migration(spec: &ServiceSpec) -> bool {
 fn is_named(spec: &ServiceSpec, words: &[&str]) -> bool {
     let container = &spec.task.container;
     let mut texts = [&container.image].into_iter().chain(&container.command).chain(&container.args);
-    has_word(own_name(spec), words) || texts.any(|text| has_word(text, words))
+    has_word(name_in_stack(spec), words) || texts.any(|text| has_word(text, words))
 }
 
 /// The name of a service without that of its stack.
-fn own_name(spec: &ServiceSpec) -> &str {
-    let (name, stack) = (&spec.annotations.name, spec.annotations.labels.get(STACK_LABEL));
+fn name_in_stack(spec: &ServiceSpec) -> &str {
+    let name = &spec.annotations.name;
+    let stack = spec.annotations.labels.get(STACK_LABEL);
     stack.and_then(|stack| name.strip_prefix(stack)?.strip_prefix('_')).unwrap_or(name)
 }
 

@@ -30,7 +30,7 @@ pub trait Experiment {
         0
     }
 
-    /// None if one of the steps does not apply, or is not safe.
+    /// Applies steps to the subject with this index. None if one of the steps does not apply, or is not safe.
     fn remedy(&self, subject: usize, steps: &[Self::Step]) -> Option<Self::Remedy>;
 
     /// The steps of a remedy that may be unnecessary, the least wanted first.
@@ -48,12 +48,12 @@ pub trait Experiment {
 /// Steps that are worth a trial for the subject with this index.
 pub type Candidate<E> = (usize, Vec<<E as Experiment>::Step>);
 
-/// What is to be helped, and what was tried for it.
+/// Something that needs a remedy, such as a service, and the remedies that were tried for it.
 pub struct Subject<E: Experiment> {
     before: Impact<E::Harm>,
     combines_steps: bool,
     tried: Vec<Tried<E>>,
-    /// The index of the best of them, which need not help, and its impact.
+    /// The index of the best remedy in `tried`, which need not help, and its impact.
     best: Option<(usize, Impact<E::Harm>)>,
 }
 
@@ -85,7 +85,8 @@ impl<E: Experiment> Subject<E> {
         self.tried.iter().position(|tried| tried.steps == steps)
     }
 
-    /// The best steps with each other one, if they are `count` steps and leave a loss.
+    /// The best steps so far, extended by each other step that was tried alone. Empty unless the best are `count` steps
+    /// and leave a loss.
     fn extensions(&self, count: usize) -> Vec<Vec<E::Step>> {
         let has_loss = |impact: Impact<E::Harm>| impact.failed_requests > 0 || !impact.outage.is_zero();
         let best = self.best.filter(|(_, impact)| self.combines_steps && has_loss(*impact));
@@ -119,17 +120,7 @@ pub fn search<E: Experiment>(
     for count in 1..STEPS_MAX {
         search.try_all(&search.candidates(|_, subject| subject.extensions(count)), is_better);
     }
-    let optional_steps =
-        |subject: &Subject<E>| subject.found().map(|(remedy, _)| search.experiment.optional_steps(remedy));
-    let optional: Vec<Vec<E::Step>> =
-        search.subjects.iter().map(optional_steps).map(Option::unwrap_or_default).collect();
-    for round in 0..optional.iter().map(Vec::len).max().unwrap_or(0) {
-        let smaller = search.candidates(|index, subject| {
-            let (step, (best, _)) = optional[index].get(round).zip(subject.best)?;
-            Some(subject.tried[best].steps.iter().filter(|own| *own != step).cloned().collect())
-        });
-        search.try_all(&smaller, Impact::can_replace);
-    }
+    search.drop_unnecessary_steps();
 }
 
 struct Search<'a, E: Experiment> {
@@ -140,19 +131,41 @@ struct Search<'a, E: Experiment> {
 }
 
 impl<E: Experiment> Search<'_, E> {
-    fn candidates<I: IntoIterator<Item = Vec<E::Step>>>(
-        &self,
-        of: impl Fn(usize, &Subject<E>) -> I,
-    ) -> Vec<Candidate<E>> {
-        let own = |(index, subject)| of(index, subject).into_iter().map(move |steps| (index, steps));
-        self.subjects.iter().enumerate().flat_map(own).collect()
+    /// Backward elimination: tries each remedy that was found without each of its optional steps in turn.
+    fn drop_unnecessary_steps(&mut self) {
+        let optional_steps = |subject: &Subject<E>| match subject.found() {
+            Some((remedy, _)) => self.experiment.optional_steps(remedy),
+            None => Vec::new(),
+        };
+        let optional: Vec<Vec<E::Step>> = self.subjects.iter().map(optional_steps).collect();
+        for round in 0..optional.iter().map(Vec::len).max().unwrap_or(0) {
+            let smaller = self.candidates(|index, subject| {
+                let dropped = optional[index].get(round)?;
+                let (best, _) = subject.best?;
+                Some(subject.tried[best].steps.iter().filter(|step| *step != dropped).cloned().collect())
+            });
+            self.try_all(&smaller, Impact::can_replace);
+        }
     }
 
-    /// Measures the candidates that are new. `is_taken` gets the impact with each, with the best one so far, and without any.
+    /// The sets of steps that `propose` gives for each subject and its index.
+    fn candidates<I: IntoIterator<Item = Vec<E::Step>>>(
+        &self,
+        propose: impl Fn(usize, &Subject<E>) -> I,
+    ) -> Vec<Candidate<E>> {
+        let mut candidates = Vec::new();
+        for (index, subject) in self.subjects.iter().enumerate() {
+            candidates.extend(propose(index, subject).into_iter().map(|steps| (index, steps)));
+        }
+        candidates
+    }
+
+    /// Measures the new candidates as far as the budget allows, and updates the best remedy of each subject.
+    /// `replaces_best` gets the impact with a candidate, with the best remedy so far, and without any.
     fn try_all(
         &mut self,
         candidates: &[Candidate<E>],
-        is_taken: impl Fn(Impact<E::Harm>, Impact<E::Harm>, Impact<E::Harm>) -> bool,
+        replaces_best: impl Fn(Impact<E::Harm>, Impact<E::Harm>, Impact<E::Harm>) -> bool,
     ) {
         let affordable = if E::SHARES_TRIALS && self.budget > 0 { candidates.len() } else { self.budget };
         let (new, remedies): (Vec<&Candidate<E>>, Vec<E::Remedy>) = candidates
@@ -163,8 +176,11 @@ impl<E: Experiment> Search<'_, E> {
             .unzip();
         if !new.is_empty() {
             self.budget -= if E::SHARES_TRIALS { 1 } else { new.len() };
-            let idle =
-                self.subjects.iter().enumerate().filter(|(index, _)| new.iter().all(|(own, _)| own != index));
+            let idle = self
+                .subjects
+                .iter()
+                .enumerate()
+                .filter(|(index, _)| new.iter().all(|(subject, _)| subject != index));
             let others: Vec<&E::Remedy> = idle.filter_map(|(_, subject)| Some(subject.found()?.0)).collect();
             let impacts = self.experiment.measure(&remedies, &others);
             for (((subject, steps), remedy), impact) in new.into_iter().zip(remedies).zip(impacts) {
@@ -174,7 +190,7 @@ impl<E: Experiment> Search<'_, E> {
         for (subject, steps) in candidates {
             let subject = &mut self.subjects[*subject];
             if let Some((index, impact)) = subject.position(steps).zip(subject.impact_with(steps))
-                && subject.best.is_none_or(|(_, best)| is_taken(impact, best, subject.before))
+                && subject.best.is_none_or(|(_, best)| replaces_best(impact, best, subject.before))
             {
                 subject.best = Some((index, impact));
             }
@@ -212,21 +228,22 @@ pub fn confirm<K: Copy + Ord, S, T>(
     mut trial: impl FnMut(&mut Vec<usize>) -> Option<(T, Vec<Measurement<K, S>>)>,
 ) -> (Vec<Verdict<S>>, Option<T>) {
     let mut verdicts: Vec<Verdict<S>> = (0..count).map(|_| Verdict::Fails).collect();
-    let mut open: Vec<usize> = (0..count).collect();
+    let mut remaining: Vec<usize> = (0..count).collect();
     for _ in 0..ATTEMPTS_MAX {
-        let Some((tried, measurements)) = (!open.is_empty()).then(|| trial(&mut open)).flatten() else {
+        let Some((tried, measurements)) = (!remaining.is_empty()).then(|| trial(&mut remaining)).flatten()
+        else {
             break;
         };
-        let count = open.len();
-        for (index, measured) in std::mem::take(&mut open).into_iter().zip(measurements) {
+        let count = remaining.len();
+        for (index, measured) in std::mem::take(&mut remaining).into_iter().zip(measurements) {
             match measured.side_effect {
                 _ if !measured.after.helps(measured.before) => {}
                 Some(side_effect) => verdicts[index] = Verdict::Harms(side_effect),
-                None => open.push(index),
+                None => remaining.push(index),
             }
         }
-        if open.len() == count {
-            open.into_iter().for_each(|index| verdicts[index] = Verdict::Helps);
+        if remaining.len() == count {
+            remaining.into_iter().for_each(|index| verdicts[index] = Verdict::Helps);
             return (verdicts, Some(tried));
         }
     }
@@ -299,13 +316,13 @@ mod tests {
     #[test]
     fn a_remedy_that_needs_a_rejected_one_is_not_advised() {
         // The first has a side effect, the second only helps beside the first, and the third helps alone.
-        let (verdicts, last) = confirm(3, |open| {
+        let (verdicts, last) = confirm(3, |remaining| {
             let measure = |index: &usize| Measurement {
                 before: Impact::of_requests(100),
-                after: Impact::of_requests(if *index == 1 && !open.contains(&0) { 100 } else { 0 }),
+                after: Impact::of_requests(if *index == 1 && !remaining.contains(&0) { 100 } else { 0 }),
                 side_effect: (*index == 0).then_some("data is lost"),
             };
-            Some((open.clone(), open.iter().map(measure).collect()))
+            Some((remaining.clone(), remaining.iter().map(measure).collect()))
         });
         assert_eq!(verdicts, [Verdict::Harms("data is lost"), Verdict::Fails, Verdict::Helps]);
         assert_eq!(last, Some(vec![2]));

@@ -34,13 +34,13 @@ pub struct Trial {
     pub changes: usize,
     with_service: String,
     scenario: Scenario,
-    steps: Vec<Step>,
+    steps: Vec<AppliedRule>,
     baseline: Arc<Baseline>,
 }
 
 /// One rule, applied to one service and its clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Step {
+struct AppliedRule {
     /// Its index in [`RULES`].
     rule: usize,
     service: String,
@@ -106,11 +106,11 @@ pub fn search(scenario: &Scenario, outcome: &RunOutcome, measure: impl FnMut(&[T
     let before = Impact::of_requests(baseline.failed);
     let mut subjects: Vec<_> =
         owners.iter().map(|(_, is_for_clients)| Subject::new(before, !is_for_clients)).collect();
-    let alone = |step: Step| {
+    let as_candidate = |step: AppliedRule| {
         let owner = (step.service.as_str(), RULES[step.rule].is_for_clients);
         Some((owners.iter().position(|known| *known == owner)?, vec![step]))
     };
-    let singles = steps(&lost).into_iter().filter_map(alone).collect();
+    let singles = steps(&lost).into_iter().filter_map(as_candidate).collect();
     search::search(&mut Reruns { scenario, baseline, measure }, &mut subjects, vec![singles]);
 }
 
@@ -122,7 +122,7 @@ struct Reruns<'a, M> {
 }
 
 impl<M: FnMut(&[Trial]) -> Vec<Option<u64>>> Experiment for Reruns<'_, M> {
-    type Step = Step;
+    type Step = AppliedRule;
     type Remedy = Trial;
     type Harm = ();
     const SHARES_TRIALS: bool = false;
@@ -135,11 +135,11 @@ impl<M: FnMut(&[Trial]) -> Vec<Option<u64>>> Experiment for Reruns<'_, M> {
         self.baseline.experiments / (1 + self.baseline.poll_shifts().len())
     }
 
-    fn remedy(&self, _: usize, steps: &[Step]) -> Option<Trial> {
+    fn remedy(&self, _: usize, steps: &[AppliedRule]) -> Option<Trial> {
         Trial::new(self.scenario, steps, &self.baseline)
     }
 
-    fn optional_steps(&self, trial: &Trial) -> Vec<Step> {
+    fn optional_steps(&self, trial: &Trial) -> Vec<AppliedRule> {
         trial.steps.iter().rev().cloned().collect()
     }
 
@@ -172,8 +172,27 @@ impl Baseline {
         }
     }
 
+    /// The shifts of the polls for the further runs of each trial. Empty unless a proxy has lost requests.
     fn poll_shifts(&self) -> &'static [u8] {
         if self.has_proxy { &POLL_SHIFTS } else { &[] }
+    }
+
+    /// True if the run of a trial harms data in a way that the first run did not, or more often.
+    fn has_new_data_harm(&self, trial: &Recording) -> bool {
+        let mut unmatched = self.data_harms.clone();
+        for harm in data_harms(trial) {
+            let Some(index) = unmatched.iter().position(|known| *known == harm) else { return true };
+            unmatched.swap_remove(index);
+        }
+        false
+    }
+
+    /// True if so many more requests still wait at the end of a trial that their failure would change its figure much.
+    fn postpones_failures(&self, trial: &Recording) -> bool {
+        let still_failing = failed(trial);
+        let saved = self.failed.saturating_sub(still_failing);
+        let tolerance = (saved / 10).min(still_failing / 4);
+        overdue(trial) > self.overdue + tolerance
     }
 }
 
@@ -182,6 +201,7 @@ fn data_harms(recording: &Recording) -> impl Iterator<Item = DataHarm> {
     notes.map(|(service, note)| (service.to_owned(), discriminant(&note.fact.event)))
 }
 
+/// The number of failed requests in a run.
 fn failed(recording: &Recording) -> u64 {
     recording.tallies.iter().map(|tally| tally.total().failed()).sum()
 }
@@ -200,10 +220,11 @@ fn losses<'a>(scenario: &'a Scenario, outcome: &'a RunOutcome) -> BTreeMap<&'a s
         let Fact::RequestsFailed(failed) = &record.fact else { continue };
         if failed.via.is_none() {
             let recording = &outcome.recording;
-            let behind_proxy =
-                recording.proxy_failure(record.id).and_then(|one| recording.census.service(one.service?));
-            let first = &scenario.setup.traffic[failed.traffic.index()].service;
-            let service = behind_proxy.map_or(first, |service| &service.name).as_str();
+            let behind_proxy = recording
+                .proxy_failure(record.id)
+                .and_then(|failure| recording.census.service(failure.service?));
+            let addressed = &scenario.setup.traffic[failed.traffic.index()].service;
+            let service = behind_proxy.map_or(addressed, |service| &service.name).as_str();
             let lost = services.entry(service).or_default().entry(failed.failure).or_default();
             lost.count += failed.count;
             lost.sources.insert(failed.traffic);
@@ -213,11 +234,12 @@ fn losses<'a>(scenario: &'a Scenario, outcome: &'a RunOutcome) -> BTreeMap<&'a s
 }
 
 /// All steps that may save requests, those that may save most first.
-fn steps(lost: &BTreeMap<&str, BTreeMap<Failure, Lost>>) -> Vec<Step> {
+fn steps(lost: &BTreeMap<&str, BTreeMap<Failure, Lost>>) -> Vec<AppliedRule> {
     let mut steps = Vec::new();
     for (service, failures) in lost {
         for (index, rule) in RULES.iter().enumerate() {
-            let (mut count, mut sources) = (0, BTreeSet::new());
+            let mut count = 0;
+            let mut sources = BTreeSet::new();
             for (_, lost) in failures.iter().filter(|(failure, _)| rule.prevents.contains(failure)) {
                 count += lost.count;
                 sources.extend(lost.sources.iter().copied());
@@ -227,7 +249,7 @@ fn steps(lost: &BTreeMap<&str, BTreeMap<Failure, Lost>>) -> Vec<Step> {
             for sources in sources.chunks(size) {
                 steps.push((
                     count,
-                    Step { rule: index, service: (*service).to_owned(), sources: sources.to_vec() },
+                    AppliedRule { rule: index, service: (*service).to_owned(), sources: sources.to_vec() },
                 ));
             }
         }
@@ -265,8 +287,8 @@ fn complete_services(recording: &Recording) -> BTreeMap<String, Completed> {
 }
 
 impl Trial {
-    /// None if one of the steps does not apply.
-    fn new(scenario: &Scenario, steps: &[Step], baseline: &Arc<Baseline>) -> Option<Self> {
+    /// The scenario with these rules applied. None if one of them does not apply.
+    fn new(scenario: &Scenario, steps: &[AppliedRule], baseline: &Arc<Baseline>) -> Option<Self> {
         let service = steps.first()?.service.clone();
         let mut draft = Draft::of_run(scenario.setup.clone(), &service, baseline.specs[&service].clone());
         draft.has_harmed_data = !baseline.data_harms.is_empty();
@@ -307,14 +329,14 @@ impl Trial {
         runs?.into_iter().rev().max_by_key(|outcome| failed(&outcome.recording))
     }
 
-    /// The number of those runs.
+    /// The number of runs that [`Trial::run`] makes.
     #[doc(hidden)]
     #[must_use]
     pub fn run_count(&self) -> usize {
         1 + self.baseline.poll_shifts().len()
     }
 
-    /// One of them. Number 0 has the usual polls.
+    /// Makes one of the runs of [`Trial::run`], and returns None in the same cases. Number 0 has the usual polls.
     #[doc(hidden)]
     #[must_use]
     pub fn run_number(&self, number: usize) -> Option<RunOutcome> {
@@ -326,15 +348,11 @@ impl Trial {
         let outcome =
             Purpose::Advice.run(&scenario, Keep::Facts, self.baseline.work, &mut WithoutRepetitions)?;
 
-        let mut known = self.baseline.data_harms.clone();
-        let harms_data = data_harms(&outcome.recording).any(|harm| {
-            known.iter().position(|other| *other == harm).map(|index| known.swap_remove(index)).is_none()
-        });
         let gets_stuck = !stuck_services(&outcome.recording).is_subset(&self.baseline.stuck);
-        // Requests that still wait may fail, which must not change the figure much.
-        let left = failed(&outcome.recording);
-        let slack = (self.baseline.failed.saturating_sub(left) / 10).min(left / 4);
-        if harms_data || gets_stuck || overdue(&outcome.recording) > self.baseline.overdue + slack {
+        if gets_stuck
+            || self.baseline.has_new_data_harm(&outcome.recording)
+            || self.baseline.postpones_failures(&outcome.recording)
+        {
             return None;
         }
         let complete = complete_services(&outcome.recording);

@@ -12,11 +12,11 @@ use super::{DataRisk, Rule};
 use crate::change::{Change, ServiceOption};
 use crate::draft::Draft;
 
-/// The node that received the request could not pass it on.
-const ENTRY: &[Failure] =
+/// The failures in which the node that received the request could not pass it on.
+const ENTRY_FAILURES: &[Failure] =
     &[Failure::EntrySilent, Failure::EntryStopped, Failure::PortClosed, Failure::NotListening];
-/// Nodes do not reach each other, or do not know of each other's tasks.
-const FIREWALL: &[Failure] = &[
+/// The failures in which nodes do not reach each other, or do not know of each other's tasks.
+const FIREWALL_FAILURES: &[Failure] = &[
     Failure::Unreachable,
     Failure::DatagramLost,
     Failure::Gone,
@@ -30,35 +30,35 @@ const NODE_CHECK: EntryCheck = EntryCheck { every: SimDuration::from_secs(2), fa
 pub(super) const OPEN_DATA_PORT: Rule = Rule {
     name: "VXLAN port",
     explanation: "The firewall lets port 4789 through, which carries the traffic of overlay networks.",
-    prevents: FIREWALL,
+    prevents: FIREWALL_FAILURES,
     ..Rule::new(DataRisk::None, |draft| open_port(draft, SwarmPort::Data))
 };
 
 pub(super) const OPEN_GOSSIP_PORT: Rule = Rule {
     name: "gossip port",
     explanation: "The firewall lets port 7946 through, on which nodes learn of each other's tasks.",
-    prevents: FIREWALL,
+    prevents: FIREWALL_FAILURES,
     ..Rule::new(DataRisk::None, |draft| open_port(draft, SwarmPort::Gossip))
 };
 
 pub(super) const OPEN_MANAGEMENT_PORT: Rule = Rule {
     name: "management port",
     explanation: "The firewall lets port 2377 through, on which nodes reach the managers.",
-    prevents: FIREWALL,
+    prevents: FIREWALL_FAILURES,
     ..Rule::new(DataRisk::None, |draft| open_port(draft, SwarmPort::Management))
 };
 
 pub(super) const OPEN_OWN_DATA_PORT: Rule = Rule {
     name: "data path port",
     explanation: "The firewall lets the port through that `--data-path-port` has chosen for the traffic of overlay networks.",
-    prevents: FIREWALL,
+    prevents: FIREWALL_FAILURES,
     ..Rule::new(DataRisk::None, |draft| let_through(draft, |packets| packets != Packets::Esp))
 };
 
 pub(super) const OPEN_ESP: Rule = Rule {
     name: "ESP",
     explanation: "The firewall lets IP protocol 50 through, which carries the traffic of encrypted networks.",
-    prevents: FIREWALL,
+    prevents: FIREWALL_FAILURES,
     ..Rule::new(DataRisk::None, |draft| let_through(draft, |packets| packets == Packets::Esp))
 };
 
@@ -81,7 +81,7 @@ fn let_through(draft: &mut Draft, is_wanted: fn(Packets) -> bool) -> Option<Chan
 pub(super) const OPEN_ALL_PORTS: Rule = Rule {
     name: "ports of the swarm",
     explanation: "If the firewall closes several ports of the swarm, it lets all of them through. One alone may not help.",
-    prevents: FIREWALL,
+    prevents: FIREWALL_FAILURES,
     weight: 2,
     ..Rule::new(DataRisk::None, open_all_ports)
 };
@@ -130,7 +130,8 @@ pub(super) const PUBLISHED_PORT: Rule = Rule {
 
 fn published_port(draft: &mut Draft) -> Option<Change> {
     let source = draft.traffic().find(|source| matches!(source.origin, Origin::Outside { .. }))?;
-    let (protocol, published_port) = (source.protocol, source.port);
+    let protocol = source.protocol;
+    let published_port = source.port;
     let listens_on = &draft.program()?.server.ports;
     let target_port = match listens_on {
         Some(ports) => ports.iter().find(|(known, _)| *known == protocol)?.1,
@@ -160,7 +161,7 @@ pub(super) const INGRESS_MODE: Rule = Rule {
     name: "ingress mode",
     explanation: "A port in host mode only leads to a task on the same node. In ingress mode, every node reaches all tasks.",
     options: &[ServiceOption::Publish],
-    prevents: ENTRY,
+    prevents: ENTRY_FAILURES,
     ..Rule::new(DataRisk::Colocation, ingress_mode)
 };
 
@@ -216,7 +217,7 @@ fn common_network(draft: &mut Draft) -> Option<Change> {
 pub(super) const BALANCER_CHECKS: Rule = Rule {
     name: "load balancer checks",
     explanation: "The load balancer in front of the nodes checks them, and skips those that do not answer.",
-    prevents: ENTRY,
+    prevents: ENTRY_FAILURES,
     ..Rule::new(DataRisk::None, balancer_checks)
 };
 
@@ -238,7 +239,7 @@ fn balancer_checks(draft: &mut Draft) -> Option<Change> {
 pub(super) const BALANCER_FOR_ALL_NODES: Rule = Rule {
     name: "load balancer",
     explanation: "Instead of a single node, clients use a load balancer that sends to all nodes and checks them.",
-    prevents: ENTRY,
+    prevents: ENTRY_FAILURES,
     ..Rule::new(DataRisk::None, balancer_for_all_nodes)
 };
 

@@ -12,7 +12,7 @@ use crate::draft::{Draft, whole_seconds};
 const DEFAULT_GRACE_PERIOD: SimDuration = SimDuration::from_secs(10);
 /// The shortest time to start that an advised health check allows.
 const START_PERIOD_MIN_SECONDS: u64 = 60;
-/// The program ended during the request.
+/// The failures in which the program ended during the request.
 const ENDED: &[Failure] = &[Failure::Ended, Failure::Unanswered];
 
 pub(super) const HEALTH_CHECK: Rule = Rule {
@@ -36,9 +36,9 @@ fn health_check(draft: &mut Draft) -> Option<Change> {
     let listens_after = draft.programs().map(|program| program.server.listens_after).max()?;
     let hangs_after = program.server.hangs_after;
     let health = &program.health;
-    let own_test =
+    let service_test =
         draft.container()?.health.as_ref().map(|health| &health.test).filter(|test| !test.is_empty());
-    let test = own_test.or(health.check.as_ref().map(|check| &check.test));
+    let test = service_test.or(health.check.as_ref().map(|check| &check.test));
     let has_check = test.and_then(|test| test.first()).is_some_and(|kind| kind != "NONE");
     let notices_start =
         draft.programs().all(|program| program.health.healthy_after >= program.server.listens_after);
@@ -50,7 +50,8 @@ fn health_check(draft: &mut Draft) -> Option<Change> {
         return None;
     }
     draft.edit_programs(|program| {
-        let (server, health) = (&program.server, &mut program.health);
+        let server = &program.server;
+        let health = &mut program.health;
         health.healthy_after = health.healthy_after.max(server.listens_after);
         if let Some(hangs_after) = server.hangs_after {
             let fails_after = health.unhealthy_after.unwrap_or(hangs_after);
@@ -61,6 +62,11 @@ fn health_check(draft: &mut Draft) -> Option<Change> {
     if has_check {
         return Some(Change::Described("a health check that queries the program itself"));
     }
+    add_health_check(draft, listens_after, hangs_after.is_some())
+}
+
+/// Gives a health check to a service that has none. Its program listens after `listens_after`, and perhaps hangs later.
+fn add_health_check(draft: &mut Draft, listens_after: SimDuration, may_hang: bool) -> Option<Change> {
     // In a deployment the interval only delays the update. In a run it also decides how long a hang costs requests.
     let seconds = if draft.is_plan() { 5 } else { 2 };
     let interval = SimDuration::from_secs(seconds);
@@ -70,7 +76,7 @@ fn health_check(draft: &mut Draft) -> Option<Change> {
         Setting { option: ServiceOption::HealthTest, value: SettingValue::HealthProbe },
         ServiceOption::HealthInterval.set_to(format!("{seconds}s")),
     ];
-    if hangs_after.is_some() {
+    if may_hang {
         // The check of a program that hangs only fails after its timeout.
         draft.set_flag(&SpecChange::HealthTimeout(interval));
         settings.push(ServiceOption::HealthTimeout.set_to(format!("{seconds}s")));

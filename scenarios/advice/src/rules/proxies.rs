@@ -10,9 +10,9 @@ use super::{DataRisk, Rule, Symptom};
 use crate::change::{Change, ServiceOption, Setting};
 use crate::draft::{Draft, whole_seconds};
 
-/// The proxy still listed a task that had ended, or had none.
+/// The failures in which the proxy still listed a task that had ended, or had none.
 const OUTDATED: &[Failure] = &[Failure::Gone, Failure::PortClosed, Failure::Unreachable, Failure::NoBackend];
-/// Shorter than the 3 s from the order to stop a task to its stop signal.
+/// The advised time between polls: less than the 3 s from the order to stop a task to its stop signal.
 const SHORT_POLL: SimDuration = SimDuration::from_secs(2);
 /// What a program adds to the time between two polls, for a poll that is slow.
 const MARGIN_SECONDS: u64 = 5;
@@ -20,7 +20,7 @@ const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(1);
 const RETRIES: u8 = 3;
 
 /// The proxy through which the failed requests came.
-struct InFront {
+struct Proxy {
     service: String,
     image: String,
     setup: ProxySetup,
@@ -30,7 +30,7 @@ struct InFront {
     reads_swarm_labels: Option<bool>,
 }
 
-impl InFront {
+impl Proxy {
     fn of(draft: &Draft) -> Option<Self> {
         draft.traffic().filter(|source| source.service != draft.service).find_map(|source| {
             let existing = draft.setup.initial.existing.services.iter().map(|known| &known.create);
@@ -40,8 +40,9 @@ impl InFront {
             let setup = draft.setup.extensions().proxy_of(&container.image)?.clone();
             let interval = poll_interval(&setup, container);
             let reads_swarm_labels = Reviewer::new(&setup, container).settings().reads_swarm_labels;
-            let (service, image) = (source.service.clone(), container.image.clone());
-            Some(InFront { service, image, setup, interval, reads_swarm_labels })
+            let service = source.service.clone();
+            let image = container.image.clone();
+            Some(Proxy { service, image, setup, interval, reads_swarm_labels })
         })
     }
 
@@ -64,16 +65,19 @@ pub(super) const VIRTUAL_IP: Rule = Rule {
 fn virtual_ip(draft: &mut Draft) -> Option<Change> {
     let labels = draft.specs().next()?.annotations.labels.clone();
     let labels = TraefikLabels::of(&labels);
-    let reads =
+    let reads_swarm_labels =
         draft.proxy_image.as_deref().and_then(Version::of).map(|version| version.reads(Spelling::Swarm));
     let mut fields = labels.all(Section::Services).flat_map(|(_, fields)| fields.keys()).peekable();
     let needs_tasks = |field: &String| {
         ["loadbalancer.sticky", "loadbalancer.healthcheck"].iter().any(|part| field.starts_with(part))
     };
-    if fields.peek().is_none() || fields.any(needs_tasks) || labels.option("lbswarm", reads).is_some() {
+    if fields.peek().is_none()
+        || fields.any(needs_tasks)
+        || labels.option("lbswarm", reads_swarm_labels).is_some()
+    {
         return None;
     }
-    let spelling = labels.spelling(reads);
+    let spelling = labels.spelling(reads_swarm_labels);
     draft.set_flag(&SpecChange::LabelAdd(Labels::from([(spelling.key("lbswarm"), "true".to_owned())])));
     let option = match spelling {
         Spelling::Swarm => ServiceOption::TraefikSwarmVirtualIp,
@@ -90,10 +94,13 @@ pub(super) const PROXY_NETWORK: Rule = Rule {
 };
 
 fn proxy_network(draft: &mut Draft) -> Option<Change> {
-    let proxy = InFront::of(draft).filter(|proxy| proxy.setup.kind == ProxyKind::Traefik)?;
+    let proxy = Proxy::of(draft).filter(|proxy| proxy.setup.kind == ProxyKind::Traefik)?;
     let networks = |service| Some(&draft.definitions_of(service).next()?.networks);
-    let (own, of_proxy) = (networks(&draft.service).filter(|own| own.len() > 1)?, networks(&proxy.service)?);
-    let common = own.iter().find(|one| of_proxy.iter().any(|other| other.network == one.network))?;
+    let of_service = networks(&draft.service).filter(|attached| attached.len() > 1)?;
+    let of_proxy = networks(&proxy.service)?;
+    let common = of_service
+        .iter()
+        .find(|candidate| of_proxy.iter().any(|other| other.network == candidate.network))?;
     // Traefik skips a service that mixes the two spellings, so later labels count too.
     let added = draft
         .updates()
@@ -101,14 +108,18 @@ fn proxy_network(draft: &mut Draft) -> Option<Change> {
         .filter_map(|flag| if let SpecChange::LabelAdd(labels) = flag { Some(labels) } else { None });
 
     let has_spelling = |labels: &&Labels| {
-        [Spelling::Docker, Spelling::Swarm].into_iter().any(|one| TraefikLabels::of(labels).has(one))
+        [Spelling::Docker, Spelling::Swarm]
+            .into_iter()
+            .any(|spelling| TraefikLabels::of(labels).has(spelling))
     };
     let labels = draft.specs().map(|spec| &spec.annotations.labels).chain(added).find(has_spelling);
-    let (network, labels) = (common.network.clone(), labels.cloned().unwrap_or_default());
-    let (labels, reads) = (TraefikLabels::of(&labels), proxy.reads_swarm_labels);
+    let network = common.network.clone();
+    let labels = labels.cloned().unwrap_or_default();
+    let labels = TraefikLabels::of(&labels);
+    let reads_swarm_labels = proxy.reads_swarm_labels;
     let key = labels
-        .option("network", reads)
-        .map_or_else(|| labels.spelling(reads).key("network"), |(key, _)| key.to_owned());
+        .option("network", reads_swarm_labels)
+        .map_or_else(|| labels.spelling(reads_swarm_labels).key("network"), |(key, _)| key.to_owned());
     let what = format!("the label {key}={network} on {}", draft.service);
     let is_new = draft.set_flag(&SpecChange::LabelAdd(Labels::from([(key, network)])));
     is_new.then_some(Change::BehindProxy { settings: Vec::new(), what })
@@ -125,11 +136,13 @@ pub(super) const SERVE_ON: Rule = Rule {
 };
 
 fn serve_on(draft: &mut Draft) -> Option<Change> {
-    let seconds = whole_seconds(InFront::of(draft)?.interval?) + MARGIN_SECONDS;
+    let seconds = whole_seconds(Proxy::of(draft)?.interval?) + MARGIN_SECONDS;
+    // The rule only applies to a service that the draft defines.
     draft.container()?;
     let mut settings = start_first(draft);
     draft.edit_programs(|program| {
-        (program.stop, program.ignores_stop) = (program.stop.max(SimDuration::from_secs(seconds)), false);
+        program.stop = program.stop.max(SimDuration::from_secs(seconds));
+        program.ignores_stop = false;
     });
     draft.set_on_stop(OnStop::KeepServing);
     let grace_period = SimDuration::from_secs(seconds + MARGIN_SECONDS);
@@ -171,8 +184,9 @@ fn shorter_poll_start_first(draft: &mut Draft) -> Option<Change> {
     shorter_poll(draft, settings)
 }
 
-fn with_slow_poll(draft: &Draft) -> Option<InFront> {
-    InFront::of(draft).filter(|proxy| proxy.interval.is_none_or(|interval| interval > SHORT_POLL))
+/// The proxy in front of the service, if it polls less often than advised.
+fn with_slow_poll(draft: &Draft) -> Option<Proxy> {
+    Proxy::of(draft).filter(|proxy| proxy.interval.is_none_or(|interval| interval > SHORT_POLL))
 }
 
 fn shorter_poll(draft: &mut Draft, settings: Vec<Setting>) -> Option<Change> {
@@ -194,8 +208,9 @@ pub(super) const PROXY_RETRIES: Rule = Rule {
 };
 
 fn proxy_retries(draft: &mut Draft) -> Option<Change> {
-    let mut proxy = InFront::of(draft)?;
-    (proxy.setup.retries, proxy.setup.connect_timeout) = (Some(RETRIES), Some(CONNECT_TIMEOUT));
+    let mut proxy = Proxy::of(draft)?;
+    proxy.setup.retries = Some(RETRIES);
+    proxy.setup.connect_timeout = Some(CONNECT_TIMEOUT);
     let what = match proxy.setup.kind {
         ProxyKind::Traefik => "a retry middleware with 4 attempts and a dialTimeout of 1s",
         ProxyKind::Caddy => "lb_retries 3 and dial_timeout 1s",

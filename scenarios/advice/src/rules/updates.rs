@@ -118,7 +118,7 @@ fn update_delay(draft: &mut Draft) -> Option<Change> {
 
 /// The largest number of tasks that an update replaces at once.
 fn parallelism(draft: &Draft) -> Option<u64> {
-    let all = match draft.specs().next()?.mode {
+    let task_count = match draft.specs().next()?.mode {
         ServiceMode::Replicated { replicas } => replicas,
         ServiceMode::Global => draft.setup.hosts.len() as u64,
         ServiceMode::ReplicatedJob { .. } | ServiceMode::GlobalJob => return None,
@@ -128,7 +128,7 @@ fn parallelism(draft: &Draft) -> Option<u64> {
         let SpecChange::Update(UpdateConfigChange::Parallelism(slots)) = change else { return None };
         Some(*slots)
     });
-    defined.chain(updated).map(|slots| if slots == 0 { all } else { slots }).max()
+    defined.chain(updated).map(|slots| if slots == 0 { task_count } else { slots }).max()
 }
 
 fn set_order(draft: &mut Draft, order: UpdateOrder) -> Option<Change> {
@@ -144,7 +144,7 @@ fn set_parallelism(draft: &mut Draft, slots: u64) -> Option<Change> {
     configure_updates(draft, UpdateConfigChange::Parallelism(slots), setting)
 }
 
-/// None if the service is never updated, or has this setting already.
+/// Changes how the service is updated. None if it is never updated, or has this setting already.
 fn configure_updates(draft: &mut Draft, change: UpdateConfigChange, setting: Setting) -> Option<Change> {
     let applies = draft.is_updated() && draft.set_flag(&SpecChange::Update(change));
     applies.then(|| Change::Settings(vec![setting]))
