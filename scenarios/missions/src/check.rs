@@ -35,7 +35,7 @@ pub struct Report {
 pub struct CheckResult {
     /// The number of runs in which it failed.
     pub failed_runs: u64,
-    /// The first of them.
+    /// The first run in which it failed.
     pub failure: Option<Failure>,
 }
 
@@ -72,6 +72,17 @@ impl Report {
     pub fn refused(refusal: String) -> Self {
         Report { refusal: Some(refusal), checks: Vec::new() }
     }
+
+    /// The report about a solution whose scenario has errors. A missing service is named instead of them.
+    fn untestable(errors: &ScenarioErrors, locale: Locale) -> Self {
+        for error in errors.iter() {
+            if let Problem::UnknownName { kind: NameKind::Service, name } = &error.problem {
+                return Report::refused(say!(locale, "mission-no-service", name));
+            }
+        }
+        let problems: Vec<String> = errors.iter().map(|error| error.problem.to_string()).collect();
+        Report::refused(say!(locale, "mission-untestable", problem = problems.join("; ")))
+    }
 }
 
 impl Failure {
@@ -85,7 +96,9 @@ impl Failure {
     #[must_use]
     pub fn run_in_words(&self, failed_runs: u64, locale: Locale) -> String {
         let key = if self.values.is_empty() { "mission-failed-runs" } else { "mission-failed-runs-with" };
-        let (seed, values, time) = (self.seed.to_string(), self.values.join(", "), seen::seconds(self.at));
+        let seed = self.seed.to_string();
+        let values = self.values.join(", ");
+        let time = seen::seconds(self.at);
         say!(locale, key, failed = failed_runs, runs = RUNS, seed, values, time)
     }
 }
@@ -95,14 +108,16 @@ pub(super) struct Trial<'a> {
     pub(super) stage: Stage<'a>,
     /// What the learner's lines printed.
     exchanges: Vec<Exchange>,
+    /// The number of hosts after the learner's lines.
     hosts: usize,
     /// The first whole second after the learner's lines.
     origin: SimTime,
-    probes: Vec<Sent<'a>>,
+    probes: Vec<ScheduledProbe<'a>>,
 }
 
 /// A probe in one run.
-struct Sent<'a> {
+struct ScheduledProbe<'a> {
+    /// The index of its check in the goal.
     check: usize,
     probe: &'a Probe,
     host: String,
@@ -128,7 +143,7 @@ impl Mission {
     /// Tries a solution. It fails if one check fails in one run.
     #[must_use]
     pub fn check(&self, solution: &str, locale: Locale) -> Report {
-        self.check_in(solution, locale, false)
+        self.check_runs(solution, locale, false)
     }
 
     /// The solution of a learner who entered lines at these times, in order. Their pauses become `sleep`.
@@ -137,49 +152,39 @@ impl Mission {
     /// If the lines exceed a limit of scenarios.
     pub fn solution_of(&self, entered: &[(SimTime, &str)]) -> Result<String, ScenarioErrors> {
         let mut stage = Stage::new(self, &self.goal.start);
-        let mut free = self.goal.start.begins;
-        entered.iter().for_each(|(at, lines)| stage.script(free.max(*at), Lines::of_learner(lines), None));
+        let mut idle_since = self.goal.start.begins;
+        entered
+            .iter()
+            .for_each(|(at, lines)| stage.script(idle_since.max(*at), Lines::of_learner(lines), None));
         let played = stage.parse(None)?;
         let mut exchanges = lab::transcript(&played).iter().peekable();
         let mut solution = String::new();
         for (at, lines) in entered {
             while let Some(earlier) = exchanges.next_if(|exchange| exchange.at < *at) {
-                free = free.max(earlier.ended);
+                idle_since = idle_since.max(earlier.ended);
             }
-            let tenths = at.since(free.min(*at)).as_millis() / 100;
+            let tenths = at.since(idle_since.min(*at)).as_millis() / 100;
             if tenths > 0 {
                 solution += &format!("sleep {}.{}\n", tenths / 10, tenths % 10);
             }
             // An `exit` that leads to no other host would end the solution.
-            let mut own = exchanges.clone();
-            let stays = own.next().map(|exit| exit.host) == own.next().map(|next| next.host);
+            let mut following = exchanges.clone();
+            let stays = following.next().map(|exit| exit.host) == following.next().map(|next| next.host);
             if !(stays && matches!(lines.trim(), "exit" | "logout")) {
                 solution += &format!("{}\n", lines.trim_end());
             }
-            free = free.max(*at);
+            idle_since = idle_since.max(*at);
         }
         Ok(solution)
     }
 
-    /// Like [`Mission::check`]. With `is_hasty`, the first run with a failure is the last.
-    pub(super) fn check_in(&self, solution: &str, locale: Locale, is_hasty: bool) -> Report {
-        let refused = |errors: ScenarioErrors| {
-            let missing = errors.iter().find_map(|error| {
-                let Problem::UnknownName { kind: NameKind::Service, name } = &error.problem else {
-                    return None;
-                };
-                Some(say!(locale, "mission-no-service", name))
-            });
-            let problems =
-                || errors.iter().map(|error| error.problem.to_string()).collect::<Vec<_>>().join("; ");
-            Report::refused(
-                missing.unwrap_or_else(|| say!(locale, "mission-untestable", problem = problems())),
-            )
-        };
-        let (opening, options) = (self.goal_opening(), ScenarioOptions::default());
+    /// Like [`Mission::check`]. With `stops_at_failure`, the first run with a failure is the last.
+    pub(super) fn check_runs(&self, solution: &str, locale: Locale, stops_at_failure: bool) -> Report {
+        let opening = self.goal_opening();
+        let options = ScenarioOptions::default();
         let mut lab = match Lab::new(&opening.scenario, &self.file.0, &options, &Client::without_files()) {
             Ok(lab) => lab,
-            Err(errors) => return refused(errors),
+            Err(errors) => return Report::untestable(&errors, locale),
         };
         let hosts = lab.cluster().simulation().view().setup().hosts.len();
         lab.advance_to(opening.begins);
@@ -196,7 +201,7 @@ impl Mission {
                 .and_then(|trial| Ok((trial.stage.parse(None)?, trial)));
             let (scenario, trial) = match parsed {
                 Ok(parsed) => parsed,
-                Err(errors) => return refused(errors),
+                Err(errors) => return Report::untestable(&errors, locale),
             };
             if trial.hosts > hosts {
                 return Report::refused(say!(locale, "mission-no-new-hosts"));
@@ -204,20 +209,21 @@ impl Mission {
             let first = first_exchanges.get_or_insert_with(|| trial.exchanges.clone());
             for (result, failure) in checks.iter_mut().zip(self.failures(&trial, &scenario, locale)) {
                 let Some(mut failure) = failure else { continue };
-                if let Some(line) = trial.stumble(first) {
+                if let Some(line) = trial.newly_failing_line(first) {
                     failure.seen = say!(locale, "mission-stumble", seen = failure.seen, line);
                 }
                 result.failed_runs += 1;
                 result.failure.get_or_insert(failure);
             }
-            if is_hasty && checks.iter().any(|check| check.failure.is_some()) {
+            if stops_at_failure && checks.iter().any(|check| check.failure.is_some()) {
                 break;
             }
         }
         Report { refusal: None, checks }
     }
 
-    /// The values of `any` in a run. Each combination gets its turn.
+    /// The value of each name in the goal's `any` for a run. The run is read as a mixed-radix number, so each
+    /// combination gets its turn.
     fn values(&self, run: u64) -> Vec<(String, String)> {
         let mut rest = run as usize;
         let value = |(name, values): &(String, Vec<String>)| {
@@ -230,9 +236,11 @@ impl Mission {
 
     /// Plays a solution, and adds the test behind it.
     pub(super) fn trial(&self, solution: Lines<'_>, run: u64) -> Result<Trial<'_>, ScenarioErrors> {
-        let (start, place) = (&self.goal.start, solution.place.unwrap_or_default());
+        let start = &self.goal.start;
+        let place = solution.place.unwrap_or_default();
         let mut stage = Stage::new(self, start);
-        (stage.seed, stage.values) = (start.seed.wrapping_add(run), self.values(run));
+        stage.seed = start.seed.wrapping_add(run);
+        stage.values = self.values(run);
         if !solution.text.trim().is_empty() {
             stage.script(start.begins, solution, None);
         }
@@ -243,7 +251,8 @@ impl Mission {
         }
         let origin = SimTime::from_secs(ended.since(SimTime::ZERO).as_secs()) + SimDuration::from_secs(1);
         self.goal.test.iter().for_each(|entry| stage.entry(entry, origin));
-        let (hosts, mut probes) = (&played.setup.hosts, Vec::new());
+        let hosts = &played.setup.hosts;
+        let mut probes = Vec::new();
         for (check, parts) in self.goal.checks.iter().enumerate() {
             parts.expectations.iter().for_each(|expectation| stage.expect(expectation, origin));
             for probe in &parts.probes {
@@ -258,10 +267,10 @@ impl Mission {
                     Lines { text: &line, place: Some(probe.line.at) },
                     Some(on),
                 );
-                probes.push(Sent { check, probe, host, line });
+                probes.push(ScheduledProbe { check, probe, host, line });
             }
         }
-        probes.sort_by_key(|sent| sent.probe.after);
+        probes.sort_by_key(|scheduled| scheduled.probe.after);
         let exchanges = lab::transcript(&played).to_vec();
         Ok(Trial { stage, exchanges, hosts: hosts.len(), origin, probes })
     }
@@ -284,25 +293,8 @@ impl Mission {
                 fail(check, at, seen, "");
             }
         }
-        let mut later = lab::transcript(scenario).get(trial.exchanges.len()..).unwrap_or_default();
-        for Sent { check, probe, host, line } in &trial.probes {
-            let due = trial.origin + probe.after;
-            let found = later.iter().position(|exchange| exchange.at >= due && exchange.line == *line);
-            let exchange = found.map(|index| {
-                let exchange = &later[index];
-                later = &later[index + 1..];
-                exchange
-            });
-            let on_host = exchange.filter(|exchange| seen::host_name(scenario, exchange.host) == *host);
-            match on_host.map(|exchange| (exchange, printed(exchange))) {
-                Some((exchange, output)) if exchange.exit == 0 && probe.output.matches(&output) => {}
-                Some((exchange, output)) => {
-                    let key = if output.is_empty() { "mission-seen-silence" } else { "mission-seen-output" };
-                    fail(*check, exchange.ended, say!(locale, key, line, host), &output);
-                }
-                None => fail(*check, due, say!(locale, "mission-seen-no-shell", line, host), ""),
-            }
-        }
+        trial.check_probes(scenario, locale, fail);
+        // The comparison is costly, and only needed for checks that have passed so far.
         let comparison = LazyCell::new(|| kubernetes::compare(scenario, End::WhenSettled));
         for (failure, check) in
             failures.iter_mut().zip(&self.goal.checks).filter(|(known, _)| known.is_none())
@@ -312,7 +304,8 @@ impl Mission {
             };
             *failure = check.claims.iter().find_map(unmet).map(|seen| {
                 // The run that is shown ends with the comparison.
-                let (mut shown, end) = (trial.stage.clone(), comparison.ended());
+                let mut shown = trial.stage.clone();
+                let end = comparison.ended();
                 shown.script(end, Lines::of_learner("kubernetes"), None);
                 Failure {
                     scenario: shown.text(Some(end)),
@@ -326,6 +319,37 @@ impl Mission {
 }
 
 impl Trial<'_> {
+    /// Looks for each probe in the transcript of the played scenario. For a probe that did not run, failed or printed the
+    /// wrong text, `fail` gets the index of its check, the time, what was seen, and its output.
+    fn check_probes(
+        &self,
+        scenario: &Scenario,
+        locale: Locale,
+        mut fail: impl FnMut(usize, SimTime, String, &str),
+    ) {
+        let mut unread = lab::transcript(scenario).get(self.exchanges.len()..).unwrap_or_default();
+        for ScheduledProbe { check, probe, host, line } in &self.probes {
+            let due = self.origin + probe.after;
+            let mut found = None;
+            if let Some(index) =
+                unread.iter().position(|exchange| exchange.at >= due && exchange.line == *line)
+            {
+                found = Some(&unread[index]);
+                unread = &unread[index + 1..];
+            }
+            let Some(exchange) = found.filter(|exchange| seen::host_name(scenario, exchange.host) == *host)
+            else {
+                fail(*check, due, say!(locale, "mission-seen-no-shell", line, host), "");
+                continue;
+            };
+            let output = printed(exchange);
+            if exchange.exit != 0 || !probe.output.matches(&output) {
+                let key = if output.is_empty() { "mission-seen-silence" } else { "mission-seen-output" };
+                fail(*check, exchange.ended, say!(locale, key, line, host), &output);
+            }
+        }
+    }
+
     fn failure(&self, at: SimTime, seen: String, output: &str) -> Failure {
         Failure {
             seed: self.stage.seed,
@@ -340,7 +364,7 @@ impl Trial<'_> {
     }
 
     /// A line that fails in this run, but not in the first. Waiting times and placements differ from seed to seed.
-    fn stumble(&self, first: &[Exchange]) -> Option<&str> {
+    fn newly_failing_line(&self, first: &[Exchange]) -> Option<&str> {
         let mut both = self.exchanges.iter().zip(first);
         both.find(|(now, first)| now.exit != 0 && first.exit == 0).map(|(now, _)| now.line.as_str())
     }

@@ -18,7 +18,7 @@ pub(super) struct Claim {
     /// The service, the traffic source or the host.
     pub(super) subject: YamlText,
     figure: Figure,
-    /// Times are in nanoseconds.
+    /// The values that the figure may have. Times are in nanoseconds.
     bounds: RangeInclusive<u64>,
 }
 
@@ -31,6 +31,7 @@ enum Figure {
 }
 
 impl Reader<'_> {
+    /// A claim for each figure in the entries of a `kubernetes` key.
     pub(super) fn claims(&mut self, files: Vec<Spanned<ClaimFile>>) -> Vec<Claim> {
         let mut claims = Vec::new();
         for Spanned { value: file, at } in files {
@@ -61,6 +62,7 @@ impl Reader<'_> {
         claims
     }
 
+    /// The range that a single value, or a table with `min` and `max`, allows.
     fn bounds(&mut self, written: &NumberOrBounds, figure: Figure) -> RangeInclusive<u64> {
         let mut read = |text: &YamlText| match figure {
             Figure::Time(_) => self.duration(text).as_nanos(),

@@ -1,9 +1,9 @@
 //! The IDs that docker prints depend on the seed. A learner has seen those of one seed, and is tested with many.
 use sim_core::model::{FileId, NetworkId, NodeId, ServiceId, TaskId};
 
-/// The IDs of so many objects of each kind are recognized.
+/// The most objects of each kind whose IDs are recognized.
 const OBJECTS_MAX: u32 = 500;
-/// A shorter word could be the beginning of an ID by chance.
+/// The shortest prefix of an ID that is recognized. A shorter word could be one by chance.
 const LENGTH_MIN: usize = 6;
 
 /// The ID of the object with a number, for a seed.
@@ -18,7 +18,8 @@ const KINDS: [IdOf; 6] = [
     |number, seed| FileId(number).text(seed),
 ];
 
-/// A solution in pieces. Those that are IDs, or their beginnings, have their objects.
+/// A solution, split into words and the text between them. A word that is an ID or its prefix comes with the kind and
+/// number of its object.
 pub(super) struct Solution<'a>(Vec<(&'a str, Option<(IdOf, u32)>)>);
 
 impl<'a> Solution<'a> {
@@ -26,12 +27,13 @@ impl<'a> Solution<'a> {
     pub(super) fn read(text: &'a str, seed: u64) -> Self {
         let objects = KINDS.into_iter().flat_map(|kind| (0..OBJECTS_MAX).map(move |number| (kind, number)));
         let mut ids: Vec<_> = objects.map(|(kind, number)| (kind(number, seed), (kind, number))).collect();
-        ids.sort_unstable_by(|(one, _), (other, _)| one.cmp(other));
+        ids.sort_unstable_by(|(left, _), (right, _)| left.cmp(right));
         let object = |word: &str| {
             let (id, object) = ids.get(ids.partition_point(|(id, _)| id.as_str() < word))?;
             (word.len() >= LENGTH_MIN && id.starts_with(word)).then_some(*object)
         };
-        let (mut pieces, mut rest) = (Vec::new(), text);
+        let mut pieces = Vec::new();
+        let mut rest = text;
         while let Some(first) = rest.chars().next() {
             let length = rest.find(|c: char| c.is_alphanumeric() != first.is_alphanumeric());
             let (piece, after) = rest.split_at(length.unwrap_or(rest.len()));

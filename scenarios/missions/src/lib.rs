@@ -52,7 +52,7 @@ pub struct Mission {
     pub question: String,
     /// The answers to choose from.
     pub answers: Vec<String>,
-    /// The index of the right one.
+    /// The index of the right answer.
     pub right: usize,
     /// What shows the answer.
     pub steps: Vec<Step>,
@@ -103,7 +103,9 @@ pub struct Goal {
     /// What the learner reads when it is reached.
     pub done: Option<String>,
     start: Start,
+    /// The names that `${name}` can use, each with the values that the runs take in turn.
     any: Vec<(String, Vec<String>)>,
+    /// The entries of the timeline that follow the learner's lines.
     test: Vec<YamlNode>,
 }
 
@@ -194,8 +196,9 @@ impl Mission {
 /// True for the text of a mission, as opposed to that of a scenario or a stack.
 #[must_use]
 pub fn is_mission(bytes: &[u8]) -> bool {
-    scenarios_core::keys(bytes)
-        .is_some_and(|keys| ["predict", "goal"].iter().any(|own| keys.iter().any(|key| key == own)))
+    scenarios_core::keys(bytes).is_some_and(|keys| {
+        ["predict", "goal"].iter().any(|mission_key| keys.iter().any(|key| key == mission_key))
+    })
 }
 
 /// The letter of an answer.

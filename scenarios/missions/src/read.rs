@@ -26,10 +26,10 @@ pub(super) struct Reader<'a> {
 }
 
 fn texts(list: Option<&NameList>) -> Vec<String> {
-    list.into_iter().flat_map(NameList::texts).map(words).collect()
+    list.into_iter().flat_map(NameList::texts).map(trimmed).collect()
 }
 
-fn words(text: &YamlText) -> String {
+fn trimmed(text: &YamlText) -> String {
     text.value.trim().to_owned()
 }
 
@@ -49,14 +49,16 @@ impl Reader<'_> {
         })
     }
 
-    fn some<T>(&mut self, list: &Spanned<Vec<T>>, help: &str) {
+    /// Records an error if a list is empty or too long. `help` is for an empty one.
+    fn check_list<T>(&mut self, list: &Spanned<Vec<T>>, help: &str) {
         if list.value.is_empty() {
             self.fail(list.at, Problem::Contradiction("this list is empty"), help);
         }
-        self.few(list.at, list.value.len());
+        self.check_count(list.at, list.value.len());
     }
 
-    fn few(&mut self, at: YamlPosition, count: usize) {
+    /// Records an error if a part of a mission has more items than the limit.
+    fn check_count(&mut self, at: YamlPosition, count: usize) {
         if let Err(exceeded) = limits::MISSION_PARTS.check(count as u64) {
             self.fail(at, Problem::Refused(exceeded.to_string()), exceeded.help());
         }
@@ -83,21 +85,21 @@ impl Reader<'_> {
         if right.is_none() {
             self.invalid(&file.predict.right, "answer", "write the letter of an answer: `a` for the first");
         }
-        self.some(&file.steps, "add a step that shows the answer");
-        self.few(file.wrong.first().map(|first| first.at).unwrap_or_default(), file.wrong.len());
+        self.check_list(&file.steps, "add a step that shows the answer");
+        self.check_count(file.wrong.first().map(|first| first.at).unwrap_or_default(), file.wrong.len());
         let start = self.start(file.scenario, None);
         Mission {
-            name: words(&file.name),
-            title: words(&file.title),
+            name: trimmed(&file.name),
+            title: trimmed(&file.title),
             hides_past,
             intro: texts(Some(&file.intro)),
-            question: words(&file.predict.question),
-            answers: answers.value.iter().map(words).collect(),
+            question: trimmed(&file.predict.question),
+            answers: answers.value.iter().map(trimmed).collect(),
             right: right.unwrap_or_default(),
             steps: file.steps.value.into_iter().map(|step| self.step(step)).collect(),
             explanation: texts(Some(&file.explain)),
             goal: self.goal(file.goal, &start),
-            hints: file.hints.iter().map(words).collect(),
+            hints: file.hints.iter().map(trimmed).collect(),
             solution: file.solution,
             wrong: file.wrong,
             start,
@@ -150,12 +152,12 @@ impl Reader<'_> {
             self.fail(commands.at(), Problem::Contradiction("there is nothing to do here"), help);
         }
         Step {
-            say: words(&say),
+            say: trimmed(&say),
             commands: texts(Some(&commands)),
             wait: wait.map(|wait| self.duration(&wait)).unwrap_or_default(),
-            view: view.as_ref().map(words),
-            select: select.as_ref().map(words),
-            see: see.as_ref().map(words),
+            view: view.as_ref().map(trimmed),
+            select: select.as_ref().map(trimmed),
+            see: see.as_ref().map(trimmed),
             output: Output { prints: texts(prints.as_ref()), lacks: texts(lacks.as_ref()) },
             expectations: expect,
             claims: self.claims(kubernetes),
@@ -164,23 +166,26 @@ impl Reader<'_> {
     }
 
     fn goal(&mut self, file: GoalFile, base: &Start) -> Goal {
-        self.some(&file.checks, "add what must hold when the goal is reached");
+        self.check_list(&file.checks, "add what must hold when the goal is reached");
         let mut cases = 1_u64;
         for (name, values) in &file.any.0 {
-            self.some(values, "list the values that the runs take in turn");
+            self.check_list(values, "list the values that the runs take in turn");
             cases = cases.saturating_mul(values.value.len() as u64);
             if cases > RUNS {
                 let help = format!("a goal is tested in {RUNS} runs: use at most as many combinations");
                 self.fail(name.at, Problem::Contradiction("some of these values would never be tried"), help);
             }
         }
-        let any =
-            file.any.0.iter().map(|(name, values)| (words(name), values.value.iter().map(words).collect()));
+        let any = file
+            .any
+            .0
+            .iter()
+            .map(|(name, values)| (trimmed(name), values.value.iter().map(trimmed).collect()));
         Goal {
-            say: words(&file.say),
+            say: trimmed(&file.say),
             checks: file.checks.value.into_iter().map(|check| self.check(check)).collect(),
-            done: file.done.as_ref().map(words),
-            start: file.scenario.map_or_else(|| base.clone(), |own| self.start(own, Some(base))),
+            done: file.done.as_ref().map(trimmed),
+            start: file.scenario.map_or_else(|| base.clone(), |overrides| self.start(overrides, Some(base))),
             any: any.collect(),
             test: file.test,
         }
@@ -192,16 +197,16 @@ impl Reader<'_> {
             let help = "add `expect` with an expectation or a probe, or `kubernetes` with a figure";
             self.fail(expect.at, Problem::Contradiction("nothing is checked here"), help);
         }
-        self.few(expect.at, expect.value.len() + file.kubernetes.len());
+        self.check_count(expect.at, expect.value.len() + file.kubernetes.len());
         let is_probe = |node: &YamlNode| node.get("run").is_some();
         let (probes, expectations): (Vec<_>, _) = expect.value.into_iter().partition(is_probe);
         let probes = probes.into_iter().filter_map(|node| self.probe(node)).collect();
-        Check { say: words(&file.say), expectations, probes, claims: self.claims(file.kubernetes) }
+        Check { say: trimmed(&file.say), expectations, probes, claims: self.claims(file.kubernetes) }
     }
 
     fn probe(&mut self, node: YamlNode) -> Option<Probe> {
         let ProbeFile { at, on, run, prints, lacks } = ProbeFile::read(node, &mut self.mistakes)?;
-        let line = Spanned { value: words(&run), at: run.at };
+        let line = Spanned { value: trimmed(&run), at: run.at };
         if line.value.is_empty() || line.value.contains('\n') {
             self.fail(run.at, Problem::Contradiction("a probe is one line"), "write a probe for each line");
         }

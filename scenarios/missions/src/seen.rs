@@ -29,7 +29,8 @@ pub(super) fn of_expectation(
     unmet: Option<&Unmet>,
     locale: Locale,
 ) -> (SimTime, String) {
-    let (expectation, judgement) = (&scenario.expectations[index], &outcome.judgements[index]);
+    let expectation = &scenario.expectations[index];
+    let judgement = &outcome.judgements[index];
     let at = unmet.map_or_else(|| expectation.when.last().unwrap_or(scenario.setup.until), |unmet| unmet.at);
     let as_written =
         || (at, say!(locale, "mission-seen-other", expected = judgement.expected, seen = judgement.seen));
@@ -37,20 +38,20 @@ pub(super) fn of_expectation(
     let host = |host| host_name(scenario, host);
     let (subject, name, mut properties): (_, _, Vec<_>) = match &expectation.subject {
         ExpectationSubject::Service { name, conditions } => {
-            ("service", name.clone(), conditions.iter().map(of_service).collect())
+            ("service", name.clone(), conditions.iter().map(service_key).collect())
         }
         ExpectationSubject::Node { host: id, conditions, .. } => {
-            ("node", host(*id), conditions.iter().map(of_node).collect())
+            ("node", host(*id), conditions.iter().map(node_key).collect())
         }
         ExpectationSubject::Task { task, conditions } => {
             let replica = match task.replica {
                 Replica::Slot(slot) => slot.to_string(),
                 Replica::Host(id) => host(id),
             };
-            ("task", format!("{}.{replica}", task.service), conditions.iter().map(of_task).collect())
+            ("task", format!("{}.{replica}", task.service), conditions.iter().map(task_key).collect())
         }
         ExpectationSubject::Cluster { conditions } => {
-            ("cluster", String::new(), conditions.iter().map(of_cluster).collect())
+            ("cluster", String::new(), conditions.iter().map(cluster_key).collect())
         }
         ExpectationSubject::Traffic { traffic, name, over, conditions } => {
             let view = outcome.simulation.view();
@@ -99,7 +100,7 @@ fn of_requests(
     (at, say!(locale, key, name, count, sent = counts.sent))
 }
 
-fn of_service(condition: &ServiceCondition) -> &'static str {
+fn service_key(condition: &ServiceCondition) -> &'static str {
     match condition {
         ServiceCondition::Running(_) => "running",
         ServiceCondition::Completed(_) => "completed",
@@ -110,7 +111,7 @@ fn of_service(condition: &ServiceCondition) -> &'static str {
     }
 }
 
-fn of_node(condition: &NodeCondition) -> &'static str {
+fn node_key(condition: &NodeCondition) -> &'static str {
     match condition {
         NodeCondition::Status(_) => "status",
         NodeCondition::Availability(_) => "availability",
@@ -119,7 +120,7 @@ fn of_node(condition: &NodeCondition) -> &'static str {
     }
 }
 
-fn of_task(condition: &TaskCondition) -> &'static str {
+fn task_key(condition: &TaskCondition) -> &'static str {
     match condition {
         TaskCondition::State(_) => "state",
         TaskCondition::Desired(_) => "desired",
@@ -128,7 +129,7 @@ fn of_task(condition: &TaskCondition) -> &'static str {
     }
 }
 
-fn of_cluster(condition: &ClusterCondition) -> &'static str {
+fn cluster_key(condition: &ClusterCondition) -> &'static str {
     match condition {
         ClusterCondition::Leader(_) => "leader",
         ClusterCondition::Ready(_) => "ready",

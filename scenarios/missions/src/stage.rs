@@ -76,8 +76,15 @@ fn written(time: SimTime) -> String {
 
 impl<'a> Stage<'a> {
     pub(super) fn new(mission: &'a Mission, start: &'a Start) -> Self {
-        let (values, entries, expectations, errors) = Default::default();
-        Stage { mission, start, seed: start.seed, values, entries, expectations, errors }
+        Stage {
+            mission,
+            start,
+            seed: start.seed,
+            values: Vec::new(),
+            entries: Vec::new(),
+            expectations: Vec::new(),
+            errors: Vec::new(),
+        }
     }
 
     pub(super) fn opening(&self) -> Opening {
@@ -113,7 +120,7 @@ impl<'a> Stage<'a> {
         self.expectations.push(expectation);
     }
 
-    /// A text with the values of this run.
+    /// A text with each `${name}` replaced by its value in this run.
     pub(super) fn filled(&self, text: &str) -> String {
         let fill =
             |text: String, (name, value): &(String, String)| text.replace(&format!("${{{name}}}"), value);
@@ -124,9 +131,11 @@ impl<'a> Stage<'a> {
         self.entries.insert(self.entries.partition_point(|(known, _)| *known <= at), (at, entry));
     }
 
-    /// A copy with the values and the times of this run, and its last time.
+    /// A copy of an entry with the values of this run, and with its times counted from `origin`. Also returns its last
+    /// time.
     fn timed(&mut self, node: &YamlNode, origin: SimTime) -> (YamlNode, SimTime) {
-        let (mut node, mut last) = (node.clone(), origin);
+        let mut node = node.clone();
+        let mut last = origin;
         each_text(&mut node, &mut |text, _| *text = self.filled(text));
         for key in TIMES {
             let Some(times) = field(&mut node, key) else { continue };
@@ -194,9 +203,10 @@ impl<'a> Stage<'a> {
             .map_err(|errors| self.in_mission(&errors))
     }
 
-    /// The same errors at their places in the mission.
+    /// Moves errors from their places in the generated scenario to their places in the mission's file.
     fn in_mission(&self, errors: &ScenarioErrors) -> ScenarioErrors {
-        let (source, tree) = (self.source(), self.tree());
+        let source = self.source();
+        let tree = self.tree();
         // Errors about keys and shapes have no pointers, but the tree itself knows their places.
         let of_shapes = shape_errors(tree.clone(), &source);
         if !of_shapes.is_empty() {

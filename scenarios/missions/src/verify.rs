@@ -25,7 +25,7 @@ pub struct Flaw {
 }
 
 /// A step that has been taken.
-struct Taken {
+struct PlayedStep {
     output: String,
     /// The session up to its end.
     session: Scenario,
@@ -42,7 +42,7 @@ impl Mission {
                 return Err(stage.error(place, problem, "increase `until`").into());
             }
         }
-        self.walk(self.start.seed)?;
+        self.play_steps(self.start.seed)?;
         self.wrong.iter().try_for_each(|wrong| self.trial(Lines::of_mission(wrong), 0).map(drop))?;
         let cases = self.goal.any.iter().map(|(_, values)| values.len() as u64).product();
         (0..cases).try_for_each(|run| {
@@ -50,28 +50,32 @@ impl Mission {
         })
     }
 
-    /// Takes the steps. Returns their scenario, and what each has left.
-    fn walk(&self, seed: u64) -> Result<(Scenario, Vec<Taken>), ScenarioErrors> {
+    /// Plays the steps with a seed. Returns the scenario with all steps and their expectations, and the result of each
+    /// step.
+    fn play_steps(&self, seed: u64) -> Result<(Scenario, Vec<PlayedStep>), ScenarioErrors> {
         let mut stage = Stage::new(self, &self.start);
         stage.seed = seed;
-        let mut known = lab::transcript(&stage.parse(None)?).len();
-        let (mut at, mut taken, mut origins) = (self.start.begins, Vec::new(), Vec::<SimTime>::new());
+        let mut earlier_lines = lab::transcript(&stage.parse(None)?).len();
+        let mut at = self.start.begins;
+        let mut played_steps = Vec::new();
+        let mut origins = Vec::<SimTime>::new();
         for step in &self.steps {
             stage.script(at, Lines { text: &step.commands.join("\n"), place: Some(step.place) }, None);
             let played = stage.parse(None)?;
             let transcript = lab::transcript(&played);
-            let output = transcript.iter().skip(known).map(printed).collect();
-            let began = transcript.get(known).map_or(at, |first| first.at);
+            let output = transcript.iter().skip(earlier_lines).map(printed).collect();
+            let began = transcript.get(earlier_lines).map_or(at, |first| first.at);
             origins.push(began);
-            (known, at) = (transcript.len(), end_of_lines(&played, began + step.wait));
+            earlier_lines = transcript.len();
+            at = end_of_lines(&played, began + step.wait);
             let mut session = played;
             session.setup.until = at;
-            taken.push(Taken { output, session });
+            played_steps.push(PlayedStep { output, session });
         }
         for (step, origin) in self.steps.iter().zip(origins) {
             step.expectations.iter().for_each(|expectation| stage.expect(expectation, origin));
         }
-        Ok((stage.parse(None)?, taken))
+        Ok((stage.parse(None)?, played_steps))
     }
 
     /// The claims of the steps that fail with this seed.
@@ -79,8 +83,8 @@ impl Mission {
         let mut flaws = Vec::new();
         let mut add =
             |line, problem, output: &str| flaws.push(Flaw { line, problem, output: output.to_owned() });
-        let (scenario, taken) = self.walk(seed)?;
-        for (step, Taken { output, session }) in self.steps.iter().zip(&taken) {
+        let (scenario, played_steps) = self.play_steps(seed)?;
+        for (step, PlayedStep { output, session }) in self.steps.iter().zip(&played_steps) {
             if !step.output.matches(output) {
                 add(step.place.line, say!(locale, "mission-flaw-output"), output);
             }
@@ -144,10 +148,10 @@ impl Mission {
                 &failure.output,
             );
         }
-        if self.check_in("", locale, true).passed() {
+        if self.check_runs("", locale, true).passed() {
             add(0, say!(locale, "mission-flaw-nothing"), "");
         }
-        for wrong in self.wrong.iter().filter(|wrong| self.check_in(&wrong.value, locale, true).passed()) {
+        for wrong in self.wrong.iter().filter(|wrong| self.check_runs(&wrong.value, locale, true).passed()) {
             add(wrong.at.line, say!(locale, "mission-flaw-wrong"), "");
         }
         Ok(flaws)
