@@ -30,7 +30,8 @@ const OBJECTS: [(&str, &str); 6] = [
     ("service create --name job-2 --mode global-job --restart-max-attempts 9 failing", "service rm job-2"),
 ];
 
-/// The first commands and the users of the application. They are no steps, because later entries refer to them.
+/// The timeline entries for the first commands and the users of the application. They are not steps, which a reduction
+/// may remove, because later entries refer to them.
 pub(super) fn start(plan: &StormPlan, lasts: &str) -> Vec<String> {
     let stack = "{services: {front: {image: front, ports: ['8081:80']}, mid: {image: mid}, db: {image: db}}}";
     let users = format!(
@@ -48,11 +49,12 @@ pub(super) fn start(plan: &StormPlan, lasts: &str) -> Vec<String> {
     entries
 }
 
-/// Generates the steps.
+/// Generates the commands and registry faults that disturb the application.
 pub(super) fn steps(plan: &StormPlan, random: &mut Stream) -> Vec<Step> {
     let mut generator = FaultGenerator::new(plan, random);
     let gap = SimDuration::from_secs([20, 60, 150][generator.random.below(3) as usize]);
-    let (mut steps, mut at) = (Vec::new(), SimTime::from_secs(5));
+    let mut steps = Vec::new();
+    let mut at = SimTime::from_secs(5);
     while generator.advance(&mut at, gap) {
         // Commands that meet each other are the hardest to handle correctly.
         for _ in 0..[1, 1, 2, 3][generator.random.below(4) as usize] {
@@ -114,7 +116,8 @@ impl FaultGenerator<'_> {
     fn stack_file(&mut self) -> String {
         let mut services = Vec::new();
         for name in ["front", "mid", "db"] {
-            let (tag, replicas) = (1 + self.random.below(2), 1 + self.random.below(3));
+            let tag = 1 + self.random.below(2);
+            let replicas = 1 + self.random.below(3);
             let order = self.pick(&["stop-first", "start-first"]);
             let networks = self.pick(&["default", "default", "back", "default, back"]);
             let ports = if name == "front" { ", ports: ['8081:80']" } else { "" };

@@ -15,8 +15,8 @@ pub enum Excuse {
     /// second in which it registers again, Down overwrites Ready (spec control-plane 6.4, 6.7). Nothing corrects that
     /// until the node needs another session.
     StaysDown,
-    /// A node can keep the state Down or Unknown after it has returned, because the report of its return was lost in the
-    /// same way.
+    /// A node can keep the state Down or Unknown after it has returned, because the leader dropped the report of its
+    /// return.
     KeepsOldState,
     /// The report that a node is lost can get lost as well. The node then stays Ready, and tasks that are assigned
     /// to it never run, until the next leader finds out (spec control-plane 2.6, 6.6).

@@ -4,7 +4,7 @@ use sim_core::kernel::{SimDuration, SimTime, Stream};
 use super::plan::{Step, StormPlan};
 
 /// The faults start after the cluster has had time for its first commands.
-const CALM: SimTime = SimTime::from_secs(20);
+const FAULTS_START: SimTime = SimTime::from_secs(20);
 /// The upper bounds for the duration of a fault, of which one is drawn.
 const DURATIONS_MAX: [SimDuration; 3] =
     [SimDuration::from_secs(5), SimDuration::from_secs(30), SimDuration::from_secs(150)];
@@ -15,7 +15,7 @@ pub(super) fn steps(plan: &StormPlan, random: &mut Stream) -> Vec<Step> {
     // Some storms leave time to recover between faults, some do not.
     let gap = [15, 45, 120][generator.random.below(3) as usize];
     let mut steps = Vec::new();
-    let mut at = CALM;
+    let mut at = FAULTS_START;
     while generator.advance(&mut at, SimDuration::from_secs(2 * gap)) {
         let step = generator.step(at);
         let is_fault = step.what.starts_with("fault");
@@ -35,7 +35,8 @@ pub(super) fn steps(plan: &StormPlan, random: &mut Stream) -> Vec<Step> {
 pub(super) fn closed_ports(plan: &StormPlan, random: &mut Stream) -> Vec<Step> {
     const GAP: SimDuration = SimDuration::from_secs(150);
     let mut generator = FaultGenerator::new(plan, random);
-    let (mut steps, mut at) = (Vec::new(), CALM);
+    let mut steps = Vec::new();
+    let mut at = FAULTS_START;
     while generator.advance(&mut at, GAP) {
         steps.push(Step { at, what: generator.closed_port(at), loses: None });
     }
@@ -47,7 +48,8 @@ pub(super) fn closed_ports(plan: &StormPlan, random: &mut Stream) -> Vec<Step> {
 pub(super) fn membership(plan: &StormPlan, random: &mut Stream) -> Vec<Step> {
     const GAP: SimDuration = SimDuration::from_secs(500);
     let mut generator = FaultGenerator::new(plan, random);
-    let (mut steps, mut at) = (Vec::new(), CALM);
+    let mut steps = Vec::new();
+    let mut at = FAULTS_START;
     while generator.advance(&mut at, GAP) {
         if plan.falls_apart && generator.random.below(3) > 0 {
             steps.push(Step { at, what: generator.random_membership_change(), loses: None });
@@ -63,6 +65,7 @@ pub(super) struct FaultGenerator<'a> {
     hosts: Vec<String>,
     /// The number of managers that may still lose their disks: a majority keeps them.
     disks_to_lose: u32,
+    /// The hosts that have lost their disks.
     lost: Vec<String>,
     pub(super) random: &'a mut Stream,
 }
@@ -87,10 +90,10 @@ impl<'a> FaultGenerator<'a> {
     fn closed_port(&mut self, at: SimTime) -> String {
         if self.random.below(2) == 0 {
             let port = [2377, 7946, 4789][self.random.below(3) as usize];
-            return self.of_link("block", &format!("port: {port}, "), at);
+            return self.link_fault("block", &format!("port: {port}, "), at);
         }
         let rate = 10 + self.random.below(91);
-        self.of_link("gossip_loss", &format!("rate: {rate}%, "), at)
+        self.link_fault("gossip_loss", &format!("rate: {rate}%, "), at)
     }
 
     /// A worker leaves. It comes back after the repairs.
@@ -108,8 +111,10 @@ impl<'a> FaultGenerator<'a> {
     /// it joins the Raft cluster once more and then loses its log while it is a member. The real system does not
     /// guarantee anything in that case either (spec control-plane 3.3, 8.4).
     fn random_membership_change(&mut self) -> String {
-        let (host, other) = (self.manager(), self.host());
-        let (token, anchor) = (["worker", "manager"][self.random.below(2) as usize], &self.plan.anchor);
+        let host = self.manager();
+        let other = self.host();
+        let token = ["worker", "manager"][self.random.below(2) as usize];
+        let anchor = &self.plan.anchor;
         let join = format!("swarm join --token {token}-token {anchor}:2377");
         match self.random.below(7) {
             0 | 1 => format!("on: {host}, docker: \"swarm init --force-new-cluster\""),
@@ -121,35 +126,37 @@ impl<'a> FaultGenerator<'a> {
         }
     }
 
+    /// A random fault, or in one of four cases a command.
     fn step(&mut self, at: SimTime) -> Step {
         let mut loses = None;
         let what = match self.random.below(20) {
-            0..=2 => self.of_host("crash", at),
+            0..=2 => self.host_fault("crash", at),
             3 => {
                 let containers = ["survive", "die"][self.random.below(2) as usize];
                 let host = self.host();
                 format!("fault: {{ kill: {host}, containers: {containers}, for: {} }}", self.lasts(at))
             }
-            4 => self.of_host("stop", at),
-            5 | 6 => self.of_host("freeze", at),
+            4 => self.host_fault("stop", at),
+            5 | 6 => self.host_fault("freeze", at),
             7 => {
                 loses = self.host_without_disk();
                 match &loses {
                     Some(host) => format!("fault: {{ lose_disk: {host}, for: {} }}", self.lasts(at)),
-                    None => self.of_host("crash", at),
+                    None => self.host_fault("crash", at),
                 }
             }
-            8..=10 => self.of_link("cut", "", at),
+            8..=10 => self.link_fault("cut", "", at),
             11 => {
                 let rate = 1 + self.random.below(60);
-                self.of_link("loss", &format!("rate: {rate}%, "), at)
+                self.link_fault("loss", &format!("rate: {rate}%, "), at)
             }
             12 => {
                 let by = self.random.below(2_500);
-                self.of_link("slow", &format!("by: {by}ms, "), at)
+                self.link_fault("slow", &format!("by: {by}ms, "), at)
             }
             13 => {
-                let (host, by) = (self.host(), self.random.below(4_000));
+                let host = self.host();
+                let by = self.random.below(4_000);
                 format!("fault: {{ slow_disk: {host}, by: {by}ms, for: {} }}", self.lasts(at))
             }
             14 => format!("fault: {{ kill_task: web.{} }}", 1 + self.random.below(6)),
@@ -179,27 +186,27 @@ impl<'a> FaultGenerator<'a> {
         Some(host)
     }
 
-    fn of_host(&mut self, fault: &str, at: SimTime) -> String {
+    fn host_fault(&mut self, fault: &str, at: SimTime) -> String {
         let host = self.host();
         format!("fault: {{ {fault}: {host}, for: {} }}", self.lasts(at))
     }
 
     /// A fault between two hosts, between one and all others, or between two halves of the cluster.
-    pub(super) fn of_link(&mut self, fault: &str, strength: &str, at: SimTime) -> String {
-        let one = self.host();
-        let other = self.host();
+    pub(super) fn link_fault(&mut self, fault: &str, strength: &str, at: SimTime) -> String {
+        let first = self.host();
+        let second = self.host();
         if self.hosts.len() == 1 {
-            return self.of_host("freeze", at);
+            return self.host_fault("freeze", at);
         }
         let sides = match self.random.below(3) {
-            0 if one != other => format!("[{one}, {other}]"),
+            0 if first != second => format!("[{first}, {second}]"),
             2 if self.hosts.len() > 2 => {
                 let mut hosts = self.hosts.clone();
                 self.random.shuffle(&mut hosts);
                 let half = 1 + self.random.below(hosts.len() as u64 - 1) as usize;
                 format!("[[{}], [{}]]", hosts[..half].join(", "), hosts[half..].join(", "))
             }
-            _ => format!("[{one}, all]"),
+            _ => format!("[{first}, all]"),
         };
         let one_way = self.random.below(3) == 0;
         format!("fault: {{ {fault}: {sides}, {strength}one_way: {one_way}, for: {} }}", self.lasts(at))
@@ -215,7 +222,7 @@ impl<'a> FaultGenerator<'a> {
 
     /// Another service, with misbehaving containers. A leaving host waits up to 15 s for a container to stop, so a
     /// shorter grace period is enough if the host must come back.
-    fn more(&mut self) -> String {
+    fn create_extra_service(&mut self) -> String {
         let number = self.random.below(3);
         let image = match (number, self.plan.falls_apart) {
             (0, false) => "--stop-grace-period 12s stubborn",
@@ -232,7 +239,7 @@ impl<'a> FaultGenerator<'a> {
             0..=2 => format!("service scale web={}", 1 + self.random.below(8)),
             3 => format!("service update --image app:{} web", 1 + self.random.below(3)),
             4 => "service update --force web".to_owned(),
-            5 => self.more(),
+            5 => self.create_extra_service(),
             6 => format!("service rm more-{}", self.random.below(3)),
             _ => {
                 let host = self.host();

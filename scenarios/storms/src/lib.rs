@@ -157,7 +157,8 @@ struct Observed {
     trace_hash: u64,
 }
 
-/// Runs a storm to its end, to a violation for which `is_enough` holds, or to a failed assertion.
+/// Runs a storm to its end, to a violation for which `is_enough` holds, or to a failed assertion. If a late leader or
+/// lost reports may explain a failed expectation, the storm is run once more with more time.
 fn observe(plan: &StormPlan, sabotage: Sabotage, is_enough: impl Fn(&Violation) -> bool) -> Observed {
     let text = plan.text();
     let mut scenario = Scenario::parse(&text, "storm", &ScenarioOptions::default())
@@ -238,20 +239,20 @@ impl Finding {
     /// True if the other is the same problem, possibly at another time or with other numbers.
     fn is_like(&self, other: &Finding) -> bool {
         match (self, other) {
-            (Finding::Violation { invariant: own, .. }, Finding::Violation { invariant: other, .. }) => {
-                own == other
+            (Finding::Violation { invariant: left, .. }, Finding::Violation { invariant: right, .. }) => {
+                left == right
             }
-            (Finding::Assertion { text: own, .. }, Finding::Assertion { text: other, .. }) => {
-                without_numbers(own).eq(without_numbers(other))
+            (Finding::Assertion { text: left, .. }, Finding::Assertion { text: right, .. }) => {
+                without_numbers(left).eq(without_numbers(right))
             }
-            (Finding::Expectation { expected: own, .. }, Finding::Expectation { expected: other, .. }) => {
-                own == other
+            (Finding::Expectation { expected: left, .. }, Finding::Expectation { expected: right, .. }) => {
+                left == right
             }
             _ => false,
         }
     }
 
-    /// The time after which nothing matters any more.
+    /// When a violation or a failed assertion was found. None for an expectation, which needs the whole storm.
     fn time(&self) -> Option<SimTime> {
         match self {
             Finding::Violation { time, .. } | Finding::Assertion { time, .. } => Some(*time),

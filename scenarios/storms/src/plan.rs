@@ -82,7 +82,7 @@ impl StormPlan {
         self.healed + self.rest + RETURNS[0]
     }
 
-    /// The same storm with more time for an election. None if it had that time already.
+    /// A copy of this storm with more time for an election. None if it had that time already.
     pub(super) fn with_rest(&self) -> Option<StormPlan> {
         self.rest.is_zero().then(|| StormPlan { rest: LONG_ELECTION, ..self.clone() })
     }

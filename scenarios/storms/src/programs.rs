@@ -19,7 +19,8 @@ pub(super) const IMAGES: &str = "  edge: { proxy: traefik }
 const LABELS: &str = "--label 'traefik.http.routers.site.rule=Host(`site.test`)' \
                       --label traefik.http.services.site.loadbalancer.server.port=80";
 
-/// The first commands and the users. They are no steps, because later entries refer to them.
+/// The timeline entries for the first commands and the users. They are not steps, which a reduction may remove, because
+/// later entries refer to them.
 pub(super) fn start(plan: &StormPlan, lasts: &str) -> Vec<String> {
     let create = |name: &str, rest: &str| format!("service create --name {name} --network town {rest}");
     let socket = "--mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock";
@@ -47,11 +48,12 @@ pub(super) fn start(plan: &StormPlan, lasts: &str) -> Vec<String> {
     entries
 }
 
-/// Generates the steps.
+/// Generates the commands and faults that disturb the programs, in order of time.
 pub(super) fn steps(plan: &StormPlan, random: &mut Stream) -> Vec<Step> {
     let mut generator = FaultGenerator::new(plan, random);
     let gap = SimDuration::from_secs([30, 90, 200][generator.random.below(3) as usize]);
-    let (mut steps, mut at) = (Vec::new(), SimTime::from_secs(5));
+    let mut steps = Vec::new();
+    let mut at = SimTime::from_secs(5);
     while generator.advance(&mut at, gap) {
         steps.push(Step { at, what: generator.program_step(at, plan.falls_apart), loses: None });
     }
@@ -64,10 +66,11 @@ impl FaultGenerator<'_> {
         match self.random.below(10) {
             0 | 1 => {
                 let log = if may_break_logs { self.pick(&["repairable", "irreparable"]) } else { "spared" };
-                let (host, lasts) = (self.host(), self.lasts(at));
+                let host = self.host();
+                let lasts = self.lasts(at);
                 format!("fault: {{ disk_full: {host}, log: {log}, for: {lasts} }}")
             }
-            2 => self.of_link("block", "port: esp, ", at),
+            2 => self.link_fault("block", "port: esp, ", at),
             3 => format!("fault: {{ kill_task: {}.1 }}", self.pick(&["edge", "gate", "store", "site"])),
             4 => {
                 let line = self.pick(&["volume rm records", "volume create records", "volume ls"]);
@@ -85,7 +88,8 @@ impl FaultGenerator<'_> {
         let order = self.pick(&["stop-first", "start-first"]);
         match self.random.below(8) {
             0..=2 => {
-                let (tag, auth) = (1 + self.random.below(2), self.pick(&["", " --with-registry-auth"]));
+                let tag = 1 + self.random.below(2);
+                let auth = self.pick(&["", " --with-registry-auth"]);
                 format!("service update --update-order {order} --image {service}:{tag}{auth} {service}")
             }
             3 => format!("service scale {service}={}", self.random.below(3)),

@@ -20,7 +20,7 @@ pub(super) struct StormObserver {
     /// True if a member of the Raft cluster has come back without its log.
     pub(super) has_lost_log: bool,
     leader: Option<HostId>,
-    /// The leader, if any, and since when.
+    /// When `leader` last changed.
     led_since: SimTime,
 }
 
@@ -103,7 +103,8 @@ impl RunObserver for StormObserver {
 
     fn instant_over(&mut self, time: SimTime, view: View<'_>) {
         if view.leader() != self.leader {
-            (self.leader, self.led_since) = (view.leader(), time);
+            self.leader = view.leader();
+            self.led_since = time;
         }
     }
 }
@@ -129,7 +130,8 @@ mod tests {
         while running.next_slice() {}
         let outcome = running.finish();
         let view = outcome.simulation.view();
-        let (misreported, nowhere_to_run) = (observer.misreported_nodes(view), no_node_accepts_tasks(view));
+        let misreported = observer.misreported_nodes(view);
+        let nowhere_to_run = no_node_accepts_tasks(view);
         (observer, misreported, nowhere_to_run)
     }
 

@@ -17,16 +17,16 @@ use super::step::{Bounds, Step, Targets};
 use super::survival::{Need, Survival};
 
 /// Seconds that a run goes on after its last repair, besides twice the time that its services took to start.
-const SETTLE: u64 = 120;
-/// Before a service is said not to recover, it gets so many seconds.
-const PATIENCE: u64 = 3_600;
+const SETTLE_SECONDS: u64 = 120;
+/// The seconds that a service gets before it is said not to recover.
+const RECOVERY_TIMEOUT_SECONDS: u64 = 3_600;
 /// Seconds after a repair at which a cluster is taken to be calm again.
-const CALM_AGAIN: u64 = 30;
+const CALM_AGAIN_SECONDS: u64 = 30;
 
-/// Steps follow the start of so many groups of services, and that of the last one.
+/// The most groups of services whose start is followed by steps, besides the last group.
 const STARTS_MAX: usize = 3;
 
-/// So many spans of expectations can get a moment of their own.
+/// The most time spans of expectations that get a moment of their own.
 const SPANS_MAX: usize = 8;
 
 /// Reads the text of a scenario with the files that it refers to.
@@ -35,13 +35,13 @@ pub type Parse = Arc<dyn Fn(&str) -> Result<Scenario, ScenarioErrors> + Send + S
 /// What the cases expect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Properties {
-    /// What the file does. Runs end when it does.
+    /// The expectations of the file. Runs end when the file does.
     OfFile,
-    /// The same, and claims of a harness. Runs go on until they have settled.
+    /// The expectations of the file, and the claims of a harness. Runs go on until they have settled.
     OfFileAndHarness,
     /// Only the claims of a harness.
     OfHarness,
-    /// That its services [survive](Survival), instead of what it expects.
+    /// The [survival](Survival) of its services, instead of the expectations of the file.
     Survival,
 }
 
@@ -49,13 +49,13 @@ pub enum Properties {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Case {
     pub(super) steps: Vec<Step>,
-    /// True if its services get [`PATIENCE`].
-    pub(super) is_patient: bool,
+    /// True if its services get [`RECOVERY_TIMEOUT_SECONDS`].
+    pub(super) has_long_timeout: bool,
 }
 
 impl Case {
     pub(super) fn of(steps: Vec<Step>) -> Self {
-        Case { steps, is_patient: false }
+        Case { steps, has_long_timeout: false }
     }
 
     /// The number of its steps, without their repairs.
@@ -104,7 +104,7 @@ pub struct Base {
     targets: Targets,
     /// The second of the earliest step: the first services have started then.
     pub calm: u64,
-    /// That one, and such seconds for services that are created later.
+    /// The seconds at which a first step can come: `calm`, and when services that are created later have started.
     starts: Vec<u64>,
     /// The last second at which a step can still matter.
     last: u64,
@@ -135,33 +135,27 @@ impl Base {
         bounds: Bounds,
     ) -> Result<Self, ScenarioErrors> {
         let scenario = parse(text)?;
-        let ready = scenario.expectations.iter().filter_map(|own| {
-            if let When::By(time) | When::Always(time, _) = own.when { Some(second(time)) } else { None }
+        let ready = scenario.expectations.iter().filter_map(|expectation| {
+            if let When::By(time) | When::Always(time, _) = expectation.when {
+                Some(second(time))
+            } else {
+                None
+            }
         });
         let jobs_end = second(scenario.setup.until);
         let ready = ready.filter(|time| is_stack && *time < jobs_end).max();
         let is_rewritten = is_stack || matches!(properties, Properties::OfHarness | Properties::Survival);
-        let mut file = edit::value(text).unwrap_or_default();
-        if let Some(keys) = file.as_object_mut().filter(|_| is_rewritten) {
-            keys.shift_remove("expect");
-            let timeline = keys.get_mut("timeline").and_then(Value::as_array_mut);
-            timeline
-                .into_iter()
-                .for_each(|entries| entries.retain(|entry| !is_stack || entry["traffic"].is_null()));
-        }
-        let text = if is_rewritten { yaml::file(&file) } else { text.to_owned() };
+        let text = if is_rewritten { without_expectations(text, is_stack) } else { text.to_owned() };
         let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
         let run = runner::run_for_story(&parse(&text)?, options, &mut runner::NoRunObserver);
         let mut started = started(&run);
-        started.values_mut().for_each(|own| *own = ready.unwrap_or(0).max(*own));
-        let mut starts: Vec<u64> = BTreeSet::from_iter(started.values().copied()).into_iter().collect();
-        if starts.len() > STARTS_MAX {
-            starts.drain(STARTS_MAX..starts.len() - 1);
-        }
-        starts.extend(starts.is_empty().then_some(2));
+        started.values_mut().for_each(|start| *start = ready.unwrap_or(0).max(*start));
+        let starts = first_step_seconds(started.values().copied().collect());
         let calm = starts[0];
-        let expected =
-            scenario.expectations.iter().map(|own| own.when.last().unwrap_or(scenario.setup.until));
+        let expected = scenario
+            .expectations
+            .iter()
+            .map(|expectation| expectation.when.last().unwrap_or(scenario.setup.until));
         let base = Base {
             last: if properties == Properties::OfFile { expected.max().map_or(0, second) } else { u64::MAX },
             survival: if properties == Properties::Survival {
@@ -181,12 +175,12 @@ impl Base {
             starts,
         };
         // What fails for any case is an error of the file, and not a defect of the search.
-        let any = base.next(&Case::default(), &Moments::after(0)).next().unwrap_or_default();
-        (base.parse)(&base.try_text(&any)?)?;
+        let sample_case = base.next(&Case::default(), &Moments::after(0)).next().unwrap_or_default();
+        (base.parse)(&base.try_text(&sample_case)?)?;
         Ok(base)
     }
 
-    /// The same, with steps just after a time too: claims that begin then do not see what earlier steps do for a while.
+    /// Also tries first steps just after `time`: claims that begin then do not see what earlier steps do for a while.
     #[must_use]
     pub fn with_start(mut self, time: SimTime) -> Self {
         let at = second(time) + 1;
@@ -206,12 +200,14 @@ impl Base {
         }
     }
 
+    /// The scenario file with the steps of a case, and an end that leaves it time to settle. Fails if the file cannot
+    /// be edited.
     fn try_text(&self, case: &Case) -> Result<String, ScenarioErrors> {
         let settle = match self.properties {
             Properties::OfFile => 0,
-            _ if case.is_patient => PATIENCE + 2 * self.calm,
+            _ if case.has_long_timeout => RECOVERY_TIMEOUT_SECONDS + 2 * self.calm,
             Properties::OfFileAndHarness | Properties::OfHarness | Properties::Survival => {
-                SETTLE + 2 * self.calm
+                SETTLE_SECONDS + 2 * self.calm
             }
         };
         let timeline = self
@@ -226,9 +222,10 @@ impl Base {
             .chain(self.starts.iter().copied())
             .fold(self.targets.last_second(&case.steps), u64::max);
         let end = self.scenario.setup.until.max(SimTime::ZERO + SimDuration::from_secs(last + settle));
-        let (name, mut text) = (&self.scenario.name, self.text.clone());
+        let name = &self.scenario.name;
+        let mut text = self.text.clone();
         if self.properties == Properties::Survival {
-            let expect = self.survival.iter().map(|own| own.expectation(second(end))).collect();
+            let expect = self.survival.iter().map(|survival| survival.expectation(second(end))).collect();
             text += &yaml::entry("expect", &Value::Array(expect));
         }
         let end = if self.properties == Properties::Survival { SimTime::from_secs(second(end)) } else { end };
@@ -247,7 +244,7 @@ impl Base {
         let mut scenario =
             (self.parse)(text).unwrap_or_else(|errors| panic!("a case is a valid scenario, but:\n{errors}"));
         // Their lines are not those of the user's file.
-        scenario.expectations.iter_mut().for_each(|own| own.at.file = "case.yaml".to_owned());
+        scenario.expectations.iter_mut().for_each(|expectation| expectation.at.file = "case.yaml".to_owned());
         scenario
     }
 
@@ -262,25 +259,29 @@ impl Base {
     pub fn run(&self, case: &Case) -> Outcome {
         let mut moments = case.moments(self);
         let run = runner::run(&self.read(&self.text(case)), RunOptions::default(), &mut moments);
-        let failed = run.judgements.iter().enumerate().filter(|(_, own)| own.verdict == Verdict::Failed);
+        let failed =
+            run.judgements.iter().enumerate().filter(|(_, judgement)| judgement.verdict == Verdict::Failed);
         Outcome { case: case.clone(), broken: failed.map(|(index, _)| index).collect(), moments }
     }
 
-    /// The same case with much more time, if a property says that a service does not recover.
+    /// A copy of a case with much more time, if the property is the recovery of a service. None if it had that time
+    /// already.
     #[must_use]
     pub fn with_patience(&self, case: &Case, property: usize) -> Option<Case> {
         let is_recovery = matches!(self.survival.get(property)?.need, Need::Recovery(_));
-        (is_recovery && !case.is_patient).then(|| Case { is_patient: true, ..case.clone() })
+        (is_recovery && !case.has_long_timeout).then(|| Case { has_long_timeout: true, ..case.clone() })
     }
 
-    /// All cases that have one step more than one whose run has offered these moments.
+    /// All cases that add one step to `case`, at the usual moments and at those that its run has `offered`.
     pub fn next<'a>(&'a self, case: &'a Case, offered: &Moments) -> impl Iterator<Item = Case> + use<'a> {
         let mut moments: Vec<Moment> = match case.steps.last() {
             None => self.starts.iter().map(|at| (*at, Aim::Calm)).collect(),
             Some(last) => {
                 let over = case.steps.iter().map(Step::end).max().filter(|end| *end < u64::MAX);
                 let aim = if last.lasts.is_some() { Aim::Afterwards } else { Aim::Calm };
-                let calm = over.map_or((last.at + CALM_AGAIN * 2, Aim::Calm), |end| (end + CALM_AGAIN, aim));
+                let calm = over.map_or((last.at + CALM_AGAIN_SECONDS * 2, Aim::Calm), |end| {
+                    (end + CALM_AGAIN_SECONDS, aim)
+                });
                 vec![(last.at + 1, Aim::Together), calm]
             }
         };
@@ -292,8 +293,9 @@ impl Base {
         // What must hold for a time gets a step within that time.
         let is_kept =
             matches!(self.properties, Properties::OfFile | Properties::OfFileAndHarness) && !self.is_stack;
-        let spans = self.scenario.expectations.iter().filter_map(|own| {
-            let (When::Always(from, to) | When::Never(from, to) | When::Over(from, to)) = own.when else {
+        let spans = self.scenario.expectations.iter().filter_map(|expectation| {
+            let (When::Always(from, to) | When::Never(from, to) | When::Over(from, to)) = expectation.when
+            else {
                 return None;
             };
             Some(second(from).max(self.calm)..second(to))
@@ -308,4 +310,25 @@ impl Base {
         let steps = steps.flat_map(|moment| self.targets.steps(&self.bounds, &case.steps, moment));
         steps.map(|step| Case::of(case.steps.iter().copied().chain([step]).collect()))
     }
+}
+
+/// The text of a scenario without `expect`, and with `drops_traffic` also without its requests.
+fn without_expectations(text: &str, drops_traffic: bool) -> String {
+    let mut file = edit::value(text).unwrap_or_default();
+    if let Some(keys) = file.as_object_mut() {
+        keys.shift_remove("expect");
+        if drops_traffic && let Some(timeline) = keys.get_mut("timeline").and_then(Value::as_array_mut) {
+            timeline.retain(|entry| entry["traffic"].is_null());
+        }
+    }
+    yaml::file(&file)
+}
+
+/// The first few and the last of the seconds by which services have started. Second 2 if there are no services.
+fn first_step_seconds(service_starts: BTreeSet<u64>) -> Vec<u64> {
+    let mut seconds = Vec::from_iter(service_starts);
+    if seconds.len() > STARTS_MAX {
+        seconds.drain(STARTS_MAX..seconds.len() - 1);
+    }
+    if seconds.is_empty() { vec![2] } else { seconds }
 }

@@ -28,7 +28,7 @@ pub enum CommandKind {
     Update,
     /// `docker node update --availability drain`, and later `active` again.
     Drain,
-    /// The same with `pause`.
+    /// `docker node update --availability pause`, and later `active` again.
     Pause,
     /// `docker service update --image`, with a version that works, keeps failing, or cannot be pulled.
     NewImage,

@@ -4,9 +4,10 @@ use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, FactRecord, NodeState, TaskState, UpdateState};
 
-/// A run offers at most so many moments of each kind, at least so many seconds apart.
+/// The most moments of each kind that a run offers.
 const MOMENTS_MAX: usize = 2;
-const APART: u64 = 20;
+/// The fewest seconds between two moments of one kind.
+const GAP_MIN_SECONDS: u64 = 20;
 
 /// What is going on at a moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -58,7 +59,8 @@ impl Moments {
         Moments { after: second, is_updating: false, found: Vec::new() }
     }
 
-    /// Takes the next fact.
+    /// Takes the next fact of a run, and records a moment if it marks an update, an election, a restart or a node's
+    /// return.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts begin nothing to aim at")]
     pub fn add(&mut self, record: &FactRecord) {
         let second = record.time.since(SimTime::ZERO).as_secs();
@@ -74,8 +76,11 @@ impl Moments {
             Fact::NodeStatus { from: NodeState::Down, to: NodeState::Ready, .. } => (second + 1, Aim::Return),
             _ => return,
         };
-        let alike = || self.found.iter().filter(|(_, own)| *own == aim);
-        if at > self.after && alike().count() < MOMENTS_MAX && alike().all(|(own, _)| at >= own + APART) {
+        let alike = || self.found.iter().filter(|(_, found_aim)| *found_aim == aim);
+        if at > self.after
+            && alike().count() < MOMENTS_MAX
+            && alike().all(|(earlier, _)| at >= earlier + GAP_MIN_SECONDS)
+        {
             self.found.push((at, aim));
         }
     }

@@ -31,27 +31,27 @@ pub struct Level {
 pub struct Report {
     /// The properties that the scenario breaks by itself.
     pub broken_anyway: Vec<usize>,
-    /// The findings, those with the fewest steps first.
+    /// The findings, ordered by their number of steps.
     pub found: Vec<Found>,
     /// What was tried: single steps first.
     pub levels: Vec<Level>,
 }
 
-/// Runs some cases, in any order, and returns their outcomes in theirs. One that cannot be run is left out.
+/// Runs cases, and returns their outcomes in the order of the cases. A case that cannot be run is left out.
 type Run<'a> = &'a mut dyn FnMut(Vec<Case>) -> Vec<Outcome>;
 
-/// Searches until each of so many properties is broken, or `runs` cases were tried. The result depends on nothing else.
+/// Searches until all `properties` (their number) are broken, or `runs` cases were tried. The result is deterministic.
 pub fn search(base: &Base, properties: usize, mut runs: usize, run: Run<'_>) -> Report {
     let mut parents = run(vec![Case::default()]);
     let mut report = Report {
-        broken_anyway: parents.iter().flat_map(|own| own.broken.clone()).collect(),
+        broken_anyway: parents.iter().flat_map(|outcome| outcome.broken.clone()).collect(),
         ..Report::default()
     };
-    let mut open: BTreeSet<usize> =
-        (0..properties).filter(|own| !report.broken_anyway.contains(own)).collect();
+    let mut unbroken: BTreeSet<usize> =
+        (0..properties).filter(|property| !report.broken_anyway.contains(property)).collect();
     for steps in 1..=base.bounds.steps {
         let all = || parents.iter().flat_map(|parent| base.next(&parent.case, &parent.moments));
-        let count = if open.is_empty() || runs == 0 { 0 } else { all().count() };
+        let count = if unbroken.is_empty() || runs == 0 { 0 } else { all().count() };
         if count == 0 {
             break;
         }
@@ -66,15 +66,16 @@ pub fn search(base: &Base, properties: usize, mut runs: usize, run: Run<'_>) -> 
             .collect());
         let is_known = report.levels.iter().all(|level| level.all == Some(level.tried));
         report.levels.push(Level { tried: outcomes.len(), all: is_known.then_some(count) });
-        report.found.extend(findings(base, outcomes.clone(), &mut open, run));
+        report.found.extend(findings(base, outcomes.clone(), &mut unbroken, run));
         parents = outcomes;
     }
     report
 }
 
-/// At most `most` of the numbers below `count`, each as likely as any other.
+/// A uniform sample of at most `most` of the numbers below `count`, by Floyd's algorithm. `level` is the seed.
 fn sample(count: usize, most: usize, level: usize) -> BTreeSet<usize> {
-    let (mut random, mut chosen) = (Stream::named(level as u64, "cases"), BTreeSet::new());
+    let mut random = Stream::named(level as u64, "cases");
+    let mut chosen = BTreeSet::new();
     for limit in count.saturating_sub(most)..count {
         if !chosen.insert(random.below(limit as u64 + 1) as usize) {
             chosen.insert(limit);
@@ -83,44 +84,58 @@ fn sample(count: usize, most: usize, level: usize) -> BTreeSet<usize> {
     chosen
 }
 
-/// Finds one case for each open property that any breaks. A case that breaks several stands for all of them.
-fn findings(base: &Base, mut outcomes: Vec<Outcome>, open: &mut BTreeSet<usize>, run: Run<'_>) -> Vec<Found> {
+/// Finds a smallest case for each `unbroken` property that one of the outcomes breaks, and removes the property from
+/// that set. A case that breaks several stands for all of them.
+fn findings(
+    base: &Base,
+    mut outcomes: Vec<Outcome>,
+    unbroken: &mut BTreeSet<usize>,
+    run: Run<'_>,
+) -> Vec<Found> {
     let mut found = Vec::new();
-    while let Some(first) =
-        open.iter().copied().find(|property| outcomes.iter().any(|own| own.broken.contains(property)))
+    while let Some(target_property) = unbroken
+        .iter()
+        .copied()
+        .find(|property| outcomes.iter().any(|outcome| outcome.broken.contains(property)))
     {
-        let breaks = |outcome: &Outcome| outcome.broken.contains(&first);
-        let new = |outcome: &Outcome| outcome.broken.iter().filter(|own| open.contains(own)).count();
-        let alike: Vec<usize> = (0..outcomes.len()).filter(|index| breaks(&outcomes[*index])).collect();
-        let rank = |index: &&usize| (outcomes[**index].case.is_patient, new(&outcomes[**index]));
-        let Some(index) = alike.iter().rev().max_by_key(rank).copied() else { break };
+        let breaks = |outcome: &Outcome| outcome.broken.contains(&target_property);
+        let newly_broken =
+            |outcome: &Outcome| outcome.broken.iter().filter(|property| unbroken.contains(property)).count();
+        let breaking: Vec<usize> = (0..outcomes.len()).filter(|index| breaks(&outcomes[*index])).collect();
+        let rank =
+            |index: &&usize| (outcomes[**index].case.has_long_timeout, newly_broken(&outcomes[**index]));
+        let Some(index) = breaking.iter().rev().max_by_key(rank).copied() else { break };
         let mut best = outcomes[index].clone();
         // That a service does not recover is only said, or written into a file, after a long run.
-        let longer = |seen: &Outcome| {
-            seen.broken.iter().find_map(|own| base.with_patience(&outcomes[index].case, *own))
+        let longer_case = |seen: &Outcome| {
+            seen.broken.iter().find_map(|property| base.with_patience(&outcomes[index].case, *property))
         };
         let steps = best.case.step_count();
         let mut smaller = Vec::new();
-        while longer(&best).is_none() {
+        while longer_case(&best).is_none() {
             smaller = run(simpler(base, &best.case));
-            let Some(next) = smaller.iter().find(|own| breaks(own)) else { break };
+            let Some(next) = smaller.iter().find(|outcome| breaks(outcome)) else { break };
             best = next.clone();
         }
-        if let Some(patient) = longer(&best) {
-            outcomes.splice(index..=index, run(vec![patient]));
+        if let Some(case_with_more_time) = longer_case(&best) {
+            outcomes.splice(index..=index, run(vec![case_with_more_time]));
             continue;
         }
-        let needs_all = |property: &usize| {
-            smaller
-                .iter()
-                .all(|own| own.case.step_count() == best.case.step_count() || !own.broken.contains(property))
+        let needs_all_steps = |property: &usize| {
+            smaller.iter().all(|outcome| {
+                outcome.case.step_count() == best.case.step_count() || !outcome.broken.contains(property)
+            })
         };
-        let broken: Vec<usize> =
-            best.broken.iter().copied().filter(|own| needs_all(own) && open.remove(own)).collect();
+        let broken: Vec<usize> = best
+            .broken
+            .iter()
+            .copied()
+            .filter(|property| needs_all_steps(property) && unbroken.remove(property))
+            .collect();
         let is_alike = |other: &&Outcome| {
-            broken
-                .iter()
-                .all(|own| other.broken.contains(own) && base.with_patience(&other.case, *own).is_none())
+            broken.iter().all(|property| {
+                other.broken.contains(property) && base.with_patience(&other.case, *property).is_none()
+            })
         };
         let others = outcomes
             .iter()

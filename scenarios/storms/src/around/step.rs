@@ -7,11 +7,12 @@ use serde_json::{Value, json};
 use super::kinds::{CommandKind, FaultKind, host_fault};
 use super::moments::{Aim, Moment};
 
-/// Seconds after which a step is repaired. The first is enough for Swarm to replace tasks; within the second it notices nothing.
-const LONG: u64 = 60;
-pub(super) const SHORT: u64 = 5;
+/// The time until a step is repaired, long enough for Swarm to replace tasks.
+const LONG_SECONDS: u64 = 60;
+/// The time until a brief crash is repaired, too short for Swarm to notice.
+pub(super) const SHORT_SECONDS: u64 = 5;
 /// After the repair of a manager, commands work again within so many seconds.
-const ELECTION: u64 = 30;
+const ELECTION_SECONDS: u64 = 30;
 
 /// Which steps a search may add.
 #[derive(Clone, Debug)]
@@ -49,7 +50,7 @@ impl Default for Bounds {
 pub(super) struct Targets {
     pub(super) hosts: Vec<Host>,
     pub(super) services: Vec<Service>,
-    /// Each with the second by which its service has started.
+    /// The name of each task, with the second by which its service has started.
     pub(super) tasks: Vec<(String, u64)>,
 }
 
@@ -68,8 +69,9 @@ pub(super) struct Host {
     /// Its node as commands name it, if it has one.
     pub(super) node: Option<String>,
     pub(super) is_manager: bool,
-    /// The seconds in which the scenario itself keeps it down, or keeps its node from taking tasks. A repair would cut them short.
+    /// The seconds in which the scenario itself keeps it down. The repair of a step would cut them short.
     pub(super) down: Vec<Range<u64>>,
+    /// The seconds in which the scenario itself keeps its node paused or drained.
     pub(super) inactive: Vec<Range<u64>>,
 }
 
@@ -93,6 +95,7 @@ pub struct Step {
 }
 
 impl Step {
+    /// The index of the host that it hits. None if it hits a service or a task.
     fn host(&self) -> Option<usize> {
         let has_other_target = matches!(
             self.kind,
@@ -107,8 +110,9 @@ impl Step {
 
     /// The second from which it is no longer in force.
     pub(super) fn end(&self) -> u64 {
-        self.lasts
-            .map_or(if self.host().is_some() { u64::MAX } else { self.at + SHORT }, |lasts| self.at + lasts)
+        self.lasts.map_or(if self.host().is_some() { u64::MAX } else { self.at + SHORT_SECONDS }, |lasts| {
+            self.at + lasts
+        })
     }
 }
 
@@ -122,10 +126,12 @@ impl Targets {
         let faults = bounds.faults.iter().copied().map(Kind::Fault);
         let mut kinds: Vec<_> = faults
             .chain(bounds.commands.iter().copied().map(Kind::Command))
-            .map(|kind| (kind, LONG))
+            .map(|kind| (kind, LONG_SECONDS))
             .collect();
         let crash = Kind::Fault(FaultKind::Crash);
-        kinds.extend((bounds.are_repaired && kinds.contains(&(crash, LONG))).then_some((crash, SHORT)));
+        kinds.extend(
+            (bounds.are_repaired && kinds.contains(&(crash, LONG_SECONDS))).then_some((crash, SHORT_SECONDS)),
+        );
         let mut steps = Vec::new();
         for (kind, lasts) in kinds {
             let (count, lasts) = match kind {
@@ -136,44 +142,55 @@ impl Targets {
                     (self.hosts.len(), Some(lasts).filter(|_| bounds.are_repaired))
                 }
             };
-            let is_possible = |step: &Step| match step.host().map(|index| &self.hosts[index]) {
-                Some(host) => {
-                    let own = if matches!(kind, Kind::Fault(_)) { &host.down } else { &host.inactive };
-                    own.iter().all(|span| span.end <= step.at || step.end() < span.start)
-                        && !(host.is_manager && bounds.spares_managers)
-                        && (matches!(kind, Kind::Fault(_)) || host.node.is_some())
-                        && (kind != Kind::Fault(FaultKind::Partition) || self.hosts.len() > 1)
-                        && in_force().all(|other| other.host() != step.host())
+            for target in 0..count {
+                let step = Step { at, aim, kind, target, lasts };
+                let is_host_taken =
+                    step.host().is_some() && in_force().any(|other| other.host() == step.host());
+                if !is_host_taken && self.is_possible(&step, bounds) {
+                    steps.push(step);
                 }
-                None if kind == Kind::Fault(FaultKind::KillTask) => self.tasks[step.target].1 <= at,
-                None => {
-                    let Service { replicas, since, .. } = self.services[step.target];
-                    since <= at && (kind != Kind::Command(CommandKind::Scale) || replicas.is_some())
-                }
-            };
-            steps.extend((0..count).map(|target| Step { at, aim, kind, target, lasts }).filter(is_possible));
+            }
         }
         steps
     }
 
-    /// The second of a repair. One by command waits until the managers are whole again, as an operator would.
-    fn repair(&self, step: &Step, all: &[Step]) -> Option<u64> {
+    /// True if the target of a step is there at its time, can take that kind of step, and is not spared by the bounds.
+    fn is_possible(&self, step: &Step, bounds: &Bounds) -> bool {
+        match step.host().map(|index| &self.hosts[index]) {
+            Some(host) => {
+                let absences = if step.is_fault() { &host.down } else { &host.inactive };
+                absences.iter().all(|span| span.end <= step.at || step.end() < span.start)
+                    && !(host.is_manager && bounds.spares_managers)
+                    && (step.is_fault() || host.node.is_some())
+                    && (step.kind != Kind::Fault(FaultKind::Partition) || self.hosts.len() > 1)
+            }
+            None if step.kind == Kind::Fault(FaultKind::KillTask) => self.tasks[step.target].1 <= step.at,
+            None => {
+                let Service { replicas, since, .. } = self.services[step.target];
+                since <= step.at && (step.kind != Kind::Command(CommandKind::Scale) || replicas.is_some())
+            }
+        }
+    }
+
+    /// The second at which a step is repaired, if it is. A repair by command waits until the faults of managers among
+    /// `all` steps are over, as an operator would.
+    fn repair_second(&self, step: &Step, all: &[Step]) -> Option<u64> {
         let is_command = matches!(step.kind, Kind::Command(_));
         let outages = all.iter().filter(|other| {
             is_command && other.lasts.is_some() && other.is_fault() && self.hosts[other.target].is_manager
         });
         let later = |end: u64, other: &Step| {
-            if other.at <= end + ELECTION { end.max(other.end() + ELECTION) } else { end }
+            if other.at <= end + ELECTION_SECONDS { end.max(other.end() + ELECTION_SECONDS) } else { end }
         };
         Some(outages.fold(step.at + step.lasts?, later))
     }
 
     /// When the last of some steps begins or is repaired.
     pub(super) fn last_second(&self, steps: &[Step]) -> u64 {
-        steps.iter().map(|step| self.repair(step, steps).unwrap_or(step.at)).max().unwrap_or(0)
+        steps.iter().map(|step| self.repair_second(step, steps).unwrap_or(step.at)).max().unwrap_or(0)
     }
 
-    fn name(&self, step: &Step) -> &str {
+    fn target_name(&self, step: &Step) -> &str {
         match (step.host(), step.kind) {
             (Some(host), _) => &self.hosts[host].name,
             (None, Kind::Fault(_)) => &self.tasks[step.target].0,
@@ -183,7 +200,7 @@ impl Targets {
 
     /// The docker command of a step, or the one that takes it back.
     fn command(&self, step: &Step, kind: CommandKind, is_repair: bool) -> String {
-        let name = quote(self.name(step));
+        let name = quote(self.target_name(step));
         if kind == CommandKind::Update {
             format!("service update -d --force {name}")
         } else if kind == CommandKind::Scale {
@@ -204,7 +221,7 @@ impl Targets {
         for step in steps {
             match step.kind {
                 Kind::Fault(kind) => {
-                    let (key, names) = host_fault(kind, self.name(step));
+                    let (key, names) = host_fault(kind, self.target_name(step));
                     let mut fault =
                         json!({ key: if let [only] = names[..] { json!(only) } else { json!(names) } });
                     step.lasts.into_iter().for_each(|lasts| fault["for"] = format!("{lasts}s").into());
@@ -213,7 +230,7 @@ impl Targets {
                 Kind::Command(kind) => {
                     entries.push((step.at, "docker", self.command(step, kind, false).into()));
                     entries.extend(
-                        self.repair(step, steps)
+                        self.repair_second(step, steps)
                             .map(|at| (at, "docker", self.command(step, kind, true).into())),
                     );
                 }
@@ -225,7 +242,7 @@ impl Targets {
 
     /// `at 16 s, during an update: worker-1 loses power for 60 s`
     pub(super) fn words(&self, step: &Step, all: &[Step]) -> String {
-        let name = self.name(step);
+        let name = self.target_name(step);
         let what = match step.kind {
             Kind::Fault(FaultKind::Crash) => format!("{name} loses power"),
             Kind::Fault(FaultKind::Stop) => format!("the engine of {name} is stopped"),
@@ -238,7 +255,7 @@ impl Targets {
             Kind::Command(CommandKind::Drain) => format!("{name} is drained"),
             Kind::Command(_) => format!("{name} is paused"),
         };
-        let lasts = match self.repair(step, all) {
+        let lasts = match self.repair_second(step, all) {
             Some(end) => format!(" for {} s", end - step.at),
             None if step.host().is_some() => " for good".to_owned(),
             None => String::new(),

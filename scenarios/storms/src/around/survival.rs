@@ -24,34 +24,39 @@ pub struct Survival {
     pub need: Need,
     /// The name of the service.
     pub service: String,
-    /// The second by which that has started.
+    /// The second by which the service has started.
     since: u64,
 }
 
 impl Survival {
-    /// Those of the services that should have replicas at the end of a run. Jobs have none, nor have other programs that end with
-    /// success, and caches may lose their data.
+    /// The needs of the services that should have replicas at the end of a run. Jobs have none, nor have other programs
+    /// that end with success, and caches may lose their data.
     pub(super) fn all(
         run: &RunOutcome,
         started: &BTreeMap<ServiceId, u64>,
         are_repaired: bool,
     ) -> Vec<Survival> {
-        let (view, mut all) = (run.simulation.view(), Vec::new());
+        let view = run.simulation.view();
+        let mut all = Vec::new();
         let completed = run.recording.census.tasks().filter(|(_, task)| task.state == TaskState::Complete);
         let completing: BTreeSet<_> = completed.filter_map(|(_, task)| task.service).collect();
-        for (id, own) in run.recording.census.services() {
-            if own.removed || own.mode.is_job() || own.desired() == 0 || completing.contains(&id) {
+        for (id, service) in run.recording.census.services() {
+            if service.removed || service.mode.is_job() || service.desired() == 0 || completing.contains(&id)
+            {
                 continue;
             }
             let container =
-                view.store().and_then(|store| store.service(id)).map(|own| &own.spec.task.container);
-            let is_cache = container.is_some_and(|own| {
-                known_images::of_reference(&own.image).is_some_and(|image| image.is_cache_in(own))
+                view.store().and_then(|store| store.service(id)).map(|stored| &stored.spec.task.container);
+            let is_cache = container.is_some_and(|container| {
+                known_images::of_reference(&container.image).is_some_and(|image| image.is_cache_in(container))
             });
-            let has_data =
-                view.volumes().replicas_of(&own.name).any(|data| data.certainty != DataCertainty::Possible);
+            let has_data = view
+                .volumes()
+                .replicas_of(&service.name)
+                .any(|data| data.certainty != DataCertainty::Possible);
             // A global service wants nothing on a node that stays away.
-            let replicas = if own.mode == ServiceMode::Global && !are_repaired { 1 } else { own.desired() };
+            let replicas =
+                if service.mode == ServiceMode::Global && !are_repaired { 1 } else { service.desired() };
             let needs = [
                 (has_data && !is_cache).then_some(Need::Data),
                 Some(Need::Recovery(replicas)),
@@ -59,17 +64,19 @@ impl Survival {
             ];
             all.extend(needs.into_iter().flatten().map(|need| Survival {
                 need,
-                service: own.name.clone(),
+                service: service.name.clone(),
                 since: started[&id],
             }));
         }
-        all.sort_by_key(|own| (own.need != Need::Data, own.need == Need::Replica));
+        all.sort_by_key(|survival| (survival.need != Need::Data, survival.need == Need::Replica));
         all
     }
 
     /// Its expectation for a run up to a second.
     pub(super) fn expectation(&self, to: u64) -> Value {
-        let (service, from, to) = (&self.service, format!("{}s", self.since), format!("{to}s"));
+        let service = &self.service;
+        let from = format!("{}s", self.since);
+        let to = format!("{to}s");
         match self.need {
             Need::Data => json!({ "at": to, "service": service, "data": "kept" }),
             Need::Recovery(min) => {
