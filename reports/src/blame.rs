@@ -15,6 +15,7 @@ mod entries;
 mod experiment;
 mod harms;
 mod ingress;
+mod life;
 mod replicas;
 mod requests;
 mod tasks;
@@ -29,14 +30,14 @@ use sim_core::model::{Fact, FactId, FactRecord, HostId, ServiceId, TaskState};
 pub(crate) use self::access::{has_route, is_client, is_misconfigured, unpublished, without_common_network};
 pub(crate) use self::chains::misleads;
 pub use self::experiment::wanted_experiments;
-pub(crate) use self::experiment::{Effect, Evidence, Experiments, SentIn, checked_harms};
+pub(crate) use self::experiment::{Effect, Evidence, Experiments, FailedRequests, checked_harms};
 pub use self::harms::counterfactual;
 pub(crate) use self::harms::{Harm, HarmKind};
 pub(crate) use self::ingress::NewIngress;
+pub(crate) use self::life::has_health_check;
 pub(crate) use self::replicas::Serving;
 pub(crate) use self::requests::target;
 use self::tasks::Tasks;
-pub(crate) use self::tasks::has_check;
 pub(crate) use self::wording::{Cause, Unit};
 use crate::causes::is_silence;
 use crate::fault_groups::FaultIndex;
@@ -46,7 +47,7 @@ use crate::updates::origin_of;
 /// What is to blame. The default is the initial state of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Blame {
-    /// A command or a fault. With a flaw, the command that brought it.
+    /// The timeline entry, which is a command or a fault. With a flaw, the command that introduced the flaw.
     pub(crate) entry: Option<FactId>,
     pub(crate) flaw: Option<Flaw>,
 }
@@ -58,16 +59,16 @@ pub(crate) enum Flaw {
     Hang(ServiceId),
     Unhealthy(ServiceId),
     MissingImage(ServiceId),
-    /// Another service that it needs is missing.
+    /// Another service that this service needs is missing.
     Need(ServiceId),
-    /// It reaches its limit of this many bytes.
+    /// The service reaches its memory limit of this many bytes.
     MemoryLimit(ServiceId, u64),
     HostMemory(HostId),
-    /// It, or its port, was created anew in a way that its clients cannot use.
+    /// The service, or its port, was created anew in a way that its clients cannot use.
     Access,
-    /// Runs show that the set-up has one, whichever it is.
+    /// Experiments show that the set-up has a flaw, but not which one.
     Setup,
-    /// None is known: runs show that neither the entry nor any other makes a difference alone.
+    /// No flaw is known: experiments show that neither the blamed entry nor any other makes a difference alone.
     Unproven,
 }
 
@@ -76,7 +77,7 @@ impl Blame {
         Blame { entry: Some(entry), flaw: None }
     }
 
-    /// Of faults that happened together, the first stands for all.
+    /// Replaces a blamed fault by the first of the faults that happened together with it, which stands for all.
     fn grouped(self, faults: &FaultIndex) -> Self {
         Blame {
             entry: self.entry.map(|entry| faults.find(entry).map_or(entry, |group| group.facts[0])),
@@ -99,7 +100,7 @@ struct Blamed {
 }
 
 impl Blames {
-    /// By the rules, and by the experiments that the recording has.
+    /// Assigns the blame by the rules, and corrects it by the experiments that the recording has.
     pub(crate) fn of(recording: &Recording) -> Self {
         let mut blames = Blames::by_rules(recording);
         if let Some(experiments) = blames.experiments(recording) {
@@ -108,7 +109,7 @@ impl Blames {
         blames
     }
 
-    /// None unless the causes of this run are checked.
+    /// The runs that test these blames. None unless the causes of this run are checked.
     pub(crate) fn experiments<'a>(&self, recording: &'a Recording) -> Option<Experiments<'a>> {
         let blames: Vec<Blame> = self.by_fact.values().map(|blamed| blamed.blame).collect();
         Experiments::of(recording, &blames)
@@ -122,7 +123,8 @@ impl Blames {
         let (tasks, faults) = (Tasks::of(recording, setup), FaultIndex::of(recording, Locale::ENGLISH));
         let blamed = |(record, blame): (&FactRecord, Blame)| {
             // The chain of causes names an end that a program brings about itself, but no hang.
-            let names_flaw = blame == tasks.inherited(record) && !matches!(blame.flaw, Some(Flaw::Hang(_)));
+            let names_flaw =
+                blame == tasks.inherited_blame(record) && !matches!(blame.flaw, Some(Flaw::Hang(_)));
             let follows_chain =
                 blame.entry == origin_of(recording, record.id) || names_flaw && blame.flaw.is_some();
             (record.id, Blamed { blame: blame.grouped(&faults), follows_chain })
@@ -131,12 +133,13 @@ impl Blames {
         Blames { by_fact: all.map(blamed).collect() }
     }
 
-    /// The blame for failed requests. Of faults that happened together, it has the first.
+    /// The blame for a fact about failed requests. Of faults that happened together, it names the first.
     pub(crate) fn of_requests(&self, fact: FactId) -> Blame {
         self.by_fact.get(&fact).map(|blamed| blamed.blame).unwrap_or_default()
     }
 
-    /// What to name as the reason of a fact, if its chain of causes misleads: a command, a fault, or nothing.
+    /// The command or fault to name as the reason of a fact instead of its chain of causes. `Some(None)` if the chain
+    /// misleads and no reason is known, and `None` if the chain is right.
     pub(crate) fn correction(&self, record: &FactRecord, recording: &Recording) -> Option<Option<FactId>> {
         if matches!(record.fact, Fact::Leadership { .. } | Fact::RaftRole { .. } | Fact::Manager { .. })
             && let Some(fault) =

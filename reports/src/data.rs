@@ -119,7 +119,7 @@ impl DataTrouble<'_> {
     }
 
     /// The latest start that has left further data behind.
-    pub(crate) fn relapse<'r>(&self, recording: &'r Recording) -> Option<&'r DataNote> {
+    pub(crate) fn latest_data_loss<'r>(&self, recording: &'r Recording) -> Option<&'r DataNote> {
         let since = self.since(recording);
         moves(recording)
             .filter(|(service, note)| *service == self.service && since < note.time)
@@ -128,7 +128,7 @@ impl DataTrouble<'_> {
     }
 
     /// True if the data could not be recovered from the beginning of the trouble.
-    pub(crate) fn is_for_good(&self, recording: &Recording) -> bool {
+    pub(crate) fn is_permanent(&self, recording: &Recording) -> bool {
         self.state >= DataState::Destroyed || self.beginning(recording).is_some_and(is_destruction)
     }
 
@@ -138,7 +138,7 @@ impl DataTrouble<'_> {
             self.replicas.iter().any(|replica| replica.copy == copy || replica.left.contains(&copy))
         };
         let left = self.beginning(recording).and_then(|note| note.fact.event.left());
-        let is_gone = self.is_for_good(recording) || left.is_some_and(|left| !exists(&left.copy));
+        let is_gone = self.is_permanent(recording) || left.is_some_and(|left| !exists(&left.copy));
         if is_gone { self.state.max(DataState::Destroyed) } else { self.state }
     }
 

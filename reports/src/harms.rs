@@ -44,7 +44,7 @@ fn told<T>(recording: &Recording, locale: Locale, tell: impl Fn(&Harm, &Cause<'_
         let unit = match harm.kind {
             HarmKind::Outages(_) => Unit::MillisecondsDown,
             HarmKind::Move(_) => Unit::DataLeft,
-            HarmKind::Data { is_for_good, .. } => Unit::DataLost { is_for_good },
+            HarmKind::Data { is_permanent, .. } => Unit::DataLost { is_permanent },
         };
         let checked = Some(*checked);
         tell(harm, &Cause { blame: harm.blame, checked, unit, recording, faults: &faults, locale })

@@ -24,7 +24,7 @@ pub(crate) use self::ongoing::{answered, ongoing_losses, overdue};
 pub(crate) use self::remedy::remedies_json;
 pub use self::remedy::{LossCounts, Remedy, depends_on_polls, is_advised};
 use crate::backends::{Known, StaleBackends, stale};
-use crate::blame::{Blame, Blames, Experiments, SentIn, target};
+use crate::blame::{Blame, Blames, Experiments, FailedRequests, target};
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
 use crate::proxy_words::{self, ProxyPart};
@@ -77,7 +77,7 @@ struct Reason {
 /// Requests that were lost in the same way.
 #[derive(Clone, Debug, Default)]
 struct LostRequests {
-    sent: SentIn,
+    sent: FailedRequests,
     /// The service that failed to answer.
     target: Option<ServiceId>,
     first_sent: SimTime,
@@ -311,14 +311,14 @@ impl<'a> Losses<'a> {
     }
 
     /// The requests of one source that a reason has cost, or those of all. Calls are not added to the requests of users.
-    fn sent_in(&self, reason: Reason, of: Option<TrafficId>) -> SentIn {
+    fn sent_in(&self, reason: Reason, of: Option<TrafficId>) -> FailedRequests {
         let own = self
             .by_key
             .iter()
             .filter(|(key, _)| key.reason == reason && of.is_none_or(|of| of == key.traffic));
         let (calls, others): (Vec<_>, Vec<_>) = own.partition(|(key, _)| is_call(key.traffic, self.run));
         let counted = if others.is_empty() { calls } else { others };
-        counted.into_iter().fold(SentIn::default(), |all, (_, loss)| all.join(&loss.sent))
+        counted.into_iter().fold(FailedRequests::default(), |all, (_, loss)| all.join(&loss.sent))
     }
 }
 

@@ -20,7 +20,7 @@ pub(crate) fn is_client(spec: &ServiceSpec, source: &Traffic) -> bool {
     }
 }
 
-/// The service of the clients of a source and the target service, if they shared no network at a time.
+/// The names of the client service and the target service of a source, if they shared no network at `time`.
 pub(crate) fn without_common_network<'a>(
     source: &Traffic,
     time: SimTime,
@@ -28,8 +28,10 @@ pub(crate) fn without_common_network<'a>(
 ) -> Option<[&'a str; 2]> {
     let client = recording.specs.present(time).find(|spec| is_client(spec, source))?;
     let Existence::Present(service) = recording.specs.at(&source.service, time) else { return None };
-    let (asking, asked) = (&client.task.networks, &service.task.networks);
-    let is_shared = asked.iter().any(|own| asking.iter().any(|other| other.network == own.network));
+    let (client_networks, target_networks) = (&client.task.networks, &service.task.networks);
+    let is_shared = target_networks
+        .iter()
+        .any(|of_target| client_networks.iter().any(|of_client| of_client.network == of_target.network));
     (!is_shared).then_some([&client.annotations.name, &service.annotations.name])
 }
 
@@ -37,9 +39,9 @@ pub(crate) fn without_common_network<'a>(
 fn lacks_port(source: &Traffic, time: SimTime, recording: &Recording) -> bool {
     let Existence::Present(spec) = recording.specs.at(&source.service, time) else { return false };
     // The swarm chooses a port for zero.
-    let may_be = |port: &PortConfig| port.published_port == source.port || port.published_port == 0;
+    let may_match = |port: &PortConfig| port.published_port == source.port || port.published_port == 0;
     let mut ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
-    let is_published = ports.any(|port| port.protocol == source.protocol && may_be(port));
+    let is_published = ports.any(|port| port.protocol == source.protocol && may_match(port));
     matches!(source.origin, Origin::Outside { .. }) && !is_published
 }
 
@@ -67,7 +69,7 @@ pub(crate) fn is_misconfigured(record: &FactRecord, recording: &Recording) -> bo
     matches!(&record.fact, Fact::RequestsFailed(failed) if lacks_access(failed, failed.first_sent, recording))
 }
 
-/// True if such requests would fail for that reason at a time.
+/// True if requests like `failed` would fail at `time` for lack of a common network or of a published port.
 pub(super) fn lacks_access(failed: &RequestsFailed, time: SimTime, recording: &Recording) -> bool {
     let Some(setup) = recording.setup() else { return false };
     let source = &setup.traffic[failed.via.unwrap_or(failed.traffic).index()];

@@ -6,69 +6,87 @@ use sim_core::Recording;
 use sim_core::internal::{Conditions, FaultKind, Faults};
 use sim_core::model::{
     Availability, ContainerEvent, Fact, FactId, FactRecord, NodeState, RaftRole, SessionEvent, Subject,
-    TaskState, UpdateState,
+    TaskId, TaskState, UpdateState,
 };
 
-/// True if the nearest cause that a reader would accept as a reason does not explain a fact: a program has ended or become unhealthy
-/// by itself since, the fact is a recovery from that cause, or that has only decided its time.
+/// True if `explanation`, the nearest cause that a reader would accept as a reason, does not explain `record`.
+///
+/// That is so if a program has since ended or become unhealthy by itself, if the fact is a recovery from the cause,
+/// or if the cause has only decided when the fact happened.
 pub(crate) fn misleads(record: &FactRecord, explanation: FactId, recording: &Recording) -> bool {
+    let named_fault = || recording.fact(explanation).and_then(|cause| recording.census.fault(cause));
     if matches!(record.fact, Fact::NodeStatus { to: NodeState::Ready, .. }) {
         // After a fault, the next leader or the node itself brings it back.
-        let explains = |cause| recording.census.fault(cause).is_some_and(|fault| !fault.is_repair());
-        return recording.fact(explanation).is_some_and(explains);
+        return named_fault().is_some_and(|fault| !fault.is_repair());
     }
     if let Fact::TaskState { task, to: TaskState::Running, .. } = record.fact {
-        let objects = &recording.census;
-        // It may have had to wait for any repair.
-        let mut later =
-            objects.faults().before(record.id).iter().rev().take_while(|fault| explanation < fault.id);
-        let node = objects.task(task).and_then(|task| task.node);
-        let is_own_loss = |cause: &FactRecord| {
-            matches!(cause.fact, Fact::NodeStatus { node: lost, to: NodeState::Down, .. }
-            | Fact::NodeAvailability { node: lost, to: Availability::Drain, .. } if node == Some(lost))
-        };
-        return recording.fact(explanation).is_some_and(|cause| {
-            is_own_loss(cause) || later.any(|fault| fault.kind.is_repair() && cause.time < fault.time)
-        });
+        return misleads_about_start(record, task, explanation, recording);
     }
-    let named = || recording.fact(explanation);
     if matches!(
         record.fact,
         Fact::Session { event: SessionEvent::Failed { .. }, .. }
             | Fact::RaftRole { role: RaftRole::Candidate, .. }
     ) {
-        // Attempts repeat while any fault keeps them from succeeding. Their chain only shows which one the last attempt met.
-        let objects = &recording.census;
-        let conditions = Conditions::before(record.id, objects);
-        let Some(fault) = objects.faults().get(explanation) else { return false };
-        return fault.kind.is_repair()
-            || fault
-                .kind
-                .hosts()
-                .iter()
-                .any(|host| conditions.around(*host).iter().all(|own| own.id != fault.id));
+        return misleads_about_retry(record, explanation, recording);
     }
     if matches!(
         record.fact,
         Fact::ServiceUpdateStatus { to: Some(UpdateState::Paused | UpdateState::RollbackPaused), .. }
     ) {
-        return named().and_then(|cause| recording.census.fault(cause)).is_some_and(FaultKind::is_repair);
+        return named_fault().is_some_and(FaultKind::is_repair);
     }
     if let Fact::TaskState { task, to: TaskState::Shutdown, .. } = record.fact {
-        // These only decide when its node learns that it is to stop.
-        let host = || Some(recording.census.node(recording.census.task(task)?.node?)?.host);
-        let is_elsewhere = |fault: &FaultKind| {
-            !fault.hosts().is_empty() && host().is_some_and(|host| !fault.hosts().contains(&host))
-        };
-        return named().is_some_and(|cause| {
-            matches!(cause.fact, Fact::Leadership { .. })
-                || recording.census.fault(cause).is_some_and(is_elsewhere)
-        });
+        return misleads_about_shutdown(task, explanation, recording);
     }
-    let mut since = recording.causes(record.id).take_while(|cause| cause.id != explanation);
-    let end = if let Fact::RequestsFailed(_) = record.fact { since.next() } else { Some(record) };
+    has_ended_by_itself(record, explanation, recording)
+}
+
+/// True if a task runs in spite of `explanation`, which is the loss of its node, or may have had to wait for a later repair.
+fn misleads_about_start(
+    record: &FactRecord,
+    task: TaskId,
+    explanation: FactId,
+    recording: &Recording,
+) -> bool {
+    let Some(cause) = recording.fact(explanation) else { return false };
+    let objects = &recording.census;
+    let node = objects.task(task).and_then(|task| task.node);
+    let is_loss_of_node = matches!(cause.fact, Fact::NodeStatus { node: lost, to: NodeState::Down, .. }
+        | Fact::NodeAvailability { node: lost, to: Availability::Drain, .. } if node == Some(lost));
+    let mut later_faults =
+        objects.faults().before(record.id).iter().rev().take_while(|fault| explanation < fault.id);
+    is_loss_of_node || later_faults.any(|fault| fault.kind.is_repair() && cause.time < fault.time)
+}
+
+/// True if the `explanation` of a failed session or a candidacy is a repair, or a fault that is no longer in force.
+///
+/// Attempts repeat while any fault keeps them from succeeding. Their chain only shows which one the last attempt met.
+fn misleads_about_retry(record: &FactRecord, explanation: FactId, recording: &Recording) -> bool {
+    let objects = &recording.census;
+    let conditions = Conditions::before(record.id, objects);
+    let Some(fault) = objects.faults().get(explanation) else { return false };
+    let is_over_at = |host| conditions.around(host).iter().all(|active| active.id != fault.id);
+    fault.kind.is_repair() || fault.kind.hosts().iter().any(|host| is_over_at(*host))
+}
+
+/// True if `explanation` is a change of leader or a fault of other hosts. Both only decide when a node learns that its
+/// task is to stop.
+fn misleads_about_shutdown(task: TaskId, explanation: FactId, recording: &Recording) -> bool {
+    let Some(cause) = recording.fact(explanation) else { return false };
+    let objects = &recording.census;
+    let host = || Some(objects.node(objects.task(task)?.node?)?.host);
+    let is_elsewhere = |fault: &FaultKind| {
+        !fault.hosts().is_empty() && host().is_some_and(|host| !fault.hosts().contains(&host))
+    };
+    matches!(cause.fact, Fact::Leadership { .. }) || objects.fault(cause).is_some_and(is_elsewhere)
+}
+
+/// True if `record` is the end of a program that `explanation` has merely started, or requests that failed at such an end.
+fn has_ended_by_itself(record: &FactRecord, explanation: FactId, recording: &Recording) -> bool {
+    let mut causes = recording.causes(record.id).take_while(|cause| cause.id != explanation);
+    let end = if let Fact::RequestsFailed(_) = record.fact { causes.next() } else { Some(record) };
     let Some(end) = end.filter(|record| is_end(&record.fact)) else { return false };
-    since.any(|cause| is_start(cause, end.fact.subject()))
+    causes.any(|cause| is_start(cause, end.fact.subject()))
 }
 
 fn is_end(fact: &Fact) -> bool {

@@ -21,24 +21,52 @@ pub(super) struct Entry {
     pub(super) is_creation: bool,
 }
 
-/// By their first facts.
+/// The entries of a run, each under the id of its first fact.
 pub(super) type Entries = BTreeMap<FactId, Entry>;
 
-/// The faults, the commands that change what others have set up or are blamed, and those that add a neighbour to a cluster
-/// that is in use.
+/// The objects that each command has created.
+type Creations = BTreeMap<FactId, BTreeSet<Subject>>;
+
+/// The entries that an experiment can leave out: faults, commands that change existing objects or are blamed, and
+/// commands that add unrelated services ("neighbours") to a cluster that is in use.
 pub(super) fn entries(recording: &Recording, blames: &[Blame]) -> Entries {
-    let (mut changes, mut creations) = (BTreeSet::new(), BTreeMap::<FactId, BTreeSet<Subject>>::new());
-    for record in &recording.facts {
-        // A change that a fault has thwarted takes effect in a run without that fault. No fact shows one of the swarm.
-        if let Fact::Command { command, .. } = record.fact
-            && (!recording.census.faults().before(record.id).is_empty()
-                && is_change(command, record.time, recording)
-                || node_change(record, recording).is_some_and(|change| !change.labels.remove.is_empty())
-                || matches!(
-                    recording.census.names().command(command),
-                    Some(DockerCommand::Swarm(SwarmCommand::Update { .. }))
-                ))
+    let (mut changes, creations) = changes_and_creations(recording);
+    let blamed = blames.iter().filter_map(|blame| blame.entry);
+    changes.extend(blamed.filter(|entry| !creations.contains_key(entry)));
+
+    let mut entries = Entries::new();
+    for &id in &changes {
+        if let Some(record) = recording.fact(id) {
+            entries.insert(id, Entry { time: record.time, facts: vec![id], is_creation: false });
+        }
+    }
+    for group in fault_groups(recording, Locale::ENGLISH) {
+        if !group.is_repair {
+            entries
+                .insert(group.facts[0], Entry { time: group.time, facts: group.facts, is_creation: false });
+        }
+    }
+
+    let Some(in_use_since) = first_use(&entries, blames, recording) else { return entries };
+    let requested = requested_services(recording);
+    for (id, created) in creations {
+        if !changes.contains(&id)
+            && are_neighbours(&created, &requested, recording)
+            && let Some(record) = recording.fact(id)
+            && in_use_since < record.time
         {
+            entries.insert(id, Entry { time: record.time, facts: vec![id], is_creation: true });
+        }
+    }
+    entries
+}
+
+/// The commands that change objects which they have not created, and what each command has created.
+fn changes_and_creations(recording: &Recording) -> (BTreeSet<FactId>, Creations) {
+    let mut changes = BTreeSet::new();
+    let mut creations = Creations::new();
+    for record in &recording.facts {
+        if may_change_without_fact(record, recording) {
             changes.insert(record.id);
         }
         let Some(command) = record.commit.and_then(|_| command_behind(recording, record.id)) else {
@@ -64,16 +92,25 @@ pub(super) fn entries(recording: &Recording, blames: &[Blame]) -> Entries {
             changes.insert(command);
         }
     }
-    changes
-        .extend(blames.iter().filter_map(|blame| blame.entry).filter(|entry| !creations.contains_key(entry)));
-    let command = |id: FactId, is_creation| {
-        Some((id, Entry { time: recording.fact(id)?.time, facts: vec![id], is_creation }))
-    };
-    let faults = fault_groups(recording, Locale::ENGLISH).into_iter().filter(|group| !group.is_repair);
-    let faults = faults
-        .map(|group| (group.facts[0], Entry { time: group.time, facts: group.facts, is_creation: false }));
-    let mut entries: Entries = changes.iter().filter_map(|id| command(*id, false)).chain(faults).collect();
+    (changes, creations)
+}
 
+/// True for a command that counts as a change even if no later fact shows that it has changed anything.
+fn may_change_without_fact(record: &FactRecord, recording: &Recording) -> bool {
+    let Fact::Command { command, .. } = record.fact else { return false };
+    let objects = &recording.census;
+    // A change that a fault has thwarted takes effect in a run without that fault.
+    let may_be_thwarted =
+        !objects.faults().before(record.id).is_empty() && is_change(command, record.time, recording);
+    let removes_labels =
+        node_change(record, recording).is_some_and(|change| !change.labels.remove.is_empty());
+    let updates_swarm =
+        matches!(objects.names().command(command), Some(DockerCommand::Swarm(SwarmCommand::Update { .. })));
+    may_be_thwarted || removes_labels || updates_swarm
+}
+
+/// When the set-up of the cluster is over: at the first of `entries`, or at the first traffic.
+fn first_use(entries: &Entries, blames: &[Blame], recording: &Recording) -> Option<SimTime> {
     let first_traffic =
         recording.facts.iter().find(|record| matches!(record.fact.subject(), Subject::Traffic(_)));
     // A neighbour can take the memory of any task that runs.
@@ -83,22 +120,18 @@ pub(super) fn entries(recording: &Recording, blames: &[Blame]) -> Entries {
         .iter()
         .find(|record| lacks_memory && matches!(record.fact, Fact::TaskState { to: TaskState::Running, .. }));
     let uses = first_traffic.into_iter().chain(first_task).map(|record| record.time);
-    let in_use = entries.values().map(|entry| entry.time).chain(uses).min();
-    let asked = asked_services(recording);
-    let is_neighbour = |created: &BTreeSet<Subject>| {
-        let mut services = created.iter().filter_map(|subject| {
-            if let Subject::Service(service) = subject {
-                Some(recording.census.service_name(*service))
-            } else {
-                None
-            }
-        });
-        services.clone().next().is_some() && services.all(|name| !asked.contains(&name))
-    };
-    let neighbours = creations.iter().filter(|(id, created)| !changes.contains(id) && is_neighbour(created));
-    let neighbours = neighbours.filter_map(|(id, _)| command(*id, true));
-    entries.extend(neighbours.filter(|(_, entry)| in_use.is_some_and(|since| since < entry.time)));
-    entries
+    entries.values().map(|entry| entry.time).chain(uses).min()
+}
+
+/// True if the `created` objects include services, and none of these is `requested` by traffic.
+fn are_neighbours(created: &BTreeSet<Subject>, requested: &BTreeSet<String>, recording: &Recording) -> bool {
+    let mut services = Vec::new();
+    for subject in created {
+        if let Subject::Service(service) = subject {
+            services.push(recording.census.service_name(*service));
+        }
+    }
+    !services.is_empty() && services.iter().all(|name| !requested.contains(name))
 }
 
 /// True if a command is meant to change or remove services, or to take a node out of service.
@@ -127,8 +160,8 @@ pub(super) fn node_change<'a>(record: &FactRecord, recording: &'a Recording) -> 
     Some(change)
 }
 
-/// The services without which requests would fail anyway.
-fn asked_services(recording: &Recording) -> BTreeSet<String> {
+/// The names of the services that requests are meant for. Without these, requests would fail anyway.
+fn requested_services(recording: &Recording) -> BTreeSet<String> {
     let behind_proxy = |record: &FactRecord| {
         let Fact::RequestsFailed(failed) = &record.fact else { return None };
         Some(recording.census.service_name(target(record, failed, recording)?))

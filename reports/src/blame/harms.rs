@@ -27,14 +27,14 @@ pub(crate) struct Harm {
 pub(crate) enum HarmKind {
     /// No replica served in these spans of time. Its amount is in milliseconds.
     Outages(Vec<[SimTime; 2]>),
-    /// It has lacked data since this time, which may be destroyed or damaged. Its amount is 1.
-    Data { since: SimTime, is_for_good: bool, is_damaged: bool },
+    /// The service has lacked data since this time. The data may be destroyed or damaged. The amount is 1.
+    Data { since: SimTime, is_permanent: bool, is_damaged: bool },
     /// A task has left further data behind at this time. Its amount is 1.
     Move(SimTime),
 }
 
 impl Harm {
-    /// Adds the outages of another one, if it has the same service and blame.
+    /// Merges the outages of `other` into this harm if both have the same service and blame. Returns true if it did.
     pub(super) fn absorbs(&mut self, other: &Harm) -> bool {
         let (HarmKind::Outages(spans), HarmKind::Outages(more)) = (&mut self.kind, &other.kind) else {
             return false;
@@ -63,57 +63,69 @@ pub(super) fn by_rules(recording: &Recording) -> Vec<Harm> {
             (recording.census.service_name(*service), setup.traffic.iter().zip(&recording.tallies));
         sources.any(|(source, tally)| source.service == name && tally.total().failed() > 0)
     };
-    let down: Vec<ServiceId> =
-        with_downtime(recording).filter(|service| !has_lost_requests(service)).take(SERVICES_MAX).collect();
+    let down: Vec<ServiceId> = services_with_downtime(recording)
+        .filter(|service| !has_lost_requests(service))
+        .take(SERVICES_MAX)
+        .collect();
     let troubles = data::troubles(recording);
     if down.is_empty() && troubles.is_empty() {
         return Vec::new();
     }
     let (tasks, mut harms) = (Tasks::of(recording, setup), Vec::new());
     for service in down {
-        let setbacks: BTreeSet<_> = tasks
-            .lives
-            .values()
-            .filter(|life| life.service == service)
-            .filter_map(|life| {
-                life.retired
-                    .filter(|(_, blame)| blame.flaw.is_some() && blame.entry.is_some())
-                    .or(life.held_up)
-            })
-            .collect();
-        let mut by_blame = BTreeMap::<Blame, Vec<[SimTime; 2]>>::new();
-        for (blame, span) in
-            outages(service, recording).into_iter().flat_map(|span| phases(service, span, &setbacks, &tasks))
-        {
+        harms.extend(outage_harms(service, &tasks));
+    }
+    for trouble in troubles.iter().take(SERVICES_MAX) {
+        harms.push(data_harm(trouble, &tasks));
+    }
+    for trouble in troubles.iter().take(SERVICES_MAX) {
+        harms.extend(later_data_harm(trouble, &tasks));
+    }
+    harms
+}
+
+/// The outages of a service as one harm for each blame, the earliest first.
+fn outage_harms(service: ServiceId, tasks: &Tasks<'_>) -> Vec<Harm> {
+    // What can prolong an outage: a task that ends by a flaw of its release, or that a fault keeps from getting a node.
+    let mut setbacks = BTreeSet::new();
+    for life in tasks.lives.values().filter(|life| life.service == service) {
+        let bad_release = life.retired.filter(|(_, blame)| blame.flaw.is_some() && blame.entry.is_some());
+        setbacks.extend(bad_release.or(life.scheduling_blocked_by));
+    }
+    let mut by_blame = BTreeMap::<Blame, Vec<[SimTime; 2]>>::new();
+    for outage in outages(service, tasks.recording) {
+        for (blame, span) in phases(service, outage, &setbacks, tasks) {
             by_blame.entry(blame).or_default().push(span);
         }
-        let mut own: Vec<_> = by_blame.into_iter().collect();
-        own.sort_by_key(|(_, spans)| spans[0]);
-        harms.extend(own.into_iter().map(|(blame, spans)| Harm {
-            service: recording.census.service_name(service),
-            blame,
-            kind: HarmKind::Outages(spans),
-        }));
     }
-    harms.extend(troubles.iter().take(SERVICES_MAX).map(|trouble| Harm {
+    let mut by_start: Vec<_> = by_blame.into_iter().collect();
+    by_start.sort_by_key(|(_, spans)| spans[0]);
+    let name = tasks.recording.census.service_name(service);
+    let harm = |(blame, spans)| Harm { service: name.clone(), blame, kind: HarmKind::Outages(spans) };
+    by_start.into_iter().map(harm).collect()
+}
+
+/// The first loss of, or damage to, the data of a service.
+fn data_harm(trouble: &DataTrouble<'_>, tasks: &Tasks<'_>) -> Harm {
+    Harm {
         service: trouble.service.to_owned(),
-        blame: of_data(trouble, &tasks).unwrap_or_default(),
+        blame: blame_for_data(trouble, tasks).unwrap_or_default(),
         kind: HarmKind::Data {
-            since: trouble.since(recording),
+            since: trouble.since(tasks.recording),
             is_damaged: trouble.state == DataState::Damaged,
-            is_for_good: trouble.is_for_good(recording),
+            is_permanent: trouble.is_permanent(tasks.recording),
         },
-    }));
-    harms.extend(troubles.iter().take(SERVICES_MAX).filter_map(|trouble| {
-        let note = trouble.relapse(recording)?;
-        let blame = tasks.lives.get(&note.fact.task)?.created.1;
-        (blame.entry != of_data(trouble, &tasks)?.entry).then(|| Harm {
-            service: trouble.service.to_owned(),
-            blame,
-            kind: HarmKind::Move(note.time),
-        })
-    }));
-    harms
+    }
+}
+
+/// The latest loss of further data, if another entry is to blame for it than for the first loss.
+fn later_data_harm(trouble: &DataTrouble<'_>, tasks: &Tasks<'_>) -> Option<Harm> {
+    let note = trouble.latest_data_loss(tasks.recording)?;
+    let (_, blame) = tasks.lives.get(&note.fact.task)?.created;
+    if blame.entry == blame_for_data(trouble, tasks)?.entry {
+        return None;
+    }
+    Some(Harm { service: trouble.service.to_owned(), blame, kind: HarmKind::Move(note.time) })
 }
 
 /// The parts of an outage, each with its blame: a fault or a bad release can prolong what something else has begun.
@@ -123,23 +135,23 @@ fn phases(
     setbacks: &BTreeSet<(SimTime, Blame)>,
     tasks: &Tasks<'_>,
 ) -> Vec<(Blame, [SimTime; 2])> {
-    let blame = |time| tasks.outage(service, None, time, 0);
+    let blame_at = |time| tasks.blame_for_outage(service, None, time, 0);
     // What keeps the service down before and after a fault is not prolonged by it.
-    let at_end = blame(SimTime::from_nanos(end.as_nanos() - 1)).filter(|blame| blame.flaw.is_some());
-    let mut phases = vec![(blame(start).unwrap_or_default(), [start, end])];
+    let at_end = blame_at(SimTime::from_nanos(end.as_nanos() - 1)).filter(|blame| blame.flaw.is_some());
+    let mut phases = vec![(blame_at(start).unwrap_or_default(), [start, end])];
     let faults = tasks.recording.census.faults().all().iter();
 
-    let turns = faults
+    let turning_points = faults
         .map(|fault| (fault.time, Blame::on(fault.id)))
         .chain(setbacks.range((start, Blame::default())..(end, Blame::default())).copied());
     for (time, next) in
-        turns.filter(|(time, _)| start < *time && *time + SHIFT_MAX < end).collect::<BTreeSet<_>>()
+        turning_points.filter(|(time, _)| start < *time && *time + SHIFT_MAX < end).collect::<BTreeSet<_>>()
     {
         if let Some((last, span)) = phases.last_mut()
             && span[0] < time
             && last.entry != next.entry
             && at_end.is_none_or(|at_end| at_end.entry != last.entry)
-            && blame(time + SHIFT_MAX) == Some(next)
+            && blame_at(time + SHIFT_MAX) == Some(next)
         {
             span[1] = time;
             phases.push((next, [time, end]));
@@ -149,7 +161,7 @@ fn phases(
 }
 
 /// What has destroyed the data, or else what has made the task necessary that lacks or damages it.
-fn of_data(trouble: &DataTrouble<'_>, tasks: &Tasks<'_>) -> Option<Blame> {
+fn blame_for_data(trouble: &DataTrouble<'_>, tasks: &Tasks<'_>) -> Option<Blame> {
     let recording = tasks.recording;
     let note = trouble.beginning(recording)?;
     let life = tasks.lives.get(&note.fact.task)?;
@@ -167,11 +179,11 @@ fn of_data(trouble: &DataTrouble<'_>, tasks: &Tasks<'_>) -> Option<Blame> {
     }
 }
 
-/// The harm in a run that lacks the commands and faults of some facts of the recorded one.
+/// Measures the harm in `run`, which lacks the commands and faults that the facts `without` of the recorded run name.
 #[must_use]
 pub fn counterfactual(without: Vec<FactId>, run: &Recording) -> Counterfactual {
     let mut by_name = BTreeMap::<String, Vec<_>>::new();
-    for service in with_downtime(run) {
+    for service in services_with_downtime(run) {
         by_name.entry(run.census.service_name(service)).or_default().extend(outages(service, run));
     }
     let moves = data::moves(run).map(|(service, note)| (note.time, service.to_owned())).collect();
@@ -184,10 +196,16 @@ pub fn counterfactual(without: Vec<FactId>, run: &Recording) -> Counterfactual {
     }
 }
 
-fn with_downtime(recording: &Recording) -> impl Iterator<Item = ServiceId> {
-    let down =
-        recording.measurements.iter().filter(|one| one.value > Some(0) && one.kind().name == keys::DOWNTIME);
-    down.filter_map(|one| if let [Label::Service(service)] = one.labels[..] { Some(service) } else { None })
+fn services_with_downtime(recording: &Recording) -> impl Iterator<Item = ServiceId> {
+    let down = recording
+        .measurements
+        .iter()
+        .filter(|measurement| measurement.value > Some(0) && measurement.kind().name == keys::DOWNTIME);
+    down.filter_map(
+        |measurement| {
+            if let [Label::Service(service)] = measurement.labels[..] { Some(service) } else { None }
+        },
+    )
 }
 
 /// The spans of time that the metric of downtime adds up.
@@ -211,7 +229,7 @@ fn outages(service: ServiceId, recording: &Recording) -> Vec<[SimTime; 2]> {
 }
 
 /// The milliseconds that two sorted lists of spans have in common.
-fn overlap(spans: &[[SimTime; 2]], others: &[[SimTime; 2]]) -> u64 {
+fn overlap_millis(spans: &[[SimTime; 2]], others: &[[SimTime; 2]]) -> u64 {
     let common = spans.iter().flat_map(|[start, end]| {
         let later = &others[others.partition_point(|other| other[1] <= *start)..];
         let met = later.iter().take_while(move |other| other[0] < *end);
@@ -225,7 +243,7 @@ fn overlap(spans: &[[SimTime; 2]], others: &[[SimTime; 2]]) -> u64 {
 impl Effect for Harm {
     fn size(&self) -> u64 {
         match &self.kind {
-            HarmKind::Outages(spans) => overlap(spans, spans),
+            HarmKind::Outages(spans) => overlap_millis(spans, spans),
             HarmKind::Data { .. } | HarmKind::Move(_) => 1,
         }
     }
@@ -257,8 +275,8 @@ impl Effect for Harm {
                 );
                 return Amount { in_span: moves, at_same_times: moves, around: moves };
             }
-            HarmKind::Data { is_for_good, .. } => {
-                let is_as_bad = |fate: &DataState| !is_for_good || *fate >= DataState::Destroyed;
+            HarmKind::Data { is_permanent, .. } => {
+                let is_as_bad = |fate: &DataState| !is_permanent || *fate >= DataState::Destroyed;
                 let lacks = u64::from(run.data.get(&self.service).is_some_and(is_as_bad));
                 return Amount { in_span: lacks, at_same_times: lacks, around: lacks };
             }
@@ -270,9 +288,9 @@ impl Effect for Harm {
             whole[1] + SHIFT_MAX,
         ];
         Amount {
-            around: overlap(&[around], others),
-            in_span: overlap(&[whole], others),
-            at_same_times: overlap(spans, others),
+            around: overlap_millis(&[around], others),
+            in_span: overlap_millis(&[whole], others),
+            at_same_times: overlap_millis(spans, others),
         }
     }
 }

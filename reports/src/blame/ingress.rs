@@ -19,7 +19,7 @@ struct Replacement {
     since: SimTime,
     /// When all nodes may have got their address, or the network was removed.
     over: Option<SimTime>,
-    /// When each host may have got it.
+    /// When each host may have got its address.
     first_events: BTreeMap<HostId, SimTime>,
 }
 
@@ -36,6 +36,7 @@ impl<'a> NewIngress<'a> {
             networks.filter(|network| network.spec.ingress).map(|network| network.id).collect();
         let (mut replacements, mut was_removed) = (Vec::<Replacement>::new(), false);
         for record in recording.facts.iter().take_while(|_| ingress.len() > 1) {
+            // True for the creation of an ingress network, and false for a removal.
             let change = if let Fact::Network { network, created } = record.fact {
                 ingress.contains(&network).then_some(created)
             } else {
@@ -46,10 +47,11 @@ impl<'a> NewIngress<'a> {
                 if change.is_some() || matches!(record.fact, Fact::Leadership { .. }) {
                     last.over = Some(record.time);
                 } else if let Some(host) = host_of(record, recording) {
+                    let first_event = last.first_events.entry(host).or_insert(record.time);
                     // Before it joins, a host refuses requests for another reason.
-                    let is_new = matches!(record.fact, Fact::NodeCreated { .. });
-                    let first = last.first_events.entry(host).or_insert(record.time);
-                    *first = if is_new { last.since } else { *first };
+                    if matches!(record.fact, Fact::NodeCreated { .. }) {
+                        *first_event = last.since;
+                    }
                 }
             }
             if was_removed

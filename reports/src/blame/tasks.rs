@@ -4,9 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::Recording;
 use sim_core::internal::{Conditions, Event, Events, FaultKind, Faults, Replica, replica};
 use sim_core::kernel::SimTime;
-
 use sim_core::model::image::ImageReference;
-use sim_core::model::setup::ImageProfile;
 use sim_core::model::{
     Absence, Availability, ContainerEvent, DataEvent, Fact, FactId, FactRecord, HostId, MissingNeed,
     NeedFact, NodeId, OomScope, ServiceId, Setup, TaskId, TaskSpec, TaskState,
@@ -14,6 +12,7 @@ use sim_core::model::{
 use sim_core::record::Existence;
 
 use super::entries::node_change;
+use super::life::{TaskLife, has_health_check};
 use super::replicas::TASKS_MAX;
 use super::{Blame, Flaw};
 use crate::updates::origin_of;
@@ -26,7 +25,7 @@ const UPDATE_STEPS_MAX: usize = 24;
 pub(super) struct Tasks<'a> {
     pub(super) recording: &'a Recording,
     pub(super) setup: &'a Setup,
-    pub(super) lives: BTreeMap<TaskId, Life<'a>>,
+    pub(super) lives: BTreeMap<TaskId, TaskLife<'a>>,
     /// The tasks of each replica, oldest first.
     pub(super) replicas: BTreeMap<Replica, Vec<TaskId>>,
     /// The rejections for lack of an image.
@@ -38,7 +37,7 @@ pub(super) struct Tasks<'a> {
     images: BTreeSet<(HostId, &'a str)>,
     /// The last change that took each node out of service.
     drains: BTreeMap<NodeId, Blame>,
-    /// For each such change, the change of labels that takes effect when it ends.
+    /// For each change in `drains`, the change of labels that takes effect when the node is active again.
     relabels: BTreeMap<Blame, Blame>,
     /// The time of the last `node update`.
     node_updated: SimTime,
@@ -47,54 +46,21 @@ pub(super) struct Tasks<'a> {
 /// The spec of the tasks of a service, and the blame for it.
 type Version<'a> = (&'a TaskSpec, Blame);
 
-/// One task.
-pub(super) struct Life<'a> {
-    pub(super) service: ServiceId,
-    pub(super) spec: &'a TaskSpec,
-    /// The index of that spec among those of its service.
-    version: usize,
-    pub(super) created: (SimTime, Blame),
-    pub(super) host: Option<HostId>,
-    /// When it got that host.
-    pub(super) assigned: SimTime,
-    /// From when only a fault after the loss of its replica kept it from getting a node, and that fault.
-    pub(super) held_up: Option<(SimTime, Blame)>,
-    /// The start of its container.
-    started: Option<(FactId, SimTime)>,
-    /// From when it listens and is healthy.
-    pub(super) serves_from: Option<SimTime>,
-    /// When it ended, or the managers gave it up, and the blame for that.
-    pub(super) retired: Option<(SimTime, Blame)>,
-    /// True if it has failed by itself, or its replica was removed.
-    pub(super) is_conclusive: bool,
-    ended: Option<SimTime>,
-    is_signalled: bool,
-    /// The blame for the end of its container, if that has come without a stop signal after the managers had given it up.
-    pub(super) late_end: Option<Blame>,
-    /// What it has last missed, unless it has found it since.
-    pub(super) need: Option<&'a MissingNeed>,
-    /// What is about to end it, if an event has said so.
-    doom: Option<Blame>,
-    /// The error with which the tasks of its replica keep being rejected, and the blame for the first of them.
-    rejections: Option<(&'a str, Blame)>,
-}
-
 impl<'a> Tasks<'a> {
+    /// Reads all facts and further events of a run, in their order.
     pub(super) fn of(recording: &'a Recording, setup: &'a Setup) -> Self {
-        let (lives, replicas, failed_pulls, blames, versions, images, drains, relabels, node_updated) =
-            Default::default();
         let mut tasks = Tasks {
             recording,
             setup,
-            lives,
-            replicas,
-            failed_pulls,
-            blames,
-            versions,
-            images,
-            drains,
-            relabels,
-            node_updated,
+            lives: BTreeMap::new(),
+            replicas: BTreeMap::new(),
+            failed_pulls: Vec::new(),
+            blames: Vec::new(),
+            versions: BTreeMap::new(),
+            images: BTreeSet::new(),
+            drains: BTreeMap::new(),
+            relabels: BTreeMap::new(),
+            node_updated: SimTime::ZERO,
         };
         for task in initial_tasks(recording) {
             tasks.create(task, SimTime::ZERO, Blame::default());
@@ -106,17 +72,17 @@ impl<'a> Tasks<'a> {
         let mut further = recording.further_events().peekable();
         for record in &recording.facts {
             while let Some(event) = further.next_if(|event| event.id < record.id) {
-                tasks.learn_event(event.fact, event.cause, event.time);
+                tasks.apply_event(event.fact, event.cause, event.time);
             }
-            let blame = tasks.learn(record);
+            let blame = tasks.apply_fact(record);
             tasks.blames.push(blame);
         }
-        further.for_each(|event| tasks.learn_event(event.fact, event.cause, event.time));
+        further.for_each(|event| tasks.apply_event(event.fact, event.cause, event.time));
         tasks
     }
 
     /// The blame for the cause of a fact.
-    pub(super) fn inherited(&self, record: &FactRecord) -> Blame {
+    pub(super) fn inherited_blame(&self, record: &FactRecord) -> Blame {
         let objects = &self.recording.census;
         if let Some(fault) = objects.faults().get(record.cause) {
             return Blame::on(Conditions::before(record.id, objects).blamed(fault).unwrap_or(fault).id);
@@ -125,9 +91,10 @@ impl<'a> Tasks<'a> {
         known.copied().unwrap_or(Blame { entry: origin_of(self.recording, record.id), flaw: None })
     }
 
+    /// Updates the tasks with a fact, and returns the blame that the fact passes on to its effects.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts pass the blame on")]
-    fn learn(&mut self, record: &'a FactRecord) -> Blame {
-        let blame = self.inherited(record);
+    fn apply_fact(&mut self, record: &'a FactRecord) -> Blame {
+        let blame = self.inherited_blame(record);
         match record.fact {
             Fact::Command { .. } => {
                 if node_change(record, self.recording).is_some() {
@@ -136,35 +103,21 @@ impl<'a> Tasks<'a> {
                 return Blame::on(record.id);
             }
             Fact::Container { task, host, event } => {
-                return self.container(record, (task, host), event, blame);
+                return self.apply_container_event(record, (task, host), event, blame);
             }
-            Fact::TaskState { task, to, .. } if to.is_terminal() => return self.end(record, task, to, blame),
+            Fact::TaskState { task, to, .. } if to.is_terminal() => {
+                return self.apply_final_state(record, task, to, blame);
+            }
             Fact::TaskCreated { task, .. } => self.create(task, record.time, blame),
-            Fact::TaskAssigned { task, .. } => {
-                let fault = blame.entry.and_then(|entry| self.recording.census.faults().get(entry));
-                let own =
-                    replica(task, &self.recording.census).and_then(|replica| self.replicas.get(&replica));
-                let mut earlier =
-                    own.into_iter().flatten().rev().take(TASKS_MAX).map(|task| &self.lives[task]);
-                let lost = earlier
-                    .find(|life| life.serves_from.is_some() || life.is_conclusive)
-                    .filter(|life| life.serves_from.is_some())
-                    .and_then(|life| life.retired);
-                if let Some(life) = self.lives.get_mut(&task) {
-                    life.assigned = record.time;
-                    life.held_up = fault
-                        .filter(|fault| lost.map_or(life.created.0, |(since, _)| since) < fault.time)
-                        .map(|fault| (fault.time.max(self.node_updated).max(life.created.0), blame));
-                }
-            }
+            Fact::TaskAssigned { task, .. } => self.apply_assignment(task, record.time, blame),
             Fact::TaskDesired { task, to: to @ (TaskState::Shutdown | TaskState::Remove), .. } => {
                 let blame = self.postponed_update(record, task).unwrap_or(blame);
                 self.retire(task, record.time, blame, to == TaskState::Remove);
                 return blame;
             }
             Fact::ServiceRemoved { service } => {
-                let own = self.replicas.iter().filter(|((of, ..), _)| *of == service);
-                let last: Vec<TaskId> = own.filter_map(|(_, tasks)| tasks.last().copied()).collect();
+                let replicas = self.replicas.iter().filter(|((owner, ..), _)| *owner == service);
+                let last: Vec<TaskId> = replicas.filter_map(|(_, tasks)| tasks.last().copied()).collect();
                 last.into_iter().for_each(|task| self.retire(task, record.time, blame, true));
             }
             Fact::ServiceCreated { service } | Fact::ServiceUpdated { service } => {
@@ -173,28 +126,54 @@ impl<'a> Tasks<'a> {
             Fact::NodeAvailability { node, to: Availability::Active, .. } => {
                 return self.drains.remove(&node).unwrap_or(blame);
             }
-            Fact::NodeUpdated { node } if let Some(pause) = self.drains.get(&node) => {
-                let change =
-                    blame.entry.and_then(|entry| node_change(self.recording.fact(entry)?, self.recording));
-                let is_first = !self.relabels.contains_key(pause);
-                if change.is_some_and(|change| {
-                    !change.labels.remove.is_empty() || is_first && !change.labels.add.is_empty()
-                }) {
-                    self.relabels.insert(*pause, blame);
-                }
-            }
+            Fact::NodeUpdated { node } => self.apply_node_update(node, blame),
             Fact::NodeAvailability { node, .. } => _ = self.drains.insert(node, blame),
             _ => {}
         }
         blame
     }
 
+    /// Notes when a task got its node, and whether a fault after the loss of its replica has delayed that.
+    fn apply_assignment(&mut self, task: TaskId, time: SimTime, blame: Blame) {
+        let fault = blame.entry.and_then(|entry| self.recording.census.faults().get(entry));
+        let lost_at = self.replica_lost_at(task);
+        let Some(life) = self.lives.get_mut(&task) else { return };
+        let (created_at, _) = life.created;
+        life.assigned = time;
+        life.scheduling_blocked_by = fault
+            .filter(|fault| lost_at.unwrap_or(created_at) < fault.time)
+            .map(|fault| (fault.time.max(self.node_updated).max(created_at), blame));
+    }
+
+    /// When the replica of a task last stopped serving. None if a later task has failed by itself without serving.
+    fn replica_lost_at(&self, task: TaskId) -> Option<SimTime> {
+        let history = self.replicas.get(&replica(task, &self.recording.census)?)?;
+        let mut latest = history.iter().rev().take(TASKS_MAX).map(|task| &self.lives[task]);
+        let predecessor = latest.find(|life| life.serves_from.is_some() || life.is_conclusive)?;
+        let (retired_at, _) = predecessor.retired?;
+        predecessor.serves_from.is_some().then_some(retired_at)
+    }
+
+    /// Notes a change of labels on a node that is out of service. It can evict tasks once the node is active again.
+    fn apply_node_update(&mut self, node: NodeId, blame: Blame) {
+        let Some(drain) = self.drains.get(&node) else { return };
+        let command = blame.entry.and_then(|entry| self.recording.fact(entry));
+        let Some(change) = command.and_then(|command| node_change(command, self.recording)) else { return };
+        let is_first = !self.relabels.contains_key(drain);
+        if !change.labels.remove.is_empty() || is_first && !change.labels.add.is_empty() {
+            self.relabels.insert(*drain, blame);
+        }
+    }
+
     /// The update that stops an outdated task only now that its node is active again.
     fn postponed_update(&self, record: &FactRecord, task: TaskId) -> Option<Blame> {
-        let (life, own) = (self.lives.get(&task)?, self.recording.census.task(task)?.node?);
+        let (life, task_node) = (self.lives.get(&task)?, self.recording.census.task(task)?.node?);
         let newer = self.versions.get(&life.service)?.get(life.version..)?;
         let (_, update) = newer.iter().rev().take_while(|(spec, _)| *spec != life.spec).last()?;
-        let is_activation = |cause: &FactRecord| matches!(cause.fact, Fact::NodeAvailability { node, to: Availability::Active, .. } if node == own);
+        let is_activation = |cause: &FactRecord| {
+            let Fact::NodeAvailability { node, to, .. } = cause.fact else { return false };
+            node == task_node && to == Availability::Active
+        };
         let mut causes = self
             .recording
             .causes(record.id)
@@ -203,15 +182,17 @@ impl<'a> Tasks<'a> {
         causes.any(is_activation).then_some(*update)
     }
 
-    fn learn_event(&mut self, event: Event<'a>, cause: FactId, time: SimTime) {
-        let (task, doom) = match event {
+    /// Notes what is about to end a task, or which service it misses.
+    fn apply_event(&mut self, event: Event<'a>, cause: FactId, time: SimTime) {
+        let (task, exit_cause) = match event {
             Event::NoSpace { task, .. } => (task, Blame::on(cause)),
             Event::OutOfMemory(kill) if let Some(life) = self.lives.get(&kill.task) => {
                 match kill.scope == OomScope::Host {
                     true => (kill.task, Blame { entry: None, flaw: Some(Flaw::HostMemory(kill.host)) }),
-                    false => {
-                        (kill.task, self.release(life, Flaw::MemoryLimit(life.service, kill.available_bytes)))
-                    }
+                    false => (
+                        kill.task,
+                        self.blame_for_flaw(life, Flaw::MemoryLimit(life.service, kill.available_bytes)),
+                    ),
                 }
             }
             // What has started it beside another one is to blame if it ends because of that.
@@ -221,7 +202,7 @@ impl<'a> Tasks<'a> {
             {
                 (data.task, life.created.1)
             }
-            Event::Need(need) => return self.learn_need(need, time),
+            Event::Need(need) => return self.apply_need(need, time),
             Event::Core(_)
             | Event::Fault(_)
             | Event::Note(_)
@@ -236,19 +217,21 @@ impl<'a> Tasks<'a> {
             | Event::Standalone(_)
             | Event::Data(_) => return,
         };
-        self.lives.entry(task).and_modify(|life| life.doom = Some(doom));
+        self.lives.entry(task).and_modify(|life| life.pending_exit_cause = Some(exit_cause));
     }
 
-    fn learn_need(&mut self, need: &'a NeedFact, time: SimTime) {
+    /// Notes that a task misses another service or has found it, which decides from when the task serves.
+    fn apply_need(&mut self, need: &'a NeedFact, time: SimTime) {
         let Some(life) = self.lives.get_mut(&need.task()) else { return };
         life.need = if let NeedFact::Missing(missing) = need { Some(missing) } else { None };
         if life.need.is_some() && life.serves_from >= Some(time) {
             life.serves_from = None;
-        } else if matches!(need, NeedFact::Met { .. }) && !has_check(life.spec, self.setup) {
+        } else if matches!(need, NeedFact::Met { .. }) && !has_health_check(life.spec, self.setup) {
             life.serves_from = Some(time + life.profile(self.setup).server.listens_after);
         }
     }
 
+    /// Appends the spec that a service has at `time` to its versions.
     fn add_version(&mut self, service: ServiceId, time: SimTime, blame: Blame) {
         let name = self.recording.census.service_name(service);
         let Existence::Present(spec) = self.recording.specs.at(&name, time) else { return };
@@ -258,6 +241,7 @@ impl<'a> Tasks<'a> {
         versions.push((&spec.task, earlier.map_or(blame, |(_, earlier)| *earlier)));
     }
 
+    /// Adds a new task, with the latest spec of its service, to its replica.
     fn create(&mut self, task: TaskId, time: SimTime, blame: Blame) {
         let objects = &self.recording.census;
         let Some(replica @ (service, ..)) = replica(task, objects) else { return };
@@ -265,16 +249,16 @@ impl<'a> Tasks<'a> {
             self.add_version(service, time, Blame::default());
         }
         let Some(versions) = self.versions.get(&service) else { return };
-        let before = self.replicas.get(&replica).and_then(|tasks| self.lives.get(tasks.last()?));
-        let life = Life {
+        let predecessor = self.replicas.get(&replica).and_then(|tasks| self.lives.get(tasks.last()?));
+        let life = TaskLife {
             service,
             spec: versions[versions.len() - 1].0,
             version: versions.len() - 1,
             created: (time, blame),
             host: objects.task(task).and_then(|task| Some(objects.node(task.node?)?.host)),
             assigned: time,
-            held_up: None,
-            late_end: None,
+            scheduling_blocked_by: None,
+            late_exit_cause: None,
             started: None,
             serves_from: None,
             retired: None,
@@ -282,14 +266,15 @@ impl<'a> Tasks<'a> {
             ended: None,
             is_signalled: false,
             need: None,
-            doom: None,
-            rejections: before.filter(|life| life.started.is_none()).and_then(|life| life.rejections),
+            pending_exit_cause: None,
+            rejections: predecessor.filter(|life| life.started.is_none()).and_then(|life| life.rejections),
         };
         self.lives.insert(task, life);
         self.replicas.entry(replica).or_default().push(task);
     }
 
-    fn container(
+    /// Updates a task with an event of its container, and returns the blame for the event.
+    fn apply_container_event(
         &mut self,
         record: &FactRecord,
         (task, host): (TaskId, HostId),
@@ -310,7 +295,8 @@ impl<'a> Tasks<'a> {
             }
             ContainerEvent::Started => {
                 (life.started, life.ended) = (Some((record.id, record.time)), None);
-                life.serves_from = (!has_check(life.spec, self.setup)).then(|| record.time + listens_after);
+                life.serves_from =
+                    (!has_health_check(life.spec, self.setup)).then(|| record.time + listens_after);
                 return inherited;
             }
             ContainerEvent::Healthy => {
@@ -329,59 +315,82 @@ impl<'a> Tasks<'a> {
             | ContainerEvent::Unmanaged
             | ContainerEvent::Killed => return inherited,
         };
+        self.apply_container_end(record, task, flaw, inherited)
+    }
+
+    /// Retires a task whose container has ended or become unhealthy, and returns the blame for that. `flaw` is blamed if
+    /// the program has failed by itself and no better reason is known.
+    fn apply_container_end(
+        &mut self,
+        record: &FactRecord,
+        task: TaskId,
+        flaw: Flaw,
+        inherited: Blame,
+    ) -> Blame {
         let life = &self.lives[&task];
-        let is_own =
+        // Neither a stop signal nor a command or fault after its start has ended it.
+        let failed_by_itself =
             !life.is_signalled && origin_of(self.recording, record.id) <= life.started.map(|(id, _)| id);
-        let blame = match (life.doom, life.need) {
-            _ if !is_own => inherited,
-            (Some(doom), _) => doom,
-            (None, Some(need)) => self.of_need(life, need, record.time, 0),
-            (None, None) => self.hang(life, record.time).unwrap_or_else(|| self.release(life, flaw)),
+        let blame = match (life.pending_exit_cause, life.need) {
+            _ if !failed_by_itself => inherited,
+            (Some(exit_cause), _) => exit_cause,
+            (None, Some(need)) => self.blame_for_need(life, need, record.time, 0),
+            (None, None) => {
+                self.blame_for_hang(life, record.time).unwrap_or_else(|| self.blame_for_flaw(life, flaw))
+            }
         };
         if life.retired.is_some_and(|(since, _)| since < record.time) && !life.is_signalled {
-            self.lives.entry(task).and_modify(|life| life.late_end = Some(blame));
+            self.lives.entry(task).and_modify(|life| life.late_exit_cause = Some(blame));
         }
-        self.retire(task, record.time, blame, is_own);
+        self.retire(task, record.time, blame, failed_by_itself);
         blame
     }
 
-    /// A task has reached a final state.
-    fn end(&mut self, record: &'a FactRecord, task: TaskId, state: TaskState, inherited: Blame) -> Blame {
+    /// Retires a task that has reached a final state, and returns the blame for that state.
+    fn apply_final_state(
+        &mut self,
+        record: &'a FactRecord,
+        task: TaskId,
+        state: TaskState,
+        inherited: Blame,
+    ) -> Blame {
         let Some(life) = self.lives.get(&task) else { return inherited };
         let is_evicted = life.started.is_some() && state == TaskState::Rejected;
         let inherited = self.relabels.get(&inherited).filter(|_| is_evicted).copied().unwrap_or(inherited);
         let is_rejected = life.started.is_none() && matches!(state, TaskState::Rejected | TaskState::Failed);
         let of_image = || match life.profile(self.setup).missing {
-            true => Some(self.release(life, Flaw::MissingImage(life.service))),
+            true => Some(self.blame_for_flaw(life, Flaw::MissingImage(life.service))),
             false => self.registry_fault(life, record.id).map(Blame::on),
         };
-        let own = match life.doom {
+        let rejection_blame = match life.pending_exit_cause {
             _ if !is_rejected => None,
-            Some(doom) => Some(doom),
+            Some(exit_cause) => Some(exit_cause),
             None => of_image().inspect(|blame| self.failed_pulls.push((record, *blame))),
         };
         // What replaces a task that would be rejected anyway is not to blame for the next rejection.
-        let repeated =
-            if let (None, Fact::TaskState { to: TaskState::Rejected, err, .. }) = (own, &record.fact) {
-                life.rejections.filter(|(known, _)| *known == &**err).or(Some((&**err, inherited)))
-            } else {
-                None
-            };
+        let repeated = if let (None, Fact::TaskState { to: TaskState::Rejected, err, .. }) =
+            (rejection_blame, &record.fact)
+        {
+            life.rejections.filter(|(known, _)| *known == &**err).or(Some((&**err, inherited)))
+        } else {
+            None
+        };
         self.lives.entry(task).and_modify(|life| life.rejections = repeated.or(life.rejections));
-        let own = own.or(repeated.map(|(_, blame)| blame));
-        let blame = own.unwrap_or(inherited);
-        self.retire(task, record.time, blame, own.is_some());
+        let rejection_blame = rejection_blame.or(repeated.map(|(_, blame)| blame));
+        let blame = rejection_blame.unwrap_or(inherited);
+        self.retire(task, record.time, blame, rejection_blame.is_some());
         blame
     }
 
+    /// Notes that a task has ended or was given up. Only the first call for a task counts.
     fn retire(&mut self, task: TaskId, time: SimTime, blame: Blame, is_conclusive: bool) {
         if let Some(life) = self.lives.get_mut(&task).filter(|life| life.retired.is_none()) {
             (life.retired, life.is_conclusive) = (Some((time, blame)), is_conclusive);
         }
     }
 
-    /// The fault of the registry from which a task pulls its image at an event.
-    fn registry_fault(&self, life: &Life<'_>, event: FactId) -> Option<FactId> {
+    /// The fault of the registry that makes the pull of a task fail at `event`. None if its host has the image.
+    fn registry_fault(&self, life: &TaskLife<'_>, event: FactId) -> Option<FactId> {
         let has_image = life.profile(self.setup).cached
             || self.images.contains(&(life.host?, &*life.spec.container.image));
         let registry = ImageReference::parse(&life.spec.container.image)?.registry();
@@ -392,136 +401,57 @@ impl<'a> Tasks<'a> {
     }
 
     /// The blame for the hang of a task's program, if it hangs at a time, or did when it ended.
-    pub(super) fn hang(&self, life: &Life<'_>, time: SimTime) -> Option<Blame> {
+    pub(super) fn blame_for_hang(&self, life: &TaskLife<'_>, time: SimTime) -> Option<Blame> {
         let since = life.started?.1 + life.profile(self.setup).server.hangs_after?;
         let hangs = since <= time && life.ended.is_none_or(|ended| since < ended);
-        hangs.then(|| self.release(life, Flaw::Hang(life.service)))
+        hangs.then(|| self.blame_for_flaw(life, Flaw::Hang(life.service)))
     }
 
     /// Why a task misses another service: whatever keeps that from serving, or else the way in which both were set up.
-    pub(super) fn of_need(&self, life: &Life<'_>, need: &MissingNeed, time: SimTime, depth: usize) -> Blame {
+    pub(super) fn blame_for_need(
+        &self,
+        life: &TaskLife<'_>,
+        need: &MissingNeed,
+        time: SimTime,
+        depth: usize,
+    ) -> Blame {
         let is_setting = matches!(need.reason, Absence::NoSharedNetwork | Absence::WrongPort);
-        let outage = need.provider.and_then(|provider| self.outage(provider, life.host, time, depth + 1));
-        let is_news = |outage: &Blame| {
+        let outage =
+            need.provider.and_then(|provider| self.blame_for_outage(provider, life.host, time, depth + 1));
+        let is_later_outage = |outage: &Blame| {
             let creation = need.provider.and_then(|provider| self.versions.get(&provider)?.first());
             !is_setting && creation.is_some_and(|(_, creation)| creation != outage)
         };
-        let own = || self.release(life, Flaw::Need(life.service));
+        let blame_for_spec = || self.blame_for_flaw(life, Flaw::Need(life.service));
         outage
-            .filter(|outage| is_news(outage) && !matches!(outage.flaw, Some(Flaw::Need(_))))
-            .unwrap_or_else(own)
+            .filter(|outage| is_later_outage(outage) && !matches!(outage.flaw, Some(Flaw::Need(_))))
+            .unwrap_or_else(blame_for_spec)
     }
 
     /// The update that a task completes, however late, if it has started beside a working task of another spec.
     pub(super) fn update_behind(&self, task: TaskId) -> Option<Blame> {
-        let (life, all) =
-            (self.lives.get(&task)?, self.replicas.get(&replica(task, &self.recording.census)?)?);
-        let start = life.started?.1;
-        let earlier =
-            all[..all.partition_point(|other| *other < task)].iter().map(|other| &self.lives[other]);
-        earlier.rev().find(|other| other.started.is_some()).filter(|other| {
-            other.spec != life.spec && other.runs(start) && self.hang(other, start).is_none()
-        })?;
+        let life = self.lives.get(&task)?;
+        let history = self.replicas.get(&replica(task, &self.recording.census)?)?;
+        let (_, start) = life.started?;
+        let earlier = &history[..history.partition_point(|other| *other < task)];
+        let predecessor =
+            earlier.iter().map(|other| &self.lives[other]).rfind(|other| other.started.is_some())?;
+        if predecessor.spec == life.spec
+            || !predecessor.runs(start)
+            || self.blame_for_hang(predecessor, start).is_some()
+        {
+            return None;
+        }
         let versions = &self.versions[&life.service][..=life.version];
         let (older, same) = versions.split_at(versions.iter().rposition(|(spec, _)| *spec != life.spec)? + 1);
         // A rollback that a flaw has set off has the blame of the spec that it brings back.
         Some(same[0].1).filter(|blame| older.iter().all(|(_, other)| other != blame))
     }
 
-    /// The command since which the service of a task has had the part of its spec that has a flaw.
-    fn release(&self, life: &Life<'_>, flaw: Flaw) -> Blame {
-        let has_flaw = |(other, _): &&Version<'_>| {
-            let (own, container) = (&life.spec.container, &other.container);
-            let limits = |spec: &TaskSpec| spec.resources.as_ref().and_then(|resources| resources.limits);
-            let [now, then] = [own, container]
-                .map(|of| self.setup.images.profile(&of.image, life.host.unwrap_or(HostId(0))));
-            let memory = |image| self.setup.extensions().memory_of(image);
-            // Another image can have the same flaw.
-            let is_alike = own.image == container.image
-                || matches!(flaw, Flaw::MemoryLimit(..)) && memory(&own.image) == memory(&container.image)
-                || matches!(flaw, Flaw::Exit(_)) && now.exit.is_some() && now.exit == then.exit
-                || matches!(flaw, Flaw::Hang(_)) && now.server.hangs_after == then.server.hangs_after
-                || matches!(flaw, Flaw::Unhealthy(_))
-                    && now.health.unhealthy_after.is_some()
-                    && now.health == then.health;
-            is_alike
-                && (&own.command, &own.args) == (&container.command, &container.args)
-                && match flaw {
-                    Flaw::Unhealthy(_) => own.health == container.health,
-                    Flaw::MemoryLimit(..) => limits(life.spec) == limits(other),
-                    Flaw::Need(_) => life.spec.networks == other.networks,
-                    Flaw::Exit(_)
-                    | Flaw::Hang(_)
-                    | Flaw::MissingImage(_)
-                    | Flaw::HostMemory(_)
-                    | Flaw::Access
-                    | Flaw::Setup
-                    | Flaw::Unproven => true,
-                }
-        };
+    /// Blames a flaw of a task on the command since which all specs of its service have had that flaw.
+    fn blame_for_flaw(&self, life: &TaskLife<'_>, flaw: Flaw) -> Blame {
+        let has_flaw = |(spec, _): &&Version<'_>| life.shares_flaw(flaw, spec, self.setup);
         let first = self.versions[&life.service][..=life.version].iter().rev().take_while(has_flaw).last();
         Blame { entry: first.and_then(|(_, blame)| blame.entry), flaw: Some(flaw) }
     }
-}
-
-impl Life<'_> {
-    fn profile<'s>(&self, setup: &'s Setup) -> &'s ImageProfile {
-        setup.images.profile(&self.spec.container.image, self.host.unwrap_or(HostId(0)))
-    }
-
-    /// When its program will listen, if that is all that it waits for.
-    pub(super) fn listens_at(&self, time: SimTime) -> Option<SimTime> {
-        self.serves_from.filter(|start| time < *start && self.runs(time))
-    }
-
-    /// From when its health checks fail, if its image says so.
-    pub(super) fn sickens_at(&self, setup: &Setup) -> Option<SimTime> {
-        Some(
-            self.started?.1
-                + self.profile(setup).health.unhealthy_after.filter(|_| has_check(self.spec, setup))?,
-        )
-    }
-
-    /// When its predecessor ended by a flaw of their program that it has too, and the blame for that.
-    pub(super) fn repeats(&self, before: &Life<'_>, setup: &Setup) -> Option<(SimTime, Blame)> {
-        let [now, then] = [self.spec, before.spec].map(|TaskSpec { container: own, resources, .. }| {
-            (&own.image, &own.command, &own.args, &own.health, resources)
-        });
-        before.retired.filter(|(_, blame)| {
-            now == then
-                && match blame.flaw {
-                    Some(Flaw::MemoryLimit(service, _)) => service == self.service,
-                    Some(Flaw::Exit(service)) => {
-                        service == self.service && self.profile(setup).exit.is_some()
-                    }
-                    Some(Flaw::Unhealthy(service)) => {
-                        service == self.service && self.sickens_at(setup).is_some()
-                    }
-                    _ => false,
-                }
-        })
-    }
-
-    pub(super) fn is_start(&self, fact: FactId) -> bool {
-        self.started.is_some_and(|(start, _)| start == fact)
-    }
-
-    /// True if its program listens at the end of the run, which is at this time, and nothing has begun to end it.
-    pub(super) fn works(&self, end: SimTime) -> bool {
-        self.serves_from.is_some_and(|start| start <= end) && self.ended.is_none() && !self.is_signalled
-    }
-
-    /// True if its container runs at a time, and is still wanted.
-    pub(super) fn runs(&self, time: SimTime) -> bool {
-        self.started.is_some_and(|(_, start)| start <= time) && self.retired.is_none_or(|(end, _)| time < end)
-    }
-}
-
-/// True if a task has a health check, from its service or from its image.
-pub(crate) fn has_check(spec: &TaskSpec, setup: &Setup) -> bool {
-    let host = setup.hosts.ids().next().unwrap_or(HostId(0));
-    let image = setup.images.profile(&spec.container.image, host).health.check.as_ref();
-    let test = spec.container.health.as_ref().map(|health| &health.test).filter(|test| !test.is_empty());
-    let test = test.or(image.map(|health| &health.test));
-    test.and_then(|test| test.first()).is_some_and(|kind| kind != "NONE")
 }

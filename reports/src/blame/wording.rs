@@ -18,7 +18,7 @@ pub(crate) enum Unit {
     MillisecondsDown,
     /// 1 if data is missing or damaged, else 0. For data that cannot be recovered, only such data counts.
     DataLost {
-        is_for_good: bool,
+        is_permanent: bool,
     },
     /// 1 if data is left behind at a certain time, else 0.
     DataLeft,
@@ -78,7 +78,7 @@ impl Cause<'_> {
         })
     }
 
-    /// `without this fault: 615 instead of 672 failed`
+    /// What the experiments show, in words: `without this fault: 615 instead of 672 failed`.
     pub(crate) fn evidence_line(&self) -> Option<String> {
         let (locale, (with, evidence)) = (self.locale, self.checked?);
         let is_fault =
@@ -117,7 +117,8 @@ impl Cause<'_> {
         })
     }
 
-    /// The same below an effect of this size. It says so if its figures are clearly larger.
+    /// The line of evidence to print below an effect of this `size`. If its figures are over a tenth larger, it adds
+    /// that they include other incidents.
     pub(crate) fn evidence_below(&self, size: u64) -> Option<String> {
         let (line, (with, evidence)) = (self.evidence_line()?, self.checked?);
         let has_others =
@@ -125,7 +126,7 @@ impl Cause<'_> {
         Some(if has_others { say!(self.locale, "loss-with-others", line) } else { line })
     }
 
-    /// `615 instead of 672 failed`
+    /// Compares the amounts without and with the blamed entry: `615 instead of 672 failed`.
     fn result(&self, without: u64, with: u64) -> String {
         let (locale, is_same, without, with) =
             (self.locale, without == with, self.amount(without), self.amount(with));
@@ -141,8 +142,8 @@ impl Cause<'_> {
             Unit::FailedRequests => say!(self.locale, "loss-amount-requests", amount),
             Unit::MillisecondsDown => self.locale.time(SimTime::from_millis(amount)),
             Unit::DataLeft => say!(self.locale, "loss-amount-moves", amount),
-            Unit::DataLost { is_for_good: false } => say!(self.locale, "loss-amount-data", amount),
-            Unit::DataLost { is_for_good: true } => say!(self.locale, "loss-amount-destroyed", amount),
+            Unit::DataLost { is_permanent: false } => say!(self.locale, "loss-amount-data", amount),
+            Unit::DataLost { is_permanent: true } => say!(self.locale, "loss-amount-destroyed", amount),
         }
     }
 

@@ -12,7 +12,7 @@ use sim_core::model::{
 
 use super::{Key, Losses, Reason, WritableMount, is_call};
 use crate::Run;
-use crate::blame::{Blames, SentIn};
+use crate::blame::{Blames, FailedRequests};
 use crate::causes::ends_container;
 use crate::impact::Impact;
 use crate::locale::Locale;
@@ -176,7 +176,7 @@ impl LossCounts {
 
     /// These losses, except that incidents which lie outside some seconds in another run are as they are there. A poll at another
     /// time can move them into those seconds, with or without the change.
-    fn with_neighbours_of(&self, usual: &LossCounts, sent: &SentIn) -> LossCounts {
+    fn with_neighbours_of(&self, usual: &LossCounts, sent: &FailedRequests) -> LossCounts {
         let mut counts = self.counts.clone();
         let neighbours = usual.blamed.iter().filter(|(_, lost)| !lost.keys().any(|second| sent.has(second)));
         for second in neighbours.filter_map(|(entry, _)| self.blamed.get(entry)).flat_map(BTreeMap::keys) {
@@ -213,7 +213,7 @@ impl LossCounts {
         &self,
         changed: &LossCounts,
         entry: Option<SimTime>,
-        sent: &SentIn,
+        sent: &FailedRequests,
         of: Option<TrafficId>,
     ) -> Saving {
         let count = |losses: &LossCounts, is_then: bool| -> u64 {

@@ -5,7 +5,7 @@ use sim_core::record::Existence;
 
 use super::{Key, LostRequests};
 use crate::Run;
-use crate::blame::{NewIngress, has_check};
+use crate::blame::{NewIngress, has_health_check};
 use crate::locale::Locale;
 use crate::say;
 
@@ -81,7 +81,7 @@ impl<'a> LossContext<'a> {
                 matches!(record.fact, Fact::Container { task, event, .. } if event == wanted && is_own(task))
             })
         };
-        has_check(&spec.task, self.run.view.setup())
+        has_health_check(&spec.task, self.run.view.setup())
             && happened(ContainerEvent::Started)
             && !happened(ContainerEvent::Healthy)
     }

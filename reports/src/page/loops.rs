@@ -142,8 +142,9 @@ impl<'a> Objects<'a> {
                 self.tasks.insert(*task, TaskTrack { version, iteration, ..TaskTrack::default() });
             }
             Fact::Container { task, host, event } => {
-                let has_check = *event == ContainerEvent::Started && self.has_check(*task, *host);
-                let condition = self.conditions.index(condition(*event, has_check));
+                let has_health_check =
+                    *event == ContainerEvent::Started && self.has_health_check(*task, *host);
+                let condition = self.conditions.index(condition(*event, has_health_check));
                 self.containers.push((record.time, *task, condition));
             }
             _ => {}
@@ -160,7 +161,7 @@ impl<'a> Objects<'a> {
         track.specs.set(now, Some((spec, track.version, track.iteration)));
     }
 
-    fn has_check(&self, task: TaskId, host: HostId) -> bool {
+    fn has_health_check(&self, task: TaskId, host: HostId) -> bool {
         let service = self.run.recording.census.task(task).and_then(|task| self.services.get(&task.service?));
         let spec =
             service.zip(self.tasks.get(&task)).and_then(|(service, task)| service.versions.get(task.version));
@@ -207,12 +208,12 @@ enum Condition {
 }
 
 /// What a container is after an event.
-fn condition(event: ContainerEvent, has_check: bool) -> Condition {
+fn condition(event: ContainerEvent, has_health_check: bool) -> Condition {
     let word = match event {
         ContainerEvent::Pulling => "pulling",
         ContainerEvent::Pulled => "pulled",
         ContainerEvent::Created => "created",
-        ContainerEvent::Started if has_check => "checking",
+        ContainerEvent::Started if has_health_check => "checking",
         ContainerEvent::Started | ContainerEvent::Healthy | ContainerEvent::Unmanaged => "running",
         ContainerEvent::Unhealthy => "unhealthy",
         ContainerEvent::StopSignal | ContainerEvent::Killed => "stopping",

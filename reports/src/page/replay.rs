@@ -218,12 +218,12 @@ impl<'a> Replay<'a> {
             }
             fact => {
                 let Some(task) = task_of(fact) else { return };
-                let has_check = self.checked.contains(&task);
+                let has_health_check = self.checked.contains(&task);
                 let Some(shown) = self.tasks.get_mut(&task) else { return };
                 if let Fact::TaskAssigned { node, .. } = fact {
                     shown.track.host = self.run.recording.census.node(*node).map(|node| node.host);
                 }
-                shown.track.learn(fact, has_check);
+                shown.track.learn(fact, has_health_check);
                 if let Fact::TaskState { to: TaskState::Complete, .. } = fact
                     && let Some(service) = shown.service.and_then(|service| self.services.get_mut(&service))
                     && let Some(job) = &mut service.job

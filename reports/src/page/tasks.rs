@@ -88,13 +88,13 @@ impl TaskTrack {
 
     /// Learns what a fact says about the task. `has_check` says whether its health is ever reported.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts are not about tasks")]
-    pub(super) fn learn(&mut self, fact: &Fact, has_check: bool) {
+    pub(super) fn learn(&mut self, fact: &Fact, has_health_check: bool) {
         match fact {
             Fact::TaskState { to, .. } => self.state = *to,
             Fact::TaskDesired { to, .. } => self.desired = *to,
             Fact::TaskRemoved { .. } => self.is_removed = true,
             Fact::Container { event, .. } => match event {
-                ContainerEvent::Started if has_check => self.container = Container::Unchecked,
+                ContainerEvent::Started if has_health_check => self.container = Container::Unchecked,
                 ContainerEvent::Started | ContainerEvent::Healthy | ContainerEvent::Unmanaged => {
                     self.container = Container::Up;
                 }

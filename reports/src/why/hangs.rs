@@ -5,7 +5,7 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{TaskId, TaskSpec, TaskState};
 
 use super::history::{Lifetime, lifetimes};
-use crate::blame::has_check;
+use crate::blame::has_health_check;
 
 use crate::story::Narrator;
 use crate::{Run, say};
@@ -17,7 +17,7 @@ struct Kind {
     is_over: bool,
     image: String,
     hangs_after: SimDuration,
-    has_check: bool,
+    has_health_check: bool,
 }
 
 /// Which of these tasks hang at the end of the run, and which hung before their containers ended.
@@ -38,8 +38,8 @@ pub(super) fn hangs(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) ->
         let hangs_after = setup.images.profile(image, host).server.hangs_after?;
         let since = start + hangs_after;
         end.map_or(since <= run.recording.ended, |end| since < end).then(|| {
-            let has_check = has_check(spec, setup);
-            (Kind { is_over: end.is_some(), image: image.clone(), hangs_after, has_check }, since)
+            let has_health_check = has_health_check(spec, setup);
+            (Kind { is_over: end.is_some(), image: image.clone(), hangs_after, has_health_check }, since)
         })
     };
     let mut kinds = BTreeMap::<Kind, (SimTime, Vec<TaskId>)>::new();
@@ -55,10 +55,10 @@ pub(super) fn hangs(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) ->
 /// `first` is when the first of the tasks began to hang.
 fn sentence(kind: &Kind, first: SimTime, tasks: Vec<TaskId>, narrator: &Narrator<'_>) -> String {
     let locale = narrator.locale;
-    let Kind { is_over, image, hangs_after, has_check } = kind;
+    let Kind { is_over, image, hangs_after, has_health_check } = kind;
     let (count, first) = (tasks.len() as u64, locale.time(first));
     let names = narrator.tasks.list(tasks, locale).text;
     let state = say!(locale, "why-hanging", names, count, first, over = is_over);
     let sentence = say!(locale, "why-hangs", state, after = hangs_after.to_string(), image);
-    if *is_over || *has_check { sentence } else { say!(locale, "why-hang-unnoticed", sentence, count) }
+    if *is_over || *has_health_check { sentence } else { say!(locale, "why-hang-unnoticed", sentence, count) }
 }

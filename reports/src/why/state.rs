@@ -182,8 +182,8 @@ fn coming_end(
     serving: &Serving<'_>,
     narrator: &Narrator<'_>,
 ) -> Option<String> {
-    let Some((task, at)) = serving.sickening(service, task) else {
-        let (task, (at, blame)) = serving.doomed(service, task)?;
+    let Some((task, at)) = serving.failing_health_checks(service, task) else {
+        let (task, (at, blame)) = serving.bound_to_fail(service, task)?;
         let (name, at) = (narrator.tasks.name(task), narrator.locale.time(at));
         return Some(say!(
             narrator.locale,

@@ -16,7 +16,7 @@ use super::restart_loops::restart_loops;
 use super::slots::SlotReason;
 use super::{traffic, updates};
 use crate::Run;
-use crate::blame::has_check;
+use crate::blame::has_health_check;
 use crate::causes::ends_container;
 use crate::locale::Locale;
 use crate::say;
@@ -331,7 +331,9 @@ impl<'a> FinalState<'a> {
             (TaskState::Preparing, ContainerEvent::Pulling) => {
                 Some(say!(self.locale, "why-pulling", name, on, at))
             }
-            (TaskState::Starting, ContainerEvent::Started) if has_check(&task.spec, self.view.setup()) => {
+            (TaskState::Starting, ContainerEvent::Started)
+                if has_health_check(&task.spec, self.view.setup()) =>
+            {
                 Some(say!(self.locale, "why-awaits-health", name, on, at))
             }
             _ => None,
