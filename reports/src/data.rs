@@ -23,7 +23,7 @@ pub(crate) struct DataTrouble<'a> {
     /// The worst state among its replicas.
     pub(crate) state: DataState,
     replicas: Vec<ReplicaData<'a>>,
-    /// How copies were damaged that they have left since.
+    /// The notes about damage to copies that the replicas have left since.
     damages: Vec<&'a DataNote>,
 }
 
@@ -36,7 +36,7 @@ pub(crate) fn troubles(recording: &Recording) -> Vec<DataTrouble<'_>> {
     troubles
 }
 
-/// The same with removed services.
+/// The services that lack data at the end of a run, including removed ones, by name.
 fn all_troubles(recording: &Recording) -> Vec<DataTrouble<'_>> {
     let objects = &recording.census;
     let wanted = objects.tasks().filter(|(_, task)| task.ended.is_none() && !task.removed);
@@ -96,7 +96,7 @@ impl DataTrouble<'_> {
         self.beginning(recording).map_or(recording.ended, |note| note.time)
     }
 
-    /// What has happened to the data at that time.
+    /// The note with which the trouble began: the first damage, destruction, or start without the earlier data.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
     pub(crate) fn beginning<'r>(&self, recording: &'r Recording) -> Option<&'r DataNote> {
         let objects = &recording.census;
@@ -132,7 +132,8 @@ impl DataTrouble<'_> {
         self.state >= DataState::Destroyed || self.beginning(recording).is_some_and(is_destruction)
     }
 
-    /// Its state, unless the data that a task has first had to do without no longer exists.
+    /// The final state of the data: `state`, but at least `Destroyed` if the data that was first missed no longer
+    /// exists.
     fn fate(&self, recording: &Recording) -> DataState {
         let exists = |copy: &DataCopy| {
             self.replicas.iter().any(|replica| replica.copy == copy || replica.left.contains(&copy))
@@ -179,19 +180,19 @@ pub fn fates_of_data(recording: &Recording) -> BTreeMap<String, DataState> {
         .collect()
 }
 
-/// Says so if replicas of a service keep their declared data under one name on different hosts.
+/// A sentence that replicas of a service keep their declared data under one name on different hosts, if they do.
 pub(crate) fn separate_copies(service: &str, recording: &Recording, locale: Locale) -> Option<String> {
     let objects = &recording.census;
-    let own = || {
+    let declared_copies = || {
         recording
             .volumes()
             .replicas_of(service)
             .filter(|data| data.certainty == DataCertainty::Declared && data.state != DataState::Destroyed)
     };
     let runs = |data: &ReplicaData<'_>| objects.host_of_container(data.task).is_some();
-    let first = own().find(runs)?;
-    let others =
-        own().filter(|other| other.copy.source == first.copy.source && other.copy.host != first.copy.host);
+    let first = declared_copies().find(runs)?;
+    let others = declared_copies()
+        .filter(|other| other.copy.source == first.copy.source && other.copy.host != first.copy.host);
     let other = others.min_by_key(|other| !runs(other))?;
     let (key, task) =
         (if runs(&other) { "data-separate" } else { "data-unused" }, objects.task_name(other.task));
@@ -232,6 +233,7 @@ pub(crate) fn verdicts(troubles: &[DataTrouble<'_>], locale: Locale) -> Option<S
     }
 }
 
+/// A sentence that says which copy a replica uses, and which copies it has left behind.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
 fn whereabouts(data: &ReplicaData<'_>, objects: &ObjectIndex, locale: Locale) -> String {
     let (task, copy) = (objects.task_name(data.task), located(data.copy, objects, locale));

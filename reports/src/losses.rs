@@ -39,7 +39,7 @@ const PROXY_LAG: SimDuration = SimDuration::from_secs(60);
 
 /// The properties that lost requests of one entry share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Key {
+struct LossKey {
     reason: Reason,
     traffic: TrafficId,
     failure: Failure,
@@ -48,9 +48,9 @@ struct Key {
     at_proxy: Option<ProxyPart>,
 }
 
-impl Key {
+impl LossKey {
     fn of(record: &FactRecord, failed: &RequestsFailed, reason: Reason, run: &Run<'_>) -> Self {
-        Key {
+        LossKey {
             reason,
             traffic: failed.traffic,
             failure: failed.failure,
@@ -61,7 +61,7 @@ impl Key {
     }
 
     /// The source whose request failed. It can be a call made to answer the lost requests.
-    fn culprit<'a>(&self, run: &Run<'a>) -> &'a Traffic {
+    fn failing_source<'a>(&self, run: &Run<'a>) -> &'a Traffic {
         &run.view.setup().traffic[self.via.unwrap_or(self.traffic).index()]
     }
 }
@@ -98,36 +98,35 @@ struct Losses<'a> {
     stale: StaleBackends,
     faults: FaultIndex,
     experiments: Option<Experiments<'a>>,
-    by_key: Vec<(Key, LostRequests)>,
+    by_key: Vec<(LossKey, LostRequests)>,
 }
 
-/// Text: for each reason a table of the losses of all sources or of one, followed by what prevents them. None if nothing
-/// was lost.
+/// For each reason, a table of the lost requests followed by what prevents them. `only_source` selects one source.
+/// None if nothing was lost.
 pub(crate) fn losses_text(
     run: &Run<'_>,
-    of: Option<TrafficId>,
+    only_source: Option<TrafficId>,
     remedies: &[Remedy],
     locale: Locale,
 ) -> Option<Text> {
     let mut losses = Losses::collect(run, locale);
-    losses.by_key.retain(|(key, _)| of.is_none_or(|traffic| key.traffic == traffic));
+    losses.by_key.retain(|(key, _)| only_source.is_none_or(|traffic| key.traffic == traffic));
     let mut text = Text::new();
     for reason in losses.reasons() {
         let words = losses.heading(reason).unwrap_or_else(|| say!(locale, "loss-no-origin"));
         text.line(Tone::Faint, format!("  {words}"));
-        let lost: Vec<&(Key, LostRequests)> =
+        let lost: Vec<&(LossKey, LostRequests)> =
             losses.by_key.iter().filter(|(key, _)| key.reason == reason).collect();
         text.append(losses.table(&lost).to_text());
-        losses
-            .cause(reason)
-            .evidence_below(losses.sent_in(reason, of).count)
-            .into_iter()
-            .for_each(|line| text.line(Tone::Faint, format!("    {line}")));
-        losses.advice_lines(reason, of, remedies, &mut text);
+        let count = losses.failed_requests(reason, only_source).count;
+        if let Some(line) = losses.cause(reason).evidence_below(count) {
+            text.line(Tone::Faint, format!("    {line}"));
+        }
+        losses.advice_lines(reason, only_source, remedies, &mut text);
     }
     // Failures become facts at the end of their second.
     let tallies = run.recording.tallies.iter().enumerate();
-    let tallies = tallies.filter(|(index, _)| of.is_none_or(|traffic| traffic.0 as usize == *index));
+    let tallies = tallies.filter(|(index, _)| only_source.is_none_or(|traffic| traffic.0 as usize == *index));
     let failed: u64 = tallies.map(|(_, tally)| tally.total().failed()).sum();
     let unlisted = failed.saturating_sub(losses.by_key.iter().map(|(_, lost)| lost.sent.count).sum());
     if unlisted > 0 {
@@ -136,11 +135,11 @@ pub(crate) fn losses_text(
     (!losses.by_key.is_empty()).then_some(text)
 }
 
-/// JSON: one object per entry.
+/// One JSON object for each group of requests that were lost in the same way.
 pub(crate) fn losses_json(run: &Run<'_>, remedies: &[Remedy], locale: Locale) -> Vec<Value> {
     let losses = Losses::collect(run, locale);
     let objects = &run.recording.census;
-    let object = |(key, loss): &(Key, LostRequests)| {
+    let object = |(key, loss): &(LossKey, LostRequests)| {
         let is_its_update = |update: &&ServiceUpdate| {
             update.command == key.reason.blame.entry && update.ended.is_none_or(|end| loss.first_sent <= end)
         };
@@ -185,22 +184,22 @@ pub(crate) struct Incident {
 }
 
 /// All incidents that cost requests of a source, in order.
-pub(crate) fn incidents(run: &Run<'_>, of: TrafficId, locale: Locale) -> Vec<Incident> {
+pub(crate) fn incidents(run: &Run<'_>, traffic: TrafficId, locale: Locale) -> Vec<Incident> {
     let losses = Losses::collect(run, locale);
-    let source = run.recording.census.names().traffic(of);
-    let incident = |(key, loss): &(Key, LostRequests)| {
+    let source = run.recording.census.names().traffic(traffic);
+    let incident = |(key, loss): &(LossKey, LostRequests)| {
         let cause = cause_name(key.failure.cause(), locale);
         let why = format!("{cause}, {}", losses.description(key, loss));
         let sentence =
             say!(locale, "loss-incident", count = loss.sent.count, source, when = loss.span(locale), why);
         Incident { last: loss.last, sentence }
     };
-    losses.by_key.iter().filter(|(key, _)| key.traffic == of).map(incident).collect()
+    losses.by_key.iter().filter(|(key, _)| key.traffic == traffic).map(incident).collect()
 }
 
 /// The reason that cost a source the most requests.
 pub(crate) struct MainLoss {
-    /// Their number, unless no other reason is known.
+    /// The number of requests lost for this reason. None if no other reason is known.
     pub(crate) share: Option<u64>,
     /// The end of a sentence: `because of the crash of w1 at 30 s`.
     pub(crate) because: Option<String>,
@@ -211,10 +210,10 @@ pub(crate) struct MainLoss {
     pub(crate) evidence: Option<String>,
 }
 
-/// None if the source has lost nothing.
-pub(crate) fn main_loss(run: &Run<'_>, of: TrafficId, locale: Locale) -> Option<MainLoss> {
+/// The reason that cost a source the most requests. None if the source has lost nothing.
+pub(crate) fn main_loss(run: &Run<'_>, traffic: TrafficId, locale: Locale) -> Option<MainLoss> {
     let mut losses = Losses::collect(run, locale);
-    losses.by_key.retain(|(key, _)| key.traffic == of);
+    losses.by_key.retain(|(key, _)| key.traffic == traffic);
     let of_reason = |reason: Reason| losses.by_key.iter().filter(move |(key, _)| key.reason == reason);
     let count = |reason: Reason| of_reason(reason).map(|(_, loss)| loss.sent.count).sum::<u64>();
     let reason = losses.reasons().into_iter().max_by_key(|reason| count(*reason))?;
@@ -230,13 +229,14 @@ pub(crate) fn main_loss(run: &Run<'_>, of: TrafficId, locale: Locale) -> Option<
 }
 
 impl<'a> Losses<'a> {
+    /// Groups the failed requests of a run, and sorts the groups by their first request.
     fn collect(run: &'a Run<'a>, locale: Locale) -> Self {
         if run.recording.tallies.iter().all(|tally| tally.total().failed() == 0) {
             let (updates, stale, faults, experiments, by_key) = Default::default();
             return Losses { run, locale, updates, stale, faults, experiments, by_key };
         }
         let (updates, faults) = (updates(run.recording), FaultIndex::of(run.recording, locale));
-        let (blames, mut by_key) = (Blames::of(run.recording), BTreeMap::<Key, LostRequests>::new());
+        let (blames, mut by_key) = (Blames::of(run.recording), BTreeMap::<LossKey, LostRequests>::new());
         let with_reason = |record: &'a FactRecord| {
             let Fact::RequestsFailed(failed) = &record.fact else { return None };
             let (blame, target) = (blames.of_requests(record.id), target(record, failed, run.recording));
@@ -246,22 +246,22 @@ impl<'a> Losses<'a> {
             };
             Some((record, failed, target, Reason { blame, update: updates.iter().position(is_during) }))
         };
-        let all: Vec<_> = run.recording.facts.iter().filter_map(with_reason).collect();
+        let failures: Vec<_> = run.recording.facts.iter().filter_map(with_reason).collect();
         // A command whose losses outlast its update has one heading for them all.
-        let outlasting: BTreeSet<Blame> = all
+        let outlasting: BTreeSet<Blame> = failures
             .iter()
             .filter(|(.., reason)| reason.update.is_none())
             .map(|(.., reason)| reason.blame)
             .collect();
-        for (record, failed, target, reason) in all {
+        for (record, failed, target, reason) in failures {
             let update = reason.update.filter(|_| !outlasting.contains(&reason.blame));
-            let key = Key::of(record, failed, Reason { update, ..reason }, run);
+            let key = LossKey::of(record, failed, Reason { update, ..reason }, run);
             let new = || LostRequests { target, first_sent: failed.first_sent, ..LostRequests::default() };
             let lost = by_key.entry(key).or_insert_with(new);
             lost.add(record, failed);
             lost.tasks.extend(run.recording.repetitions().merged_into(record.id).into_iter().flatten());
         }
-        let mut by_key: Vec<(Key, LostRequests)> = by_key.into_iter().collect();
+        let mut by_key: Vec<(LossKey, LostRequests)> = by_key.into_iter().collect();
         by_key.sort_by_key(|(key, loss)| (loss.first_sent, *key));
         let (stale, experiments) =
             (StaleBackends::of(run.recording, None), blames.experiments(run.recording));
@@ -274,7 +274,7 @@ impl<'a> Losses<'a> {
         self.by_key.iter().map(|(key, _)| key.reason).filter(|reason| seen.insert(*reason)).collect()
     }
 
-    fn table(&self, lost: &[&(Key, LostRequests)]) -> Table {
+    fn table(&self, lost: &[&(LossKey, LostRequests)]) -> Table {
         let locale = self.locale;
 
         let names = self.run.recording.census.names();
@@ -297,7 +297,7 @@ impl<'a> Losses<'a> {
     }
 
     /// The number of requests that the source sent in the affected seconds.
-    fn sent(&self, key: &Key, loss: &LostRequests) -> u64 {
+    fn sent(&self, key: &LossKey, loss: &LostRequests) -> u64 {
         let second = SimDuration::from_secs(1);
         let begin = SimTime::from_secs(loss.first_sent.as_nanos() / second.as_nanos());
         let tally = &self.run.recording.tallies[key.traffic.index()];
@@ -305,18 +305,18 @@ impl<'a> Losses<'a> {
     }
 
     /// The name of the target service.
-    fn service(&self, key: &Key) -> &str {
+    fn service(&self, key: &LossKey) -> &str {
         let behind_proxy = key.at_proxy.and_then(|part| self.run.recording.census.service(part.service?));
-        behind_proxy.map_or(&key.culprit(self.run).service, |service| &service.name)
+        behind_proxy.map_or(&key.failing_source(self.run).service, |service| &service.name)
     }
 
-    /// The requests of one source that a reason has cost, or those of all. Calls are not added to the requests of users.
-    fn sent_in(&self, reason: Reason, of: Option<TrafficId>) -> FailedRequests {
-        let own = self
-            .by_key
-            .iter()
-            .filter(|(key, _)| key.reason == reason && of.is_none_or(|of| of == key.traffic));
-        let (calls, others): (Vec<_>, Vec<_>) = own.partition(|(key, _)| is_call(key.traffic, self.run));
+    /// The requests that a reason has cost `only_source`, or all sources. Calls only count if no request of a user
+    /// failed.
+    fn failed_requests(&self, reason: Reason, only_source: Option<TrafficId>) -> FailedRequests {
+        let is_selected =
+            |key: &LossKey| key.reason == reason && only_source.is_none_or(|source| source == key.traffic);
+        let losses = self.by_key.iter().filter(|(key, _)| is_selected(key));
+        let (calls, others): (Vec<_>, Vec<_>) = losses.partition(|(key, _)| is_call(key.traffic, self.run));
         let counted = if others.is_empty() { calls } else { others };
         counted.into_iter().fold(FailedRequests::default(), |all, (_, loss)| all.join(&loss.sent))
     }

@@ -12,13 +12,14 @@ use crate::say;
 pub struct WritableMount<'a>(&'a Mount);
 
 impl<'a> WritableMount<'a> {
-    /// The first one of a service. Read-only mounts, `tmpfs`, named pipes, sockets and the time zone do not count.
+    /// The first writable mount of a service. Read-only mounts, `tmpfs`, named pipes, sockets and the time zone do
+    /// not count.
     #[must_use]
     pub fn of(spec: &'a ServiceSpec) -> Option<Self> {
         Self::all(spec).next()
     }
 
-    /// All those of a service.
+    /// All writable mounts of a service that can hold data.
     pub fn all(spec: &'a ServiceSpec) -> impl Iterator<Item = Self> {
         let holds_data = |mount: &&Mount| match mount.kind {
             MountKind::Volume | MountKind::Cluster => !mount.read_only,

@@ -4,7 +4,7 @@ use sim_core::model::Failure;
 use sim_core::model::setup::Origin;
 
 use super::scene::LossContext;
-use super::{Key, Losses, LostRequests};
+use super::{LossKey, Losses, LostRequests};
 use crate::blame::{unpublished, without_common_network};
 use crate::changes::changes_ports_at;
 use crate::failure_details::failure_detail;
@@ -14,7 +14,7 @@ use crate::{proxy_words, say};
 
 impl Losses<'_> {
     /// The failure, and the call in which it happened, if any.
-    pub(super) fn description(&self, key: &Key, loss: &LostRequests) -> String {
+    pub(super) fn description(&self, key: &LossKey, loss: &LostRequests) -> String {
         let locale = self.locale;
 
         let call = key.via.map(|via| self.run.recording.census.names().traffic(via));
@@ -32,7 +32,7 @@ impl Losses<'_> {
             )
     }
 
-    fn failure_text(&self, key: &Key, loss: &LostRequests) -> String {
+    fn failure_text(&self, key: &LossKey, loss: &LostRequests) -> String {
         let locale = self.locale;
 
         let objects = &self.run.recording.census;
@@ -42,7 +42,7 @@ impl Losses<'_> {
         let Enumeration { text: nodes, distinct, .. } =
             locale.enumerate(loss.entries.iter().map(|host| objects.names().host(*host).to_owned()));
         let entries = distinct.max(1);
-        let (source, context) = (key.culprit(self.run), LossContext::new(key, loss, self.run));
+        let (source, context) = (key.failing_source(self.run), LossContext::new(key, loss, self.run));
         // When the last node stopped sending to these backends, if all have.
         let known_until = || self.stale.last_end(&loss.stale).map(|end| locale.exact_time(end));
         if let Some(detail) = key.detail {
@@ -96,16 +96,7 @@ impl Losses<'_> {
             Failure::Expired => say!(locale, "loss-expired", tasks),
             Failure::Idle => say!(locale, "loss-idle", tasks),
             Failure::ClientGone => say!(locale, "loss-client-gone", tasks),
-            Failure::TooSlow
-                if key
-                    .reason
-                    .blame
-                    .entry
-                    .and_then(|entry| self.run.recording.census.faults().get(entry))
-                    .is_some_and(|fault| !fault.kind.links().is_empty()) =>
-            {
-                say!(locale, "loss-too-late", tasks)
-            }
+            Failure::TooSlow if self.blames_link_fault(key) => say!(locale, "loss-too-late", tasks),
             Failure::TooSlow => say!(locale, "loss-too-slow", tasks, count),
             Failure::SlowWay => say!(locale, "loss-slow-way", nodes, tasks),
             Failure::Hangs => say!(locale, "loss-hangs", tasks, count),
@@ -119,8 +110,13 @@ impl Losses<'_> {
         }
     }
 
+    fn blames_link_fault(&self, key: &LossKey) -> bool {
+        let fault = key.reason.blame.entry.and_then(|entry| self.run.recording.census.faults().get(entry));
+        fault.is_some_and(|fault| !fault.kind.links().is_empty())
+    }
+
     /// Why a service with running containers has no backends, if health checks are the reason.
-    fn health_check_note(&self, key: &Key, loss: &LostRequests) -> String {
+    fn health_check_note(&self, key: &LossKey, loss: &LostRequests) -> String {
         match LossContext::new(key, loss, self.run).awaits_health() {
             true => format!(": {}", say!(self.locale, "loss-not-healthy", service = self.service(key))),
             false => String::new(),
@@ -128,10 +124,10 @@ impl Losses<'_> {
     }
 
     /// Why few tasks got all requests, if the update changed the ports: the routing mesh then prefers the new tasks.
-    fn port_change_note(&self, key: &Key) -> String {
+    fn port_change_note(&self, key: &LossKey) -> String {
         let Some(index) = key.reason.update else { return String::new() };
         let ServiceUpdate { service, began, .. } = self.updates[index];
-        let is_outside = matches!(key.culprit(self.run).origin, Origin::Outside { .. });
+        let is_outside = matches!(key.failing_source(self.run).origin, Origin::Outside { .. });
         let changes_ports = is_outside && changes_ports_at(service, began, self.run.recording);
         if changes_ports { format!(": {}", say!(self.locale, "loss-new-ports")) } else { String::new() }
     }

@@ -28,8 +28,9 @@ impl Losses<'_> {
         ))
     }
 
+    /// The blame of a reason, with the evidence of the experiments for all requests that it has cost.
     pub(super) fn cause(&self, reason: Reason) -> Cause<'_> {
-        let check = |runs: &Experiments<'_>| runs.checked(reason.blame, &self.sent_in(reason, None));
+        let check = |runs: &Experiments<'_>| runs.checked(reason.blame, &self.failed_requests(reason, None));
         Cause {
             blame: reason.blame,
             checked: self.experiments.as_ref().map(check),

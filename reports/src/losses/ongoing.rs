@@ -5,11 +5,11 @@ use sim_core::internal::{Event, Events, Faults};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{
     Fact, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyFact, PublishMode, RequestsFailed,
-    ServiceId, Subject, TrafficId,
+    ServiceId, ServiceSpec, Subject, TrafficId,
 };
 use sim_core::traffic::{Counts, Tally};
 
-use super::{Key, Losses, LostRequests, Reason, is_call};
+use super::{LossKey, Losses, LostRequests, Reason, is_call};
 use crate::blame::{Evidence, Flaw, has_route, is_client};
 use crate::locale::Locale;
 use crate::{Run, say};
@@ -19,7 +19,7 @@ const ONGOING: SimDuration = SimDuration::from_secs(2);
 /// A source has recovered if it has been answered for this long, even if older requests are yet to time out.
 const RECOVERY_SECONDS: u64 = 9;
 /// How many seconds ago the latest requests were sent that have had the time to be answered.
-const LATEST: [u64; 2] = [12, 2];
+const ANSWERED_WINDOW_SECONDS_AGO: [u64; 2] = [12, 2];
 
 /// A sentence for each source and reason whose requests still fail at the end of the run, if they concern a subject, or
 /// the host that it is. Calls are only named if no request of a user is. Each comes with the service that fails to answer.
@@ -29,119 +29,158 @@ pub(crate) fn ongoing_losses(
     run: &Run<'_>,
     locale: Locale,
 ) -> Vec<(String, Option<ServiceId>)> {
-    let (losses, objects) = (Losses::collect(run, locale), &run.recording.census);
-    let task = if let Subject::Task(task) = subject { objects.task(task) } else { None };
-    let service = if let Subject::Service(service) = subject {
-        Some(service)
-    } else {
-        task.and_then(|task| task.service.filter(|_| task.ended.is_none()))
-    };
-    let asked: BTreeSet<TrafficId> =
-        service.into_iter().flat_map(|service| sources(service, run)).map(|(id, _)| id).collect();
-    let spec = service.and_then(|service| {
-        run.recording.specs.until(&objects.service(service)?.name, run.recording.ended).next_back()
-    });
-    let is_recent = |time| run.recording.ended.since(time) <= ONGOING;
-    let concerns = |(key, loss): &&(Key, LostRequests)| {
-        let Some(FactRecord { time, fact: Fact::RequestsFailed(last), .. }) = run.recording.fact(loss.last)
-        else {
-            return false;
-        };
-        if !is_recent(*time) && !is_last_word(last, run) || is_overtaken(last, run) {
-            return false;
+    let losses = Losses::collect(run, locale);
+    let scope = Scope::of(subject, host, run);
+    let mut ongoing = Vec::new();
+    for (key, loss) in &losses.by_key {
+        if let Some(FactRecord { time, fact: Fact::RequestsFailed(last), .. }) = run.recording.fact(loss.last)
+            && (is_recent(*time, run) || would_still_fail(last, run))
+            && !has_recovered(last, run)
+            && scope.includes(key, loss, last)
+        {
+            ongoing.push((key, loss));
         }
-        let is_asked = asked.contains(&key.traffic);
-        let is_sender =
-            spec.is_some_and(|spec| is_client(spec, &run.view.setup().traffic[key.traffic.index()]));
-        let hit = latest(loss, run).tasks.into_iter();
-        let parties: Vec<Subject> = hit.map(Subject::Task).chain(loss.target.map(Subject::Service)).collect();
-        // What fails at none of its tasks concerns them all.
-        let is_shared = task.is_none() || last.task.and_then(|task| objects.task(task)?.service) != service;
-        // Except at a port in host mode, which only leads to the task on its node.
-        let source = &run.view.setup().traffic[key.traffic.index()];
-        let mut ports = spec.into_iter().flat_map(|spec| &spec.endpoint).flat_map(|endpoint| &endpoint.ports);
-        let own_host = task.and_then(|task| Some(objects.node(task.node?)?.host));
-        let is_elsewhere = key.via.is_none()
-            && ports.any(|port| port.publish_mode == PublishMode::Host && port.published_port == source.port)
-            && own_host.is_some_and(|host| !latest(loss, run).entries.contains(&host));
-        is_asked && is_shared && !is_elsewhere
-            || is_sender
-            || parties.contains(&subject)
-            || host.is_some() && last.host.or(last.entry) == host
-    };
-    let mut ongoing: Vec<&(Key, LostRequests)> = losses.by_key.iter().filter(concerns).collect();
+    }
+    // The requests of users come first, and among them the latest and largest losses.
     ongoing.sort_by_key(|(key, loss)| {
-        (
-            is_call(key.traffic, run),
-            std::cmp::Reverse((loss.last_sent.since(SimTime::ZERO).as_secs(), loss.sent.count)),
-        )
+        let last_second = loss.last_sent.since(SimTime::ZERO).as_secs();
+        (is_call(key.traffic, run), std::cmp::Reverse((last_second, loss.sent.count)))
     });
     let only_calls = ongoing.first().is_some_and(|(key, _)| is_call(key.traffic, run));
-    let mut told = BTreeSet::new();
-    ongoing
-        .retain(|(key, _)| is_call(key.traffic, run) == only_calls && told.insert((key.traffic, key.reason)));
-    let sentence = |(key, loss): &(Key, LostRequests)| {
-        // What the set-up brings about is one incident, whichever entries alter its symptom.
-        let is_inherent =
-            |reason| matches!(losses.cause(reason).checked, Some((_, Evidence::Inherent { .. })));
-        let is_same = |other: Reason| {
-            other == key.reason
-                || [other, key.reason].iter().any(|one| one.blame.flaw == Some(Flaw::Setup))
-                    && is_inherent(other)
-                    && is_inherent(key.reason)
-        };
-        let own =
-            losses.by_key.iter().filter(|(other, _)| other.traffic == key.traffic && is_same(other.reason));
-        let (count, first_sent) = own.fold((0, loss.first_sent), |(count, first), (_, loss)| {
-            (count + loss.sent.count, first.min(loss.first_sent))
-        });
-        let (source, because) = (objects.names().traffic(key.traffic), losses.heading(key.reason));
-        let (since, failure) = (locale.time(first_sent), losses.description(key, &latest(loss, run)));
-        let is_over = run.recording.fact(loss.last).is_some_and(|last| !is_recent(last.time));
-        let requests = say!(
-            locale,
-            "why-failing",
-            source,
-            count,
-            since,
-            until = is_over.then(|| locale.time(loss.last_sent))
-        );
-        let sentence =
-            say!(locale, "why-requests-fail", requests, because, failure, at = locale.time(loss.last_sent));
-        let cause = losses.cause(key.reason);
-        let has_second = matches!(cause.checked, Some((_, Evidence::Redundant { .. })));
-        cause
-            .evidence_line()
-            .filter(|_| has_second)
-            .into_iter()
-            .fold(sentence, |sentence, line| format!("{sentence}; {line}"))
-    };
-    ongoing.into_iter().map(|row| (sentence(row), row.1.target)).collect()
+    let mut listed = BTreeSet::new();
+    ongoing.retain(|(key, _)| {
+        is_call(key.traffic, run) == only_calls && listed.insert((key.traffic, key.reason))
+    });
+    ongoing.into_iter().map(|(key, loss)| (losses.ongoing_sentence(key, loss), loss.target)).collect()
 }
 
-/// Such requests, with only the tasks and nodes at which they have last failed. Those take turns, so the last fact alone does not show them.
-fn latest(loss: &LostRequests, run: &Run<'_>) -> LostRequests {
-    let facts = run.recording.place(loss.last).map_or(&[][..], |place| &run.recording.facts[..=place]);
-    let latest = facts.iter().rev().take_while(|record| facts[facts.len() - 1].time <= record.time + ONGOING);
-    let failures =
-        latest.filter_map(
-            |record| if let Fact::RequestsFailed(failed) = &record.fact { Some(failed) } else { None },
-        );
-    let last = failures.clone().next();
-    let failures = failures.filter(|failed| {
-        last.is_some_and(|last| {
-            (last.traffic, last.via, last.failure) == (failed.traffic, failed.via, failed.failure)
-        })
-    });
-    LostRequests {
-        tasks: &failures.clone().filter_map(|failed| failed.task).collect::<BTreeSet<_>>() & &loss.tasks,
-        entries: &failures.filter_map(|failed| failed.entry).collect::<BTreeSet<_>>() & &loss.entries,
-        ..loss.clone()
+/// Decides which losses concern a subject.
+struct Scope<'a> {
+    run: &'a Run<'a>,
+    subject: Subject,
+    /// The host that the subject is, if any.
+    host: Option<HostId>,
+    /// The service that the subject is, or of which it is a task that has not ended.
+    service: Option<ServiceId>,
+    /// The last spec of `service`.
+    spec: Option<&'a ServiceSpec>,
+    /// The sources whose requests are meant for `service`.
+    sources: BTreeSet<TrafficId>,
+}
+
+impl<'a> Scope<'a> {
+    fn of(subject: Subject, host: Option<HostId>, run: &'a Run<'a>) -> Self {
+        let objects = &run.recording.census;
+        let service = if let Subject::Service(service) = subject {
+            Some(service)
+        } else if let Subject::Task(task) = subject {
+            objects.task(task).filter(|task| task.ended.is_none()).and_then(|task| task.service)
+        } else {
+            None
+        };
+        let sources =
+            service.into_iter().flat_map(|service| sources(service, run)).map(|(id, _)| id).collect();
+        let spec = service.and_then(|service| {
+            run.recording.specs.until(&objects.service(service)?.name, run.recording.ended).next_back()
+        });
+        Scope { run, subject, host, service, spec, sources }
+    }
+
+    /// True if the subject sends the lost requests, should answer them, or is where they fail. `last` is their last fact.
+    fn includes(&self, key: &LossKey, loss: &LostRequests, last: &RequestsFailed) -> bool {
+        let source = &self.run.view.setup().traffic[key.traffic.index()];
+        let latest = at_latest_places(loss, self.run);
+        let is_sender = self.spec.is_some_and(|spec| is_client(spec, source));
+        let is_target = loss.target.map(Subject::Service) == Some(self.subject);
+        let fails_at_task = latest.tasks.iter().any(|task| Subject::Task(*task) == self.subject);
+        let fails_at_host = self.host.is_some() && last.host.or(last.entry) == self.host;
+        is_sender || is_target || fails_at_task || fails_at_host || self.should_answer(key, &latest, last)
+    }
+
+    /// True if the lost requests are meant for the service, and not for another task of it than the subject.
+    fn should_answer(&self, key: &LossKey, latest: &LostRequests, last: &RequestsFailed) -> bool {
+        if !self.sources.contains(&key.traffic) {
+            return false;
+        }
+        let objects = &self.run.recording.census;
+        let Subject::Task(task) = self.subject else { return true };
+        // What fails at no task of the service concerns them all.
+        let is_shared = last.task.and_then(|task| objects.task(task)?.service) != self.service;
+        // Except at a port in host mode, which only leads to the task on its node.
+        let source = &self.run.view.setup().traffic[key.traffic.index()];
+        let mut ports =
+            self.spec.into_iter().flat_map(|spec| &spec.endpoint).flat_map(|endpoint| &endpoint.ports);
+        let task_host = objects.task(task).and_then(|task| Some(objects.node(task.node?)?.host));
+        let is_elsewhere = key.via.is_none()
+            && ports.any(|port| port.publish_mode == PublishMode::Host && port.published_port == source.port)
+            && task_host.is_some_and(|host| !latest.entries.contains(&host));
+        is_shared && !is_elsewhere
     }
 }
 
-/// True if these have only timed out late: the requests that their source has sent since were all answered.
-fn is_overtaken(failed: &RequestsFailed, run: &Run<'_>) -> bool {
+impl Losses<'_> {
+    /// Says how many requests of a source have failed in the incident of `loss`, since when, why and how.
+    fn ongoing_sentence(&self, key: &LossKey, loss: &LostRequests) -> String {
+        let Losses { run, locale, .. } = *self;
+        let mut count = 0;
+        let mut first_sent = loss.first_sent;
+        for (other_key, other_loss) in &self.by_key {
+            if other_key.traffic == key.traffic && self.is_same_incident(other_key.reason, key.reason) {
+                count += other_loss.sent.count;
+                first_sent = first_sent.min(other_loss.first_sent);
+            }
+        }
+        let source = run.recording.census.names().traffic(key.traffic);
+        let is_over = run.recording.fact(loss.last).is_some_and(|last| !is_recent(last.time, run));
+        let until = is_over.then(|| locale.time(loss.last_sent));
+        let requests = say!(locale, "why-failing", source, count, since = locale.time(first_sent), until);
+        let because = self.heading(key.reason);
+        let failure = self.description(key, &at_latest_places(loss, run));
+        let sentence =
+            say!(locale, "why-requests-fail", requests, because, failure, at = locale.time(loss.last_sent));
+
+        let cause = self.cause(key.reason);
+        let has_second_cause = matches!(cause.checked, Some((_, Evidence::Redundant { .. })));
+        match cause.evidence_line() {
+            Some(evidence) if has_second_cause => format!("{sentence}; {evidence}"),
+            _ => sentence,
+        }
+    }
+
+    /// True if two reasons are equal, or both come from the set-up, whichever entries alter the symptom.
+    fn is_same_incident(&self, left: Reason, right: Reason) -> bool {
+        let is_inherent = |reason| matches!(self.cause(reason).checked, Some((_, Evidence::Inherent { .. })));
+        let blames_setup = [left.blame.flaw, right.blame.flaw].contains(&Some(Flaw::Setup));
+        left == right || blames_setup && is_inherent(left) && is_inherent(right)
+    }
+}
+
+fn is_recent(time: SimTime, run: &Run<'_>) -> bool {
+    run.recording.ended.since(time) <= ONGOING
+}
+
+/// A copy of `loss` with only the tasks and nodes at which its requests have last failed. Tasks and nodes take turns,
+/// so the last fact alone does not show them all.
+fn at_latest_places(loss: &LostRequests, run: &Run<'_>) -> LostRequests {
+    let facts = run.recording.place(loss.last).map_or(&[][..], |place| &run.recording.facts[..=place]);
+    let latest_facts =
+        facts.iter().rev().take_while(|record| facts[facts.len() - 1].time <= record.time + ONGOING);
+    let mut tasks = BTreeSet::new();
+    let mut entries = BTreeSet::new();
+    let mut last_kind = None;
+    for record in latest_facts {
+        let Fact::RequestsFailed(failed) = &record.fact else { continue };
+        let kind = (failed.traffic, failed.via, failed.failure);
+        if kind == *last_kind.get_or_insert(kind) {
+            tasks.extend(failed.task.filter(|task| loss.tasks.contains(task)));
+            entries.extend(failed.entry.filter(|host| loss.entries.contains(host)));
+        }
+    }
+    LostRequests { tasks, entries, ..loss.clone() }
+}
+
+/// True if the `failed` requests have only timed out late: all that their source has sent since were answered.
+fn has_recovered(failed: &RequestsFailed, run: &Run<'_>) -> bool {
     let [sent, now] = [failed.last_sent, run.recording.ended].map(|time| time.since(SimTime::ZERO).as_secs());
     let from = SimTime::from_secs((sent + 1).max(now.saturating_sub(RECOVERY_SECONDS)));
     // The latest ones may still be under way.
@@ -151,8 +190,9 @@ fn is_overtaken(failed: &RequestsFailed, run: &Run<'_>) -> bool {
     })
 }
 
-/// True if these were among the last requests of their source, and nothing has happened since that could save the next ones.
-fn is_last_word(failed: &RequestsFailed, run: &Run<'_>) -> bool {
+/// True if the `failed` requests were among the last of their source, and nothing has happened since that could save
+/// the next ones.
+fn would_still_fail(failed: &RequestsFailed, run: &Run<'_>) -> bool {
     let recording = run.recording;
     let since = (failed.last_sent + SimDuration::from_secs(1)).min(recording.ended);
     let mut later = recording.facts.iter().rev().take_while(|record| failed.last_sent < record.time);
@@ -179,23 +219,24 @@ fn is_last_word(failed: &RequestsFailed, run: &Run<'_>) -> bool {
         })
 }
 
-/// Says so if the latest requests to a service were all answered.
+/// A sentence that the latest requests to a service were all answered, if they were.
 pub(crate) fn answered(service: ServiceId, run: &Run<'_>, locale: Locale) -> Option<String> {
     let (now, mut counts) = (run.recording.ended.since(SimTime::ZERO).as_secs(), Counts::default());
-    let [from, to] = LATEST.map(|ago| SimTime::from_secs(now.saturating_sub(ago)));
+    let [from, to] = ANSWERED_WINDOW_SECONDS_AGO.map(|ago| SimTime::from_secs(now.saturating_sub(ago)));
     sources(service, run).for_each(|(_, tally)| counts.add(&tally.between(from, to)));
     (counts.sent > 0 && counts.answered == counts.sent)
         .then(|| say!(locale, "why-state-answered", late = counts.late()))
 }
 
-/// Says so if requests to a service have waited much longer than usual. They only fail when their clients give up.
+/// A sentence about requests to a service that have waited much longer than usual, if there are any. They only fail
+/// when their clients give up.
 pub(crate) fn overdue(service: ServiceId, run: &Run<'_>, locale: Locale) -> Option<String> {
     sources(service, run).find_map(|(source, tally)| {
-        let patience = ONGOING + tally.latency(50).unwrap_or_default().times(2);
+        let overdue_after = ONGOING + tally.latency(50).unwrap_or_default().times(2);
         let waiting = || {
-            tally
-                .seconds()
-                .filter(|(sent, counts)| counts.under_way() > 0 && *sent + patience <= run.recording.ended)
+            tally.seconds().filter(|(sent, counts)| {
+                counts.under_way() > 0 && *sent + overdue_after <= run.recording.ended
+            })
         };
         let (since, count) =
             (locale.time(waiting().next()?.0), waiting().map(|(_, counts)| counts.under_way()).sum::<u64>());

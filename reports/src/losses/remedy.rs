@@ -10,7 +10,7 @@ use sim_core::model::{
     ContainerEvent, Fact, Failure, FailureCause, ObjectId, PublishMode, TaskState, TrafficId,
 };
 
-use super::{Key, Losses, Reason, WritableMount, is_call};
+use super::{LossKey, Losses, Reason, WritableMount, is_call};
 use crate::Run;
 use crate::blame::{Blames, FailedRequests};
 use crate::causes::ends_container;
@@ -29,9 +29,9 @@ const CHANCE_MAX: u64 = 1;
 pub struct Remedy {
     /// The changes in words, such as `--update-order start-first`.
     pub with: String,
-    /// The same, with the service that they concern.
+    /// The changes in words, together with the name of the service that they concern.
     pub with_service: String,
-    /// The service, or the one whose clients change.
+    /// The name of the service that changes, or whose clients do.
     pub service: String,
     /// The weight of the changes, usually their number. Of two remedies that save the same, the one with fewer changes is shown.
     pub changes: usize,
@@ -44,6 +44,7 @@ struct Advice<'r> {
     remedy: &'r Remedy,
     /// The source whose requests it saves; none: all.
     source: Option<TrafficId>,
+    /// The changes in words.
     with: &'r str,
     saving: Saving,
 }
@@ -52,12 +53,12 @@ struct Advice<'r> {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LossCounts {
     counts: BTreeMap<(TrafficId, u64), u64>,
-    /// The same for each command or fault that they are blamed on, by its time.
+    /// The part of `counts` that is blamed on each command or fault, by the time of that entry.
     blamed: BTreeMap<SimTime, BTreeMap<(TrafficId, u64), u64>>,
     /// The number of faults that close a port.
-    blocks: usize,
+    closed_ports: usize,
     /// The number of sources whose load balancer checks the nodes.
-    balanced: usize,
+    health_checked_sources: usize,
     /// The times of faults of hosts, each with the services that had a container there.
     struck: BTreeSet<(SimTime, String)>,
     /// Runs of the same change with the polls of proxies at other times.
@@ -68,7 +69,8 @@ fn closes_port(fault: &AppliedFault) -> bool {
     matches!(*fault.kind, FaultKind::Block { .. } | FaultKind::BlockPackets(_))
 }
 
-/// The times of faults of hosts, each with the services that had a container there; and those of killed tasks.
+/// The services that faults have hit, each with the time: a host with one of its containers failed, or a task was
+/// killed.
 fn struck_services(recording: &Recording) -> BTreeSet<(SimTime, String)> {
     let objects = &recording.census;
     let (mut containers, mut struck) = (BTreeMap::new(), BTreeSet::new());
@@ -101,11 +103,11 @@ fn struck_services(recording: &Recording) -> BTreeSet<(SimTime, String)> {
 /// The failures among the requests that were sent in the seconds of one reason, whatever they are blamed on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Saving {
-    /// The number without the change.
+    /// The number of failed requests without the change.
     without: u64,
-    /// The number with it.
+    /// The number of failed requests with the change.
     with: u64,
-    /// How many more requests fail with it in the other seconds.
+    /// How many more requests fail with the change in the other seconds.
     added: u64,
     /// The number that is blamed on the reason.
     blamed: u64,
@@ -114,14 +116,14 @@ struct Saving {
 }
 
 impl Saving {
-    /// How many of the blamed requests are not made up for.
-    fn left(self) -> u64 {
+    /// How many of the blamed requests are still lost with the change, including the losses that it adds elsewhere.
+    fn remaining(self) -> u64 {
         (self.blamed + self.with + self.added).saturating_sub(self.without).max(self.still_blamed)
     }
 
     /// The impact with the change, and without it.
     fn impacts(self) -> (Impact, Impact) {
-        (Impact::of_requests(self.left()), Impact::of_requests(self.blamed))
+        (Impact::of_requests(self.remaining()), Impact::of_requests(self.blamed))
     }
 }
 
@@ -135,21 +137,26 @@ impl LossCounts {
             let source = TrafficId::from_index(index);
             let seconds = tally.seconds().filter(|(_, counts)| counts.failed() > 0 && !is_call(source, run));
             counts
-                .extend(seconds.map(|(at, own)| ((source, at.since(SimTime::ZERO).as_secs()), own.failed())));
+                .extend(seconds.map(|(at, in_second)| {
+                    ((source, at.since(SimTime::ZERO).as_secs()), in_second.failed())
+                }));
         }
-        let blocks = run.recording.census.faults().all().iter().filter(|fault| closes_port(fault)).count();
+        let closed_ports =
+            run.recording.census.faults().all().iter().filter(|fault| closes_port(fault)).count();
         let (blames, mut blamed) = (Blames::of(run.recording), BTreeMap::<_, BTreeMap<_, u64>>::new());
         for record in &run.recording.facts {
             if let Fact::RequestsFailed(failed) = &record.fact
                 && let Some(entry) = blames.of_requests(record.id).entry.and_then(|id| run.recording.fact(id))
             {
                 let second = (failed.traffic, failed.first_sent.since(SimTime::ZERO).as_secs());
-                let own = blamed.entry(entry.time).or_default();
-                *own.entry(second).or_default() += failed.count;
-                own.entry((failed.traffic, failed.last_sent.since(SimTime::ZERO).as_secs())).or_default();
+                let by_second = blamed.entry(entry.time).or_default();
+                *by_second.entry(second).or_default() += failed.count;
+                by_second
+                    .entry((failed.traffic, failed.last_sent.since(SimTime::ZERO).as_secs()))
+                    .or_default();
             }
         }
-        let balanced = run
+        let health_checked_sources = run
             .view
             .setup()
             .traffic
@@ -159,8 +166,8 @@ impl LossCounts {
         LossCounts {
             counts,
             blamed,
-            blocks,
-            balanced,
+            closed_ports,
+            health_checked_sources,
             struck: struck_services(run.recording),
             others: Vec::new(),
         }
@@ -174,8 +181,9 @@ impl LossCounts {
         self
     }
 
-    /// These losses, except that incidents which lie outside some seconds in another run are as they are there. A poll at another
-    /// time can move them into those seconds, with or without the change.
+    /// A copy of these losses in which neighbouring incidents have the counts of the `usual` run. A neighbour is an
+    /// incident that lies outside the seconds of `sent` in that run. A poll at another time can move it into those
+    /// seconds, with or without the change.
     fn with_neighbours_of(&self, usual: &LossCounts, sent: &FailedRequests) -> LossCounts {
         let mut counts = self.counts.clone();
         let neighbours = usual.blamed.iter().filter(|(_, lost)| !lost.keys().any(|second| sent.has(second)));
@@ -202,23 +210,43 @@ impl LossCounts {
     fn is_accidental(&self, remedy: &Remedy, fault: &AppliedFault) -> bool {
         let struck = (fault.time, remedy.service.clone());
         match closes_port(fault) {
-            true => remedy.losses.blocks == self.blocks,
+            true => remedy.losses.closed_ports == self.closed_ports,
             false => self.struck.contains(&struck) && !remedy.losses.struck.contains(&struck),
         }
     }
 
-    /// What a change saves of the requests that are blamed on the entry of a time, and what it costs their source, or all
-    /// sources, at other times.
+    /// The smallest saving among the runs of a remedy, which differ in the times at which proxies poll.
+    fn worst_saving(
+        &self,
+        remedy: &Remedy,
+        entry: Option<SimTime>,
+        sent: &FailedRequests,
+        only_source: Option<TrafficId>,
+    ) -> Saving {
+        let mut worst = self.saving(&remedy.losses, entry, sent, only_source);
+        for other_run in &remedy.losses.others {
+            let losses = other_run.with_neighbours_of(&remedy.losses, sent);
+            let saving = self.saving(&losses, entry, sent, only_source);
+            if (saving.with, saving.remaining()) > (worst.with, worst.remaining()) {
+                worst = saving;
+            }
+        }
+        worst
+    }
+
+    /// Compares these losses with those of the `changed` run: what it saves of the requests `sent`, which are blamed
+    /// on the command or fault at the time `entry`, and what it costs `only_source`, or all sources, at other times.
     fn saving(
         &self,
         changed: &LossCounts,
         entry: Option<SimTime>,
         sent: &FailedRequests,
-        of: Option<TrafficId>,
+        only_source: Option<TrafficId>,
     ) -> Saving {
-        let count = |losses: &LossCounts, is_then: bool| -> u64 {
-            let is_counted =
-                |second: &(TrafficId, u64)| of.is_none_or(|of| of == second.0) && sent.has(second) == is_then;
+        let count = |losses: &LossCounts, during_incident: bool| -> u64 {
+            let is_counted = |second: &(TrafficId, u64)| {
+                only_source.is_none_or(|source| source == second.0) && sent.has(second) == during_incident
+            };
             losses.counts.iter().filter(|(second, _)| is_counted(second)).map(|(_, count)| count).sum()
         };
         // What the change saves of other incidents does not make up for this one, if that has merely moved.
@@ -239,14 +267,22 @@ impl LossCounts {
 
 impl Losses<'_> {
     /// What prevents the losses of one reason: for all sources together, or else for each of them.
-    fn advice<'r>(&self, reason: Reason, of: Option<TrafficId>, remedies: &'r [Remedy]) -> Vec<Advice<'r>> {
+    fn advice<'r>(
+        &self,
+        reason: Reason,
+        only_source: Option<TrafficId>,
+        remedies: &'r [Remedy],
+    ) -> Vec<Advice<'r>> {
         if remedies.is_empty() {
             return Vec::new();
         }
         let counts = LossCounts::of(self.run);
-        let for_all = self.advice_for(reason, of, remedies, &counts);
+        let for_all = self.advice_for(reason, only_source, remedies, &counts);
         let sources = self.sources_of(reason);
-        if of.is_some() || sources.len() < 2 || for_all.first().is_some_and(|best| best.saving.left() == 0) {
+        if only_source.is_some()
+            || sources.len() < 2
+            || for_all.first().is_some_and(|best| best.saving.remaining() == 0)
+        {
             return for_all;
         }
         let for_each =
@@ -270,70 +306,45 @@ impl Losses<'_> {
         counts: &LossCounts,
     ) -> Vec<Advice<'r>> {
         let fault = reason.blame.entry.and_then(|entry| self.run.recording.census.faults().get(entry));
-        let sent = self.sent_in(reason, source);
+        let sent = self.failed_requests(reason, source);
         let entry =
             reason.blame.entry.and_then(|entry| self.run.recording.fact(entry)).map(|entry| entry.time);
-        let saving = |remedy: &'r Remedy| {
-            let in_run = |run: &LossCounts| counts.saving(run, entry, &sent, source);
-            let others = remedy
-                .losses
-                .others
-                .iter()
-                .map(|other| in_run(&other.with_neighbours_of(&remedy.losses, &sent)));
-            let worse = |worst, other| {
-                std::cmp::max_by_key(other, worst, |saving: &Saving| (saving.with, saving.left()))
-            };
-            (remedy, others.fold(in_run(&remedy.losses), worse))
-        };
-        let all: Vec<(&Remedy, Saving)> = remedies
+        let tried: Vec<(&Remedy, Saving)> = remedies
             .iter()
             .filter(|remedy| !fault.is_some_and(|fault| counts.is_accidental(remedy, fault)))
-            .filter(|remedy| remedy.losses.balanced == counts.balanced || self.depends_on_entry(reason))
-            .map(saving)
-            .collect();
-        let is_needed = |(remedy, saving): &&(&Remedy, Saving)| {
-            let mut smaller = all.iter().filter(|(other, _)| other.changes < remedy.changes);
-            let (after, before) = saving.impacts();
-            // Where a fault strikes, and so which single requests it meets, differs with every change.
-            let slack = if fault.is_some() { CHANCE_MAX } else { 0 };
-            let after_chance = Impact::of_requests(saving.left().max(slack));
-            after.helps(before)
-                && !smaller.any(|(_, other)| other.impacts().0.can_replace(after_chance, before))
-        };
-        let mut found: Vec<&(&Remedy, Saving)> = all.iter().filter(is_needed).collect();
-        found.sort_by_key(|(_, saving)| saving.with + saving.added);
-        if let Some((best, _)) = found.first().filter(|(_, saving)| saving.left() == 0) {
-            // What saves only a part is still worth a line if it is simpler.
-            let most = best.changes;
-            found.retain(|(remedy, saving)| saving.left() == 0 || remedy.changes < most);
-        }
-        if fault.is_some_and(closes_port) {
-            // Opening the ports comes before whatever else is then worth doing.
-            found.sort_by_key(|(remedy, _)| remedy.changes);
-        }
-        let setup = self.run.view.setup();
-        let is_of_service = |remedy: &Remedy| {
-            let lost = self.by_key.iter().filter(|(key, _)| key.reason == reason);
-            let mut lost = lost.filter(|(key, _)| source.is_none_or(|source| source == key.traffic));
-            lost.all(|(key, _)| match key.at_proxy {
-                Some(_) => self.service(key) == remedy.service,
-                None => setup.traffic[key.traffic.index()].service == remedy.service,
+            .filter(|remedy| {
+                remedy.losses.health_checked_sources == counts.health_checked_sources
+                    || self.depends_on_entry_node(reason)
             })
-        };
-        let advice = |(remedy, saving): &(&'r Remedy, Saving)| {
-            let with = if is_of_service(remedy) { &remedy.with } else { &remedy.with_service };
-            Advice { remedy, source, with, saving: *saving }
-        };
-        let mut advice: Vec<Advice<'r>> = found.into_iter().map(advice).collect();
-        // The same change to the nodes may have been tried for several services.
+            .map(|remedy| (remedy, counts.worst_saving(remedy, entry, &sent, source)))
+            .collect();
+        let mut advice = Vec::new();
         let mut listed = BTreeSet::new();
-        advice.retain(|advice| listed.insert(advice.with));
+        for (remedy, saving) in worthwhile_remedies(&tried, fault) {
+            let is_service_obvious = self.are_all_sent_to(&remedy.service, reason, source);
+            let with = if is_service_obvious { &remedy.with } else { &remedy.with_service };
+            // The same change to the nodes may have been tried for several services.
+            if listed.insert(with) {
+                advice.push(Advice { remedy, source, with, saving });
+            }
+        }
         advice
     }
 
-    /// False if the requests of a reason have all failed at a program to which the routing mesh leads from every node. Other nodes
-    /// then only save some by chance.
-    fn depends_on_entry(&self, reason: Reason) -> bool {
+    /// True if all requests that a reason has cost `source`, or any source, were meant for `service`.
+    fn are_all_sent_to(&self, service: &str, reason: Reason, source: Option<TrafficId>) -> bool {
+        let keys = self.by_key.iter().map(|(key, _)| key);
+        let mut keys =
+            keys.filter(|key| key.reason == reason && source.is_none_or(|source| source == key.traffic));
+        keys.all(|key| match key.at_proxy {
+            Some(_) => self.service(key) == service,
+            None => self.run.view.setup().traffic[key.traffic.index()].service == service,
+        })
+    }
+
+    /// True if the node at which requests enter can matter for the losses of a reason. It does not if all have failed
+    /// at a program to which the routing mesh leads from every node: other nodes then only save some by chance.
+    fn depends_on_entry_node(&self, reason: Reason) -> bool {
         self.by_key.iter().filter(|(key, _)| key.reason == reason).any(|(key, loss)| {
             let specs = self
                 .run
@@ -351,17 +362,18 @@ impl Losses<'_> {
     pub(super) fn advice_lines(
         &self,
         reason: Reason,
-        of: Option<TrafficId>,
+        only_source: Option<TrafficId>,
         remedies: &[Remedy],
         text: &mut Text,
     ) {
-        let advice = self.advice(reason, of, remedies);
-        for one_source in advice.chunk_by(|left, right| left.source == right.source) {
+        let advice = self.advice(reason, only_source, remedies);
+        for of_source in advice.chunk_by(|left, right| left.source == right.source) {
             for Advice { source, with, saving: Saving { without, with: left, added, .. }, .. } in
-                one_source.iter().take(SHOWN_MAX)
+                of_source.iter().take(SHOWN_MAX)
             {
-                let name =
-                    source.filter(|_| of.is_none()).map(|id| self.run.recording.census.names().traffic(id));
+                let name = source
+                    .filter(|_| only_source.is_none())
+                    .map(|id| self.run.recording.census.names().traffic(id));
                 let name = name.map_or_else(String::new, |name| format!("\"{name}\": "));
                 let mut line = say!(self.locale, "loss-avoidable", with, left, without, added);
                 if left + added > 0 && depends_on_polls(self.run.recording) {
@@ -371,7 +383,7 @@ impl Losses<'_> {
                 text.line(Tone::Good, line);
             }
         }
-        if !remedies.is_empty() && advice.iter().all(|advice| advice.saving.left() > 0) {
+        if !remedies.is_empty() && advice.iter().all(|advice| advice.saving.remaining() > 0) {
             for note in self.withheld_advice(reason) {
                 text.line(Tone::Faint, format!("    {note}"));
             }
@@ -400,12 +412,42 @@ impl Losses<'_> {
     }
 
     /// The best remedy for the losses of one reason and source.
-    pub(super) fn best_remedy(&self, key: &Key, remedies: &[Remedy]) -> Option<String> {
+    pub(super) fn best_remedy(&self, key: &LossKey, remedies: &[Remedy]) -> Option<String> {
         let advice = self.advice(key.reason, None, remedies);
         let mut fitting =
             advice.iter().filter(|advice| advice.source.is_none_or(|source| source == key.traffic));
         fitting.next().map(|advice| advice.with.to_owned())
     }
+}
+
+/// The remedies that help and that no simpler one can replace, the best first. `fault` is the blamed fault, if any.
+fn worthwhile_remedies<'r>(
+    tried: &[(&'r Remedy, Saving)],
+    fault: Option<&AppliedFault>,
+) -> Vec<(&'r Remedy, Saving)> {
+    // Where a fault strikes, and so which single requests it meets, differs with every change.
+    let slack = if fault.is_some() { CHANCE_MAX } else { 0 };
+    let mut worthwhile = Vec::new();
+    for &(remedy, saving) in tried {
+        let (after, before) = saving.impacts();
+        let after_chance = Impact::of_requests(saving.remaining().max(slack));
+        let mut simpler = tried.iter().filter(|(other, _)| other.changes < remedy.changes);
+        if after.helps(before)
+            && !simpler.any(|(_, other)| other.impacts().0.can_replace(after_chance, before))
+        {
+            worthwhile.push((remedy, saving));
+        }
+    }
+    worthwhile.sort_by_key(|(_, saving)| saving.with + saving.added);
+    if let Some(&(best, _)) = worthwhile.first().filter(|(_, saving)| saving.remaining() == 0) {
+        // What saves only a part is still worth a line if it is simpler.
+        worthwhile.retain(|(remedy, saving)| saving.remaining() == 0 || remedy.changes < best.changes);
+    }
+    if fault.is_some_and(closes_port) {
+        // Opening the ports comes before whatever else is then worth doing.
+        worthwhile.sort_by_key(|(remedy, _)| remedy.changes);
+    }
+    worthwhile
 }
 
 /// True if a proxy has lost requests. A change is then also tried with its polls at other times, and the worst run counts.

@@ -3,7 +3,7 @@ use sim_core::model::setup::Traffic;
 use sim_core::model::{ContainerEvent, EndpointMode, Fact, FailureDetail};
 use sim_core::record::Existence;
 
-use super::{Key, LostRequests};
+use super::{LossKey, LostRequests};
 use crate::Run;
 use crate::blame::{NewIngress, has_health_check};
 use crate::locale::Locale;
@@ -18,8 +18,8 @@ pub(super) struct LossContext<'a> {
 }
 
 impl<'a> LossContext<'a> {
-    pub(super) fn new(key: &Key, loss: &'a LostRequests, run: &'a Run<'a>) -> Self {
-        LossContext { run, loss, source: key.culprit(run) }
+    pub(super) fn new(key: &LossKey, loss: &'a LostRequests, run: &'a Run<'a>) -> Self {
+        LossContext { run, loss, source: key.failing_source(run) }
     }
 
     /// True if the node had no address on an ingress network that was created anew.
@@ -42,8 +42,13 @@ impl<'a> LossContext<'a> {
         let networks = self.run.recording.allocated_networks().iter();
         let earlier = networks.filter(|known| known.created <= self.loss.last_sent);
         let containing = earlier.filter_map(|known| {
-            let own = known.network.allocated.iter().flatten().find(|own| own.subnet.contains(address))?;
-            Some((known.created, known.network.name(), own.subnet))
+            let allocation = known
+                .network
+                .allocated
+                .iter()
+                .flatten()
+                .find(|allocation| allocation.subnet.contains(address))?;
+            Some((known.created, known.network.name(), allocation.subnet))
         });
         let (_, name, subnet) = containing.max()?;
         Some(say!(
@@ -65,7 +70,9 @@ impl<'a> LossContext<'a> {
     /// True if the service had no virtual IP at some time.
     fn was_round_robin(&self) -> bool {
         let mut specs = self.run.recording.specs.until(&self.source.service, self.loss.first_sent);
-        specs.any(|spec| spec.endpoint.as_ref().is_some_and(|own| own.mode == EndpointMode::DnsRoundRobin))
+        specs.any(|spec| {
+            spec.endpoint.as_ref().is_some_and(|endpoint| endpoint.mode == EndpointMode::DnsRoundRobin)
+        })
     }
 
     /// True if containers of the service ran, but none had passed its health check: until then, no request reaches
@@ -74,11 +81,11 @@ impl<'a> LossContext<'a> {
         let (recording, until) = (self.run.recording, self.loss.last_sent);
         let Existence::Present(spec) = recording.specs.at(&self.source.service, until) else { return false };
         let service_of = |task| recording.census.service(recording.census.task(task)?.service?);
-        let is_own = |task| service_of(task).is_some_and(|service| service.name == self.source.service);
+        let is_target = |task| service_of(task).is_some_and(|service| service.name == self.source.service);
         let happened = |wanted: ContainerEvent| {
             let facts = recording.facts.iter().take_while(|record| record.time <= until);
             facts.into_iter().any(|record| {
-                matches!(record.fact, Fact::Container { task, event, .. } if event == wanted && is_own(task))
+                matches!(record.fact, Fact::Container { task, event, .. } if event == wanted && is_target(task))
             })
         };
         has_health_check(&spec.task, self.run.view.setup())
