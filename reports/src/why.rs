@@ -40,7 +40,7 @@ use sim_core::model::{
     BackendEvent, CommandId, ExplainRequest, Fact, FactRecord, HostId, NodeId, Subject, TaskState,
 };
 
-use self::history::{Entry, history, link_faults, own_ends};
+use self::history::{Entry, history, link_faults, unrequested_ends};
 use self::reasons::{Reason, end_of_client, explains, reasons, updates_of};
 pub use self::subject::UnknownSubject;
 use crate::Run;
@@ -162,8 +162,8 @@ fn concerns(record: &FactRecord, subject: Subject, recording: &Recording) -> boo
         }
         Subject::Command(_) => {
             let reason = recording.causes(record.id).find(|cause| explains(&cause.fact));
-            let is_told = kind_of(record, &recording.census).weight() != Weight::Step;
-            is_told && reason.is_some_and(|reason| reason.fact.subject() == subject)
+            let is_notable = kind_of(record, &recording.census).weight() != Weight::Step;
+            is_notable && reason.is_some_and(|reason| reason.fact.subject() == subject)
         }
         Subject::Run => quorum::concerns(record, recording),
         Subject::Service(_) | Subject::Task(_) | Subject::Network(_) | Subject::Traffic(_) => false,
@@ -194,7 +194,7 @@ impl<'a> Answer<'a> {
         self.subject
     }
 
-    /// Its conclusions, which the text has under "In short".
+    /// The conclusions of the answer, which the text has under "In short".
     #[doc(hidden)]
     #[must_use]
     pub fn conclusions(&self) -> &[String] {
@@ -232,9 +232,9 @@ impl<'a> Answer<'a> {
         let reasons = self.reasons[hidden..].iter().map(|reason| reason.sentence.as_str());
         paragraph(&say!(locale, "why-why"), left_out.as_deref().into_iter().chain(reasons), &mut text);
         self.explain_hint(&mut text);
-        let untold =
+        let not_in_summary =
             self.now.iter().filter(|sentence| self.now.len() == 1 || !self.summary.contains(sentence));
-        paragraph(&say!(locale, "why-now"), untold.map(String::as_str), &mut text);
+        paragraph(&say!(locale, "why-now"), not_in_summary.map(String::as_str), &mut text);
         if let Subject::Traffic(traffic) = self.subject
             && let Some(lost) = losses_text(self.run, Some(traffic), self.remedies, locale)
         {
@@ -249,7 +249,7 @@ impl<'a> Answer<'a> {
         let has_cause =
             |last: &FactRecord| self.recording().causes(last.id).any(|cause| cause.fact != Fact::Start);
         if let Some(last) = self
-            .told_facts()
+            .notable_facts()
             .next_back()
             .filter(|last| has_cause(last) && !is_misconfigured(last, self.run.recording))
         {
@@ -339,7 +339,7 @@ impl<'a> Answer<'a> {
     }
 
     /// The facts without those that only say that a service was created, or that a load balancer has learned a backend.
-    fn told_facts(&self) -> impl DoubleEndedIterator<Item = &'a FactRecord> {
+    fn notable_facts(&self) -> impl DoubleEndedIterator<Item = &'a FactRecord> {
         let is_routine = |fact: &Fact| match self.subject {
             Subject::Service(_) => matches!(fact, Fact::ServiceCreated { .. }),
             Subject::Node(_) | Subject::Host(_) => {
@@ -354,13 +354,13 @@ impl<'a> Answer<'a> {
         self.facts.iter().copied().filter(move |record| !is_routine(&record.fact))
     }
 
-    /// The facts about the subject. Those of a service include the ends of its tasks, and those of a host the faults of
-    /// its links.
+    /// Appends the section with the facts about the subject. For a service it includes the ends of its tasks, and for
+    /// a host the faults of its links.
     fn history(&self, text: &mut Text) {
         let locale = self.narrator.locale;
-        let mut facts: Vec<&FactRecord> = self.told_facts().collect();
+        let mut facts: Vec<&FactRecord> = self.notable_facts().collect();
         if let Subject::Service(service) = self.subject {
-            facts.extend(own_ends(service, self.recording()));
+            facts.extend(unrequested_ends(service, self.recording()));
         }
         facts.extend(link_faults(self.subject, self.run).into_iter().flatten());
         facts.sort_by_key(|record| record.id);
@@ -380,20 +380,9 @@ impl<'a> Answer<'a> {
             }
         }
         if facts.is_empty() {
-            text.line(
-                Tone::Plain,
-                format!(
-                    "{INDENT}{}",
-                    say!(
-                        locale,
-                        if matches!(self.subject, Subject::Service(_)) {
-                            "why-only-routine"
-                        } else {
-                            "why-no-events"
-                        }
-                    )
-                ),
-            );
+            let is_service = matches!(self.subject, Subject::Service(_));
+            let key = if is_service { "why-only-routine" } else { "why-no-events" };
+            text.line(Tone::Plain, format!("{INDENT}{}", say!(locale, key)));
         }
     }
 }
@@ -418,6 +407,7 @@ fn answer(record: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>) -> Option
     })
 }
 
+/// Appends a section with one sentence per line, unless there are no sentences.
 fn paragraph<'a>(title: &str, sentences: impl Iterator<Item = &'a str>, text: &mut Text) {
     let mut sentences = sentences.peekable();
     if sentences.peek().is_none() {
@@ -429,6 +419,7 @@ fn paragraph<'a>(title: &str, sentences: impl Iterator<Item = &'a str>, text: &m
     }
 }
 
+/// Appends a line with a time in its first column.
 fn line(at: SimTime, words: &str, text: &mut Text) {
     text.push(Tone::Faint, format!("{:>11}", time::seconds(at)));
     text.line(Tone::Plain, format!("  {words}"));

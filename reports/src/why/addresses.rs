@@ -16,7 +16,7 @@ pub(super) fn of_service(service: ServiceId, run: &Run<'_>, locale: Locale) -> V
     waiting.map_or_else(Vec::new, |task| of_task(task.id, run, locale))
 }
 
-/// The same for one task.
+/// A sentence for each network of a waiting task whose subnet or address pool is used up.
 pub(super) fn of_task(task: TaskId, run: &Run<'_>, locale: Locale) -> Vec<String> {
     let Some(store) = run.view.store() else { return Vec::new() };
     let Some(task) = store.task(task).filter(|task| is_waiting(task)) else { return Vec::new() };
@@ -41,6 +41,7 @@ pub(super) fn networks_of<'a>(task: &Task, store: &'a Store) -> Vec<&'a Arc<Netw
         .collect()
 }
 
+/// A sentence that a network has no free address, and who holds them. None if it has one.
 fn full_subnet(network: &Network, store: &Store, locale: Locale) -> Option<String> {
     let AddressUse { usable, nodes, virtual_ips, tasks, .. } =
         store.address_use(network).filter(|used| used.is_full())?;
@@ -62,13 +63,14 @@ fn full_subnet(network: &Network, store: &Store, locale: Locale) -> Option<Strin
     ))
 }
 
+/// A sentence that the address pools have no subnet left for a network. None if it has or can get one.
 fn empty_pool(network: &Network, store: &Store, run: &Run<'_>, locale: Locale) -> Option<String> {
     if network.allocated.is_some() || !network.spec.subnets.is_empty() {
         return None;
     }
     let (pools, bits) = run.view.networking()?.blocks();
     let holds = |other: &Network, range: Subnet| {
-        other.allocated.iter().flatten().any(|own| own.subnet.overlaps(range))
+        other.allocated.iter().flatten().any(|allocation| allocation.subnet.overlaps(range))
     };
     let has_room = |pool: &Subnet| {
         let size = 1_usize << 32_u8.saturating_sub(bits);

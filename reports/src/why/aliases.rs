@@ -53,7 +53,7 @@ pub(super) fn of_traffic(traffic: TrafficId, run: &Run<'_>, locale: Locale) -> V
     [sentence].into_iter().chain(shares).collect()
 }
 
-/// The services that have a name on a network at a time, if there are several.
+/// A sentence that lists the services which have `name` on a network at `time`, if there are several.
 fn shared(
     name: &str,
     network: NetworkId,

@@ -17,14 +17,15 @@ const CAUSES_MAX: usize = 9;
 const NEAREST: usize = 4;
 const EARLIEST: usize = 3;
 
-/// A fact and all its causes, nearest first.
+/// Appends a fact and all its causes, nearest first.
 pub(super) fn whole(last: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: &mut Text) {
     line(span(last).0, &sentence(last, run, narrator), text);
     reason_line(last, run, narrator, text);
     run.recording.causes(last.id).for_each(|cause| cause_line(cause, run, narrator, text));
 }
 
-/// The same without the steps of a long chain, and if it is still long, without its middle.
+/// Appends a fact and its causes, nearest first. A long chain loses its minor steps, and if it is still long, its
+/// middle.
 pub(super) fn shortened(last: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: &mut Text) {
     line(span(last).0, &sentence(last, run, narrator), text);
     reason_line(last, run, narrator, text);

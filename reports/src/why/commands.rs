@@ -22,12 +22,12 @@ fn commands(recording: &Recording) -> impl DoubleEndedIterator<Item = (CommandId
 pub(super) fn failure(command: CommandId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
     let locale = narrator.locale;
     let recording = run.recording;
-    let Some((_, typed, _)) = commands(recording).find(|(other, ..)| *other == command) else {
+    let Some((_, command_fact, _)) = commands(recording).find(|(other, ..)| *other == command) else {
         return Vec::new();
     };
     let errors = &recording.command_details(command).errors;
     let mut sentences: Vec<String> =
-        errors.iter().filter_map(|error| explanation(error, typed.id, recording, locale)).collect();
+        errors.iter().filter_map(|error| explanation(error, command_fact.id, recording, locale)).collect();
     let is_answer = |record: &FactRecord| {
         matches!(record.fact, Fact::Answer { .. }) && record.fact.subject() == Subject::Command(command)
     };
@@ -40,7 +40,7 @@ pub(super) fn failure(command: CommandId, run: &Run<'_>, narrator: &Narrator<'_>
         if run.view.leader().is_none() {
             sentences.extend(quorum::now(run, narrator));
         } else if !is_waiting {
-            sentences.extend(quorum::lacking_at(typed.id, run, locale));
+            sentences.extend(quorum::missing_quorum_at(command_fact.id, run, locale));
         }
     }
     sentences
@@ -51,19 +51,7 @@ pub(super) fn last_failure(service: ServiceId, run: &Run<'_>, locale: Locale) ->
     let (recording, names) = (run.recording, run.recording.census.names());
     let name = recording.census.service_name(service);
     let writes = |command: CommandId| {
-        names.services_of(command).contains(&name)
-            && matches!(
-                names.command(command),
-                Some(
-                    DockerCommand::Stack(StackCommand::Deploy(_))
-                        | DockerCommand::Service(
-                            ServiceCommand::Update { .. }
-                                | ServiceCommand::Scale { .. }
-                                | ServiceCommand::Rollback { .. }
-                                | ServiceCommand::Replace(_)
-                        )
-                )
-            )
+        names.services_of(command).contains(&name) && names.command(command).is_some_and(changes_services)
     };
     let Some((command, record, line)) = commands(recording).rfind(|(command, ..)| writes(*command)) else {
         return Vec::new();
@@ -73,6 +61,15 @@ pub(super) fn last_failure(service: ServiceId, run: &Run<'_>, locale: Locale) ->
     let failed =
         say!(locale, "why-last-command-failed", name, line = typed(line), at, error = error.description);
     [failed].into_iter().chain(explanation(error, record.id, recording, locale)).collect()
+}
+
+fn changes_services(command: &DockerCommand) -> bool {
+    use ServiceCommand::{Replace, Rollback, Scale, Update};
+    matches!(
+        command,
+        DockerCommand::Stack(StackCommand::Deploy(_))
+            | DockerCommand::Service(Update { .. } | Scale { .. } | Rollback { .. } | Replace(_))
+    )
 }
 
 /// The last command that should have created a service of this name, and failed.
@@ -116,8 +113,8 @@ fn explanation(
         .then(|| say!(locale, "why-immutable", kind = kind.to_string(), name))
 }
 
-/// `the secret key was removed by `docker secret rm key` at 40 s`, for the last command that removed an object, before a fact or in the
-/// whole run. `is_meant` gets the name or id that the command has.
+/// A sentence that names the last command that removed an object, before the fact `before` or in the whole run.
+/// `object` is its description, such as `the secret key`. `is_meant` is given the name or id that a command has used.
 pub(super) fn removal(
     object: &str,
     kind: ObjectKind,

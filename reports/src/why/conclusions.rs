@@ -28,9 +28,9 @@ use crate::{Run, data, say};
 /// Maximum number of services of one command that get conclusions.
 const SERVICES_MAX: usize = 3;
 /// For how long after the end of a task its trouble is not taken to be over.
-const RECENT: SimDuration = SimDuration::from_secs(60);
-/// The same for its node, to which the next task need not go.
-const RETRY: SimDuration = SimDuration::from_secs(15);
+const TASK_TROUBLE_WINDOW: SimDuration = SimDuration::from_secs(60);
+/// For how long the end of a task counts as a trouble of its node. It is short, as the next task may go elsewhere.
+const NODE_TROUBLE_WINDOW: SimDuration = SimDuration::from_secs(15);
 
 /// Sentences about a subject.
 #[derive(Default)]
@@ -41,30 +41,33 @@ pub(super) struct Conclusions {
     pub(super) past: Vec<String>,
 }
 
+/// Asks each topic that applies to a subject for its sentences.
 pub(super) fn conclusions(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Conclusions {
     let locale = narrator.locale;
     let present = match subject {
         Subject::Service(service) => {
-            let mut own = of_service(service, run, narrator);
-            own.present.extend(commands::last_failure(service, run, locale));
-            own.present.extend(aliases::of_service(service, run.recording, locale));
-            return own;
+            let mut conclusions = of_service(service, run, narrator);
+            conclusions.present.extend(commands::last_failure(service, run, locale));
+            conclusions.present.extend(aliases::of_service(service, run.recording, locale));
+            return conclusions;
         }
         Subject::Task(task) => return of_task(task, run, narrator),
         Subject::Node(node) => {
             let tasks = || run.recording.census.tasks().filter(|(_, task)| task.node == Some(node));
             let starts = obstacles::failed_starts(tasks().map(|(task, _)| task), run, narrator);
-            let goes_on =
-                tasks().any(|(task, entry)| !entry.has_run && is_last_end(task, run.recording, RETRY));
+            let goes_on = tasks().any(|(task, entry)| {
+                !entry.has_run && has_ended_recently(task, run.recording, NODE_TROUBLE_WINDOW)
+            });
             return Conclusions { present: if goes_on { starts.clone() } else { Vec::new() }, past: starts };
         }
         Subject::Command(command) => {
             let services = last_changed_by(command, run.recording).into_iter();
-            let all = services
+            let by_service = services
                 .map(|service| of_service(service, run, narrator))
-                .map(|own| [own.present, own.past].concat());
-            let told = all.filter(|sentences| !sentences.is_empty()).take(SERVICES_MAX).flatten();
-            commands::failure(command, run, narrator).into_iter().chain(told).collect()
+                .map(|conclusions| [conclusions.present, conclusions.past].concat());
+            let of_services =
+                by_service.filter(|sentences| !sentences.is_empty()).take(SERVICES_MAX).flatten();
+            commands::failure(command, run, narrator).into_iter().chain(of_services).collect()
         }
         Subject::Traffic(source) => aliases::of_traffic(source, run, locale)
             .into_iter()
@@ -79,12 +82,14 @@ pub(super) fn conclusions(subject: Subject, run: &Run<'_>, narrator: &Narrator<'
 /// True if a warning is about something that is still there, or about tasks that keep ending.
 pub(super) fn still_holds(remark: &Remark, subject: Subject, run: &Run<'_>, locale: Locale) -> bool {
     let recording = run.recording;
-    !is_mended(remark, run, locale)
+    !is_resolved(remark, run, locale)
         && remark.about.iter().any(|about| match (*about, subject) {
-            (Subject::Task(task), Subject::Host(_) | Subject::Node(_)) => is_last_end(task, recording, RETRY),
+            (Subject::Task(task), Subject::Host(_) | Subject::Node(_)) => {
+                has_ended_recently(task, recording, NODE_TROUBLE_WINDOW)
+            }
             (Subject::Task(task), _) => {
                 recording.census.task(task).is_some_and(|task| task.ended.is_none() && !task.removed)
-                    || is_last_end(task, recording, RECENT)
+                    || has_ended_recently(task, recording, TASK_TROUBLE_WINDOW)
             }
             (Subject::Host(_) | Subject::Node(_) | Subject::Run, _) => false,
             (Subject::Service(_) | Subject::Network(_) | Subject::Command(_) | Subject::Traffic(_), _) => {
@@ -95,7 +100,7 @@ pub(super) fn still_holds(remark: &Remark, subject: Subject, run: &Run<'_>, loca
 
 /// True if the run shows that a warning is over: its proxy no longer finds the problem or polls again, or its service has
 /// got other labels or networks and answers its requests.
-fn is_mended(remark: &Remark, run: &Run<'_>, locale: Locale) -> bool {
+fn is_resolved(remark: &Remark, run: &Run<'_>, locale: Locale) -> bool {
     if let Some(is_noticed) = is_still_noticed(remark, run, locale) {
         return !is_noticed;
     }
@@ -112,17 +117,24 @@ fn is_mended(remark: &Remark, run: &Run<'_>, locale: Locale) -> bool {
         });
         then != now && answered(*service, run, locale).is_some()
     };
-    let polls = recording.further_events().filter(|record| matches!(record.fact, Event::Proxy(ProxyFact::PollFails { proxy, .. } | ProxyFact::PollSucceeds { proxy }) if remark.about.contains(&Subject::Task(*proxy))));
+    let is_poll_of_proxy = |event: Event<'_>| {
+        let Event::Proxy(ProxyFact::PollFails { proxy, .. } | ProxyFact::PollSucceeds { proxy }) = event
+        else {
+            return false;
+        };
+        remark.about.contains(&Subject::Task(*proxy))
+    };
+    let polls = recording.further_events().filter(|record| is_poll_of_proxy(record.fact));
     let mut polls = polls.skip_while(|record| record.time != remark.at).skip(1);
     remark.about.iter().any(has_changed) || polls.next().is_some()
 }
 
 /// True if a task has ended by itself within some time before the end of the run, and nobody has repaired or changed anything since.
-fn is_last_end(task: TaskId, recording: &Recording, within: SimDuration) -> bool {
+fn has_ended_recently(task: TaskId, recording: &Recording, within: SimDuration) -> bool {
     let Some(end) = recording.census.task(task).and_then(|task| recording.fact(task.ended?)) else {
         return false;
     };
-    let is_cure = |record: &FactRecord| {
+    let may_resolve = |record: &FactRecord| {
         matches!(
             record.fact,
             Fact::ServiceUpdated { .. } | Fact::ServiceCreated { .. } | Fact::ServiceRemoved { .. }
@@ -130,13 +142,14 @@ fn is_last_end(task: TaskId, recording: &Recording, within: SimDuration) -> bool
     };
     kind_of_end(&end.fact).is_some()
         && recording.ended.since(end.time) <= within
-        && !recording.facts.iter().rev().take_while(|record| end.id < record.id).any(is_cure)
+        && !recording.facts.iter().rev().take_while(|record| end.id < record.id).any(may_resolve)
 }
 
+/// A sentence about the restart loops of a service, or of the replica of a task, if there are any.
 pub(super) fn restart_loop(subject: Subject, run: &Run<'_>, locale: Locale) -> Option<String> {
     let service = run.view.store()?.service(service_of(subject, run.recording)?)?;
-    let of = if let Subject::Task(task) = subject { Some(task) } else { None };
-    restart_loops(service, of, run.recording, locale)
+    let only_task = if let Subject::Task(task) = subject { Some(task) } else { None };
+    restart_loops(service, only_task, run.recording, locale)
 }
 
 /// Where the data of a service or of a task's service is now, if it does not have all of it.
@@ -145,24 +158,27 @@ pub(super) fn whereabouts(subject: Subject, recording: &Recording, locale: Local
     let Some(service) = service_of(subject, recording).and_then(|service| objects.service(service)) else {
         return Vec::new();
     };
-    let own = data::troubles(recording).into_iter().find(|trouble| trouble.service == service.name);
-    let Some(trouble) = own else { return Vec::new() };
+    let trouble = data::troubles(recording).into_iter().find(|trouble| trouble.service == service.name);
+    let Some(trouble) = trouble else { return Vec::new() };
     let mut lines = trouble.whereabouts(recording, locale);
-    lines.iter_mut().take(1).for_each(|line| *line = format!("{}: {line}", trouble.verdict(false, locale)));
+    if let Some(line) = lines.first_mut() {
+        *line = format!("{}: {line}", trouble.verdict(false, locale));
+    }
     lines
 }
 
 fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Conclusions {
     let (locale, objects) = (narrator.locale, &run.recording.census);
-    let own = objects.tasks().filter(|(_, task)| task.service == Some(service));
-    let tasks: Vec<TaskId> = own.map(|(task, _)| task).collect();
+    let entries = objects.tasks().filter(|(_, task)| task.service == Some(service));
+    let tasks: Vec<TaskId> = entries.map(|(task, _)| task).collect();
     let entry = objects.service(service);
     let lacks_tasks =
         entry.is_some_and(|entry| entry.mode.is_job() || entry.counts.running < entry.desired());
     // After a failed update with `start-first`, the old tasks run beside those that keep failing.
     let has_more = entry.is_some_and(|entry| entry.counts.wanted > entry.counts.running);
     let has_not_started = |task: &TaskId| {
-        objects.task(*task).is_some_and(|task| !task.has_run) && is_last_end(*task, run.recording, RECENT)
+        objects.task(*task).is_some_and(|task| !task.has_run)
+            && has_ended_recently(*task, run.recording, TASK_TROUBLE_WINDOW)
     };
     let still_fails = (lacks_tasks || has_more) && tasks.iter().any(has_not_started);
     let mut present = needs::of_service(service, run.recording, locale);
@@ -210,13 +226,15 @@ impl Conclusions {
     ) -> Self {
         let lifetimes = lifetimes(run.recording);
         let is_over = |task: TaskId| lifetimes.get(&task).is_some_and(|life| life.end.is_some());
+        // What concerns a container that has ended belongs to the past.
         for (sentences, over) in [(&mut self.present, false), (&mut self.past, true)] {
-            let own: Vec<TaskId> = tasks.iter().copied().filter(|task| is_over(*task) == over).collect();
-            sentences.extend(hangs::hangs(&own, run, narrator));
-            let is_then =
+            let selected_tasks: Vec<TaskId> =
+                tasks.iter().copied().filter(|task| is_over(*task) == over).collect();
+            sentences.extend(hangs::hangs(&selected_tasks, run, narrator));
+            let is_selected =
                 |task: &TaskId| (is_over(*task) || narrator.predecessor(*task).is_some_and(is_over)) == over;
-            let own: Vec<TaskId> = successors.iter().copied().filter(is_then).collect();
-            sentences.extend(overlaps::overlap(&own, run, narrator));
+            let selected_successors: Vec<TaskId> = successors.iter().copied().filter(is_selected).collect();
+            sentences.extend(overlaps::overlap(&selected_successors, run, narrator));
         }
         self
     }
@@ -244,7 +262,7 @@ pub(super) fn without_tasks(node: NodeId, run: &Run<'_>, locale: Locale) -> Opti
         objects.service(service).is_some_and(|service| matches!(service.mode, ServiceMode::Replicated { .. }))
     };
     let stored = run.view.store()?.node(node)?;
-    let replicas: Vec<Option<NodeId>> = run
+    let replica_nodes: Vec<Option<NodeId>> = run
         .view
         .store()?
         .tasks()
@@ -255,7 +273,10 @@ pub(super) fn without_tasks(node: NodeId, run: &Run<'_>, locale: Locale) -> Opti
         })
         .map(|task| task.node)
         .collect();
-    if !is_available || replicas.is_empty() || replicas.iter().any(|on| on.is_none_or(|on| on == node)) {
+    if !is_available
+        || replica_nodes.is_empty()
+        || replica_nodes.iter().any(|on| on.is_none_or(|on| on == node))
+    {
         return None;
     }
     let makes_available = |record: &FactRecord| {

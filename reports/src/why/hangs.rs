@@ -12,7 +12,7 @@ use crate::{Run, say};
 
 /// What the hanging tasks of one sentence have in common.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Kind {
+struct HangKind {
     /// True if their containers have ended.
     is_over: bool,
     image: String,
@@ -39,10 +39,10 @@ pub(super) fn hangs(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) ->
         let since = start + hangs_after;
         end.map_or(since <= run.recording.ended, |end| since < end).then(|| {
             let has_health_check = has_health_check(spec, setup);
-            (Kind { is_over: end.is_some(), image: image.clone(), hangs_after, has_health_check }, since)
+            (HangKind { is_over: end.is_some(), image: image.clone(), hangs_after, has_health_check }, since)
         })
     };
-    let mut kinds = BTreeMap::<Kind, (SimTime, Vec<TaskId>)>::new();
+    let mut kinds = BTreeMap::<HangKind, (SimTime, Vec<TaskId>)>::new();
     for &task in tasks {
         let Some((kind, since)) = hang(task) else { continue };
         let (first, members) = kinds.entry(kind).or_insert((since, Vec::new()));
@@ -52,10 +52,10 @@ pub(super) fn hangs(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) ->
     kinds.into_iter().map(|(kind, (first, tasks))| sentence(&kind, first, tasks, narrator)).collect()
 }
 
-/// `first` is when the first of the tasks began to hang.
-fn sentence(kind: &Kind, first: SimTime, tasks: Vec<TaskId>, narrator: &Narrator<'_>) -> String {
+/// Says that `tasks` hang or hung, and why. `first` is when the first of them began to.
+fn sentence(kind: &HangKind, first: SimTime, tasks: Vec<TaskId>, narrator: &Narrator<'_>) -> String {
     let locale = narrator.locale;
-    let Kind { is_over, image, hangs_after, has_health_check } = kind;
+    let HangKind { is_over, image, hangs_after, has_health_check } = kind;
     let (count, first) = (tasks.len() as u64, locale.time(first));
     let names = narrator.tasks.list(tasks, locale).text;
     let state = say!(locale, "why-hanging", names, count, first, over = is_over);

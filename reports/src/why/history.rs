@@ -13,9 +13,9 @@ use crate::words::{FactKind, Weight, docker_message};
 
 /// Maximum distance between events in one line.
 const WINDOW: SimDuration = SimDuration::from_secs(1);
-/// The same for failed requests, which are recorded per second.
+/// Maximum distance between failed requests in one line. They are recorded once per second.
 const REQUESTS_WINDOW: SimDuration = SimDuration::from_secs(2);
-/// The same for tasks that end in the same way, as in a restart loop.
+/// Maximum distance in one line between tasks that end in the same way, as in a restart loop.
 const FAILURES_WINDOW: SimDuration = SimDuration::from_secs(60);
 
 /// A line of the history.
@@ -25,7 +25,7 @@ pub(super) struct Entry<'a> {
     pub(super) message: Option<&'a str>,
 }
 
-/// All facts, in the order of the first one of each line.
+/// Merges `facts` into lines, in the order of the first fact of each line.
 pub(super) fn history<'a>(facts: &[&'a FactRecord], narrator: &Narrator<'_>) -> Vec<Entry<'a>> {
     let mut entries: Vec<Entry<'_>> = Vec::new();
     for record in facts {
@@ -43,12 +43,12 @@ pub(super) fn history<'a>(facts: &[&'a FactRecord], narrator: &Narrator<'_>) -> 
             is_same && record.time.since(group.latest()) <= window
         };
         // A fault of several links or hosts has a fact for each, and each is worded as the whole fault.
-        let is_told = |entry: &Entry<'_>| {
+        let is_same_fault = |entry: &Entry<'_>| {
             entry.group.first == record.time
                 && entry.group.kind == kind
                 && entry.group.detail == wording.detail
         };
-        if kind.is_fault() && entries.last().is_some_and(is_told) {
+        if kind.is_fault() && entries.last().is_some_and(is_same_fault) {
             continue;
         }
         // Events from the timeline and headlines get a line each.
@@ -84,7 +84,7 @@ pub(super) fn lifetimes(recording: &Recording) -> BTreeMap<TaskId, Lifetime<'_>>
 
 /// The facts with which tasks of a service failed or were rejected.
 pub(super) fn task_failures(service: ServiceId, recording: &Recording) -> impl Iterator<Item = &FactRecord> {
-    own_ends(service, recording).filter(|record| is_failure(&record.fact))
+    unrequested_ends(service, recording).filter(|record| is_failure(&record.fact))
 }
 
 /// The faults and repairs of the links of a host or node, and of its zone. None for other subjects.
@@ -94,9 +94,9 @@ pub(super) fn link_faults<'a>(subject: Subject, run: &Run<'a>) -> Option<Vec<&'a
         let is_its_node = |node| objects.node(node).is_some_and(|node| node.host == *host);
         subject == Subject::Host(*host) || matches!(subject, Subject::Node(node) if is_its_node(node))
     })?;
-    let own = [Place::Host(host), Place::Zone(setup.zone)];
-    let is_own = |(from, to, _): &(Place, Place, bool)| own.contains(from) || own.contains(to);
-    let faults = objects.faults().all().iter().filter(|fault| fault.kind.links().iter().any(is_own));
+    let places = [Place::Host(host), Place::Zone(setup.zone)];
+    let touches_host = |(from, to, _): &(Place, Place, bool)| places.contains(from) || places.contains(to);
+    let faults = objects.faults().all().iter().filter(|fault| fault.kind.links().iter().any(touches_host));
     Some(faults.filter_map(|fault| run.recording.fact(fault.id)).collect())
 }
 
@@ -105,7 +105,10 @@ pub(super) fn is_failure(fact: &Fact) -> bool {
 }
 
 /// The facts with which tasks of a service have ended by themselves.
-pub(super) fn own_ends(service: ServiceId, recording: &Recording) -> impl Iterator<Item = &FactRecord> {
+pub(super) fn unrequested_ends(
+    service: ServiceId,
+    recording: &Recording,
+) -> impl Iterator<Item = &FactRecord> {
     let tasks = recording.census.tasks().filter(move |(_, task)| task.service == Some(service));
     tasks
         .filter_map(|(_, task)| recording.fact(task.ended?))

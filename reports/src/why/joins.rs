@@ -16,11 +16,12 @@ pub(super) fn obstacle<'a>(answer: &FactRecord, run: &Run<'a>) -> Option<&'a Fac
         run.recording.facts.iter().find(|record| record.fact.subject() == Subject::Command(*command))?;
     let Fact::Command { host, .. } = &typed.fact else { return None };
     let zone = run.view.setup().hosts.get(*host)?.zone;
-    let own = [Place::Host(*host), Place::Zone(zone)];
+    let joiner_places = [Place::Host(*host), Place::Zone(zone)];
     let earlier = run.recording.census.faults().before(answer.id);
     let is_over = |fault: &AppliedFault| earlier.iter().any(|later| may_heal(later, fault));
-    let closes =
-        |fault: &&AppliedFault| closed_to(&fault.kind).iter().flatten().any(|side| own.contains(side));
+    let closes = |fault: &&AppliedFault| {
+        closed_to(&fault.kind).iter().flatten().any(|side| joiner_places.contains(side))
+    };
     run.recording.fact(earlier.iter().filter(closes).rfind(|fault| !is_over(fault))?.id)
 }
 

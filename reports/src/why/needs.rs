@@ -43,6 +43,7 @@ fn lasts(deadlock: &Deadlock<'_>, recording: &Recording) -> bool {
     !deadlock.is_over && deadlock.services().all(is_wanted)
 }
 
+/// Describes a cycle of needs, and says since when it exists.
 fn sentence(deadlock: &Deadlock<'_>, recording: &Recording, locale: Locale) -> String {
     say!(
         locale,

@@ -31,7 +31,7 @@ impl<'a> Unaffected<'a> {
     }
 
     /// True for a fault that had no effect on any of its hosts, or none on the host in question.
-    pub(super) fn is_vain(&self, record: &FactRecord, asked: Subject) -> bool {
+    pub(super) fn had_no_effect(&self, record: &FactRecord, asked: Subject) -> bool {
         let objects = &self.recording.census;
         let Some((fault, spared)) = objects.fault(record).zip(self.hosts.get(&record.id)) else {
             return false;

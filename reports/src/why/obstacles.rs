@@ -19,7 +19,7 @@ use crate::{Run, say};
 /// Maximum number of different errors that are told.
 const ERRORS_MAX: usize = 2;
 
-/// What is in the way of the present spec of a service. `tasks` are all of its tasks.
+/// What is in the way of the present spec of a service. The failed starts among `tasks` are reported too.
 pub(super) fn of_service(
     service: ServiceId,
     tasks: &[TaskId],
@@ -73,7 +73,7 @@ fn waits_for_node(task: &Task) -> bool {
     task.status.state == TaskState::Pending && task.is_active()
 }
 
-/// The secrets and configs of a spec that no longer exist.
+/// Sentences about the secrets and configs of a spec that no longer exist. `tasks` names the tasks that need them.
 fn missing_files(tasks: &str, spec: &TaskSpec, run: &Run<'_>, locale: Locale) -> Vec<String> {
     let Some(store) = run.view.store() else { return Vec::new() };
     let mut sentences = Vec::new();

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::internal::{FaultKind, Faults};
 use sim_core::model::{DataEvent, Fact, FactRecord, NodeId, NodeState, Subject, TaskId};
 
-use super::history::lifetimes;
+use super::history::{Lifetime, lifetimes};
 use super::reasons::because;
 use crate::losses::WritableMount;
 use crate::story::Narrator;
@@ -14,48 +14,70 @@ use crate::{Run, say};
 
 /// The last time that one of these tasks, oldest first, started beside its predecessor without `start-first`, and why.
 pub(super) fn overlap(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
-    let locale = narrator.locale;
-    let lifetimes = lifetimes(run.recording);
-    // The tasks that started after the longest wait, and the times that each node went Down.
-    let (mut impatient, mut downs) = (BTreeSet::new(), BTreeMap::<NodeId, Vec<&FactRecord>>::new());
-    for record in &run.recording.facts {
-        if let Fact::TaskDesired { task, .. } = record.fact
-            && narrator.describe(record).kind == FactKind::TaskStartsAnyway
-        {
-            impatient.insert(task);
-        } else if let Fact::NodeStatus { node, to: NodeState::Down, .. } = record.fact {
-            downs.entry(node).or_default().push(record);
+    let history = StartHistory::of(run, narrator);
+    tasks.iter().rev().find_map(|&task| history.overlap_with_predecessor(task, run, narrator))
+}
+
+/// What a run shows about the starts of tasks, and about why they have not waited for their predecessors.
+struct StartHistory<'a> {
+    lifetimes: BTreeMap<TaskId, Lifetime<'a>>,
+    /// The tasks that started because the wait for their predecessor timed out.
+    timed_out: BTreeSet<TaskId>,
+    /// The facts with which each node went Down.
+    downs: BTreeMap<NodeId, Vec<&'a FactRecord>>,
+}
+
+impl<'a> StartHistory<'a> {
+    fn of(run: &Run<'a>, narrator: &Narrator<'_>) -> Self {
+        let mut timed_out = BTreeSet::new();
+        let mut downs = BTreeMap::<NodeId, Vec<&FactRecord>>::new();
+        for record in &run.recording.facts {
+            if let Fact::TaskDesired { task, .. } = record.fact
+                && narrator.describe(record).kind == FactKind::TaskStartsAnyway
+            {
+                timed_out.insert(task);
+            } else if let Fact::NodeStatus { node, to: NodeState::Down, .. } = record.fact {
+                downs.entry(node).or_default().push(record);
+            }
         }
+        StartHistory { lifetimes: lifetimes(run.recording), timed_out, downs }
     }
-    let objects = &run.recording.census;
-    tasks.iter().rev().find_map(|&new| {
+
+    /// A sentence that `new` ran beside its predecessor, if it did so after a timeout or because a node went Down.
+    fn overlap_with_predecessor(
+        &self,
+        new: TaskId,
+        run: &Run<'_>,
+        narrator: &Narrator<'_>,
+    ) -> Option<String> {
+        let locale = narrator.locale;
+        let objects = &run.recording.census;
         let old = narrator.predecessor(new)?;
-        let entry = objects.task(old).filter(|entry| entry.has_run)?;
-        let (start, end) =
-            (lifetimes.get(&new)?.start?, lifetimes.get(&old).and_then(|lifetime| lifetime.end));
-        if end.is_some_and(|end| end.id < start.id) {
+        let old_entry = objects.task(old).filter(|entry| entry.has_run)?;
+        let new_lifetime = self.lifetimes.get(&new)?;
+        let start = new_lifetime.start?;
+        let old_end = self.lifetimes.get(&old).and_then(|lifetime| lifetime.end);
+        if old_end.is_some_and(|end| end.id < start.id) {
             return None;
         }
         let (spec, old_name) = (narrator.spec_of(old)?, narrator.tasks.name(old));
-        let reason = if impatient.contains(&new) {
-            let grace = spec.task.container.stop_grace_period;
-            let grace = grace.map(|grace| grace.to_string());
+        let reason = if self.timed_out.contains(&new) {
+            let grace = spec.task.container.stop_grace_period.map(|grace| grace.to_string());
             say!(locale, "why-waits-a-minute", grace)
         } else {
-            let down = downs.get(&entry.node?)?.iter().rfind(|down| down.id < start.id)?;
+            let down = self.downs.get(&old_entry.node?)?.iter().rfind(|down| down.id < start.id)?;
             // The node must have gone Down before the managers replaced the task.
             run.recording.causes(start.id).find(|cause| cause.id == down.id)?;
             down_reason(down, &old_name, run, narrator)?
         };
-        let ends = end.into_iter().chain(lifetimes.get(&new)?.end);
-        let (since, until) =
-            (locale.time(start.time), ends.map(|end| end.time).min().map(|until| locale.time(until)));
+        let first_end = old_end.into_iter().chain(new_lifetime.end).map(|end| end.time).min();
+        let since = locale.time(start.time);
+        let until = first_end.map(|until| locale.time(until));
         let mount = WritableMount::of(spec).map(|mount| mount.words(locale));
         let mut notes = run.recording.volumes().notes().iter();
-        let is_apart = objects.task(new)?.node != entry.node
-            && !notes.any(|note| {
-                note.fact.task == new && matches!(note.fact.event, DataEvent::SecondWriter { .. })
-            });
+        let shares_data = notes
+            .any(|note| note.fact.task == new && matches!(note.fact.event, DataEvent::SecondWriter { .. }));
+        let is_apart = objects.task(new)?.node != old_entry.node && !shares_data;
         let mount =
             mount.map(|mount| if is_apart { say!(locale, "why-mount-of-each-node", mount) } else { mount });
         Some(say!(
@@ -68,10 +90,11 @@ pub(super) fn overlap(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) 
             reason,
             mount
         ))
-    })
+    }
 }
 
-/// That a container outlived the status of its node. None if its host was frozen, so that it did not run.
+/// A clause that the container of the task `old` outlived its node's going Down. None if its host was frozen, so that
+/// it did not run.
 fn down_reason(down: &FactRecord, old: &str, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
     let Subject::Node(node) = down.fact.subject() else { return None };
     let origin = origin(run.recording, down.id);

@@ -36,93 +36,151 @@ pub(super) struct Troubles {
     pub(super) elsewhere: Vec<String>,
 }
 
+/// What is wrong with a service, a task, a node or a host at the end of the run.
 pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Troubles {
-    let (locale, objects) = (narrator.locale, &run.recording.census);
-    let own_host = host_of(subject, run);
-    let host = |task: &Task| host_of(Subject::Node(task.node?), run);
-    let is_own = |task: &&Task| {
-        let owners = [Some(Subject::Task(task.id)), task.service.map(Subject::Service)];
-        owners.contains(&Some(subject)) || own_host.is_some() && host(task) == own_host
-    };
-    let all = || run.view.store().into_iter().flat_map(|store| store.tasks()).map(|task| &**task);
-    let is_listed = |task: &&Task| {
-        task.status.state == TaskState::Running
-            && (task.desired_state <= TaskState::Running || subject == Subject::Task(task.id))
-    };
-    let tasks: Vec<&Task> = all().filter(is_listed).filter(is_own).collect();
+    let subject_host = host_of(subject, run);
+    let mut listed_tasks = Vec::new();
+    let mut hosts = BTreeSet::from_iter(subject_host);
+    for task in tasks_of(subject, run) {
+        let is_listed = task.status.state == TaskState::Running
+            && (task.desired_state <= TaskState::Running || subject == Subject::Task(task.id));
+        if is_listed {
+            listed_tasks.push(task);
+        }
+        // The managers may have given up tasks that still run.
+        if is_listed || is_running(task, run) {
+            hosts.extend(host_of_task(task, run));
+        }
+    }
 
-    let conditions = Conditions::at(run.recording.ended, objects);
-    // The managers may have given up tasks that still run.
-    let running = all().filter(is_own).filter(|task| is_running(task, run));
-    let hosts: BTreeSet<HostId> =
-        tasks.iter().copied().chain(running).filter_map(host).chain(own_host).collect();
-    let is_unwell = || State::of(subject, run, narrator).is_some_and(|state| state.well.is_none());
-    // It delays every change.
-    let slow_leader = run
-        .view
-        .leader()
-        .filter(|_| own_host.is_none() && is_unwell())
-        .into_iter()
-        .flat_map(|leader| conditions.around(leader))
-        .filter(|fault| matches!(*fault.kind, FaultKind::SlowDisk { .. }));
-    let in_force = hosts.iter().flat_map(|host| conditions.around(*host)).chain(slow_leader);
-    let in_force: BTreeSet<FactId> = in_force.map(|fault| narrator.fault(fault.id).facts[0]).collect();
-    // A fault of all links of another host touches these too.
-    let is_elsewhere = |first: &FactId| {
-        let all = narrator.fault(*first).facts.iter().filter_map(|id| objects.faults().get(*id));
-        let links: Vec<[Place; 2]> =
-            all.flat_map(|fault| fault.kind.links().to_vec()).map(|(from, to, _)| [from, to]).collect();
-        let is_centre = |place: &&Place| links.iter().all(|link| link.contains(place));
-        let centres: Vec<&Place> = links.first().into_iter().flatten().filter(is_centre).collect();
-        matches!(centres[..], [Place::Host(centre)] if !hosts.contains(centre) && run.view.leader() != Some(*centre))
-    };
-    let (elsewhere, own): (Vec<FactId>, Vec<FactId>) = in_force.into_iter().partition(is_elsewhere);
-    let [elsewhere, mut faults] = [elsewhere, own].map(|all| {
-        all.into_iter().take(SENTENCES_MAX).map(|fault| unrepaired(fault, narrator)).collect::<Vec<_>>()
-    });
-    let moved = moved_leader(run, locale).filter(|(leader, _)| own_host == Some(*leader) || is_unwell());
-    faults.extend(moved.map(|(_, sentence)| sentence));
-    let with_culprit = |(sentence, target): (String, Option<ServiceId>)| {
-        let other =
-            target.filter(|target| own_host.is_none() && service_of(subject, run.recording) != Some(*target));
-        let state = other
-            .and_then(|other| State::of(Subject::Service(other), run, narrator))
-            .filter(|state| state.lacks_tasks);
-        state.into_iter().fold(sentence, |sentence, state| format!("{sentence}; {}", state.clause))
-    };
-    let requests: Vec<String> = ongoing_losses(subject, own_host, run, locale)
-        .into_iter()
-        .take(SENTENCES_MAX)
-        .map(with_culprit)
-        .collect();
-    if own_host.is_some() {
+    let (faults, elsewhere) = faults_in_force(subject, &hosts, run, narrator);
+    let requests = failing_requests(subject, run, narrator);
+    if subject_host.is_some() {
         return Troubles { requests, acute: faults, latent: Vec::new(), elsewhere };
     }
-    let acute = dead_containers(&tasks, run, narrator);
-    let mut latent = faults;
-    if let Subject::Service(service) = subject {
-        latent.splice(..0, stale_routes(service, run, narrator));
-        if requests.is_empty() {
-            latent.extend(hindrances(service, run, narrator));
-        }
-        // A global service is meant to have data on each node.
-        let replicated =
-            objects.service(service).filter(|own| matches!(own.mode, ServiceMode::Replicated { .. }));
-        latent.extend(replicated.and_then(|own| separate_copies(&own.name, run.recording, locale)));
-        if let Some(waiting) = overdue(service, run, locale) {
-            let both = [waiting].into_iter().chain(latent.drain(..latent.len().min(1))).collect::<Vec<_>>();
-            latent.insert(0, both.join("; "));
-        }
-    }
-    let image = tasks
+    let mut latent = if let Subject::Service(service) = subject {
+        latent_troubles(service, faults, !requests.is_empty(), run, narrator)
+    } else {
+        faults
+    };
+    let outdated = listed_tasks
         .iter()
-        .find_map(|task| old_image(task, run, narrator).or_else(|| left_out(task, run, narrator)));
-    Troubles {
-        requests,
-        acute,
-        latent: latent.into_iter().chain(image).chain(unmanaged(subject, run, narrator)).collect(),
-        elsewhere,
+        .find_map(|task| old_image(task, run, narrator).or_else(|| skipped_by_update(task, run, narrator)));
+    latent.extend(outdated);
+    latent.extend(unmanaged(subject, run, narrator));
+    Troubles { requests, acute: dead_containers(&listed_tasks, run, narrator), latent, elsewhere }
+}
+
+/// The stored tasks of a service, a node or a host, or the task that the subject is.
+fn tasks_of<'a>(subject: Subject, run: &Run<'a>) -> Vec<&'a Task> {
+    let Some(store) = run.view.store() else { return Vec::new() };
+    let subject_host = host_of(subject, run);
+    let belongs_to_subject = |task: &&Task| {
+        subject == Subject::Task(task.id)
+            || task.service.map(Subject::Service) == Some(subject)
+            || subject_host.is_some() && host_of_task(task, run) == subject_host
+    };
+    store.tasks().map(|task| &**task).filter(belongs_to_subject).collect()
+}
+
+/// Sentences about the unrepaired faults that touch `hosts`, the hosts of the subject. The second list has the faults
+/// that only do so because they hit all links of another host.
+fn faults_in_force(
+    subject: Subject,
+    hosts: &BTreeSet<HostId>,
+    run: &Run<'_>,
+    narrator: &Narrator<'_>,
+) -> (Vec<String>, Vec<String>) {
+    let subject_host = host_of(subject, run);
+    let conditions = Conditions::at(run.recording.ended, &run.recording.census);
+    let is_unhealthy =
+        || State::of(subject, run, narrator).is_some_and(|state| state.healthy_clause.is_none());
+    let mut faults: Vec<_> = hosts.iter().flat_map(|host| conditions.around(*host)).collect();
+    if let Some(leader) = run.view.leader()
+        && subject_host.is_none()
+        && is_unhealthy()
+    {
+        // A slow disk of the leader delays every change.
+        let of_leader = conditions.around(leader).into_iter();
+        faults.extend(of_leader.filter(|fault| matches!(*fault.kind, FaultKind::SlowDisk { .. })));
     }
+    // Of faults that happened together, the first stands for all.
+    let groups: BTreeSet<FactId> = faults.iter().map(|fault| narrator.fault(fault.id).facts[0]).collect();
+
+    let mut direct = Vec::new();
+    let mut elsewhere = Vec::new();
+    for fault in groups {
+        let is_elsewhere = common_host_of_links(fault, narrator)
+            .is_some_and(|host| !hosts.contains(&host) && run.view.leader() != Some(host));
+        let sentences = if is_elsewhere { &mut elsewhere } else { &mut direct };
+        if sentences.len() < SENTENCES_MAX {
+            sentences.push(unrepaired(fault, narrator));
+        }
+    }
+    if let Some((leader, sentence)) = moved_leader(run, narrator.locale)
+        && (subject_host == Some(leader) || is_unhealthy())
+    {
+        direct.push(sentence);
+    }
+    (direct, elsewhere)
+}
+
+/// The one host at which all links of a fault, and of those that happened together with it, have an end.
+fn common_host_of_links(fault: FactId, narrator: &Narrator<'_>) -> Option<HostId> {
+    let group =
+        narrator.fault(fault).facts.iter().filter_map(|id| narrator.recording.census.faults().get(*id));
+    let links: Vec<[Place; 2]> =
+        group.flat_map(|fault| fault.kind.links().to_vec()).map(|(from, to, _)| [from, to]).collect();
+    let is_common = |place: &&Place| links.iter().all(|link| link.contains(place));
+    let common: Vec<&Place> = links.first()?.iter().filter(is_common).collect();
+    if let [Place::Host(host)] = common[..] { Some(*host) } else { None }
+}
+
+/// Sentences about the requests that still fail. If they fail at another service that lacks tasks, its state is added.
+fn failing_requests(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
+    let subject_host = host_of(subject, run);
+    let losses = ongoing_losses(subject, subject_host, run, narrator.locale);
+    let mut sentences = Vec::new();
+    for (mut sentence, target) in losses.into_iter().take(SENTENCES_MAX) {
+        if let Some(target) = target
+            && subject_host.is_none()
+            && service_of(subject, run.recording) != Some(target)
+            && let Some(state) = State::of(Subject::Service(target), run, narrator)
+            && state.lacks_tasks
+        {
+            sentence = format!("{sentence}; {}", state.clause);
+        }
+        sentences.push(sentence);
+    }
+    sentences
+}
+
+/// Sentences about what need not harm a service, the most important first. `faults` are those about its hosts.
+fn latent_troubles(
+    service: ServiceId,
+    faults: Vec<String>,
+    requests_fail: bool,
+    run: &Run<'_>,
+    narrator: &Narrator<'_>,
+) -> Vec<String> {
+    let mut sentences = Vec::from_iter(stale_routes(service, run, narrator));
+    sentences.extend(faults);
+    if !requests_fail {
+        sentences.extend(hindrances(service, run, narrator));
+    }
+    // A global service is meant to have data on each node.
+    if let Some(entry) = run.recording.census.service(service)
+        && matches!(entry.mode, ServiceMode::Replicated { .. })
+    {
+        sentences.extend(separate_copies(&entry.name, run.recording, narrator.locale));
+    }
+    if let Some(waiting) = overdue(service, run, narrator.locale) {
+        match sentences.first_mut() {
+            Some(first) => *first = format!("{waiting}; {first}"),
+            None => sentences.push(waiting),
+        }
+    }
+    sentences
 }
 
 /// A fault in force, with what it means unless its name says that.
@@ -151,15 +209,21 @@ fn host_of(subject: Subject, run: &Run<'_>) -> Option<HostId> {
     }
 }
 
-/// Those of some tasks whose containers a fault has ended. Other ends reach the managers at once.
+fn host_of_task(task: &Task, run: &Run<'_>) -> Option<HostId> {
+    host_of(Subject::Node(task.node?), run)
+}
+
+/// Sentences about those `tasks` whose containers a fault has ended. Other ends reach the managers at once.
 fn dead_containers(tasks: &[&Task], run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
     let (lifetimes, mut by_fault) = (lifetimes(run.recording), BTreeMap::<FactId, Vec<_>>::new());
     for task in tasks {
         let end = lifetimes.get(&task.id).and_then(|life| life.end).filter(|_| !is_running(task, run));
         let fault = end
             .and_then(|end| origin(run.recording, end.id))
-            .filter(|own| run.recording.census.fault(own).is_some());
-        fault.into_iter().for_each(|fault| by_fault.entry(fault.id).or_default().push(task.id));
+            .filter(|cause| run.recording.census.fault(cause).is_some());
+        if let Some(fault) = fault {
+            by_fault.entry(fault.id).or_default().push(task.id);
+        }
     }
     let sentence = |(fault, tasks): (FactId, Vec<_>)| {
         let (names, because) =
@@ -179,11 +243,12 @@ fn dead_containers(tasks: &[&Task], run: &Run<'_>, narrator: &Narrator<'_>) -> V
 fn stale_routes(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
     let (objects, mut lists) = (&run.recording.census, BTreeMap::new());
     for record in run.recording.further_events() {
-        if let Event::Proxy(ProxyFact::Lists { proxy, service: of, tasks }) = record.fact
+        if let Event::Proxy(ProxyFact::Lists { proxy, service: listed_service, tasks }) = record.fact
             && objects.host_of_container(*proxy).is_some()
-            && (*of == service || objects.task(*proxy).is_some_and(|task| task.service == Some(service)))
+            && (*listed_service == service
+                || objects.task(*proxy).is_some_and(|task| task.service == Some(service)))
         {
-            lists.insert((*proxy, *of), tasks);
+            lists.insert((*proxy, *listed_service), tasks);
         }
     }
     lists.into_iter().find_map(|((proxy, _), tasks)| {
@@ -208,20 +273,19 @@ fn unmanaged(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Option
     let objects = &run.recording.census;
     run.recording.facts.iter().find_map(|record| {
         let Fact::Container { task, event: ContainerEvent::Unmanaged, .. } = record.fact else { return None };
-        let is_own = objects.task(task)?.service.map(Subject::Service) == Some(subject);
-        (is_own && objects.host_of_container(task).is_some())
+        let is_of_subject = objects.task(task)?.service.map(Subject::Service) == Some(subject);
+        (is_of_subject && objects.host_of_container(task).is_some())
             .then(|| say!(narrator.locale, "why-state-unmanaged", name = narrator.tasks.name(task)))
     })
 }
 
+/// True if the container of a task really runs, whatever the managers believe.
 fn is_running(task: &Task, run: &Run<'_>) -> bool {
-    task.node
-        .and_then(|node| host_of(Subject::Node(node), run))
-        .is_some_and(|host| run.view.runs_task(host, task.id))
+    host_of_task(task, run).is_some_and(|host| run.view.runs_task(host, task.id))
 }
 
-/// Says so if a task has kept its container through an update, because its node is paused.
-fn left_out(task: &Task, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
+/// A sentence that a global task has kept its container through an update because its node is paused, if it has.
+fn skipped_by_update(task: &Task, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
     let service = run.view.store()?.service(task.service?)?;
     let is_over = service.update_status.as_ref().is_none_or(|status| status.completed_at.is_some());
     let is_paused = run.recording.census.node(task.node?)?.availability == Availability::Pause;
@@ -232,7 +296,8 @@ fn left_out(task: &Task, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<Strin
         .then(|| say!(narrator.locale, "why-left-out", name = narrator.tasks.name(task.id)))
 }
 
-/// Says so if the tag of a task's image was pushed after the task was created, or after its service was pinned to a digest.
+/// A sentence that a task runs an outdated image, if its tag was pushed after the task was created, or after its
+/// service was pinned to a digest.
 fn old_image(task: &Task, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
     let (image, service) = (&task.spec.container.image, run.recording.census.service_name(task.service?));
     let reference = ImageReference::parse(image)?;
@@ -241,7 +306,10 @@ fn old_image(task: &Task, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<Stri
     let mut faults = run.recording.census.faults().all().iter();
     let push =
         faults.rfind(|fault| matches!(&*fault.kind, FaultKind::Push { image } if is_its_tag(image)))?;
-    let was_pinned = matches!(run.recording.specs.at(&service, push.time), Existence::Present(spec) if spec.task.container.image == *image);
+    let was_pinned = match run.recording.specs.at(&service, push.time) {
+        Existence::Present(spec) => spec.task.container.image == *image,
+        Existence::NotYet | Existence::Removed => false,
+    };
     let is_old = if reference.has_digest() { was_pinned } else { task.meta.created_at < push.time };
     is_old.then(|| say!(narrator.locale, "why-old-image", service, at = narrator.locale.time(push.time)))
 }

@@ -23,7 +23,7 @@ pub(super) const NAMES: [&str; 3] = ["leader", "quorum", "managers"];
 /// The members of the Raft cluster at the end of the run.
 struct Managers {
     all: Vec<HostId>,
-    /// Those that run and are not frozen.
+    /// The members that run and are not frozen.
     up: Vec<RaftMember>,
 }
 
@@ -46,7 +46,7 @@ impl Managers {
         Managers { all, up }
     }
 
-    fn needed(&self) -> usize {
+    fn quorum_size(&self) -> usize {
         self.all.len() / 2 + 1
     }
 
@@ -54,7 +54,7 @@ impl Managers {
         self.all.iter().copied().filter(|host| self.up.iter().all(|member| member.host != *host))
     }
 
-    /// The managers that are up, but cannot exchange Raft messages with one of them.
+    /// The managers that are up, but cannot exchange Raft messages with `host`.
     fn cut_off_from(&self, host: HostId, run: &Run<'_>) -> Vec<HostId> {
         let links = Conditions::at(run.recording.ended, &run.recording.census);
         // One direction is enough: a message and its answer each travel on a connection that the sender opens.
@@ -67,14 +67,14 @@ impl Managers {
         self.up.iter().map(|member| member.host).filter(is_cut_off).collect()
     }
 
-    /// True if one of those that are up can exchange Raft messages with a quorum.
-    fn can_meet(&self, run: &Run<'_>) -> bool {
-        let found: Vec<HostId> =
+    /// True if some manager that is up can exchange Raft messages with a quorum.
+    fn can_elect(&self, run: &Run<'_>) -> bool {
+        let at_known_address: Vec<HostId> =
             self.up.iter().map(|member| member.host).filter(|host| !has_moved(*host, run)).collect();
-        self.needed() == 1
-            || found.iter().any(|host| {
+        self.quorum_size() == 1
+            || at_known_address.iter().any(|host| {
                 let cut_off = self.cut_off_from(*host, run);
-                found.iter().filter(|other| !cut_off.contains(other)).count() >= self.needed()
+                at_known_address.iter().filter(|other| !cut_off.contains(other)).count() >= self.quorum_size()
             })
     }
 
@@ -85,24 +85,24 @@ impl Managers {
 
     /// `3 of 6 managers are up, and a quorum needs 4`
     fn count(&self, locale: Locale) -> String {
-        say!(locale, "why-managers-up", up = self.up.len(), all = self.all.len(), needed = self.needed())
+        say!(locale, "why-managers-up", up = self.up.len(), all = self.all.len(), needed = self.quorum_size())
     }
 }
 
 /// True if a manager no longer has the address with which it became one.
 fn has_moved(host: HostId, run: &Run<'_>) -> bool {
-    let mut now = run.view.setup().hosts.get(host).map(|host| host.address);
-    let mut joined_with = now;
+    let mut current_address = run.view.setup().hosts.get(host).map(|host| host.address);
+    let mut joined_with = current_address;
     for record in &run.recording.facts {
-        if let Some(&FaultKind::Readdress { host: of, address }) = run.recording.census.fault(record)
-            && of == host
+        if let Some(&FaultKind::Readdress { host: moved, address }) = run.recording.census.fault(record)
+            && moved == host
         {
-            now = Some(address);
+            current_address = Some(address);
         } else if record.fact == (Fact::RaftMember { host, is_member: true }) {
-            joined_with = now;
+            joined_with = current_address;
         }
     }
-    now != joined_with
+    current_address != joined_with
 }
 
 /// The leader, if it has a new address and a node whose engine runs is not Ready, and a sentence that says so.
@@ -123,7 +123,7 @@ pub(super) fn moved_leader(run: &Run<'_>, locale: Locale) -> Option<(HostId, Str
 pub(super) fn can_commit(run: &Run<'_>) -> bool {
     let managers = Managers::of(run);
     let reached = |leader| managers.up.len() - managers.cut_off_from(leader, run).len();
-    managers.leader(run).is_some_and(|leader| reached(leader) >= managers.needed())
+    managers.leader(run).is_some_and(|leader| reached(leader) >= managers.quorum_size())
 }
 
 /// Who leads at the end of the run, or why nobody does.
@@ -133,7 +133,7 @@ pub(super) fn now(run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
     if managers.all.is_empty() {
         return vec![say!(locale, "why-no-swarm")];
     }
-    let (count, has_quorum) = (managers.count(locale), managers.up.len() >= managers.needed());
+    let (count, has_quorum) = (managers.count(locale), managers.up.len() >= managers.quorum_size());
     let leader = managers.leader(run);
     let cut_off = leader.map(|leader| managers.cut_off_from(leader, run)).unwrap_or_default();
     let unreached = locale.enumerate(cut_off.iter().map(|host| run.view.host_name(*host).to_owned())).text;
@@ -146,7 +146,7 @@ pub(super) fn now(run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
         (Some(leader), false) => {
             say!(locale, "why-leader-without-quorum", leader, count)
         }
-        (None, true) if managers.can_meet(run) => say!(locale, "why-no-leader-yet", count),
+        (None, true) if managers.can_elect(run) => say!(locale, "why-no-leader-yet", count),
         (None, true) => say!(locale, "why-no-election-apart", count),
         (None, false) => say!(locale, "why-no-election", count),
     }];
@@ -166,13 +166,13 @@ pub(super) fn now(run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
 }
 
 /// How many managers were up at an earlier fact, if they were too few and their number has not changed since.
-pub(super) fn lacking_at(fact: FactId, run: &Run<'_>, locale: Locale) -> Option<String> {
+pub(super) fn missing_quorum_at(fact: FactId, run: &Run<'_>, locale: Locale) -> Option<String> {
     let mut later = run.recording.facts.iter().skip_while(|record| record.id < fact);
     if later.any(|record| matches!(record.fact, Fact::RaftMember { .. } | Fact::NodeRole { .. })) {
         return None;
     }
     let managers = Managers::of(run);
-    let (all, needed) = (managers.all.len(), managers.needed());
+    let (all, needed) = (managers.all.len(), managers.quorum_size());
     let up = managers.all.iter().filter(|host| outage(**host, Some(fact), run.recording).is_none()).count();
     (all > 0 && up < needed).then(|| say!(locale, "why-had-no-quorum", up, all, needed))
 }
@@ -204,26 +204,11 @@ fn absences(managers: &Managers, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<
     let locks = cluster.is_some_and(|cluster| cluster.spec.auto_lock);
     let mut by_reason = BTreeMap::<(Option<FactId>, bool), Vec<String>>::new();
     for host in managers.absent() {
-        let lost_disk = || {
-            let mut faults = recording.census.faults().all().iter();
-            let loses_it =
-                |kind: &FaultKind| matches!(kind, FaultKind::LoseDisk { hosts } if hosts.contains(&host));
-            faults.rfind(|fault| loses_it(&fault.kind)).map(|fault| fault.id)
-        };
-        let left = || {
-            let is_own = |record: &&FactRecord| {
-                matches!(record.fact, Fact::Manager { .. }) && record.fact.subject() == Subject::Host(host)
-            };
-            let last = recording.facts.iter().rfind(is_own)?;
-            let origin = origin(recording, last.id)?;
-            let has_ended = matches!(last.fact, Fact::Manager { event: ManagerEvent::Ended, .. });
-            (has_ended
-                && (matches!(origin.fact, Fact::Command { .. })
-                    || matches!(recording.census.fault(origin), Some(FaultKind::DiskFull { .. }))))
-            .then_some(origin.id)
-        };
         let down = outage(host, None, recording);
-        let key = (down.or_else(left).or_else(lost_disk), down.is_some());
+        let reason = down
+            .or_else(|| cause_of_manager_end(host, recording))
+            .or_else(|| last_disk_loss(host, recording));
+        let key = (reason, down.is_some());
         by_reason.entry(key).or_default().push(run.view.host_name(host).to_owned());
     }
     let sentence = |((reason, is_down), hosts): ((Option<FactId>, bool), Vec<String>)| {
@@ -240,9 +225,31 @@ fn absences(managers: &Managers, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<
     };
     // Without any manager, no store says whether they are locked, but their errors do.
     let unexplained = by_reason.get(&(None, false)).filter(|_| !locks).and_then(|hosts| hosts.first());
-    let is_its_error = |record: &&FactRecord| matches!(record.fact, Fact::NodeFailed { host, .. } if unexplained.is_some_and(|name| name == run.view.host_name(host)));
+    let is_its_error = |record: &&FactRecord| {
+        let Fact::NodeFailed { host, .. } = record.fact else { return false };
+        unexplained.is_some_and(|name| name == run.view.host_name(host))
+    };
     let error = recording.facts.iter().rfind(is_its_error).map(|record| clause(record, narrator));
     by_reason.into_iter().map(sentence).chain(error).collect()
+}
+
+/// The command or the full disk that has ended the manager of a host, if that end is the last fact about the manager.
+fn cause_of_manager_end(host: HostId, recording: &Recording) -> Option<FactId> {
+    let is_about_manager = |record: &&FactRecord| {
+        matches!(record.fact, Fact::Manager { .. }) && record.fact.subject() == Subject::Host(host)
+    };
+    let last = recording.facts.iter().rfind(is_about_manager)?;
+    let origin = origin(recording, last.id)?;
+    let has_ended = matches!(last.fact, Fact::Manager { event: ManagerEvent::Ended, .. });
+    let is_command = matches!(origin.fact, Fact::Command { .. });
+    let is_full_disk = matches!(recording.census.fault(origin), Some(FaultKind::DiskFull { .. }));
+    (has_ended && (is_command || is_full_disk)).then_some(origin.id)
+}
+
+fn last_disk_loss(host: HostId, recording: &Recording) -> Option<FactId> {
+    let loses_disk =
+        |kind: &FaultKind| matches!(kind, FaultKind::LoseDisk { hosts } if hosts.contains(&host));
+    recording.census.faults().all().iter().rfind(|fault| loses_disk(&fault.kind)).map(|fault| fault.id)
 }
 
 /// The faults that hinder the messages between managers that are up.
@@ -273,7 +280,7 @@ fn separations(managers: &Managers, run: &Run<'_>, narrator: &Narrator<'_>) -> O
 
 /// What restores the quorum.
 fn recovery(managers: &Managers, run: &Run<'_>, locale: Locale) -> String {
-    let missing = (managers.needed() - managers.up.len()) as u64;
+    let missing = (managers.quorum_size() - managers.up.len()) as u64;
     let wait = say!(locale, "why-wait-for-managers", missing, more = !managers.up.is_empty());
     let Some(best) =
         managers.up.iter().max_by_key(|member| (member.log_tail.last(), std::cmp::Reverse(member.host)))

@@ -47,46 +47,64 @@ pub(super) fn reasons<'a>(
     narrator: &Narrator<'a>,
 ) -> Vec<Reason<'a>> {
     let locale = narrator.locale;
-    let mut decisive: Vec<&FactRecord> = Vec::new();
-    // Of the effects of a command, only the end of an update tells how it went. Tasks do not explain the state of their
-    // node.
-    let is_consequence = |record: &FactRecord| match (subject, record.fact.subject()) {
-        (Subject::Command(_), of) => {
-            of != subject && !matches!(record.fact, Fact::ServiceUpdateStatus { .. })
-        }
-        (Subject::Node(_) | Subject::Host(_), of) => matches!(of, Subject::Task(_)),
-        (Subject::Service(_), _) => matches!(record.fact, Fact::ServiceCreated { .. }),
-        _ => false,
-    };
-    let facts: Vec<&FactRecord> = facts.iter().copied().filter(|record| !is_consequence(record)).collect();
-    let mut decided = BTreeSet::new();
     let unaffected = Unaffected::of(run.recording);
-    for record in facts.into_iter().rev().filter(|record| !unaffected.is_vain(record, subject)) {
-        let Some(aspect) = aspect(record, subject, &run.recording.census) else { continue };
-        // One command can update several services.
-        let of = Some(record.fact.subject()).filter(|_| matches!(subject, Subject::Command(_)));
-        if decided.insert((aspect, of)) {
-            decisive.push(record);
+    let mut reasons = Vec::new();
+    for fact in decisive_facts(subject, facts, &unaffected, &run.recording.census) {
+        let mut reason = explain(fact, None, subject, run, narrator);
+        if run.recording.census.fault(fact).is_some() {
+            reason.sentence.extend(unaffected.note(&narrator.fault(fact.id).facts, locale));
         }
-    }
-    decisive.reverse();
-    let explained = decisive.into_iter().map(|fact| explain(fact, None, subject, run, narrator));
-    let mut reasons: Vec<Reason<'_>> = explained.collect();
-    for reason in reasons.iter_mut().filter(|reason| run.recording.census.fault(reason.fact).is_some()) {
-        reason.sentence.extend(unaffected.note(&narrator.fault(reason.fact.id).facts, locale));
+        reasons.push(reason);
     }
     if let Subject::Traffic(traffic) = subject {
-        reasons.extend(incidents(run, traffic, locale).into_iter().filter_map(
-            |Incident { last, sentence }| {
-                Some(explain(run.recording.fact(last)?, Some(sentence), subject, run, narrator))
-            },
-        ));
+        for Incident { last, sentence } in incidents(run, traffic, locale) {
+            if let Some(fact) = run.recording.fact(last) {
+                reasons.push(explain(fact, Some(sentence), subject, run, narrator));
+            }
+        }
     }
     if let Subject::Service(service) = subject {
         reasons.extend(replacements(service, run.recording, narrator));
         reasons.sort_by_key(|reason| reason.fact.id);
     }
     reasons
+}
+
+/// For each aspect of the subject, the last of `facts` that has decided it, in order of time.
+fn decisive_facts<'a>(
+    subject: Subject,
+    facts: &[&'a FactRecord],
+    unaffected: &Unaffected<'_>,
+    objects: &ObjectIndex,
+) -> Vec<&'a FactRecord> {
+    let mut decisive = Vec::new();
+    let mut decided = BTreeSet::new();
+    for &record in facts.iter().rev() {
+        if is_side_issue(record, subject) || unaffected.had_no_effect(record, subject) {
+            continue;
+        }
+        let Some(aspect) = aspect(record, subject, objects) else { continue };
+        // One command can update several services.
+        let affected = matches!(subject, Subject::Command(_)).then(|| record.fact.subject());
+        if decided.insert((aspect, affected)) {
+            decisive.push(record);
+        }
+    }
+    decisive.reverse();
+    decisive
+}
+
+/// True for a fact in the history of the subject that does not explain its state.
+fn is_side_issue(record: &FactRecord, subject: Subject) -> bool {
+    match (subject, record.fact.subject()) {
+        // Of the effects of a command, only the end of an update tells how it went.
+        (Subject::Command(_), affected) => {
+            affected != subject && !matches!(record.fact, Fact::ServiceUpdateStatus { .. })
+        }
+        (Subject::Node(_) | Subject::Host(_), affected) => matches!(affected, Subject::Task(_)),
+        (Subject::Service(_), _) => matches!(record.fact, Fact::ServiceCreated { .. }),
+        _ => false,
+    }
 }
 
 /// The states of the updates that a command began, and of the rollbacks that followed by themselves.
@@ -141,9 +159,9 @@ fn replacements<'a>(
     let objects = &recording.census;
     let mut found: Vec<Replaced<'_>> = Vec::new();
     for fact in recording.facts.iter().rev() {
-        let Fact::TaskCreated { task, service: of, .. } = fact.fact else { continue };
+        let Fact::TaskCreated { task, service: owner, .. } = fact.fact else { continue };
         // The first task of a slot, or of a node, replaces none: a job creates it when others have completed.
-        let Some(old) = narrator.predecessor(task).filter(|_| of == Some(service)) else { continue };
+        let Some(old) = narrator.predecessor(task).filter(|_| owner == Some(service)) else { continue };
         let links = links(fact, narrator);
         let Some((first, last)) = links.first().zip(links.last()).filter(|(first, _)| is_loss(&first.fact))
         else {
@@ -193,17 +211,17 @@ fn is_loss(fact: &Fact) -> bool {
 fn aspect(record: &FactRecord, subject: Subject, objects: &ObjectIndex) -> Option<&'static str> {
     let kind = kind_of(record, objects);
     // Sessions explain the state of a host, not that of its node.
-    let is_told = !matches!(record.fact, Fact::Session { .. }) || matches!(subject, Subject::Host(_));
-    kind.told().aspect.filter(|_| is_told)
+    let is_relevant = !matches!(record.fact, Fact::Session { .. }) || matches!(subject, Subject::Host(_));
+    kind.told().aspect.filter(|_| is_relevant)
 }
 
-/// `web.3 was created at 43.913 s, because worker-2 went Down at 43.912 s: its heartbeats stopped because of the crash
-/// of worker-2 at 30 s`
+/// Puts a fact and its causes into a sentence: `web.3 was created at 43.913 s, because worker-2 went Down at 43.912 s:
+/// its heartbeats stopped because of the crash of worker-2 at 30 s`.
 ///
-/// `told` is the sentence for a group of facts, if the fact stands for one.
+/// `group_sentence` replaces the words for the fact, if that stands for a group. `asked` is the subject of the answer.
 fn explain<'a>(
     fact: &'a FactRecord,
-    told: Option<String>,
+    group_sentence: Option<String>,
     asked: Subject,
     run: &'a Run<'a>,
     narrator: &Narrator<'a>,
@@ -211,7 +229,8 @@ fn explain<'a>(
     let locale = narrator.locale;
     let recording = run.recording;
     let links = links(fact, narrator);
-    let mut sentence = told.or_else(|| answer(fact, run, narrator)).unwrap_or_else(|| clause(fact, narrator));
+    let mut sentence =
+        group_sentence.or_else(|| answer(fact, run, narrator)).unwrap_or_else(|| clause(fact, narrator));
     if let Fact::TaskAssigned { task, .. } = fact.fact {
         sentence.extend(placement(task, run, locale).map(|reason| format!(": {reason}")));
         return Reason { fact, links: Vec::new(), sentence };
@@ -232,12 +251,12 @@ fn explain<'a>(
     }
     // Events of the timeline need no reason, answers and updates belong to their command, and a missing common network
     // needs no event.
-    let is_own = |link: &&FactRecord| link.fact.subject() == fact.fact.subject();
+    let has_same_subject = |link: &&FactRecord| link.fact.subject() == fact.fact.subject();
     let is_asked = |link: &&FactRecord| matches!(asked, Subject::Command(_)) && link.fact.subject() == asked;
     let is_complete = matches!(fact.fact, Fact::Command { .. })
         || recording.census.fault(fact).is_some()
         || links.first().is_some_and(is_asked)
-        || matches!(fact.fact, Fact::Answer { .. }) && links.first().is_none_or(is_own);
+        || matches!(fact.fact, Fact::Answer { .. }) && links.first().is_none_or(has_same_subject);
     if !is_complete && !is_misconfigured(fact, recording) {
         append_chain(fact, &links, narrator, &mut sentence);
     }
@@ -322,8 +341,8 @@ fn links<'a>(fact: &'a FactRecord, narrator: &Narrator<'a>) -> Vec<&'a FactRecor
             break;
         }
         // The error of a task that could not start is its reason, unless a fault is behind it.
-        let is_settled = has_not_started(last, recording) && !is_fault_cause(&cause.fact);
-        if is_settled || misleads(last, cause.id, recording) {
+        let explains_itself = has_not_started(last, recording) && !is_fault_cause(&cause.fact);
+        if explains_itself || misleads(last, cause.id, recording) {
             break;
         }
         links.push(cause);
@@ -339,20 +358,21 @@ fn has_not_started(record: &FactRecord, recording: &Recording) -> bool {
     super::history::is_failure(&record.fact) && recording.census.task(task).is_some_and(|task| !task.has_run)
 }
 
+/// Appends the causes `links` to the sentence about a fact. Of a long chain, only the nearest ones and the origin.
 fn append_chain(fact: &FactRecord, links: &[&FactRecord], narrator: &Narrator<'_>, sentence: &mut String) {
     let locale = narrator.locale;
-    let told = if links.len() > LINKS_MAX { LINKS_MAX - 1 } else { links.len() };
-    let mut before = fact;
-    for link in &links[..told] {
-        let is_outage = is_silence(before) && is_fault_cause(&link.fact);
+    let named_count = if links.len() > LINKS_MAX { LINKS_MAX - 1 } else { links.len() };
+    let mut effect = fact;
+    for link in &links[..named_count] {
+        let is_outage = is_silence(effect) && is_fault_cause(&link.fact);
         let because = because(link, narrator);
         *sentence = match is_outage {
             true => say!(locale, "why-heartbeats-stopped", sentence = *sentence, because),
             false => format!("{sentence}, {because}"),
         };
-        before = link;
+        effect = link;
     }
-    if let Some(last) = links.last().filter(|_| links.len() > told) {
+    if let Some(last) = links.last().filter(|_| links.len() > named_count) {
         *sentence = say!(locale, "why-ultimately", sentence = *sentence, because = because(last, narrator));
     }
 }

@@ -14,31 +14,34 @@ use crate::words::describe;
 /// A sentence about the replicas of a service that are in a restart loop, or about that of one task. Crash loops come first.
 pub(super) fn restart_loops(
     service: &Service,
-    of: Option<TaskId>,
+    only_task: Option<TaskId>,
     recording: &Recording,
     locale: Locale,
 ) -> Option<String> {
     // The tasks of a job are meant to complete.
     let completions = || {
-        of_kind(RestartLoop::Completion, service, of, recording, locale)
+        of_kind(RestartLoop::Completion, service, only_task, recording, locale)
             .filter(|_| !service.spec.mode.is_job())
     };
-    of_kind(RestartLoop::Crash, service, of, recording, locale).or_else(completions)
+    of_kind(RestartLoop::Crash, service, only_task, recording, locale).or_else(completions)
 }
 
+/// A sentence about the replicas that are in a loop of one kind: how often they have ended, why, and what the restart
+/// policy does. None if there are none.
 fn of_kind(
     kind: RestartLoop,
     service: &Service,
-    of: Option<TaskId>,
+    only_task: Option<TaskId>,
     recording: &Recording,
     locale: Locale,
 ) -> Option<String> {
     let objects = &recording.census;
     let mut loops = BTreeMap::new();
     for tasks in tasks_by_replica(service.id, objects) {
-        if let Some((own, first)) = RestartLoop::ongoing(&tasks, &recording.facts, objects, recording.ended)
-            && own == kind
-            && of.is_none_or(|task| tasks.contains(&task))
+        if let Some((loop_kind, first)) =
+            RestartLoop::ongoing(&tasks, &recording.facts, objects, recording.ended)
+            && loop_kind == kind
+            && only_task.is_none_or(|task| tasks.contains(&task))
         {
             loops.insert(objects.task_name(tasks[0]), (first, tasks));
         }

@@ -56,7 +56,7 @@ pub(super) fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<
     [way].into_iter().chain(troubles).collect()
 }
 
-/// The same for a service to which requests go. If no other service is at fault, what it lacks itself.
+/// What holds back a service to which requests go: a cycle or a chain of needs, or else what it lacks itself.
 pub(super) fn of_target(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
     let locale = narrator.locale;
     let mut sentences = super::needs::of_service(service, run.recording, locale);
@@ -92,8 +92,8 @@ fn troubles(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<S
     if entry.desired() == 0 {
         return vec![say!(locale, "why-provider-without-replicas", name = entry.name)];
     }
-    let own = objects.tasks().filter(|(_, task)| task.service == Some(service));
-    let tasks: Vec<TaskId> = own.map(|(task, _)| task).collect();
+    let entries = objects.tasks().filter(|(_, task)| task.service == Some(service));
+    let tasks: Vec<TaskId> = entries.map(|(task, _)| task).collect();
     let mut sentences = recent_warnings(service, run.recording, locale);
     if entry.counts.running == 0 {
         sentences.extend(addresses::of_service(service, run, locale));
@@ -109,11 +109,11 @@ fn troubles(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<S
 
 /// The latest warnings of the story about the present tasks of a service, and about the one that ended last.
 pub(super) fn recent_warnings(service: ServiceId, recording: &Recording, locale: Locale) -> Vec<String> {
-    let own = || recording.census.tasks().filter(|(_, task)| task.service == Some(service));
-    let last_end = own().filter_map(|(_, task)| task.ended).max();
+    let tasks = || recording.census.tasks().filter(|(_, task)| task.service == Some(service));
+    let last_end = tasks().filter_map(|(_, task)| task.ended).max();
     let is_recent = |ended: Option<FactId>| ended.is_none() || ended == last_end;
     let recent: Vec<Subject> =
-        own().filter(|(_, task)| is_recent(task.ended)).map(|(task, _)| Subject::Task(task)).collect();
+        tasks().filter(|(_, task)| is_recent(task.ended)).map(|(task, _)| Subject::Task(task)).collect();
     let is_about_them = |remark: &Remark| remark.about.iter().any(|about| recent.contains(about));
     latest_warnings(TROUBLES_MAX, is_about_them, recording, locale)
 }

@@ -33,13 +33,14 @@ impl SlotReason {
 }
 
 impl FinalState<'_> {
-    /// The reason of each slot that does not have exactly one running task. Tasks in `told` have been described.
-    pub(super) fn slots(&self, service: &Service, told: &[TaskId]) -> Vec<SlotReason> {
+    /// The reason of each slot that does not have exactly one running task. Slots with a task in `described` are
+    /// skipped.
+    pub(super) fn slots(&self, service: &Service, described: &[TaskId]) -> Vec<SlotReason> {
         let slots = self.tasks_by_replica(service);
         if slots.is_empty() {
             return self.without_tasks(service).into_iter().collect();
         }
-        let incomplete = slots.values().filter_map(|tasks| self.slot(service, tasks, told));
+        let incomplete = slots.values().filter_map(|tasks| self.slot(service, tasks, described));
         incomplete.chain(self.paused_nodes(service, &slots)).collect()
     }
 
@@ -92,8 +93,8 @@ impl FinalState<'_> {
     }
 
     /// Why the running tasks of a slot, oldest first, are fewer or more than one.
-    fn slot(&self, service: &Service, tasks: &[&Arc<Task>], told: &[TaskId]) -> Option<SlotReason> {
-        if tasks.iter().any(|task| told.contains(&task.id)) {
+    fn slot(&self, service: &Service, tasks: &[&Arc<Task>], described: &[TaskId]) -> Option<SlotReason> {
+        if tasks.iter().any(|task| described.contains(&task.id)) {
             return None;
         }
         let running: Vec<&Arc<Task>> =
@@ -113,7 +114,7 @@ impl FinalState<'_> {
         }
     }
 
-    /// A task that should have ended is still listed as running.
+    /// A sentence about a task that should have ended, but is still listed as running.
     fn leftover(&self, task: &Task) -> String {
         let (name, node) = (self.name(task.id), task.node.and_then(|node| self.store.node(node)));
         let Some(node) = node else { return say!(self.locale, "why-old-listed", name) };
@@ -126,9 +127,10 @@ impl FinalState<'_> {
         }
     }
 
-    /// A slot has several tasks that should run, because an update did not get to remove the old one.
+    /// A sentence about a slot with several tasks that should run, because an update did not get to remove the old
+    /// one.
     fn several(&self, service: &Service, tasks: &[&Arc<Task>]) -> String {
-        let each = |task: &&Arc<Task>| {
+        let with_image = |task: &&Arc<Task>| {
             let on = task.node.map(|node| self.objects.node_name(node));
             say!(
                 self.locale,
@@ -138,7 +140,7 @@ impl FinalState<'_> {
                 on
             )
         };
-        let images = self.locale.conjoin(&tasks.iter().map(each).collect::<Vec<_>>());
+        let images = self.locale.conjoin(&tasks.iter().map(with_image).collect::<Vec<_>>());
         let name = self.objects.task_name(tasks[0].id);
         let state = service.update_status.as_ref().map(|status| status.state);
         let why = match state {

@@ -17,11 +17,12 @@ use crate::story::Narrator;
 use crate::words::availability;
 use crate::{Run, say};
 
+/// The state of a subject at the end of the run, in parts of a sentence.
 #[derive(Default)]
 pub(super) struct State {
     /// `only 2 of 3 replicas of web serve`
     pub(super) clause: String,
-    /// Why, if that is not how it should be.
+    /// The reason, if the state is not as it should be.
     pub(super) because: Option<String>,
     /// `its update is paused`
     pub(super) further: Vec<String>,
@@ -29,12 +30,13 @@ pub(super) struct State {
     pub(super) lacks_tasks: bool,
     /// True if all replicas run, but the managers do not list them.
     pub(super) is_stranded: bool,
-    /// If it is as it should be, what follows "nothing is wrong".
-    pub(super) well: Option<String>,
+    /// If the subject is as it should be, the words that follow "nothing is wrong".
+    pub(super) healthy_clause: Option<String>,
 }
 
 impl State {
-    /// None for tasks of jobs, for tasks that are no longer wanted, and for other kinds of subjects.
+    /// The state of a service, a task or a node. None for tasks of jobs, for tasks that are no longer wanted, and for
+    /// other kinds of subjects.
     pub(super) fn of(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<State> {
         match subject {
             Subject::Service(service) => of_service(service, run, narrator),
@@ -56,19 +58,7 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Opt
         return Some(removed(Subject::Service(service), narrator));
     }
     if entry.mode.is_job() {
-        let (completed, running) = (run.view.completed_of_job(service)?, entry.counts.running);
-        let total = if let ServiceMode::ReplicatedJob { total_completions, .. } = entry.mode {
-            Some(total_completions)
-        } else {
-            None
-        };
-        let clause = match total {
-            Some(total) if completed >= total => {
-                say!(locale, "why-state-job-done", name = entry.name, completed, total)
-            }
-            _ => say!(locale, "why-state-job", name = entry.name, completed, total, running),
-        };
-        return Some(State { clause, ..State::default() });
+        return of_job(service, run, narrator);
     }
     let [alive, lost] = [keys::REPLICAS_SERVING, keys::REPLICAS_LOST]
         .map(|key| recording.measurement(key, service).and_then(|found| found.value).unwrap_or(0));
@@ -78,13 +68,7 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Opt
     let wanted =
         if is_global { nodes_with_tasks(service, recording).max(alive + lost) } else { entry.desired() };
     let (name, count) = (&entry.name, serving.replicas(service).min(wanted));
-    let further = match entry.update {
-        None | Some(UpdateState::Completed | UpdateState::RollbackCompleted) => None,
-        Some(UpdateState::Updating) => Some(say!(locale, "why-state-updating")),
-        Some(UpdateState::RollbackStarted) => Some(say!(locale, "why-state-rolling-back")),
-        Some(UpdateState::Paused) => Some(say!(locale, "why-state-paused")),
-        Some(UpdateState::RollbackPaused) => Some(say!(locale, "why-state-rollback-paused")),
-    };
+    let update = entry.update.and_then(|state| unfinished_update(state, narrator));
     let clause = match count {
         0 if wanted == 0 && is_global => return None,
         0 if wanted == 0 => say!(locale, "why-scaled-to-zero", name),
@@ -92,22 +76,22 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Opt
         _ if count < wanted => say!(locale, "why-state-partial", name, count, wanted),
         _ => say!(locale, "why-state-complete", name, count),
     };
-    let mut well = say!(locale, "why-service-is-well", count);
+    let mut healthy_clause = say!(locale, "why-service-is-well", count);
     if entry.update == Some(UpdateState::RollbackCompleted) {
-        well = say!(locale, "why-state-rolled-back", state = well);
+        healthy_clause = say!(locale, "why-state-rolled-back", state = healthy_clause);
     }
     let (running, desired) = (entry.counts.running, entry.desired());
     let is_listed = running >= desired.min(wanted);
     let is_stranded = count == wanted && !is_listed;
     let stranded = is_stranded.then(|| say!(locale, "why-listed-running", running, desired));
     let coming_end = coming_end(service, None, &serving, narrator);
-    let is_well = coming_end.is_none() && count > 0 && count == wanted && is_listed && further.is_none();
+    let is_healthy = coming_end.is_none() && count > 0 && count == wanted && is_listed && update.is_none();
     let because = (count < wanted).then(|| because(service, None, &serving, narrator)).flatten();
-    let further = further
+    let further = update
         .into_iter()
         .chain(coming_end)
         .chain(stranded)
-        .chain(starting(service, None, &serving, narrator).filter(|_| !is_well))
+        .chain(starting(service, None, &serving, narrator).filter(|_| !is_healthy))
         .collect();
     Some(State {
         clause,
@@ -115,8 +99,39 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Opt
         further,
         lacks_tasks: count < wanted,
         is_stranded,
-        well: is_well.then_some(well),
+        healthy_clause: is_healthy.then_some(healthy_clause),
     })
+}
+
+/// How many tasks of a job have completed, and how many run.
+fn of_job(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<State> {
+    let locale = narrator.locale;
+    let entry = narrator.recording.census.service(service)?;
+    let (completed, running) = (run.view.completed_of_job(service)?, entry.counts.running);
+    let total = if let ServiceMode::ReplicatedJob { total_completions, .. } = entry.mode {
+        Some(total_completions)
+    } else {
+        None
+    };
+    let clause = match total {
+        Some(total) if completed >= total => {
+            say!(locale, "why-state-job-done", name = entry.name, completed, total)
+        }
+        _ => say!(locale, "why-state-job", name = entry.name, completed, total, running),
+    };
+    Some(State { clause, ..State::default() })
+}
+
+/// A clause about an update or a rollback that is under way or paused. None if it has completed.
+fn unfinished_update(state: UpdateState, narrator: &Narrator<'_>) -> Option<String> {
+    let locale = narrator.locale;
+    match state {
+        UpdateState::Completed | UpdateState::RollbackCompleted => None,
+        UpdateState::Updating => Some(say!(locale, "why-state-updating")),
+        UpdateState::RollbackStarted => Some(say!(locale, "why-state-rolling-back")),
+        UpdateState::Paused => Some(say!(locale, "why-state-paused")),
+        UpdateState::RollbackPaused => Some(say!(locale, "why-state-rollback-paused")),
+    }
 }
 
 /// The number of nodes on which a service wants a task. During a `start-first` update, it wants two on some.
@@ -133,17 +148,17 @@ fn of_task(task: TaskId, narrator: &Narrator<'_>) -> Option<State> {
         .task(task)
         .filter(|entry| entry.ended.is_none() && !entry.removed && entry.desired <= TaskState::Running)?;
     let service =
-        entry.service.filter(|service| objects.service(*service).is_some_and(|own| !own.mode.is_job()))?;
+        entry.service.filter(|id| objects.service(*id).is_some_and(|service| !service.mode.is_job()))?;
     let serving = Serving::of(narrator.recording)?;
     let (serves, coming_end) = (serving.has(task), coming_end(service, Some(task), &serving, narrator));
-    let is_well = serves && coming_end.is_none();
+    let is_healthy = serves && coming_end.is_none();
     Some(State {
         clause: say!(locale, "why-state-task", name, serves),
         because: because(service, Some(task), &serving, narrator),
         further: Vec::from_iter(coming_end.or_else(|| starting(service, Some(task), &serving, narrator))),
         lacks_tasks: !serves,
         is_stranded: false,
-        well: is_well.then(|| say!(locale, "why-task-is-well")),
+        healthy_clause: is_healthy.then(|| say!(locale, "why-task-is-well")),
     })
 }
 
@@ -160,6 +175,7 @@ fn removed(subject: Subject, narrator: &Narrator<'_>) -> State {
     }
 }
 
+/// A clause about a task of a service, or about `task`, that runs but does not listen yet.
 fn starting(
     service: ServiceId,
     task: Option<TaskId>,
@@ -175,32 +191,24 @@ fn starting(
     ))
 }
 
-/// A task that serves, and whose end is in sight.
+/// A clause about a task that serves, but fails its health checks or will fail as its predecessor did.
 fn coming_end(
     service: ServiceId,
     task: Option<TaskId>,
     serving: &Serving<'_>,
     narrator: &Narrator<'_>,
 ) -> Option<String> {
-    let Some((task, at)) = serving.failing_health_checks(service, task) else {
-        let (task, (at, blame)) = serving.bound_to_fail(service, task)?;
-        let (name, at) = (narrator.tasks.name(task), narrator.locale.time(at));
-        return Some(say!(
-            narrator.locale,
-            "why-state-doomed",
-            name,
-            at,
-            because = in_words(blame, narrator)?
-        ));
-    };
-    Some(say!(
-        narrator.locale,
-        "why-state-sickening",
-        name = narrator.tasks.name(task),
-        at = narrator.locale.time(at)
-    ))
+    let locale = narrator.locale;
+    if let Some((task, at)) = serving.failing_health_checks(service, task) {
+        let name = narrator.tasks.name(task);
+        return Some(say!(locale, "why-state-sickening", name, at = locale.time(at)));
+    }
+    let (task, (at, blame)) = serving.bound_to_fail(service, task)?;
+    let name = narrator.tasks.name(task);
+    Some(say!(locale, "why-state-doomed", name, at = locale.time(at), because = in_words(blame, narrator)?))
 }
 
+/// Why replicas of a service, or the replica of `task`, do not serve: `because of the crash of w1 at 30 s`.
 fn because(
     service: ServiceId,
     task: Option<TaskId>,
@@ -223,26 +231,18 @@ fn of_node(node: NodeId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<State
         return Some(removed(Subject::Node(node), narrator));
     }
     let (name, state) = (recording.census.node_name(node), pretty(entry.state.name()));
-    let is_silent = Conditions::at(recording.ended, &recording.census).of_host(entry.host).is_some();
+    let is_engine_down = Conditions::at(recording.ended, &recording.census).of_host(entry.host).is_some();
     let further = match recording.census.node_of_host(entry.host).filter(|latest| *latest != node) {
         Some(latest) => Some(say!(locale, "why-state-rejoined", latest = recording.census.node_name(latest))),
-        None if is_silent => None,
-        None if entry.state == NodeState::Down
-            && run.view.setup().extensions().initial_state.down.contains(&entry.host)
-            && recording
-                .census
-                .faults()
-                .all()
-                .iter()
-                .all(|fault| !fault.kind.hosts().contains(&entry.host)) =>
-        {
+        None if is_engine_down => None,
+        None if entry.state == NodeState::Down && is_down_from_start(entry.host, run) => {
             Some(say!(locale, "why-state-down-at-start"))
         }
         None => kept_out(entry.host, recording, narrator)
             .or_else(|| (entry.state != NodeState::Ready).then(|| say!(locale, "why-state-no-session"))),
     };
     let is_ready = entry.state == NodeState::Ready;
-    let is_stale = is_ready && (is_silent || further.is_some());
+    let is_stale = is_ready && (is_engine_down || further.is_some());
     let mut clause = say!(locale, "why-state-node", name, state, is_stale);
     let is_active = entry.availability == Availability::Active;
     if !is_active {
@@ -253,35 +253,43 @@ fn of_node(node: NodeId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<State
             availability = availability(entry.availability, locale)
         );
     }
-    let well = (is_ready && is_active && !is_stale).then(|| say!(locale, "why-node-is-well"));
-    Some(State { clause, further: Vec::from_iter(further), well, ..State::default() })
+    let healthy_clause = (is_ready && is_active && !is_stale).then(|| say!(locale, "why-node-is-well"));
+    Some(State { clause, further: Vec::from_iter(further), healthy_clause, ..State::default() })
+}
+
+/// True if the scenario starts with a host down, and no fault or repair has touched the host since.
+fn is_down_from_start(host: HostId, run: &Run<'_>) -> bool {
+    let faults = run.recording.census.faults().all();
+    run.view.setup().extensions().initial_state.down.contains(&host)
+        && faults.iter().all(|fault| !fault.kind.hosts().contains(&host))
 }
 
 /// What has kept a host whose engine runs out of the swarm since its last session.
 fn kept_out(host: HostId, recording: &Recording, narrator: &Narrator<'_>) -> Option<String> {
-    let is_session = |record: &&FactRecord| matches!(record.fact, Fact::Session { host: of, event: SessionEvent::Registered } if of == host);
-    let mut since = recording.facts.iter().rev().take_while(|record| !is_session(record));
+    let is_session =
+        |record: &&FactRecord| record.fact == Fact::Session { host, event: SessionEvent::Registered };
+    let mut since_session = recording.facts.iter().rev().take_while(|record| !is_session(record));
     let mut is_unlocked = false;
-    since.find_map(|record| {
+    since_session.find_map(|record| {
         let (locale, at) = (narrator.locale, || narrator.locale.time(record.time));
         match (&record.fact, recording.census.fault(record)) {
-            (Fact::NodeFailed { host: of, .. }, _) if *of == host && !is_unlocked => {
+            (Fact::NodeFailed { host: affected, .. }, _) if *affected == host && !is_unlocked => {
                 Some(clause(record, narrator))
             }
-            (Fact::Command { host: of, command, .. }, _) if *of == host => {
-                let done = recording
+            (Fact::Command { host: affected, command, .. }, _) if *affected == host => {
+                let succeeded = recording
                     .census
                     .names()
                     .command(*command)
                     .filter(|_| recording.command_details(*command).errors.is_empty());
-                is_unlocked |= matches!(done, Some(DockerCommand::Swarm(SwarmCommand::Unlock { .. })));
-                matches!(done, Some(DockerCommand::Swarm(SwarmCommand::Leave { .. })))
+                is_unlocked |= matches!(succeeded, Some(DockerCommand::Swarm(SwarmCommand::Unlock { .. })));
+                matches!(succeeded, Some(DockerCommand::Swarm(SwarmCommand::Leave { .. })))
                     .then(|| say!(locale, "why-state-left", at = at()))
             }
             (_, Some(FaultKind::LoseDisk { hosts })) if hosts.contains(&host) => {
                 Some(say!(locale, "why-state-lost-disk", at = at()))
             }
-            (_, Some(FaultKind::Readdress { host: of, .. })) if *of == host => {
+            (_, Some(FaultKind::Readdress { host: affected, .. })) if *affected == host => {
                 Some(say!(locale, "why-state-new-address", at = at()))
             }
             _ => None,
@@ -289,7 +297,7 @@ fn kept_out(host: HostId, recording: &Recording, narrator: &Narrator<'_>) -> Opt
     })
 }
 
-/// A service, or that of a task.
+/// The service that the subject is, or to which it belongs if it is a task.
 pub(super) fn service_of(subject: Subject, recording: &Recording) -> Option<ServiceId> {
     if let Subject::Task(task) = subject {
         return recording.census.task(task)?.service;

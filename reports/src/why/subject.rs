@@ -36,54 +36,55 @@ impl std::error::Error for UnknownSubject {}
 pub(super) fn find(run: &Run<'_>, name: &str) -> Result<Subject, UnknownSubject> {
     let objects = &run.recording.census;
     let kinds = subjects(run);
+    let subject = listed_subject(&kinds, name, objects)
+        .or_else(|| exact_task(objects, name).map(Subject::Task))
+        .or_else(|| first_node(objects, name))
+        // A user who asks for a service that could not be created wants to know why not.
+        .or_else(|| commands::failed_creation(name, run.recording).map(Subject::Command))
+        .or_else(|| quorum::NAMES.contains(&name).then_some(Subject::Run))
+        .or_else(|| host_of_standalone_container(run, name));
+    subject.ok_or_else(|| {
+        let mut seen = BTreeSet::new();
+        let mut known: Vec<String> = kinds.into_iter().flatten().map(|(_, name)| name).collect();
+        known.retain(|name| seen.insert(name.clone()));
+        UnknownSubject { name: name.to_owned(), known }
+    })
+}
+
+/// Looks a name up in the lists of [`subjects`]. Of several commands with one `id`, the first counts; of replaced
+/// objects with one name, the last.
+fn listed_subject(kinds: &[Vec<(Subject, String)>], name: &str, objects: &ObjectIndex) -> Option<Subject> {
     let is_meant = |(subject, known): &&(Subject, String)| known == name || objects.subject(*subject) == name;
-    let [typed, others @ ..] = &kinds;
-    // Of several commands with one `id`, the first counts; of replaced objects with one name, the last.
-    let last = |names: &Vec<(Subject, String)>| {
-        let meant = || names.iter().rev().filter(is_meant).map(|(subject, _)| *subject);
-        // Old tasks stay in the history when the newest one of their slot is scaled away.
-        let is_scaled_away = |subject: &Subject| matches!(subject, Subject::Task(task) if objects.task(*task).is_some_and(|task| task.desired == TaskState::Remove));
-        meant()
-            .find(|subject| objects.is_present(*subject) || is_scaled_away(subject))
-            .or_else(|| meant().next())
-    };
-    let others = || others.iter().find_map(last);
-    let command = typed.iter().find(is_meant).map(|(subject, _)| *subject);
-    if let Some(subject) = command.or_else(others) {
-        return Ok(subject);
+    let (commands, other_kinds) = kinds.split_first()?;
+    if let Some((command, _)) = commands.iter().find(is_meant) {
+        return Some(*command);
     }
-    let managers = || quorum::NAMES.contains(&name).then_some(Subject::Run);
-    // Who asks for a service that could not be created wants to know why not.
-    let creation = || commands::failed_creation(name, run.recording).map(Subject::Command);
-    let first_node = || {
-        objects
-            .nodes()
-            .map(|(node, _)| node)
-            .find(|node| name.strip_suffix("#1") == Some(&objects.node_name(*node)))
-            .map(Subject::Node)
+    // Old tasks stay in the history when the newest one of their slot is scaled away.
+    let is_scaled_away = |subject: Subject| {
+        let Subject::Task(task) = subject else { return false };
+        objects.task(task).is_some_and(|task| task.desired == TaskState::Remove)
     };
-    // All that happens to a container outside the swarm is told with its host.
-    let host_of_container = || {
-        let of_record = |record: EventRecord<'_>| {
-            let Event::Standalone(fact) = record.fact else { return None };
-            (*fact.container == *name).then_some(Subject::Host(fact.host))
-        };
-        run.recording.further_events().filter_map(of_record).last()
+    other_kinds.iter().find_map(|names| {
+        let newest_first = || names.iter().rev().filter(is_meant).map(|(subject, _)| *subject);
+        let current = newest_first().find(|subject| objects.is_present(*subject) || is_scaled_away(*subject));
+        current.or_else(|| newest_first().next())
+    })
+}
+
+/// The first node of a host, for a name like `w1#1`. That node is printed without its number.
+fn first_node(objects: &ObjectIndex, name: &str) -> Option<Subject> {
+    let printed_name = name.strip_suffix("#1")?;
+    let (node, _) = objects.nodes().find(|(node, _)| objects.node_name(*node) == printed_name)?;
+    Some(Subject::Node(node))
+}
+
+/// The host of the last container of this name outside the swarm. All that happens to it is reported with its host.
+fn host_of_standalone_container(run: &Run<'_>, name: &str) -> Option<Subject> {
+    let host = |record: EventRecord<'_>| {
+        let Event::Standalone(fact) = record.fact else { return None };
+        (*fact.container == *name).then_some(Subject::Host(fact.host))
     };
-    exact_task(objects, name)
-        .map(Subject::Task)
-        .or_else(first_node)
-        .or_else(creation)
-        .or_else(managers)
-        .or_else(host_of_container)
-        .ok_or_else(|| {
-            let mut seen = BTreeSet::new();
-            let known = kinds.into_iter().flatten().map(|(_, name)| name);
-            UnknownSubject {
-                name: name.to_owned(),
-                known: known.filter(|name| seen.insert(name.clone())).collect(),
-            }
-        })
+    run.recording.further_events().filter_map(host).last()
 }
 
 /// All subjects with their names, by kind and in order of precedence.
@@ -118,11 +119,11 @@ fn subjects(run: &Run<'_>) -> [Vec<(Subject, String)>; 6] {
 
 /// A task as sentences call it, `web.2#1` or `the old web.2`, or by the start of its id.
 fn exact_task(objects: &ObjectIndex, name: &str) -> Option<TaskId> {
-    let without = |age: Age| {
+    let without_prefix = |age: Age| {
         let article = age.of("", Locale::ENGLISH);
         name.strip_prefix(&article).or_else(|| name.strip_prefix(article.strip_prefix("the ")?))
     };
-    let name = without(Age::Old).or_else(|| without(Age::New)).unwrap_or(name);
+    let name = without_prefix(Age::Old).or_else(|| without_prefix(Age::New)).unwrap_or(name);
     let named = |name: &str| {
         let first = objects.tasks().find(|(task, _)| objects.task_name(*task) == name);
         first.map_or_else(Vec::new, |(task, _)| namesakes(task, objects))
@@ -133,8 +134,8 @@ fn exact_task(objects: &ObjectIndex, name: &str) -> Option<TaskId> {
     let first = || named(name.strip_suffix("#1")?).first().copied();
     match named(name)[..] {
         [] => numbered().or_else(first).or_else(|| task_by_id(objects, name)),
-        [.., old, _] if without(Age::Old).is_some() => Some(old),
-        [.., newest] => Some(newest).filter(|_| without(Age::Old).is_none()),
+        [.., old, _] if without_prefix(Age::Old).is_some() => Some(old),
+        [.., newest] => Some(newest).filter(|_| without_prefix(Age::Old).is_none()),
     }
 }
 

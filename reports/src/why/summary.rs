@@ -42,23 +42,14 @@ pub(super) fn summary(
     let explained = if is_host { Vec::new() } else { [&requests[..], &acute].concat() };
     let (data, given_up) =
         (whereabouts(subject, recording, locale), waits::given_up(subject, run, locale).unwrap_or_default());
-    // A task that is yet to serve may end as its predecessor has.
-    let before = if let Subject::Task(task) = subject {
-        narrator.predecessor(task).filter(|_| state.lacks_tasks)
-    } else {
-        None
-    };
-    let is_lasting = |remark: &Remark| {
-        (concerns(remark) || before.is_some_and(|task| remark.about.contains(&Subject::Task(task))))
-            && still_holds(remark, subject, run, locale)
-    };
     let no_repair = quorum.first().filter(|_| state.lacks_tasks).cloned();
-    let warning = latest_warnings(1, is_lasting, recording, locale);
+    let warning = lasting_warning(subject, &state, run, narrator);
     let lasting = [warning.clone(), Vec::from_iter(restart_loop(subject, run, locale))].concat();
-    if is_host && state.well.is_some() && acute.is_empty() && warning.is_empty() {
+    if is_host && state.healthy_clause.is_some() && acute.is_empty() && warning.is_empty() {
         state.clause = say!(locale, "why-state-no-fault", clause = state.clause);
     }
-    let mut wrong = match (is_host, state.lacks_tasks) {
+    // Which kind of problem matters most depends on the subject, and on whether it lacks tasks.
+    let mut problems = match (is_host, state.lacks_tasks) {
         (true, _) => [acute, quorum, requests, present, lasting].concat(),
         (false, true) if matches!(subject, Subject::Task(_)) => {
             [given_up, acute, present, lasting, requests, quorum].concat()
@@ -67,20 +58,23 @@ pub(super) fn summary(
         (false, false) => [given_up, requests, acute, quorum, data.clone(), present, lasting].concat(),
     };
     if let Subject::Service(service) = subject
-        && recording.census.service(service).is_some_and(|own| own.update == Some(UpdateState::Paused))
+        && recording.census.service(service).is_some_and(|entry| entry.update == Some(UpdateState::Paused))
     {
-        wrong.extend(updates::failure_action(service, None, run, narrator));
+        problems.extend(updates::failure_action(service, None, run, narrator));
     }
-    if wrong.is_empty() && state.because.is_none() && !latent.is_empty() {
-        if let (Subject::Service(service), Some(_)) = (subject, &state.well) {
+    // If nothing else explains the state, latent troubles move to the front.
+    if problems.is_empty() && state.because.is_none() && !latent.is_empty() {
+        if let (Subject::Service(service), Some(_)) = (subject, &state.healthy_clause) {
             state.further.extend(answered(service, run, locale));
         }
-        wrong.clone_from(&latent);
+        problems.clone_from(&latent);
     }
-    let first = wrong.first().or_else(|| main_wait(subject, waits, run).filter(|_| end.is_none())).cloned();
-    let is_explained = first.as_ref().is_some_and(|first| explained.contains(first));
-    let lead = match state.well {
-        Some(state) if wrong.is_empty() => {
+    let main_problem =
+        problems.first().or_else(|| main_wait(subject, waits, run).filter(|_| end.is_none())).cloned();
+    let is_explained = main_problem.as_ref().is_some_and(|main_problem| explained.contains(main_problem));
+    // The parts of the opening sentence.
+    let lead = match state.healthy_clause {
+        Some(state) if problems.is_empty() => {
             let key = match past.is_empty() && elsewhere.is_empty() {
                 _ if is_untested(subject, run, locale) => "why-is-untested",
                 true => "why-is-well",
@@ -90,30 +84,48 @@ pub(super) fn summary(
         }
         Some(_) if is_explained => Vec::new(),
         Some(_) | None => {
-            let because = state.because.filter(|_| !is_explained);
-            // Its containers run, so the reason for its state lies elsewhere.
-            let fault = latent.first().filter(|_| state.is_stranded && !is_explained).cloned();
-            let clause =
-                because.into_iter().fold(state.clause, |clause, because| format!("{clause}, {because}"));
-            distinct(
-                [clause]
-                    .into_iter()
-                    .chain(state.further)
-                    .chain(fault)
-                    .chain(first)
-                    .chain(no_repair)
-                    .filter(|part| !part.is_empty())
-                    .collect(),
-            )
+            let clause = match state.because {
+                Some(because) if !is_explained => format!("{}, {because}", state.clause),
+                _ => state.clause,
+            };
+            let mut parts = vec![clause];
+            parts.extend(state.further);
+            if state.is_stranded && !is_explained {
+                // Its containers run, so the reason for its state lies elsewhere.
+                parts.extend(latent.first().cloned());
+            }
+            parts.extend(main_problem);
+            parts.extend(no_repair);
+            parts.retain(|part| !part.is_empty());
+            distinct(parts)
         }
     };
     let idle = if let Subject::Node(node) = subject { without_tasks(node, run, locale) } else { None };
-    wrong.extend([data, latent, elsewhere, past].concat().into_iter().chain(idle));
-    wrong.retain(|sentence| !lead.contains(sentence));
-    (!lead.is_empty()).then(|| lead.join("; ")).into_iter().chain(distinct(wrong)).collect()
+    problems.extend([data, latent, elsewhere, past].concat().into_iter().chain(idle));
+    problems.retain(|sentence| !lead.contains(sentence));
+    (!lead.is_empty()).then(|| lead.join("; ")).into_iter().chain(distinct(problems)).collect()
 }
 
-/// The one of the sentences of [`waits::now`] that adds most to the state of a subject.
+/// The latest warning of the story about a subject that still holds, as a list of at most one sentence.
+fn lasting_warning(subject: Subject, state: &State, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
+    // A task that is yet to serve may end as its predecessor has.
+    let predecessor = if let Subject::Task(task) = subject
+        && state.lacks_tasks
+    {
+        narrator.predecessor(task)
+    } else {
+        None
+    };
+    let is_lasting = |remark: &Remark| {
+        let is_about_predecessor =
+            predecessor.is_some_and(|task| remark.about.contains(&Subject::Task(task)));
+        (remark.concerns(subject, run.recording) || is_about_predecessor)
+            && still_holds(remark, subject, run, narrator.locale)
+    };
+    latest_warnings(1, is_lasting, run.recording, narrator.locale)
+}
+
+/// The first sentence of [`waits::now`] that does not merely repeat the state of the subject.
 fn main_wait<'w>(subject: Subject, waits: &'w [String], run: &Run<'_>) -> Option<&'w String> {
     let is_listed = |task| {
         run.recording
@@ -137,7 +149,7 @@ fn main_wait<'w>(subject: Subject, waits: &'w [String], run: &Run<'_>) -> Option
 }
 
 fn distinct(mut sentences: Vec<String>) -> Vec<String> {
-    let mut told = BTreeSet::new();
-    sentences.retain(|sentence| told.insert(sentence.clone()));
+    let mut seen = BTreeSet::new();
+    sentences.retain(|sentence| seen.insert(sentence.clone()));
     sentences
 }

@@ -67,7 +67,7 @@ fn totals(traffic: TrafficId, run: &Run<'_>, locale: Locale) -> String {
 fn nothing_sent(traffic: TrafficId, run: &Run<'_>, locale: Locale) -> Option<String> {
     let recording = run.recording;
     let Origin::Tasks { service } = &run.view.setup().traffic[traffic.index()].origin else { return None };
-    let is_start = |record: &&FactRecord| matches!(record.fact, Fact::Traffic { traffic: source, .. } if source == traffic);
+    let is_start = |record: &&FactRecord| record.fact == Fact::Traffic { traffic };
     let started = recording.facts.iter().find(is_start)?.time;
     let is_silent = recording.ended > started && recording.tallies[traffic.index()].total().sent == 0;
     is_silent.then(|| match recording.specs.at(service, recording.ended) {

@@ -15,12 +15,12 @@ pub(super) fn is_untested(subject: Subject, run: &Run<'_>, locale: Locale) -> bo
     let Subject::Service(service) = subject else { return false };
     let is_routed = run.recording.further_events().any(|record| {
         let Event::Proxy(
-            ProxyFact::Lists { service: own, .. } | ProxyFact::Notices { service: Some(own), .. },
+            ProxyFact::Lists { service: routed, .. } | ProxyFact::Notices { service: Some(routed), .. },
         ) = record.fact
         else {
             return false;
         };
-        *own == service
+        *routed == service
     });
     (is_routed || calls(service, run).next().is_some()) && answered(service, run, locale).is_none()
 }
@@ -39,7 +39,8 @@ pub(super) fn hindrances(service: ServiceId, run: &Run<'_>, narrator: &Narrator<
         {
             return Some(say!(locale, "why-calls-without-network", name, other));
         }
-        let state = State::of(Subject::Service(id), run, narrator).filter(|state| state.well.is_none())?;
+        let state =
+            State::of(Subject::Service(id), run, narrator).filter(|state| state.healthy_clause.is_none())?;
         let state = [vec![state.clause], state.further].concat().join("; ");
         Some(say!(locale, "why-calls", name, other, state))
     };
@@ -48,6 +49,7 @@ pub(super) fn hindrances(service: ServiceId, run: &Run<'_>, narrator: &Narrator<
     port.into_iter().chain(calls(service, run).filter_map(sentence)).collect()
 }
 
+/// A target port that a service publishes, but on which its image does not listen.
 fn unused_port(service: &str, run: &Run<'_>) -> Option<u16> {
     let spec = run.recording.specs.until(service, run.recording.ended).next_back()?;
     let open =
@@ -56,6 +58,7 @@ fn unused_port(service: &str, run: &Run<'_>) -> Option<u16> {
     published.find(|port| !open.contains(&(port.protocol, port.target_port))).map(|port| port.target_port)
 }
 
+/// The calls that the tasks of a service make to answer requests.
 fn calls<'a>(service: ServiceId, run: &Run<'a>) -> impl Iterator<Item = &'a Traffic> {
     let spec = run
         .recording

@@ -37,9 +37,10 @@ pub(super) fn failure_action(
 ) -> Option<String> {
     let locale = narrator.locale;
     let (recording, objects) = (run.recording, &run.recording.census);
+    // The outer option is None for other facts, the inner one if the status was cleared.
     let status = |record: &FactRecord| {
-        let Fact::ServiceUpdateStatus { service: of, to, .. } = record.fact else { return None };
-        (of == service).then_some(to)
+        let Fact::ServiceUpdateStatus { service: updated, to, .. } = record.fact else { return None };
+        (updated == service).then_some(to)
     };
     let start =
         recording.facts.iter().rposition(|record| status(record) == Some(Some(UpdateState::Updating)))?;
@@ -123,9 +124,10 @@ fn tolerance(
     let monitor = config.monitor.unwrap_or(DEFAULT_MONITOR);
     let age = failed.running.map(|running| failed.end.time.since(running.time));
     // A long delay between slots extends the monitoring period.
-    let is_late = age.filter(|age| *age > monitor && (config.delay < monitor || completed.is_some()));
+    let age_after_monitoring =
+        age.filter(|age| *age > monitor && (config.delay < monitor || completed.is_some()));
     let completion = completed.map(|end| say!(locale, "why-had-completed", at = locale.time(end.time)));
-    if let Some(age) = is_late {
+    if let Some(age) = age_after_monitoring {
         return Some(say!(
             locale,
             "why-monitor-over",
@@ -150,8 +152,8 @@ fn first_failure<'a>(
 ) -> Option<FailedTask<'a>> {
     let during = facts.iter().take_while(|record| end_of_update.is_none_or(|end| record.id < end.id));
     let ends = during.filter_map(|record| {
-        let Fact::TaskCreated { task, service: of, .. } = record.fact else { return None };
-        let end = recording.fact(recording.census.task(task).filter(|_| of == Some(service))?.ended?)?;
+        let Fact::TaskCreated { task, service: owner, .. } = record.fact else { return None };
+        let end = recording.fact(recording.census.task(task).filter(|_| owner == Some(service))?.ended?)?;
         let is_by_fault = |origin| {
             let is_fault = recording.fact(origin).is_some_and(|origin| is_fault_cause(&origin.fact));
             is_fault && !misleads(end, origin, recording)
@@ -162,16 +164,17 @@ fn first_failure<'a>(
         (is_task_end(end) && !is_unrelated).then_some((task, end))
     });
     let (task, end) = ends.min_by_key(|(_, end)| end.id)?;
-    let own = || {
+    let facts_of_task = || {
         facts
             .iter()
             .take_while(|record| record.id < end.id)
             .filter(|record| record.fact.subject() == Subject::Task(task))
     };
-    let unhealthy =
-        own().find(|record| matches!(record.fact, Fact::Container { event: ContainerEvent::Unhealthy, .. }));
-    let running = own().find(|record| matches!(record.fact, Fact::TaskState { to: TaskState::Running, .. }));
-    let was_stopped =
-        own().any(|record| matches!(record.fact, Fact::TaskDesired { to, .. } if to > TaskState::Complete));
+    let unhealthy = facts_of_task()
+        .find(|record| matches!(record.fact, Fact::Container { event: ContainerEvent::Unhealthy, .. }));
+    let running =
+        facts_of_task().find(|record| matches!(record.fact, Fact::TaskState { to: TaskState::Running, .. }));
+    let was_stopped = facts_of_task()
+        .any(|record| matches!(record.fact, Fact::TaskDesired { to, .. } if to > TaskState::Complete));
     (!was_stopped).then_some(FailedTask { task, end, symptom: unhealthy.unwrap_or(end), running })
 }

@@ -17,12 +17,15 @@ pub(super) fn refusal(reason: &ErrorReason, objects: &ObjectIndex, locale: Local
             say!(locale, "why-own-volumes")
         }
         ErrorReason::VolumeMissing { name, elsewhere } => {
-            let hosts =
-                some(elsewhere.iter().map(|host| objects.names().host(*host).to_string()).collect(), locale);
+            let hosts = first_names(
+                elsewhere.iter().map(|host| objects.names().host(*host).to_string()).collect(),
+                locale,
+            );
             say!(locale, "why-volume-elsewhere", name, hosts)
         }
         ErrorReason::VolumeInUse { name, tasks } => {
-            let tasks = some(tasks.iter().map(|task| objects.task_name(*task).to_string()).collect(), locale);
+            let tasks =
+                first_names(tasks.iter().map(|task| objects.task_name(*task).to_string()).collect(), locale);
             say!(locale, "why-volume-in-use", name, tasks)
         }
         _ => return None,
@@ -31,7 +34,7 @@ pub(super) fn refusal(reason: &ErrorReason, objects: &ObjectIndex, locale: Local
 }
 
 /// The first few names, each of them once.
-fn some(mut names: Vec<String>, locale: Locale) -> String {
+fn first_names(mut names: Vec<String>, locale: Locale) -> String {
     names.sort();
     names.dedup();
     let more = names.split_off(NAMED_MAX.min(names.len())).len();

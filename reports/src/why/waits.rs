@@ -49,7 +49,8 @@ pub(crate) fn now(subject: Subject, run: &Run<'_>, locale: Locale) -> Vec<String
     sentences.unwrap_or_default()
 }
 
-/// The replicas of a service, or that of a task, that nothing but a change of the service brings back.
+/// Sentences about the replicas of a service, or the replica of a task, that only a change of the service brings
+/// back.
 pub(super) fn given_up(subject: Subject, run: &Run<'_>, locale: Locale) -> Option<Vec<String>> {
     let state = FinalState::of(run, locale)?;
     if let Subject::Task(task) = subject {
@@ -128,7 +129,7 @@ impl<'a> FinalState<'a> {
     /// What the client of a command is waiting for, and whether that can still happen.
     fn client(&self, command: CommandId, recording: &Recording) -> Vec<String> {
         let is_answer =
-            |record: &FactRecord| matches!(record.fact, Fact::Answer { command: of, .. } if of == command);
+            |record: &FactRecord| matches!(record.fact, Fact::Answer { command: id, .. } if id == command);
         if !recording.facts.iter().any(is_answer) {
             return vec![say!(self.locale, "why-client-awaits-answer")];
         }
@@ -147,20 +148,21 @@ impl<'a> FinalState<'a> {
         sentences
     }
 
+    /// Sentences about a service: its number of tasks, restart loops, its update, and its incomplete slots.
     fn service(&self, service: &Service, recording: &Recording) -> Vec<String> {
-        let (mut sentences, mut told) = (Vec::from_iter(self.progress(service)), Vec::new());
+        let (mut sentences, mut described) = (Vec::from_iter(self.progress(service)), Vec::new());
         sentences.extend(restart_loops(service, None, recording, self.locale));
         let state = service.update_status.as_ref().map(|status| status.state);
         match (self.view.update_waits(service.id), state) {
             (Some(waits), _) => {
-                sentences.extend(self.update(&waits, config(service).parallelism));
+                sentences.extend(self.update(&waits, update_config(service).parallelism));
                 sentences.extend(updates::uncounted_failures(
                     &waits,
-                    config(service),
+                    update_config(service),
                     recording,
                     self.locale,
                 ));
-                told.extend(waits.workers.iter().filter_map(|worker| match worker {
+                described.extend(waits.workers.iter().filter_map(|worker| match worker {
                     SlotWaits::Start { task, .. } | SlotWaits::Run { task } => Some(*task),
                     SlotWaits::Write | SlotWaits::Delay { .. } => None,
                 }));
@@ -170,7 +172,7 @@ impl<'a> FinalState<'a> {
             }
             (None, _) => {}
         }
-        sentences.extend(shortened(self.slots(service, &told), self.locale));
+        sentences.extend(shortened(self.slots(service, &described), self.locale));
         sentences.extend(self.long_history(service));
         sentences
     }
@@ -193,6 +195,7 @@ impl<'a> FinalState<'a> {
         })
     }
 
+    /// The progress of an update, followed by a sentence for each slot on which it works.
     fn update(&self, waits: &UpdateWaits, parallelism: u64) -> Vec<String> {
         let UpdateWaits { service: _, phase, slots, slots_done, failures, workers } = waits;
         let doing = match phase {
@@ -221,6 +224,7 @@ impl<'a> FinalState<'a> {
         sentences
     }
 
+    /// What the update of one slot waits for.
     fn worker(&self, waits: &SlotWaits) -> String {
         match waits {
             SlotWaits::Write => say!(self.locale, "why-update-commits"),
@@ -229,7 +233,7 @@ impl<'a> FinalState<'a> {
                     self.locale,
                     "why-update-waits-for-delayed",
                     name = self.name(*task),
-                    condition = self.start(waits)
+                    condition = self.start_condition(waits)
                 ),
                 None => say!(self.locale, "why-update-waits-for-start", name = self.name(*task)),
             },
@@ -253,7 +257,7 @@ impl<'a> FinalState<'a> {
     }
 
     /// When a task starts: `its restart delay is over at 35 s and web.1 has stopped, at 65 s at the latest`. None if at once.
-    fn start(&self, waits: &StartWaits) -> Option<String> {
+    fn start_condition(&self, waits: &StartWaits) -> Option<String> {
         let delay = waits
             .delay_until
             .map(|until| say!(self.locale, "why-delay-over", until = self.locale.time(until)));
@@ -271,13 +275,14 @@ impl<'a> FinalState<'a> {
         self.containers.states.get(&task.id).copied()
     }
 
+    /// A sentence about what a task waits for, or else about its state.
     pub(super) fn task(&self, task: &Task) -> String {
         let name = self.name(task.id);
         let state = task.status.state;
         if let Some(waits) = self.view.start_waits(task.id) {
             // A task can be rejected while its start is delayed.
             let key = if state.is_terminal() { "why-replaced-when" } else { "why-starts-when" };
-            return say!(self.locale, key, name, condition = self.start(&waits));
+            return say!(self.locale, key, name, condition = self.start_condition(&waits));
         }
         if state.is_terminal() {
             let ended = || say!(self.locale, "why-in-history", name);
@@ -312,14 +317,14 @@ impl<'a> FinalState<'a> {
                 lost,
                 at = self.locale.time(*at)
             ),
-            None => self.step(task).unwrap_or_else(|| {
+            None => self.pending_step(task).unwrap_or_else(|| {
                 say!(self.locale, "why-task-state", name, state = pretty(state.name()), on, stops)
             }),
         }
     }
 
     /// What a task on a node waits for before it counts as running, if that takes time.
-    fn step(&self, task: &Task) -> Option<String> {
+    fn pending_step(&self, task: &Task) -> Option<String> {
         let (name, on) = (self.name(task.id), self.objects.node_name(task.node?));
         let Some((at, event)) = self.containers.steps.get(&task.id) else {
             let network =
@@ -399,6 +404,7 @@ impl<'a> FinalState<'a> {
         }
     }
 
+    /// The state of a node and its number of tasks, including those of which the managers have a wrong idea.
     fn node(&self, node: NodeId) -> Option<Vec<String>> {
         let state = self.store.node(node)?.status.state;
         let running = self.view.running_of_node(node);
@@ -461,7 +467,7 @@ fn shortened(slots: Vec<SlotReason>, locale: Locale) -> Vec<String> {
 }
 
 /// The settings of the update or rollback of a service.
-fn config(service: &Service) -> UpdateConfig {
+fn update_config(service: &Service) -> UpdateConfig {
     let state = service.update_status.as_ref().map(|status| status.state);
     let config =
         if state == Some(UpdateState::RollbackStarted) { service.spec.rollback } else { service.spec.update };
