@@ -37,7 +37,7 @@ pub fn story(recording: &Recording) -> Text {
     story_in(recording, Locale::ENGLISH)
 }
 
-/// The same in a language.
+/// Like [`story`], in a language.
 #[must_use]
 pub fn story_in(recording: &Recording, locale: Locale) -> Text {
     let narrator = Narrator::new(recording, locale);
@@ -50,7 +50,7 @@ pub fn story_between(recording: &Recording, from: SimTime, to: SimTime) -> Text 
     story_between_in(recording, from, to, Locale::ENGLISH)
 }
 
-/// The same in a language.
+/// Like [`story_between`], in a language.
 #[must_use]
 pub fn story_between_in(recording: &Recording, from: SimTime, to: SimTime, locale: Locale) -> Text {
     let narrator = Narrator::new(recording, locale);
@@ -99,12 +99,17 @@ pub(crate) fn events(narrator: &Narrator<'_>) -> Vec<Event> {
 /// The groups of a run, few enough to read.
 fn groups(narrator: &Narrator<'_>) -> Vec<Group> {
     let loops = CrashLoops::of(narrator.recording);
-    let collect =
-        |window, most| StoryGroups::collect(narrator, &loops, SimDuration::from_millis(window), most);
+    let collect = |window_ms, groups_max| {
+        StoryGroups::collect(narrator, &loops, SimDuration::from_millis(window_ms), groups_max)
+    };
     let [narrowest, between @ .., widest] = WINDOWS_MS;
-    collect(narrowest, LINES_MAX).unwrap_or_else(|| {
-        let fewest = collect(widest, usize::MAX).unwrap_or_default();
-        let mut windows = between.into_iter().filter(|_| fewest.len() <= LINES_MAX);
-        windows.find_map(|window| collect(window, LINES_MAX)).unwrap_or(fewest)
-    })
+    if let Some(groups) = collect(narrowest, LINES_MAX) {
+        return groups;
+    }
+    let fewest = collect(widest, usize::MAX).unwrap_or_default();
+    if fewest.len() > LINES_MAX {
+        // No window is wide enough, so the others need not be tried.
+        return fewest;
+    }
+    between.into_iter().find_map(|window_ms| collect(window_ms, LINES_MAX)).unwrap_or(fewest)
 }

@@ -21,14 +21,15 @@ const LOOKUPS: [&str; 10] =
 /// Programs that take a URL, with or without its scheme.
 const FETCHERS: [&str; 2] = ["curl", "wget"];
 
+/// A warning for each cycle of health checks that ask for each other, unless the run simulates their needs.
 pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
     let asks = |spec: &ServiceSpec| !hosts_of_check(spec).is_empty();
     let changes = recording.facts.iter().filter(|record| {
         matches!(record.fact, Fact::Start | Fact::ServiceCreated { .. } | Fact::ServiceUpdated { .. })
     });
     let times: Vec<SimTime> = changes.map(|record| record.time).collect();
-    let bursts = times.chunk_by(|one, next| next.since(*one) < BURST);
-    let (mut told, mut remarks) = (simulated(recording), Vec::new());
+    let bursts = times.chunk_by(|previous, next| next.since(*previous) < BURST);
+    let (mut covered, mut remarks) = (simulated(recording), Vec::new());
     for at in bursts.filter_map(|burst| burst.last().copied()) {
         let asking: Vec<(ServiceId, &ServiceSpec)> =
             recording.specs.present_with_ids(at).filter(|(_, spec)| asks(spec)).collect();
@@ -36,8 +37,8 @@ pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
             continue;
         }
         for cycle in cycles(needs(&asking, at, recording).into_iter()) {
-            if !cycle.iter().all(|service| told.contains(service)) {
-                told.extend(&cycle);
+            if !cycle.iter().all(|service| covered.contains(service)) {
+                covered.extend(&cycle);
                 remarks.push(remark(at, &cycle, recording, locale));
             }
         }
@@ -56,25 +57,31 @@ fn simulated(recording: &Recording) -> BTreeSet<ServiceId> {
     of_checks.collect()
 }
 
-/// Each asking service with those that alone have a name that it asks for.
+/// Pairs of a client and a provider: the health check of the client asks for a name that only the provider has.
 fn needs(
     asking: &[(ServiceId, &ServiceSpec)],
     at: SimTime,
     recording: &Recording,
 ) -> Vec<(ServiceId, ServiceId)> {
-    let mut bearers = BTreeMap::<(NetworkId, String), BTreeSet<ServiceId>>::new();
+    let mut services_by_name = BTreeMap::<(NetworkId, String), BTreeSet<ServiceId>>::new();
     for (service, spec) in recording.specs.present_with_ids(at) {
         for attachment in &spec.task.networks {
             for name in attachment.aliases.iter().chain([&spec.annotations.name]) {
-                bearers.entry((attachment.network, name.to_ascii_lowercase())).or_default().insert(service);
+                services_by_name
+                    .entry((attachment.network, name.to_ascii_lowercase()))
+                    .or_default()
+                    .insert(service);
             }
         }
     }
     let mut needs = Vec::new();
     for (client, spec) in asking {
         for name in hosts_of_check(spec) {
-            let on_networks =
-                spec.task.networks.iter().filter_map(|own| bearers.get(&(own.network, name.clone())));
+            let on_networks = spec
+                .task
+                .networks
+                .iter()
+                .filter_map(|attachment| services_by_name.get(&(attachment.network, name.clone())));
             let providers: BTreeSet<ServiceId> = on_networks.flatten().copied().collect();
             needs.extend(
                 providers.first().filter(|_| providers.len() == 1).map(|provider| (*client, *provider)),
@@ -114,8 +121,8 @@ pub fn hosts_of_check(spec: &ServiceSpec) -> Vec<String> {
 /// The hosts that a shell command asks for. None if it may succeed without them.
 fn hosts_in(calls: &[Call]) -> Vec<String> {
     // A substitution is one word, which may have a fallback inside.
-    let turns_around = |word: &String| word == "!" || word == "!=" || word.contains("||");
-    let is_unsure = |call: &Call| call.is_fallback() || call.words.iter().any(turns_around);
+    let negates_or_falls_back = |word: &String| word == "!" || word == "!=" || word.contains("||");
+    let is_unsure = |call: &Call| call.is_fallback() || call.words.iter().any(negates_or_falls_back);
     if calls.iter().any(is_unsure) || calls.iter().skip(1).any(|call| call.after == ";") {
         return Vec::new();
     }

@@ -2,6 +2,7 @@
 use std::collections::BTreeMap;
 use std::mem::discriminant;
 
+use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::{
@@ -26,6 +27,8 @@ struct Line<'a> {
     repeats: Vec<&'a DataNote>,
 }
 
+/// A remark for each note on data. Equal notes of a service, and those beyond [`LINES_MAX`] of a kind, are only
+/// counted.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
 pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
     let objects = &recording.census;
@@ -35,8 +38,9 @@ pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
         let (task, sentence) = (note.fact.task, sentence(note, recording, locale));
         let service = objects.task(task).and_then(|task| task.service);
         let kind = (discriminant(&note.fact.event), note.certainty);
-        let own = lines_of_service.entry(service).or_default();
-        let alike: Vec<usize> = own.iter().filter(|(of, _)| *of == kind).map(|(_, line)| *line).collect();
+        let service_lines = lines_of_service.entry(service).or_default();
+        let alike: Vec<usize> =
+            service_lines.iter().filter(|(line_kind, _)| *line_kind == kind).map(|(_, line)| *line).collect();
         let equal = alike.iter().find(|line| lines[**line].remark.sentence == sentence);
         if let Some(line) = equal {
             lines[*line].remark.about.push(Subject::Task(task));
@@ -54,7 +58,7 @@ pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
             DataCertainty::Likely => note.fact.event != DataEvent::Removed,
             _ => false,
         };
-        own.push((kind, lines.len()));
+        service_lines.push((kind, lines.len()));
         lines.push(Line {
             remark: Remark { at: note.time, sentence, is_warning, about },
             repeats: Vec::new(),
@@ -83,14 +87,16 @@ pub fn data_sentence(note: &DataNote, recording: &Recording) -> String {
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
 fn sentence(note: &DataNote, recording: &Recording, locale: Locale) -> String {
-    let (objects, own) = (&recording.census, &note.fact.copy);
-    let (task, copy) = (objects.task_name(note.fact.task), located(own, objects, locale));
+    let (objects, used_copy) = (&recording.census, &note.fact.copy);
+    let (task, copy) = (objects.task_name(note.fact.task), located(used_copy, objects, locale));
     let host = host_name(note.fact.task, objects, locale);
     let data = say!(locale, "data-of-task", declared = note.certainty == DataCertainty::Declared);
     let sentence = match &note.fact.event {
         DataEvent::Empty { left } => {
-            let (found, rest) =
-                (empty(&task, &host, own, &left.copy, locale), whereabouts(left, own, objects, locale));
+            let (found, rest) = (
+                empty(&task, &host, used_copy, &left.copy, locale),
+                whereabouts(left, used_copy, objects, locale),
+            );
             say!(locale, "data-starts-empty", found, data, rest)
         }
         DataEvent::Older { written_until, left } => say!(
@@ -98,9 +104,9 @@ fn sentence(note: &DataNote, recording: &Recording, locale: Locale) -> String {
             "data-starts-older",
             task,
             host,
-            older = copy_name(own, locale),
+            older = copy_name(used_copy, locale),
             at = locale.time(*written_until),
-            rest = whereabouts(left, own, objects, locale)
+            rest = whereabouts(left, used_copy, objects, locale)
         ),
         DataEvent::Foreign { writer, left } => say!(
             locale,
@@ -108,9 +114,9 @@ fn sentence(note: &DataNote, recording: &Recording, locale: Locale) -> String {
             task,
             host,
             writer = objects.task_name(*writer),
-            foreign = copy_name(own, locale),
+            foreign = copy_name(used_copy, locale),
             data,
-            rest = whereabouts(left, own, objects, locale)
+            rest = whereabouts(left, used_copy, objects, locale)
         ),
         DataEvent::SecondWriter { first, outcome } => {
             second_writer(note, *first, *outcome, recording, locale)
@@ -123,9 +129,9 @@ fn sentence(note: &DataNote, recording: &Recording, locale: Locale) -> String {
         DataEvent::DiskLost => say!(locale, "data-disk-lost", task, data, copy),
         DataEvent::Removed => say!(locale, "data-removed", task, data, copy),
         DataEvent::OptionsIgnored { volume, created_at } => {
-            let still = match own.storage {
+            let still = match used_copy.storage {
                 Storage::NamedVolume | Storage::Plugin | Storage::Container => None,
-                _ => Some(copy_name(own, locale)),
+                _ => Some(copy_name(used_copy, locale)),
             };
             say!(locale, "data-options-ignored", volume, task, host, since = locale.time(*created_at), still)
         }
@@ -136,7 +142,7 @@ fn sentence(note: &DataNote, recording: &Recording, locale: Locale) -> String {
             locale,
             "data-not-shared",
             task,
-            volume = own.source,
+            volume = used_copy.source,
             host,
             other = objects.names().host(*shared_on)
         ),
@@ -147,10 +153,12 @@ fn sentence(note: &DataNote, recording: &Recording, locale: Locale) -> String {
 
 /// What a task starts with if nobody has written to its copy.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
-fn empty(task: &str, host: &str, own: &DataCopy, left: &DataCopy, locale: Locale) -> String {
-    let (folder, volume) = (&*own.folder, &*own.source);
-    match own.storage {
-        Storage::NamedVolume | Storage::Plugin if !own.folder.is_empty() && own.folder != left.folder => {
+fn empty(task: &str, host: &str, used_copy: &DataCopy, left: &DataCopy, locale: Locale) -> String {
+    let (folder, volume) = (&*used_copy.folder, &*used_copy.source);
+    match used_copy.storage {
+        Storage::NamedVolume | Storage::Plugin
+            if !used_copy.folder.is_empty() && used_copy.folder != left.folder =>
+        {
             say!(locale, "data-starts-in-empty-folder", task, host, folder, volume)
         }
         Storage::NamedVolume | Storage::Plugin => {
@@ -159,7 +167,7 @@ fn empty(task: &str, host: &str, own: &DataCopy, left: &DataCopy, locale: Locale
                 "data-starts-with-empty-volume",
                 task,
                 host,
-                volume = (own.source != left.source).then_some(volume)
+                volume = (used_copy.source != left.source).then_some(volume)
             )
         }
         Storage::AnonymousVolume => say!(locale, "data-starts-with-anonymous-volume", task, host),
@@ -169,19 +177,20 @@ fn empty(task: &str, host: &str, own: &DataCopy, left: &DataCopy, locale: Locale
             "data-starts-unwritten",
             task,
             host,
-            copy = copy_name(own, locale),
-            local = own.host.is_some()
+            copy = copy_name(used_copy, locale),
+            local = used_copy.host.is_some()
         ),
     }
 }
 
 /// `stays behind in the volume data on w1`
-fn whereabouts(left: &LeftCopy, own: &DataCopy, objects: &ObjectIndex, locale: Locale) -> String {
+fn whereabouts(left: &LeftCopy, used_copy: &DataCopy, objects: &ObjectIndex, locale: Locale) -> String {
     let place = located(&left.copy, objects, locale);
-    let may_be_shared = own.storage == Storage::HostPath && own.source == left.copy.source;
+    let may_be_shared = used_copy.storage == Storage::HostPath && used_copy.source == left.copy.source;
     say!(locale, "data-place", place, exists = left.exists, doubt = may_be_shared)
 }
 
+/// Says that a task has opened data that the task `first` still has open, and what comes of that.
 fn second_writer(
     note: &DataNote,
     first: TaskId,
@@ -216,17 +225,25 @@ fn second_writer(
             say!(locale, "data-two-writers", task, other, copy)
         }
     };
-    // One that was told to stop has not been kept by the order of an update: its node has not heard of it.
-    let before =
-        recording.facts[..recording.facts.partition_point(|record| record.time < note.time)].iter().rev();
-    let mut life =
-        before.take_while(|record| !matches!(record.fact, Fact::TaskCreated { task, .. } if task == first));
-    let is_stop = |record: &FactRecord| matches!(record.fact, Fact::TaskDesired { task, to, .. } if task == first && to > TaskState::Running);
-    if is_replacement && starts_first && !life.any(is_stop) {
+    // A task that was asked to stop has not been kept by the order of an update: its node has not heard of it.
+    if is_replacement && starts_first && !was_asked_to_stop(first, note.time, recording) {
         say!(locale, "data-start-first", sentence)
     } else {
         sentence
     }
+}
+
+/// True if the managers have decided to stop a task before `time`.
+fn was_asked_to_stop(task: TaskId, time: SimTime, recording: &Recording) -> bool {
+    let earlier = &recording.facts[..recording.facts.partition_point(|record| record.time < time)];
+    let is_stop =
+        |record: &FactRecord| matches!(record.fact, Fact::TaskDesired { to, .. } if to > TaskState::Running);
+    earlier
+        .iter()
+        .rev()
+        .filter(|record| record.fact.subject() == Subject::Task(task))
+        .take_while(|record| !matches!(record.fact, Fact::TaskCreated { .. }))
+        .any(is_stop)
 }
 
 fn host_name(task: TaskId, objects: &ObjectIndex, locale: Locale) -> String {

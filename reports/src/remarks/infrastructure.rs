@@ -15,11 +15,19 @@ use crate::say;
 const MTU_OPTION: &str = "com.docker.network.driver.mtu";
 
 /// Tasks that have failed for the same reason.
-struct Victims {
+struct FailedTasks {
     first: SimTime,
     last: SimTime,
     tasks: Vec<TaskId>,
     hosts: BTreeSet<HostId>,
+}
+
+/// The registry token of a service.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Token {
+    service: Option<ServiceId>,
+    issued: SimTime,
+    expired: SimTime,
 }
 
 pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
@@ -28,33 +36,32 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
         .iter()
         .flat_map(|network| of_network(network, recording, locale))
         .collect();
-    let mut without_space = BTreeMap::<(FactId, HostId), Victims>::new();
-    let mut without_token = BTreeMap::<(Option<ServiceId>, SimTime, SimTime), Victims>::new();
+    let mut without_space = BTreeMap::<(FactId, HostId), FailedTasks>::new();
+    let mut without_token = BTreeMap::<Token, FailedTasks>::new();
     for record in events {
         if let Event::NoSpace { task, host } = record.fact {
-            Victims::add(&mut without_space, (record.cause, host), record.time, task, host);
+            FailedTasks::add(&mut without_space, (record.cause, host), record.time, task, host);
         } else if let Event::TokenExpired { task, host, issued, expired } = record.fact {
             let service = recording.census.task(task).and_then(|task| task.service);
-            Victims::add(&mut without_token, (service, issued, expired), record.time, task, host);
+            FailedTasks::add(&mut without_token, Token { service, issued, expired }, record.time, task, host);
         } else {
             remarks.extend(of_event(record.time, record.fact, recording, locale));
         }
     }
-    remarks.extend(without_space.into_values().map(|victims| no_space(&victims, recording, locale)));
-    remarks.extend(
-        without_token.iter().map(|(token, victims)| expired_token(*token, victims, recording, locale)),
-    );
+    remarks.extend(without_space.into_values().map(|failed| no_space(&failed, recording, locale)));
+    remarks
+        .extend(without_token.iter().map(|(token, failed)| expired_token(*token, failed, recording, locale)));
     remarks.extend(unused_port(events, recording, locale));
     remarks
 }
 
-impl Victims {
-    fn add<K: Ord>(all: &mut BTreeMap<K, Victims>, key: K, at: SimTime, task: TaskId, host: HostId) {
-        let new = || Victims { first: at, last: at, tasks: Vec::new(), hosts: BTreeSet::new() };
-        let victims = all.entry(key).or_insert_with(new);
-        victims.last = at;
-        victims.tasks.push(task);
-        victims.hosts.insert(host);
+impl FailedTasks {
+    fn add<K: Ord>(all: &mut BTreeMap<K, FailedTasks>, key: K, at: SimTime, task: TaskId, host: HostId) {
+        let new = || FailedTasks { first: at, last: at, tasks: Vec::new(), hosts: BTreeSet::new() };
+        let failed = all.entry(key).or_insert_with(new);
+        failed.last = at;
+        failed.tasks.push(task);
+        failed.hosts.insert(host);
     }
 
     /// `7 tasks fail on w1 (the last at 62 s)`
@@ -84,7 +91,7 @@ fn host_names<'a>(
     locale.enumerate(hosts.into_iter().map(|host| recording.census.names().host(*host).to_owned())).text
 }
 
-fn no_space(victims: &Victims, recording: &Recording, locale: Locale) -> Remark {
+fn no_space(failed: &FailedTasks, recording: &Recording, locale: Locale) -> Remark {
     let objects = &recording.census;
     // A task of a global service or job is bound to its node.
     let is_bound = |task: &TaskId| {
@@ -92,19 +99,19 @@ fn no_space(victims: &Victims, recording: &Recording, locale: Locale) -> Remark 
         service.is_some_and(|service| matches!(service.mode, ServiceMode::Global | ServiceMode::GlobalJob))
     };
     let [replicated, global] =
-        [false, true].map(|bound| victims.tasks.iter().any(|task| is_bound(task) == bound));
-    victims.warning(say!(
+        [false, true].map(|bound| failed.tasks.iter().any(|task| is_bound(task) == bound));
+    failed.warning(say!(
         locale,
         "remark-no-space",
-        failure = victims.failure(recording, locale),
+        failure = failed.failure(recording, locale),
         replicated,
         global
     ))
 }
 
 fn expired_token(
-    (service, issued, expired): (Option<ServiceId>, SimTime, SimTime),
-    victims: &Victims,
+    Token { service, issued, expired }: Token,
+    failed: &FailedTasks,
     recording: &Recording,
     locale: Locale,
 ) -> Remark {
@@ -112,10 +119,10 @@ fn expired_token(
         || say!(locale, "remark-some-service"),
         |service| recording.census.service_name(service),
     );
-    victims.warning(say!(
+    failed.warning(say!(
         locale,
         "remark-token-expired",
-        failure = victims.failure(recording, locale),
+        failure = failed.failure(recording, locale),
         service,
         issued = locale.time(issued),
         expired = locale.time(expired)
@@ -156,6 +163,7 @@ fn unused_port(events: &[EventRecord<'_>], recording: &Recording, locale: Locale
     usual.into_iter().chain(esp).map(Remark::aside).collect()
 }
 
+/// Warnings about subnets of a network that contain addresses of hosts, and a note on its MTU option.
 fn of_network(allocated: &AllocatedNetwork, recording: &Recording, locale: Locale) -> Vec<Remark> {
     let AllocatedNetwork { created, network, overlaps, .. } = allocated;
     let name = network.name();

@@ -8,6 +8,7 @@ use super::series::{Merger, Series};
 use crate::locale::Locale;
 use crate::say;
 
+/// A warning for each series of kills of one service at the same limit, or on the same host.
 pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let mut merger = Merger::new();
     let mut shares = Vec::new();

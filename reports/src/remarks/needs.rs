@@ -21,7 +21,7 @@ use crate::words::{absence, needed, reason_of_fault};
 /// A need that was met in between is told again if it has not been missed for this long.
 const PAUSE_MIN: SimDuration = SimDuration::from_secs(60);
 /// How often the same miss is told at most. The last line counts the further ones.
-const TOLD_MAX: usize = 3;
+const REMARKS_PER_MISS_MAX: usize = 3;
 
 pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let mut merger = Merger::new();
@@ -42,7 +42,7 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
             let key = (service, &missing.name, missing.port, missing.reaction, missing.reason, fault);
             last_reason.insert(recording.census.task_name(task), missing.reason);
             let goes_on = |series: &Series<_>| {
-                series.earlier + 1 == TOLD_MAX
+                series.earlier + 1 == REMARKS_PER_MISS_MAX
                     || at.since(series.until) < PAUSE_MIN
                     || last_met.get(&stage).is_none_or(|met| *met < series.until)
             };
@@ -56,29 +56,18 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
         last_met.insert(stage, at);
         lacking.remove(&task);
         if missed.remove(&stage) {
-            let (sentence, about) = (found(event, recording, locale), vec![Subject::Task(task)]);
+            let (sentence, about) = (met_sentence(event, recording, locale), vec![Subject::Task(task)]);
             remarks.push(Remark { at, sentence, is_warning: false, about });
         }
     }
     let faults =
         if merger.series.is_empty() { FaultIndex::default() } else { FaultIndex::of(recording, locale) };
-    remarks.extend(merger.series.iter().map(|series| {
-        let obstacle = obstacle(series, &faults, recording, locale);
-        // Gossip takes a moment. That does not matter if something else was in the way afterwards.
-        let is_last =
-            |task: &TaskId| last_reason[&recording.census.task_name(*task)] == Absence::NotAnnounced;
-        let has_passed = series.first.0.reason == Absence::NotAnnounced
-            && obstacle.is_none()
-            && !series.tasks.iter().any(is_last);
-        // Only tasks that never got what they missed are worth a warning.
-        let is_warning = !has_passed && !series.tasks.is_disjoint(&lacking);
-        let sentence = missing(series, &obstacle.unwrap_or_default(), recording, locale);
-        let mut about = series.subjects();
-        about.retain(
-            |subject| !matches!(subject, Subject::Task(task) if is_warning && !lacking.contains(task)),
-        );
-        Remark { at: series.since, sentence, is_warning, about }
-    }));
+    remarks.extend(
+        merger
+            .series
+            .iter()
+            .map(|series| remark_on_misses(series, &lacking, &last_reason, &faults, recording, locale)),
+    );
     // `why` has conclusions of its own about those that last.
     remarks.extend(Deadlocks::of(recording).all.iter().map(|deadlock| Remark {
         at: deadlock.since,
@@ -91,6 +80,32 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
 
 /// Needs that were missed in the same way, with the fault that made the provider unreachable.
 type Misses<'a> = Series<(&'a MissingNeed, Option<FactId>)>;
+
+/// The remark on a series of misses. `lacking` has the tasks that never got what they missed, and `last_reason` why
+/// each replica, by its name, has last missed something.
+fn remark_on_misses(
+    series: &Misses<'_>,
+    lacking: &BTreeSet<TaskId>,
+    last_reason: &BTreeMap<String, Absence>,
+    faults: &FaultIndex,
+    recording: &Recording,
+    locale: Locale,
+) -> Remark {
+    let obstacle = obstacle(series, faults, recording, locale);
+    // Gossip takes a moment. That does not matter if something else was in the way afterwards.
+    let last_awaited_gossip =
+        |task: &TaskId| last_reason[&recording.census.task_name(*task)] == Absence::NotAnnounced;
+    let has_passed = series.first.0.reason == Absence::NotAnnounced
+        && obstacle.is_none()
+        && !series.tasks.iter().any(last_awaited_gossip);
+    let is_warning = !has_passed && !series.tasks.is_disjoint(lacking);
+    let sentence = missing_sentence(series, &obstacle.unwrap_or_default(), recording, locale);
+    let mut about = series.subjects();
+    if is_warning {
+        about.retain(|subject| !matches!(subject, Subject::Task(task) if !lacking.contains(task)));
+    }
+    Remark { at: series.since, sentence, is_warning, about }
+}
 
 /// The fault that stood between a task and its provider, as the end of a sentence.
 fn obstacle(
@@ -107,10 +122,10 @@ fn obstacle(
     let provider = missing.provider.filter(|_| missing.reason == Absence::NotAnnounced)?;
     let (objects, links) = (&recording.census, Conditions::at(series.since, &recording.census));
     let host = |task: TaskId| Some(objects.node(objects.task(task)?.node?)?.host);
-    let own = host(missing.task)?;
+    let client_host = host(missing.task)?;
     let providers = objects.tasks().filter(|(_, task)| task.service == Some(provider));
     let hosts: BTreeSet<_> = providers.filter_map(|(task, _)| host(task)).collect();
-    let record = hosts.into_iter().flat_map(|other| links.between([own, other])).find(|fault| {
+    let record = hosts.into_iter().flat_map(|other| links.between([client_host, other])).find(|fault| {
         matches!(
             *fault.kind,
             FaultKind::Cut { .. }
@@ -122,7 +137,7 @@ fn obstacle(
     faults.find(record.id).map(|group| group.during(locale))
 }
 
-fn missing(series: &Misses<'_>, obstacle: &str, recording: &Recording, locale: Locale) -> String {
+fn missing_sentence(series: &Misses<'_>, obstacle: &str, recording: &Recording, locale: Locale) -> String {
     let (missing, replicas) = (series.first.0, series.replicas(recording, locale));
     let (who, need) = (&replicas.text, needed(missing, locale));
     let count = replicas.distinct;
@@ -145,7 +160,7 @@ fn missing(series: &Misses<'_>, obstacle: &str, recording: &Recording, locale: L
     )
 }
 
-fn found(event: &NeedFact, recording: &Recording, locale: Locale) -> String {
+fn met_sentence(event: &NeedFact, recording: &Recording, locale: Locale) -> String {
     let task = recording.census.task_name(event.task());
     let NeedFact::Met { waited, .. } = event else {
         return say!(locale, "need-met-in-check", task);

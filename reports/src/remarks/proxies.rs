@@ -18,8 +18,8 @@ use crate::{Run, say};
 /// The most changes of one service's tasks, and the most failures of polls, that are told for a proxy.
 const REPEATS_MAX: usize = 6;
 
-/// What has been told so far. A proxy is known by the name of its service.
-struct Told<'a> {
+/// Collects the remarks, and remembers what they have said so far. A proxy is known by the name of its service.
+struct ProxyRemarks<'a> {
     objects: &'a ObjectIndex,
     recording: &'a Recording,
     locale: Locale,
@@ -36,7 +36,7 @@ struct Told<'a> {
 
 pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let objects = &recording.census;
-    let mut told = Told {
+    let mut collector = ProxyRemarks {
         objects,
         recording,
         locale,
@@ -49,27 +49,27 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
     };
     for record in events {
         if let Event::Proxy(fact) = record.fact {
-            told.add(record.time, fact);
+            collector.add(record.time, fact);
         }
     }
-    for ((at, proxy), services) in told.found {
+    for ((at, proxy), services) in collector.found {
         let names = locale.enumerate(services.iter().map(|service| objects.service_name(*service))).text;
         let about = services.into_iter().map(Subject::Service).collect();
-        told.remarks.push(Remark {
+        collector.remarks.push(Remark {
             at,
             sentence: say!(locale, "proxy-finds", proxy, names),
             is_warning: false,
             about,
         });
     }
-    told.remarks
+    collector.remarks
 }
 
-impl<'a> Told<'a> {
+impl<'a> ProxyRemarks<'a> {
     fn add(&mut self, at: SimTime, fact: &'a ProxyFact) {
         if let ProxyFact::Lists { proxy, service, tasks } = fact {
             self.unread_labels(at, *proxy, *service);
-            self.list(at, *proxy, *service, tasks);
+            self.add_list(at, *proxy, *service, tasks);
         } else if let ProxyFact::PollFails { proxy, problem, keeps_routes } = *fact {
             let (failing, count) = self.failing.entry(proxy_name(proxy, self.objects)).or_default();
             if failing.is_none_or(|(known, _)| known != problem) && *count < REPEATS_MAX {
@@ -108,9 +108,11 @@ impl<'a> Told<'a> {
 
     /// Names the labels of a service for which Traefik is too old. A real one logs nothing about them.
     fn unread_labels(&mut self, at: SimTime, proxy: TaskId, service: ServiceId) {
-        let (own, name) = (proxy_name(proxy, self.objects), self.objects.service_name(service));
+        let (proxy_service, name) = (proxy_name(proxy, self.objects), self.objects.service_name(service));
         let spec = |name| self.recording.specs.until(name, at).next_back();
-        let Some((container, spec)) = spec(&own).map(|own| &own.task.container).zip(spec(&name)) else {
+        let Some((container, spec)) =
+            spec(&proxy_service).map(|proxy_spec| &proxy_spec.task.container).zip(spec(&name))
+        else {
             return;
         };
         let setup = self.recording.setup().and_then(|setup| setup.extensions().proxy_of(&container.image));
@@ -126,7 +128,7 @@ impl<'a> Told<'a> {
             let text = say!(
                 self.locale,
                 "proxy-unread-label",
-                proxy = &own,
+                proxy = &proxy_service,
                 service = &name,
                 label,
                 version,
@@ -145,7 +147,8 @@ impl<'a> Told<'a> {
         }
     }
 
-    fn list(&mut self, at: SimTime, proxy: TaskId, service: ServiceId, tasks: &'a [TaskId]) {
+    /// Notes the tasks that a proxy lists for a service. The first list goes to `found`, and changes get a remark.
+    fn add_list(&mut self, at: SimTime, proxy: TaskId, service: ServiceId, tasks: &'a [TaskId]) {
         let name = proxy_name(proxy, self.objects);
         let (known, count) = self.lists.entry((name.clone(), service)).or_default();
         if std::mem::replace(known, tasks) == tasks {
@@ -185,7 +188,7 @@ pub(crate) fn is_still_noticed(remark: &Remark, run: &Run<'_>, locale: Locale) -
         let Event::Proxy(ProxyFact::Notices { proxy, service, problem, name }) = record.fact else {
             return None;
         };
-        let is_told =
+        let is_this_notice =
             notice(*proxy, *service, *problem, name, &run.recording.census, locale) == remark.sentence;
         // Its advice would add a second spelling to a label that the next poll will find.
         let is_repaired = |service| {
@@ -199,7 +202,7 @@ pub(crate) fn is_still_noticed(remark: &Remark, run: &Run<'_>, locale: Locale) -
                     TraefikLabels::of(&spec.annotations.labels).option("network", Some(false)).is_some()
                 })
         };
-        is_told.then(|| {
+        is_this_notice.then(|| {
             has_proxy_notice(run.view, &(*service, *problem, name.clone()))
                 && !service.is_some_and(is_repaired)
         })

@@ -30,7 +30,7 @@ pub(crate) struct Group {
     pub(crate) last: SimTime,
     /// All events of the group, in order. Empty for a command.
     pub(crate) members: Vec<GroupMember>,
-    /// Its reason.
+    /// The earlier group that explains this one.
     pub(crate) reason: Option<Reason>,
     /// The command, if it is one.
     pub(crate) command: Option<CommandLine>,
@@ -69,13 +69,22 @@ pub(crate) struct CommandLine {
     pub(super) fact: FactId,
     pub(super) host: HostId,
     pub(super) line: Arc<str>,
-    /// Exit code, duration, and output; absent while there is no answer.
-    pub(super) answer: Option<(u8, SimDuration, Arc<str>, Arc<str>)>,
+    /// None while there is no answer.
+    pub(super) answer: Option<CommandAnswer>,
+}
+
+/// The exit code, the duration and the output of a command.
+#[derive(Clone, Debug)]
+pub(super) struct CommandAnswer {
+    pub(super) exit: u8,
+    pub(super) took: SimDuration,
+    pub(super) stdout: Arc<str>,
+    pub(super) stderr: Arc<str>,
 }
 
 /// The properties that all facts of a group share.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Key {
+struct GroupKey {
     kind: FactKind,
     age: Age,
     detail: String,
@@ -89,86 +98,100 @@ struct Key {
 #[derive(Debug, Default)]
 pub(super) struct StoryGroups {
     groups: Vec<Group>,
-    open: FxHashMap<Key, usize>,
+    /// The latest group of each key, which further facts can join.
+    open: FxHashMap<GroupKey, usize>,
     /// For every kept fact, the reason of the facts that it leads to.
     explanations: Vec<Option<GroupRef>>,
+    /// The group of each command, to which its answer is added.
     commands: BTreeMap<CommandId, usize>,
     /// The group with the end of the first task of each loop.
     loops: BTreeMap<TaskId, usize>,
 }
 
 impl StoryGroups {
-    /// Groups all facts. Facts that are further apart than `window` belong to different groups. `None` if there
-    /// are more groups than `most`.
+    /// Groups all facts. Facts that are further apart than `window` belong to different groups. `None` if there are
+    /// more groups than `groups_max`.
     pub(super) fn collect(
         narrator: &Narrator<'_>,
         loops: &CrashLoops,
         window: SimDuration,
-        most: usize,
+        groups_max: usize,
     ) -> Option<Vec<Group>> {
-        let (recording, replacements) = (narrator.recording, &narrator.replacements);
+        let recording = narrator.recording;
         let mut story_groups = StoryGroups::default();
-        let (merged, ever) = (merged_losses(recording), recording.ended.since(SimTime::ZERO));
+        let merged = merged_losses(recording);
         story_groups.explanations.reserve_exact(recording.facts.len());
-        let exits = exits_for_lack(recording);
+        let exits = exits_for_missing_need(recording);
         for record in &recording.facts {
-            if story_groups.groups.len() > most {
+            if story_groups.groups.len() > groups_max {
                 return None;
             }
-            let mut explanation = story_groups.explanation_of(record, recording);
-            // No story mentions these. There can be one for each backend on each host.
-            if let Fact::Backends { .. } = record.fact {
-                story_groups.explanations.push(explanation);
-                continue;
-            }
-            if let Fact::TaskState { task, to: TaskState::Running, .. } = record.fact
-                && exits.get(&task).is_some_and(|exit| *exit <= record.time)
-            {
-                // The managers only hear of the start after the program has given up.
-                story_groups.explanations.push(explanation);
-                continue;
-            }
-            if let Fact::TaskCreated { task, .. } = record.fact
-                && let Some(named) = explanation
-                && let Some(end) = latest_end((task, record.id), named.fact, recording, replacements)
-            {
-                explanation = recording.place(end).and_then(|place| story_groups.explanations[place]);
-            }
-            let correction = narrator.correction(record);
-            if let Some(cause) = correction {
-                explanation =
-                    cause.and_then(|cause| *story_groups.explanations.get(recording.place(cause.id)?)?);
-            }
-            let own =
-                explanation.filter(|found| correction.is_some() || !misleads(record, found.fact, recording));
-            let task = if let Subject::Task(task) = record.fact.subject() { Some(task) } else { None };
-            let group = match task.and_then(|task| loops.first(task)) {
-                Some(first) => story_groups.add_repetition(record, first, &recording.census),
-                None => match lost_in_loop(record, loops, recording) {
-                    Some(lost) => Some(story_groups.join(
-                        narrator.describe_repeated(&lost),
-                        &lost,
-                        own,
-                        &recording.census,
-                        ever,
-                    )),
-                    None if !merged.is_empty() && loss(record).is_some_and(|loss| merged.contains(&loss)) => {
-                        story_groups.add(record, own, narrator, ever)
-                    }
-                    None => story_groups.add(record, own, narrator, window),
-                },
+            let explanation = if is_omitted(record, &exits) {
+                story_groups.explanation_of(record, recording)
+            } else {
+                story_groups.place(record, narrator, loops, &merged, window)
             };
-            if let Some(task) = task.filter(|task| loops.is_first(*task))
-                && let Some(group) = group.filter(|_| is_end(&record.fact))
-            {
-                story_groups.loops.insert(task, group);
-            }
-            let explains = group.filter(|group| story_groups.groups[*group].kind.is_reason());
-            let explains = explains.map(|group| GroupRef { group, fact: record.id });
-            story_groups.explanations.push(explains.or(explanation));
+            story_groups.explanations.push(explanation);
         }
         story_groups.add_unallocated(recording, window);
-        Some(story_groups.groups).filter(|groups| groups.len() <= most)
+        Some(story_groups.groups).filter(|groups| groups.len() <= groups_max)
+    }
+
+    /// Puts a fact into its group, if it has one. Returns the reason for the facts that it leads to: the fact itself if
+    /// it counts as a reason, or else its own explanation.
+    fn place(
+        &mut self,
+        record: &FactRecord,
+        narrator: &Narrator<'_>,
+        loops: &CrashLoops,
+        merged: &BTreeSet<LossKind>,
+        window: SimDuration,
+    ) -> Option<GroupRef> {
+        let recording = narrator.recording;
+        let correction = narrator.correction(record);
+        let explanation = match correction {
+            Some(cause) => cause.and_then(|cause| *self.explanations.get(recording.place(cause.id)?)?),
+            None => self.explanation_by_causes(record, narrator),
+        };
+        let reason =
+            explanation.filter(|found| correction.is_some() || !misleads(record, found.fact, recording));
+
+        let whole_run = recording.ended.since(SimTime::ZERO);
+        let task = if let Subject::Task(task) = record.fact.subject() { Some(task) } else { None };
+        let group = if let Some(first) = task.and_then(|task| loops.first(task)) {
+            self.add_repetition(record, first, &recording.census)
+        } else if let Some(lost) = lost_in_loop(record, loops, recording) {
+            Some(self.join(narrator.describe_repeated(&lost), &lost, reason, &recording.census, whole_run))
+        } else if !merged.is_empty() && loss(record).is_some_and(|loss| merged.contains(&loss)) {
+            self.add(record, reason, narrator, whole_run)
+        } else {
+            self.add(record, reason, narrator, window)
+        };
+        let Some(group) = group else { return explanation };
+
+        if let Some(task) = task
+            && loops.is_first(task)
+            && is_end(&record.fact)
+        {
+            self.loops.insert(task, group);
+        }
+        if self.groups[group].kind.is_reason() {
+            Some(GroupRef { group, fact: record.id })
+        } else {
+            explanation
+        }
+    }
+
+    /// The explanation that the chain of causes gives. For a new task, it is the end of its predecessor if the chain skips that.
+    fn explanation_by_causes(&self, record: &FactRecord, narrator: &Narrator<'_>) -> Option<GroupRef> {
+        let recording = narrator.recording;
+        let named = self.explanation_of(record, recording)?;
+        if let Fact::TaskCreated { task, .. } = record.fact
+            && let Some(end) = latest_end((task, record.id), named.fact, recording, &narrator.replacements)
+        {
+            return self.explanations[recording.place(end)?];
+        }
+        Some(named)
     }
 
     /// Adds tasks that stay NEW for long, which no fact records.
@@ -180,11 +203,12 @@ impl StoryGroups {
                 age: Age::Current,
                 detail: String::new(),
             };
-            let told = FactRecord { time: created.time + ALLOCATION_LONG, ..created.clone() };
-            self.join(wording, &told, self.explanation_of(created, recording), &recording.census, window);
+            let overdue = FactRecord { time: created.time + ALLOCATION_LONG, ..created.clone() };
+            self.join(wording, &overdue, self.explanation_of(created, recording), &recording.census, window);
         }
     }
 
+    /// The explanation that a fact inherits from its direct cause.
     fn explanation_of(&self, record: &FactRecord, recording: &Recording) -> Option<GroupRef> {
         if record.cause == record.id {
             None
@@ -197,8 +221,8 @@ impl StoryGroups {
     fn add_repetition(&mut self, record: &FactRecord, first: TaskId, objects: &ObjectIndex) -> Option<usize> {
         let Subject::Task(task) = record.fact.subject() else { return None };
         let index = *self.loops.get(&first).filter(|_| is_end(&record.fact))?;
-        let is_own = objects.task(task).is_some_and(|task| task.ended == Some(record.id));
-        let group = self.groups.get_mut(index).filter(|_| is_own)?;
+        let is_end_of_task = objects.task(task).is_some_and(|task| task.ended == Some(record.id));
+        let group = self.groups.get_mut(index).filter(|_| is_end_of_task)?;
         group.add(record);
         Some(index)
     }
@@ -221,7 +245,12 @@ impl StoryGroups {
         }
         if let Fact::Answer { command, exit, took, stdout, stderr } = &record.fact {
             let group = self.commands.get(command)?;
-            let answer = Some((*exit, *took, Arc::clone(stdout), Arc::clone(stderr)));
+            let answer = Some(CommandAnswer {
+                exit: *exit,
+                took: *took,
+                stdout: Arc::clone(stdout),
+                stderr: Arc::clone(stderr),
+            });
             self.groups[*group].command.as_mut()?.answer = answer;
             return None;
         }
@@ -261,7 +290,7 @@ impl StoryGroups {
         let detail = if link.is_some() || kind == FactKind::TaskAssigned { String::new() } else { detail };
         let task = if let Subject::Task(task) = subject { objects.task(task) } else { None };
         let service = task.and_then(|task| task.service);
-        let key = Key { kind, age, detail, link, service, reason: explanation.map(|found| found.group) };
+        let key = GroupKey { kind, age, detail, link, service, reason: explanation.map(|found| found.group) };
         let merge_window = merge_window(kind, window);
         let open = self.open.get(&key).copied();
         let open = open.filter(|group| record.time.since(self.groups[*group].latest()) <= merge_window);
@@ -280,8 +309,19 @@ impl StoryGroups {
     }
 }
 
-/// Requests that failed at a task of a loop or for want of one, without an address: they share one line, however far apart
-/// they are.
+/// True for facts that no story mentions. `exits` has the times at which programs gave up for a missing need.
+fn is_omitted(record: &FactRecord, exits: &BTreeMap<TaskId, SimTime>) -> bool {
+    if let Fact::TaskState { task, to: TaskState::Running, .. } = record.fact {
+        // The managers may only hear of the start after the program has given up.
+        return exits.get(&task).is_some_and(|exit| *exit <= record.time);
+    }
+    // There can be one for each backend on each host.
+    matches!(record.fact, Fact::Backends { .. })
+}
+
+/// A copy of a fact about requests that failed at a task of a restart loop or for want of one, or into which the
+/// recording has merged repetitions. Such facts share one line, however far apart they are, so those of a loop lose
+/// their address.
 fn lost_in_loop(record: &FactRecord, loops: &CrashLoops, recording: &Recording) -> Option<FactRecord> {
     let Fact::RequestsFailed(lost) = &record.fact else { return None };
     let in_loop = |task: &TaskId| loops.first(*task).is_some();
@@ -300,14 +340,21 @@ fn lost_in_loop(record: &FactRecord, loops: &CrashLoops, recording: &Recording) 
     Some(FactRecord { fact: Fact::RequestsFailed(lost), ..record.clone() })
 }
 
-/// The cause, source and failure of lost requests.
-fn loss(record: &FactRecord) -> Option<(FactId, TrafficId, Failure)> {
+/// What facts about lost requests have in common if a recording merges them.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct LossKind {
+    cause: FactId,
+    source: TrafficId,
+    failure: Failure,
+}
+
+fn loss(record: &FactRecord) -> Option<LossKind> {
     let Fact::RequestsFailed(lost) = &record.fact else { return None };
-    Some((record.cause, lost.traffic, lost.failure))
+    Some(LossKind { cause: record.cause, source: lost.traffic, failure: lost.failure })
 }
 
 /// The losses of which the recording has merged facts. The distance between these is no longer known, so they share one line.
-fn merged_losses(recording: &Recording) -> BTreeSet<(FactId, TrafficId, Failure)> {
+fn merged_losses(recording: &Recording) -> BTreeSet<LossKind> {
     let repetitions = recording.repetitions();
     let facts = if repetitions.is_empty() { &[] } else { &recording.facts[..] };
     facts.iter().filter(|record| repetitions.merged_into(record.id).is_some()).filter_map(loss).collect()
@@ -315,29 +362,29 @@ fn merged_losses(recording: &Recording) -> BTreeSet<(FactId, TrafficId, Failure)
 
 /// The creation facts of tasks that stay NEW for long.
 fn unallocated(recording: &Recording) -> Vec<&FactRecord> {
-    // By the index of the task.
-    let (mut fresh, mut found) = (Vec::<Option<&FactRecord>>::new(), Vec::new());
+    // The creation of each task that is still NEW, by the index of the task.
+    let (mut still_new, mut overdue) = (Vec::<Option<&FactRecord>>::new(), Vec::new());
     let is_long = |created: &&FactRecord, until: SimTime| until > created.time + ALLOCATION_LONG;
     for record in &recording.facts {
         let Subject::Task(task) = record.fact.subject() else { continue };
         let index = task.index();
         if matches!(record.fact, Fact::TaskCreated { .. }) {
-            fresh.resize(fresh.len().max(index + 1), None);
-            fresh[index] = Some(record);
-        } else if let Some(Some(created)) = fresh.get(index)
+            still_new.resize(still_new.len().max(index + 1), None);
+            still_new[index] = Some(record);
+        } else if let Some(Some(created)) = still_new.get(index)
             && !matches!(record.fact, Fact::TaskDesired { to: TaskState::Running, .. })
         {
-            found.extend(Some(*created).filter(|created| is_long(created, record.time)));
-            fresh[index] = None;
+            overdue.extend(Some(*created).filter(|created| is_long(created, record.time)));
+            still_new[index] = None;
         }
     }
-    found.extend(fresh.into_iter().flatten().filter(|created| is_long(created, recording.ended)));
-    found.sort_by_key(|created| created.id);
-    found
+    overdue.extend(still_new.into_iter().flatten().filter(|created| is_long(created, recording.ended)));
+    overdue.sort_by_key(|created| created.id);
+    overdue
 }
 
 /// When the program of each task has given up for lack of what it needs.
-fn exits_for_lack(recording: &Recording) -> BTreeMap<TaskId, SimTime> {
+fn exits_for_missing_need(recording: &Recording) -> BTreeMap<TaskId, SimTime> {
     let exit = |record: EventRecord<'_>| {
         let Event::Need(NeedFact::Missing(need)) = record.fact else { return None };
         (need.reaction == NeedReaction::Exits).then_some((need.task, record.time))
@@ -431,8 +478,15 @@ impl Group {
             self.members.iter().filter(|member| facts.contains(&member.fact)).cloned().collect();
         let first = members.first().map_or(self.first, |member| member.time);
         let last = members.last().map_or(self.last, |member| member.time);
-        let (kind, detail, reason, command) =
-            (self.kind, self.detail.clone(), self.reason.clone(), self.command.clone());
-        Group { kind, age: self.age, detail, first, last, members, reason, command }
+        Group {
+            kind: self.kind,
+            age: self.age,
+            detail: self.detail.clone(),
+            first,
+            last,
+            members,
+            reason: self.reason.clone(),
+            command: self.command.clone(),
+        }
     }
 }

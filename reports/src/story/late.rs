@@ -13,20 +13,30 @@ const PAUSE_MIN: SimDuration = SimDuration::from_secs(5);
 /// The pause grows with the run, so that a source has at most this many lines.
 const LINES_MAX: u64 = 20;
 
+/// A span of time, and how many of the requests sent in it were answered late.
+struct Period {
+    start: SimTime,
+    end: SimTime,
+    count: u64,
+}
+
 /// Each line with its time, the end of the first second concerned, source by source.
 pub(super) fn lines(recording: &Recording, locale: Locale) -> Vec<(SimTime, String)> {
     let pause = PAUSE_MIN.max(SimDuration::from_nanos(recording.ended.as_nanos() / LINES_MAX));
     let mut lines = Vec::new();
     for (index, tally) in recording.tallies.iter().enumerate() {
-        let mut periods: Vec<(SimTime, SimTime, u64)> = Vec::new();
+        let mut periods: Vec<Period> = Vec::new();
         for (start, counts) in tally.seconds().filter(|(_, counts)| counts.late() > 0) {
-            match periods.last_mut().filter(|(_, end, _)| start.since(*end) <= pause) {
-                Some((_, end, count)) => (*end, *count) = (start + SECOND, *count + counts.late()),
-                None => periods.push((start, start + SECOND, counts.late())),
+            match periods.last_mut().filter(|period| start.since(period.end) <= pause) {
+                Some(period) => {
+                    period.end = start + SECOND;
+                    period.count += counts.late();
+                }
+                None => periods.push(Period { start, end: start + SECOND, count: counts.late() }),
             }
         }
         let source = recording.census.names().traffic(TrafficId::from_index(index));
-        for (start, end, count) in periods {
+        for Period { start, end, count } in periods {
             let (from, to) = (locale.time(start), locale.time(end));
             let sentence = say!(locale, "story-late", count, source, from, to);
             lines.push((start + SECOND, sentence));

@@ -9,7 +9,7 @@ use sim_core::model::details::{Action, ErrorReason};
 use sim_core::model::{CommandId, Fact};
 use sim_core::progress::{ProgressEnd, ServiceProgress};
 
-use super::groups::{CommandLine, Group, Reason};
+use super::groups::{CommandAnswer, CommandLine, Group, Reason};
 use super::narrator::{Narrator, StoryName};
 use crate::causes::late_effect;
 use crate::changes::changes_nothing;
@@ -42,7 +42,7 @@ pub(super) fn print(groups: &[Group], narrator: &Narrator<'_>, excerpt: Option<R
         text: Text::new(),
         known_reason: None,
         last_lines: BTreeMap::new(),
-        unread: Vec::new(),
+        unindexed: Vec::new(),
     };
     let is_shown = |time: SimTime| excerpt.as_ref().is_none_or(|times| times.contains(&time));
     let mut order: Vec<usize> = (0..groups.len()).filter(|index| is_shown(groups[*index].first)).collect();
@@ -56,11 +56,11 @@ pub(super) fn print(groups: &[Group], narrator: &Narrator<'_>, excerpt: Option<R
     let mut remarks = remarks.into_iter().filter(|remark| is_shown(remark.at)).peekable();
     for index in order {
         while let Some(line) = remarks.next_if(|remark| remark.at < groups[index].first) {
-            printer.remark(line);
+            printer.print_remark(line);
         }
-        printer.group(index);
+        printer.print_group(index);
     }
-    remarks.for_each(|line| printer.remark(line));
+    remarks.for_each(|line| printer.print_remark(line));
     printer.text
 }
 
@@ -74,10 +74,10 @@ struct Printer<'a> {
     text: Text,
     /// The last group that was printed, or named as a reason.
     known_reason: Option<usize>,
-    /// The last line about each name, headlines apart from all lines.
+    /// The last line about each name under the key `false`, and the last headline under `true`.
     last_lines: BTreeMap<(bool, StoryName), LastLine>,
-    /// The groups that were printed since `last_lines` was needed. There may be a million names.
-    unread: Vec<usize>,
+    /// The printed groups that are not in `last_lines` yet. They are added on demand: there may be a million names.
+    unindexed: Vec<usize>,
 }
 
 /// A line that explains later lines about the same thing.
@@ -89,7 +89,7 @@ struct LastLine {
 
 impl Printer<'_> {
     /// Prints a line that stands for no fact.
-    fn remark(&mut self, Remark { at, sentence, is_warning, .. }: Remark) {
+    fn print_remark(&mut self, Remark { at, sentence, is_warning, .. }: Remark) {
         self.text.push(Tone::Faint, format!("{:>TIME_WIDTH$}", time::seconds(at)));
         if is_warning {
             self.text.plain("  ");
@@ -100,39 +100,39 @@ impl Printer<'_> {
         self.text.end_line();
     }
 
-    fn group(&mut self, index: usize) {
+    fn print_group(&mut self, index: usize) {
         let group = &self.groups[index];
         let indent = if group.kind.weight() == Weight::Headline { "" } else { "  " };
         self.text.push(Tone::Faint, format!("{:>TIME_WIDTH$}", time::seconds(group.first)));
         self.text.plain(format!("  {indent}"));
         match &group.command {
-            Some(command) => self.command(command, group.first),
-            None => self.event(index, group),
+            Some(command) => self.print_command(command, group.first),
+            None => self.print_event(index, group),
         }
         if group.kind.is_reason() {
             self.known_reason = Some(index);
         }
     }
 
-    fn event(&mut self, index: usize, group: &Group) {
+    fn print_event(&mut self, index: usize, group: &Group) {
         let (sentence, extent) = self.narrator.line(group);
         self.text.push(group.kind.told().tone, sentence);
         self.text.push(Tone::Faint, extent);
         if !group.kind.is_fault() {
-            let unclear = group.reason.as_ref().filter(|reason| !self.is_clear(group, reason));
+            let unclear = group.reason.as_ref().filter(|reason| !self.is_reason_known(group, reason));
             if let Some(reason) = unclear {
                 let words = self.reason(reason, group);
                 self.text.push(Tone::Faint, format!(", {words}"));
                 self.known_reason = Some(reason.group);
             }
-            self.unread.push(index);
+            self.unindexed.push(index);
         }
         self.text.end_line();
     }
 
     /// The last line about each name.
     fn last_lines(&mut self) -> &BTreeMap<(bool, StoryName), LastLine> {
-        for index in std::mem::take(&mut self.unread) {
+        for index in std::mem::take(&mut self.unindexed) {
             let group = &self.groups[index];
             let line = LastLine { group: index, reason: group.reason.as_ref().map(|reason| reason.group) };
             for member in &group.members {
@@ -148,7 +148,7 @@ impl Printer<'_> {
 
     /// True if the reader knows the reason of a group: it stands just above, or the last line about the same things
     /// had the same reason or is the reason.
-    fn is_clear(&mut self, group: &Group, reason: &Reason) -> bool {
+    fn is_reason_known(&mut self, group: &Group, reason: &Reason) -> bool {
         let groups = self.groups;
         let is_headline = group.kind.weight() == Weight::Headline;
         let cause_of = |index: &usize| groups[*index].reason.as_ref().map(|reason| reason.group);
@@ -194,76 +194,77 @@ impl Printer<'_> {
         }
     }
 
-    fn command(&mut self, command: &CommandLine, at: SimTime) {
+    /// Prints a command and, unless this is an excerpt, its output and how it ended.
+    fn print_command(&mut self, command: &CommandLine, at: SimTime) {
         self.text.plain(format!("{}$ ", self.objects.names().host(command.host)));
         self.text.line(Tone::Command, typed(&command.line));
         if self.is_excerpt {
             return;
         }
-        let Some((exit, took, stdout, stderr)) = &command.answer else {
-            self.continuation(Tone::Bad, &say!(self.locale, "story-no-answer"));
+        let Some(CommandAnswer { exit, took, stdout, stderr }) = &command.answer else {
+            self.print_indented(Tone::Bad, &say!(self.locale, "story-no-answer"));
             return;
         };
-        self.output(Tone::Plain, stdout);
-        self.output(if *exit == 0 { Tone::Plain } else { Tone::Bad }, stderr);
+        self.print_output(Tone::Plain, stdout);
+        self.print_output(if *exit == 0 { Tone::Plain } else { Tone::Bad }, stderr);
         let after = self.locale.span(took.as_nanos());
         if *exit != 0 {
-            self.continuation(Tone::Bad, &say!(self.locale, "detail-answer", exit, took = after));
+            self.print_indented(Tone::Bad, &say!(self.locale, "detail-answer", exit, took = after));
             if let Some(late) = late_effect(command.id, self.recording) {
                 let late = self.locale.exact_time(late);
-                self.continuation(Tone::Bad, &say!(self.locale, "story-late-effect", late));
+                self.print_indented(Tone::Bad, &say!(self.locale, "story-late-effect", late));
             }
             if let Some(creator) = creator(command.id, at, self.recording) {
                 let hint = say!(self.locale, "story-same-time", creator);
-                self.continuation(Tone::Faint, &hint);
+                self.print_indented(Tone::Faint, &hint);
             }
         } else if *took >= LONG_ANSWER || stdout.is_empty() {
-            self.continuation(Tone::Faint, &say!(self.locale, "story-answered", after));
+            self.print_indented(Tone::Faint, &say!(self.locale, "story-answered", after));
         }
         if changes_nothing(command.id, at, self.recording) {
-            self.continuation(Tone::Faint, &say!(self.locale, "story-unchanged"));
+            self.print_indented(Tone::Faint, &say!(self.locale, "story-unchanged"));
         }
         let recording = self.recording;
         for progress in recording.progress.iter().filter(|progress| progress.command == command.id) {
-            self.progress(progress);
+            self.print_progress(progress);
         }
     }
 
     /// The last output of the client while it waited. Tasks in their normal state are left out.
-    fn progress(&mut self, progress: &ServiceProgress) {
+    fn print_progress(&mut self, progress: &ServiceProgress) {
         let lines: Vec<&str> = progress.notable_lines().collect();
-        self.output(Tone::Faint, &lines.join("\n"));
+        self.print_output(Tone::Faint, &lines.join("\n"));
         match &progress.end {
-            None => self.continuation(Tone::Bad, &say!(self.locale, "story-waited-to-end")),
+            None => self.print_indented(Tone::Bad, &say!(self.locale, "story-waited-to-end")),
             Some((at, end)) => {
                 let at = self.locale.exact_time(*at);
                 match end {
                     ProgressEnd::Converged | ProgressEnd::JobComplete | ProgressEnd::UpdateOver => {
-                        self.continuation(Tone::Faint, &say!(self.locale, "story-waited", at));
+                        self.print_indented(Tone::Faint, &say!(self.locale, "story-waited", at));
                     }
                     ProgressEnd::Failed(text) => {
-                        self.output(Tone::Bad, text);
-                        self.continuation(Tone::Bad, &say!(self.locale, "story-client-failed", at));
+                        self.print_output(Tone::Bad, text);
+                        self.print_indented(Tone::Bad, &say!(self.locale, "story-client-failed", at));
                     }
                     ProgressEnd::Lost => {
-                        self.continuation(Tone::Bad, &say!(self.locale, "story-client-lost", at))
+                        self.print_indented(Tone::Bad, &say!(self.locale, "story-client-lost", at))
                     }
                 }
             }
         }
     }
 
-    fn output(&mut self, tone: Tone, output: &str) {
+    fn print_output(&mut self, tone: Tone, output: &str) {
         for line in output.lines().take(OUTPUT_LINES_MAX) {
-            self.continuation(tone, &format!("| {line}"));
+            self.print_indented(tone, &format!("| {line}"));
         }
         let hidden = output.lines().count().saturating_sub(OUTPUT_LINES_MAX);
         if hidden > 0 {
-            self.continuation(Tone::Faint, &say!(self.locale, "story-more-lines", hidden));
+            self.print_indented(Tone::Faint, &say!(self.locale, "story-more-lines", hidden));
         }
     }
 
-    fn continuation(&mut self, tone: Tone, line: &str) {
+    fn print_indented(&mut self, tone: Tone, line: &str) {
         self.text.plain(format!("{:TIME_WIDTH$}    ", ""));
         self.text.line(tone, line.trim_end());
     }

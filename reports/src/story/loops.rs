@@ -41,19 +41,20 @@ pub(super) fn is_end(fact: &Fact) -> bool {
     own_end(fact).is_some()
 }
 
-/// The end of the task that a new one replaces, if the chain of causes names what has ended an earlier one: a task can end
-/// while its own start is still delayed. A task that ends only after the creation of the new one is not the reason for it.
+/// The end of the predecessor of a new `task`, if that explains its creation better than `named`, which the chain of
+/// causes gives. The chain can skip a task that ended while its own start was still delayed. An end after the
+/// creation does not count.
 pub(super) fn latest_end(
     (task, created): (TaskId, FactId),
     named: FactId,
     recording: &Recording,
     replacements: &Replacements,
 ) -> Option<FactId> {
-    let before = replacements.predecessor(task)?;
-    let ended = recording.census.task(before)?.ended?;
+    let predecessor = replacements.predecessor(task)?;
+    let ended = recording.census.task(predecessor)?.ended?;
     let is_between =
         named < ended && ended < created && recording.fact(ended).is_some_and(|record| is_end(&record.fact));
-    let has_run = recording.census.task(before)?.has_run;
+    let has_run = recording.census.task(predecessor)?.has_run;
     (is_between && (!has_run || recording.fact(named).is_some_and(|record| is_end(&record.fact))))
         .then_some(ended)
 }

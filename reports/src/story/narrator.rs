@@ -89,7 +89,8 @@ impl<'a> Narrator<'a> {
         }
     }
 
-    /// What to name as the reason of a fact, if its chain of causes misleads: a command, a fault, or nothing.
+    /// The command or fault to name as the reason of a fact instead of its chain of causes. `Some(None)` if the chain
+    /// misleads and no reason is known, and `None` if the chain is right.
     pub(crate) fn correction(&self, record: &FactRecord) -> Option<Option<&'a FactRecord>> {
         Some(self.blames.correction(record, self.recording)?.and_then(|entry| self.recording.fact(entry)))
     }
@@ -202,7 +203,7 @@ impl<'a> Narrator<'a> {
         Some(format!("{}, {what}", cause_name(failed.failure.cause(), self.locale)))
     }
 
-    /// The same for requests that fail in a loop, in words that hold for each of its tasks.
+    /// A fact about requests that fail in a restart loop, in words that hold for each task of the loop.
     pub(super) fn describe_repeated(&self, record: &FactRecord) -> Wording {
         let list = |tasks: &[TaskId]| self.task_list(tasks, record, Age::Old);
         let mut wording = describe_naming(record, self.objects(), &list, self.locale);
@@ -245,8 +246,9 @@ impl<'a> Narrator<'a> {
         let ages = group.tasks().map(|task| self.replacements.age(task, later, self.objects()));
         // Readers take an old task for one that has served.
         let has_run = group.tasks().any(|task| self.objects().task(task).is_some_and(|task| task.has_run));
-        let age =
-            only(ages).filter(|age| has_run && matches!(age, Age::Old | Age::Older)).unwrap_or(group.age);
+        let age = common_value(ages)
+            .filter(|age| has_run && matches!(age, Age::Old | Age::Older))
+            .unwrap_or(group.age);
         Group { age, ..group }
     }
 
@@ -259,7 +261,7 @@ impl<'a> Narrator<'a> {
         self.sentence(&group, &self.names(&group))
     }
 
-    /// A fact whose kind has a subject, with other words for the name of that.
+    /// The sentence for a fact in which `name` stands for its subject.
     pub(crate) fn fact_about(&self, wording: Wording, record: &FactRecord, name: &str) -> String {
         self.about(&Group::alone(wording, record), name, 1)
     }
@@ -278,7 +280,7 @@ impl<'a> Narrator<'a> {
         (line, self.extent(group, &names))
     }
 
-    /// The same in one piece.
+    /// Both parts of [`line`](Self::line), joined.
     pub(crate) fn whole_line(&self, group: &Group) -> String {
         let (sentence, extent) = self.line(group);
         sentence + &extent
@@ -319,11 +321,11 @@ impl<'a> Narrator<'a> {
     /// The mean time between repetitions for the first subject: `about every 7 s`.
     fn interval(&self, group: &Group) -> Option<String> {
         let name = StoryName::of(group.members.first()?.subject, self.objects());
-        let same =
+        let repetitions =
             group.members.iter().filter(|member| StoryName::of(member.subject, self.objects()) == name);
-        let same: Vec<&GroupMember> = same.collect();
-        let [first, .., last] = same[..] else { return None };
-        let times: usize = same.iter().map(|member| 1 + self.omitted_after(member)).sum();
+        let repetitions: Vec<&GroupMember> = repetitions.collect();
+        let [first, .., last] = repetitions[..] else { return None };
+        let times: usize = repetitions.iter().map(|member| 1 + self.omitted_after(member)).sum();
         let mean = last.time.since(first.time).as_nanos() / (times as u64 - 1);
         let seconds = (mean + 500_000_000) / 1_000_000_000;
         (times >= REPEATS_MIN && seconds > 0).then(|| say!(self.locale, "story-interval", seconds))
@@ -372,7 +374,7 @@ impl<'a> Narrator<'a> {
             StoryName::Other(_) => None,
         };
         let (service, _) = replica(group.members.first()?)?;
-        let slots = group.members.iter().map(|member| replica(member).filter(|(of, _)| *of == service));
+        let slots = group.members.iter().map(|member| replica(member).filter(|(owner, _)| *owner == service));
         Some((service, slots.map(|replica| Some(replica?.1)).collect::<Option<_>>()?))
     }
 
@@ -437,7 +439,7 @@ impl<'a> Narrator<'a> {
             Subject::Traffic(traffic) => Some(self.objects().names().traffic_service(traffic)),
             _ => None,
         });
-        only(services)
+        common_value(services)
     }
 
     /// The node that has all tasks of a group, if their names do not say so.
@@ -446,7 +448,7 @@ impl<'a> Narrator<'a> {
             Subject::Task(task) => self.objects().task(task)?.node,
             _ => None,
         });
-        let node = only(nodes).filter(|_| self.replicas(group).is_some());
+        let node = common_value(nodes).filter(|_| self.replicas(group).is_some());
         node.map(|node| self.objects().node_name(node))
     }
 
@@ -502,7 +504,7 @@ impl<'a> Narrator<'a> {
 }
 
 /// The value that all items have, if there is one.
-fn only<T: Ord>(items: impl Iterator<Item = T>) -> Option<T> {
+fn common_value<T: Ord>(items: impl Iterator<Item = T>) -> Option<T> {
     let mut distinct: BTreeSet<T> = items.collect();
     distinct.pop_first().filter(|_| distinct.is_empty())
 }

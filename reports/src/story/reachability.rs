@@ -29,15 +29,15 @@ pub(super) fn lines(recording: &Recording, locale: Locale) -> Vec<(SimTime, Stri
     let mut lines = Vec::new();
     for (node, interruptions) in interruptions {
         let name = recording.census.node_name(node);
-        let (told, untold) = interruptions.split_at(interruptions.len().min(INTERRUPTIONS_MAX));
-        for (index, (start, end)) in told.iter().enumerate() {
+        let (listed, omitted) = interruptions.split_at(interruptions.len().min(INTERRUPTIONS_MAX));
+        for (index, (start, end)) in listed.iter().enumerate() {
             let mut sentence = say!(locale, "story-unreachable", name);
-            if let Some((last, _)) = untold.last().filter(|_| index + 1 == told.len()) {
+            if let Some((last, _)) = omitted.last().filter(|_| index + 1 == listed.len()) {
                 sentence = say!(
                     locale,
                     "story-more-times",
                     sentence,
-                    count = untold.len(),
+                    count = omitted.len(),
                     last = locale.exact_time(*last)
                 );
             }

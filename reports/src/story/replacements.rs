@@ -12,6 +12,14 @@ use crate::words::{Age, Replica, first_of_name, initial_tasks, replica};
 /// commit that creates it.
 const LONGEST_WAIT: SimDuration = SimDuration::from_secs(59);
 
+/// The next task with the name of a replaced one.
+#[derive(Clone, Copy, Debug)]
+struct Successor {
+    task: TaskId,
+    creation: FactId,
+    created_at: SimTime,
+}
+
 /// The replacements among all tasks of a run.
 #[derive(Debug, Default)]
 pub(super) struct Replacements {
@@ -23,8 +31,8 @@ pub(super) struct Replacements {
     overlapped: BTreeMap<TaskId, TaskId>,
     /// The task that each successor replaced.
     predecessors: BTreeMap<TaskId, TaskId>,
-    /// Replaced tasks, with the next task of their name, its creation and the time of that.
-    replaced: BTreeMap<TaskId, (TaskId, FactId, SimTime)>,
+    /// The successor of each replaced task.
+    replaced: BTreeMap<TaskId, Successor>,
     /// The fact with which each successor reached `Running`.
     started: BTreeMap<TaskId, FactId>,
     /// The facts that told a task to start because its predecessor took too long to stop.
@@ -59,7 +67,7 @@ impl Replacements {
 
     /// True if another task replaced this one at exactly this time.
     pub(super) fn is_replaced_at(&self, task: TaskId, time: SimTime) -> bool {
-        self.replaced.get(&task).is_some_and(|(.., at)| *at == time)
+        self.replaced.get(&task).is_some_and(|successor| successor.created_at == time)
     }
 
     /// True if this fact tells a task to start because its predecessor took too long to stop.
@@ -70,11 +78,11 @@ impl Replacements {
     /// What a task is at a fact: old once it has a successor, and new until it runs and its predecessor has ended.
     pub(super) fn age(&self, task: TaskId, at: FactId, objects: &ObjectIndex) -> Age {
         let successor =
-            |task| self.replaced.get(&task).filter(|(_, created, _)| *created < at).map(|(next, ..)| *next);
+            |task| self.replaced.get(&task).filter(|next| next.creation < at).map(|next| next.task);
         if let Some(next) = successor(task) {
             return if successor(next).is_some() { Age::Older } else { Age::Old };
         }
-        let Some(predecessor) = self.before(task) else { return Age::Current };
+        let Some(predecessor) = self.earlier_namesake(task) else { return Age::Current };
         let has_started = self.started.get(&task).is_some_and(|started| *started < at);
         let is_alone =
             objects.task(predecessor).and_then(|entry| entry.ended).is_some_and(|ended| ended < at);
@@ -82,10 +90,11 @@ impl Replacements {
     }
 
     /// The task that had the name of this one, if they can be confused.
-    fn before(&self, task: TaskId) -> Option<TaskId> {
+    fn earlier_namesake(&self, task: TaskId) -> Option<TaskId> {
         self.predecessor(task).or_else(|| self.overlapped.get(&task).copied())
     }
 
+    /// Tracks the lost nodes, and notes a fact that starts a task because the wait for its predecessor has timed out.
     fn note_timeout(&mut self, record: &FactRecord, objects: &ObjectIndex) {
         if let Fact::NodeStatus { node, to: NodeState::Down, .. } | Fact::NodeRemoved { node } = record.fact {
             self.lost_nodes.insert(node);
@@ -93,7 +102,10 @@ impl Replacements {
             self.lost_nodes.remove(&node);
         } else if let Fact::TaskDesired { task, to: TaskState::Running, .. } = record.fact
             && let Some(before) = self.predecessor(task)
-            && self.replaced.get(&before).is_some_and(|(.., since)| record.time.since(*since) >= LONGEST_WAIT)
+            && self
+                .replaced
+                .get(&before)
+                .is_some_and(|next| record.time.since(next.created_at) >= LONGEST_WAIT)
             && let Some(old) = objects.task(before)
             && old.ended.is_none_or(|end| end > record.id)
             && old.node.is_some_and(|node| !self.lost_nodes.contains(&node))
@@ -102,17 +114,18 @@ impl Replacements {
         }
     }
 
-    /// `first` has the first service with the name of each one.
+    /// Notes the creation, start or removal of a task. `first` maps each service to the first one that had its name.
     fn note(&mut self, record: &FactRecord, objects: &ObjectIndex, first: &BTreeMap<ServiceId, ServiceId>) {
         let by_name = |(service, slot, node): Replica| (first[&service], slot, node);
         if let Fact::TaskCreated { task, .. } = record.fact
             && let Some(replica) = replica(task, objects)
         {
+            let successor = Successor { task, creation: record.id, created_at: record.time };
             if let Some(before) = self.latest.insert(replica, task) {
                 self.predecessors.insert(task, before);
-                self.replaced.insert(before, (task, record.id, record.time));
+                self.replaced.insert(before, successor);
             } else if let Some(before) = self.removed.remove(&by_name(replica)) {
-                self.replaced.insert(before, (task, record.id, record.time));
+                self.replaced.insert(before, successor);
                 let entry = objects.task(before);
                 if entry.is_some_and(|entry| entry.has_run && entry.ended.is_none_or(|end| end > record.id)) {
                     self.overlapped.insert(task, before);
@@ -120,7 +133,7 @@ impl Replacements {
             }
         }
         if let Fact::TaskState { task, to: TaskState::Running, .. } = record.fact
-            && self.before(task).is_some()
+            && self.earlier_namesake(task).is_some()
         {
             self.started.entry(task).or_insert(record.id);
         }
