@@ -60,19 +60,19 @@ pub fn page_json(run: &Run<'_>, view: &PageView, remedies: &[Remedy]) -> String 
     page_json_in(run, view, remedies, Locale::ENGLISH)
 }
 
-/// The same with its sentences in a language.
+/// Like [`page_json`], with its sentences in a language.
 #[must_use]
 pub fn page_json_in(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Locale) -> String {
     page_data(run, view, remedies, locale).to_string()
 }
 
-/// The same as a value, to which keys can be added.
+/// The object that [`page_json_in`] writes, for callers that add keys.
 #[must_use]
 pub fn page_json_value(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Locale) -> Value {
     page_data(run, view, remedies, locale).into_value()
 }
 
-/// The same in the form that is quickest to write and to compare.
+/// The data of [`page_json_in`] in the form that is quickest to write and to compare.
 #[must_use]
 pub fn page_data(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Locale) -> Json {
     let replay = Replay::of(run, view, locale);

@@ -14,15 +14,15 @@ use crate::say;
 pub(super) struct Cuts(BTreeSet<(Place, Place)>);
 
 impl Cuts {
-    /// Learns a fault. True if it changes which links are cut.
-    pub(super) fn learn(&mut self, fault: &FaultKind, setup: &Setup) -> bool {
+    /// Applies a fault. Returns true if it changes which links are cut.
+    pub(super) fn apply(&mut self, fault: &FaultKind, setup: &Setup) -> bool {
         if let FaultKind::Cut { from, to, .. } = *fault {
             return self.0.insert((from, to));
         }
         let FaultKind::Heal { from, to, .. } = *fault else { return false };
         let before = self.0.len();
-        self.0.retain(|(one, other)| {
-            let heals = |from, to| lies_in(*one, from, setup) && lies_in(*other, to, setup);
+        self.0.retain(|(near, far)| {
+            let heals = |from, to| lies_in(*near, from, setup) && lies_in(*far, to, setup);
             !heals(from, to) && !heals(to, from)
         });
         self.0.len() != before
@@ -31,9 +31,9 @@ impl Cuts {
     /// The places that have lost more links than the other side, each with what it cannot reach.
     pub(super) fn places(&self) -> BTreeMap<Place, Vec<Place>> {
         let mut partners: BTreeMap<Place, Vec<Place>> = BTreeMap::new();
-        for (one, other) in &self.0 {
-            partners.entry(*one).or_default().push(*other);
-            partners.entry(*other).or_default().push(*one);
+        for (near, far) in &self.0 {
+            partners.entry(*near).or_default().push(*far);
+            partners.entry(*far).or_default().push(*near);
         }
         let lost = |place: &Place| partners.get(place).map_or(0, Vec::len);
         let is_smaller_side =
@@ -66,7 +66,7 @@ pub(super) fn lacks_majority(others: &[Place], members: &BTreeSet<HostId>, setup
     members.iter().filter(is_reached).count() * 2 <= members.len()
 }
 
-/// True if a place is another one, or a host of that zone.
+/// True if `place` is `whole`, or a host in the zone `whole`.
 fn lies_in(place: Place, whole: Place, setup: &Setup) -> bool {
     let zone = if let Place::Host(host) = place { setup.hosts.get(host).map(|host| host.zone) } else { None };
     place == whole || zone.map(Place::Zone) == Some(whole)

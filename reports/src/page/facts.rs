@@ -19,8 +19,8 @@ use crate::{Run, say};
 const DELAY_MIN: SimDuration = SimDuration::from_millis(50);
 /// Stands for the name of a subject. No name has it.
 const NAME: &str = "\0";
-/// The number of a fact that no line of the story is about.
-const UNTOLD: i64 = -1;
+/// The line number of a fact that no line of the story is about.
+const NO_LINE: i64 = -1;
 
 /// Facts, as the page has them. Their numbers are their indices in the list; those of load balancers are left out.
 pub(super) struct FactTable {
@@ -50,7 +50,7 @@ impl FactTable {
         let (recording, objects) = (run.recording, &run.recording.census);
         let narrator = Narrator::new(recording, locale);
         let story = events(&narrator);
-        let mut line_of = vec![UNTOLD; recording.facts.len()];
+        let mut line_of = vec![NO_LINE; recording.facts.len()];
         for (line, event) in (0..).zip(&story) {
             for index in event.facts.iter().filter_map(|fact| recording.place(*fact)) {
                 line_of[index] = line;
@@ -58,7 +58,7 @@ impl FactTable {
         }
         let mut phrases = Phrases::default();
         let mut numbers: Vec<usize> = Vec::with_capacity(recording.facts.len());
-        let (mut facts, mut faults, mut last) = (Table::default(), Vec::new(), 0);
+        let (mut facts, mut faults, mut previous_time) = (Table::default(), Vec::new(), 0);
         for (record, line) in recording.facts.iter().zip(line_of) {
             let cause = recording.place(record.cause).and_then(|index| numbers.get(index));
             let cause = cause.copied().unwrap_or_default();
@@ -72,21 +72,16 @@ impl FactTable {
                 let hosts: Vec<usize> = fault.hosts().iter().map(|host| host.index()).collect();
                 faults.push(json!([number, hosts]));
             }
-            let reason =
-                recording.fact(record.cause).filter(|cause| record.time.since(cause.time) >= DELAY_MIN);
-            let reason = reason.filter(|_| !recording.repetitions().hides_cause_of(record.id));
-            let reason = reason.map_or("", |cause| spent(cause, record));
             let subject = subject(record.fact.subject(), run, indices);
-            let is_step = kind_of(record, objects).weight() == Weight::Step;
-            let traits = (actor(&record.fact), reason, symbol(record, objects), is_step);
+            let traits = Traits::of(record, run);
             let phrase = phrases.number(record, subject.0.is_some(), traits, &narrator);
             let (time, _) = span(record);
-            let (time, back) = (i64::try_from(micros(time)).unwrap_or(i64::MAX), number - cause);
+            let (time, distance_to_cause) = (i64::try_from(micros(time)).unwrap_or(i64::MAX), number - cause);
             match line {
-                UNTOLD => facts.push(&(time - last, back, subject, phrase)),
-                _ => facts.push(&(time - last, back, subject, phrase, line)),
+                NO_LINE => facts.push(&(time - previous_time, distance_to_cause, subject, phrase)),
+                _ => facts.push(&(time - previous_time, distance_to_cause, subject, phrase, line)),
             }
-            last = time;
+            previous_time = time;
         }
         FactTable {
             facts,
@@ -97,8 +92,32 @@ impl FactTable {
     }
 }
 
-/// Who acts, what the time was spent on, the symbol, and whether it is a step.
-type Traits = (&'static str, &'static str, &'static str, bool);
+/// What the page shows of a fact besides its words.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+struct Traits {
+    /// The part of the system that acts.
+    actor: &'static str,
+    /// The key of what the time since the cause was spent on, or empty.
+    delay_reason: &'static str,
+    symbol: &'static str,
+    /// True if the fact is only a step of something else.
+    is_step: bool,
+}
+
+impl Traits {
+    fn of(record: &FactRecord, run: &Run<'_>) -> Self {
+        let recording = run.recording;
+        let distant_cause = recording.fact(record.cause).filter(|cause| {
+            record.time.since(cause.time) >= DELAY_MIN && !recording.repetitions().hides_cause_of(record.id)
+        });
+        Traits {
+            actor: actor(&record.fact),
+            delay_reason: distant_cause.map_or("", |cause| spent(cause, record)),
+            symbol: symbol(record, &recording.census),
+            is_step: kind_of(record, &recording.census).weight() == Weight::Step,
+        }
+    }
+}
 
 /// The table of phrases while it is filled.
 #[derive(Default)]
@@ -150,10 +169,12 @@ impl Phrases {
         self.of_words(None, narrator.fact(record), traits, locale)
     }
 
+    /// The number of the phrase with these words, which is added if it is new. `before` precedes the name of the
+    /// subject; without it, `text` is a whole sentence.
     fn of_words(&mut self, before: Option<String>, text: String, traits: Traits, locale: Locale) -> usize {
         *self.by_words.entry((before, text, traits)).or_insert_with_key(|(before, text, _)| {
-            let (actor, reason, symbol, is_step) = traits;
-            let reason = if reason.is_empty() { String::new() } else { say!(locale, reason) };
+            let Traits { actor, delay_reason, symbol, is_step } = traits;
+            let reason = if delay_reason.is_empty() { String::new() } else { say!(locale, delay_reason) };
             let (who, words) = (actor_name(actor, locale), before.as_deref().unwrap_or_default());
             self.table.push(&(text, before.is_some(), who, reason, symbol, is_step, words, actor));
             self.table.count() - 1
@@ -186,6 +207,7 @@ fn subject(subject: Subject, run: &Run<'_>, indices: &Indices) -> SubjectCode {
     })
 }
 
+/// A row of the story: first and last time in microseconds, symbol, and sentence.
 fn line<'a>(event: &'a Event, run: &Run<'_>) -> (u64, u64, &'static str, &'a str) {
     let first = event.facts.first().and_then(|fact| run.recording.fact(*fact));
     let is_loss = |first| kind_of(first, &run.recording.census) == FactKind::RequestsFailed;

@@ -109,11 +109,11 @@ fn headline(services: &[ServiceNow<'_>], cluster: &ClusterNow, locale: Locale) -
         return [none].into_iter().chain(about("headline-down", &cluster.down)).collect::<Vec<_>>().join(" ");
     };
     let busy: Vec<&ServiceNow<'_>> = services.iter().filter(|service| service.is_busy()).collect();
-    let off: Vec<&&ServiceNow<'_>> = busy.iter().filter(|service| !service.is_converged()).collect();
+    let unconverged: Vec<&&ServiceNow<'_>> = busy.iter().filter(|service| !service.is_converged()).collect();
     let mut sentences = Vec::new();
-    if let Some(worst) = off.iter().min_by_key(|service| service.health()) {
+    if let Some(worst) = unconverged.iter().min_by_key(|service| service.health()) {
         sentences.push(deviation(worst, cluster, locale));
-        let others = off.iter().filter(|service| !std::ptr::eq(**service, *worst));
+        let others = unconverged.iter().filter(|service| !std::ptr::eq(**service, *worst));
         let (short, changing): (Vec<u64>, Vec<u64>) =
             others.map(|service| service.lost()).partition(|lost| *lost > 0);
         if !short.is_empty() {
@@ -143,7 +143,7 @@ fn headline(services: &[ServiceNow<'_>], cluster: &ClusterNow, locale: Locale) -
         Some(others) => say!(locale, "headline-cut-off-from", place, others),
         None => say!(locale, "headline-cut-off", place),
     }));
-    if off.is_empty() {
+    if unconverged.is_empty() {
         sentences.extend(about("headline-down", &cluster.down));
     }
     match (cluster.lacks_majority, cluster.lacks_leader) {
@@ -258,11 +258,12 @@ mod tests {
 
     #[test]
     fn the_sentence_says_what_is_missing_and_who_knows_it() {
-        let said = |service: ServiceNow<'_>| headline(&[service], &ClusterNow::default(), Locale::ENGLISH);
-        assert_eq!(said(service(6, &[(Phase::Runs, 6)])), "All 6 tasks of web are running.");
-        assert_eq!(said(service(1, &[(Phase::Runs, 1)])), "The only task of web is running.");
+        let headline_of =
+            |service: ServiceNow<'_>| headline(&[service], &ClusterNow::default(), Locale::ENGLISH);
+        assert_eq!(headline_of(service(6, &[(Phase::Runs, 6)])), "All 6 tasks of web are running.");
+        assert_eq!(headline_of(service(1, &[(Phase::Runs, 1)])), "The only task of web is running.");
         assert_eq!(
-            said(ServiceNow {
+            headline_of(ServiceNow {
                 job: Some(JobProgress { completed: 5, total: 5, iteration: 0 }),
                 ..service(2, &[(Phase::Done, 5)])
             }),
@@ -272,14 +273,17 @@ mod tests {
             job: Some(JobProgress { completed, total: 5, iteration: 0 }),
             ..service(1, &[(Phase::Runs, 1)])
         };
-        assert_eq!(said(job(2)), "Job web has completed 2 of 5 tasks; one is running.");
-        assert_eq!(said(job(9)), "Job web has completed 9 tasks, more than the 5 requested; one is running.");
+        assert_eq!(headline_of(job(2)), "Job web has completed 2 of 5 tasks; one is running.");
+        assert_eq!(
+            headline_of(job(9)),
+            "Job web has completed 9 tasks, more than the 5 requested; one is running."
+        );
         let lost = ServiceNow { is_unnoticed: true, ..service(6, &[(Phase::Runs, 5), (Phase::Lost, 1)]) };
-        assert_eq!(said(lost), "5 of 6 tasks of web are running. No manager has noticed yet.");
+        assert_eq!(headline_of(lost), "5 of 6 tasks of web are running. No manager has noticed yet.");
         let starts = service(6, &[(Phase::Runs, 5), (Phase::GivenUp, 1), (Phase::Starts, 1)]);
-        assert_eq!(said(starts), "5 of 6 tasks of web are running; one is starting.");
+        assert_eq!(headline_of(starts), "5 of 6 tasks of web are running; one is starting.");
         let waits = service(3, &[(Phase::Waits, 3)]);
-        assert_eq!(said(waits), "Service web has no running task; 3 are waiting for a node.");
+        assert_eq!(headline_of(waits), "Service web has no running task; 3 are waiting for a node.");
     }
 
     #[test]
@@ -295,27 +299,28 @@ mod tests {
 
     #[test]
     fn an_update_is_not_a_failure() {
-        let said = |service: ServiceNow<'_>| headline(&[service], &ClusterNow::default(), Locale::ENGLISH);
+        let headline_of =
+            |service: ServiceNow<'_>| headline(&[service], &ClusterNow::default(), Locale::ENGLISH);
         let full = ServiceNow { outdated: 4, ..service(6, &[(Phase::Runs, 2), (Phase::Leaves, 4)]) };
-        assert_eq!(said(full), "Service web is being updated: 2 of 6 tasks have the new version.");
+        assert_eq!(headline_of(full), "Service web is being updated: 2 of 6 tasks have the new version.");
         let short = ServiceNow {
             outdated: 3,
             ..service(6, &[(Phase::Runs, 2), (Phase::Leaves, 3), (Phase::Starts, 1)])
         };
         assert_eq!(
-            said(short),
+            headline_of(short),
             "Service web is being updated: 5 of 6 tasks are running, 2 with the new version."
         );
         let paused = ServiceNow { is_paused: true, outdated: 4, ..service(6, &[(Phase::Leaves, 4)]) };
         assert_eq!(
-            said(paused),
+            headline_of(paused),
             "The update of web is paused: 4 of 6 tasks are running, 0 with the new version."
         );
         assert_eq!(
-            said(service(2, &[(Phase::Runs, 2), (Phase::Leaves, 1)])),
+            headline_of(service(2, &[(Phase::Runs, 2), (Phase::Leaves, 1)])),
             "3 tasks of web are running, but only 2 are desired."
         );
-        assert_eq!(said(service(0, &[(Phase::Leaves, 2)])), "2 tasks of web are stopping.");
+        assert_eq!(headline_of(service(0, &[(Phase::Leaves, 2)])), "2 tasks of web are stopping.");
     }
 
     #[test]

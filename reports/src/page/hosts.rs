@@ -8,7 +8,7 @@ use sim_core::model::setup::Start;
 use sim_core::model::{Availability, Fact, FactRecord, HostId, ManagerEvent, NodeId, NodeState, RaftRole};
 
 use super::steps::Steps;
-use super::view::Opening;
+use super::view::InitialState;
 use crate::Run;
 use crate::locale::Locale;
 use crate::say;
@@ -72,10 +72,11 @@ pub(super) struct Hosts<'a> {
 }
 
 impl<'a> Hosts<'a> {
-    pub(super) fn at_start(run: &Run<'a>, opening: &Opening) -> Self {
+    pub(super) fn at_start(run: &Run<'a>, initial_state: &InitialState) -> Self {
         let setup = run.view.setup();
         let engine = if setup.start == Start::Off { Engine::NoPower } else { Engine::Runs };
-        let track = |id| HostTrack { engine, leads: opening.leader == Some(id), ..HostTrack::default() };
+        let track =
+            |id| HostTrack { engine, leads: initial_state.leader == Some(id), ..HostTrack::default() };
         let at_end = run.recording.census.nodes().map(|(id, node)| (id, node.availability));
         let earlier = run.recording.facts.iter().rev().filter_map(|record| {
             let Fact::NodeAvailability { node, from, .. } = record.fact else { return None };
@@ -85,28 +86,28 @@ impl<'a> Hosts<'a> {
             joined_as: at_end.chain(earlier).collect(),
             objects: &run.recording.census,
             tracks: setup.hosts.ids().map(|id| (id, track(id))).collect(),
-            nodes: opening.nodes.iter().map(|node| (node.host, node.id)).collect(),
-            members: opening.members.iter().map(|(host, ..)| *host).collect(),
+            nodes: initial_state.nodes.iter().map(|node| (node.host, node.id)).collect(),
+            members: initial_state.members.iter().map(|(host, ..)| *host).collect(),
             touched: setup.hosts.ids().collect(),
         };
-        for node in &opening.nodes {
+        for node in &initial_state.nodes {
             let host = hosts.touch(node.host);
             (host.status, host.availability) = (Some(node.status.state), node.spec.availability);
         }
         hosts
     }
 
-    /// A host that is about to change.
+    /// Marks a host as changed, and returns it for the change.
     pub(super) fn touch(&mut self, host: HostId) -> &mut HostTrack {
         self.touched.insert(host);
         self.tracks.get_mut(&host).expect("all hosts are known from the start")
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no host")]
-    pub(super) fn learn(&mut self, record: &FactRecord) {
+    pub(super) fn apply(&mut self, record: &FactRecord) {
         match record.fact {
             _ if let Some(fault) = self.objects.fault(record) => {
-                fault.hosts().iter().for_each(|host| self.touch(*host).strike(fault));
+                fault.hosts().iter().for_each(|host| self.touch(*host).apply_fault(fault));
             }
             Fact::RaftRole { host, role, term, .. } => self.touch(host).raft = Some((role, term)),
             Fact::Manager { host, event } if event != ManagerEvent::Started => {
@@ -145,9 +146,9 @@ impl<'a> Hosts<'a> {
 }
 
 impl HostTrack {
-    /// Learns a fault that strikes the host.
+    /// Applies a fault that strikes the host.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other faults leave the engine as it is")]
-    fn strike(&mut self, fault: &FaultKind) {
+    fn apply_fault(&mut self, fault: &FaultKind) {
         let has_power = self.engine != Engine::NoPower;
         match fault {
             FaultKind::Crash { .. } | FaultKind::LoseDisk { .. } => self.engine = Engine::NoPower,

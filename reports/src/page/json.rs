@@ -49,7 +49,7 @@ impl Table {
         self.ends.push(self.bytes.len());
     }
 
-    /// Adds a list of numbers. Each takes a byte for every seven bits, with its sign in the lowest bit.
+    /// Adds a row of numbers as zigzag-encoded varints: a byte for every seven bits, with the sign in the lowest bit.
     pub(super) fn push_numbers(&mut self, row: &[i64]) {
         self.bytes.push(NUMBERS);
         for number in row {
@@ -85,11 +85,13 @@ impl Table {
     /// The number of rows with which both tables begin.
     #[must_use]
     pub fn common_rows(&self, other: &Table) -> usize {
-        let same = self.ends.iter().zip(&other.ends).take_while(|(own, other)| own == other).count();
+        let aligned_rows =
+            self.ends.iter().zip(&other.ends).take_while(|(left, right)| left == right).count();
         let blocks = self.bytes.chunks(BLOCK).zip(other.bytes.chunks(BLOCK));
-        let bytes = BLOCK * blocks.take_while(|(own, other)| own == other).count();
-        let sure = self.ends[..same].partition_point(|end| *end <= bytes);
-        (sure..same).find(|row| self.row(*row) != other.row(*row)).unwrap_or(same)
+        let equal_bytes = BLOCK * blocks.take_while(|(left, right)| left == right).count();
+        // Only the rows after the equal blocks need to be compared one by one.
+        let equal_rows = self.ends[..aligned_rows].partition_point(|end| *end <= equal_bytes);
+        (equal_rows..aligned_rows).find(|row| self.row(*row) != other.row(*row)).unwrap_or(aligned_rows)
     }
 
     /// Some rows as a list in JSON.
@@ -145,7 +147,7 @@ impl FromIterator<Json> for Json {
 }
 
 impl Json {
-    /// The same object with another key at its end.
+    /// Appends a key to this object.
     ///
     /// # Panics
     /// If it is not a [`Json::Object`].

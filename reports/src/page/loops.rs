@@ -66,11 +66,11 @@ pub(super) fn loops_json<'a>(run: &'a Run<'a>, view: &PageView, indices: &Indice
     let (mut log, mut balancers) = (Log::new(run, indices), Balancers::new(run));
     let is_elsewhere = run.recording.recorded_after_log_fork();
     for record in run.recording.facts.iter().filter(|record| !is_elsewhere(record)) {
-        balancers.learn(record);
+        balancers.apply(record);
         if !matches!(record.fact, Fact::Backends { .. }) {
-            objects.learn(record);
-            nodes.learn(record);
-            log.learn(record);
+            objects.apply(record);
+            nodes.apply(record);
+            log.apply(record);
         }
     }
     let (log, changes) = log.json();
@@ -112,9 +112,9 @@ impl<'a> Objects<'a> {
             containers: Vec::new(),
         };
         for (id, _) in run.recording.specs.present_with_ids(SimTime::ZERO) {
-            objects.specify(id, SimTime::ZERO);
+            objects.apply_spec(id, SimTime::ZERO);
         }
-        for task in &view.opening.tasks {
+        for task in &view.initial_state.tasks {
             if task.status.state == TaskState::Running {
                 let running = objects.conditions.index(condition(ContainerEvent::Started, false));
                 objects.containers.push((SimTime::ZERO, task.id, running));
@@ -126,12 +126,12 @@ impl<'a> Objects<'a> {
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change neither specs nor containers")]
-    fn learn(&mut self, record: &FactRecord) {
+    fn apply(&mut self, record: &FactRecord) {
         match &record.fact {
-            Fact::ServiceCreated { service } => self.specify(*service, record.time),
+            Fact::ServiceCreated { service } => self.apply_spec(*service, record.time),
             Fact::ServiceUpdated { service } => {
                 self.services.entry(*service).and_modify(|track| track.iteration += 1);
-                self.specify(*service, record.time);
+                self.apply_spec(*service, record.time);
             }
             Fact::ServiceRemoved { service } => {
                 self.services.entry(*service).and_modify(|track| track.specs.set(record.time, None));
@@ -151,7 +151,8 @@ impl<'a> Objects<'a> {
         }
     }
 
-    fn specify(&mut self, id: ServiceId, now: SimTime) {
+    /// Records the spec that a service has at `now`, and its version.
+    fn apply_spec(&mut self, id: ServiceId, now: SimTime) {
         let recording = self.run.recording;
         let (Some(track), Some(entry)) = (self.services.get_mut(&id), recording.census.service(id)) else {
             return;

@@ -21,7 +21,7 @@ const BACKEND_CHANGES_MAX: usize = 12_000;
 /// The number of changes of routes and their upstreams that the page has: the latest ones.
 const ROUTE_PARTS_MAX: usize = 8_000;
 
-/// Null unless the run was captured.
+/// The data of the Network view. Null unless the run was captured.
 pub(super) fn network(run: &Run<'_>, indices: &Indices) -> Json {
     let Some((capture, flows)) = run.view.capture() else { return Value::Null.into() };
     let mut faults = Distinct::default();
@@ -131,7 +131,7 @@ fn access(access: &ServiceAccess) -> Value {
 }
 
 /// For each host the changes of its load balancers: task, time, event and network. Null for a host that is left out.
-/// Those to which requests came are the last to be left out.
+/// Hosts at which requests entered are the last to be left out.
 fn balancers(run: &Run<'_>, flows: &Flows, indices: &Indices) -> Json {
     let mut changes: BTreeMap<HostId, Vec<[i64; 4]>> = BTreeMap::new();
     for record in &run.recording.facts {
@@ -147,11 +147,12 @@ fn balancers(run: &Run<'_>, flows: &Flows, indices: &Indices) -> Json {
     }
     let entries: BTreeSet<HostId> = flows.counts.keys().filter_map(|(_, flow)| flow.entry).collect();
     let hosts = &run.view.setup().hosts;
-    let (mut left, mut kept) = (BACKEND_CHANGES_MAX, Vec::from_iter(hosts.ids().map(|_| Value::Null.into())));
+    let (mut budget, mut kept) =
+        (BACKEND_CHANGES_MAX, Vec::from_iter(hosts.ids().map(|_| Value::Null.into())));
     for host in entries.iter().copied().chain(hosts.ids().filter(|host| !entries.contains(host))) {
         let rows = changes.remove(&host).unwrap_or_default();
-        if let Some(rest) = left.checked_sub(rows.len()) {
-            (left, kept[host.0 as usize]) = (rest, differences(rows).into());
+        if let Some(rest) = budget.checked_sub(rows.len()) {
+            (budget, kept[host.0 as usize]) = (rest, differences(rows).into());
         }
     }
     Json::List(kept)
@@ -171,18 +172,18 @@ fn routes(capture: &Capture, indices: &Indices) -> (Vec<Value>, u64) {
         json!([route.rule, indices.service(route.service), problem, upstreams.collect::<Vec<_>>()])
     };
     let changes: Vec<_> = capture.routes.iter().collect();
-    let (mut left, mut since, mut kept) = (ROUTE_PARTS_MAX, capture.routes.since(), Vec::new());
-    let mut settled = BTreeSet::new();
+    let (mut budget, mut since, mut kept) = (ROUTE_PARTS_MAX, capture.routes.since(), Vec::new());
+    let mut has_initial_routes = BTreeSet::new();
     for (at, task, routes) in changes.into_iter().rev() {
         let routes = routes.map_or(&[][..], Vec::as_slice);
-        if left == 0 {
+        if budget == 0 {
             // Each proxy keeps the routes that it had when the complete part begins.
             since = since.max(at);
-            if !settled.insert(task) {
+            if !has_initial_routes.insert(task) {
                 continue;
             }
         }
-        left = left.saturating_sub(routes.iter().map(|route| 1 + route.upstreams.len()).sum());
+        budget = budget.saturating_sub(routes.iter().map(|route| 1 + route.upstreams.len()).sum());
         kept.push(json!([
             micros(at),
             indices.task(Some(task)),
@@ -218,9 +219,9 @@ fn needs(run: &Run<'_>, indices: &Indices) -> Vec<Value> {
         .collect();
     let mut named = BTreeMap::new();
     for (service, spec) in &specs {
-        for on in &spec.task.networks {
-            let names = on.aliases.iter().chain([&spec.annotations.name]);
-            named.extend(names.map(|name| ((on.network, name.as_str()), *service)));
+        for attachment in &spec.task.networks {
+            let names = attachment.aliases.iter().chain([&spec.annotations.name]);
+            named.extend(names.map(|name| ((attachment.network, name.as_str()), *service)));
         }
     }
     let mut found = BTreeSet::new();
@@ -228,7 +229,8 @@ fn needs(run: &Run<'_>, indices: &Indices) -> Vec<Value> {
         let needs = run.view.setup().extensions().needs_of(&spec.task.container.image);
         for need in needs.start.iter().map(|start| &start.need).chain(&needs.health) {
             let name = need.name.strip_prefix("tasks.").unwrap_or(&need.name);
-            let target = spec.task.networks.iter().find_map(|on| named.get(&(on.network, name)));
+            let target =
+                spec.task.networks.iter().find_map(|attachment| named.get(&(attachment.network, name)));
             found.extend(
                 target.map(|target| {
                     (indices.service(Some(*service)), indices.service(Some(*target)), need.port)

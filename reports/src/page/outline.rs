@@ -39,7 +39,7 @@ struct Roles<'a> {
     nodes: BTreeMap<HostId, NodeId>,
     /// The commands `docker swarm leave`. Managers are not told, so no fact says that a host has left.
     leaves: BTreeSet<CommandId>,
-    /// The hosts of those that have begun.
+    /// The host of each `docker swarm leave` that has begun and has not succeeded yet.
     leaving: BTreeMap<CommandId, HostId>,
 }
 
@@ -50,8 +50,10 @@ impl<'a> Roles<'a> {
             if let Stimulus::Commands { commands, .. } = &entry.stimulus { &commands[..] } else { &[] }
         });
         let leaves = commands
-            .filter(|one| matches!(*one.command, DockerCommand::Swarm(SwarmCommand::Leave { .. })))
-            .map(|one| one.id)
+            .filter(|scheduled| {
+                matches!(*scheduled.command, DockerCommand::Swarm(SwarmCommand::Leave { .. }))
+            })
+            .map(|scheduled| scheduled.id)
             .collect();
         let mut roles =
             Roles { run, steps: BTreeMap::new(), nodes: BTreeMap::new(), leaves, leaving: BTreeMap::new() };
@@ -62,7 +64,7 @@ impl<'a> Roles<'a> {
                 if setup.start == Start::Empty { SwarmPart::None } else { host.part },
             );
         }
-        run.recording.facts.iter().for_each(|record| roles.learn(record));
+        run.recording.facts.iter().for_each(|record| roles.apply(record));
         roles
     }
 
@@ -83,7 +85,7 @@ impl<'a> Roles<'a> {
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no role")]
-    fn learn(&mut self, record: &FactRecord) {
+    fn apply(&mut self, record: &FactRecord) {
         let (host, part) = match &record.fact {
             Fact::NodeCreated { node, host } => {
                 self.nodes.insert(*host, *node);
@@ -148,6 +150,7 @@ fn services(run: &Run<'_>) -> Vec<Value> {
     all.collect()
 }
 
+/// For each task, the time in microseconds at which it was first told to stop or was removed.
 fn stops(run: &Run<'_>, indices: &Indices) -> Vec<Option<u64>> {
     let mut stops = vec![None; indices.tasks.len()];
     for record in &run.recording.facts {

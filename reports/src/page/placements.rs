@@ -21,6 +21,15 @@ const ROWS_MAX: usize = 8_000;
 /// The most labels of a node that are listed.
 const LABELS_MAX: usize = 8;
 
+/// A decision that is already in the table.
+#[derive(Clone, Copy)]
+struct Listed<'a> {
+    decision: &'a PlacementDecision,
+    row: usize,
+    /// The index of what its task needs.
+    need: i64,
+}
+
 /// The value of the key `placements`, with the latest decision first. `null` if the run was not captured.
 pub(super) fn placements_json(run: &Run<'_>, indices: &Indices) -> Json {
     let Some(journal) = run.view.journal() else { return Value::Null.into() };
@@ -29,8 +38,8 @@ pub(super) fn placements_json(run: &Run<'_>, indices: &Indices) -> Json {
     let (mut needs, mut nodes, mut decisions) = (Distinct::default(), Distinct::default(), Vec::new());
     // What few decisions and nodes have stands apart.
     let (mut outcomes, mut details, mut standings) = (Distinct::default(), Distinct::default(), Vec::new());
-    // For each service, the decision after this one, with its number and that of its needs.
-    let mut later: BTreeMap<Option<ServiceId>, (&PlacementDecision, usize, i64)> = BTreeMap::new();
+    // For each service, the decision after this one.
+    let mut later: BTreeMap<Option<ServiceId>, Listed<'_>> = BTreeMap::new();
     // The number of each version of a node, for each of the needs.
     let (mut rows, mut described) = (0, BTreeMap::new());
     for decision in journal.decisions().rev() {
@@ -39,15 +48,7 @@ pub(super) fn placements_json(run: &Run<'_>, indices: &Indices) -> Json {
             Verdict::Confirmed(node) => ("confirmed", Some(node), None),
             Verdict::Refused => ("refused", None, None),
         };
-        // A choice that was never committed had no effect.
-        let has_effect =
-            |task: &&_| chosen.is_none() || census.task(**task).is_some_and(|task| task.node == chosen);
-        let tasks: Vec<usize> = decision
-            .tasks
-            .iter()
-            .filter(has_effect)
-            .filter_map(|task| indices.tasks.get(task).copied())
-            .collect();
+        let tasks = affected_tasks(decision, chosen, run, indices);
         if tasks.is_empty() {
             continue;
         }
@@ -55,11 +56,11 @@ pub(super) fn placements_json(run: &Run<'_>, indices: &Indices) -> Json {
             break;
         }
         let next =
-            later.get(&decision.task.service).copied().filter(|(next, ..)| asks_the_same(decision, next));
-        let need = next.map_or_else(|| needs.index(needs_json(decision)), |(.., need)| need);
-        let base = next.filter(|(next, ..)| has_same_nodes(decision, next));
+            later.get(&decision.task.service).copied().filter(|next| asks_the_same(decision, next.decision));
+        let need = next.map_or_else(|| needs.index(needs_json(decision)), |next| next.need);
+        let base = next.filter(|next| has_same_nodes(decision, next.decision));
         let differs = |(place, node): &(usize, &NodeStanding)| {
-            base.is_none_or(|(next, ..)| !is_same(&next.nodes[*place], node))
+            base.is_none_or(|base| !is_same(&base.decision.nodes[*place], node))
         };
         let constraints = decision.task.spec.constraints();
         let before = standings.len();
@@ -72,10 +73,10 @@ pub(super) fn placements_json(run: &Run<'_>, indices: &Indices) -> Json {
         }
         let changed = standings.len() - before;
         rows += changed + tasks.len();
-        later.insert(decision.task.service, (decision, decisions.len(), need));
+        later.insert(decision.task.service, Listed { decision, row: decisions.len(), need });
         let outcome = outcomes.index((verdict, tasks[1..].to_vec(), &decision.unlisted));
         let [chosen, rival] = [chosen, rival].map(|node| node.and_then(host).unwrap_or(NONE));
-        let base = base.map_or(NONE, |(_, base, _)| number(base));
+        let base = base.map_or(NONE, |base| number(base.row));
         decisions.push([
             time(decision.time),
             number(tasks[0]),
@@ -98,6 +99,19 @@ pub(super) fn placements_json(run: &Run<'_>, indices: &Indices) -> Json {
     }
 }
 
+/// The page's numbers of the tasks on which a decision had an effect. A choice that was never committed had none.
+fn affected_tasks(
+    decision: &PlacementDecision,
+    chosen: Option<NodeId>,
+    run: &Run<'_>,
+    indices: &Indices,
+) -> Vec<usize> {
+    let census = &run.recording.census;
+    let has_effect = |task| chosen.is_none() || census.task(task).is_some_and(|task| task.node == chosen);
+    let affected = decision.tasks.iter().filter(|task| has_effect(**task));
+    affected.filter_map(|task| indices.tasks.get(task).copied()).collect()
+}
+
 fn reason(won_by: WonBy) -> &'static str {
     match won_by {
         WonBy::OnlyNode => "only-node",
@@ -111,21 +125,21 @@ fn reason(won_by: WonBy) -> &'static str {
     }
 }
 
-fn asks_the_same(one: &PlacementDecision, other: &PlacementDecision) -> bool {
-    let (task, other_task) = (&one.task, &other.task);
+fn asks_the_same(left: &PlacementDecision, right: &PlacementDecision) -> bool {
+    let (task, other_task) = (&left.task, &right.task);
     task.spec == other_task.spec
         && task.endpoint == other_task.endpoint
         && task.node.is_some() == other_task.node.is_some()
-        && one.filters == other.filters
+        && left.filters == right.filters
 }
 
-fn has_same_nodes(one: &PlacementDecision, other: &PlacementDecision) -> bool {
-    let mut pairs = one.nodes.iter().zip(&other.nodes);
-    one.nodes.len() == other.nodes.len() && pairs.all(|(one, other)| one.node.id == other.node.id)
+fn has_same_nodes(left: &PlacementDecision, right: &PlacementDecision) -> bool {
+    let mut pairs = left.nodes.iter().zip(&right.nodes);
+    left.nodes.len() == right.nodes.len() && pairs.all(|(left, right)| left.node.id == right.node.id)
 }
 
 /// Like `==`, but without comparing the nodes field by field.
-fn is_same(one: &NodeStanding, other: &NodeStanding) -> bool {
+fn is_same(left: &NodeStanding, right: &NodeStanding) -> bool {
     let numbers = |node: &NodeStanding| {
         (
             node.rejected_by,
@@ -136,9 +150,9 @@ fn is_same(one: &NodeStanding, other: &NodeStanding) -> bool {
             node.free_memory_bytes,
         )
     };
-    Arc::ptr_eq(&one.node, &other.node)
-        && numbers(one) == numbers(other)
-        && (&one.branch, &one.free_generic) == (&other.branch, &other.free_generic)
+    Arc::ptr_eq(&left.node, &right.node)
+        && numbers(left) == numbers(right)
+        && (&left.branch, &left.free_generic) == (&right.branch, &right.free_generic)
 }
 
 /// What a task asks of a node.

@@ -18,7 +18,7 @@ use crate::Run;
 /// The number of messages that decide who leads, and of runs of timers, that the page has at most: the latest ones.
 const LATEST_MAX: usize = 3_000;
 
-/// Null unless the run was captured.
+/// The data of the Raft view. Null unless the run was captured.
 pub(super) fn raft(run: &Run<'_>) -> Json {
     let Some((capture, _)) = run.view.capture() else { return Value::Null.into() };
     let capture = &capture.raft;
@@ -51,14 +51,15 @@ fn manager(
 ) -> [i64; 9] {
     let Some(state) = state else { return [time(at), id(host), NONE, 0, NONE, NONE, NONE, NONE, NONE] };
     let [granted, refused] = [true, false].map(|answer| {
-        groups.index(state.ballots.iter().filter(|one| one.1 == answer).map(|one| id(one.0)).collect())
+        let ballots = state.ballots.iter().filter(|(_, is_granted)| *is_granted == answer);
+        groups.index(ballots.map(|(voter, _)| id(*voter)).collect())
     });
     let voters = groups.index(state.voters.iter().map(|voter| id(*voter)).collect());
     let [vote, leader] = [state.vote, state.leader].map(|host| host.map_or(NONE, id));
     [time(at), id(host), state.role as i64, number(state.term), vote, leader, granted, refused, voters]
 }
 
-/// When it was set, how much later it fires, host, full length, repeats, interval.
+/// A row for each run of a timer: when it was set, how much later it fires, host, full length, repeats, interval.
 fn timers(capture: &RaftCapture) -> Table {
     let span = |span: SimDuration| number(span.as_nanos() / 1_000);
     let mut runs: Vec<&TimerRun> = capture.timers().collect();
@@ -102,8 +103,8 @@ fn messages(capture: &RaftCapture, detail: &Detail) -> (Table, SimTime) {
     (differences(votes.into_iter().map(message)), since)
 }
 
-/// When it was sent, receiver, sender, kind, index, number of entries, how many of the last entries are not committed, how
-/// long it took (none if it has not arrived), fate and term.
+/// The row of a message: when it was sent, receiver, sender, kind, index, number of entries, how many of the last
+/// entries are not committed, how long it took (none if it has not arrived), fate and term.
 fn message(message: &RaftMessage) -> [i64; 10] {
     let (kind, values) = match message.body {
         MessageBody::Vote { last } => (0, [last, 0, 0]),

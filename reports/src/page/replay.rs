@@ -1,34 +1,31 @@
 //! Replays the facts of a run, and records what the page shows at each moment.
+mod output;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 
-use serde_json::{Value, json};
 use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::keys;
 use sim_core::model::setup::{Start, SwarmPart};
 use sim_core::model::{
-    Fact, FactRecord, HostId, NodeId, ObjectId, Place, RaftRole, ServiceId, ServiceMode, ServiceSpec,
-    Subject, TaskId, TaskState, TrafficId, UpdateState,
+    Fact, FactRecord, HostId, NodeId, ObjectId, Place, ServiceId, ServiceMode, ServiceSpec, Subject, TaskId,
+    TaskState, UpdateState,
 };
 use sim_core::record::Existence;
 
+use super::PageView;
 use super::cuts::{Cuts, cut_off, lacks_majority};
 use super::headline::{ClusterNow, JobProgress, ServiceNow, headline_beside_loops};
 use super::hosts::{Engine, HostTrack, Hosts, leader};
-use super::json::{Json, Table, object};
-use super::omitted::{edges_of_loops, shown_history, shown_tasks, with_omitted};
-use super::rows::{NONE, id, number, time};
+use super::omitted::edges_of_loops;
 use super::steps::Steps;
-use super::summary::{SERVICES_MAX, shortage, summary};
 use super::swarm::SwarmTrack;
 use super::tasks::{PHASES, Phase, TaskTrack};
-use super::{Indices, PageView, micros};
 use crate::Run;
 use crate::changes::version_of;
 use crate::locale::Locale;
-use crate::losses::is_call;
-use crate::words::{forgotten, omitted};
+use crate::words::forgotten;
 
 /// Everything that changes over time.
 pub(super) struct Replay<'a> {
@@ -53,13 +50,20 @@ pub(super) struct Replay<'a> {
     edges: BTreeSet<SimTime>,
     headlines: Steps<String>,
     /// The last headline without what is added to it, and all that it was made from.
-    said: Option<(Situation<'a>, String)>,
+    cached_headline: Option<(Situation<'a>, String)>,
     /// A sentence for each service that lacks data at the end, and since when it does.
     data_troubles: Vec<(SimTime, String)>,
 }
 
-/// The services in crash loops, the other services, and the rest of the cluster.
-type Situation<'a> = (Vec<&'a str>, Vec<ServiceNow<'a>>, ClusterNow);
+/// All that a headline is made from.
+#[derive(PartialEq)]
+struct Situation<'a> {
+    /// The names of the services whose tasks are left out because they repeat a crash loop.
+    looping: Vec<&'a str>,
+    /// The other services.
+    services: Vec<ServiceNow<'a>>,
+    cluster: ClusterNow,
+}
 
 /// A task with what the page shows of it.
 struct ShownTask {
@@ -121,8 +125,8 @@ impl<'a> Replay<'a> {
         let mut replay = Replay {
             run,
             locale,
-            swarm: SwarmTrack::new(run.view.setup(), &view.opening, &run.recording.census),
-            hosts: Hosts::at_start(run, &view.opening),
+            swarm: SwarmTrack::new(run.view.setup(), &view.initial_state, &run.recording.census),
+            hosts: Hosts::at_start(run, &view.initial_state),
             services: BTreeMap::new(),
             active: BTreeSet::new(),
             tasks: BTreeMap::new(),
@@ -134,10 +138,10 @@ impl<'a> Replay<'a> {
             unchanged_until: SimTime::ZERO,
             edges: edges_of_loops(run),
             headlines: Steps::default(),
-            said: None,
+            cached_headline: None,
             data_troubles: super::summary::data_troubles(run.recording, locale),
         };
-        replay.open(view);
+        replay.load_initial_state(view);
         let troubles = replay.data_troubles.iter().map(|(since, _)| *since);
         replay.edges.extend(troubles.chain(run.recording.horizon()));
         let is_elsewhere = run.recording.recorded_after_log_fork();
@@ -151,9 +155,9 @@ impl<'a> Replay<'a> {
                 now = record.time;
             }
             if !is_elsewhere(record) {
-                replay.swarm.learn(&record.fact);
-                replay.hosts.learn(record);
-                replay.learn(record);
+                replay.swarm.apply(&record.fact);
+                replay.hosts.apply(record);
+                replay.apply(record);
                 // Facts about tasks change it by their phases.
                 if task_of(&record.fact).is_none() {
                     replay.unchanged_until = SimTime::ZERO;
@@ -164,22 +168,23 @@ impl<'a> Replay<'a> {
         replay
     }
 
-    /// The cluster at the start.
-    fn open(&mut self, view: &PageView) {
+    /// Adds the managers, services and tasks that the cluster has at the start.
+    fn load_initial_state(&mut self, view: &PageView) {
         let setup = self.run.view.setup();
         self.has_swarm =
             setup.start != Start::Empty && setup.hosts.values().any(|host| host.part == SwarmPart::Manager);
-        for (host, role, term) in &view.opening.members {
+        for (host, role, term) in &view.initial_state.members {
             self.hosts.touch(*host).raft = Some((*role, *term));
         }
         for (id, entry) in self.run.recording.census.services() {
             let changes = self.history(keys::TASKS_DESIRED, id);
             self.services.insert(id, ServiceTrack { name: &entry.name, changes, ..ServiceTrack::default() });
-            self.specify(id, SimTime::ZERO);
+            self.apply_spec(id, SimTime::ZERO);
         }
-        let host_of =
-            |node: NodeId| view.opening.nodes.iter().find(|known| known.id == node).map(|known| known.host);
-        for task in &view.opening.tasks {
+        let host_of = |node: NodeId| {
+            view.initial_state.nodes.iter().find(|known| known.id == node).map(|known| known.host)
+        };
+        for task in &view.initial_state.tasks {
             let track = TaskTrack::existing(task, task.node.and_then(host_of));
             self.add_task(task.id, track, task.service, SimTime::ZERO);
         }
@@ -191,11 +196,11 @@ impl<'a> Replay<'a> {
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change nothing that is shown")]
-    fn learn(&mut self, record: &FactRecord) {
+    fn apply(&mut self, record: &FactRecord) {
         match &record.fact {
-            _ if let Some(fault) = self.run.recording.census.fault(record) => self.strike(record, fault),
+            _ if let Some(fault) = self.run.recording.census.fault(record) => self.apply_fault(record, fault),
             Fact::Leadership { .. } => self.has_swarm = true,
-            Fact::ServiceCreated { service } => self.specify(*service, record.time),
+            Fact::ServiceCreated { service } => self.apply_spec(*service, record.time),
             Fact::ServiceUpdated { service } => {
                 // Every update runs a job again.
                 if let Some(ServiceTrack { job: Some(job), tasks, iteration_start, .. }) =
@@ -203,7 +208,7 @@ impl<'a> Replay<'a> {
                 {
                     (job.completed, job.iteration, *iteration_start) = (0, job.iteration + 1, tasks.len());
                 }
-                self.specify(*service, record.time);
+                self.apply_spec(*service, record.time);
             }
             Fact::ServiceUpdateStatus { service, to, .. } => {
                 if let Some(service) = self.services.get_mut(service) {
@@ -223,7 +228,7 @@ impl<'a> Replay<'a> {
                 if let Fact::TaskAssigned { node, .. } = fact {
                     shown.track.host = self.run.recording.census.node(*node).map(|node| node.host);
                 }
-                shown.track.learn(fact, has_health_check);
+                shown.track.apply(fact, has_health_check);
                 if let Fact::TaskState { to: TaskState::Complete, .. } = fact
                     && let Some(service) = shown.service.and_then(|service| self.services.get_mut(&service))
                     && let Some(job) = &mut service.job
@@ -237,9 +242,10 @@ impl<'a> Replay<'a> {
         }
     }
 
-    fn strike(&mut self, record: &FactRecord, fault: &FaultKind) {
+    /// Updates which zones and hosts are cut off, if a fault changes that.
+    fn apply_fault(&mut self, record: &FactRecord, fault: &FaultKind) {
         let setup = self.run.view.setup();
-        if !self.cuts.learn(fault, setup) {
+        if !self.cuts.apply(fault, setup) {
             return;
         }
         let (cut, names) = (self.cuts.places(), self.run.recording.census.names());
@@ -259,8 +265,8 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// Learns the spec that a service has now. Its tasks are old if it needs others.
-    fn specify(&mut self, id: ServiceId, now: SimTime) {
+    /// Records the spec that a service has at `now`. If that needs other tasks, the present ones become outdated.
+    fn apply_spec(&mut self, id: ServiceId, now: SimTime) {
         let Some(service) = self.services.get_mut(&id) else { return };
         self.active.insert((SimTime::ZERO, id));
         let Existence::Present(spec) = self.run.recording.specs.at(service.name, now) else { return };
@@ -290,7 +296,7 @@ impl<'a> Replay<'a> {
         self.refresh(task, now);
     }
 
-    /// Notes what a task is now.
+    /// Recomputes the phase of a task, and updates its history and the counts of its service.
     fn refresh(&mut self, id: TaskId, now: SimTime) {
         let task = self.tasks.get_mut(&id).expect("only known tasks are refreshed");
         let mut service = task.service.and_then(|service| self.services.get_mut(&service));
@@ -316,7 +322,7 @@ impl<'a> Replay<'a> {
         task.steps.set(now, (phase, task.track.host));
     }
 
-    /// Nothing more happens at this instant.
+    /// Records the state of hosts and services, and the headline, after the last fact of an instant.
     fn instant_over(&mut self, now: SimTime) {
         if now < self.unchanged_until {
             return;
@@ -326,14 +332,16 @@ impl<'a> Replay<'a> {
             let line = host.line(self.locale);
             host.lines.set(now, line);
         }
-        let mut unnoticed = BTreeSet::new();
-        for task in &self.lost {
-            let task = &self.tasks[task];
-            let host = task.track.host.and_then(|host| self.hosts.tracks.get(&host));
-            if host.is_some_and(HostTrack::is_unnoticed) {
-                unnoticed.extend(task.service);
-            }
-        }
+        let active = self.advance_services(now);
+        self.unchanged_until = self.next_change(&active, now);
+        let situation = self.situation(active, now);
+        let headline = self.headline(situation, now);
+        self.headlines.set(now, headline);
+    }
+
+    /// Records the numbers of the services that are active at `now`, and returns their ids. A service that neither has
+    /// nor wants tasks then rests until its wanted number changes.
+    fn advance_services(&mut self, now: SimTime) -> BTreeSet<ServiceId> {
         let mut active = BTreeSet::new();
         while self.active.first().is_some_and(|(since, _)| *since <= now) {
             active.extend(self.active.pop_first().map(|(_, id)| id));
@@ -355,32 +363,65 @@ impl<'a> Replay<'a> {
             };
             self.active.extend(next.map(|next| (next, *id)));
         }
+        active
+    }
+
+    /// The next time at which something that is shown can change without a fact.
+    fn next_change(&self, active: &BTreeSet<ServiceId>, now: SimTime) -> SimTime {
         let wanted = active.iter().filter_map(|id| Some(self.services[id].changes.first()?.0));
         let wakes = self.active.range((now, ServiceId::from_index(0))..).next().map(|(since, _)| *since);
         let edge = self.edges.range(now..).next().copied();
-        self.unchanged_until = wanted.chain(wakes).chain(edge).min().unwrap_or(self.run.recording.ended);
-        let looping: Vec<&'a str> = (active
-            .extract_if(.., |id| self.run.recording.repetitions().covers(*id, now)))
-        .map(|id| self.services[&id].name)
-        .collect();
-        let services: Vec<ServiceNow<'a>> = active
-            .iter()
-            .map(|id| (id, &self.services[id]))
-            .map(|(id, service)| ServiceNow {
+        wanted.chain(wakes).chain(edge).min().unwrap_or(self.run.recording.ended)
+    }
+
+    fn situation(&self, active: BTreeSet<ServiceId>, now: SimTime) -> Situation<'a> {
+        let unnoticed = self.services_with_unnoticed_loss();
+        let mut looping = Vec::new();
+        let mut services = Vec::with_capacity(active.len());
+        for id in active {
+            let service = &self.services[&id];
+            if self.run.recording.repetitions().covers(id, now) {
+                looping.push(service.name);
+                continue;
+            }
+            services.push(ServiceNow {
                 name: service.name,
                 wanted: service.wanted,
                 counts: service.counts,
                 outdated: service.outdated,
-                is_unnoticed: unnoticed.contains(id),
+                is_unnoticed: unnoticed.contains(&id),
                 is_paused: service.is_paused,
-                job: service.progress().filter(|_| self.swarm.has_service(*id)),
-            })
-            .collect();
+                job: service.progress().filter(|_| self.swarm.has_service(id)),
+            });
+        }
         let cluster = self.cluster(&services);
-        let situation = (looping, services, cluster);
-        self.said.take_if(|(before, _)| *before != situation);
-        let (_, text) = self.said.get_or_insert_with(|| {
-            let text = headline_beside_loops(&situation.0, &situation.1, &situation.2, self.locale);
+        Situation { looping, services, cluster }
+    }
+
+    /// The services that have lost a task on a host which the managers still list as Ready.
+    fn services_with_unnoticed_loss(&self) -> BTreeSet<ServiceId> {
+        let mut unnoticed = BTreeSet::new();
+        for task in &self.lost {
+            let task = &self.tasks[task];
+            let host = task.track.host.and_then(|host| self.hosts.tracks.get(&host));
+            if host.is_some_and(HostTrack::is_unnoticed) {
+                unnoticed.extend(task.service);
+            }
+        }
+        unnoticed
+    }
+
+    /// The headline for a situation, followed by a sentence on lost data. For a time that the recording has forgotten,
+    /// it only says so.
+    fn headline(&mut self, situation: Situation<'a>, now: SimTime) -> String {
+        self.cached_headline.take_if(|(before, _)| *before != situation);
+        let (_, text) = self.cached_headline.get_or_insert_with(|| {
+            let text = headline_beside_loops(
+                &situation.looping,
+                &situation.services,
+                &situation.cluster,
+                self.locale,
+            );
             (situation, text)
         });
         let mut text = text.clone();
@@ -388,10 +429,7 @@ impl<'a> Replay<'a> {
             text = format!("{text} {sentence}");
         }
         let is_forgotten = self.run.recording.horizon().is_some_and(|horizon| now < horizon);
-        self.headlines.set(
-            now,
-            if is_forgotten { forgotten(self.run.recording, self.locale).unwrap_or(text) } else { text },
-        );
+        if is_forgotten { forgotten(self.run.recording, self.locale).unwrap_or(text) } else { text }
     }
 
     fn cluster(&self, services: &[ServiceNow<'_>]) -> ClusterNow {
@@ -410,90 +448,5 @@ impl<'a> Replay<'a> {
             lacks_leader: self.has_swarm && leader(tracks.iter().map(|(id, host)| (*id, host))).is_none(),
             cut_off: self.cuts.worst(self.run.view.setup(), names, self.locale),
         }
-    }
-
-    /// What the run cost the users of its services.
-    pub(super) fn summary(&self) -> Vec<String> {
-        let services = self.services.iter().filter(|(_, service)| service.job.is_none());
-        let shortages = services.map(|(id, service)| (service.name, shortage(*id, self.run.recording)));
-        let sources = self.run.recording.tallies.iter().enumerate();
-        let users = sources.filter(|(source, _)| !is_call(TrafficId::from_index(*source), self.run));
-        let totals = users.map(|(_, tally)| (tally.total().sent, tally.total().failed()));
-        let requests = totals.fold((0, 0), |(sent, failed), source| (sent + source.0, failed + source.1));
-        let data = self.data_troubles.iter().take(SERVICES_MAX).map(|(_, sentence)| sentence.clone());
-        let lacks = forgotten(self.run.recording, self.locale).into_iter();
-        let summary = summary(shortages.collect(), requests, self.locale);
-        lacks.chain(data).chain(summary).chain(omitted(self.run.recording, self.locale)).collect()
-    }
-
-    /// The headline over time.
-    pub(super) fn headlines(&self) -> Table {
-        self.headlines.iter().map(|(at, text)| (micros(*at), text)).collect()
-    }
-
-    /// Name, and what the zone cannot reach.
-    pub(super) fn zones(&self) -> Vec<Value> {
-        let zones = self.run.view.setup().zones.iter().map(|(id, name)| {
-            let notes = self.zones.get(&Place::Zone(id)).map(|notes| notes.json(|text| text.as_str().into()));
-            json!({ "name": name, "notes": notes.unwrap_or_else(|| json!([])) })
-        });
-        zones.collect()
-    }
-
-    /// Name, zone, resources, and its state over time: the fields of `HostLine`.
-    pub(super) fn hosts(&self) -> Vec<Value> {
-        let member = |record: &FactRecord| {
-            let Fact::RaftRole { host, role, .. } = record.fact else { return None };
-            (role != RaftRole::Candidate).then_some(host)
-        };
-        let members: BTreeSet<HostId> = self.run.recording.facts.iter().filter_map(member).collect();
-        let hosts = self.run.view.setup().hosts.iter().map(|(id, host)| {
-            let is_manager = host.part == SwarmPart::Manager || members.contains(&id);
-            json!({
-                "name": host.name,
-                "zone": host.zone.index(),
-                "manager": is_manager,
-                "cpus": host.resources.nano_cpus,
-                "memory": host.resources.memory_bytes,
-                "lines": self.hosts.tracks[&id].lines.json(|line| json!([line.text, line.concern, line.note, line.is_off, line.is_cut_off, line.leads_term])),
-            })
-        });
-        hosts.collect()
-    }
-
-    /// Name, and its numbers over time: tasks wanted, and tasks in each phase but the last.
-    pub(super) fn services(&self) -> Json {
-        let repetitions = self.run.recording.repetitions();
-        let services = self.services.iter().map(|(id, service)| {
-            let series = |metric: &str| shown_history(self.history(metric, *id), *id, self.run);
-            let steps = service.steps.iter().map(|(at, numbers)| {
-                let mut row = [time(*at); PHASES + 1];
-                row[1..].copy_from_slice(&numbers.map(number));
-                row
-            });
-            let track = object! {
-                "name": service.name,
-                "steps": Table::of_numbers(steps),
-                "alive": series(keys::TASKS_ALIVE),
-                "listed": series(keys::TASKS_LISTED_AS_RUNNING),
-            };
-            with_omitted(track, repetitions.spans(*id))
-        });
-        services.collect()
-    }
-
-    /// Name, service, and what it is over time: phase and host.
-    pub(super) fn tasks(&self, indices: &Indices) -> Json {
-        let objects = &self.run.recording.census;
-        let tasks = shown_tasks(self.run).map(|(task, entry)| {
-            let steps = self.tasks.get(&task).map_or(Value::Null.into(), |task| {
-                let steps = task.steps.iter();
-                let rows = steps.map(|(at, (phase, host))| [time(*at), *phase as i64, host.map_or(NONE, id)]);
-                Table::of_numbers(rows).into()
-            });
-            let service = entry.service.and_then(|service| indices.services.get(&service));
-            Json::List(vec![objects.task_name(task).into(), service.copied().into(), steps])
-        });
-        tasks.collect()
     }
 }

@@ -11,7 +11,8 @@ use super::json::Table;
 /// Stands for no object.
 pub(super) const NONE: i64 = -1;
 
-/// Each row as its difference to the row before, without the zeros at its end. The first one is compared with zeros.
+/// Delta-encodes a table: each row becomes its difference to the row before, without the zeros at its end. The first
+/// one is compared with zeros.
 pub(super) fn differences<const N: usize>(rows: impl IntoIterator<Item = [i64; N]>) -> Table {
     let (mut table, mut before) = (Table::default(), [0; N]);
     for row in rows {
@@ -54,6 +55,7 @@ impl<T> Default for Distinct<T> {
 }
 
 impl<T: Eq + Hash + Serialize> Distinct<T> {
+    /// Interns a value: returns its index, after adding it to `values` if it is new.
     pub(super) fn index(&mut self, value: T) -> i64 {
         *self.indices.entry(value).or_insert_with_key(|value| {
             self.values.push(value);

@@ -34,8 +34,8 @@ impl<T: PartialEq> Steps<T> {
 
     /// `[[time, value], ...]`; a value that is a list is written without its brackets.
     pub(super) fn json(&self, value: impl Fn(&T) -> Value) -> Value {
-        let step = |(time, one): &(SimTime, T)| {
-            let mut value = value(one);
+        let step = |(time, state): &(SimTime, T)| {
+            let mut value = value(state);
             let values = value.as_array_mut().map(std::mem::take).unwrap_or_else(|| vec![value]);
             [micros(*time).into()].into_iter().chain(values).collect::<Vec<Value>>()
         };

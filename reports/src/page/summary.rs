@@ -33,7 +33,7 @@ pub(super) fn data_troubles(recording: &Recording, locale: Locale) -> Vec<(SimTi
     troubles.iter().map(|trouble| (trouble.since(recording), trouble.verdict(true, locale))).collect()
 }
 
-/// `web was short of replicas for 15.9 s.`
+/// Sentences like `web was short of replicas for 15.9 s.`, the worst first. `requests` are the numbers sent and lost.
 pub(super) fn summary(
     mut services: Vec<(&str, Shortage)>,
     requests: (u64, u64),
@@ -75,7 +75,7 @@ mod tests {
     fn services_that_were_down_come_first() {
         let short = Shortage { short: SimDuration::from_secs(10), down: SimDuration::from_secs(5) };
         let down = Shortage { short: SimDuration::from_secs(7), down: SimDuration::from_secs(7) };
-        let said = summary(
+        let sentences = summary(
             vec![("web", short), ("db", down), ("ok", Shortage::default())],
             (100, 7),
             Locale::ENGLISH,
@@ -85,6 +85,6 @@ mod tests {
             "web was short of replicas for 10 s, and down for 5 s.",
             "7 of 100 requests failed.",
         ];
-        assert_eq!(said, expected);
+        assert_eq!(sentences, expected);
     }
 }

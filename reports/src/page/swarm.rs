@@ -6,7 +6,7 @@ use sim_core::model::command::{ServiceCommand, StackCommand, SwarmCommand};
 use sim_core::model::setup::{Setup, Start, SwarmPart};
 use sim_core::model::{CommandId, DockerCommand, Fact, HostId, NodeId, NodeRole, NodeState, ServiceId};
 
-use super::view::Opening;
+use super::view::InitialState;
 
 /// The swarm at a moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,19 +52,19 @@ pub(super) struct SwarmTrack<'a> {
 }
 
 impl<'a> SwarmTrack<'a> {
-    pub(super) fn new(setup: &Setup, opening: &Opening, objects: &'a ObjectIndex) -> Self {
+    pub(super) fn new(setup: &Setup, initial_state: &InitialState, objects: &'a ObjectIndex) -> Self {
         let hosts = setup
             .hosts
             .iter()
             .filter(|(_, host)| setup.start != Start::Empty && host.part != SwarmPart::None);
         let member = |part| Member { number: 1, is_manager: part == SwarmPart::Manager, has_arrived: true };
         let members: BTreeMap<HostId, Member> = hosts.map(|(id, host)| (id, member(host.part))).collect();
-        let services = opening.services.iter().copied().collect();
+        let services = initial_state.services.iter().copied().collect();
         SwarmTrack { objects, has_existed: !members.is_empty(), members, services, open: BTreeMap::new() }
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change neither members nor services")]
-    pub(super) fn learn(&mut self, fact: &Fact) {
+    pub(super) fn apply(&mut self, fact: &Fact) {
         match *fact {
             Fact::Command { command, host, .. } => {
                 self.open.insert(command, host);

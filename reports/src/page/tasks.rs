@@ -86,9 +86,9 @@ impl TaskTrack {
         TaskTrack { state, container, ..TaskTrack::created(host, task.desired_state, 0) }
     }
 
-    /// Learns what a fact says about the task. `has_check` says whether its health is ever reported.
+    /// Applies a fact about the task. `has_health_check` says whether its health is ever reported.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts are not about tasks")]
-    pub(super) fn learn(&mut self, fact: &Fact, has_health_check: bool) {
+    pub(super) fn apply(&mut self, fact: &Fact, has_health_check: bool) {
         match fact {
             Fact::TaskState { to, .. } => self.state = *to,
             Fact::TaskDesired { to, .. } => self.desired = *to,
@@ -113,7 +113,7 @@ impl TaskTrack {
         }
     }
 
-    /// What it is now. `version` is the one that its service has.
+    /// The present phase of the task. `version` is the present version of its service's spec.
     pub(super) fn phase(&self, version: usize) -> Phase {
         let is_wanted = self.desired <= TaskState::Complete && !self.is_removed;
         let has_ended = self.state >= TaskState::Complete;

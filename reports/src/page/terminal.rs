@@ -69,9 +69,9 @@ fn last_consequence(run: &Run<'_>, line: &Exchange) -> SimTime {
     let later = facts[facts.partition_point(|record| record.time < line.at)..].iter();
     let (mut caused, mut last) = (BTreeSet::<FactId>::new(), line.ended);
     for record in later.take_while(|record| record.time <= line.ended + CONSEQUENCES_MAX) {
-        let is_deed = record.time <= line.ended
+        let is_action_of_line = record.time <= line.ended
             && (matches!(record.fact, Fact::Command { .. }) || run.recording.census.fault(record).is_some());
-        if is_deed || caused.contains(&record.cause) {
+        if is_action_of_line || caused.contains(&record.cause) {
             caused.insert(record.id);
             last = last.max(record.time);
         }

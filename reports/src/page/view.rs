@@ -17,7 +17,7 @@ const INTERVAL_MIN: SimDuration = SimDuration::from_millis(100);
 #[derive(Clone, Debug, Default)]
 pub struct PageView {
     /// The cluster at the start.
-    pub(super) opening: Opening,
+    pub(super) initial_state: InitialState,
     pub(super) terminal: super::terminal::Terminal,
     has_started: bool,
     next: SimTime,
@@ -27,7 +27,7 @@ pub struct PageView {
 
 /// The cluster at the start.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Opening {
+pub(super) struct InitialState {
     pub(super) nodes: Vec<Arc<Node>>,
     pub(super) services: Vec<ServiceId>,
     pub(super) tasks: Vec<Arc<Task>>,
@@ -49,7 +49,7 @@ impl PageView {
         if !self.has_started {
             self.has_started = true;
             let store = view.store();
-            self.opening = Opening {
+            self.initial_state = InitialState {
                 nodes: store.into_iter().flat_map(|store| store.nodes().cloned()).collect(),
                 services: store
                     .into_iter()
@@ -95,8 +95,8 @@ impl PageView {
     /// For each change: time, then host, last entry and commit index of each manager.
     pub(super) fn logs(&self) -> Table {
         let end = |log: &LogEnd| (log.host.index(), log.last, log.commit);
-        let look =
+        let row =
             |(time, ends): &(SimTime, Vec<LogEnd>)| (micros(*time), ends.iter().map(end).collect::<Vec<_>>());
-        self.logs.iter().map(look).collect()
+        self.logs.iter().map(row).collect()
     }
 }

@@ -48,7 +48,7 @@ impl<'a> Balancers<'a> {
         Balancers { run, hosts: hosts.collect(), spans: BTreeMap::new(), listed: BTreeMap::new() }
     }
 
-    pub(super) fn learn(&mut self, record: &FactRecord) {
+    pub(super) fn apply(&mut self, record: &FactRecord) {
         for host in emptied_balancers(record, self.run) {
             for task in self.listed.remove(host).unwrap_or_default() {
                 self.close(task, *host, record.time, None);
@@ -71,6 +71,7 @@ impl<'a> Balancers<'a> {
         }
     }
 
+    /// The span in which a host still lists a task, if it does.
     fn open(&mut self, task: TaskId, host: HostId) -> Option<&mut Span> {
         let latest = self.spans.get_mut(&task)?.iter_mut().rfind(|span| span.host == host);
         latest.filter(|span| span.until.is_none())

@@ -39,7 +39,7 @@ impl<'a> Log<'a> {
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change nothing that the loops compare")]
-    pub(super) fn learn(&mut self, record: &'a FactRecord) {
+    pub(super) fn apply(&mut self, record: &'a FactRecord) {
         let Some(place) = record.commit else { return };
         let (kind, value, error): (_, Value, &str) = match &record.fact {
             Fact::NodeStatus { to, .. } => ("node-status", to.name().into(), ""),
@@ -105,7 +105,7 @@ impl<'a> Log<'a> {
         for row in &self.rows {
             let Change { index, writer, kind, value, error } = &row.change;
             let change = changes.index((writer, kind, value, error));
-            for run in row.subjects.chunk_by(|one, next| one + 1 == *next) {
+            for run in row.subjects.chunk_by(|previous, next| previous + 1 == *next) {
                 table.push([time(row.time), number(*index), number(run[0]), change, number(run.len())]);
             }
         }

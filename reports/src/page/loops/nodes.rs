@@ -40,14 +40,14 @@ fn step<T: PartialEq>(steps: &mut Vec<(SimTime, T)>, time: SimTime, value: T) {
 
 impl<'a> Nodes<'a> {
     pub(super) fn at_start(run: &'a Run<'a>, view: &PageView) -> Self {
-        let hosts = Hosts::at_start(run, &view.opening);
+        let hosts = Hosts::at_start(run, &view.initial_state);
         let mut nodes = Nodes { hosts, states: BTreeMap::new(), managers: Vec::new() };
         nodes.note_changes(SimTime::ZERO);
         nodes
     }
 
-    pub(super) fn learn(&mut self, record: &FactRecord) {
-        self.hosts.learn(record);
+    pub(super) fn apply(&mut self, record: &FactRecord) {
+        self.hosts.apply(record);
         if let Fact::Leadership { host, active: true } = record.fact {
             self.hosts.members.insert(host);
         }

@@ -14,12 +14,20 @@ const TASKS_MAX: usize = 24;
 /// The requests for a service in one second.
 #[derive(Default, PartialEq)]
 struct Second {
-    /// Those that were answered, those that were lost, and those that went elsewhere for lack of an answer, by task.
-    tasks: BTreeMap<TaskId, [u64; 3]>,
-    /// Those that were lost before a task was chosen.
+    tasks: BTreeMap<TaskId, TaskCounts>,
+    /// The requests that were lost before a task was chosen.
     unrouted: BTreeMap<FailureCause, u64>,
-    /// Those of the answered ones that were late.
+    /// How many of the answered requests were late.
     late: u64,
+}
+
+/// The requests that went to one task in one second.
+#[derive(Default, PartialEq)]
+struct TaskCounts {
+    answered: u64,
+    lost: u64,
+    /// The requests that went elsewhere for lack of an answer.
+    unanswered: u64,
 }
 
 /// For each service, its seconds that differ from the one before. `null` if the run was not captured.
@@ -32,8 +40,13 @@ pub(super) fn requests_json(run: &Run<'_>, indices: &Indices) -> Value {
     for ((second, flow), count) in flows.counts.iter() {
         for task in flow.backend.into_iter().chain(flow.upstream) {
             let Some(service) = census.task(task).and_then(|task| task.service) else { continue };
-            let counts = services.entry(service).or_default().entry(*second).or_default().tasks.entry(task);
-            counts.or_default()[usize::from(flow.failure.is_some())] += count;
+            let in_second = services.entry(service).or_default().entry(*second).or_default();
+            let counts = in_second.tasks.entry(task).or_default();
+            if flow.failure.is_some() {
+                counts.lost += count;
+            } else {
+                counts.answered += count;
+            }
         }
         let (None, Some(failure)) = (flow.backend, flow.failure) else { continue };
         let plan = &run.view.setup().traffic[flow.source.index()];
@@ -45,8 +58,8 @@ pub(super) fn requests_json(run: &Run<'_>, indices: &Indices) -> Value {
     }
     for ((second, task), count) in flows.unanswered.iter() {
         let Some(service) = census.task(*task).and_then(|task| task.service) else { continue };
-        services.entry(service).or_default().entry(*second).or_default().tasks.entry(*task).or_default()
-            [2] += count;
+        let in_second = services.entry(service).or_default().entry(*second).or_default();
+        in_second.tasks.entry(*task).or_default().unanswered += count;
     }
     for (plan, tally) in run.view.setup().traffic.iter().zip(&run.recording.tallies) {
         for (start, counts) in tally.seconds().filter(|(_, counts)| counts.late() > 0) {
@@ -63,19 +76,22 @@ pub(super) fn requests_json(run: &Run<'_>, indices: &Indices) -> Value {
     json!({ "since": crate::page::micros(flows.since), "services": services })
 }
 
-/// A step without more than its second says that no requests are sent from then on.
+/// A row for each second whose counts differ from those of the second before. A row with only its second says that no
+/// requests are sent from then on.
 fn steps(seconds: &BTreeMap<u64, Second>, indices: &Indices) -> Vec<Value> {
     let mut steps = Vec::new();
     for (second, counts) in seconds {
         if second.checked_sub(1).and_then(|before| seconds.get(&before)) != Some(counts) {
-            let sum = |part: usize| counts.tasks.values().map(|counts| counts[part]).sum::<u64>();
+            let total_answered: u64 = counts.tasks.values().map(|task| task.answered).sum();
+            let total_lost: u64 = counts.tasks.values().map(|task| task.lost).sum();
             let unrouted: Vec<Value> =
                 counts.unrouted.iter().map(|(cause, lost)| json!([cause.name(), lost])).collect();
-            let tasks = counts.tasks.iter().filter_map(|(task, [answered, lost, unanswered])| {
-                Some([*indices.tasks.get(task)? as u64, *answered, *lost, *unanswered])
-            });
+            let tasks =
+                counts.tasks.iter().filter_map(|(task, TaskCounts { answered, lost, unanswered })| {
+                    Some([*indices.tasks.get(task)? as u64, *answered, *lost, *unanswered])
+                });
             let tasks: Option<Vec<[u64; 4]>> = (counts.tasks.len() <= TASKS_MAX).then(|| tasks.collect());
-            steps.push(json!([second, sum(0), sum(1), unrouted, tasks, counts.late]));
+            steps.push(json!([second, total_answered, total_lost, unrouted, tasks, counts.late]));
         }
         if !seconds.contains_key(&(second + 1)) {
             steps.push(json!([second + 1]));

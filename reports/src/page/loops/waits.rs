@@ -64,6 +64,6 @@ fn silent_since(wait: &Wait, host: HostId, faults: &[(SimTime, &[HostId])]) -> S
     let before = &faults[..faults.partition_point(|(time, _)| *time <= wait.since)];
     let mut recent =
         before.iter().rev().take_while(|(time, _)| wait.since.since(*time) < wait.due.since(wait.since));
-    let own = recent.clone().find(|(_, hosts)| hosts.contains(&host));
-    own.or_else(|| recent.find(|(_, hosts)| hosts.is_empty())).map_or(wait.since, |(time, _)| *time)
+    let host_fault = recent.clone().find(|(_, hosts)| hosts.contains(&host));
+    host_fault.or_else(|| recent.find(|(_, hosts)| hosts.is_empty())).map_or(wait.since, |(time, _)| *time)
 }

@@ -18,47 +18,58 @@ const SERIES_COST: usize = 8;
 
 /// Source, the service that sent it, entry node, outcome, upstream and backend.
 type Way = [i64; 6];
-/// A way, its first period, and the counts of that and the following periods.
-type Series = (Way, u64, Vec<u64>);
+
+/// The number of requests that took a way in one second.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Sample {
+    way: Way,
+    second: u64,
+    count: u64,
+}
+
+/// The numbers of requests that took a way in consecutive periods.
+struct Series {
+    way: Way,
+    first_period: u64,
+    counts: Vec<u64>,
+}
 
 /// The series of counts, with the length of their periods and the outcomes to which they refer.
 pub(super) fn flows(run: &Run<'_>, flows: &Flows, indices: &Indices) -> Json {
     let (mut outcomes, mut known) = (Distinct::default(), BTreeMap::new());
-    let mut counts: Vec<(Way, u64, u64)> = Vec::with_capacity(flows.counts.len());
+    let mut samples = Vec::with_capacity(flows.counts.len());
     for ((second, flow), count) in &flows.counts {
         let way = *known.entry(flow).or_insert_with(|| way(run, flow, indices, &mut outcomes));
-        counts.push((way, *second, *count));
+        samples.push(Sample { way, second: *second, count: *count });
     }
-    counts.sort_unstable();
-    let cost =
-        |series: &[Series]| series.iter().map(|(.., counts)| SERIES_COST + counts.len()).sum::<usize>();
+    samples.sort_unstable();
+    let cost = |all: &[Series]| all.iter().map(|series| SERIES_COST + series.counts.len()).sum::<usize>();
     let (mut periods, mut period, mut since) =
         (PERIODS_SECONDS.into_iter().skip(1), PERIODS_SECONDS[0], micros(flows.since));
-    let mut all = series(&counts, period);
+    let mut all = series(&samples, period);
     while cost(&all) > NUMBERS_MAX {
         if let Some(longer) = periods.next() {
             period = longer;
         } else {
             // The older half goes, in whole periods.
-            let mut seconds: Vec<u64> = counts.iter().map(|(_, second, _)| *second).collect();
+            let mut seconds: Vec<u64> = samples.iter().map(|sample| sample.second).collect();
             seconds.sort_unstable();
             let first = (seconds[seconds.len() / 2] / period + 1) * period;
-            counts.retain(|(_, second, _)| *second >= first);
+            samples.retain(|sample| sample.second >= first);
             since = first * 1_000_000;
         }
-        all = series(&counts, period);
+        all = series(&samples, period);
     }
     // The first period, and then the way from its end: rows differ most in what comes first.
-    let rows = all.iter().map(|(way, first, _)| {
-        std::array::from_fn::<_, 7, _>(
-            |place| if place == 0 { number(*first) } else { way[way.len() - place] },
-        )
+    let rows = all.iter().map(|series| {
+        let [source, caller, entry, outcome, upstream, backend] = series.way;
+        [number(series.first_period), backend, upstream, outcome, entry, caller, source]
     });
     object! {
         "period": period,
         "since": since,
         "ways": differences(rows),
-        "counts": all.iter().map(|(.., counts)| counts).collect::<Table>(),
+        "counts": all.iter().map(|series| &series.counts).collect::<Table>(),
         "outcomes": outcomes.values,
     }
 }
@@ -78,21 +89,21 @@ fn way(run: &Run<'_>, flow: &Flow, indices: &Indices, outcomes: &mut Distinct<Va
     [id(flow.source), caller, flow.entry.map_or(NONE, id), outcome, upstream, backend]
 }
 
-/// Adds up counts that are sorted by way and second. A long pause ends a series.
-fn series(counts: &[(Way, u64, u64)], period: u64) -> Vec<Series> {
+/// Adds up samples, which are sorted by way and second, in periods of `period_seconds`. A long pause ends a series.
+fn series(samples: &[Sample], period_seconds: u64) -> Vec<Series> {
     let mut all: Vec<Series> = Vec::new();
-    for (way, second, count) in counts {
-        let own = second / period;
-        let goes_on = |(known, first, counts): &Series| {
-            known == way && own < first + (counts.len() + SERIES_COST) as u64
+    for &Sample { way, second, count } in samples {
+        let period = second / period_seconds;
+        let goes_on = |series: &Series| {
+            series.way == way && period < series.first_period + (series.counts.len() + SERIES_COST) as u64
         };
         if !all.last().is_some_and(goes_on) {
-            all.push((*way, own, Vec::new()));
+            all.push(Series { way, first_period: period, counts: Vec::new() });
         }
-        let (_, first, counts) = all.last_mut().expect("there is a series");
-        let place = (own - *first) as usize;
-        counts.resize(place + 1, 0);
-        counts[place] += count;
+        let series = all.last_mut().expect("there is a series");
+        let index = (period - series.first_period) as usize;
+        series.counts.resize(index + 1, 0);
+        series.counts[index] += count;
     }
     all
 }

@@ -20,21 +20,30 @@ const NAMES_MAX: usize = 2;
 /// Of the entries in gaps, the latest are kept: one for so many items of the budget.
 const LATEST_SHARE: usize = 4;
 
-/// History, index and term.
-type Key = (u32, u64, u64);
+/// Identifies an entry among all histories of the log.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Key {
+    log: u32,
+    index: u64,
+    term: u64,
+}
+
 /// A kind of change: the code of its sentence, and the value in it.
-type Kind = (&'static str, String);
+type ChangeKind = (&'static str, String);
 
 /// The rows of the entries, what each one says, and the kinds of changes to which that refers.
 pub(super) fn entries(run: &Run<'_>, capture: &RaftCapture, detail: &Detail) -> (Table, Table, Table) {
-    let all: Vec<(Key, &LogEntry)> =
-        capture.entries.iter().map(|((log, at), entry)| ((*log, at.index, at.term), entry)).collect();
+    let all: Vec<(Key, &LogEntry)> = capture
+        .entries
+        .iter()
+        .map(|((log, at), entry)| (Key { log: *log, index: at.index, term: at.term }, entry))
+        .collect();
     let committed = commit_times(capture, &all);
     let first_latest = all.len().saturating_sub(detail.budget / LATEST_SHARE);
     let kept: Vec<usize> =
         (0..all.len()).filter(|place| *place >= first_latest || detail.covers(all[*place].1.at)).collect();
     let rows = kept.iter().map(|place| {
-        let ((log, index, term), entry) = all[*place];
+        let (Key { log, index, term }, entry) = all[*place];
         let (at, previous) = (time(entry.at), number(entry.previous_term));
         let took = committed[*place].map_or(NONE, |committed| time(committed) - at);
         [at, number(index), took, number(term), previous, id(entry.host), i64::from(log)]
@@ -42,8 +51,9 @@ pub(super) fn entries(run: &Run<'_>, capture: &RaftCapture, detail: &Detail) -> 
     let typed = run.recording.facts.iter().filter(|record| matches!(record.fact, Fact::Command { .. }));
     let commands: BTreeMap<FactId, i64> = typed.map(|record| record.id).zip(0..).collect();
     let mut kinds = Distinct::default();
-    let says = kept.iter().map(|place| says(all[*place].1, &commands, &run.recording.census, &mut kinds));
-    (differences(rows), says.collect(), kinds.values)
+    let summaries =
+        kept.iter().map(|place| summary_row(all[*place].1, &commands, &run.recording.census, &mut kinds));
+    (differences(rows), summaries.collect(), kinds.values)
 }
 
 /// When a manager first knew each entry to be committed.
@@ -54,12 +64,13 @@ fn commit_times(capture: &RaftCapture, all: &[(Key, &LogEntry)]) -> Vec<Option<S
         if commits.insert(host, (state.log, state.commit)) == Some((state.log, state.commit)) {
             continue;
         }
-        let mut key = (state.log, state.last.index, state.last.term);
+        // Walks back from the end of this manager's log to the first entry that is known to be committed.
+        let mut key = Key { log: state.log, index: state.last.index, term: state.last.term };
         while let Ok(place) = all.binary_search_by_key(&key, |(key, _)| *key)
             && committed[place].is_none()
         {
-            committed[place] = (key.1 <= state.commit).then_some(at);
-            key = (key.0, key.1 - 1, all[place].1.previous_term);
+            committed[place] = (key.index <= state.commit).then_some(at);
+            key = Key { index: key.index - 1, term: all[place].1.previous_term, ..key };
         }
     }
     committed
@@ -74,16 +85,16 @@ enum Cell {
 }
 
 /// The command that has written an entry, and for each kind of change its index, the first names, and their number.
-fn says(
+fn summary_row(
     entry: &LogEntry,
     commands: &BTreeMap<FactId, i64>,
     objects: &ObjectIndex,
-    kinds: &mut Distinct<Kind>,
+    kinds: &mut Distinct<ChangeKind>,
 ) -> Vec<Cell> {
     let host = |host| objects.names().host(host).to_owned();
-    let (mut command, mut groups) = (NONE, Vec::<(Kind, String, usize)>::new());
+    let (mut command, mut groups) = (NONE, Vec::<(ChangeKind, String, usize)>::new());
     let mut add =
-        |kind: Kind, name: &dyn Fn() -> String| match groups.iter_mut().find(|group| group.0 == kind) {
+        |kind: ChangeKind, name: &dyn Fn() -> String| match groups.iter_mut().find(|group| group.0 == kind) {
             Some((_, names, count)) => {
                 if *count < NAMES_MAX {
                     names.extend([", ", &name()]);
@@ -99,32 +110,32 @@ fn says(
         EntryContent::Removes(None) => add(plain("former-voter-removed"), &String::new),
         EntryContent::Updates(updated) => add(plain("voter-moved"), &|| host(*updated)),
         EntryContent::Changes(changes) => {
-            command = changes.iter().find_map(|change| commands.get(&change.cause)).map_or(NONE, |one| *one);
+            command = changes.iter().find_map(|change| commands.get(&change.cause)).copied().unwrap_or(NONE);
             changes.iter().for_each(|change| add(kind(&change.object), &|| name(&change.object, objects)));
         }
     }
     let others: usize = groups.iter().skip(KINDS_MAX).map(|(.., count)| count).sum();
     groups.truncate(KINDS_MAX);
     groups.extend((others > 0).then(|| (plain("others"), String::new(), others)));
-    let mut said = Vec::with_capacity(1 + 3 * groups.len());
-    said.push(Cell::Number(command));
+    let mut row = Vec::with_capacity(1 + 3 * groups.len());
+    row.push(Cell::Number(command));
     for (kind, names, count) in groups {
-        said.extend([Cell::Number(kinds.index(kind)), Cell::Text(names), Cell::Number(number(count))]);
+        row.extend([Cell::Number(kinds.index(kind)), Cell::Text(names), Cell::Number(number(count))]);
     }
-    said
+    row
 }
 
-fn plain(code: &'static str) -> Kind {
+fn plain(code: &'static str) -> ChangeKind {
     (code, String::new())
 }
 
 /// The kind of a change. No value of a spec is shown but the replicas and the image.
-fn kind(change: &ObjectChange) -> Kind {
-    fn of<T>(
+fn kind(change: &ObjectChange) -> ChangeKind {
+    fn of_delta<T>(
         delta: &Delta<T>,
         [created, removed]: [&'static str; 2],
-        changed: impl Fn(&T, &T) -> Kind,
-    ) -> Kind {
+        changed: impl Fn(&T, &T) -> ChangeKind,
+    ) -> ChangeKind {
         match (&delta.old, &delta.new) {
             (Some(old), Some(new)) => changed(old, new),
             (None, _) => plain(created),
@@ -133,16 +144,18 @@ fn kind(change: &ObjectChange) -> Kind {
     }
     match change {
         ObjectChange::Cluster(delta) => {
-            of(delta, ["swarm-created", "swarm-changed"], |_, _| plain("swarm-changed"))
+            of_delta(delta, ["swarm-created", "swarm-changed"], |_, _| plain("swarm-changed"))
         }
-        ObjectChange::Node(delta) => of(delta, ["node-created", "node-removed"], node),
-        ObjectChange::Service(delta) => of(delta, ["service-created", "service-removed"], service),
-        ObjectChange::Task(delta) => of(delta, ["task-created", "task-removed"], task),
+        ObjectChange::Node(delta) => of_delta(delta, ["node-created", "node-removed"], node_change),
+        ObjectChange::Service(delta) => {
+            of_delta(delta, ["service-created", "service-removed"], service_change)
+        }
+        ObjectChange::Task(delta) => of_delta(delta, ["task-created", "task-removed"], task_change),
         ObjectChange::Network(delta) => {
-            of(delta, ["network-created", "network-removed"], |_, _| plain("network-allocated"))
+            of_delta(delta, ["network-created", "network-removed"], |_, _| plain("network-allocated"))
         }
         ObjectChange::File(delta) => {
-            let (code, _) = of(delta, ["file-created", "file-removed"], |_, _| plain("file-changed"));
+            let (code, _) = of_delta(delta, ["file-created", "file-removed"], |_, _| plain("file-changed"));
             (code, delta.object().spec.kind.name().into())
         }
     }
@@ -155,10 +168,10 @@ fn name(change: &ObjectChange, objects: &ObjectIndex) -> String {
         ObjectChange::Node(delta) => objects.names().host(delta.object().host).into(),
         ObjectChange::Service(delta) => delta.object().name().into(),
         ObjectChange::Task(delta) => {
-            let one = delta.object();
-            match objects.task(one.id) {
-                Some(_) => objects.task_name(one.id),
-                None => format!("{}.{}", one.service_annotations.name, one.slot.0),
+            let task = delta.object();
+            match objects.task(task.id) {
+                Some(_) => objects.task_name(task.id),
+                None => format!("{}.{}", task.service_annotations.name, task.slot.0),
             }
         }
         ObjectChange::Network(delta) => delta.object().name().into(),
@@ -166,7 +179,7 @@ fn name(change: &ObjectChange, objects: &ObjectIndex) -> String {
     }
 }
 
-fn node(old: &Node, new: &Node) -> Kind {
+fn node_change(old: &Node, new: &Node) -> ChangeKind {
     if old.status.state != new.status.state {
         ("node-status", pretty(new.status.state.name()))
     } else if old.spec.availability != new.spec.availability {
@@ -184,7 +197,7 @@ fn node(old: &Node, new: &Node) -> Kind {
     }
 }
 
-fn service(old: &Service, new: &Service) -> Kind {
+fn service_change(old: &Service, new: &Service) -> ChangeKind {
     let state = |service: &Service| service.update_status.as_ref().map(|status| status.state);
     if old.spec.task.container.image != new.spec.task.container.image {
         ("service-image", new.spec.task.container.image.clone())
@@ -201,7 +214,7 @@ fn service(old: &Service, new: &Service) -> Kind {
     }
 }
 
-fn task(old: &Task, new: &Task) -> Kind {
+fn task_change(old: &Task, new: &Task) -> ChangeKind {
     if old.node.is_none() && new.node.is_some() {
         plain("task-assigned")
     } else if old.desired_state != new.desired_state {
