@@ -7,90 +7,94 @@ use sim_core::kernel::SimTime;
 use sim_core::model::{BackendEvent, Fact, FactRecord, Failure, HostId, RequestsFailed, TaskId, TrafficId};
 
 /// A backend in the load balancer of one node.
-pub(crate) type Known = (HostId, TaskId);
+pub(crate) type NodeBackend = (HostId, TaskId);
 
 /// The backends that nodes kept although they were gone or unreachable. A node can notice it, add the backend again and
 /// keep it too long again: each time counts separately.
 #[derive(Debug, Default)]
 pub(crate) struct StaleBackends {
     /// For each backend, when the requests that failed there were sent.
-    failures: BTreeMap<Known, BTreeSet<SimTime>>,
+    failures: BTreeMap<NodeBackend, BTreeSet<SimTime>>,
     /// The times at which the node stopped sending there.
-    ends: BTreeMap<Known, BTreeSet<SimTime>>,
+    ends: BTreeMap<NodeBackend, BTreeSet<SimTime>>,
 }
 
 impl StaleBackends {
     /// The backends that cost requests of all sources or of one.
     pub(crate) fn of(recording: &Recording, traffic: Option<TrafficId>) -> Self {
-        let mut failures = BTreeMap::<Known, BTreeSet<SimTime>>::new();
+        let mut failures = BTreeMap::<NodeBackend, BTreeSet<SimTime>>::new();
         for record in &recording.facts {
             let Fact::RequestsFailed(failed) = &record.fact else { continue };
             let is_asked_for = traffic.is_none_or(|traffic| failed.traffic == traffic);
             // A proxy that has the address of a task does not use the backends of its node.
             let is_direct = recording.proxy_failure(record.id).is_some_and(|at_proxy| at_proxy.is_direct);
-            if let Some(known) = stale(failed).filter(|_| is_asked_for && !is_direct) {
-                failures.entry(known).or_default().insert(failed.first_sent);
+            if let Some(backend) = stale(failed).filter(|_| is_asked_for && !is_direct) {
+                failures.entry(backend).or_default().insert(failed.first_sent);
             }
         }
-        let mut ends = BTreeMap::<Known, BTreeSet<SimTime>>::new();
+        let mut ends = BTreeMap::<NodeBackend, BTreeSet<SimTime>>::new();
         for record in &recording.facts {
-            for known in left(record, &failures, recording) {
-                ends.entry(known).or_default().insert(record.time);
+            for backend in dropped_backends(record, &failures, recording) {
+                ends.entry(backend).or_default().insert(record.time);
             }
         }
         StaleBackends { failures, ends }
     }
 
-    /// True if a fact ends one of these intervals.
+    /// True if with this fact a node stops sending to a backend at which requests have failed.
     pub(crate) fn is_end(&self, record: &FactRecord) -> bool {
         let Fact::Backends { host, tasks, .. } = &record.fact else { return false };
         tasks.iter().any(|task| {
-            let known = (*host, *task);
-            let failures = self.failures.get(&known).into_iter().flatten();
-            failures.map(|sent| self.end(known, *sent)).any(|end| end == Some(record.time))
+            let backend = (*host, *task);
+            let failures = self.failures.get(&backend).into_iter().flatten();
+            failures.map(|sent| self.end(backend, *sent)).any(|end| end == Some(record.time))
         })
     }
 
     /// The backends to which nodes still send.
-    pub(crate) fn that_remain(&self) -> impl Iterator<Item = Known> {
-        let goes_on = |(known, sent): &(&Known, &BTreeSet<SimTime>)| {
-            sent.last().is_some_and(|last| self.end(**known, *last).is_none())
+    pub(crate) fn remaining(&self) -> impl Iterator<Item = NodeBackend> {
+        let goes_on = |(backend, sent): &(&NodeBackend, &BTreeSet<SimTime>)| {
+            sent.last().is_some_and(|last| self.end(**backend, *last).is_none())
         };
-        self.failures.iter().filter(goes_on).map(|(known, _)| *known)
+        self.failures.iter().filter(goes_on).map(|(backend, _)| *backend)
     }
 
     /// When the last of these nodes stopped sending to its backend. None if one of them still sends, or if there are
     /// none.
-    pub(crate) fn last_end(&self, failures: &BTreeMap<Known, SimTime>) -> Option<SimTime> {
+    pub(crate) fn last_end(&self, failures: &BTreeMap<NodeBackend, SimTime>) -> Option<SimTime> {
         let ends: Option<Vec<SimTime>> =
-            failures.iter().map(|(known, sent)| self.end(*known, *sent)).collect();
+            failures.iter().map(|(backend, sent)| self.end(*backend, *sent)).collect();
         ends?.into_iter().max()
     }
 
     /// When a node stopped sending to a backend after a request sent at this time.
-    fn end(&self, known: Known, sent: SimTime) -> Option<SimTime> {
-        self.ends.get(&known)?.range(sent..).next().copied()
+    fn end(&self, backend: NodeBackend, sent: SimTime) -> Option<SimTime> {
+        self.ends.get(&backend)?.range(sent..).next().copied()
     }
 }
 
 /// The outdated backend that made requests fail, if there was one.
-pub(crate) fn stale(failed: &RequestsFailed) -> Option<Known> {
+pub(crate) fn stale(failed: &RequestsFailed) -> Option<NodeBackend> {
     let is_stale = matches!(failed.failure, Failure::Gone | Failure::Unreachable);
     Some((failed.entry?, failed.task?)).filter(|_| is_stale)
 }
 
 /// The backends to which a node sends no new connections after a fact.
-fn left(record: &FactRecord, of: &BTreeMap<Known, BTreeSet<SimTime>>, recording: &Recording) -> Vec<Known> {
+fn dropped_backends(
+    record: &FactRecord,
+    failures: &BTreeMap<NodeBackend, BTreeSet<SimTime>>,
+    recording: &Recording,
+) -> Vec<NodeBackend> {
     // A host has no backends after it has lost power, or when a new engine starts.
     if let Some(FaultKind::Crash { hosts } | FaultKind::LoseDisk { hosts } | FaultKind::Restart { hosts }) =
         recording.census.fault(record)
     {
-        return of.keys().copied().filter(|(host, _)| hosts.contains(host)).collect();
+        return failures.keys().copied().filter(|(host, _)| hosts.contains(host)).collect();
     }
     let Fact::Backends { host, event: BackendEvent::Disabled | BackendEvent::Removed, tasks, .. } =
         &record.fact
     else {
         return Vec::new();
     };
-    tasks.iter().map(|task| (*host, *task)).filter(|known| of.contains_key(known)).collect()
+    tasks.iter().map(|task| (*host, *task)).filter(|backend| failures.contains_key(backend)).collect()
 }

@@ -39,7 +39,7 @@ pub(crate) use self::replicas::Serving;
 pub(crate) use self::requests::target;
 use self::tasks::Tasks;
 pub(crate) use self::wording::{Cause, Unit};
-use crate::causes::is_silence;
+use crate::causes::is_heartbeat_timeout;
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
 use crate::updates::origin_of;
@@ -157,7 +157,7 @@ impl Blames {
         } else {
             None
         };
-        if is_silence(record) || observer.is_some() {
+        if is_heartbeat_timeout(record) || observer.is_some() {
             let fault = recording.census.faults().get(origin_of(recording, record.id)?)?;
             let blamed = Conditions::before(record.id, &recording.census).blamed(fault)?;
             let is_hit = observer.is_some_and(|host| fault.kind.hosts().contains(&host));

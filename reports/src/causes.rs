@@ -3,7 +3,7 @@ mod late;
 
 use sim_core::model::{ContainerEvent, Fact};
 
-pub(crate) use self::late::{is_silence, late_effect};
+pub(crate) use self::late::{is_heartbeat_timeout, late_effect};
 
 /// True if a fact that is the cause of another one is a fault. The note of an author causes nothing.
 pub(crate) fn is_fault_cause(cause: &Fact) -> bool {

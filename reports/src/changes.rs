@@ -45,16 +45,21 @@ pub(crate) fn changes_nothing(command: CommandId, time: SimTime, recording: &Rec
         return false;
     };
     let start = recording.facts.partition_point(|record| record.time < time);
-    let is_typed = |fact: &Fact| matches!(fact, Fact::Command { command: of, .. } if *of == command);
+    let is_typed = |fact: &Fact| matches!(fact, Fact::Command { command: id, .. } if *id == command);
     let mut later = recording.facts[start..].iter().skip_while(|record| !is_typed(&record.fact));
     let Some(typed) = later.next().map(|record| record.id) else { return false };
-    let decides = |fact: &Fact| {
-        let answer = if let Fact::Answer { exit, .. } = fact { Some(*exit == 0) } else { None };
-        answer.or_else(|| matches!(fact, Fact::ServiceUpdated { .. }).then_some(false))
-    };
-    let is_own = |fact: &Fact| matches!(fact, Fact::Answer { command: of, .. } if *of == command);
-    let mut own = later.filter(|record| record.cause == typed || is_own(&record.fact));
-    own.find_map(|record| decides(&record.fact)).unwrap_or(false)
+    for record in later {
+        let is_effect = record.cause == typed;
+        if let Fact::Answer { command: answered, exit, .. } = record.fact
+            && (is_effect || answered == command)
+        {
+            return exit == 0;
+        }
+        if is_effect && matches!(record.fact, Fact::ServiceUpdated { .. }) {
+            return false;
+        }
+    }
+    false
 }
 
 /// The index of the version of a service that has the same tasks as a spec. If none has, the spec becomes a new one.
@@ -75,14 +80,14 @@ pub(crate) fn version_of<'a>(spec: &'a ServiceSpec, versions: &mut Vec<&'a Servi
 fn changes(before: &ServiceSpec, after: &ServiceSpec, locale: Locale) -> Option<String> {
     let (old, new) = (&*before.task, &*after.task);
     let mut parts = container_changes(&old.container, &new.container, locale);
-    let [was, is] = [old, new].map(|task| task.placement.clone().unwrap_or_default());
+    let [old_placement, new_placement] = [old, new].map(|task| task.placement.clone().unwrap_or_default());
     let endpoints = [before, after].map(|spec| spec.endpoint.clone().unwrap_or_default());
     let others = [
         ("change-ports", endpoints[0].ports != endpoints[1].ports),
         ("change-endpoint-mode", endpoints[0].mode != endpoints[1].mode),
-        ("change-constraints", was.constraints != is.constraints),
-        ("change-placement-preferences", was.preferences != is.preferences),
-        ("change-limit-of-replicas-per-node", was.max_replicas != is.max_replicas),
+        ("change-constraints", old_placement.constraints != new_placement.constraints),
+        ("change-placement-preferences", old_placement.preferences != new_placement.preferences),
+        ("change-limit-of-replicas-per-node", old_placement.max_replicas != new_placement.max_replicas),
         ("change-networks", old.networks != new.networks),
         ("change-log-driver", old.log_driver != new.log_driver),
     ];
@@ -104,6 +109,7 @@ fn changes(before: &ServiceSpec, after: &ServiceSpec, locale: Locale) -> Option<
     (!all.is_empty()).then(|| all.join(", "))
 }
 
+/// The names of the settings in which two container specs differ.
 fn container_changes(old: &ContainerSpec, new: &ContainerSpec, locale: Locale) -> Vec<String> {
     let sorted = |env: &[String]| env.iter().cloned().collect::<BTreeSet<_>>();
     let has_other_entries = sorted(&old.env) != sorted(&new.env);
@@ -149,6 +155,7 @@ fn explicit(policy: Option<RestartPolicy>) -> RestartPolicy {
     }
 }
 
+/// The name of a changed setting. With `is_same`, it adds that the specs only differ in spelling out defaults.
 fn written_out(key: &str, is_same: bool, locale: Locale) -> String {
     let name = say!(locale, key);
     if is_same { say!(locale, "change-written-out", name) } else { name }

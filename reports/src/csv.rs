@@ -17,10 +17,10 @@ pub fn metrics_csv(recording: &Recording) -> String {
     written(|out| write_metrics_csv(recording, out))
 }
 
-/// Writes the same piece by piece, which saves memory after a long run.
+/// Writes the table of [`metrics_csv`] piece by piece, which saves memory after a long run.
 ///
 /// # Errors
-/// Those of `out`.
+/// If writing to `out` fails.
 pub fn write_metrics_csv(recording: &Recording, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "metric,service,node,host,fault,fact,traffic,cause,time_ns,value")?;
     for measurement in &recording.measurements {
@@ -36,6 +36,7 @@ pub fn write_metrics_csv(recording: &Recording, out: &mut dyn Write) -> io::Resu
     Ok(())
 }
 
+/// The cells of a line before its time: the name of the metric, and its labels.
 fn prefix(measurement: &Measurement, recording: &Recording) -> String {
     let [mut service, mut node, mut host, mut fault, mut fact, mut traffic, mut cause] =
         [const { String::new() }; 7];

@@ -66,6 +66,7 @@ impl<'a> Deadlocks<'a> {
         }
     }
 
+    /// Notes a need that is met or missed, and records a deadlock if a new miss closes a cycle.
     fn follow_need(&mut self, record: &EventRecord<'_>, event: &'a NeedFact, recording: &Recording) {
         let Some(service) = recording.census.task(event.task()).and_then(|task| task.service) else { return };
         let NeedFact::Missing(missing) = event else {
@@ -96,7 +97,8 @@ impl<'a> Deadlocks<'a> {
         }
     }
 
-    /// A service gets on. A cycle that lets this happen without a change was no deadlock.
+    /// Notes that a service is no longer blocked, which ends its deadlock. If no service has changed since the cycle
+    /// closed, it was not a deadlock, and is dropped.
     fn unblock(&mut self, service: ServiceId) {
         if self.blocked.remove(&service).is_none() {
             return;
@@ -132,11 +134,13 @@ impl Deadlock<'_> {
     /// Who waits for whom, and why that does not end.
     pub(crate) fn sentence(&self, recording: &Recording, locale: Locale) -> String {
         let names: Vec<String> = self.services().map(|id| recording.census.service_name(id)).collect();
-        let need = |(name, (_, missing)): (&String, &(ServiceId, &MissingNeed))| match missing.reaction
-            == NeedReaction::FailsCheck
-        {
-            true => say!(locale, "need-of-check", name, need = needed(missing, locale)),
-            false => say!(locale, "need-at-start", name, need = needed(missing, locale)),
+        let need = |(name, (_, missing)): (&String, &(ServiceId, &MissingNeed))| {
+            let need = needed(missing, locale);
+            if missing.reaction == NeedReaction::FailsCheck {
+                say!(locale, "need-of-check", name, need)
+            } else {
+                say!(locale, "need-at-start", name, need)
+            }
         };
         let mut needs: Vec<String> = names.iter().zip(&self.members).take(NEEDS_MAX).map(need).collect();
         needs.extend((names.len() > NEEDS_MAX).then(|| say!(locale, "list-so-on")));

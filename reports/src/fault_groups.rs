@@ -59,7 +59,7 @@ impl FaultIndex {
         self.group_of.get(&fact).map(|index| &self.groups[*index])
     }
 
-    /// The same for a fact that must be a fault of this run.
+    /// The group of a fault. Panics if the fact is not a fault of this run.
     pub(crate) fn group(&self, fault: FactId) -> &FaultGroup {
         self.find(fault).expect("the recording has all faults")
     }
@@ -206,31 +206,10 @@ fn heal_headline(
     let earlier = &all[..all.partition_point(|earlier| earlier.id < record.id)];
     let ended = earlier.iter().rfind(|earlier| record.ends == Some(earlier.id));
     // The end of a fault with a duration leaves the others in force.
-    if let Some(ended) = ended {
-        let over: BTreeSet<FactId> =
-            all.iter().take_while(|other| other.time <= record.time).filter_map(|other| other.ends).collect();
-        let places: Vec<Place> = members
-            .iter()
-            .filter_map(|member| member.kind.link())
-            .flat_map(|(near, far, _)| [near, far])
-            .collect();
-        let may_overlap = |(near, far, _): &(Place, Place, bool)| {
-            [near, far].into_iter().all(|place| {
-                places.contains(place)
-                    || places.iter().chain([place]).any(|any| matches!(any, Place::Zone(_)))
-            })
-        };
-        let lasts = |other: &AppliedFault| {
-            !other.kind.is_repair() && !over.contains(&other.id) && other.kind.links().iter().any(may_overlap)
-        };
-        if earlier.iter().any(lasts) {
-            return Some(say!(
-                locale,
-                "fault-one-is-over",
-                links = links.words(),
-                at = locale.time(ended.time)
-            ));
-        }
+    if let Some(ended) = ended
+        && other_fault_remains(members, earlier, all)
+    {
+        return Some(say!(locale, "fault-one-is-over", links = links.words(), at = locale.time(ended.time)));
     }
     Some(match ended.or(earlier.iter().rfind(is_same_link)).map(|earlier| &*earlier.kind) {
         Some(FaultKind::Cut { .. }) => {
@@ -243,6 +222,20 @@ fn heal_headline(
         }
         _ => say!(locale, "fault-back-to-normal", links = links.words()),
     })
+}
+
+/// True if one of the `earlier` faults may still affect the links of some simultaneous `repairs`. A zone is taken to
+/// overlap with any place. `all` has the faults of the whole run.
+fn other_fault_remains(repairs: &[&AppliedFault], earlier: &[AppliedFault], all: &[AppliedFault]) -> bool {
+    let so_far = all.iter().take_while(|fault| fault.time <= repairs[0].time);
+    let ended: BTreeSet<FactId> = so_far.filter_map(|fault| fault.ends).collect();
+    let links = repairs.iter().filter_map(|repair| repair.kind.link());
+    let places: Vec<Place> = links.flat_map(|(near, far, _)| [near, far]).collect();
+    let is_zone = |place: &Place| matches!(place, Place::Zone(_));
+    let may_overlap = |place: &Place| places.contains(place) || is_zone(place) || places.iter().any(is_zone);
+    let mut in_force = earlier.iter().filter(|fault| !fault.kind.is_repair() && !ended.contains(&fault.id));
+    in_force
+        .any(|fault| fault.kind.links().iter().any(|(near, far, _)| may_overlap(near) && may_overlap(far)))
 }
 
 /// The links from each place of one side to each place of the other.

@@ -9,9 +9,15 @@ use crate::say;
 use crate::text::{Text, Tone, on_one_line};
 
 /// A section with the outages and the lost data of all services, or of one. Nothing if there are none.
-pub(crate) fn append_harms(text: &mut Text, recording: &Recording, of: Option<&str>, locale: Locale) {
-    let lines = told(recording, locale, |harm, cause| {
-        of.is_none_or(|of| of == harm.service)
+pub(crate) fn append_harms(
+    text: &mut Text,
+    recording: &Recording,
+    only_service: Option<&str>,
+    locale: Locale,
+) {
+    let lines = render_harms(recording, locale, |harm, cause| {
+        only_service
+            .is_none_or(|service| service == harm.service)
             .then(|| (sentence(harm, cause), cause.evidence_below(harm.size())))
     });
     if !lines.is_empty() {
@@ -19,13 +25,15 @@ pub(crate) fn append_harms(text: &mut Text, recording: &Recording, of: Option<&s
     }
     for (sentence, evidence) in lines {
         text.line(Tone::Plain, format!("  {}", on_one_line(&sentence)));
-        evidence.into_iter().for_each(|line| text.line(Tone::Faint, format!("    {line}")));
+        if let Some(line) = evidence {
+            text.line(Tone::Faint, format!("    {line}"));
+        }
     }
 }
 
-/// One object for each.
+/// One JSON object for each outage or loss of data, with its cause.
 pub(crate) fn harms_json(recording: &Recording) -> Vec<Value> {
-    told(recording, Locale::ENGLISH, |harm, cause| {
+    render_harms(recording, Locale::ENGLISH, |harm, cause| {
         let (kind, began, ended) = match &harm.kind {
             HarmKind::Outages(spans) => ("outage", spans[0][0], spans.last().map(|span| span[1].as_nanos())),
             HarmKind::Data { since, .. } | HarmKind::Move(since) => ("data", *since, None),
@@ -37,19 +45,24 @@ pub(crate) fn harms_json(recording: &Recording) -> Vec<Value> {
     })
 }
 
-fn told<T>(recording: &Recording, locale: Locale, tell: impl Fn(&Harm, &Cause<'_>) -> Option<T>) -> Vec<T> {
+/// Calls `render` with each checked harm and its cause, and collects the results.
+fn render_harms<T>(
+    recording: &Recording,
+    locale: Locale,
+    render: impl Fn(&Harm, &Cause<'_>) -> Option<T>,
+) -> Vec<T> {
     let harms = checked_harms(recording).0;
     let faults = if harms.is_empty() { FaultIndex::default() } else { FaultIndex::of(recording, locale) };
-    let told = harms.iter().filter_map(|(harm, checked)| {
+    let rendered = harms.iter().filter_map(|(harm, checked)| {
         let unit = match harm.kind {
             HarmKind::Outages(_) => Unit::MillisecondsDown,
             HarmKind::Move(_) => Unit::DataLeft,
             HarmKind::Data { is_permanent, .. } => Unit::DataLost { is_permanent },
         };
         let checked = Some(*checked);
-        tell(harm, &Cause { blame: harm.blame, checked, unit, recording, faults: &faults, locale })
+        render(harm, &Cause { blame: harm.blame, checked, unit, recording, faults: &faults, locale })
     });
-    told.collect()
+    rendered.collect()
 }
 
 fn sentence(harm: &Harm, cause: &Cause<'_>) -> String {

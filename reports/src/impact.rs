@@ -36,8 +36,8 @@ impl<K: Copy + Ord> Impact<K> {
     #[must_use]
     pub fn can_replace(self, larger: Self, before: Self) -> bool {
         let is_close = |index: usize| {
-            let [own, larger, before] = [self, larger, before].map(|impact| impact.amounts()[index]);
-            own == 0 || larger > 0 && own <= larger + before / NEGLIGIBLE_PARTS
+            let [smaller, larger, before] = [self, larger, before].map(|impact| impact.amounts()[index]);
+            smaller == 0 || larger > 0 && smaller <= larger + before / NEGLIGIBLE_PARTS
         };
         self.helps(before) && self.kind <= larger.kind && (0..2).all(is_close)
     }
@@ -67,8 +67,8 @@ mod tests {
 
     #[test]
     fn fewer_changes_suffice_if_they_help_and_save_nearly_as_much() {
-        let replaces = |own, larger| {
-            Impact::of_requests(own).can_replace(Impact::of_requests(larger), Impact::of_requests(100))
+        let replaces = |smaller, larger| {
+            Impact::of_requests(smaller).can_replace(Impact::of_requests(larger), Impact::of_requests(100))
         };
         assert!(replaces(25, 20) && replaces(0, 0));
         assert!(!replaces(26, 20) && !replaces(1, 0));

@@ -37,6 +37,8 @@ pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
     let scenario = run.scenario;
     let states: Vec<Value> =
         run.state_hashes.iter().map(|(time, state)| json!([time.as_nanos(), hash(*state)])).collect();
+    let metrics: Vec<Value> =
+        run.recording.measurements.iter().map(|measurement| metric(measurement, run.recording)).collect();
     let mut object = json!({
         "schema": "swarm-sim/run/1",
         "scenario": {
@@ -53,7 +55,7 @@ pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
         "nodes": nodes(run),
         "services": services(run),
         "tasks": tasks(run),
-        "metrics": run.recording.measurements.iter().map(|one| metric(one, run.recording)).collect::<Vec<_>>(),
+        "metrics": metrics,
         "traffic": traffic_json(run),
         "lost_requests": losses_json(run, remedies, Locale::ENGLISH),
         "harms": harms_json(run.recording),
@@ -170,7 +172,7 @@ fn nodes(run: &Run<'_>) -> Vec<Value> {
         .collect()
 }
 
-/// Docker's word; null for a worker, and if no manager is running.
+/// The manager status of a node in docker's words. None for a worker, and if no manager is running.
 fn manager_status(run: &Run<'_>, node: NodeId) -> Option<&'static str> {
     let status = run.view.manager_status(node)?;
     let reachability = if status.reachable { "reachable" } else { "unreachable" };

@@ -23,7 +23,7 @@ pub use self::data::WritableMount;
 pub(crate) use self::ongoing::{answered, ongoing_losses, overdue};
 pub(crate) use self::remedy::remedies_json;
 pub use self::remedy::{LossCounts, Remedy, depends_on_polls, is_advised};
-use crate::backends::{Known, StaleBackends, stale};
+use crate::backends::{NodeBackend, StaleBackends, stale};
 use crate::blame::{Blame, Blames, Experiments, FailedRequests, target};
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
@@ -85,7 +85,7 @@ struct LostRequests {
     tasks: BTreeSet<TaskId>,
     entries: BTreeSet<HostId>,
     /// The outdated backends of nodes, each with the time of the last request sent to it.
-    stale: BTreeMap<Known, SimTime>,
+    stale: BTreeMap<NodeBackend, SimTime>,
     /// The last fact about these requests.
     last: FactId,
 }

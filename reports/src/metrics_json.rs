@@ -36,13 +36,15 @@ pub fn metrics_json(run: &Run<'_>) -> String {
     written(|out| write_metrics_json(run, out))
 }
 
-/// Writes the same piece by piece, which saves memory after a long run.
+/// Writes the object of [`metrics_json`] piece by piece, which saves memory after a long run.
 ///
 /// # Errors
-/// Those of `out`.
+/// If writing to `out` fails.
 pub fn write_metrics_json(run: &Run<'_>, out: &mut dyn Write) -> io::Result<()> {
-    let metrics = (run.recording.measurements.iter())
-        .map(|one| Metric { at_end: metric(one, run.recording), history: &one.history });
+    let metrics = (run.recording.measurements.iter()).map(|measurement| Metric {
+        at_end: metric(measurement, run.recording),
+        history: &measurement.history,
+    });
     let all = Metrics {
         schema: "swarm-sim/metrics/1",
         scenario: &run.scenario.name,

@@ -10,36 +10,36 @@ use sim_core::metrics::{Label, METRICS, Measurement};
 
 use crate::text::written;
 
-/// The whole text. Times count from the beginning of the run.
+/// All metrics in the text format of OpenMetrics. Times count from the beginning of the run.
 #[must_use]
 pub fn open_metrics(recording: &Recording) -> String {
     written(|out| write_open_metrics(recording, out))
 }
 
-/// Writes the same piece by piece, which saves memory after a long run.
+/// Writes the text of [`open_metrics`] piece by piece, which saves memory after a long run.
 ///
 /// # Errors
-/// Those of `out`.
+/// If writing to `out` fails.
 pub fn write_open_metrics(recording: &Recording, out: &mut dyn Write) -> io::Result<()> {
     for (index, kind) in METRICS.iter().enumerate() {
-        let own = recording.measurements.iter().filter(|measurement| measurement.metric == index);
-        let own: Vec<&Measurement> = own.collect();
-        if own.is_empty() {
+        let measurements = recording.measurements.iter().filter(|measurement| measurement.metric == index);
+        let measurements: Vec<&Measurement> = measurements.collect();
+        if measurements.is_empty() {
             continue;
         }
-        let counts = kind.name.strip_suffix("_total");
-        let family = match (counts, kind.name.strip_suffix("_ns")) {
+        let counter_name = kind.name.strip_suffix("_total");
+        let family = match (counter_name, kind.name.strip_suffix("_ns")) {
             (Some(name), _) => format!("swarm_sim_{name}"),
             (None, Some(name)) => format!("swarm_sim_{name}_seconds"),
             (None, None) => format!("swarm_sim_{}", kind.name),
         };
-        let (kind_name, suffix) = if counts.is_some() { ("counter", "_total") } else { ("gauge", "") };
+        let (kind_name, suffix) = if counter_name.is_some() { ("counter", "_total") } else { ("gauge", "") };
         writeln!(out, "# TYPE {family} {kind_name}")?;
         if kind.is_time() {
             writeln!(out, "# UNIT {family} seconds")?;
         }
         writeln!(out, "# HELP {family} {}", kind.meaning)?;
-        for measurement in own {
+        for measurement in measurements {
             let labels = labels(measurement, recording);
             let mut sample = |time: SimTime, value: u64| {
                 let value = if kind.is_time() { decimal(value, 9) } else { value.to_string() };

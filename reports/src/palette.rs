@@ -5,11 +5,11 @@ pub type Colour = (u8, u8, u8);
 
 /// What runs as wanted.
 pub const RUN: Colour = (0x1d, 0x5f, 0xa6);
-/// The same for areas.
+/// A pale [`RUN`], for areas.
 pub const RUN_PALE: Colour = (0xb4, 0xcd, 0xe7);
 /// What is lost or fails.
 pub const HARM: Colour = (0xbd, 0x42, 0x08);
-/// The same for areas.
+/// A pale [`HARM`], for areas.
 pub const HARM_PALE: Colour = (0xeb, 0xb3, 0x94);
 /// Text.
 pub const INK: Colour = (0x18, 0x1c, 0x20);

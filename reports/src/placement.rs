@@ -53,7 +53,7 @@ impl<'a> PlacementExplanation<'a> {
     }
 }
 
-/// The section of a report.
+/// The section of a report that explains the placement of a task.
 pub(crate) fn placement_text(placement: &PlacementExplanation<'_>, run: &Run<'_>) -> Text {
     let mut text = Text::new();
     let objects = &run.recording.census;
@@ -108,8 +108,8 @@ fn without_decision(task: &str, objects: &ObjectIndex) -> String {
         return format!("The scheduler did not consider {task} in this run.");
     }
     let service = task.split_once('.').map_or(task, |(service, _)| service);
-    let is_own = |id| objects.service_name(id) == service;
-    let tasks = objects.tasks().filter(|(_, entry)| entry.service.is_some_and(is_own));
+    let is_named_service = |id| objects.service_name(id) == service;
+    let tasks = objects.tasks().filter(|(_, entry)| entry.service.is_some_and(is_named_service));
     let mut seen = BTreeSet::new();
     let mut names: Vec<String> = tasks.map(|(id, _)| objects.task_name(id)).collect();
     names.retain(|name| seen.insert(name.clone()));

@@ -136,7 +136,7 @@ pub fn proxy_sentence(problem: ProxyProblem, proxy: &str, service: Option<&str>,
     sentence(problem, proxy, service, name, Locale::ENGLISH)
 }
 
-/// The same in a language.
+/// Like [`proxy_sentence`], in a language.
 pub(crate) fn sentence(
     problem: ProxyProblem,
     proxy: &str,

@@ -11,18 +11,18 @@ use crate::time;
 /// Watches the Raft cluster during a run, and records it whenever a role, term, leader or voter set changes.
 #[derive(Debug, Default)]
 pub struct RaftView {
-    looks: Vec<Look>,
+    samples: Vec<Sample>,
 }
 
 /// The recorded states of the Raft cluster, the last one at the end of the run.
 #[derive(Debug)]
 pub struct RaftHistory {
-    looks: Vec<Look>,
+    samples: Vec<Sample>,
 }
 
 /// All running managers at one time.
 #[derive(Debug)]
-struct Look {
+struct Sample {
     at: SimTime,
     members: Vec<RaftMember>,
 }
@@ -31,17 +31,17 @@ impl RaftView {
     /// Checks the cluster at the end of an instant.
     pub fn look(&mut self, now: SimTime, view: View<'_>) {
         let members = view.raft_members();
-        let before = self.looks.last().into_iter().flat_map(|look| &look.members);
-        if !before.map(position).eq(members.iter().map(position)) {
-            self.looks.push(Look { at: now, members });
+        let before = self.samples.last().into_iter().flat_map(|sample| &sample.members);
+        if !before.map(tracked_values).eq(members.iter().map(tracked_values)) {
+            self.samples.push(Sample { at: now, members });
         }
     }
 
     /// All recorded states, including the one at the end of the run.
     #[must_use]
     pub fn finish(mut self, now: SimTime, view: View<'_>) -> RaftHistory {
-        self.looks.push(Look { at: now, members: view.raft_members() });
-        RaftHistory { looks: self.looks }
+        self.samples.push(Sample { at: now, members: view.raft_members() });
+        RaftHistory { samples: self.samples }
     }
 }
 
@@ -50,7 +50,7 @@ impl RaftHistory {
     pub(crate) fn text(&self, names: &Names) -> Text {
         let mut text = Text::new();
         text.section("Raft state whenever a role, a term, a leader or the voters changed, and at the end");
-        for Look { at, members } in &self.looks {
+        for Sample { at, members } in &self.samples {
             text.section(&time::short(*at));
             for member in members {
                 text.line(Tone::Plain, format!("  {}", line(member, names)));
@@ -62,18 +62,18 @@ impl RaftHistory {
         text
     }
 
-    /// The same as JSON: a list, oldest first.
+    /// The recorded states as a JSON list, oldest first.
     pub(crate) fn json(&self, names: &Names) -> Value {
-        let look = |Look { at, members }: &Look| {
+        let sample_json = |Sample { at, members }: &Sample| {
             let members: Vec<Value> = members.iter().map(|member| object(member, names)).collect();
             json!({ "time_ns": at.as_nanos(), "managers": members })
         };
-        self.looks.iter().map(look).collect()
+        self.samples.iter().map(sample_json).collect()
     }
 }
 
 /// The values whose change is recorded.
-fn position(member: &RaftMember) -> (HostId, RaftRole, u64, Option<HostId>, &[HostId]) {
+fn tracked_values(member: &RaftMember) -> (HostId, RaftRole, u64, Option<HostId>, &[HostId]) {
     (member.host, member.role, member.term, member.leader, &member.voters)
 }
 

@@ -89,7 +89,7 @@ pub(crate) fn transcript(run: &Run<'_>, locale: Locale) -> Text {
     text
 }
 
-/// The same for programs. `None` if the run has no script.
+/// The lines of a run's scripts and their output as a JSON list. `None` if the run has no script.
 pub(crate) fn transcript_json(run: &Run<'_>) -> Option<Value> {
     let line = |exchange: &Exchange| {
         let (mut stdout, mut stderr, mut notes) = (String::new(), String::new(), Vec::new());

@@ -44,7 +44,7 @@ pub fn report_with_caveat(run: &Run<'_>, remedies: &[Remedy], caveat: Text) -> T
     report_in(run, remedies, caveat, Locale::ENGLISH)
 }
 
-/// The same in a language.
+/// Like [`report_with_caveat`], in a language.
 #[must_use]
 pub fn report_in(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Locale) -> Text {
     let mut text = report_beginning(run, locale);
@@ -87,7 +87,7 @@ pub fn report_beginning(run: &Run<'_>, locale: Locale) -> Text {
     text
 }
 
-/// The rest of it, from the lost requests to the verdict.
+/// The part of the report after [`report_beginning`], from the lost requests to the verdict.
 #[must_use]
 pub fn report_end(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Locale) -> Text {
     let mut text = Text::new();
@@ -116,6 +116,7 @@ pub fn report_end(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Loca
     text
 }
 
+/// Appends the first lines of a report: the scenario, its hosts, its seed and its parameters.
 pub(crate) fn heading(run: &Run<'_>, text: &mut Text, locale: Locale) {
     let scenario = run.scenario;
     text.push(Tone::Heading, on_one_line(&scenario.name));
@@ -123,7 +124,7 @@ pub(crate) fn heading(run: &Run<'_>, text: &mut Text, locale: Locale) {
         text.plain(format!(": {}", on_one_line(scenario.about.trim_end())));
     }
     text.end_line();
-    let mut line = parts(run.view.setup(), locale);
+    let mut line = host_counts(run.view.setup(), locale);
     line.push_str(&format!(", {}", say!(locale, "report-seed", seed = scenario.seed)));
     for (name, value) in &scenario.params {
         line.push_str(&format!(", {name}={value}"));
@@ -132,15 +133,15 @@ pub(crate) fn heading(run: &Run<'_>, text: &mut Text, locale: Locale) {
 }
 
 /// The hosts at the start of the run: `3 managers, 2 workers`, and hosts that are not in a swarm yet.
-fn parts(setup: &Setup, locale: Locale) -> String {
+fn host_counts(setup: &Setup, locale: Locale) -> String {
     let count = |part| setup.hosts.values().filter(|host| host.part == part).count() as u64;
     let counts = [
         (count(SwarmPart::Manager), "report-managers"),
         (count(SwarmPart::Worker), "report-workers"),
         (count(SwarmPart::None), "report-outside"),
     ];
-    let said = counts.into_iter().filter(|(number, ..)| *number > 0);
-    said.map(|(count, key)| say!(locale, key, count)).collect::<Vec<_>>().join(", ")
+    let present = counts.into_iter().filter(|(number, ..)| *number > 0);
+    present.map(|(count, key)| say!(locale, key, count)).collect::<Vec<_>>().join(", ")
 }
 
 /// The output of docker's client at the end of the run.
@@ -197,7 +198,7 @@ pub fn expectation_lines(expectations: &[ExpectationResult]) -> Text {
     expectation_lines_in(expectations, Locale::ENGLISH)
 }
 
-/// The same in a language.
+/// Like [`expectation_lines`], in a language.
 #[must_use]
 pub fn expectation_lines_in(expectations: &[ExpectationResult], locale: Locale) -> Text {
     let mut text = Text::new();
@@ -248,6 +249,7 @@ fn last_facts(recording: &Recording, time: SimTime) -> Vec<String> {
     facts.iter().map(line).collect()
 }
 
+/// Appends the last lines of a report: whether the run has passed, any lost data, and the hashes.
 pub(crate) fn verdict(run: &Run<'_>, text: &mut Text, locale: Locale) {
     let count = |verdict| run.expectations.iter().filter(|result| result.verdict == verdict).count();
     let (passed, skipped) = (count(ExpectationStatus::Passed), count(ExpectationStatus::NotReached));
@@ -284,20 +286,23 @@ mod tests {
 
     use super::*;
 
-    fn said(hosts: &[SwarmPart]) -> String {
+    fn counts_of(hosts: &[SwarmPart]) -> String {
         let mut setup = Setup::default();
         for (number, part) in (0..).zip(hosts) {
             let host = HostSetup::new("a host", ZoneId(0), Ipv4Addr::from_bits(number));
             setup.hosts.insert(HostId(number), HostSetup { part: *part, ..host });
         }
-        parts(&setup, Locale::ENGLISH)
+        host_counts(&setup, Locale::ENGLISH)
     }
 
     #[test]
     fn a_host_outside_the_swarm_is_not_counted_as_a_worker() {
-        assert_eq!(said(&[SwarmPart::Manager, SwarmPart::Worker, SwarmPart::Worker]), "1 manager, 2 workers");
-        assert_eq!(said(&[SwarmPart::None]), "1 host not in a swarm");
+        assert_eq!(
+            counts_of(&[SwarmPart::Manager, SwarmPart::Worker, SwarmPart::Worker]),
+            "1 manager, 2 workers"
+        );
+        assert_eq!(counts_of(&[SwarmPart::None]), "1 host not in a swarm");
         let all = [SwarmPart::Manager, SwarmPart::Worker, SwarmPart::None, SwarmPart::None];
-        assert_eq!(said(&all), "1 manager, 1 worker, 2 hosts not in a swarm");
+        assert_eq!(counts_of(&all), "1 manager, 1 worker, 2 hosts not in a swarm");
     }
 }

@@ -97,7 +97,10 @@ fn counts_json(counts: &Counts) -> Value {
         .filter(|cause| counts.failed_by(*cause) > 0)
         .map(|cause| (cause.name().to_owned(), counts.failed_by(cause).into()))
         .collect();
-    let mut object = json!({ "sent": counts.sent, "ok": counts.answered, "late": counts.late(), "failed": counts.failed(), "causes": causes });
+    let mut object = json!({
+        "sent": counts.sent, "ok": counts.answered, "late": counts.late(), "failed": counts.failed(),
+        "causes": causes,
+    });
     if counts.under_way() > 0 {
         object["under_way"] = counts.under_way().into();
     }

@@ -54,16 +54,18 @@ pub(crate) fn updates(recording: &Recording) -> Vec<ServiceUpdate> {
 }
 
 /// The command or fault at which the chain of causes of a fact begins. A run without an end may have forgotten it.
-pub(crate) fn origin(recording: &Recording, of: FactId) -> Option<&FactRecord> {
-    recording.fact(recording.origins.nearest(recording.fact(of)?.cause)?)
+pub(crate) fn origin(recording: &Recording, fact: FactId) -> Option<&FactRecord> {
+    recording.fact(recording.origins.nearest(recording.fact(fact)?.cause)?)
 }
 
 /// The id of [`origin`].
-pub(crate) fn origin_of(recording: &Recording, of: FactId) -> Option<FactId> {
-    origin(recording, of).map(|origin| origin.id)
+pub(crate) fn origin_of(recording: &Recording, fact: FactId) -> Option<FactId> {
+    origin(recording, fact).map(|origin| origin.id)
 }
 
-/// The same, if it is a command.
-pub(crate) fn command_behind(recording: &Recording, of: FactId) -> Option<FactId> {
-    origin(recording, of).filter(|origin| matches!(origin.fact, Fact::Command { .. })).map(|origin| origin.id)
+/// The id of the [`origin`] of a fact, if that is a command.
+pub(crate) fn command_behind(recording: &Recording, fact: FactId) -> Option<FactId> {
+    origin(recording, fact)
+        .filter(|origin| matches!(origin.fact, Fact::Command { .. }))
+        .map(|origin| origin.id)
 }

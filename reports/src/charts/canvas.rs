@@ -40,12 +40,12 @@ pub(super) fn left(size: i32, colour: RGBColor) -> TextStyle<'static> {
     text(size, colour, HPos::Left)
 }
 
-/// The same, horizontally centred.
+/// Text centred on the given position.
 pub(super) fn centred(size: i32, colour: RGBColor) -> TextStyle<'static> {
     text(size, colour, HPos::Center)
 }
 
-/// The same with its right end there.
+/// Text with its right end at the given position, vertically centred.
 pub(super) fn right(size: i32, colour: RGBColor) -> TextStyle<'static> {
     text(size, colour, HPos::Right)
 }

@@ -50,9 +50,9 @@ impl CostCurve {
         let count = logs.len() as f64;
         let mean = |value: fn(&(f64, f64)) -> f64| logs.iter().map(value).sum::<f64>() / count;
         let (x, y) = (mean(|log| log.0), mean(|log| log.1));
-        let spread: f64 = logs.iter().map(|log| (log.0 - x).powi(2)).sum();
-        let together: f64 = logs.iter().map(|log| (log.0 - x) * (log.1 - y)).sum();
-        (spread > 0.0).then_some(together / spread)
+        let sum_of_squares: f64 = logs.iter().map(|log| (log.0 - x).powi(2)).sum();
+        let sum_of_products: f64 = logs.iter().map(|log| (log.0 - x) * (log.1 - y)).sum();
+        (sum_of_squares > 0.0).then_some(sum_of_products / sum_of_squares)
     }
 }
 

@@ -182,7 +182,7 @@ impl<'a> Frame<'a> {
         }
     }
 
-    /// Two, if all lines of the key are short enough.
+    /// The number of columns of the key: two if all its lines are short enough, or else one.
     fn key_columns(&self) -> usize {
         let is_long = |marker: &Marker| key_text(marker).chars().count() > COLUMN_LETTERS;
         if self.numbered().iter().any(is_long) { 1 } else { 2 }

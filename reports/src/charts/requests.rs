@@ -48,7 +48,7 @@ enum Part {
 }
 
 /// A source that has sent requests.
-struct Shown<'a> {
+struct Source<'a> {
     recording: &'a Recording,
     id: TrafficId,
     tally: &'a Tally,
@@ -65,9 +65,9 @@ struct Bucket {
 }
 
 fn draw(recording: &Recording, scenario: &ScenarioInfo) -> String {
-    let all: Vec<Shown<'_>> = sources(recording);
+    let all: Vec<Source<'_>> = sources(recording);
     let shown = &all[..all.len().min(SOURCES_MAX)];
-    let panels: Vec<(&Shown<'_>, Part)> = shown
+    let panels: Vec<(&Source<'_>, Part)> = shown
         .iter()
         .flat_map(|source| {
             let failed = (source.tally.total().failed() > 0).then_some((source, Part::Failed));
@@ -85,20 +85,20 @@ fn draw(recording: &Recording, scenario: &ScenarioInfo) -> String {
     })
 }
 
-fn sources(recording: &Recording) -> Vec<Shown<'_>> {
+fn sources(recording: &Recording) -> Vec<Source<'_>> {
     let names = recording.census.names();
     let shown = recording.tallies.iter().enumerate().map(|(place, tally)| {
         let id = TrafficId::from_index(place);
         let services =
             recording.census.services().filter(|(_, service)| service.name == names.traffic_service(id));
-        Shown { recording, id, tally, service: services.map(|(service, _)| service).last() }
+        Source { recording, id, tally, service: services.map(|(service, _)| service).last() }
     });
     shown.filter(|source| source.tally.total().sent > 0).collect()
 }
 
 /// The entries for what the panels show.
-fn legend(frame: &Frame<'_>, shown: &[Shown<'_>]) -> Vec<(Swatch, String)> {
-    let any = |has: &dyn Fn(&Shown<'_>) -> bool| shown.iter().any(has);
+fn legend(frame: &Frame<'_>, shown: &[Source<'_>]) -> Vec<(Swatch, String)> {
+    let any = |has: &dyn Fn(&Source<'_>) -> bool| shown.iter().any(has);
     let entries = [
         (Swatch::Area(RUN_PALE), "sent", !shown.is_empty()),
         (Swatch::Area(HARM), "failed", any(&|source| source.tally.total().failed() > 0)),
@@ -113,7 +113,7 @@ fn legend(frame: &Frame<'_>, shown: &[Shown<'_>]) -> Vec<(Swatch, String)> {
         .collect()
 }
 
-fn draw_all(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Shown<'_>) {
+fn draw_all(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Source<'_>) {
     let names = source.recording.census.names();
     let (name, service) = (names.traffic(source.id), names.traffic_service(source.id));
     let buckets = buckets(source.tally, frame);
@@ -133,7 +133,7 @@ fn draw_all(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Shown<'_
     ends.into_iter().for_each(|x| Swatch::Down(SOFT).draw(area, (x, SIGNS_Y + 2 * Swatch::TRIANGLE + 2)));
 }
 
-fn draw_failed(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Shown<'_>, fills: &[Fill]) {
+fn draw_failed(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Source<'_>, fills: &[Fill]) {
     let name = source.recording.census.names().traffic(source.id);
     let buckets = buckets(source.tally, frame);
     let most = buckets.iter().map(|bucket| bucket.rate(bucket.counts.failed())).max().unwrap_or(0);
@@ -152,7 +152,7 @@ fn draw_failed(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Shown
 }
 
 /// The intervals in which the service of a source is updated.
-fn update_bands(frame: &Frame<'_>, source: &Shown<'_>, top: u64) -> Vec<Rectangle<(f64, u64)>> {
+fn update_bands(frame: &Frame<'_>, source: &Source<'_>, top: u64) -> Vec<Rectangle<(f64, u64)>> {
     let band = |update: ServiceUpdate| {
         let until = update.ended.unwrap_or(frame.end);
         Rectangle::new([(seconds(update.began), 0), (seconds(until), top)], LINE.mix(0.8).filled())
@@ -172,7 +172,7 @@ fn draw_stack(axes: &Axes<'_, '_>, buckets: &[Bucket], causes: &[Fill]) {
 }
 
 /// The columns at which tasks of the service start, and those at which they end. Symbols that would overlap are left out.
-fn task_signs(frame: &Frame<'_>, source: &Shown<'_>) -> (Vec<i32>, Vec<i32>) {
+fn task_signs(frame: &Frame<'_>, source: &Source<'_>) -> (Vec<i32>, Vec<i32>) {
     let (recording, mut starts, mut ends) = (source.recording, Vec::new(), Vec::new());
     let mut add = |time: SimTime, is_start: bool| {
         let (x, columns): (i32, &mut Vec<i32>) =

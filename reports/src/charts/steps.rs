@@ -32,10 +32,11 @@ pub(super) fn seconds(time: SimTime) -> f64 {
     time.as_nanos() as f64 / 1e9
 }
 
+/// Downsamples a history to the first, last, smallest and largest value of each column.
 fn thin(history: &[(SimTime, u64)], end: SimTime, columns: u64) -> Vec<(SimTime, u64)> {
     let column_of = |time: SimTime| time.as_nanos() / (end.as_nanos() / columns.max(1)).max(1);
     let mut kept = Vec::new();
-    for column in history.chunk_by(|one, other| column_of(one.0) == column_of(other.0)) {
+    for column in history.chunk_by(|previous, next| column_of(previous.0) == column_of(next.0)) {
         if column.len() <= 4 {
             kept.extend_from_slice(column);
             continue;

@@ -9,8 +9,8 @@ use super::Remark;
 use crate::locale::Locale;
 use crate::say;
 
-/// How many ends of a container in a row are told that its restart policy makes up for.
-const RESTARTS_TOLD: u32 = 2;
+/// How many consecutive exits of a container get a remark each, if its restart policy starts it again.
+const RESTARTS_SHOWN_MAX: u32 = 2;
 
 pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let mut restarts = BTreeMap::new();
@@ -27,8 +27,10 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
         };
         let sentence = match fact.event {
             StandaloneEvent::Renamed => continue,
-            _ if *count == RESTARTS_TOLD + 1 && is_exit => say!(locale, "standalone-loop", container, host),
-            _ if *count > RESTARTS_TOLD => continue,
+            _ if *count == RESTARTS_SHOWN_MAX + 1 && is_exit => {
+                say!(locale, "standalone-loop", container, host)
+            }
+            _ if *count > RESTARTS_SHOWN_MAX => continue,
             StandaloneEvent::Exited { code } => {
                 say!(
                     locale,
@@ -47,7 +49,7 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
             }
         };
         let has_failed = matches!(fact.event, StandaloneEvent::Exited { code } if code != 0);
-        let is_warning = fact.event == StandaloneEvent::Lost || has_failed || *count > RESTARTS_TOLD;
+        let is_warning = fact.event == StandaloneEvent::Lost || has_failed || *count > RESTARTS_SHOWN_MAX;
         remarks.push(Remark { at: record.time, sentence, is_warning, about: vec![Subject::Host(fact.host)] });
     }
     remarks

@@ -116,7 +116,7 @@ impl Printer<'_> {
 
     fn print_event(&mut self, index: usize, group: &Group) {
         let (sentence, extent) = self.narrator.line(group);
-        self.text.push(group.kind.told().tone, sentence);
+        self.text.push(group.kind.phrase().tone, sentence);
         self.text.push(Tone::Faint, extent);
         if !group.kind.is_fault() {
             let unclear = group.reason.as_ref().filter(|reason| !self.is_reason_known(group, reason));

@@ -73,6 +73,7 @@ pub(super) fn metrics_table_in(recording: &Recording, locale: Locale) -> Text {
     table.to_text()
 }
 
+/// False for a value that adds nothing: it repeats another metric, is a zero of a rare event, or belongs to traffic.
 fn is_shown(measurement: &Measurement, values: &Values<'_>) -> bool {
     let value_of = |metric| values.get(&(metric, measurement.labels.as_slice())).copied();
     match measurement.kind().name {

@@ -15,7 +15,7 @@ use sim_core::progress::{ProgressEnd, ServiceProgress};
 use super::no_effect::Unaffected;
 use super::{joins, obstacles};
 use crate::blame::{is_misconfigured, misleads};
-use crate::causes::{is_fault_cause, is_silence, late_effect};
+use crate::causes::{is_fault_cause, is_heartbeat_timeout, late_effect};
 use crate::changes::changes_nothing;
 use crate::locale::Locale;
 use crate::losses::{Incident, incidents};
@@ -212,7 +212,7 @@ fn aspect(record: &FactRecord, subject: Subject, objects: &ObjectIndex) -> Optio
     let kind = kind_of(record, objects);
     // Sessions explain the state of a host, not that of its node.
     let is_relevant = !matches!(record.fact, Fact::Session { .. }) || matches!(subject, Subject::Host(_));
-    kind.told().aspect.filter(|_| is_relevant)
+    kind.phrase().aspect.filter(|_| is_relevant)
 }
 
 /// Puts a fact and its causes into a sentence: `web.3 was created at 43.913 s, because worker-2 went Down at 43.912 s:
@@ -364,7 +364,7 @@ fn append_chain(fact: &FactRecord, links: &[&FactRecord], narrator: &Narrator<'_
     let named_count = if links.len() > LINKS_MAX { LINKS_MAX - 1 } else { links.len() };
     let mut effect = fact;
     for link in &links[..named_count] {
-        let is_outage = is_silence(effect) && is_fault_cause(&link.fact);
+        let is_outage = is_heartbeat_timeout(effect) && is_fault_cause(&link.fact);
         let because = because(link, narrator);
         *sentence = match is_outage {
             true => say!(locale, "why-heartbeats-stopped", sentence = *sentence, because),
@@ -417,6 +417,6 @@ pub(super) fn clause(record: &FactRecord, narrator: &Narrator<'_>) -> String {
         return say!(locale, "why-marked-for-removal", name, at);
     }
     // The fault behind the missing heartbeats follows, if there is one.
-    let detail = if is_silence(record) && record.cause.0 > 0 { "" } else { &detail };
+    let detail = if is_heartbeat_timeout(record) && record.cause.0 > 0 { "" } else { &detail };
     kind.in_the_past(&name, detail, Some(&at), locale)
 }

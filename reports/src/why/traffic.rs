@@ -24,7 +24,7 @@ pub(super) fn result(traffic: TrafficId, run: &Run<'_>, locale: Locale) -> Vec<S
         sentences.push(say!(locale, "why-answers-from", tasks = tasks.text));
     }
     let stale = StaleBackends::of(run.recording, Some(traffic));
-    sentences.extend(stale.that_remain().map(|(host, task)| {
+    sentences.extend(stale.remaining().map(|(host, task)| {
         say!(locale, "why-stale-backend", host = objects.names().host(host), task = names.name(task))
     }));
     sentences

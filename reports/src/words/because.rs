@@ -30,7 +30,7 @@ pub(crate) fn command_words(line: &str, command: CommandId, names: &Names) -> St
     words.collect::<Vec<_>>().join(" ")
 }
 
-/// The same for a fault: `because of the crash of w1 at 30 s`.
+/// The reason for something that a fault caused: `because of the crash of w1 at 30 s`.
 pub(crate) fn reason_of_fault(fault: &str, at: SimTime, locale: Locale) -> String {
     say!(locale, "story-because-fault", fault, at = locale.time(at))
 }

@@ -23,7 +23,7 @@ impl Locale {
         self.enumerate_split(names.into_iter().map(split_number).collect())
     }
 
-    /// The same for names that are split into their prefix and the number at their end.
+    /// Like [`enumerate`](Self::enumerate), for names that are split into their prefix and the number at their end.
     pub(crate) fn enumerate_split<P: AsRef<str> + Ord>(
         self,
         mut names: Vec<(P, Option<u64>)>,
@@ -53,7 +53,7 @@ impl Locale {
         }
     }
 
-    /// The same with a number of parts that are left out: `a, b and 3 more`.
+    /// Joins `parts`, and adds the `count` of those that are left out: `a, b and 3 more`.
     pub(crate) fn conjoin_with_more(self, parts: &[String], count: u64) -> String {
         if count == 0 {
             self.conjoin(parts)

@@ -55,7 +55,7 @@ pub(crate) fn describe(record: &FactRecord, objects: &ObjectIndex, locale: Local
     describe_naming(record, objects, &list, locale)
 }
 
-/// The same, with a function that lists the tasks in its detail.
+/// Like [`describe`], with a function that lists the tasks in the detail.
 pub(crate) fn describe_naming(
     record: &FactRecord,
     objects: &ObjectIndex,

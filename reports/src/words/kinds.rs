@@ -85,8 +85,8 @@ macro_rules! kinds {
         pub(crate) enum FactKind { $($kind,)* }
 
         impl FactKind {
-            /// How the kind is told.
-            pub(crate) const fn told(self) -> Phrase {
+            /// The row of this kind in the table of phrases.
+            pub(crate) const fn phrase(self) -> Phrase {
                 match self { $(FactKind::$kind => $phrase,)* }
             }
         }
@@ -199,12 +199,12 @@ kinds! {
 
 impl FactKind {
     pub(crate) fn weight(self) -> Weight {
-        self.told().weight
+        self.phrase().weight
     }
 
     /// True if its sentence says something of named subjects.
     pub(crate) fn has_subject(self) -> bool {
-        self.told().key != OWN_WORDS
+        self.phrase().key != OWN_WORDS
     }
 
     /// True for faults and repairs of the scenario.
@@ -257,15 +257,15 @@ impl FactKind {
         self.brief_sentence(names, count, detail, locale) + &self.explanation(detail, count, locale)
     }
 
-    /// The same without its explanation: `w1 is Down`.
+    /// The sentence about `count` subjects without its explanation: `w1 is Down`.
     pub(crate) fn brief_sentence(self, names: &str, count: usize, detail: &str, locale: Locale) -> String {
-        say!(locale, self.told().key, names, count = count.max(1), detail)
+        say!(locale, self.phrase().key, names, count = count.max(1), detail)
     }
 
     /// What happened to a subject and when, in the past tense: `worker-2 was set to drained at 20 s`.
     pub(crate) fn in_the_past(self, name: &str, detail: &str, at: Option<&str>, locale: Locale) -> String {
         let values = [("names", name.into()), ("detail", detail.into())];
-        let past = locale.find_with(&format!("{}.past", self.told().key), &values);
+        let past = locale.find_with(&format!("{}.past", self.phrase().key), &values);
         let sentence = past.unwrap_or_else(|| self.brief_sentence(name, 1, detail, locale));
         let timed = at.map(|at| say!(locale, "fact-at", sentence, at));
         timed.unwrap_or(sentence) + &self.explanation(detail, 1, locale)
@@ -273,7 +273,7 @@ impl FactKind {
 
     /// The note of the phrase, or its detail, with the punctuation in front of it.
     fn explanation(self, detail: &str, count: usize, locale: Locale) -> String {
-        let phrase = self.told();
+        let phrase = self.phrase();
         if phrase.has_note {
             return format!(": {}", say!(locale, &format!("{}.note", phrase.key), count = count.max(1)));
         }
