@@ -36,8 +36,8 @@ pub(crate) fn troubles(recording: &Recording) -> Vec<DataTrouble<'_>> {
     troubles
 }
 
-/// The services that lack data at the end of a run, including removed ones, by name.
-fn all_troubles(recording: &Recording) -> Vec<DataTrouble<'_>> {
+/// The replicas that lack data which is likely to matter and is still wanted, by the names of their services.
+fn replicas_lacking_data(recording: &Recording) -> BTreeMap<&str, Vec<ReplicaData<'_>>> {
     let objects = &recording.census;
     let wanted = objects.tasks().filter(|(_, task)| task.ended.is_none() && !task.removed);
     let wanted: LazyCell<BTreeSet<&str>, _> = LazyCell::new(|| {
@@ -59,11 +59,15 @@ fn all_troubles(recording: &Recording) -> Vec<DataTrouble<'_>> {
             by_service.entry(replica.service).or_default().push(replica);
         }
     }
+    by_service
+}
 
+/// The services that lack data at the end of a run, including removed ones, by name.
+fn all_troubles(recording: &Recording) -> Vec<DataTrouble<'_>> {
     let all_damages = recording.volumes().notes().iter().filter(|note| is_damage(note));
     let all_damages: BTreeMap<_, _> = all_damages.map(|note| (&note.fact.copy, note)).collect();
     let mut troubles = Vec::new();
-    for (service, replicas) in by_service {
+    for (service, replicas) in replicas_lacking_data(recording) {
         let damage = |copy: &&DataCopy| all_damages.get(*copy).copied();
         let damages: Vec<_> = replicas.iter().flat_map(|replica| &replica.left).filter_map(damage).collect();
         let states =

@@ -207,40 +207,44 @@ impl<'a> Tasks<'a> {
         time: SimTime,
         depth: usize,
     ) -> Option<Absence> {
-        let (mut absence, mut oldest) = (None, Absence::default());
-        // A fault takes nothing from a replica that has no task, or whose task waits for a node anyway.
         let newest = &self.lives[tasks.last()?];
-        let was_absent = |at: SimTime| {
-            newest.is_conclusive && newest.retired.is_some_and(|(since, _)| since < at)
-                || newest.created.0 < at && (newest.host.is_none() || at < newest.assigned)
-        };
+        let mut absence = None;
+        let mut of_oldest_task = Absence::default();
         for life in tasks.iter().rev().take(TASKS_MAX).map(|task| &self.lives[task]) {
             let retired = life.retired.filter(|(end, _)| *end <= time);
-            let has_served =
-                life.serves_from.is_some_and(|start| start <= retired.map_or(time, |(end, _)| end));
-            let blocking_fault = || self.blocking_fault(from, life.host?, time).filter(|_| has_served);
-            let task_absence = match retired {
-                // A closed port for requests keeps nobody from learning that it has ended.
-                Some(retired) => blocking_fault()
-                    .filter(|(since, blame)| !self.is_block(*blame) && !was_absent(*since))
-                    .or(Some(retired).filter(|_| has_served || life.is_conclusive)),
-                None if has_served => {
+            let until = retired.map_or(time, |(end, _)| end);
+            let has_served = life.serves_from.is_some_and(|start| start <= until);
+            let blocking_fault = || self.blocking_fault(from, life.host?, time);
+            let task_absence = match (retired, has_served) {
+                (Some(retired), true) => {
+                    // A closed port for requests keeps nobody from learning that the task has ended.
+                    let fault = blocking_fault().filter(|(since, blame)| {
+                        !self.is_blocked_port(*blame) && !was_absent_anyway(newest, *since)
+                    });
+                    Some(fault.unwrap_or(retired))
+                }
+                (Some(retired), false) => life.is_conclusive.then_some(retired),
+                (None, true) => {
                     let hang = self.blame_for_hang(life, time).map(|blame| (time, blame));
                     // Without a hang or a blocking fault the task serves, so the replica is not absent.
                     Some(hang.or_else(blocking_fault)?)
                 }
-                None => {
-                    let need = life.need.filter(|_| life.runs(time));
-                    let of_need = need.map(|need| (time, self.blame_for_need(life, need, time, depth)));
-                    of_need
-                        .or_else(|| self.fault_during_start(life, time))
-                        .or(life.scheduling_blocked_by.filter(|(since, _)| *since <= time))
-                }
+                (None, false) => self.obstacle_to_start(life, time, depth),
             };
             absence = absence.or(task_absence);
-            oldest = retired.unwrap_or(life.created);
+            of_oldest_task = retired.unwrap_or(life.created);
         }
-        absence.or(Some(oldest))
+        Some(absence.unwrap_or(of_oldest_task))
+    }
+
+    /// What keeps a new task from serving at `time`: a missing need, a fault of its host, or one that blocked scheduling.
+    fn obstacle_to_start(&self, life: &TaskLife<'_>, time: SimTime, depth: usize) -> Option<Absence> {
+        if let Some(need) = life.need
+            && life.runs(time)
+        {
+            return Some((time, self.blame_for_need(life, need, time, depth)));
+        }
+        self.fault_during_start(life, time).or(life.scheduling_blocked_by.filter(|(since, _)| *since <= time))
     }
 
     fn is_blocked_port(&self, blame: Blame) -> bool {
@@ -273,4 +277,13 @@ impl<'a> Tasks<'a> {
             .min_by_key(|fault| fault.id)
             .map(|fault| (fault.time, Blame::on(fault.id)))
     }
+}
+
+/// True if a replica, given its `newest` task, had no task at `time` or one that waited for a node. A fault at that time
+/// has taken nothing from it.
+fn was_absent_anyway(newest: &TaskLife<'_>, time: SimTime) -> bool {
+    let (created_at, _) = newest.created;
+    let had_ended = newest.is_conclusive && newest.retired.is_some_and(|(since, _)| since < time);
+    let awaited_node = created_at < time && (newest.host.is_none() || time < newest.assigned);
+    had_ended || awaited_node
 }

@@ -243,25 +243,47 @@ impl LossCounts {
         sent: &FailedRequests,
         only_source: Option<TrafficId>,
     ) -> Saving {
-        let count = |losses: &LossCounts, during_incident: bool| -> u64 {
-            let is_counted = |second: &(TrafficId, u64)| {
-                only_source.is_none_or(|source| source == second.0) && sent.has(second) == during_incident
-            };
-            losses.counts.iter().filter(|(second, _)| is_counted(second)).map(|(_, count)| count).sum()
-        };
+        let (without, elsewhere_without) = self.during_and_outside(sent, only_source);
+        let (with, elsewhere_with) = changed.during_and_outside(sent, only_source);
         // What the change saves of other incidents does not make up for this one, if that has merely moved.
-        let near = changed.counts.iter().filter(|(second, _)| !sent.has(second) && sent.is_near(**second));
-        let moved = near
-            .map(|(second, count)| count.saturating_sub(self.counts.get(second).copied().unwrap_or(0)))
-            .sum();
-        let (without, added) =
-            (count(self, true), count(changed, false).saturating_sub(count(self, false)).max(moved));
-        let still = entry.and_then(|entry| changed.blamed.get(&entry)).into_iter().flatten();
-        // They can also move into the seconds of another incident, in which all requests fail anyway.
-        let was_blamed = |second| entry.and_then(|entry| self.blamed.get(&entry)?.get(second)).is_some();
-        let is_counted = |second| sent.has(second) || sent.is_near(*second) && !was_blamed(second);
-        let still_blamed = still.filter(|(second, _)| is_counted(*second)).map(|(_, count)| count).sum();
-        Saving { without, with: count(changed, true), added, blamed: sent.count.min(without), still_blamed }
+        let mut moved = 0;
+        for (second, count) in &changed.counts {
+            if !sent.has(second) && sent.is_near(*second) {
+                moved += count.saturating_sub(self.counts.get(second).copied().unwrap_or(0));
+            }
+        }
+        Saving {
+            without,
+            with,
+            added: elsewhere_with.saturating_sub(elsewhere_without).max(moved),
+            blamed: sent.count.min(without),
+            still_blamed: entry.map_or(0, |entry| self.still_blamed(changed, entry, sent)),
+        }
+    }
+
+    /// How many requests of `only_source`, or of all sources, were lost in the seconds of `sent`, and in all others.
+    fn during_and_outside(&self, sent: &FailedRequests, only_source: Option<TrafficId>) -> (u64, u64) {
+        let (mut during, mut outside) = (0, 0);
+        for (second @ (source, _), count) in &self.counts {
+            if only_source.is_none_or(|selected| selected == *source) {
+                let total = if sent.has(second) { &mut during } else { &mut outside };
+                *total += count;
+            }
+        }
+        (during, outside)
+    }
+
+    /// How many requests in or near the seconds of `sent` the `changed` run still blames on the entry at a time.
+    fn still_blamed(&self, changed: &LossCounts, entry: SimTime, sent: &FailedRequests) -> u64 {
+        let mut total = 0;
+        for (second, count) in changed.blamed.get(&entry).into_iter().flatten() {
+            let was_blamed = self.blamed.get(&entry).is_some_and(|seconds| seconds.contains_key(second));
+            // They can also move into the seconds of another incident, in which all requests fail anyway.
+            if sent.has(second) || sent.is_near(*second) && !was_blamed {
+                total += count;
+            }
+        }
+        total
     }
 }
 

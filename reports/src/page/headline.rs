@@ -114,15 +114,7 @@ fn headline(services: &[ServiceNow<'_>], cluster: &ClusterNow, locale: Locale) -
     if let Some(worst) = unconverged.iter().min_by_key(|service| service.health()) {
         sentences.push(deviation(worst, cluster, locale));
         let others = unconverged.iter().filter(|service| !std::ptr::eq(**service, *worst));
-        let (short, changing): (Vec<u64>, Vec<u64>) =
-            others.map(|service| service.lost()).partition(|lost| *lost > 0);
-        if !short.is_empty() {
-            let tasks: u64 = short.iter().sum();
-            sentences.push(say!(locale, "headline-others-lost", count = short.len(), tasks));
-        }
-        if !changing.is_empty() {
-            sentences.push(say!(locale, "headline-others", count = changing.len()));
-        }
+        sentences.extend(other_services(others.map(|service| service.lost()), locale));
     } else if !busy.is_empty() {
         sentences.push(steady_state(&busy, locale));
     } else if let Some(sentence) = about("headline-asked", &cluster.asked_for)
@@ -152,6 +144,20 @@ fn headline(services: &[ServiceNow<'_>], cluster: &ClusterNow, locale: Locale) -
         (false, false) => {}
     }
     sentences.join(" ")
+}
+
+/// Sentences that count the other services which have not converged, given how many tasks each of them has lost.
+fn other_services(lost_tasks: impl Iterator<Item = u64>, locale: Locale) -> Vec<String> {
+    let (short, changing): (Vec<u64>, Vec<u64>) = lost_tasks.partition(|lost| *lost > 0);
+    let mut sentences = Vec::new();
+    if !short.is_empty() {
+        let tasks: u64 = short.iter().sum();
+        sentences.push(say!(locale, "headline-others-lost", count = short.len(), tasks));
+    }
+    if !changing.is_empty() {
+        sentences.push(say!(locale, "headline-others", count = changing.len()));
+    }
+    sentences
 }
 
 /// The sentence about jobs while no service is busy.

@@ -258,25 +258,7 @@ pub(super) fn without_tasks(node: NodeId, run: &Run<'_>, locale: Locale) -> Opti
     let objects = &run.recording.census;
     let entry = objects.node(node).filter(|entry| !entry.removed)?;
     let is_available = entry.state == NodeState::Ready && entry.availability == Availability::Active;
-    let is_replicated = |service: ServiceId| {
-        objects.service(service).is_some_and(|service| matches!(service.mode, ServiceMode::Replicated { .. }))
-    };
-    let stored = run.view.store()?.node(node)?;
-    let replica_nodes: Vec<Option<NodeId>> = run
-        .view
-        .store()?
-        .tasks()
-        .filter(|task| task.is_active() && task.service.is_some_and(is_replicated))
-        .filter(|task| {
-            task.node == Some(node)
-                || constraint::node_matches(&task.spec.constraints(), stored, run.view.seed())
-        })
-        .map(|task| task.node)
-        .collect();
-    if !is_available
-        || replica_nodes.is_empty()
-        || replica_nodes.iter().any(|on| on.is_none_or(|on| on == node))
-    {
+    if !is_available || !has_replicas_only_elsewhere(node, run) {
         return None;
     }
     let makes_available = |record: &FactRecord| {
@@ -288,4 +270,25 @@ pub(super) fn without_tasks(node: NodeId, run: &Run<'_>, locale: Locale) -> Opti
     let last = run.recording.facts.iter().rfind(|record| makes_available(record) || is_placement(record))?;
     makes_available(last)
         .then(|| say!(locale, "why-no-replicas", node = objects.node_name(node), at = locale.time(last.time)))
+}
+
+/// True if the constraints of some replicated tasks allow a node, and all of these tasks are on other nodes.
+fn has_replicas_only_elsewhere(node: NodeId, run: &Run<'_>) -> bool {
+    let Some(store) = run.view.store() else { return false };
+    let Some(stored_node) = store.node(node) else { return false };
+    let is_replicated = |id: ServiceId| {
+        run.recording
+            .census
+            .service(id)
+            .is_some_and(|service| matches!(service.mode, ServiceMode::Replicated { .. }))
+    };
+    let mut any_fits = false;
+    for task in store.tasks().filter(|task| task.is_active() && task.service.is_some_and(is_replicated)) {
+        let fits = constraint::node_matches(&task.spec.constraints(), stored_node, run.view.seed());
+        if task.node == Some(node) || fits && task.node.is_none() {
+            return false;
+        }
+        any_fits |= fits;
+    }
+    any_fits
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use sim_core::Recording;
 use sim_core::internal::{RestartLoop, tasks_by_replica};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
-use sim_core::model::{ContainerEvent, Fact, FactRecord, Service, TaskId};
+use sim_core::model::{ContainerEvent, Fact, FactRecord, RestartPolicy, Service, Subject, TaskId};
 
 use super::history::{kind_of_end, task_failures};
 use crate::locale::Locale;
@@ -54,36 +54,25 @@ fn of_kind(
         .filter_map(|task| recording.fact(objects.task(*task)?.ended?));
     let failures: Vec<&FactRecord> =
         ends_in_loops.filter(|end| end.id >= first.id && kind_of_end(&end.fact) == Some(kind)).collect();
-    let detail = describe(failures.iter().max_by_key(|end| end.id)?, objects, locale).detail;
+    let last = *failures.iter().max_by_key(|end| end.id)?;
+    let replicas = locale.enumerate(loops.into_keys());
+    let policy = service.spec.task.restart.unwrap_or_default();
+    let limit = attempt_limit(policy, locale);
+    let (since, delay) = (locale.time(first.time), policy.delay.unwrap_or(DEFAULT_RESTART_DELAY).to_string());
+    if kind == RestartLoop::Completion {
+        let (names, count, ended) = (replicas.text, replicas.distinct, failures.len());
+        let unhealthy = became_unhealthy(last.fact.subject(), recording);
+        return Some(say!(locale, "why-restart-loop", names, count, ended, since, unhealthy, delay, limit));
+    }
+    let detail = describe(last, objects, locale).detail;
     let is_uniform = failures.iter().all(|end| describe(end, objects, locale).detail == detail);
     let detail = if is_uniform { detail } else { say!(locale, "why-last-error", detail) };
     let total = match task_failures(service.id, recording).count() {
-        total if total == failures.len() || kind == RestartLoop::Completion => String::new(),
+        total if total == failures.len() => String::new(),
         total => {
             format!("; {}", say!(locale, "why-failures-in-all", total, name = service.spec.annotations.name))
         }
     };
-    let replicas = locale.enumerate(loops.into_keys());
-    let policy = service.spec.task.restart.unwrap_or_default();
-    let limit = match policy.max_attempts {
-        0 => say!(locale, "why-no-attempt-limit"),
-        attempts => {
-            let window = policy.window.filter(|window| !window.is_zero());
-            let window = window.map(|window| window.to_string());
-            say!(locale, "why-attempt-limit", attempts, window)
-        }
-    };
-    let (since, delay) = (locale.time(first.time), policy.delay.unwrap_or(DEFAULT_RESTART_DELAY).to_string());
-    if kind == RestartLoop::Completion {
-        let last = failures.iter().max_by_key(|end| end.id)?.fact.subject();
-        let is_verdict = |record: &FactRecord| {
-            matches!(record.fact, Fact::Container { event: ContainerEvent::Unhealthy, .. })
-                && record.fact.subject() == last
-        };
-        let (names, count, ended) = (replicas.text, replicas.distinct, failures.len());
-        let unhealthy = recording.facts.iter().rev().any(is_verdict);
-        return Some(say!(locale, "why-restart-loop", names, count, ended, since, unhealthy, delay, limit));
-    }
     Some(say!(
         locale,
         "why-crash-loop",
@@ -96,4 +85,20 @@ fn of_kind(
         limit,
         total
     ))
+}
+
+/// A clause that says after how many attempts a restart policy gives up, if ever.
+fn attempt_limit(policy: RestartPolicy, locale: Locale) -> String {
+    if policy.max_attempts == 0 {
+        return say!(locale, "why-no-attempt-limit");
+    }
+    let window = policy.window.filter(|window| !window.is_zero()).map(|window| window.to_string());
+    say!(locale, "why-attempt-limit", attempts = policy.max_attempts, window)
+}
+
+fn became_unhealthy(task: Subject, recording: &Recording) -> bool {
+    recording.facts.iter().rev().any(|record| {
+        matches!(record.fact, Fact::Container { event: ContainerEvent::Unhealthy, .. })
+            && record.fact.subject() == task
+    })
 }

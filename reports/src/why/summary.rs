@@ -73,7 +73,7 @@ pub(super) fn summary(
         problems.first().or_else(|| main_wait(subject, waits, run).filter(|_| end.is_none())).cloned();
     let is_explained = main_problem.as_ref().is_some_and(|main_problem| explained.contains(main_problem));
     // The parts of the opening sentence.
-    let lead = match state.healthy_clause {
+    let lead = match &state.healthy_clause {
         Some(state) if problems.is_empty() => {
             let key = match past.is_empty() && elsewhere.is_empty() {
                 _ if is_untested(subject, run, locale) => "why-is-untested",
@@ -84,16 +84,7 @@ pub(super) fn summary(
         }
         Some(_) if is_explained => Vec::new(),
         Some(_) | None => {
-            let clause = match state.because {
-                Some(because) if !is_explained => format!("{}, {because}", state.clause),
-                _ => state.clause,
-            };
-            let mut parts = vec![clause];
-            parts.extend(state.further);
-            if state.is_stranded && !is_explained {
-                // Its containers run, so the reason for its state lies elsewhere.
-                parts.extend(latent.first().cloned());
-            }
+            let mut parts = state_clauses(state, is_explained, &latent);
             parts.extend(main_problem);
             parts.extend(no_repair);
             parts.retain(|part| !part.is_empty());
@@ -123,6 +114,21 @@ fn lasting_warning(subject: Subject, state: &State, run: &Run<'_>, narrator: &Na
             && still_holds(remark, subject, run, narrator.locale)
     };
     latest_warnings(1, is_lasting, run.recording, narrator.locale)
+}
+
+/// The clauses that describe a state. They include its reason, unless a sentence that follows has it (`is_explained`).
+fn state_clauses(state: State, is_explained: bool, latent: &[String]) -> Vec<String> {
+    let clause = match state.because {
+        Some(because) if !is_explained => format!("{}, {because}", state.clause),
+        _ => state.clause,
+    };
+    let mut clauses = vec![clause];
+    clauses.extend(state.further);
+    if state.is_stranded && !is_explained {
+        // Its containers run, so the reason for its state lies elsewhere.
+        clauses.extend(latent.first().cloned());
+    }
+    clauses
 }
 
 /// The first sentence of [`waits::now`] that does not merely repeat the state of the subject.

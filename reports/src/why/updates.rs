@@ -13,7 +13,7 @@ use crate::blame::misleads;
 use crate::causes::is_fault_cause;
 use crate::locale::Locale;
 use crate::story::Narrator;
-use crate::updates::origin_of;
+use crate::updates::origin;
 use crate::{Run, say};
 
 /// The first task of an update that ended by itself.
@@ -58,27 +58,42 @@ pub(super) fn failure_action(
     let name = objects.service_name(service);
     let Existence::Present(spec) = recording.specs.at(&name, facts[0].time) else { return None };
     let config = spec.update.unwrap_or_default();
+    let mut completed_earlier = None;
+    if let Some((end, state)) = end {
+        let is_completed = state == Some(UpdateState::Completed);
+        if end.id > failed.end.id && !is_completed {
+            return reaction(&name, end, state?, &failed, narrator);
+        }
+        completed_earlier = (is_completed && end.id < failed.end.id).then_some(end);
+    }
     let failure = clause(failed.symptom, narrator);
-    let reaction = end.filter(|(end, _)| end.id > failed.end.id);
-    // An update can tolerate the first failures, and a user can roll it back.
-    let trigger = reaction.and_then(|(end, _)| recording.causes(end.id).find(|cause| is_task_end(cause)));
-    let trigger =
-        trigger.map(|end| if end.id == failed.end.id { failure.clone() } else { clause(end, narrator) });
-    match reaction.zip(trigger) {
-        Some(((end, Some(UpdateState::Paused)), trigger)) => {
-            Some(say!(locale, "why-update-was-paused", name, at = locale.time(end.time), trigger))
-        }
-        Some(((end, Some(UpdateState::RollbackStarted)), trigger)) => {
-            Some(say!(locale, "why-update-rolled-back", name, at = locale.time(end.time), trigger))
-        }
-        _ if reaction.is_some_and(|(_, to)| to != Some(UpdateState::Completed)) => None,
-        Some(_) | None => {
-            let completed =
-                end.filter(|(end, to)| *to == Some(UpdateState::Completed) && end.id < failed.end.id);
-            let excuse = tolerance(&failed, config, completed.map(|(end, _)| end), locale)?;
-            let rollback = config.failure_action == FailureAction::Rollback;
-            Some(say!(locale, "why-update-went-on", name, rollback, failure, excuse))
-        }
+    let excuse = tolerance(&failed, config, completed_earlier, locale)?;
+    let rollback = config.failure_action == FailureAction::Rollback;
+    Some(say!(locale, "why-update-went-on", name, rollback, failure, excuse))
+}
+
+/// Says that the update of the service `name` was paused or rolled back at the fact `end`, and which task's end has
+/// triggered that. None if no task has, as when a user rolls it back.
+fn reaction(
+    name: &str,
+    end: &FactRecord,
+    state: UpdateState,
+    first_failed: &FailedTask<'_>,
+    narrator: &Narrator<'_>,
+) -> Option<String> {
+    let locale = narrator.locale;
+    // An update can tolerate the first failures.
+    let task_end = narrator.recording.causes(end.id).find(|cause| is_task_end(cause))?;
+    let symptom = if task_end.id == first_failed.end.id { first_failed.symptom } else { task_end };
+    let trigger = clause(symptom, narrator);
+    let at = locale.time(end.time);
+    match state {
+        UpdateState::Paused => Some(say!(locale, "why-update-was-paused", name, at, trigger)),
+        UpdateState::RollbackStarted => Some(say!(locale, "why-update-rolled-back", name, at, trigger)),
+        UpdateState::Updating
+        | UpdateState::Completed
+        | UpdateState::RollbackPaused
+        | UpdateState::RollbackCompleted => None,
     }
 }
 
@@ -154,13 +169,9 @@ fn first_failure<'a>(
     let ends = during.filter_map(|record| {
         let Fact::TaskCreated { task, service: owner, .. } = record.fact else { return None };
         let end = recording.fact(recording.census.task(task).filter(|_| owner == Some(service))?.ended?)?;
-        let is_by_fault = |origin| {
-            let is_fault = recording.fact(origin).is_some_and(|origin| is_fault_cause(&origin.fact));
-            is_fault && !misleads(end, origin, recording)
-        };
         // A fault that strikes after the update has nothing to do with it.
         let is_later = end_of_update.is_some_and(|update| update.id < end.id);
-        let is_unrelated = is_later && origin_of(recording, end.id).is_some_and(is_by_fault);
+        let is_unrelated = is_later && is_caused_by_fault(end, recording);
         (is_task_end(end) && !is_unrelated).then_some((task, end))
     });
     let (task, end) = ends.min_by_key(|(_, end)| end.id)?;
@@ -177,4 +188,10 @@ fn first_failure<'a>(
     let was_stopped = facts_of_task()
         .any(|record| matches!(record.fact, Fact::TaskDesired { to, .. } if to > TaskState::Complete));
     (!was_stopped).then_some(FailedTask { task, end, symptom: unhealthy.unwrap_or(end), running })
+}
+
+/// True if a fault has ended a task, and has not merely led to its start.
+fn is_caused_by_fault(end: &FactRecord, recording: &Recording) -> bool {
+    origin(recording, end.id)
+        .is_some_and(|origin| is_fault_cause(&origin.fact) && !misleads(end, origin.id, recording))
 }

@@ -36,10 +36,7 @@ pub(super) fn waits_json(run: &Run<'_>, nodes: &Nodes<'_>, indices: &Indices) ->
             }
             WaitKind::Registration(node) => {
                 let host = host_of(node, run)?;
-                let marked =
-                    nodes.times_of(host, NodeState::Unknown).take_while(|time| *time <= wait.since).last();
-                let marked = marked.filter(|time| wait.since.since(*time) < wait.due.since(wait.since));
-                ("registration", host.index(), marked.unwrap_or(wait.since), Some(host))
+                ("registration", host.index(), unknown_since(wait, host, nodes), Some(host))
             }
             WaitKind::RestartDelay(id) => ("restart-delay", task(id)?, wait.since, None),
             WaitKind::OldTask(id) => ("old-task", task(id)?, wait.since, None),
@@ -57,6 +54,13 @@ pub(super) fn waits_json(run: &Run<'_>, nodes: &Nodes<'_>, indices: &Indices) ->
             .then(|| [since, number(subject), until - since, due - since, kind, down.is_some().into()])
     };
     differences(journal.waits().chain(&run.view.missing_heartbeats(run.recording.ended)).filter_map(row))
+}
+
+/// Since when a host is awaited: from when its node was marked Unknown, if that was shortly before the timer was set.
+fn unknown_since(wait: &Wait, host: HostId, nodes: &Nodes<'_>) -> SimTime {
+    let timeout = wait.due.since(wait.since);
+    let marked = nodes.times_of(host, NodeState::Unknown).take_while(|time| *time <= wait.since).last();
+    marked.filter(|time| wait.since.since(*time) < timeout).unwrap_or(wait.since)
 }
 
 /// Since when no heartbeat of a host has arrived: from the fault that struck it or a link shortly before one was overdue.
