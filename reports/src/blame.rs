@@ -120,7 +120,8 @@ impl Blames {
         let has_rejections = || recording.census.tasks().any(|(_, task)| task.state == TaskState::Rejected);
         let is_needed = has_losses || !recording.census.faults().all().is_empty() && has_rejections();
         let Some(setup) = recording.setup().filter(|_| is_needed) else { return Blames::default() };
-        let (tasks, faults) = (Tasks::of(recording, setup), FaultIndex::of(recording, Locale::ENGLISH));
+        let tasks = Tasks::of(recording, setup);
+        let faults = FaultIndex::of(recording, Locale::ENGLISH);
         let blamed = |(record, blame): (&FactRecord, Blame)| {
             // The chain of causes names an end that a program brings about itself, but no hang.
             let names_flaw =

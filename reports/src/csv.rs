@@ -47,7 +47,8 @@ fn prefix(measurement: &Measurement, recording: &Recording) -> String {
             Label::Host(id) => host = recording.census.names().host(*id).to_owned(),
             Label::Fault(id) => {
                 let applied = recording.census.faults().get(*id).expect("labels name faults that struck");
-                (fault, fact) = (recording.census.fault_name(&applied.kind), id.0.to_string());
+                fault = recording.census.fault_name(&applied.kind);
+                fact = id.0.to_string();
             }
             Label::Traffic(id) => traffic = recording.census.names().traffic(*id).to_owned(),
             Label::Cause(failure) => cause = failure.name().to_owned(),

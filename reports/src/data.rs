@@ -151,7 +151,8 @@ impl DataTrouble<'_> {
     pub(crate) fn whereabouts(&self, recording: &Recording, locale: Locale) -> Vec<String> {
         let objects = &recording.census;
         let damage = |note: &&DataNote| {
-            let (task, copy) = (objects.task_name(note.fact.task), located(&note.fact.copy, objects, locale));
+            let task = objects.task_name(note.fact.task);
+            let copy = located(&note.fact.copy, objects, locale);
             on_one_line(&say!(locale, "data-copy-damaged", task, copy)).to_string()
         };
         let mut lines: Vec<String> = self.damages.iter().take(NAMED_MAX).map(damage).collect();
@@ -198,8 +199,8 @@ pub(crate) fn separate_copies(service: &str, recording: &Recording, locale: Loca
     let others = declared_copies()
         .filter(|other| other.copy.source == first.copy.source && other.copy.host != first.copy.host);
     let other = others.min_by_key(|other| !runs(other))?;
-    let (key, task) =
-        (if runs(&other) { "data-separate" } else { "data-unused" }, objects.task_name(other.task));
+    let key = if runs(&other) { "data-separate" } else { "data-unused" };
+    let task = objects.task_name(other.task);
     let [first, other] = [first, other].map(|data| located(data.copy, objects, locale));
     Some(on_one_line(&say!(locale, key, first, other, task)).to_string())
 }
@@ -240,7 +241,8 @@ pub(crate) fn verdicts(troubles: &[DataTrouble<'_>], locale: Locale) -> Option<S
 /// A sentence that says which copy a replica uses, and which copies it has left behind.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
 fn whereabouts(data: &ReplicaData<'_>, objects: &ObjectIndex, locale: Locale) -> String {
-    let (task, copy) = (objects.task_name(data.task), located(data.copy, objects, locale));
+    let task = objects.task_name(data.task);
+    let copy = located(data.copy, objects, locale);
     let left: Vec<String> =
         data.left.iter().take(NAMED_MAX).map(|left| located(left, objects, locale)).collect();
     let more = data.left.len().saturating_sub(NAMED_MAX) as u64;

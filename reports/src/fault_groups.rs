@@ -130,10 +130,12 @@ fn split_by_far_end(members: Vec<&AppliedFault>) -> Vec<Vec<&AppliedFault>> {
 
 /// Puts a group into words. `all` has the faults of the whole run.
 fn describe(members: &[&AppliedFault], all: &[AppliedFault], names: &Names, locale: Locale) -> FaultGroup {
-    let (first, fault) = (members[0], &*members[0].kind);
+    let first = members[0];
+    let fault = &*members[0].kind;
     let links = Links::of(members.iter().flat_map(|record| record.kind.links()), names, locale);
     let targets = locale.enumerate(members.iter().flat_map(|record| targets(&record.kind, names)));
-    let (count, hosts) = (targets.distinct as u64, &targets.text);
+    let count = targets.distinct as u64;
+    let hosts = &targets.text;
     let target = links.as_ref().map_or_else(|| hosts.clone(), Links::words);
     let place = links.as_ref().map_or_else(|| say!(locale, "link-none"), Links::firewall);
     let noun = noun(fault, &Target { words: &target, count, firewall: &place }, names, locale);
@@ -255,7 +257,9 @@ impl Links {
         names: &Names,
         locale: Locale,
     ) -> Option<Self> {
-        let (mut near, mut far, mut one_way) = (BTreeSet::new(), BTreeSet::new(), None);
+        let mut near = BTreeSet::new();
+        let mut far = BTreeSet::new();
+        let mut one_way = None;
         for (from, to, is_one_way) in links {
             near.insert(from);
             far.insert(to);

@@ -66,7 +66,8 @@ fn render_harms<T>(
 }
 
 fn sentence(harm: &Harm, cause: &Cause<'_>) -> String {
-    let (locale, service) = (cause.locale, harm.service.as_str());
+    let locale = cause.locale;
+    let service = harm.service.as_str();
     let because = cause.because().unwrap_or_else(|| say!(locale, "loss-no-origin"));
     match &harm.kind {
         HarmKind::Outages(spans) => {

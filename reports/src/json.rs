@@ -105,7 +105,8 @@ fn violations(run: &Run<'_>) -> Vec<Value> {
 /// Every command with its answer, which is null if there was none before the end, and the output of its client while it
 /// waited for the service.
 fn commands(run: &Run<'_>) -> Vec<Value> {
-    let (mut commands, mut places) = (Vec::new(), BTreeMap::new());
+    let mut commands = Vec::new();
+    let mut places = BTreeMap::new();
     for record in &run.recording.facts {
         if let Fact::Command { command, host, line } = &record.fact {
             let name = run.scenario.command_names.iter().find(|(id, _)| id == command);
@@ -154,7 +155,8 @@ fn progress(run: &Run<'_>, waited: &ServiceProgress) -> Value {
 }
 
 fn nodes(run: &Run<'_>) -> Vec<Value> {
-    let (objects, seed) = (&run.recording.census, run.view.seed());
+    let objects = &run.recording.census;
+    let seed = run.view.seed();
     let nodes = objects.nodes().filter(|(_, node)| !node.removed);
     nodes
         .map(|(id, node)| {
@@ -180,7 +182,8 @@ fn manager_status(run: &Run<'_>, node: NodeId) -> Option<&'static str> {
 }
 
 fn services(run: &Run<'_>) -> Vec<Value> {
-    let (objects, seed) = (&run.recording.census, run.view.seed());
+    let objects = &run.recording.census;
+    let seed = run.view.seed();
     let listings: BTreeMap<ServiceId, (u64, u64)> = run
         .view
         .service_listings()
@@ -214,7 +217,8 @@ fn tasks(run: &Run<'_>) -> Vec<Value> {
 }
 
 fn task(task: &Task, run: &Run<'_>) -> Value {
-    let (objects, seed) = (&run.recording.census, run.view.seed());
+    let objects = &run.recording.census;
+    let seed = run.view.seed();
     json!({
         "id": task.id.text(seed),
         "name": objects.task_name(task.id),

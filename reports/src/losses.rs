@@ -235,11 +235,14 @@ impl<'a> Losses<'a> {
             let (updates, stale, faults, experiments, by_key) = Default::default();
             return Losses { run, locale, updates, stale, faults, experiments, by_key };
         }
-        let (updates, faults) = (updates(run.recording), FaultIndex::of(run.recording, locale));
-        let (blames, mut by_key) = (Blames::of(run.recording), BTreeMap::<LossKey, LostRequests>::new());
+        let updates = updates(run.recording);
+        let faults = FaultIndex::of(run.recording, locale);
+        let blames = Blames::of(run.recording);
+        let mut by_key = BTreeMap::<LossKey, LostRequests>::new();
         let with_reason = |record: &'a FactRecord| {
             let Fact::RequestsFailed(failed) = &record.fact else { return None };
-            let (blame, target) = (blames.of_requests(record.id), target(record, failed, run.recording));
+            let blame = blames.of_requests(record.id);
+            let target = target(record, failed, run.recording);
             let lag = run.recording.proxy_failure(record.id).map_or(SimDuration::ZERO, |_| PROXY_LAG);
             let is_during = |update: &ServiceUpdate| {
                 update.command.map(Blame::on) == Some(blame) && update.concerns(target, failed, lag)
@@ -263,8 +266,8 @@ impl<'a> Losses<'a> {
         }
         let mut by_key: Vec<(LossKey, LostRequests)> = by_key.into_iter().collect();
         by_key.sort_by_key(|(key, loss)| (loss.first_sent, *key));
-        let (stale, experiments) =
-            (StaleBackends::of(run.recording, None), blames.experiments(run.recording));
+        let stale = StaleBackends::of(run.recording, None);
+        let experiments = blames.experiments(run.recording);
         Losses { run, locale, updates, stale, faults, experiments, by_key }
     }
 

@@ -135,7 +135,8 @@ impl Indices {
 
 /// What was typed, and what docker printed.
 fn commands(run: &Run<'_>) -> Json {
-    let (mut commands, mut answers) = (Vec::new(), BTreeMap::new());
+    let mut commands = Vec::new();
+    let mut answers = BTreeMap::new();
     for record in &run.recording.facts {
         if let Fact::Command { command, host, line } = &record.fact {
             commands.push((command, record.time, host, line));
@@ -168,7 +169,8 @@ fn emptied_balancers<'a>(record: &'a FactRecord, run: &Run<'a>) -> &'a [HostId] 
 /// What changed in the load balancers of the nodes: time, host, whether tasks were added, and the tasks; null for all.
 fn backends(run: &Run<'_>, indices: &Indices) -> Json {
     let mut changes = Table::default();
-    let (mut size, mut shown) = (0, Vec::new());
+    let mut size = 0;
+    let mut shown = Vec::new();
     for record in &run.recording.facts {
         for host in emptied_balancers(record, run) {
             changes.push(&(micros(record.time), host.index(), false, Value::Null));
@@ -200,7 +202,8 @@ fn symptom(cause: FailureCause, locale: Locale) -> String {
 
 /// The requests of each source by the second in which they were sent: second, requests, and those lost by cause.
 fn traffic(run: &Run<'_>, locale: Locale) -> Json {
-    let (plans, loops) = (run.view.setup().traffic.iter(), omitted_loops(run));
+    let plans = run.view.setup().traffic.iter();
+    let loops = omitted_loops(run);
     let sources = plans.zip(&run.recording.tallies).map(|(plan, tally)| {
         let causes: Vec<FailureCause> =
             FailureCause::ALL.into_iter().filter(|cause| tally.total().failed_by(*cause) > 0).collect();

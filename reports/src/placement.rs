@@ -57,7 +57,8 @@ impl<'a> PlacementExplanation<'a> {
 pub(crate) fn placement_text(placement: &PlacementExplanation<'_>, run: &Run<'_>) -> Text {
     let mut text = Text::new();
     let objects = &run.recording.census;
-    let (decisions, names) = (placement.decisions(objects), TaskNames::new(objects));
+    let decisions = placement.decisions(objects);
+    let names = TaskNames::new(objects);
     if decisions.is_empty() {
         text.line(Tone::Plain, format!("  {}", without_decision(placement.task, objects)));
     }

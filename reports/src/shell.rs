@@ -29,7 +29,8 @@ pub fn printed(piece: &Printed, locale: Locale) -> Text {
 /// All that a terminal shows after a line. It is empty, or ends with a line break.
 #[must_use]
 pub fn output(exchange: &Exchange, locale: Locale) -> Text {
-    let (mut text, mut is_open) = (Text::new(), false);
+    let mut text = Text::new();
+    let mut is_open = false;
     for piece in &exchange.output {
         if is_open && matches!(piece, Printed::Note(..)) {
             text.end_line();
@@ -44,7 +45,8 @@ pub fn output(exchange: &Exchange, locale: Locale) -> Text {
 }
 
 fn exchanges<'a>(run: &Run<'a>) -> impl Iterator<Item = &'a Exchange> {
-    let (session, end) = (run.view.setup().extensions().shell.as_ref(), run.recording.ended);
+    let session = run.view.setup().extensions().shell.as_ref();
+    let end = run.recording.ended;
     session.into_iter().flat_map(|session| &session.exchanges).filter(move |exchange| exchange.ended <= end)
 }
 
@@ -92,7 +94,9 @@ pub(crate) fn transcript(run: &Run<'_>, locale: Locale) -> Text {
 /// The lines of a run's scripts and their output as a JSON list. `None` if the run has no script.
 pub(crate) fn transcript_json(run: &Run<'_>) -> Option<Value> {
     let line = |exchange: &Exchange| {
-        let (mut stdout, mut stderr, mut notes) = (String::new(), String::new(), Vec::new());
+        let mut stdout = String::new();
+        let mut stderr = String::new();
+        let mut notes = Vec::new();
         for piece in &exchange.output {
             if let Printed::Out(text) = piece {
                 stdout += text;

@@ -147,7 +147,8 @@ fn host_counts(setup: &Setup, locale: Locale) -> String {
 /// The output of docker's client at the end of the run.
 fn tables(run: &Run<'_>, text: &mut Text, locale: Locale) {
     text.section(&say!(locale, "report-end"));
-    let (view, now) = (run.view, run.recording.ended);
+    let view = run.view;
+    let now = run.recording.ended;
     let Some(manager) = view.asked_manager() else {
         text.line(Tone::Plain, format!("  {}", say!(locale, "report-no-manager")));
         return text.end_line();
@@ -230,7 +231,8 @@ pub fn expectation_lines_in(expectations: &[ExpectationResult], locale: Locale) 
 fn violations(run: &Run<'_>, text: &mut Text) {
     for violation in run.violations {
         text.line(Tone::Bad, format!("  {violation}"));
-        let (file, seed) = (&run.scenario.file, run.scenario.seed);
+        let file = &run.scenario.file;
+        let seed = run.scenario.seed;
         text.line(Tone::Plain, format!("  scenario {file}, seed {seed}; the last facts before it:"));
         for line in last_facts(run.recording, violation.time) {
             text.line(Tone::Faint, line);
@@ -252,7 +254,8 @@ fn last_facts(recording: &Recording, time: SimTime) -> Vec<String> {
 /// Appends the last lines of a report: whether the run has passed, any lost data, and the hashes.
 pub(crate) fn verdict(run: &Run<'_>, text: &mut Text, locale: Locale) {
     let count = |verdict| run.expectations.iter().filter(|result| result.verdict == verdict).count();
-    let (passed, skipped) = (count(ExpectationStatus::Passed), count(ExpectationStatus::NotReached));
+    let passed = count(ExpectationStatus::Passed);
+    let skipped = count(ExpectationStatus::NotReached);
     match (run.passed(), run.expectations.is_empty()) {
         (true, true) => text.push(Tone::Good, say!(locale, "report-done")),
         (true, false) => text.push(Tone::Good, say!(locale, "report-passed")),

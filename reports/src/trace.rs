@@ -14,7 +14,8 @@ use crate::words::plain_name;
 /// The first line, without a line break. It is not part of the trace hash.
 #[must_use]
 pub fn trace_header(scenario: &ScenarioInfo) -> String {
-    let (ScenarioInfo { name, seed, .. }, params) = (scenario, scenario.params_json());
+    let ScenarioInfo { name, seed, .. } = scenario;
+    let params = scenario.params_json();
     json!({ "schema": "swarm-sim/trace/1", "scenario": name, "seed": seed, "params": params }).to_string()
 }
 

@@ -109,8 +109,8 @@ pub fn why_in<'a>(run: &'a Run<'a>, name: &str, locale: Locale) -> Result<Answer
             || updates.as_ref().is_some_and(|updates| updates.contains(&record.id))
     };
     // Facts of a separate swarm do not concern objects of the swarm that is shown.
-    let (elsewhere, is_shown) =
-        (run.recording.recorded_after_log_fork(), run.recording.census.is_present(subject));
+    let elsewhere = run.recording.recorded_after_log_fork();
+    let is_shown = run.recording.census.is_present(subject);
     let facts = run.recording.facts.iter().filter(|record| !(is_shown && elsewhere(record)));
     let facts: Vec<&FactRecord> = facts.filter(concerns).collect();
     let narrator = Narrator::numbering_tasks(run.recording, locale);

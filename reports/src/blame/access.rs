@@ -28,7 +28,8 @@ pub(crate) fn without_common_network<'a>(
 ) -> Option<[&'a str; 2]> {
     let client = recording.specs.present(time).find(|spec| is_client(spec, source))?;
     let Existence::Present(service) = recording.specs.at(&source.service, time) else { return None };
-    let (client_networks, target_networks) = (&client.task.networks, &service.task.networks);
+    let client_networks = &client.task.networks;
+    let target_networks = &service.task.networks;
     let is_shared = target_networks
         .iter()
         .any(|of_target| client_networks.iter().any(|of_client| of_client.network == of_target.network));

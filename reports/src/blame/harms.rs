@@ -59,8 +59,8 @@ impl Harm {
 pub(super) fn by_rules(recording: &Recording) -> Vec<Harm> {
     let Some(setup) = recording.setup() else { return Vec::new() };
     let has_lost_requests = |service: &ServiceId| {
-        let (name, mut sources) =
-            (recording.census.service_name(*service), setup.traffic.iter().zip(&recording.tallies));
+        let name = recording.census.service_name(*service);
+        let mut sources = setup.traffic.iter().zip(&recording.tallies);
         sources.any(|(source, tally)| source.service == name && tally.total().failed() > 0)
     };
     let down: Vec<ServiceId> = services_with_downtime(recording)
@@ -71,7 +71,8 @@ pub(super) fn by_rules(recording: &Recording) -> Vec<Harm> {
     if down.is_empty() && troubles.is_empty() {
         return Vec::new();
     }
-    let (tasks, mut harms) = (Tasks::of(recording, setup), Vec::new());
+    let tasks = Tasks::of(recording, setup);
+    let mut harms = Vec::new();
     for service in down {
         harms.extend(outage_harms(service, &tasks));
     }

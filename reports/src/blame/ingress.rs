@@ -34,7 +34,8 @@ impl<'a> NewIngress<'a> {
         let networks = recording.allocated_networks().iter().map(|allocated| &allocated.network);
         let ingress: Vec<NetworkId> =
             networks.filter(|network| network.spec.ingress).map(|network| network.id).collect();
-        let (mut replacements, mut was_removed) = (Vec::<Replacement>::new(), false);
+        let mut replacements = Vec::<Replacement>::new();
+        let mut was_removed = false;
         for record in recording.facts.iter().take_while(|_| ingress.len() > 1) {
             // True for the creation of an ingress network, and false for a removal.
             let change = if let Fact::Network { network, created } = record.fact {
@@ -71,7 +72,8 @@ impl<'a> NewIngress<'a> {
 
     /// The creation of the ingress network, if these requests were refused by a node that had no address on it.
     pub(crate) fn cause_of(&self, failed: &RequestsFailed) -> Option<FactId> {
-        let (objects, sent) = (&self.recording.census, failed.first_sent);
+        let objects = &self.recording.census;
+        let sent = failed.first_sent;
         let last = self.replacements.iter().rfind(|replacement| replacement.since <= sent)?;
         let entry =
             failed.entry.filter(|_| failed.failure == Failure::PortClosed && failed.detail().is_none())?;

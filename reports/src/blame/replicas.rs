@@ -33,7 +33,9 @@ impl<'a> Serving<'a> {
 
     /// True if a task serves at the end of the run.
     pub(crate) fn has(&self, task: TaskId) -> bool {
-        let (tasks, objects, end) = (&self.tasks, &self.tasks.recording.census, self.tasks.recording.ended);
+        let tasks = &self.tasks;
+        let objects = &self.tasks.recording.census;
+        let end = self.tasks.recording.ended;
         let Some((life, entry)) = tasks.lives.get(&task).zip(objects.task(task)) else { return false };
         // A node that is out of touch does not learn that its task should stop.
         let is_unaware =

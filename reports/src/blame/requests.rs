@@ -287,7 +287,8 @@ impl<'a> RequestBlamer<'a, '_> {
 
     /// The blame for requests that have not got to a program, or whose program has ended.
     fn blame_for_path(&self, loss @ (record, failed): Loss<'a>) -> Blame {
-        let (trigger, sent) = (self.tasks.inherited_blame(record), failed.first_sent);
+        let trigger = self.tasks.inherited_blame(record);
+        let sent = failed.first_sent;
         let life = failed.task.and_then(|task| self.tasks.lives.get(&task));
         let specific_blame = if self.lacks_backend(loss) {
             self.blame_for_missing_backend(loss)
@@ -330,7 +331,8 @@ impl<'a> RequestBlamer<'a, '_> {
 
     /// Why a node or a proxy knew no backend: the outage of the service, or an older fault that blocks gossip.
     fn blame_for_missing_backend(&self, (record, failed): Loss<'a>) -> Option<Blame> {
-        let (service, sent) = (target(record, failed, self.recording)?, failed.first_sent);
+        let service = target(record, failed, self.recording)?;
+        let sent = failed.first_sent;
         let has_proxy = self.recording.proxy_failure(record.id).is_some();
         if let Existence::Present(spec) =
             self.recording.specs.at(&self.recording.census.service_name(service), sent)

@@ -66,7 +66,8 @@ impl<'a> Tasks<'a> {
             tasks.create(task, SimTime::ZERO, Blame::default());
             let has_run = recording.census.task(task).is_some_and(|entry| entry.has_run);
             if let Some(life) = tasks.lives.get_mut(&task).filter(|_| has_run) {
-                (life.started, life.serves_from) = (Some(Default::default()), Some(SimTime::ZERO));
+                life.started = Some(Default::default());
+                life.serves_from = Some(SimTime::ZERO);
             }
         }
         let mut further = recording.further_events().peekable();
@@ -167,7 +168,8 @@ impl<'a> Tasks<'a> {
 
     /// The update that stops an outdated task only now that its node is active again.
     fn postponed_update(&self, record: &FactRecord, task: TaskId) -> Option<Blame> {
-        let (life, task_node) = (self.lives.get(&task)?, self.recording.census.task(task)?.node?);
+        let life = self.lives.get(&task)?;
+        let task_node = self.recording.census.task(task)?.node?;
         let newer = self.versions.get(&life.service)?.get(life.version..)?;
         let (_, update) = newer.iter().rev().take_while(|(spec, _)| *spec != life.spec).last()?;
         let is_activation = |cause: &FactRecord| {
@@ -294,7 +296,8 @@ impl<'a> Tasks<'a> {
                 return inherited;
             }
             ContainerEvent::Started => {
-                (life.started, life.ended) = (Some((record.id, record.time)), None);
+                life.started = Some((record.id, record.time));
+                life.ended = None;
                 life.serves_from =
                     (!has_health_check(life.spec, self.setup)).then(|| record.time + listens_after);
                 return inherited;
@@ -385,7 +388,8 @@ impl<'a> Tasks<'a> {
     /// Notes that a task has ended or was given up. Only the first call for a task counts.
     fn retire(&mut self, task: TaskId, time: SimTime, blame: Blame, is_conclusive: bool) {
         if let Some(life) = self.lives.get_mut(&task).filter(|life| life.retired.is_none()) {
-            (life.retired, life.is_conclusive) = (Some((time, blame)), is_conclusive);
+            life.retired = Some((time, blame));
+            life.is_conclusive = is_conclusive;
         }
     }
 

@@ -39,7 +39,8 @@ impl Cause<'_> {
     /// `because of the crash of w1 at 30 s`. None for the initial state of the run. An entry that the runs have not
     /// confirmed is only said to come before.
     pub(crate) fn because(&self) -> Option<String> {
-        let (locale, objects) = (self.locale, &self.recording.census);
+        let locale = self.locale;
+        let objects = &self.recording.census;
         let entry = self.entry_name(self.blame.entry);
         let is_unproven = matches!(self.checked, Some((_, Evidence::Unchecked | Evidence::Refuted { .. })));
         let name = |service| objects.service_name(service);
@@ -68,7 +69,8 @@ impl Cause<'_> {
 
     /// `the crash of w1 at 30 s`, or a command with its time.
     fn entry_name(&self, entry: Option<FactId>) -> Option<String> {
-        let (locale, record) = (self.locale, self.recording.fact(entry?)?);
+        let locale = self.locale;
+        let record = self.recording.fact(entry?)?;
         let at = locale.time(record.time);
         Some(if let Fact::Command { command, line, .. } = &record.fact {
             let command = command_words(line, *command, self.recording.census.names());
@@ -80,7 +82,8 @@ impl Cause<'_> {
 
     /// What the experiments show, in words: `without this fault: 615 instead of 672 failed`.
     pub(crate) fn evidence_line(&self) -> Option<String> {
-        let (locale, (with, evidence)) = (self.locale, self.checked?);
+        let locale = self.locale;
+        let (with, evidence) = self.checked?;
         let is_fault =
             self.blame.entry.is_some_and(|entry| self.recording.census.faults().get(entry).is_some());
         let figures = |without| say!(locale, "loss-without", is_fault, result = self.result(without, with));
@@ -96,7 +99,8 @@ impl Cause<'_> {
                 )
             }
             Evidence::Redundant { without, other, without_both } => {
-                let (other, without_both) = (self.entry_name(other), self.amount(without_both));
+                let other = self.entry_name(other);
+                let without_both = self.amount(without_both);
                 say!(locale, "loss-redundant", figures = figures(without), other, without_both)
             }
             Evidence::Refuted { without, instead } if without != with || instead.is_some() => {
@@ -120,7 +124,8 @@ impl Cause<'_> {
     /// The line of evidence to print below an effect of this `size`. If its figures are over a tenth larger, it adds
     /// that they include other incidents.
     pub(crate) fn evidence_below(&self, size: u64) -> Option<String> {
-        let (line, (with, evidence)) = (self.evidence_line()?, self.checked?);
+        let line = self.evidence_line()?;
+        let (with, evidence) = self.checked?;
         let has_others =
             with > size + size / 10 && !matches!(evidence, Evidence::Unchecked | Evidence::Refuted { .. });
         Some(if has_others { say!(self.locale, "loss-with-others", line) } else { line })
@@ -128,8 +133,10 @@ impl Cause<'_> {
 
     /// Compares the amounts without and with the blamed entry: `615 instead of 672 failed`.
     fn result(&self, without: u64, with: u64) -> String {
-        let (locale, is_same, without, with) =
-            (self.locale, without == with, self.amount(without), self.amount(with));
+        let locale = self.locale;
+        let is_same = without == with;
+        let without = self.amount(without);
+        let with = self.amount(with);
         match self.unit {
             Unit::FailedRequests => say!(locale, "loss-result-requests", is_same, without, with),
             Unit::MillisecondsDown => say!(locale, "loss-result-outage", is_same, without, with),

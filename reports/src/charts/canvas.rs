@@ -67,7 +67,8 @@ pub(super) fn colour(kind: MarkerKind) -> RGBColor {
 /// A marker's symbol with its number. As on the page, a diamond is a fault, a hollow one a repair, and a square a command.
 /// A disc is a new leader.
 pub(super) fn draw_sign(area: &Area<'_>, (x, y): (i32, i32), kind: MarkerKind, number: usize) {
-    let (r, filled) = (SIGN_RADIUS, colour(kind).filled());
+    let r = SIGN_RADIUS;
+    let filled = colour(kind).filled();
     let diamond = |r: i32, style| Polygon::new([(x, y - r), (x + r, y), (x, y + r), (x - r, y)], style);
     drawn(match kind {
         MarkerKind::Fault | MarkerKind::Repair => area.draw(&diamond(r + 3, filled)),

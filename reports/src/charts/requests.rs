@@ -115,7 +115,8 @@ fn legend(frame: &Frame<'_>, shown: &[Source<'_>]) -> Vec<(Swatch, String)> {
 
 fn draw_all(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Source<'_>) {
     let names = source.recording.census.names();
-    let (name, service) = (names.traffic(source.id), names.traffic_service(source.id));
+    let name = names.traffic(source.id);
+    let service = names.traffic_service(source.id);
     let buckets = buckets(source.tally, frame);
     let most = buckets.iter().map(|bucket| bucket.rate(bucket.counts.sent)).max().unwrap_or(0);
     let title = format!("\"{name}\": requests per second to {service}");
@@ -173,7 +174,9 @@ fn draw_stack(axes: &Axes<'_, '_>, buckets: &[Bucket], causes: &[Fill]) {
 
 /// The columns at which tasks of the service start, and those at which they end. Symbols that would overlap are left out.
 fn task_signs(frame: &Frame<'_>, source: &Source<'_>) -> (Vec<i32>, Vec<i32>) {
-    let (recording, mut starts, mut ends) = (source.recording, Vec::new(), Vec::new());
+    let recording = source.recording;
+    let mut starts = Vec::new();
+    let mut ends = Vec::new();
     let mut add = |time: SimTime, is_start: bool| {
         let (x, columns): (i32, &mut Vec<i32>) =
             (frame.x(time), if is_start { &mut starts } else { &mut ends });

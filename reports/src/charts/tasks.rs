@@ -119,14 +119,17 @@ fn outages(panel: &Panel<'_>, end: SimTime) -> Vec<Outage> {
     changes.sort_unstable();
     changes.dedup();
     changes.push(end);
-    let (column, is_crowded) = ((end.as_nanos() / COLUMNS).max(1), panel.is_crowded());
-    let (mut outages, band) = (Vec::new(), column * BAND_COLUMNS);
+    let column = (end.as_nanos() / COLUMNS).max(1);
+    let is_crowded = panel.is_crowded();
+    let mut outages = Vec::new();
+    let band = column * BAND_COLUMNS;
     let row = panel.desired.iter().map(|(_, count)| count / BAND_ROWS).max().unwrap_or(0).max(1);
     // The time for which the replica at each height was lost, by band.
     let mut brief = BTreeMap::<(u64, u64), u64>::new();
     for pair in changes.windows(2) {
         let (from, to) = (pair[0], pair[1]);
-        let (serving, lost) = (value_at(panel.serving, from), value_at(panel.lost, from));
+        let serving = value_at(panel.serving, from);
+        let lost = value_at(panel.lost, from);
         let nanos = to.since(from).as_nanos();
         if lost > 0 && nanos * 4 >= column * if is_crowded { BAND_COLUMNS } else { 1 } {
             outages.push(Outage { from, to, heights: (serving, serving + lost), share: 1.0 });

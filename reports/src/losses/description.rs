@@ -19,7 +19,8 @@ impl Losses<'_> {
 
         let call = key.via.map(|via| self.run.recording.census.names().traffic(via));
         let prefix = call.map_or_else(String::new, |call| say!(locale, "loss-in-call", call) + ": ");
-        let (text, objects) = (self.failure_text(key, loss), &self.run.recording.census);
+        let text = self.failure_text(key, loss);
+        let objects = &self.run.recording.census;
         let Some(at_proxy) = objects.proxy_failure(loss.last) else { return prefix + &text };
         let tasks = TaskNames::new(objects).list(loss.tasks.iter().copied(), locale);
         prefix
@@ -42,7 +43,8 @@ impl Losses<'_> {
         let Enumeration { text: nodes, distinct, .. } =
             locale.enumerate(loss.entries.iter().map(|host| objects.names().host(*host).to_owned()));
         let entries = distinct.max(1);
-        let (source, context) = (key.failing_source(self.run), LossContext::new(key, loss, self.run));
+        let source = key.failing_source(self.run);
+        let context = LossContext::new(key, loss, self.run);
         // When the last node stopped sending to these backends, if all have.
         let known_until = || self.stale.last_end(&loss.stale).map(|end| locale.exact_time(end));
         if let Some(detail) = key.detail {

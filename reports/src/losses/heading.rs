@@ -13,7 +13,8 @@ impl Losses<'_> {
         else {
             return self.cause(reason).because();
         };
-        let (locale, name) = (self.locale, self.run.recording.census.service_name(*service));
+        let locale = self.locale;
+        let name = self.run.recording.census.service_name(*service);
         let until = ended.map(|ended| locale.exact_time(ended));
         let outlasts = self
             .by_key

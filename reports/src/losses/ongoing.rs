@@ -221,7 +221,8 @@ fn would_still_fail(failed: &RequestsFailed, run: &Run<'_>) -> bool {
 
 /// A sentence that the latest requests to a service were all answered, if they were.
 pub(crate) fn answered(service: ServiceId, run: &Run<'_>, locale: Locale) -> Option<String> {
-    let (now, mut counts) = (run.recording.ended.since(SimTime::ZERO).as_secs(), Counts::default());
+    let now = run.recording.ended.since(SimTime::ZERO).as_secs();
+    let mut counts = Counts::default();
     let [from, to] = ANSWERED_WINDOW_SECONDS_AGO.map(|ago| SimTime::from_secs(now.saturating_sub(ago)));
     sources(service, run).for_each(|(_, tally)| counts.add(&tally.between(from, to)));
     (counts.sent > 0 && counts.answered == counts.sent)
@@ -238,8 +239,8 @@ pub(crate) fn overdue(service: ServiceId, run: &Run<'_>, locale: Locale) -> Opti
                 counts.under_way() > 0 && *sent + overdue_after <= run.recording.ended
             })
         };
-        let (since, count) =
-            (locale.time(waiting().next()?.0), waiting().map(|(_, counts)| counts.under_way()).sum::<u64>());
+        let since = locale.time(waiting().next()?.0);
+        let count = waiting().map(|(_, counts)| counts.under_way()).sum::<u64>();
         Some(say!(
             locale,
             "why-requests-wait",
@@ -252,8 +253,9 @@ pub(crate) fn overdue(service: ServiceId, run: &Run<'_>, locale: Locale) -> Opti
 
 /// The sources whose requests are meant for a service, directly or through a proxy.
 fn sources<'a>(service: ServiceId, run: &Run<'a>) -> impl Iterator<Item = (TrafficId, &'a Tally)> {
-    let (recording, setup, name) =
-        (run.recording, run.view.setup(), run.recording.census.service_name(service));
+    let recording = run.recording;
+    let setup = run.view.setup();
+    let name = run.recording.census.service_name(service);
     let all =
         recording.tallies.iter().enumerate().map(|(index, tally)| (TrafficId::from_index(index), tally));
     all.filter(move |(id, tally)| {

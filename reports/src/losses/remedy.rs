@@ -73,8 +73,10 @@ fn closes_port(fault: &AppliedFault) -> bool {
 /// killed.
 fn struck_services(recording: &Recording) -> BTreeSet<(SimTime, String)> {
     let objects = &recording.census;
-    let (mut containers, mut struck) = (BTreeMap::new(), BTreeSet::new());
-    let (mut stopping, mut killed_at) = (BTreeSet::new(), None);
+    let mut containers = BTreeMap::new();
+    let mut struck = BTreeSet::new();
+    let mut stopping = BTreeSet::new();
+    let mut killed_at = None;
     for record in &recording.facts {
         if let Fact::TaskDesired { task, to: TaskState::Shutdown | TaskState::Remove, .. } = record.fact {
             stopping.insert(task);
@@ -143,7 +145,8 @@ impl LossCounts {
         }
         let closed_ports =
             run.recording.census.faults().all().iter().filter(|fault| closes_port(fault)).count();
-        let (blames, mut blamed) = (Blames::of(run.recording), BTreeMap::<_, BTreeMap<_, u64>>::new());
+        let blames = Blames::of(run.recording);
+        let mut blamed = BTreeMap::<_, BTreeMap<_, u64>>::new();
         for record in &run.recording.facts {
             if let Fact::RequestsFailed(failed) = &record.fact
                 && let Some(entry) = blames.of_requests(record.id).entry.and_then(|id| run.recording.fact(id))
@@ -263,7 +266,8 @@ impl LossCounts {
 
     /// How many requests of `only_source`, or of all sources, were lost in the seconds of `sent`, and in all others.
     fn during_and_outside(&self, sent: &FailedRequests, only_source: Option<TrafficId>) -> (u64, u64) {
-        let (mut during, mut outside) = (0, 0);
+        let mut during = 0;
+        let mut outside = 0;
         for (second @ (source, _), count) in &self.counts {
             if only_source.is_none_or(|selected| selected == *source) {
                 let total = if sent.has(second) { &mut during } else { &mut outside };
@@ -481,7 +485,8 @@ pub fn depends_on_polls(recording: &Recording) -> bool {
 /// For each remedy, whether any report of the run advises it: for all sources, or for a single one.
 #[must_use]
 pub fn is_advised(run: &Run<'_>, remedies: &[Remedy]) -> Vec<bool> {
-    let (losses, counts) = (Losses::collect(run, Locale::ENGLISH), LossCounts::of(run));
+    let losses = Losses::collect(run, Locale::ENGLISH);
+    let counts = LossCounts::of(run);
     let keys = losses.by_key.iter().map(|(key, _)| key);
     let cases: BTreeSet<_> =
         keys.flat_map(|key| [(key.reason, None), (key.reason, Some(key.traffic))]).collect();

@@ -78,7 +78,8 @@ impl<'a> LossContext<'a> {
     /// True if containers of the service ran, but none had passed its health check: until then, no request reaches
     /// them, and their names do not resolve.
     pub(super) fn awaits_health(&self) -> bool {
-        let (recording, until) = (self.run.recording, self.loss.last_sent);
+        let recording = self.run.recording;
+        let until = self.loss.last_sent;
         let Existence::Present(spec) = recording.specs.at(&self.source.service, until) else { return false };
         let service_of = |task| recording.census.service(recording.census.task(task)?.service?);
         let is_target = |task| service_of(task).is_some_and(|service| service.name == self.source.service);

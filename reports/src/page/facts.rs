@@ -47,7 +47,8 @@ fn symbol(record: &FactRecord, objects: &ObjectIndex) -> &'static str {
 
 impl FactTable {
     pub(super) fn of(run: &Run<'_>, indices: &Indices, locale: Locale) -> Self {
-        let (recording, objects) = (run.recording, &run.recording.census);
+        let recording = run.recording;
+        let objects = &run.recording.census;
         let narrator = Narrator::new(recording, locale);
         let story = events(&narrator);
         let mut line_of = vec![NO_LINE; recording.facts.len()];
@@ -58,7 +59,9 @@ impl FactTable {
         }
         let mut phrases = Phrases::default();
         let mut numbers: Vec<usize> = Vec::with_capacity(recording.facts.len());
-        let (mut facts, mut faults, mut previous_time) = (Table::default(), Vec::new(), 0);
+        let mut facts = Table::default();
+        let mut faults = Vec::new();
+        let mut previous_time = 0;
         for (record, line) in recording.facts.iter().zip(line_of) {
             let cause = recording.place(record.cause).and_then(|index| numbers.get(index));
             let cause = cause.copied().unwrap_or_default();
@@ -76,7 +79,8 @@ impl FactTable {
             let traits = Traits::of(record, run);
             let phrase = phrases.number(record, subject.0.is_some(), traits, &narrator);
             let (time, _) = span(record);
-            let (time, distance_to_cause) = (i64::try_from(micros(time)).unwrap_or(i64::MAX), number - cause);
+            let time = i64::try_from(micros(time)).unwrap_or(i64::MAX);
+            let distance_to_cause = number - cause;
             match line {
                 NO_LINE => facts.push(&(time - previous_time, distance_to_cause, subject, phrase)),
                 _ => facts.push(&(time - previous_time, distance_to_cause, subject, phrase, line)),
@@ -175,7 +179,8 @@ impl Phrases {
         *self.by_words.entry((before, text, traits)).or_insert_with_key(|(before, text, _)| {
             let Traits { actor, delay_reason, symbol, is_step } = traits;
             let reason = if delay_reason.is_empty() { String::new() } else { say!(locale, delay_reason) };
-            let (who, words) = (actor_name(actor, locale), before.as_deref().unwrap_or_default());
+            let who = actor_name(actor, locale);
+            let words = before.as_deref().unwrap_or_default();
             self.table.push(&(text, before.is_some(), who, reason, symbol, is_step, words, actor));
             self.table.count() - 1
         })

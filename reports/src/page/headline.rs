@@ -203,7 +203,8 @@ fn job_progress(name: &str, job: JobProgress, locale: Locale) -> String {
 /// How a service differs from its desired state, and what happens next.
 fn deviation(service: &ServiceNow<'_>, cluster: &ClusterNow, locale: Locale) -> String {
     let ServiceNow { name, wanted, outdated, is_paused: paused, .. } = *service;
-    let (running, leaving) = (service.running(), service.count(Phase::Leaves));
+    let running = service.running();
+    let leaving = service.count(Phase::Leaves);
     let and_first_of =
         |state: String, others: &[(&str, u64)]| match others.iter().find(|(_, count)| *count > 0) {
             Some((key, count)) => say!(locale, key, state, count),

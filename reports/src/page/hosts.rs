@@ -92,7 +92,8 @@ impl<'a> Hosts<'a> {
         };
         for node in &initial_state.nodes {
             let host = hosts.touch(node.host);
-            (host.status, host.availability) = (Some(node.status.state), node.spec.availability);
+            host.status = Some(node.status.state);
+            host.availability = node.spec.availability;
         }
         hosts
     }
@@ -112,7 +113,8 @@ impl<'a> Hosts<'a> {
             Fact::RaftRole { host, role, term, .. } => self.touch(host).raft = Some((role, term)),
             Fact::Manager { host, event } if event != ManagerEvent::Started => {
                 let host = self.touch(host);
-                (host.raft, host.leads) = (None, false);
+                host.raft = None;
+                host.leads = false;
             }
             Fact::RaftMember { host, is_member } => {
                 if is_member {
@@ -127,7 +129,8 @@ impl<'a> Hosts<'a> {
                 self.nodes.insert(host, node);
                 let availability = self.joined_as.get(&node).copied().unwrap_or_default();
                 let host = self.touch(host);
-                (host.status, host.availability) = (Some(NodeState::Unknown), availability);
+                host.status = Some(NodeState::Unknown);
+                host.availability = availability;
             }
             Fact::NodeStatus { node, to, .. } => self.change_node(node, |host| host.status = Some(to)),
             Fact::NodeAvailability { node, to, .. } => self.change_node(node, |host| host.availability = to),

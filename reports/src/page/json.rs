@@ -97,7 +97,8 @@ impl Table {
     /// Some rows as a list in JSON.
     #[must_use]
     pub fn list(&self, rows: Range<usize>) -> String {
-        let (mut text, mut numbers) = (vec![b'['], Vec::new());
+        let mut text = vec![b'['];
+        let mut numbers = Vec::new();
         for row in rows {
             if text.len() > 1 {
                 text.push(b',');

@@ -62,8 +62,10 @@ struct Objects<'a> {
 
 /// The value of the key `loops`.
 pub(super) fn loops_json<'a>(run: &'a Run<'a>, view: &PageView, indices: &Indices) -> Json {
-    let (mut objects, mut nodes) = (Objects::at_start(run, view), Nodes::at_start(run, view));
-    let (mut log, mut balancers) = (Log::new(run, indices), Balancers::new(run));
+    let mut objects = Objects::at_start(run, view);
+    let mut nodes = Nodes::at_start(run, view);
+    let mut log = Log::new(run, indices);
+    let mut balancers = Balancers::new(run);
     let is_elsewhere = run.recording.recorded_after_log_fork();
     for record in run.recording.facts.iter().filter(|record| !is_elsewhere(record)) {
         balancers.apply(record);

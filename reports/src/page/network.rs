@@ -83,8 +83,9 @@ fn hosts(capture: &Capture) -> Table {
             HostCondition::Frozen => 3,
         };
         let address = if let std::net::IpAddr::V4(address) = state.address { address.to_bits() } else { 0 };
-        let (is_member, process, port) =
-            (state.is_member.into(), state.process.into(), state.data_port.into());
+        let is_member = state.is_member.into();
+        let process = state.process.into();
+        let port = state.data_port.into();
         [time(at), id(host), address.into(), condition, is_member, process, port]
     }))
 }
@@ -147,12 +148,13 @@ fn balancers(run: &Run<'_>, flows: &Flows, indices: &Indices) -> Json {
     }
     let entries: BTreeSet<HostId> = flows.counts.keys().filter_map(|(_, flow)| flow.entry).collect();
     let hosts = &run.view.setup().hosts;
-    let (mut budget, mut kept) =
-        (BACKEND_CHANGES_MAX, Vec::from_iter(hosts.ids().map(|_| Value::Null.into())));
+    let mut budget = BACKEND_CHANGES_MAX;
+    let mut kept = Vec::from_iter(hosts.ids().map(|_| Value::Null.into()));
     for host in entries.iter().copied().chain(hosts.ids().filter(|host| !entries.contains(host))) {
         let rows = changes.remove(&host).unwrap_or_default();
         if let Some(rest) = budget.checked_sub(rows.len()) {
-            (budget, kept[host.0 as usize]) = (rest, differences(rows).into());
+            budget = rest;
+            kept[host.0 as usize] = differences(rows).into();
         }
     }
     Json::List(kept)
@@ -172,7 +174,9 @@ fn routes(capture: &Capture, indices: &Indices) -> (Vec<Value>, u64) {
         json!([route.rule, indices.service(route.service), problem, upstreams.collect::<Vec<_>>()])
     };
     let changes: Vec<_> = capture.routes.iter().collect();
-    let (mut budget, mut since, mut kept) = (ROUTE_PARTS_MAX, capture.routes.since(), Vec::new());
+    let mut budget = ROUTE_PARTS_MAX;
+    let mut since = capture.routes.since();
+    let mut kept = Vec::new();
     let mut has_initial_routes = BTreeSet::new();
     for (at, task, routes) in changes.into_iter().rev() {
         let routes = routes.map_or(&[][..], Vec::as_slice);

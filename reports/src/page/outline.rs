@@ -126,7 +126,8 @@ impl<'a> Roles<'a> {
 }
 
 fn services(run: &Run<'_>) -> Vec<Value> {
-    let (census, specs) = (&run.recording.census, &run.recording.specs);
+    let census = &run.recording.census;
+    let specs = &run.recording.specs;
     let mut images: BTreeMap<ServiceId, Steps<Option<&str>>> = BTreeMap::new();
     for (service, spec) in specs.present_with_ids(SimTime::ZERO) {
         images.entry(service).or_default().set(SimTime::ZERO, Some(&spec.task.container.image));

@@ -35,13 +35,18 @@ pub(super) fn placements_json(run: &Run<'_>, indices: &Indices) -> Json {
     let Some(journal) = run.view.journal() else { return Value::Null.into() };
     let census = &run.recording.census;
     let host = |node: NodeId| census.node(node).map(|node| id(node.host));
-    let (mut needs, mut nodes, mut decisions) = (Distinct::default(), Distinct::default(), Vec::new());
+    let mut needs = Distinct::default();
+    let mut nodes = Distinct::default();
+    let mut decisions = Vec::new();
     // What few decisions and nodes have stands apart.
-    let (mut outcomes, mut details, mut standings) = (Distinct::default(), Distinct::default(), Vec::new());
+    let mut outcomes = Distinct::default();
+    let mut details = Distinct::default();
+    let mut standings = Vec::new();
     // For each service, the decision after this one.
     let mut later: BTreeMap<Option<ServiceId>, Listed<'_>> = BTreeMap::new();
     // The number of each version of a node, for each of the needs.
-    let (mut rows, mut described) = (0, BTreeMap::new());
+    let mut rows = 0;
+    let mut described = BTreeMap::new();
     for decision in journal.decisions().rev() {
         let (verdict, chosen, rival) = match decision.verdict {
             Verdict::Placed(node, won_by) => (reason(won_by), Some(node), won_by.rival()),
@@ -126,7 +131,8 @@ fn reason(won_by: WonBy) -> &'static str {
 }
 
 fn asks_the_same(left: &PlacementDecision, right: &PlacementDecision) -> bool {
-    let (task, other_task) = (&left.task, &right.task);
+    let task = &left.task;
+    let other_task = &right.task;
     task.spec == other_task.spec
         && task.endpoint == other_task.endpoint
         && task.node.is_some() == other_task.node.is_some()
@@ -195,7 +201,8 @@ fn amounts(resources: &[GenericResource]) -> BTreeMap<&str, i64> {
 
 /// The parts of a node that rarely change, with the first constraint that it breaks and its own value for that.
 fn node_json(standing: &NodeStanding, constraints: &[Constraint], run: &Run<'_>) -> Value {
-    let (node, seed) = (&*standing.node, run.view.seed());
+    let node = &*standing.node;
+    let seed = run.view.seed();
     let broken = constraints.iter().position(|constraint| !constraint.holds_for(node, seed));
     let labels = &node.spec.annotations.labels;
     let listed: Vec<String> =

@@ -66,7 +66,8 @@ fn timers(capture: &RaftCapture) -> Table {
     runs.drain(..runs.len().saturating_sub(LATEST_MAX));
     runs.sort_by_key(|run| run.set);
     differences(runs.iter().map(|run| {
-        let (set, fires) = (time(run.set), time(run.fires));
+        let set = time(run.set);
+        let fires = time(run.fires);
         [set, fires - set, id(run.host), span(run.length), number(run.repeats), span(run.every)]
     }))
 }
@@ -127,7 +128,8 @@ fn message(message: &RaftMessage) -> [i64; 10] {
         Fate::Unverified => 5,
         Fate::Refused => 6,
     };
-    let (sent, [index, count, open]) = (time(message.sent), values.map(number));
+    let sent = time(message.sent);
+    let [index, count, open] = values.map(number);
     let took = message.arrived.map_or(NONE, |arrived| time(arrived) - sent);
     [sent, id(message.to), id(message.from), kind, index, count, open, took, fate, number(message.term)]
 }

@@ -145,7 +145,8 @@ impl<'a> Replay<'a> {
         let troubles = replay.data_troubles.iter().map(|(since, _)| *since);
         replay.edges.extend(troubles.chain(run.recording.horizon()));
         let is_elsewhere = run.recording.recorded_after_log_fork();
-        let (mut now, edges) = (SimTime::ZERO, edges_of_loops(run));
+        let mut now = SimTime::ZERO;
+        let edges = edges_of_loops(run);
         // Every node has facts about its load balancer, and they change nothing here.
         for record in facts.iter().filter(|record| !matches!(record.fact, Fact::Backends { .. })) {
             if record.time > now {
@@ -206,7 +207,9 @@ impl<'a> Replay<'a> {
                 if let Some(ServiceTrack { job: Some(job), tasks, iteration_start, .. }) =
                     self.services.get_mut(service)
                 {
-                    (job.completed, job.iteration, *iteration_start) = (0, job.iteration + 1, tasks.len());
+                    job.completed = 0;
+                    job.iteration = job.iteration + 1;
+                    *iteration_start = tasks.len();
                 }
                 self.apply_spec(*service, record.time);
             }
@@ -248,7 +251,8 @@ impl<'a> Replay<'a> {
         if !self.cuts.apply(fault, setup) {
             return;
         }
-        let (cut, names) = (self.cuts.places(), self.run.recording.census.names());
+        let cut = self.cuts.places();
+        let names = self.run.recording.census.names();
         for zone in setup.zones.ids().map(Place::Zone) {
             let text = cut.get(&zone).map_or_else(String::new, |others| cut_off(others, names, self.locale));
             self.zones.entry(zone).or_default().set(record.time, text);
@@ -260,7 +264,8 @@ impl<'a> Replay<'a> {
                     .get(&Place::Host(host))
                     .is_some_and(|others| lacks_majority(others, &self.hosts.members, setup));
                 let track = self.hosts.touch(host);
-                (track.lacks_majority, track.cut_off) = (lacks_majority, text);
+                track.lacks_majority = lacks_majority;
+                track.cut_off = text;
             }
         }
     }
@@ -318,7 +323,8 @@ impl<'a> Replay<'a> {
         } else {
             self.lost.remove(&id);
         }
-        (task.phase, task.is_outdated) = (phase, is_outdated);
+        task.phase = phase;
+        task.is_outdated = is_outdated;
         task.steps.set(now, (phase, task.track.host));
     }
 
@@ -351,7 +357,8 @@ impl<'a> Replay<'a> {
             while let [(since, wanted), ahead @ ..] = service.changes
                 && *since <= now
             {
-                (service.wanted, service.changes) = (*wanted, ahead);
+                service.wanted = *wanted;
+                service.changes = ahead;
             }
             let mut numbers = [service.wanted; PHASES];
             numbers[1..].copy_from_slice(&service.counts[..PHASES - 1]);

@@ -14,7 +14,8 @@ pub(super) const NONE: i64 = -1;
 /// Delta-encodes a table: each row becomes its difference to the row before, without the zeros at its end. The first
 /// one is compared with zeros.
 pub(super) fn differences<const N: usize>(rows: impl IntoIterator<Item = [i64; N]>) -> Table {
-    let (mut table, mut before) = (Table::default(), [0; N]);
+    let mut table = Table::default();
+    let mut before = [0; N];
     for row in rows {
         let mut length = 0;
         for place in 0..N {

@@ -10,7 +10,8 @@ use super::micros;
 
 /// `[host, name, from, to]` for each process of such a container, and each name that it has. `to` is null if it still runs at the end.
 pub(super) fn processes(recording: &Recording) -> Vec<Value> {
-    let (mut all, mut running) = (Vec::<Value>::new(), BTreeMap::<_, usize>::new());
+    let mut all = Vec::<Value>::new();
+    let mut running = BTreeMap::<_, usize>::new();
     for record in recording.further_events() {
         let Event::Standalone(fact) = record.fact else { continue };
         if let Some(place) = running.remove(&fact.number) {

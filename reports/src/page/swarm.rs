@@ -155,7 +155,8 @@ impl<'a> SwarmTrack<'a> {
 
     /// The services that commands without an answer would create.
     pub(super) fn asked_for(&self) -> Vec<String> {
-        let (names, existing) = (self.objects.names(), self.services());
+        let names = self.objects.names();
+        let existing = self.services();
         let creates = |command: &&CommandId| {
             matches!(
                 names.command(**command),

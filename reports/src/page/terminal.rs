@@ -67,7 +67,8 @@ fn note(piece: &Printed) -> Option<Value> {
 fn last_consequence(run: &Run<'_>, line: &Exchange) -> SimTime {
     let facts = &run.recording.facts;
     let later = facts[facts.partition_point(|record| record.time < line.at)..].iter();
-    let (mut caused, mut last) = (BTreeSet::<FactId>::new(), line.ended);
+    let mut caused = BTreeSet::<FactId>::new();
+    let mut last = line.ended;
     for record in later.take_while(|record| record.time <= line.ended + CONSEQUENCES_MAX) {
         let is_action_of_line = record.time <= line.ended
             && (matches!(record.fact, Fact::Command { .. }) || run.recording.census.fault(record).is_some());

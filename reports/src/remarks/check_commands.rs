@@ -29,7 +29,8 @@ pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
     });
     let times: Vec<SimTime> = changes.map(|record| record.time).collect();
     let bursts = times.chunk_by(|previous, next| next.since(*previous) < BURST);
-    let (mut covered, mut remarks) = (simulated(recording), Vec::new());
+    let mut covered = simulated(recording);
+    let mut remarks = Vec::new();
     for at in bursts.filter_map(|burst| burst.last().copied()) {
         let asking: Vec<(ServiceId, &ServiceSpec)> =
             recording.specs.present_with_ids(at).filter(|(_, spec)| asks(spec)).collect();

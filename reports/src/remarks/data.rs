@@ -35,7 +35,8 @@ pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
     let mut lines: Vec<Line<'_>> = Vec::new();
     let mut lines_of_service = BTreeMap::<_, Vec<(_, usize)>>::new();
     for note in recording.volumes().notes() {
-        let (task, sentence) = (note.fact.task, sentence(note, recording, locale));
+        let task = note.fact.task;
+        let sentence = sentence(note, recording, locale);
         let service = objects.task(task).and_then(|task| task.service);
         let kind = (discriminant(&note.fact.event), note.certainty);
         let service_lines = lines_of_service.entry(service).or_default();
@@ -87,16 +88,16 @@ pub fn data_sentence(note: &DataNote, recording: &Recording) -> String {
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
 fn sentence(note: &DataNote, recording: &Recording, locale: Locale) -> String {
-    let (objects, used_copy) = (&recording.census, &note.fact.copy);
-    let (task, copy) = (objects.task_name(note.fact.task), located(used_copy, objects, locale));
+    let objects = &recording.census;
+    let used_copy = &note.fact.copy;
+    let task = objects.task_name(note.fact.task);
+    let copy = located(used_copy, objects, locale);
     let host = host_name(note.fact.task, objects, locale);
     let data = say!(locale, "data-of-task", declared = note.certainty == DataCertainty::Declared);
     let sentence = match &note.fact.event {
         DataEvent::Empty { left } => {
-            let (found, rest) = (
-                empty(&task, &host, used_copy, &left.copy, locale),
-                whereabouts(left, used_copy, objects, locale),
-            );
+            let found = empty(&task, &host, used_copy, &left.copy, locale);
+            let rest = whereabouts(left, used_copy, objects, locale);
             say!(locale, "data-starts-empty", found, data, rest)
         }
         DataEvent::Older { written_until, left } => say!(
@@ -154,7 +155,8 @@ fn sentence(note: &DataNote, recording: &Recording, locale: Locale) -> String {
 /// What a task starts with if nobody has written to its copy.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
 fn empty(task: &str, host: &str, used_copy: &DataCopy, left: &DataCopy, locale: Locale) -> String {
-    let (folder, volume) = (&*used_copy.folder, &*used_copy.source);
+    let folder = &*used_copy.folder;
+    let volume = &*used_copy.source;
     match used_copy.storage {
         Storage::NamedVolume | Storage::Plugin
             if !used_copy.folder.is_empty() && used_copy.folder != left.folder =>
@@ -199,11 +201,10 @@ fn second_writer(
     locale: Locale,
 ) -> String {
     let objects = &recording.census;
-    let (task, copy) = (objects.task_name(note.fact.task), located(&note.fact.copy, objects, locale));
-    let (is_replacement, hosts) = (
-        objects.task_name(first) == task,
-        [note.fact.task, first].map(|task| host_name(task, objects, locale)),
-    );
+    let task = objects.task_name(note.fact.task);
+    let copy = located(&note.fact.copy, objects, locale);
+    let is_replacement = objects.task_name(first) == task;
+    let hosts = [note.fact.task, first].map(|task| host_name(task, objects, locale));
     let mut other = if is_replacement {
         say!(locale, "data-predecessor")
     } else {

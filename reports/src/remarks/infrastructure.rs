@@ -169,7 +169,8 @@ fn of_network(allocated: &AllocatedNetwork, recording: &Recording, locale: Local
     let name = network.name();
     let overlap = |(subnet, hosts): &(_, Vec<HostId>)| {
         let key = if network.spec.ingress { "remark-ingress-overlaps" } else { "remark-subnet-overlaps" };
-        let (count, names) = (hosts.len(), host_names(hosts, recording, locale));
+        let count = hosts.len();
+        let names = host_names(hosts, recording, locale);
         let sentence = say!(locale, key, subnet = Subnet::to_string(subnet), name, count, hosts = names);
         let about = hosts.iter().map(|host| Subject::Host(*host)).chain([Subject::Network(network.id)]);
         Remark { at: *created, sentence, is_warning: true, about: about.collect() }

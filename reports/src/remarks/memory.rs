@@ -27,7 +27,8 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
 
 /// `the kernel kills web.1 at the memory limit of 200 MiB`. `who` names the tasks.
 pub(crate) fn kill_clause(kill: &OomKill, who: &str, recording: &Recording, locale: Locale) -> String {
-    let (available, used) = (size(kill.available_bytes), size(kill.used_bytes));
+    let available = size(kill.available_bytes);
+    let used = size(kill.used_bytes);
     let victim = say!(locale, "memory-victim", who, child = kill.is_child);
     if kill.scope == OomScope::Host {
         let host = recording.census.names().host(kill.host);
@@ -43,7 +44,8 @@ fn size(bytes: u64) -> String {
 }
 
 fn remark(series: &Series<(&OomKill, Vec<MemoryShare>)>, recording: &Recording, locale: Locale) -> Remark {
-    let ((kill, shares), replicas) = (&series.first, series.replicas(recording, locale));
+    let (kill, shares) = &series.first;
+    let replicas = series.replicas(recording, locale);
     let what = kill_clause(kill, &replicas.text, recording, locale);
     let mut about = series.subjects();
     about.extend((kill.scope == OomScope::Host).then_some(Subject::Host(kill.host)));

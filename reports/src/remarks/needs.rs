@@ -34,7 +34,8 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
     let mut last_reason = BTreeMap::new();
     for record in events {
         let Event::Need(event) = record.fact else { continue };
-        let (at, task) = (record.time, event.task());
+        let at = record.time;
+        let task = event.task();
         let service = recording.census.task(task).and_then(|task| task.service);
         if let NeedFact::Missing(missing) = event {
             let stage = (service, missing.reaction == NeedReaction::FailsCheck);
@@ -56,7 +57,8 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
         last_met.insert(stage, at);
         lacking.remove(&task);
         if missed.remove(&stage) {
-            let (sentence, about) = (met_sentence(event, recording, locale), vec![Subject::Task(task)]);
+            let sentence = met_sentence(event, recording, locale);
+            let about = vec![Subject::Task(task)];
             remarks.push(Remark { at, sentence, is_warning: false, about });
         }
     }
@@ -120,7 +122,8 @@ fn obstacle(
         return Some(format!(", {}", reason_of_fault(&group.noun, group.time, locale)));
     }
     let provider = missing.provider.filter(|_| missing.reason == Absence::NotAnnounced)?;
-    let (objects, links) = (&recording.census, Conditions::at(series.since, &recording.census));
+    let objects = &recording.census;
+    let links = Conditions::at(series.since, &recording.census);
     let host = |task: TaskId| Some(objects.node(objects.task(task)?.node?)?.host);
     let client_host = host(missing.task)?;
     let providers = objects.tasks().filter(|(_, task)| task.service == Some(provider));
@@ -138,8 +141,10 @@ fn obstacle(
 }
 
 fn missing_sentence(series: &Misses<'_>, obstacle: &str, recording: &Recording, locale: Locale) -> String {
-    let (missing, replicas) = (series.first.0, series.replicas(recording, locale));
-    let (who, need) = (&replicas.text, needed(missing, locale));
+    let missing = series.first.0;
+    let replicas = series.replicas(recording, locale);
+    let who = &replicas.text;
+    let need = needed(missing, locale);
     let count = replicas.distinct;
     let what = match missing.reaction {
         NeedReaction::Waits => say!(locale, "need-waits", who, count, need),

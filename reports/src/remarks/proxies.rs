@@ -73,7 +73,8 @@ impl<'a> ProxyRemarks<'a> {
         } else if let ProxyFact::PollFails { proxy, problem, keeps_routes } = *fact {
             let (failing, count) = self.failing.entry(proxy_name(proxy, self.objects)).or_default();
             if failing.is_none_or(|(known, _)| known != problem) && *count < REPEATS_MAX {
-                (*failing, *count) = (Some((problem, proxy)), *count + 1);
+                *failing = Some((problem, proxy));
+                *count = *count + 1;
                 let text = sentence(problem, &self.names.name(proxy), None, "", self.locale);
                 let routes = match keeps_routes {
                     _ if problem == ProxyProblem::NotOnManager => say!(self.locale, "proxy-gets-no-routes"),
@@ -108,7 +109,8 @@ impl<'a> ProxyRemarks<'a> {
 
     /// Names the labels of a service for which Traefik is too old. A real one logs nothing about them.
     fn unread_labels(&mut self, at: SimTime, proxy: TaskId, service: ServiceId) {
-        let (proxy_service, name) = (proxy_name(proxy, self.objects), self.objects.service_name(service));
+        let proxy_service = proxy_name(proxy, self.objects);
+        let name = self.objects.service_name(service);
         let spec = |name| self.recording.specs.until(name, at).next_back();
         let Some((container, spec)) =
             spec(&proxy_service).map(|proxy_spec| &proxy_spec.task.container).zip(spec(&name))

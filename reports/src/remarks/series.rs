@@ -53,7 +53,8 @@ impl<K: Ord, T> Merger<K, T> {
         }
         let series = &mut self.series[index];
         series.tasks.insert(task);
-        (series.until, series.count) = (at, series.count + 1);
+        series.until = at;
+        series.count = series.count + 1;
         known.is_none()
     }
 }

@@ -17,7 +17,8 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
     let mut remarks = Vec::new();
     for record in events {
         let Event::Standalone(fact) = record.fact else { continue };
-        let (container, host) = (&*fact.container, recording.census.names().host(fact.host));
+        let container = &*fact.container;
+        let host = recording.census.names().host(fact.host);
         let count = restarts.entry((fact.host, container)).or_insert(0);
         let is_exit = matches!(fact.event, StandaloneEvent::Exited { .. });
         *count = if fact.restarts && fact.event != StandaloneEvent::Lost {

@@ -235,9 +235,12 @@ impl StoryGroups {
         narrator: &Narrator<'_>,
         window: SimDuration,
     ) -> Option<usize> {
-        let (objects, replacements) = (&narrator.recording.census, &narrator.replacements);
+        let objects = &narrator.recording.census;
+        let replacements = &narrator.replacements;
         if let Fact::Command { command, host, line } = &record.fact {
-            let (id, host, line) = (*command, *host, Arc::clone(line));
+            let id = *command;
+            let host = *host;
+            let line = Arc::clone(line);
             let command = Some(CommandLine { id, fact: record.id, host, line, answer: None });
             self.commands.insert(id, self.groups.len());
             self.groups.push(Group { command, ..Group::new(FactKind::Command, record, explanation) });
@@ -261,7 +264,8 @@ impl StoryGroups {
         if let Fact::TaskCreated { task, .. } = record.fact
             && replacements.is_successor(task)
         {
-            (wording.kind, wording.age) = (FactKind::TaskReplaced, Age::Current);
+            wording.kind = FactKind::TaskReplaced;
+            wording.age = Age::Current;
         }
         let is_implied = matches!(record.fact, Fact::TaskDesired { task, .. }
             if replacements.is_replaced_at(task, record.time));
@@ -363,7 +367,8 @@ fn merged_losses(recording: &Recording) -> BTreeSet<LossKind> {
 /// The creation facts of tasks that stay NEW for long.
 fn unallocated(recording: &Recording) -> Vec<&FactRecord> {
     // The creation of each task that is still NEW, by the index of the task.
-    let (mut still_new, mut overdue) = (Vec::<Option<&FactRecord>>::new(), Vec::new());
+    let mut still_new = Vec::<Option<&FactRecord>>::new();
+    let mut overdue = Vec::new();
     let is_long = |created: &&FactRecord, until: SimTime| until > created.time + ALLOCATION_LONG;
     for record in &recording.facts {
         let Subject::Task(task) = record.fact.subject() else { continue };
@@ -450,7 +455,8 @@ impl Group {
     /// Adds a fact.
     pub(crate) fn add(&mut self, record: &FactRecord) {
         let (first, last) = span(record);
-        (self.first, self.last) = (self.first.min(first), self.last.max(last));
+        self.first = self.first.min(first);
+        self.last = self.last.max(last);
         let node = if let Fact::TaskAssigned { node, .. } = record.fact { Some(node) } else { None };
         let requests = if let Fact::RequestsFailed(failed) = &record.fact { failed.count } else { 0 };
         let subject = record.fact.subject();

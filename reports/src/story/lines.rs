@@ -31,7 +31,8 @@ const TIME_WIDTH: usize = 11;
 
 /// The whole story, or an excerpt: the lines that start in an interval, without the output of commands.
 pub(super) fn print(groups: &[Group], narrator: &Narrator<'_>, excerpt: Option<Range<SimTime>>) -> Text {
-    let (recording, locale) = (narrator.recording, narrator.locale);
+    let recording = narrator.recording;
+    let locale = narrator.locale;
     let mut printer = Printer {
         groups,
         recording,

@@ -113,7 +113,8 @@ impl<'a> Narrator<'a> {
 
     /// ` (the secret key_v1)`, for an error that has only the id of a secret or config of the task.
     fn file_name(&self, task: TaskId, error: &str) -> Option<String> {
-        let (container, seed) = (&self.spec_of(task)?.task.container, self.objects().names().seed());
+        let container = &self.spec_of(task)?.task.container;
+        let seed = self.objects().names().seed();
         FileKind::ALL.into_iter().find_map(|kind| {
             let mut files = container.files(kind).iter();
             let file = files.find(|file| file.file.is_some_and(|id| error.contains(&id.text(seed))))?;
@@ -270,7 +271,8 @@ impl<'a> Narrator<'a> {
     /// ` (3 times, about every 7 s, the last at 19.870 s)`.
     pub(crate) fn line(&self, group: &Group) -> (String, String) {
         let names = self.names(group);
-        let (sentence, locale) = (self.sentence(group, &names), self.locale);
+        let sentence = self.sentence(group, &names);
+        let locale = self.locale;
         let line = match group.kind {
             FactKind::Fault => say!(locale, "story-fault", sentence),
             FactKind::Repair => say!(locale, "story-repair", sentence),
@@ -380,7 +382,8 @@ impl<'a> Narrator<'a> {
 
     /// The event and its subjects.
     fn sentence(&self, group: &Group, names: &Enumeration) -> String {
-        let (locale, sources) = (self.locale, &names.text);
+        let locale = self.locale;
+        let sources = &names.text;
         match group.kind {
             FactKind::Command | FactKind::Fault | FactKind::Repair | FactKind::Note => group.detail.clone(),
             FactKind::WithoutEffect => say!(locale, "story-no-effect", reason = self.no_effect(group)),
@@ -464,7 +467,8 @@ impl<'a> Narrator<'a> {
             .into_iter()
             .map(|(node, tasks)| (self.locale.enumerate(tasks), self.objects().node_name(node)));
         let (first, node) = assignments.next().expect("a task went to a node");
-        let (names, locale) = (group.age.of(&first.text, self.locale), self.locale);
+        let names = group.age.of(&first.text, self.locale);
+        let locale = self.locale;
         let others: Vec<String> = assignments
             .map(|(tasks, node)| say!(locale, "story-also-assigned", names = tasks.text, node))
             .collect();

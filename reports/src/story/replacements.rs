@@ -44,7 +44,8 @@ pub(super) struct Replacements {
 impl Replacements {
     pub(super) fn of(recording: &Recording) -> Self {
         let mut replacements = Replacements::default();
-        let (objects, first) = (&recording.census, first_of_name(&recording.census));
+        let objects = &recording.census;
+        let first = first_of_name(&recording.census);
         replacements
             .latest
             .extend(initial_tasks(recording).filter_map(|task| Some((replica(task, objects)?, task))));

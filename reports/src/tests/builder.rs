@@ -55,7 +55,8 @@ impl RecordingBuilder {
         let id = self.facts.len() as u64;
         let commit = Some(LogPlace { log: 0, index: 100 + id });
         let record = FactRecord { id: FactId(id), time, cause: FactId(cause), commit, fact };
-        let (nodes, services) = (self.simulation.view().store(), self.services.store());
+        let nodes = self.simulation.view().store();
+        let services = self.services.store();
         let store = if matches!(record.fact, Fact::ServiceCreated { .. }) { Some(services) } else { nodes };
         self.metrics.fact(&record, || store);
         self.facts.push(record);
@@ -98,7 +99,9 @@ impl RecordingBuilder {
         node: u32,
         desired: TaskState,
     ) {
-        let (task, service, slot) = (TaskId(task), Some(ServiceId(0)), Slot(slot));
+        let task = TaskId(task);
+        let service = Some(ServiceId(0));
+        let slot = Slot(slot);
         let created =
             self.describe(millis, cause, Fact::TaskCreated { task, service, slot, node: None, desired });
         self.describe(millis + 50, created, Fact::TaskAssigned { task, node: NodeId(node) });
@@ -113,7 +116,8 @@ impl RecordingBuilder {
         to: TaskState,
         err: &str,
     ) -> u64 {
-        let (message, err) = ("".into(), err.to_owned().into());
+        let message = "".into();
+        let err = err.to_owned().into();
         self.describe(millis, cause, Fact::TaskState { task: TaskId(task), from, to, message, err })
     }
 
@@ -126,7 +130,8 @@ impl RecordingBuilder {
         let ended = SimTime::from_millis(millis);
         let measurements = self.metrics.read(ended, Totals { entries: 31, messages: 420, tallies: &[] });
         let (objects, origins) = self.metrics.into_parts();
-        let (progress, specs) = (Vec::new(), SpecHistory::default());
+        let progress = Vec::new();
+        let specs = SpecHistory::default();
         Recording {
             facts: self.facts,
             specs,

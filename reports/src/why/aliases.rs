@@ -27,7 +27,8 @@ pub(super) fn of_service(service: ServiceId, recording: &Recording, locale: Loca
 
 /// The services behind the name that a source looks up, if there were several, and how often each has answered.
 pub(super) fn of_traffic(traffic: TrafficId, run: &Run<'_>, locale: Locale) -> Vec<String> {
-    let (recording, objects) = (run.recording, &run.recording.census);
+    let recording = run.recording;
+    let objects = &run.recording.census;
     let source = &run.view.setup().traffic[traffic.index()];
     let start = recording.facts.iter().find(|record| record.fact == Fact::Traffic { traffic });
     let start = start.map_or(recording.ended, |start| start.time);

@@ -48,7 +48,8 @@ pub(super) fn failure(command: CommandId, run: &Run<'_>, narrator: &Narrator<'_>
 
 /// The failure of the last command that should have changed a service, if it failed.
 pub(super) fn last_failure(service: ServiceId, run: &Run<'_>, locale: Locale) -> Vec<String> {
-    let (recording, names) = (run.recording, run.recording.census.names());
+    let recording = run.recording;
+    let names = run.recording.census.names();
     let name = recording.census.service_name(service);
     let writes = |command: CommandId| {
         names.services_of(command).contains(&name) && names.command(command).is_some_and(changes_services)
@@ -108,7 +109,8 @@ fn explanation(
     }
     // Managers refuse the update of a secret or config for one reason only.
     let attempt = error.attempt.as_ref().filter(|attempt| attempt.action == Action::Update)?;
-    let (kind, name) = (attempt.kind, &attempt.name);
+    let kind = attempt.kind;
+    let name = &attempt.name;
     (matches!(kind, ObjectKind::File(_)) && error.kind == ErrorKind::Invalid)
         .then(|| say!(locale, "why-immutable", kind = kind.to_string(), name))
 }

@@ -168,7 +168,8 @@ pub(super) fn whereabouts(subject: Subject, recording: &Recording, locale: Local
 }
 
 fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Conclusions {
-    let (locale, objects) = (narrator.locale, &run.recording.census);
+    let locale = narrator.locale;
+    let objects = &run.recording.census;
     let entries = objects.tasks().filter(|(_, task)| task.service == Some(service));
     let tasks: Vec<TaskId> = entries.map(|(task, _)| task).collect();
     let entry = objects.service(service);
@@ -197,8 +198,10 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Con
 }
 
 fn of_task(task: TaskId, run: &Run<'_>, narrator: &Narrator<'_>) -> Conclusions {
-    let (locale, entry) = (narrator.locale, run.recording.census.task(task));
-    let (service, obstacles) = (entry.and_then(|task| task.service), obstacles::of_task(task, run, narrator));
+    let locale = narrator.locale;
+    let entry = run.recording.census.task(task);
+    let service = entry.and_then(|task| task.service);
+    let obstacles = obstacles::of_task(task, run, narrator);
     let is_new = entry.is_some_and(|task| !task.has_run && task.ended.is_none());
     let (mut present, mut past) = if is_new { (obstacles, Vec::new()) } else { (Vec::new(), obstacles) };
     if let Some(service) = service {

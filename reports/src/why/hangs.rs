@@ -22,11 +22,13 @@ struct HangKind {
 
 /// Which of these tasks hang at the end of the run, and which hung before their containers ended.
 pub(super) fn hangs(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
-    let (objects, setup) = (&run.recording.census, run.view.setup());
+    let objects = &run.recording.census;
+    let setup = run.view.setup();
     let lifetimes = lifetimes(run.recording);
     let hang = |task: TaskId| {
         let Lifetime { start, end } = lifetimes.get(&task).copied().unwrap_or_default();
-        let (entry, end) = (objects.task(task)?, end.map(|end| end.time));
+        let entry = objects.task(task)?;
+        let end = end.map(|end| end.time);
         // A container that the run began with has no fact for its start.
         let is_initial = entry.has_run && (entry.state == TaskState::Running || end.is_some());
         let start = start.map(|start| start.time).or(is_initial.then_some(SimTime::ZERO))?;
@@ -34,7 +36,8 @@ pub(super) fn hangs(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) ->
             Some(stored) => &stored.spec,
             None => &narrator.spec_of(task)?.task,
         };
-        let (image, host) = (&spec.container.image, objects.node(entry.node?)?.host);
+        let image = &spec.container.image;
+        let host = objects.node(entry.node?)?.host;
         let hangs_after = setup.images.profile(image, host).server.hangs_after?;
         let since = start + hangs_after;
         end.map_or(since <= run.recording.ended, |end| since < end).then(|| {
@@ -56,7 +59,8 @@ pub(super) fn hangs(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) ->
 fn sentence(kind: &HangKind, first: SimTime, tasks: Vec<TaskId>, narrator: &Narrator<'_>) -> String {
     let locale = narrator.locale;
     let HangKind { is_over, image, hangs_after, has_health_check } = kind;
-    let (count, first) = (tasks.len() as u64, locale.time(first));
+    let count = tasks.len() as u64;
+    let first = locale.time(first);
     let names = narrator.tasks.list(tasks, locale).text;
     let state = say!(locale, "why-hanging", names, count, first, over = is_over);
     let sentence = say!(locale, "why-hangs", state, after = hangs_after.to_string(), image);

@@ -29,8 +29,10 @@ pub(super) struct Entry<'a> {
 pub(super) fn history<'a>(facts: &[&'a FactRecord], narrator: &Narrator<'_>) -> Vec<Entry<'a>> {
     let mut entries: Vec<Entry<'_>> = Vec::new();
     for record in facts {
-        let (wording, message) = (narrator.describe(record), docker_message(&record.fact));
-        let (kind, is_end) = (wording.kind, kind_of_end(&record.fact).is_some());
+        let wording = narrator.describe(record);
+        let message = docker_message(&record.fact);
+        let kind = wording.kind;
+        let is_end = kind_of_end(&record.fact).is_some();
         let window = match kind == FactKind::RequestsFailed {
             true => REQUESTS_WINDOW,
             false if is_end => FAILURES_WINDOW,

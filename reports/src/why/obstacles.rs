@@ -80,7 +80,9 @@ fn missing_files(tasks: &str, spec: &TaskSpec, run: &Run<'_>, locale: Locale) ->
     for kind in FileKind::ALL {
         for reference in spec.container.files(kind) {
             let Some(id) = reference.file.filter(|id| store.file(*id).is_none()) else { continue };
-            let (noun, name, id) = (kind.name(), &reference.name, id.text(run.view.seed()));
+            let noun = kind.name();
+            let name = &reference.name;
+            let id = id.text(run.view.seed());
             let is_meant = |typed: &str| typed == name || id.starts_with(typed);
             let object = say!(locale, "why-file", noun, name, id);
             let fate = removal(&object, ObjectKind::File(kind), is_meant, None, run.recording, locale);
@@ -162,7 +164,8 @@ pub(super) fn failed_starts(
     narrator: &Narrator<'_>,
 ) -> Vec<String> {
     let locale = narrator.locale;
-    let (recording, objects) = (run.recording, &run.recording.census);
+    let recording = run.recording;
+    let objects = &run.recording.census;
     let mut by_error = BTreeMap::<(ServiceId, String), Vec<(TaskId, &FactRecord)>>::new();
     for (task, end) in tasks.filter_map(|task| Some((task, failed_start(task, recording)?))) {
         if let Some(service) = objects.task(task).and_then(|task| task.service) {
@@ -178,7 +181,8 @@ pub(super) fn failed_starts(
         let Some(&(task, last)) = ends.iter().max_by_key(|(_, end)| end.id) else { continue };
         let failed: Vec<NodeId> = ends.iter().filter_map(|(task, _)| objects.task(*task)?.node).collect();
         let nodes = locale.enumerate(failed.iter().map(|node| objects.node_name(*node)));
-        let (nodes, at) = (nodes.text, locale.time(last.time));
+        let nodes = nodes.text;
+        let at = locale.time(last.time);
         sentences.push(match ends.len() {
             1 => say!(locale, "why-failed-start", name = narrator.tasks.name(task), nodes, at, error),
             count => say!(
@@ -223,7 +227,8 @@ fn image_elsewhere(
 ) -> Option<String> {
     let locale = narrator.locale;
     let objects = &run.recording.census;
-    let (service, image) = (objects.task(task)?.service, &narrator.spec_of(task)?.task.container.image);
+    let service = objects.task(task)?.service;
+    let image = &narrator.spec_of(task)?.task.container.image;
     let ran = objects.tasks().filter(|(other, entry)| {
         entry.service == service && entry.has_run && is_current(*other, run, narrator)
     });

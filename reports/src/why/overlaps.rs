@@ -60,7 +60,8 @@ impl<'a> StartHistory<'a> {
         if old_end.is_some_and(|end| end.id < start.id) {
             return None;
         }
-        let (spec, old_name) = (narrator.spec_of(old)?, narrator.tasks.name(old));
+        let spec = narrator.spec_of(old)?;
+        let old_name = narrator.tasks.name(old);
         let reason = if self.timed_out.contains(&new) {
             let grace = spec.task.container.stop_grace_period.map(|grace| grace.to_string());
             say!(locale, "why-waits-a-minute", grace)

@@ -185,7 +185,8 @@ fn latent_troubles(
 
 /// A fault in force, with what it means unless its name says that.
 fn unrepaired(fault: FactId, narrator: &Narrator<'_>) -> String {
-    let (locale, group) = (narrator.locale, narrator.fault(fault));
+    let locale = narrator.locale;
+    let group = narrator.fault(fault);
     let sentence = say!(locale, "why-in-force", fault = group.noun, at = locale.time(group.time));
     let is_disk = narrator
         .recording
@@ -215,7 +216,8 @@ fn host_of_task(task: &Task, run: &Run<'_>) -> Option<HostId> {
 
 /// Sentences about those `tasks` whose containers a fault has ended. Other ends reach the managers at once.
 fn dead_containers(tasks: &[&Task], run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
-    let (lifetimes, mut by_fault) = (lifetimes(run.recording), BTreeMap::<FactId, Vec<_>>::new());
+    let lifetimes = lifetimes(run.recording);
+    let mut by_fault = BTreeMap::<FactId, Vec<_>>::new();
     for task in tasks {
         let end = lifetimes.get(&task.id).and_then(|life| life.end).filter(|_| !is_running(task, run));
         let fault = end
@@ -226,8 +228,8 @@ fn dead_containers(tasks: &[&Task], run: &Run<'_>, narrator: &Narrator<'_>) -> V
         }
     }
     let sentence = |(fault, tasks): (FactId, Vec<_>)| {
-        let (names, because) =
-            (narrator.tasks.list(tasks, narrator.locale), because(run.recording.fact(fault)?, narrator));
+        let names = narrator.tasks.list(tasks, narrator.locale);
+        let because = because(run.recording.fact(fault)?, narrator);
         Some(say!(
             narrator.locale,
             "why-dead-but-listed",
@@ -241,7 +243,8 @@ fn dead_containers(tasks: &[&Task], run: &Run<'_>, narrator: &Narrator<'_>) -> V
 
 /// The tasks that a proxy lists although they have ended, if the service is that proxy or theirs.
 fn stale_routes(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
-    let (objects, mut lists) = (&run.recording.census, BTreeMap::new());
+    let objects = &run.recording.census;
+    let mut lists = BTreeMap::new();
     for record in run.recording.further_events() {
         if let Event::Proxy(ProxyFact::Lists { proxy, service: listed_service, tasks }) = record.fact
             && objects.host_of_container(*proxy).is_some()
@@ -299,7 +302,8 @@ fn skipped_by_update(task: &Task, run: &Run<'_>, narrator: &Narrator<'_>) -> Opt
 /// A sentence that a task runs an outdated image, if its tag was pushed after the task was created, or after its
 /// service was pinned to a digest.
 fn old_image(task: &Task, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
-    let (image, service) = (&task.spec.container.image, run.recording.census.service_name(task.service?));
+    let image = &task.spec.container.image;
+    let service = run.recording.census.service_name(task.service?);
     let reference = ImageReference::parse(image)?;
     let tag = reference.without_digest().whole();
     let is_its_tag = |pushed: &str| ImageReference::parse(pushed).is_some_and(|pushed| pushed.whole() == tag);

@@ -107,8 +107,8 @@ fn has_moved(host: HostId, run: &Run<'_>) -> bool {
 
 /// The leader, if it has a new address and a node whose engine runs is not Ready, and a sentence that says so.
 pub(super) fn moved_leader(run: &Run<'_>, locale: Locale) -> Option<(HostId, String)> {
-    let (leader, objects) =
-        (run.view.leader().filter(|leader| has_moved(*leader, run))?, &run.recording.census);
+    let leader = run.view.leader().filter(|leader| has_moved(*leader, run))?;
+    let objects = &run.recording.census;
     let mut nodes = run.view.setup().hosts.ids().filter_map(|host| objects.node(objects.node_of_host(host)?));
     nodes
         .any(|node| {
@@ -133,7 +133,8 @@ pub(super) fn now(run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
     if managers.all.is_empty() {
         return vec![say!(locale, "why-no-swarm")];
     }
-    let (count, has_quorum) = (managers.count(locale), managers.up.len() >= managers.quorum_size());
+    let count = managers.count(locale);
+    let has_quorum = managers.up.len() >= managers.quorum_size();
     let leader = managers.leader(run);
     let cut_off = leader.map(|leader| managers.cut_off_from(leader, run)).unwrap_or_default();
     let unreached = locale.enumerate(cut_off.iter().map(|host| run.view.host_name(*host).to_owned())).text;
@@ -172,7 +173,8 @@ pub(super) fn missing_quorum_at(fact: FactId, run: &Run<'_>, locale: Locale) -> 
         return None;
     }
     let managers = Managers::of(run);
-    let (all, needed) = (managers.all.len(), managers.quorum_size());
+    let all = managers.all.len();
+    let needed = managers.quorum_size();
     let up = managers.all.iter().filter(|host| outage(**host, Some(fact), run.recording).is_none()).count();
     (all > 0 && up < needed).then(|| say!(locale, "why-had-no-quorum", up, all, needed))
 }

@@ -295,7 +295,8 @@ fn ranking(won_by: WonBy, objects: &ObjectIndex, locale: Locale) -> String {
 fn answer(record: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
     let locale = narrator.locale;
     let Fact::Answer { command, exit, took, .. } = &record.fact else { return None };
-    let (at, took) = (locale.time(record.time), locale.span(took.as_nanos()));
+    let at = locale.time(record.time);
+    let took = locale.span(took.as_nanos());
     if *exit == 0 {
         return Some(say!(locale, "why-was-answered", at, took));
     }
@@ -327,7 +328,8 @@ pub(super) fn end_of_client(command: CommandId, recording: &Recording, locale: L
 
 /// The causes of a fact, nearest first, up to an event that a program caused itself.
 fn links<'a>(fact: &'a FactRecord, narrator: &Narrator<'a>) -> Vec<&'a FactRecord> {
-    let (recording, mut links) = (narrator.recording, Vec::new());
+    let recording = narrator.recording;
+    let mut links = Vec::new();
     let mut last = fact;
     if let Fact::TaskCreated { task, .. } = fact.fact
         && let Some(named) = recording.causes(fact.id).find(|cause| explains(&cause.fact))
@@ -404,7 +406,8 @@ pub(super) fn because(record: &FactRecord, narrator: &Narrator<'_>) -> String {
 /// The fact in the past tense, with its time.
 pub(super) fn clause(record: &FactRecord, narrator: &Narrator<'_>) -> String {
     let locale = narrator.locale;
-    let (objects, at) = (&narrator.recording.census, locale.time(record.time));
+    let objects = &narrator.recording.census;
+    let at = locale.time(record.time);
     if let Fact::Command { line, host, .. } = &record.fact {
         return say!(locale, "why-was-run", line = typed(line), host = objects.names().host(*host), at);
     }

@@ -58,9 +58,12 @@ fn of_kind(
     let replicas = locale.enumerate(loops.into_keys());
     let policy = service.spec.task.restart.unwrap_or_default();
     let limit = attempt_limit(policy, locale);
-    let (since, delay) = (locale.time(first.time), policy.delay.unwrap_or(DEFAULT_RESTART_DELAY).to_string());
+    let since = locale.time(first.time);
+    let delay = policy.delay.unwrap_or(DEFAULT_RESTART_DELAY).to_string();
     if kind == RestartLoop::Completion {
-        let (names, count, ended) = (replicas.text, replicas.distinct, failures.len());
+        let names = replicas.text;
+        let count = replicas.distinct;
+        let ended = failures.len();
         let unhealthy = became_unhealthy(last.fact.subject(), recording);
         return Some(say!(locale, "why-restart-loop", names, count, ended, since, unhealthy, delay, limit));
     }

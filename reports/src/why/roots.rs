@@ -18,9 +18,11 @@ const TROUBLES_MAX: usize = 3;
 /// The chain of needs that holds a service back, and what is wrong at its end. Nothing for a cycle.
 pub(super) fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
     let locale = narrator.locale;
-    let (recording, deadlocks) = (run.recording, Deadlocks::of(run.recording));
+    let recording = run.recording;
+    let deadlocks = Deadlocks::of(run.recording);
     let name = |service| recording.census.service_name(service);
-    let (mut chain, mut root) = (Vec::<(ServiceId, &MissingNeed)>::new(), service);
+    let mut chain = Vec::<(ServiceId, &MissingNeed)>::new();
+    let mut root = service;
     while let Some(missing) = deadlocks.blocked.get(&root).filter(|_| still_tries(root, recording))
         && let Some(provider) = provider_at_fault(missing)
     {

@@ -56,7 +56,8 @@ impl FinalState<'_> {
                 && constraint::node_matches(&constraints, node, self.view.seed())
         });
         let sentence = |node: &Arc<Node>| {
-            let (name, on) = (&service.spec.annotations.name, self.objects.node_name(node.id));
+            let name = &service.spec.annotations.name;
+            let on = self.objects.node_name(node.id);
             SlotReason::temporary(say!(self.locale, "why-node-paused", name, on))
         };
         paused.map(sentence).collect()
@@ -116,7 +117,8 @@ impl FinalState<'_> {
 
     /// A sentence about a task that should have ended, but is still listed as running.
     fn leftover(&self, task: &Task) -> String {
-        let (name, node) = (self.name(task.id), task.node.and_then(|node| self.store.node(node)));
+        let name = self.name(task.id);
+        let node = task.node.and_then(|node| self.store.node(node));
         let Some(node) = node else { return say!(self.locale, "why-old-listed", name) };
         let on = self.objects.node_name(node.id);
         match node.status.state {

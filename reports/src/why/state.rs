@@ -52,7 +52,8 @@ impl State {
 }
 
 fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<State> {
-    let (locale, recording) = (narrator.locale, narrator.recording);
+    let locale = narrator.locale;
+    let recording = narrator.recording;
     let entry = recording.census.service(service)?;
     if entry.removed {
         return Some(removed(Subject::Service(service), narrator));
@@ -67,7 +68,8 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Opt
     let is_global = entry.mode == ServiceMode::Global;
     let wanted =
         if is_global { nodes_with_tasks(service, recording).max(alive + lost) } else { entry.desired() };
-    let (name, count) = (&entry.name, serving.replicas(service).min(wanted));
+    let name = &entry.name;
+    let count = serving.replicas(service).min(wanted);
     let update = entry.update.and_then(|state| unfinished_update(state, narrator));
     let clause = match count {
         0 if wanted == 0 && is_global => return None,
@@ -80,7 +82,8 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Opt
     if entry.update == Some(UpdateState::RollbackCompleted) {
         healthy_clause = say!(locale, "why-state-rolled-back", state = healthy_clause);
     }
-    let (running, desired) = (entry.counts.running, entry.desired());
+    let running = entry.counts.running;
+    let desired = entry.desired();
     let is_listed = running >= desired.min(wanted);
     let is_stranded = count == wanted && !is_listed;
     let stranded = is_stranded.then(|| say!(locale, "why-listed-running", running, desired));
@@ -107,7 +110,8 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Opt
 fn of_job(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<State> {
     let locale = narrator.locale;
     let entry = narrator.recording.census.service(service)?;
-    let (completed, running) = (run.view.completed_of_job(service)?, entry.counts.running);
+    let completed = run.view.completed_of_job(service)?;
+    let running = entry.counts.running;
     let total = if let ServiceMode::ReplicatedJob { total_completions, .. } = entry.mode {
         Some(total_completions)
     } else {
@@ -143,14 +147,17 @@ fn nodes_with_tasks(service: ServiceId, recording: &Recording) -> u64 {
 }
 
 fn of_task(task: TaskId, narrator: &Narrator<'_>) -> Option<State> {
-    let (locale, objects, name) = (narrator.locale, &narrator.recording.census, narrator.tasks.name(task));
+    let locale = narrator.locale;
+    let objects = &narrator.recording.census;
+    let name = narrator.tasks.name(task);
     let entry = objects
         .task(task)
         .filter(|entry| entry.ended.is_none() && !entry.removed && entry.desired <= TaskState::Running)?;
     let service =
         entry.service.filter(|id| objects.service(*id).is_some_and(|service| !service.mode.is_job()))?;
     let serving = Serving::of(narrator.recording)?;
-    let (serves, coming_end) = (serving.has(task), coming_end(service, Some(task), &serving, narrator));
+    let serves = serving.has(task);
+    let coming_end = coming_end(service, Some(task), &serving, narrator);
     let is_healthy = serves && coming_end.is_none();
     Some(State {
         clause: say!(locale, "why-state-task", name, serves),
@@ -225,12 +232,14 @@ fn in_words(blame: Blame, Narrator { recording, faults, locale, .. }: &Narrator<
 }
 
 fn of_node(node: NodeId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<State> {
-    let (locale, recording) = (narrator.locale, run.recording);
+    let locale = narrator.locale;
+    let recording = run.recording;
     let entry = recording.census.node(node)?;
     if entry.removed {
         return Some(removed(Subject::Node(node), narrator));
     }
-    let (name, state) = (recording.census.node_name(node), pretty(entry.state.name()));
+    let name = recording.census.node_name(node);
+    let state = pretty(entry.state.name());
     let is_engine_down = Conditions::at(recording.ended, &recording.census).of_host(entry.host).is_some();
     let further = match recording.census.node_of_host(entry.host).filter(|latest| *latest != node) {
         Some(latest) => Some(say!(locale, "why-state-rejoined", latest = recording.census.node_name(latest))),
@@ -271,7 +280,8 @@ fn kept_out(host: HostId, recording: &Recording, narrator: &Narrator<'_>) -> Opt
     let mut since_session = recording.facts.iter().rev().take_while(|record| !is_session(record));
     let mut is_unlocked = false;
     since_session.find_map(|record| {
-        let (locale, at) = (narrator.locale, || narrator.locale.time(record.time));
+        let locale = narrator.locale;
+        let at = || narrator.locale.time(record.time);
         match (&record.fact, recording.census.fault(record)) {
             (Fact::NodeFailed { host: affected, .. }, _) if *affected == host && !is_unlocked => {
                 Some(clause(record, narrator))

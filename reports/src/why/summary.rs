@@ -25,7 +25,8 @@ pub(super) fn summary(
     run: &Run<'_>,
     narrator: &Narrator<'_>,
 ) -> Vec<String> {
-    let (locale, recording) = (narrator.locale, run.recording);
+    let locale = narrator.locale;
+    let recording = run.recording;
     let Conclusions { present, past } = conclusions(subject, run, narrator);
     let concerns = |remark: &Remark| remark.concerns(subject, recording);
     let past = [past, latest_warnings(WARNINGS_MAX, concerns, recording, locale)].concat();
@@ -40,8 +41,8 @@ pub(super) fn summary(
 
     // These name their own causes.
     let explained = if is_host { Vec::new() } else { [&requests[..], &acute].concat() };
-    let (data, given_up) =
-        (whereabouts(subject, recording, locale), waits::given_up(subject, run, locale).unwrap_or_default());
+    let data = whereabouts(subject, recording, locale);
+    let given_up = waits::given_up(subject, run, locale).unwrap_or_default();
     let no_repair = quorum.first().filter(|_| state.lacks_tasks).cloned();
     let warning = lasting_warning(subject, &state, run, narrator);
     let lasting = [warning.clone(), Vec::from_iter(restart_loop(subject, run, locale))].concat();

@@ -39,7 +39,8 @@ pub(super) fn causes(traffic: TrafficId, run: &Run<'_>, narrator: &Narrator<'_>)
         return Vec::new();
     };
     let counts = run.recording.tallies[traffic.index()].total();
-    let (failed, sent) = (counts.failed(), counts.sent);
+    let failed = counts.failed();
+    let sent = counts.sent;
     let total = say!(locale, "why-requests-failed", failed, sent, share);
     let roots = service.into_iter().flat_map(|service| super::roots::of_target(service, run, narrator));
     let main = say!(locale, "why-main-loss", total, because, most, failure);

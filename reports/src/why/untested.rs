@@ -27,7 +27,8 @@ pub(super) fn is_untested(subject: Subject, run: &Run<'_>, locale: Locale) -> bo
 
 /// A published port on which the program of a service does not listen, and what is wrong with the services that it calls.
 pub(super) fn hindrances(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
-    let (recording, locale) = (run.recording, narrator.locale);
+    let recording = run.recording;
+    let locale = narrator.locale;
     if answered(service, run, locale).is_some() {
         return Vec::new();
     }

@@ -36,7 +36,8 @@ pub(super) fn failure_action(
     narrator: &Narrator<'_>,
 ) -> Option<String> {
     let locale = narrator.locale;
-    let (recording, objects) = (run.recording, &run.recording.census);
+    let recording = run.recording;
+    let objects = &run.recording.census;
     // The outer option is None for other facts, the inner one if the status was cleared.
     let status = |record: &FactRecord| {
         let Fact::ServiceUpdateStatus { service: updated, to, .. } = record.fact else { return None };

@@ -114,7 +114,8 @@ impl Containers {
 
 impl<'a> FinalState<'a> {
     fn of(run: &Run<'a>, locale: Locale) -> Option<Self> {
-        let (store, objects) = (run.view.store()?, &run.recording.census);
+        let store = run.view.store()?;
+        let objects = &run.recording.census;
         let containers = Containers::of(run.recording);
         Some(FinalState {
             view: run.view,
@@ -135,7 +136,8 @@ impl<'a> FinalState<'a> {
         }
         let is_open = |progress: &&ServiceProgress| progress.command == command && progress.end.is_none();
         let Some(progress) = recording.progress.iter().find(is_open) else { return Vec::new() };
-        let (name, since) = (self.objects.service_name(progress.service), self.locale.time(progress.began));
+        let name = self.objects.service_name(progress.service);
+        let since = self.locale.time(progress.began);
         let shown = progress.lines.first().map(|line| line.trim());
         let mut sentences = vec![say!(self.locale, "why-client-awaits-service", name, since, shown)];
         let Some(service) = self.store.service(progress.service) else { return sentences };
@@ -150,7 +152,8 @@ impl<'a> FinalState<'a> {
 
     /// Sentences about a service: its number of tasks, restart loops, its update, and its incomplete slots.
     fn service(&self, service: &Service, recording: &Recording) -> Vec<String> {
-        let (mut sentences, mut described) = (Vec::from_iter(self.progress(service)), Vec::new());
+        let mut sentences = Vec::from_iter(self.progress(service));
+        let mut described = Vec::new();
         sentences.extend(restart_loops(service, None, recording, self.locale));
         let state = service.update_status.as_ref().map(|status| status.state);
         match (self.view.update_waits(service.id), state) {
@@ -184,7 +187,8 @@ impl<'a> FinalState<'a> {
             return Some(say!(self.locale, "why-job-completed", completed));
         }
         let entry = self.objects.service(service.id)?;
-        let (running, desired) = (entry.counts.running, entry.desired());
+        let running = entry.counts.running;
+        let desired = entry.desired();
 
         let sentence = (desired > 0).then(|| say!(self.locale, "why-listed-running", running, desired))?;
         Some(match self.view.service_replicas(service.id) {
@@ -325,7 +329,8 @@ impl<'a> FinalState<'a> {
 
     /// What a task on a node waits for before it counts as running, if that takes time.
     fn pending_step(&self, task: &Task) -> Option<String> {
-        let (name, on) = (self.name(task.id), self.objects.node_name(task.node?));
+        let name = self.name(task.id);
+        let on = self.objects.node_name(task.node?);
         let Some((at, event)) = self.containers.steps.get(&task.id) else {
             let network =
                 self.missing_attachment(task).filter(|_| task.status.state == TaskState::Preparing)?;
@@ -437,7 +442,8 @@ impl<'a> FinalState<'a> {
     /// Why a node does not have its desired role yet.
     fn awaited_role(&self, id: NodeId) -> Option<String> {
         let node = self.store.node(id)?;
-        let (name, wanted) = (self.objects.node_name(id), node.spec.desired_role);
+        let name = self.objects.node_name(id);
+        let wanted = node.spec.desired_role;
         if node.role == wanted {
             return None;
         }

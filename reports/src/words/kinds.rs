@@ -42,7 +42,8 @@ enum DetailStyle {
 
 /// A phrase that is only told by `why` and traces.
 const fn step(key: &'static str) -> Phrase {
-    let (weight, tone) = (Weight::Step, Tone::Plain);
+    let weight = Weight::Step;
+    let tone = Tone::Plain;
     Phrase { key, weight, tone, detail: DetailStyle::AfterColon, has_note: false, aspect: None }
 }
 

@@ -28,7 +28,8 @@ pub(crate) fn initial_tasks(recording: &Recording) -> impl Iterator<Item = TaskI
 
 /// All tasks with the name of this one, oldest first.
 pub(crate) fn namesakes(task: TaskId, objects: &ObjectIndex) -> Vec<TaskId> {
-    let (name, slot) = (objects.task_name(task), objects.task(task).map(|entry| entry.slot));
+    let name = objects.task_name(task);
+    let slot = objects.task(task).map(|entry| entry.slot);
     let same =
         objects.tasks().filter(|(id, entry)| Some(entry.slot) == slot && objects.task_name(*id) == name);
     same.map(|(id, _)| id).collect()

@@ -79,7 +79,8 @@ impl<'a> Balancers<'a> {
 
     fn close(&mut self, task: TaskId, host: HostId, now: SimTime, stale_since: Option<SimTime>) {
         if let Some(span) = self.open(task, host) {
-            (span.until, span.stale_since) = (Some(now), stale_since.filter(|since| *since >= span.from));
+            span.until = Some(now);
+            span.stale_since = stale_since.filter(|since| *since >= span.from);
         }
     }
 

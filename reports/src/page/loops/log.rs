@@ -101,7 +101,8 @@ impl<'a> Log<'a> {
 
     /// The table, with a row for each run of consecutive subjects, and the changes that it refers to.
     pub(super) fn json(&self) -> (Table, Table) {
-        let (mut table, mut changes) = (Vec::new(), Distinct::default());
+        let mut table = Vec::new();
+        let mut changes = Distinct::default();
         for row in &self.rows {
             let Change { index, writer, kind, value, error } = &row.change;
             let change = changes.index((writer, kind, value, error));

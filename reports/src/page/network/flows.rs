@@ -36,7 +36,8 @@ struct Series {
 
 /// The series of counts, with the length of their periods and the outcomes to which they refer.
 pub(super) fn flows(run: &Run<'_>, flows: &Flows, indices: &Indices) -> Json {
-    let (mut outcomes, mut known) = (Distinct::default(), BTreeMap::new());
+    let mut outcomes = Distinct::default();
+    let mut known = BTreeMap::new();
     let mut samples = Vec::with_capacity(flows.counts.len());
     for ((second, flow), count) in &flows.counts {
         let way = *known.entry(flow).or_insert_with(|| way(run, flow, indices, &mut outcomes));
@@ -44,8 +45,9 @@ pub(super) fn flows(run: &Run<'_>, flows: &Flows, indices: &Indices) -> Json {
     }
     samples.sort_unstable();
     let cost = |all: &[Series]| all.iter().map(|series| SERIES_COST + series.counts.len()).sum::<usize>();
-    let (mut periods, mut period, mut since) =
-        (PERIODS_SECONDS.into_iter().skip(1), PERIODS_SECONDS[0], micros(flows.since));
+    let mut periods = PERIODS_SECONDS.into_iter().skip(1);
+    let mut period = PERIODS_SECONDS[0];
+    let mut since = micros(flows.since);
     let mut all = series(&samples, period);
     while cost(&all) > NUMBERS_MAX {
         if let Some(longer) = periods.next() {
@@ -85,7 +87,8 @@ fn way(run: &Run<'_>, flow: &Flow, indices: &Indices, outcomes: &mut Distinct<Va
         }))
     });
     let caller = indices.service(flow.client.and_then(|task| run.recording.census.task(task)?.service));
-    let (backend, upstream) = (indices.task(flow.backend), indices.task(flow.upstream));
+    let backend = indices.task(flow.backend);
+    let upstream = indices.task(flow.upstream);
     [id(flow.source), caller, flow.entry.map_or(NONE, id), outcome, upstream, backend]
 }
 

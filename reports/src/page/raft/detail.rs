@@ -60,7 +60,8 @@ impl Detail {
     ) -> impl Iterator<Item = (SimTime, T)> {
         let is_covered: Vec<bool> = states.iter().map(|(at, _)| self.covers(*at)).collect();
         let duration_if_optional = |place: usize| {
-            let (at, next) = (states[place].0, states.get(place + 1)?.0);
+            let at = states[place].0;
+            let next = states.get(place + 1)?.0;
             (next == at || !is_covered[place] && !is_covered[place + 1]).then(|| next.since(at))
         };
         let optional: Vec<Option<SimDuration>> = (0..states.len()).map(duration_if_optional).collect();

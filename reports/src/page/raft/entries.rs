@@ -44,7 +44,8 @@ pub(super) fn entries(run: &Run<'_>, capture: &RaftCapture, detail: &Detail) -> 
         (0..all.len()).filter(|place| *place >= first_latest || detail.covers(all[*place].1.at)).collect();
     let rows = kept.iter().map(|place| {
         let (Key { log, index, term }, entry) = all[*place];
-        let (at, previous) = (time(entry.at), number(entry.previous_term));
+        let at = time(entry.at);
+        let previous = number(entry.previous_term);
         let took = committed[*place].map_or(NONE, |committed| time(committed) - at);
         [at, number(index), took, number(term), previous, id(entry.host), i64::from(log)]
     });
@@ -58,7 +59,8 @@ pub(super) fn entries(run: &Run<'_>, capture: &RaftCapture, detail: &Detail) -> 
 
 /// When a manager first knew each entry to be committed.
 fn commit_times(capture: &RaftCapture, all: &[(Key, &LogEntry)]) -> Vec<Option<SimTime>> {
-    let (mut committed, mut commits) = (vec![None; all.len()], BTreeMap::new());
+    let mut committed = vec![None; all.len()];
+    let mut commits = BTreeMap::new();
     for (at, host, state) in capture.logs.iter() {
         let Some(state) = state else { continue };
         if commits.insert(host, (state.log, state.commit)) == Some((state.log, state.commit)) {
@@ -92,7 +94,8 @@ fn summary_row(
     kinds: &mut Distinct<ChangeKind>,
 ) -> Vec<Cell> {
     let host = |host| objects.names().host(host).to_owned();
-    let (mut command, mut groups) = (NONE, Vec::<(ChangeKind, String, usize)>::new());
+    let mut command = NONE;
+    let mut groups = Vec::<(ChangeKind, String, usize)>::new();
     let mut add =
         |kind: ChangeKind, name: &dyn Fn() -> String| match groups.iter_mut().find(|group| group.0 == kind) {
             Some((_, names, count)) => {
