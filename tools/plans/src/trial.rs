@@ -1,7 +1,7 @@
 //! One run of a deployment on a copy of the cluster.
-mod ahead;
 mod deployed;
 pub(crate) mod exits;
+mod forecast;
 mod fork;
 mod obstacle;
 mod outcome;
@@ -26,14 +26,14 @@ use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{Fact, HostId, ServiceSpec, Setup};
 use sim_core::record::Recording;
 
-use self::ahead::Ahead;
-use self::deployed::{Deployed, Snapshot};
+use self::deployed::{FinishedRun, Snapshot};
+use self::forecast::Forecast;
 pub(crate) use self::fork::{Base, in_parallel, start_cluster, through_nodes};
 pub use self::obstacle::NodeReason;
 pub(crate) use self::obstacle::Obstacle;
 pub(crate) use self::obstacle::filter_detail;
 pub(crate) use self::outcome::{End, Gap, Outcome, ServiceOutcome, TaskEnd};
-use self::progress::{Headway, Progress, node_memory};
+use self::progress::{Progress, StallDetector, node_memory};
 pub(crate) use self::progress::{eligible_nodes, free_memory, is_well, working};
 pub(crate) use self::refusal::{Refusal, deploy_stack};
 pub use self::requests::RequestLoss;
@@ -42,8 +42,8 @@ pub(crate) use self::runs::{Runs, full_name};
 pub(crate) use self::services::Ending;
 pub use self::services::{Action, ServicePlan};
 use self::settle::{Look, STABLE_PERIOD, settle};
-use self::start::Starts;
-pub(crate) use self::traffic::Asked;
+use self::start::StartCache;
+pub(crate) use self::traffic::DeclaredIn;
 use self::traffic::Senders;
 pub use self::what_if::WhatIf;
 use crate::inputs::{Prepared, assumed};
@@ -53,7 +53,7 @@ use crate::words::belongs;
 /// How long a deployment may make no progress before it counts as stuck, besides the time that its tasks need.
 const STALL_TIMEOUT: SimDuration = secs(60);
 
-/// A run of a deployment.
+/// The inputs of one simulated run of a deployment.
 #[derive(Clone)]
 pub(crate) struct Trial<'a> {
     pub(crate) prepared: &'a Prepared,
@@ -63,9 +63,9 @@ pub(crate) struct Trial<'a> {
     pub(crate) seed: u64,
     /// A node that loses power soon after the deployment begins.
     pub(crate) crash: Option<String>,
-    /// True to keep the story.
+    /// True to record the story, the script and the memory of the nodes in the [`Outcome`].
     pub(crate) keeps_story: bool,
-    /// True if its images are broken on purpose.
+    /// True if the new images are broken on purpose, for a what-if case.
     pub(crate) is_bad_release: bool,
 }
 
@@ -83,16 +83,20 @@ pub struct NodeMemory {
 }
 
 impl Trial<'_> {
-    fn run(&self, starts: &Starts) -> Outcome {
+    /// Forks a cluster that runs the old stack, starts the requests, deploys, waits until the cluster has settled,
+    /// and measures what has happened.
+    fn run(&self, start_cache: &StartCache) -> Outcome {
         let senders = Senders::of(self);
-        let mut cluster = match starts.fork(self, senders.urls()) {
+        let mut cluster = match start_cache.fork(self, senders.urls()) {
             Ok(cluster) => cluster,
             Err(refusal) => return Outcome { refusal: Some(refusal), ..Outcome::default() },
         };
         // Proxies find the old tasks. What the deployment costs depends on when it begins between two of their polls.
         let poll = senders.poll();
         cluster.run_for(
-            secs(1) + self.time_to_listen().max(self.time_to_have_data()).max(poll) + phase(poll, self.seed),
+            secs(1)
+                + self.time_to_listen().max(self.time_to_have_data()).max(poll)
+                + poll_offset(poll, self.seed),
         );
         let before = Snapshot::of_stack(&cluster, self);
         let streams = senders.start(&mut cluster, self);
@@ -106,20 +110,20 @@ impl Trial<'_> {
         }
         let watch = self.time_to_end(&cluster, &self.deploy).max(self.time_to_hang());
         let settled = self.converge(&mut cluster, &self.deploy, watch).unwrap_or(start);
-        let Ahead { fates, last_change, work } = Ahead::of(self, &cluster, start, settled);
+        let Forecast { fates, last_change, work } = Forecast::of(self, &cluster, start, settled);
         if let Some(time) = last_change {
             cluster.run_for(time.since(cluster.now()) + self.time_to_listen() + STABLE_PERIOD);
         }
         traffic::finish(&streams, &mut cluster, last_change.unwrap_or(settled), poll);
         let recording = quotations::concealed(cluster.recording(), self);
         let mut outcome =
-            Deployed { trial: self, cluster: &cluster, recording: &recording, start, settled, fates }
+            FinishedRun { trial: self, cluster: &cluster, recording: &recording, start, settled, fates }
                 .outcome(before);
         requests::add_to(&mut outcome.services, &streams, &recording, start);
         outcome
             .services
             .values_mut()
-            .for_each(|own| own.is_unreached = refusal.is_some() && own.before == own.after);
+            .for_each(|service| service.is_unreached = refusal.is_some() && service.before == service.after);
         outcome.refusal = refusal;
         outcome.work += work;
         if self.keeps_story {
@@ -149,26 +153,27 @@ impl Trial<'_> {
         lifetimes.fold(self.time_to_listen(), Ord::max)
     }
 
-    /// Lets time pass until all services of the stack have had their tasks for longer than `watch`, or the deployment stalls.
-    /// Returns the time from which they had them.
+    /// Runs the cluster until all services of the stack have had their tasks for longer than `watch`. Returns the
+    /// time since which they have had them, or `None` if the deployment stalls.
     fn converge(&self, cluster: &mut Cluster, deploy: &StackDeploy, watch: SimDuration) -> Option<SimTime> {
         let stable = STABLE_PERIOD + watch;
         // A service that is stuck must not cut short the watch on another one that ends later.
         let timeout = (STALL_TIMEOUT + self.slowest_task_time(deploy)).max(stable);
-        let mut headway = Headway::default();
-        let look = || {
+        let mut stall_detector = StallDetector::default();
+        let take_sample = || {
             cluster.run_for(secs(1));
             let Some(store) = cluster.store() else { return Look { timeout, ..Look::default() } };
-            let own =
+            let services =
                 store.services().filter(|service| belongs(&service.spec.annotations.labels, &deploy.stack));
-            let all: Vec<Progress> = own.map(|service| Progress::of(service, store, cluster)).collect();
-            let has_progress = headway.is_made(&all);
-            let has_converged = all.iter().all(Progress::has_converged);
-            let timeout =
-                timeout + all.iter().map(|progress| progress.inherited_delay).max().unwrap_or_default();
+            let progresses: Vec<Progress> =
+                services.map(|service| Progress::of(service, store, cluster)).collect();
+            let has_progress = stall_detector.observe(&progresses);
+            let has_converged = progresses.iter().all(Progress::has_converged);
+            let timeout = timeout
+                + progresses.iter().map(|progress| progress.inherited_delay).max().unwrap_or_default();
             Look { is_idle: has_converged, is_well: has_converged, has_progress, timeout }
         };
-        let idle = settle(stable, std::iter::repeat_with(look))?;
+        let idle = settle(stable, std::iter::repeat_with(take_sample))?;
         Some(cluster.now() - idle)
     }
 
@@ -176,15 +181,18 @@ impl Trial<'_> {
     fn slowest_task_time(&self, deploy: &StackDeploy) -> SimDuration {
         let times = deploy.services.iter().map(|create| {
             let container = &create.spec.task.container;
-            let starts = exits::profiles(&self.setup, &container.image).map(|profile| {
+            let start_times = exits::profiles(&self.setup, &container.image).map(|profile| {
                 // Some programs never become healthy.
                 profile.pull
                     + profile.prepare
                     + profile.start
                     + profile.health.healthy_after.min(exits::WAIT_MAX)
             });
-            let checks = exits::time_to_fail_check(&self.setup, &create.spec).unwrap_or_default();
-            starts.max().unwrap_or_default() + checks + stop_grace_period(container) + DEFAULT_RESTART_DELAY
+            let check_time = exits::time_to_fail_check(&self.setup, &create.spec).unwrap_or_default();
+            start_times.max().unwrap_or_default()
+                + check_time
+                + stop_grace_period(container)
+                + DEFAULT_RESTART_DELAY
         });
         times.max().unwrap_or_default()
     }
@@ -192,14 +200,18 @@ impl Trial<'_> {
     /// How long it takes until the new programs that hang do so, and clients and health checks have noticed.
     fn time_to_hang(&self) -> SimDuration {
         let times = self.deploy.services.iter().filter_map(|create| {
-            let checks = exits::time_to_fail_check(&self.setup, &create.spec).unwrap_or_default();
+            let check_time = exits::time_to_fail_check(&self.setup, &create.spec).unwrap_or_default();
             // A check that hangs waits for its timeout as well.
-            Some(exits::time_to_hang(&self.setup, &create.spec)? + checks.times(2) + traffic::CLIENT_TIMEOUT)
+            Some(
+                exits::time_to_hang(&self.setup, &create.spec)?
+                    + check_time.times(2)
+                    + traffic::CLIENT_TIMEOUT,
+            )
         });
         times.max().unwrap_or_default()
     }
 
-    /// How long the programs of the stack as it was need until they have written their data.
+    /// How long the programs of the old stack need until they have written their data.
     fn time_to_have_data(&self) -> SimDuration {
         let old = self.prepared.was.iter().flat_map(|was| &was.services);
         let images = old.map(|create| &create.spec.task.container.image);
@@ -208,34 +220,39 @@ impl Trial<'_> {
         times.max().unwrap_or_default()
     }
 
-    /// How long programs of the stack need until they listen. Those that wait for others may all do so one after the other.
+    /// An upper bound for the time until all programs of the stack listen. The times of programs that wait for a
+    /// dependency add up, because they may form a chain.
     pub(crate) fn time_to_listen(&self) -> SimDuration {
-        let (mut longest, mut waiting) = (self.setup.images.unlisted.server.listens_after, SimDuration::ZERO);
+        let (mut longest, mut chained) = (self.setup.images.unlisted.server.listens_after, SimDuration::ZERO);
         for (name, image) in &self.setup.images.listed {
             let profiles = image.on.values().chain([&image.profile]);
-            let own = profiles.map(|profile| profile.server.listens_after).max().unwrap_or_default();
+            let listens_after =
+                profiles.map(|profile| profile.server.listens_after).max().unwrap_or_default();
             let needs = &self.setup.extensions().needs_of(name).start;
             match needs.iter().filter_map(|need| need.retry_every).max() {
                 _ if self.prepared.uncalled_images.contains(name) => {}
-                Some(pause) => waiting = waiting + pause + own,
-                None => longest = longest.max(own),
+                Some(retry_interval) => chained = chained + retry_interval + listens_after,
+                None => longest = longest.max(listens_after),
             }
         }
-        longest + waiting
+        longest + chained
     }
 }
 
+/// True if the last change of the service that `spec` names has changed its task spec or its endpoint.
 fn has_been_updated(cluster: &Cluster, spec: &ServiceSpec) -> bool {
     let service = cluster.store().and_then(|store| store.service_by_name(&spec.annotations.name));
-    service.is_some_and(|own| {
-        own.previous_spec
+    service.is_some_and(|service| {
+        service
+            .previous_spec
             .as_ref()
-            .is_some_and(|old| old.task != own.spec.task || old.endpoint != own.spec.endpoint)
+            .is_some_and(|old| old.task != service.spec.task || old.endpoint != service.spec.endpoint)
     })
 }
 
-/// A part of the time between two polls. The parts for the first few seeds lie far apart.
-fn phase(poll: SimDuration, seed: u64) -> SimDuration {
+/// An offset within the poll interval that depends on the seed. Steps of the golden ratio spread the first few seeds
+/// evenly over the interval.
+fn poll_offset(poll: SimDuration, seed: u64) -> SimDuration {
     const GOLDEN_PERCENT: u64 = 62;
     SimDuration::from_nanos(poll.as_nanos() / 100 * (seed % 100 * GOLDEN_PERCENT % 100))
 }

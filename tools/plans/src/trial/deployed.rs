@@ -16,7 +16,7 @@ use super::exits::{
     missing_need, nodes_of_ends, profiles, restart_loop, time_to_hang,
 };
 use super::progress::{
-    Counts, Progress, allowed_nodes, eligible_nodes, free_memory, is_well, last_end, recent_end,
+    Progress, TaskCountHistory, allowed_nodes, eligible_nodes, free_memory, is_well, last_end, recent_end,
     running_tasks, takes_tasks, time_to_converge,
 };
 use super::{End, Obstacle, Outcome, ServiceOutcome, TaskEnd, Trial};
@@ -29,9 +29,11 @@ use crate::words::belongs;
 /// A service before the deployment.
 pub(super) struct Snapshot {
     spec: Arc<ServiceSpec>,
+    /// The spec before the last change that preceded the deployment.
     previous: Option<Arc<ServiceSpec>>,
     /// Its running tasks with their nodes.
     running: BTreeMap<TaskId, String>,
+    /// The nodes that meet its constraints. Empty if it has no mount.
     allowed: BTreeSet<String>,
     /// The number of its tasks that do not run, because they wait or have ended.
     idle: u64,
@@ -47,13 +49,15 @@ impl Snapshot {
     pub(super) fn of_stack(cluster: &Cluster, trial: &Trial<'_>) -> BTreeMap<String, Snapshot> {
         let stack = &trial.deploy.stack;
         let Some(store) = cluster.simulation().view().store() else { return BTreeMap::new() };
-        let (mut snapshots, is_pinned) = (BTreeMap::new(), !trial.prepared.pins.is_empty());
+        let mut snapshots = BTreeMap::new();
+        let is_pinned = !trial.prepared.pins.is_empty();
         for service in store.services().filter(|service| belongs(&service.spec.annotations.labels, stack)) {
-            let (progress, running) =
-                (Progress::of(service, store, cluster), running_tasks(service.id, store, cluster, false));
-            let own = store.tasks_of_service(service.id).filter(|task| task.spec == service.spec.task);
+            let progress = Progress::of(service, store, cluster);
+            let running = running_tasks(service.id, store, cluster, false);
+            let current_tasks =
+                store.tasks_of_service(service.id).filter(|task| task.spec == service.spec.task);
             let snapshot = Snapshot {
-                completes: last_end(own, cluster) == Some(TaskEnd::Completed),
+                completes: last_end(current_tasks, cluster) == Some(TaskEnd::Completed),
                 spec: as_written(&service.spec),
                 // The first placement of the old tasks is not a part of their history.
                 previous: service.previous_spec.as_ref().filter(|_| !is_pinned).map(as_written),
@@ -77,7 +81,8 @@ impl Snapshot {
         self.running.len() as u64 + self.idle
     }
 
-    /// True if none of its tasks works for long, and that is not what they are meant to do.
+    /// True if no task of the service works for long, although its tasks are neither meant to exit nor in a slow
+    /// restart loop.
     fn is_failing(&self, setup: &Setup) -> bool {
         let ends = self.working == 0 || lifetime(setup, &self.spec).is_some();
         ends && !self.completes && !is_slow_loop(setup, &self.spec)
@@ -104,6 +109,36 @@ fn is_rollback(state: UpdateState) -> bool {
     )
 }
 
+/// How many tasks of a service a deployment has kept, replaced, added and stopped.
+struct TaskChanges {
+    kept: u64,
+    replaced: u64,
+    new: u64,
+    stopped: u64,
+}
+
+impl TaskChanges {
+    /// Compares the running tasks before and after the deployment. `idle` more old tasks did not run.
+    fn of_tasks(old: &BTreeMap<TaskId, String>, new: &BTreeMap<TaskId, String>, idle: u64) -> Self {
+        let kept = new.keys().filter(|id| old.contains_key(id)).count() as u64;
+        let gone = old.len() as u64 - kept;
+        let added = new.len() as u64 - kept;
+        // A new task in the place of one that did not run replaces that one.
+        let replaced = (gone + idle).min(added);
+        TaskChanges { kept, replaced, new: added - replaced, stopped: gone.saturating_sub(replaced) }
+    }
+
+    /// Compares only the numbers of replicas, so no task counts as replaced.
+    fn of_replicas(old: u64, new: u64) -> Self {
+        TaskChanges {
+            kept: old.min(new),
+            replaced: 0,
+            new: new.saturating_sub(old),
+            stopped: old.saturating_sub(new),
+        }
+    }
+}
+
 /// How a service ends.
 struct Conclusion {
     end: End,
@@ -115,7 +150,7 @@ struct Conclusion {
 }
 
 /// A cluster after a deployment.
-pub(super) struct Deployed<'a> {
+pub(super) struct FinishedRun<'a> {
     pub(super) trial: &'a Trial<'a>,
     pub(super) cluster: &'a Cluster,
     pub(super) recording: &'a Recording,
@@ -123,11 +158,11 @@ pub(super) struct Deployed<'a> {
     pub(super) start: SimTime,
     /// When all services first had their tasks, or else when the deployment started.
     pub(super) settled: SimTime,
-    /// What a copy of the cluster that ran further has shown about some services.
+    /// The forecast fate of each replica, for the services whose tasks may keep restarting.
     pub(super) fates: BTreeMap<ServiceId, Vec<Fate>>,
 }
 
-impl Deployed<'_> {
+impl FinishedRun<'_> {
     /// Compares the cluster with the services that the stack had before.
     pub(super) fn outcome(&self, mut before: BTreeMap<String, Snapshot>) -> Outcome {
         let simulation = self.cluster.simulation();
@@ -136,7 +171,7 @@ impl Deployed<'_> {
             Outcome { work: simulation.events() + requests, start: self.start, ..Outcome::default() };
         if let Some(store) = simulation.view().store() {
             let counts = [keys::TASKS_LISTED_AS_RUNNING, keys::REPLICAS_SERVING]
-                .map(|key| Counts::of(self.recording, key));
+                .map(|key| TaskCountHistory::of(self.recording, key));
             let stack = &self.trial.deploy.stack;
             for service in store.services().filter(|service| belongs(&service.spec.annotations.labels, stack))
             {
@@ -158,6 +193,7 @@ impl Deployed<'_> {
         outcome
     }
 
+    /// Gives each service the notes about its data since the deployment, each with its sentence.
     fn add_data_notes(&self, outcome: &mut Outcome) {
         let notes = self.recording.volumes().notes();
         let notes = &notes[notes.partition_point(|note| note.time < self.start)..];
@@ -173,19 +209,21 @@ impl Deployed<'_> {
         let is_earlier = || {
             let store = self.cluster.store()?;
             let service = store.service(self.cluster.objects().task(note.fact.task)?.service?)?;
-            let update = service.update_status.as_ref().filter(|own| !is_rollback(own.state))?;
+            let update = service.update_status.as_ref().filter(|status| !is_rollback(status.state))?;
             let created = store.task(note.fact.task).map_or(note.time, |task| task.meta.created_at);
             Some(created < update.started_at?)
         };
         note.fact.event.ends_the_program() && is_earlier() == Some(true)
     }
 
+    /// The outcome of one service. `before` is `None` for a new service. `listed` counts the tasks that docker lists
+    /// as running, and `serving` the replicas whose program answers.
     fn service(
         &self,
         service: &Service,
         before: Option<&Snapshot>,
         store: &Store,
-        [listed, serving]: &[Counts<'_>; 2],
+        [listed, serving]: &[TaskCountHistory<'_>; 2],
     ) -> ServiceOutcome {
         let no_tasks = BTreeMap::new();
         let old_tasks = before.map_or(&no_tasks, |before| &before.running);
@@ -193,13 +231,13 @@ impl Deployed<'_> {
         let after = as_written(&deployed);
         let running = running_tasks(service.id, store, self.cluster, false);
         // Docker may have stored the same settings with other defaults or another digest.
-        let is_same = |old: &ServiceSpec| {
+        let is_unchanged = |old: &ServiceSpec| {
             *old == *after
                 || running.keys().eq(old_tasks.keys())
                     && differences(old, &after, &|id| format!("{id:?}")).is_empty()
         };
         // The deployment is not to blame for a service that was stuck before and that it leaves alone.
-        let is_untouched = before.is_some_and(|before| !before.has_converged && is_same(&before.spec));
+        let is_untouched = before.is_some_and(|before| !before.has_converged && is_unchanged(&before.spec));
         let new_tasks =
             || store.tasks_of_service(service.id).filter(|task| task.meta.created_at >= self.start);
         // Tasks that stay can turn unhealthy because another service changes.
@@ -213,32 +251,30 @@ impl Deployed<'_> {
             self.conclusion(service, &after, before, task_end == Some(TaskEnd::Completed), store);
         let (end, fates) = if is_untouched { (End::Converged, Vec::new()) } else { (end, fates) };
         let repeats = repeats && !is_untouched;
-        let known = ServiceOutcome { end: end.clone(), fates, ..ServiceOutcome::default() };
-        let has_slow_loop = is_slow_loop(&self.trial.setup, &after) && known.restart_loop().is_some();
+        let partial = ServiceOutcome { end: end.clone(), fates, ..ServiceOutcome::default() };
+        let has_slow_loop = is_slow_loop(&self.trial.setup, &after) && partial.restart_loop().is_some();
         let tasks = if has_slow_loop || repeats {
             running_tasks(service.id, store, self.cluster, true)
         } else {
             running
         };
         let is_stuck = matches!(end, End::Stuck(_));
-        let is_updated = service.update_status.as_ref().is_some_and(|own| own.started_at >= Some(self.start));
+        let is_updated =
+            service.update_status.as_ref().is_some_and(|status| status.started_at >= Some(self.start));
         // Without an update, the tasks of a service that was failing before come and go by themselves.
-        let failing = before.filter(|before| {
+        let failing_before = before.filter(|before| {
             !is_updated && !is_stuck && !service.spec.mode.is_job() && before.working < before.desired()
         });
-        let (kept, gone, added, idle) = if let Some(before) = failing {
-            let (old, new) = (before.desired(), Progress::of(service, store, self.cluster).desired);
-            (old.min(new), old.saturating_sub(new), new.saturating_sub(old), 0)
-        } else {
-            let kept = tasks.keys().filter(|id| old_tasks.contains_key(id)).count() as u64;
-            (kept, old_tasks.len() as u64 - kept, tasks.len() as u64 - kept, before.map_or(0, |own| own.idle))
+        let changes = match failing_before {
+            Some(before) => {
+                TaskChanges::of_replicas(before.desired(), Progress::of(service, store, self.cluster).desired)
+            }
+            None => TaskChanges::of_tasks(old_tasks, &tasks, before.map_or(0, |snapshot| snapshot.idle)),
         };
-        // A new task in the place of one that did not run replaces that one.
-        let replaced = (gone + idle).min(added);
         let eligible = || eligible_nodes(service, store, self.trial.seed);
         let (fewest, down) = listed.since(service.id, self.start, self.cluster.now());
-        let has_gaps = before.is_some() && failing.is_none() && !is_meant_to_pause;
-        let counts_programs = known.restart_loop().is_none() && self.may_not_serve(&after);
+        let has_gaps = before.is_some() && failing_before.is_none() && !is_meant_to_pause;
+        let counts_programs = partial.restart_loop().is_none() && self.may_not_serve(&after);
         let not_listening = serving.since(service.id, self.start, self.cluster.now()).1.filter(|_| has_gaps);
         let ended_on = (task_end.as_ref().filter(|_| differs_by_node(&self.trial.setup, &after)))
             .map(|end| nodes_of_ends(service.id, end, self.cluster, self.start))
@@ -248,7 +284,7 @@ impl Deployed<'_> {
             false => 0,
         };
         // The tasks that run at the end do not show when those that are meant to end have started, or when programs serve.
-        let ready = match (service.spec.mode.is_job(), before) {
+        let time_to_ready = match (service.spec.mode.is_job(), before) {
             _ if repeats => listed.first_task(service.id, self.start),
             (true, Some(_)) => {
                 new_tasks().filter_map(|task| task.status.timestamp).max().map(|time| time.since(self.start))
@@ -257,7 +293,7 @@ impl Deployed<'_> {
             (false, _) if counts_programs && !is_updated => serving.last_rise(service.id, self.start),
             (false, _) => None,
         };
-        let serves_in_loop = known.restart_loop().is_some()
+        let serves_in_loop = partial.restart_loop().is_some()
             && listens_for_a_while(&self.trial.setup, &after)
             && serving.last_rise(service.id, self.start).is_some();
         ServiceOutcome {
@@ -270,10 +306,10 @@ impl Deployed<'_> {
             allowed: allowed_nodes(&deployed, self.cluster, self.trial.seed, |_| true),
             allowed_before: before.map(|before| before.allowed.clone()).unwrap_or_default(),
             after: Some(after),
-            kept,
-            replaced,
-            new: added - replaced,
-            stopped: gone.saturating_sub(replaced),
+            kept: changes.kept,
+            replaced: changes.replaced,
+            new: changes.new,
+            stopped: changes.stopped,
             is_down: tasks.is_empty(),
             nodes: tasks.into_values().collect(),
             eligible: eligible().count(),
@@ -289,7 +325,8 @@ impl Deployed<'_> {
             update: service.update_status.as_ref().map(|status| status.state),
             is_well: is_well(service, self.cluster) && end == End::Converged,
             end,
-            took: time_to_converge(service, store, self.start, !repeats).max(ready.unwrap_or_default()),
+            took: time_to_converge(service, store, self.start, !repeats)
+                .max(time_to_ready.unwrap_or_default()),
             // The tasks of a crash loop are listed as running for a moment.
             fewest: before.map_or(fewest, |before| fewest.min(before.working)),
             down: down.filter(|_| has_gaps),
@@ -297,11 +334,12 @@ impl Deployed<'_> {
             time_without_program: not_listening.map_or(SimDuration::ZERO, |gap| gap.length),
             ended_on,
             not_serving,
-            ..known
+            ..partial
         }
     }
 
-    /// How a service ends. `completes` says that its new tasks exit with code 0, which may be what they are meant to do.
+    /// Decides how a service ends. `completes` says that its new tasks exit with code 0, which may be what they are
+    /// meant to do.
     fn conclusion(
         &self,
         service: &Service,
@@ -310,18 +348,18 @@ impl Deployed<'_> {
         completes: bool,
         store: &Store,
     ) -> Conclusion {
-        let known = self.fates.get(&service.id);
-        let current_fates = || known.cloned().unwrap_or_else(|| fates(service.id, self.cluster));
+        let forecast = self.fates.get(&service.id);
+        let current_fates = || forecast.cloned().unwrap_or_else(|| fates(service.id, self.cluster));
         // A service without a port that did not run before may be meant to do its work and exit.
         let has_run = before.is_some_and(|before| !before.running.is_empty());
         let must_last = !runs_once(after) && (has_run || !published_ports(after).is_empty());
-        let is_short = || {
+        let lacks_tasks = || {
             running_tasks(service.id, store, self.cluster, false).is_empty()
                 || current_fates().contains(&Fate::Done)
         };
         let did_repeat = before.map(|before| before.completes && restarts_always(&before.spec));
         let (end, repeats) = match self.end(service, store, current_fates) {
-            End::Converged if completes && must_last && is_short() => (End::Exits(None, None), false),
+            End::Converged if completes && must_last && lacks_tasks() => (End::Exits(None, None), false),
             End::Exits(Some(RestartLoop::Completion), None)
                 if completes && is_periodic(&self.trial.setup, after, did_repeat) =>
             {
@@ -331,7 +369,7 @@ impl Deployed<'_> {
                 (end, false)
             }
         };
-        let has_fates = !repeats && (known.is_some() || matches!(end, End::Exits(..)));
+        let has_fates = !repeats && (forecast.is_some() || matches!(end, End::Exits(..)));
         let is_one_shot = completes && !must_last && before.is_some_and(|before| before.completes);
         Conclusion {
             end,
@@ -343,15 +381,17 @@ impl Deployed<'_> {
 
     /// True if `--images` says that the program of a service takes a while to listen, first waits for others, or hangs.
     fn may_not_serve(&self, spec: &ServiceSpec) -> bool {
-        let (setup, image) = (&self.trial.setup, &spec.task.container.image);
+        let setup = &self.trial.setup;
+        let image = &spec.task.container.image;
         let is_slow = profiles(setup, image).any(|profile| !profile.server.listens_after.is_zero());
-        let is_given =
+        let is_described_by_user =
             self.trial.prepared.is_described(image) && !self.trial.prepared.known_images.contains(image);
-        is_slow && is_given
+        is_slow && is_described_by_user
             || time_to_hang(setup, spec).is_some()
             || !setup.extensions().needs_of(image).start.is_empty()
     }
 
+    /// The spec that the deployment has given a service. After a rollback, this is the spec that was undone.
     fn deployed_spec(&self, service: &Service) -> Arc<ServiceSpec> {
         let update = service.update_status.as_ref().filter(|status| status.started_at >= Some(self.start));
         let is_undone = update.is_some_and(|status| is_rollback(status.state));
@@ -361,6 +401,8 @@ impl Deployed<'_> {
             .map_or_else(|| Arc::clone(&service.spec), |spec| Arc::new(spec.clone()))
     }
 
+    /// Classifies the final state of a service by its update status, by how its tasks have ended, and by the `fates`
+    /// of its replicas.
     fn end(&self, service: &Service, store: &Store, fates: impl Fn() -> Vec<Fate>) -> End {
         let update = service.update_status.as_ref().filter(|status| status.started_at >= Some(self.start));
         match update.map(|status| status.state) {
@@ -371,9 +413,9 @@ impl Deployed<'_> {
         let has_converged = Progress::of(service, store, self.cluster).has_converged();
         // A program that exits after the monitoring period does not fail the update.
         let is_updated = update.is_none_or(|status| status.completed_at.is_some());
-        let last = recent_end(service, self.cluster, self.start, self.settled).filter(|_| is_updated);
-        let has_failed = last.as_ref().is_some_and(|end| *end != TaskEnd::Completed);
-        let error = match last {
+        let task_end = recent_end(service, self.cluster, self.start, self.settled).filter(|_| is_updated);
+        let has_failed = task_end.as_ref().is_some_and(|end| *end != TaskEnd::Completed);
+        let error = match task_end {
             Some(TaskEnd::Failed(error)) => Some(error),
             Some(TaskEnd::Unhealthy) => None,
             Some(TaskEnd::Completed) if self.fates.contains_key(&service.id) => None,
@@ -399,10 +441,11 @@ impl Deployed<'_> {
         let wanted =
             self.trial.deploy.networks.iter().find(|spec| spec.annotations.name == network.name())?;
         let spec = &network.spec;
-        let given = user_options(&spec.options);
-        let has_other_options = user_options(&wanted.options) != given;
+        let existing_options = user_options(&spec.options);
+        let has_other_options = user_options(&wanted.options) != existing_options;
         // IPv6 subnets are stored among the options. Dumps leave them out.
-        let has_other_ipv6 = !has_other_options && spec.options != given && wanted.options != spec.options;
+        let has_other_ipv6 =
+            !has_other_options && spec.options != existing_options && wanted.options != spec.options;
         let options = [
             ("attachable", wanted.attachable != spec.attachable),
             ("internal", wanted.internal != spec.internal),

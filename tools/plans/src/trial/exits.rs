@@ -36,6 +36,7 @@ const REPORT_TIME: SimDuration = secs(2);
 pub(crate) enum Fate {
     /// Its task runs, and is not one of a loop.
     Lasts,
+    /// Its tasks end and are restarted again and again.
     Loops(RestartLoop),
     /// Its task has failed or was stopped as unhealthy, and has no successor.
     GivenUp,
@@ -73,7 +74,7 @@ pub(super) fn fate(tasks: &[TaskId], cluster: &Cluster) -> Fate {
     }
 }
 
-/// The nodes on which tasks of a service that were created since `start` have ended in this way.
+/// The nodes on which tasks of `service` that were created since `start` have ended as `end` says.
 pub(super) fn nodes_of_ends(
     service: ServiceId,
     end: &TaskEnd,
@@ -84,24 +85,28 @@ pub(super) fn nodes_of_ends(
     let node = |record: &FactRecord| {
         let Fact::TaskCreated { task, .. } = record.fact else { return None };
         let entry = objects.task(task).filter(|entry| entry.service == Some(service))?;
-        let is_meant = match end {
+        let has_same_end = match end {
             TaskEnd::Failed(_) => RestartLoop::of_end(entry.state) == Some(RestartLoop::Crash),
             TaskEnd::Unhealthy => has_ended_unhealthy(task, cluster),
             TaskEnd::Completed => entry.state == TaskState::Complete,
         };
-        entry.node.filter(|_| is_meant).map(|node| objects.node_name(node))
+        entry.node.filter(|_| has_same_end).map(|node| objects.node_name(node))
     };
     cluster.facts().iter().rev().take_while(|record| record.time >= start).filter_map(node).collect()
 }
 
 /// True if a task is complete only because Swarm has stopped it as unhealthy. No state or error shows that, only the facts.
 pub(crate) fn has_ended_unhealthy(task: TaskId, cluster: &Cluster) -> bool {
-    let is_verdict = |fact: &Fact| matches!(fact, Fact::Container { task: own, event: ContainerEvent::Unhealthy, .. } if *own == task);
+    let is_verdict = |fact: &Fact| {
+        let Fact::Container { task: checked_task, event, .. } = fact else { return false };
+        *checked_task == task && matches!(event, ContainerEvent::Unhealthy)
+    };
     cluster.objects().task(task).is_some_and(|entry| entry.state == TaskState::Complete)
         && cluster.facts().iter().rev().any(|record| is_verdict(&record.fact))
 }
 
-/// The kill for lack of memory that has ended the latest failed task of a service, if one has since `start`.
+/// The out-of-memory kill that has ended the latest failed task of `service`. `None` if that task has failed
+/// otherwise, or before `start`.
 pub(crate) fn memory_kill(
     service: ServiceId,
     store: &Store,
@@ -116,30 +121,32 @@ pub(crate) fn memory_kill(
     })
 }
 
-/// What the latest task of a service that has ended by itself was looking for in vain, if any has since `start`: `db:5432`.
+/// The dependency, such as `db:5432`, that a task of `service` still lacked when it ended by itself. The latest such
+/// fact since `start` counts.
 pub(super) fn missing_need(service: ServiceId, recording: &Recording, start: SimTime) -> Option<String> {
-    let mut met = BTreeSet::new();
+    let mut visited_tasks = BTreeSet::new();
     recording.extended_facts().iter().rev().take_while(|record| record.time >= start).find_map(|record| {
         let ExtendedFact::Need { event } = &record.fact else { return None };
         let task = recording.census.task(event.task()).filter(|task| task.service == Some(service))?;
-        let is_last = met.insert(event.task());
+        let is_latest_of_task = visited_tasks.insert(event.task());
         let NeedFact::Missing(need) = event else { return None };
         let port = need.port.map(|port| format!(":{port}")).unwrap_or_default();
-        RestartLoop::of_end(task.state).filter(|_| is_last).map(|_| format!("{}{port}", need.name))
+        RestartLoop::of_end(task.state).filter(|_| is_latest_of_task).map(|_| format!("{}{port}", need.name))
     })
 }
 
-/// True if the tasks of a service are meant to do some work, exit with code 0 and be restarted later, as a cron job is. That shows
-/// in their predecessors, if `did_so` tells about any, or else in a long restart delay.
-pub(super) fn is_periodic(setup: &Setup, spec: &ServiceSpec, did_so: Option<bool>) -> bool {
+/// True if the tasks of a service are meant to do some work, exit with code 0 and be restarted later, as a cron job
+/// is. `did_repeat` says whether the old tasks did so. It is `None` for a new service, which is periodic if it has a
+/// long restart delay and no published port.
+pub(super) fn is_periodic(setup: &Setup, spec: &ServiceSpec, did_repeat: Option<bool>) -> bool {
     let delay = restart_delay(spec);
-    match did_so {
-        Some(did_so) => did_so && lifetime(setup, spec).unwrap_or_default() + delay >= PERIOD_MIN,
+    match did_repeat {
+        Some(did_repeat) => did_repeat && lifetime(setup, spec).unwrap_or_default() + delay >= PERIOD_MIN,
         None => delay >= PERIOD_MIN && published_ports(spec).is_empty(),
     }
 }
 
-/// The loop that one of these replicas is in.
+/// The kind of the first restart loop among `fates`.
 pub(crate) fn restart_loop(fates: &[Fate]) -> Option<RestartLoop> {
     fates.iter().find_map(|fate| if let Fate::Loops(kind) = fate { Some(*kind) } else { None })
 }
@@ -152,14 +159,14 @@ pub(crate) fn lifetime(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration>
         .max()
 }
 
-/// How an image behaves: as usual, and on each node that differs.
+/// The default profile of an image, followed by its profile on each node where that differs.
 pub(crate) fn profiles<'a>(setup: &'a Setup, image: &'a str) -> impl Iterator<Item = &'a ImageProfile> {
     const NO_HOST: HostId = HostId(u32::MAX);
     let usual = setup.images.profile(image, NO_HOST);
     // Whether a node has the image already only matters if it cannot be pulled.
-    let differs = move |own: &&ImageProfile| {
-        let cached = if usual.missing { own.cached } else { usual.cached };
-        !std::ptr::eq(*own, usual) && ImageProfile { cached, ..(*own).clone() } != *usual
+    let differs = move |profile: &&ImageProfile| {
+        let cached = if usual.missing { profile.cached } else { usual.cached };
+        !std::ptr::eq(*profile, usual) && ImageProfile { cached, ..(*profile).clone() } != *usual
     };
     [usual].into_iter().chain(setup.hosts.ids().map(|host| setup.images.profile(image, host)).filter(differs))
 }
@@ -169,16 +176,18 @@ pub(super) fn differs_by_node(setup: &Setup, spec: &ServiceSpec) -> bool {
     profiles(setup, &spec.task.container.image).nth(1).is_some()
 }
 
+/// The [`lifetime`] of a task on a node where its image has `profile`.
 fn lifetime_with(profile: &ImageProfile, setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration> {
     let image = &spec.task.container.image;
-    let killed = room(setup, spec)
+    let time_to_kill = usable_memory(setup, spec)
         .and_then(|bytes| setup.extensions().memory_of(image).time_to_exceed(bytes.unsigned_abs()));
     let onset = profile.health.unhealthy_after.filter(|time| *time <= ONSET_MAX);
-    let unhealthy = onset.zip(time_to_fail_check(setup, spec)).map(|(onset, checks)| onset + checks);
+    let time_to_unhealthy = onset.zip(time_to_fail_check(setup, spec)).map(|(onset, checks)| onset + checks);
     // A command such as `sleep 1d` only keeps a container alive.
-    let of_command = || setup.images.natural_end(&spec.task.container).filter(|exit| exit.after <= WAIT_MAX);
-    let exit = profile.exit.or_else(of_command).map(|exit| exit.after + REPORT_TIME);
-    killed.filter(|time| *time <= WAIT_MAX).into_iter().chain(unhealthy).chain(exit).min()
+    let exit_of_command =
+        || setup.images.natural_end(&spec.task.container).filter(|exit| exit.after <= WAIT_MAX);
+    let exit = profile.exit.or_else(exit_of_command).map(|exit| exit.after + REPORT_TIME);
+    time_to_kill.filter(|time| *time <= WAIT_MAX).into_iter().chain(time_to_unhealthy).chain(exit).min()
 }
 
 /// The age at which the program of a service hangs, on the node where that takes longest. None if no trial waits for that.
@@ -189,7 +198,8 @@ pub(crate) fn time_to_hang(setup: &Setup, spec: &ServiceSpec) -> Option<SimDurat
 
 /// True if an image hangs or turns unhealthy later than any trial looks.
 pub(crate) fn fails_unseen(setup: &Setup, image: &str) -> bool {
-    profiles(setup, image).any(|own| own.server.hangs_after.max(own.health.unhealthy_after) > Some(ONSET_MAX))
+    profiles(setup, image)
+        .any(|profile| profile.server.hangs_after.max(profile.health.unhealthy_after) > Some(ONSET_MAX))
 }
 
 /// A kill for memory that follows from `--images`, and that no trial sees: it comes too late, or only hits a child process.
@@ -197,14 +207,18 @@ pub(crate) fn fails_unseen(setup: &Setup, image: &str) -> bool {
 pub(crate) struct UnseenKill {
     /// The bytes in use.
     pub(crate) bytes: i64,
+    /// How long the task has run by then.
     pub(crate) age: SimDuration,
+    /// True if only a child process is killed, so that the task keeps running.
     pub(crate) is_child: bool,
     /// False if the task fills the largest node.
     pub(crate) is_at_limit: bool,
 }
 
+/// Calculates the out-of-memory kill of a task of `spec`. `None` if there is none, or if trials show it.
 pub(crate) fn unseen_kill(setup: &Setup, spec: &ServiceSpec) -> Option<UnseenKill> {
-    let (memory, bytes) = (setup.extensions().memory_of(&spec.task.container.image), room(setup, spec)?);
+    let memory = setup.extensions().memory_of(&spec.task.container.image);
+    let bytes = usable_memory(setup, spec)?;
     let age = memory
         .time_to_exceed(bytes.unsigned_abs())
         .filter(|age| lifetime(setup, spec).is_none_or(|end| *age <= end))?;
@@ -216,8 +230,8 @@ pub(crate) fn unseen_kill(setup: &Setup, spec: &ServiceSpec) -> Option<UnseenKil
     })
 }
 
-/// The most bytes that a task can use.
-fn room(setup: &Setup, spec: &ServiceSpec) -> Option<i64> {
+/// The most bytes that a task can use: its memory limit or the memory of the largest node, whichever is less.
+fn usable_memory(setup: &Setup, spec: &ServiceSpec) -> Option<i64> {
     host_memories(setup).max().into_iter().chain(memory_limit(spec)).min()
 }
 
@@ -226,7 +240,8 @@ pub(crate) fn time_to_fill_host<'a>(
     setup: &Setup,
     specs: impl Iterator<Item = &'a ServiceSpec>,
 ) -> Option<SimDuration> {
-    let (mut total, mut has_leak) = (0_u64, false);
+    let mut total = 0_u64;
+    let mut has_leak = false;
     for spec in specs {
         let memory = setup.extensions().memory_of(&spec.task.container.image);
         let grown = memory.initial.saturating_add(memory.growth_per_hour / 3_600 * WAIT_MAX.as_secs());

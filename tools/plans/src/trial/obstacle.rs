@@ -36,10 +36,12 @@ pub struct NodeReason {
 }
 
 impl Obstacle {
+    /// Finds why a stuck service lacks tasks: a waiting task, or else a node that is down, or else the latest task
+    /// error.
     pub(crate) fn of(service: &Service, store: &Store, cluster: &Cluster) -> Self {
         let tasks = || store.tasks_of_service(service.id);
         let waits = |task: &&Arc<Task>| {
-            // One that has room and that the scheduler still knows is on its way.
+            // A pending task that has room and that the scheduler still knows is on its way.
             task.desired_state <= TaskState::Complete
                 && (task.status.state == TaskState::New
                     || task.status.state == TaskState::Pending
@@ -66,13 +68,16 @@ impl Obstacle {
     }
 }
 
+/// True if some node passes all filters of the scheduler for `task`.
 fn has_room(task: &Task, cluster: &Cluster) -> bool {
     let explanation = cluster.simulation().view().explain_now(task.id, cluster.now());
-    explanation
-        .is_some_and(|all| all.nodes.iter().any(|node| node.verdicts.iter().all(|verdict| verdict.passes)))
+    explanation.is_some_and(|explanation| {
+        explanation.nodes.iter().any(|node| node.verdicts.iter().all(|verdict| verdict.passes))
+    })
 }
 
-/// Why the scheduler rejects each node for a task. Lack of resources comes first and constraints last, and else the largest groups.
+/// Why the scheduler rejects each node for a task, grouped by reason. Lack of resources comes first and constraints
+/// last; otherwise larger groups come first.
 fn rejected_nodes(task: &Task, cluster: &Cluster) -> Vec<NodeReason> {
     let mut reasons: Vec<NodeReason> = Vec::new();
     let Some(explanation) = cluster.simulation().view().explain_now(task.id, cluster.now()) else {
@@ -86,8 +91,8 @@ fn rejected_nodes(task: &Task, cluster: &Cluster) -> Vec<NodeReason> {
         };
         let name = cluster.objects().node_name(node.node);
         let detail = filter_detail(filter, &verdict.detail, task, node.node, cluster);
-        match reasons.iter_mut().find(|known| known.filter == *filter && known.detail == detail) {
-            Some(known) => known.names.push(name),
+        match reasons.iter_mut().find(|reason| reason.filter == *filter && reason.detail == detail) {
+            Some(reason) => reason.names.push(name),
             None => reasons.push(NodeReason { names: vec![name], filter, detail }),
         }
     }
@@ -97,7 +102,8 @@ fn rejected_nodes(task: &Task, cluster: &Cluster) -> Vec<NodeReason> {
     reasons
 }
 
-/// What a filter has compared, without the IDs of simulated nodes, which the real ones do not have.
+/// Returns `detail`, the values that a scheduler filter has compared. For a constraint on `node.id` it returns a
+/// fixed text, since the ids of simulated nodes are not the real ones.
 pub(crate) fn filter_detail(
     filter: &str,
     detail: &str,
@@ -110,9 +116,9 @@ pub(crate) fn filter_detail(
         task.spec
             .constraints()
             .into_iter()
-            .find(|own| !own.holds_for(node, cluster.simulation().view().seed()))
+            .find(|constraint| !constraint.holds_for(node, cluster.simulation().view().seed()))
     });
-    if unmet.is_some_and(|own| own.key().eq_ignore_ascii_case("node.id")) {
+    if unmet.is_some_and(|constraint| constraint.key().eq_ignore_ascii_case("node.id")) {
         "the constraint on node.id excludes it"
     } else {
         detail

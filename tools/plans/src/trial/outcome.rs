@@ -23,13 +23,14 @@ pub(crate) struct Outcome {
     pub(crate) networks: BTreeMap<NetworkId, String>,
     /// Existing networks, with the options that the files change and docker ignores.
     pub(crate) ignored_network_options: Vec<(String, Vec<&'static str>)>,
-    /// Events and requests.
+    /// The cost of the run: the number of simulated events and requests.
     pub(crate) work: u64,
     /// The story, if it was kept.
     pub(crate) story: String,
     /// When the deployment started.
     pub(crate) start: SimTime,
-    /// If the story was kept: the set-up with the commands and requests of the run, and the end of that.
+    /// If the story was kept: the set-up with the commands and requests of the run, and the time at which the run
+    /// ended.
     pub(crate) script: Option<(Setup, SimTime)>,
     /// The memory of each node, if the story was kept.
     pub(crate) memory: Vec<NodeMemory>,
@@ -49,9 +50,13 @@ pub(crate) struct ServiceOutcome {
     pub(crate) runs_again: bool,
     /// The spec that the deployment has given it, also if that is rolled back. None if it was removed.
     pub(crate) after: Option<Arc<ServiceSpec>>,
+    /// The number of old tasks that keep running.
     pub(crate) kept: u64,
+    /// The number of old tasks that a new one has replaced.
     pub(crate) replaced: u64,
+    /// The number of tasks that were added.
     pub(crate) new: u64,
+    /// The number of old tasks that have stopped without a replacement.
     pub(crate) stopped: u64,
     /// The nodes of its tasks at the end.
     pub(crate) nodes: BTreeSet<String>,
@@ -59,13 +64,13 @@ pub(crate) struct ServiceOutcome {
     pub(crate) nodes_before: BTreeSet<String>,
     /// The number of ready nodes that meet its constraints.
     pub(crate) eligible: usize,
-    /// Their names, if it has a mount.
+    /// The ready and active nodes that meet its constraints. Empty if it has no mount.
     pub(crate) available: BTreeSet<String>,
-    /// The same with the nodes that take no tasks.
+    /// All nodes that meet its constraints, including those that take no tasks. Empty if it has no mount.
     pub(crate) allowed: BTreeSet<String>,
-    /// The same for its constraints before the deployment.
+    /// All nodes that met its constraints before the deployment. Empty if it had no mount.
     pub(crate) allowed_before: BTreeSet<String>,
-    /// The most memory that one of these nodes has free, in bytes, if the service is stuck.
+    /// The most free memory on any eligible node, in bytes. `None` unless the service is stuck.
     pub(crate) free_memory: Option<i64>,
     /// What has happened to its data since the deployment, each in a sentence.
     pub(crate) data: Vec<(DataNote, String)>,
@@ -86,7 +91,7 @@ pub(crate) struct ServiceOutcome {
     pub(crate) down: Option<Gap>,
     /// The longest time without a program that serves, if `--images` says that it listens late or hangs.
     pub(crate) not_listening: Option<Gap>,
-    /// The length of that time, whatever `--images` says.
+    /// The longest time without a program that serves, whatever `--images` says.
     pub(crate) time_without_program: SimDuration,
     /// The number of its tasks that run at the end, but whose program still waits for another, or hangs.
     pub(crate) not_serving: u64,
@@ -100,7 +105,7 @@ pub(crate) struct ServiceOutcome {
     pub(crate) task_end: Option<TaskEnd>,
     /// What has ended its latest failed task, if that was lack of memory.
     pub(crate) memory_kill: Option<OomKill>,
-    /// What a task that has ended by itself has not found: `db:5432`.
+    /// The dependency that a task lacked when it ended by itself: `db:5432`.
     pub(crate) missing_need: Option<String>,
     /// What becomes of each of its replicas. Empty unless its update has paused, or a new task has ended by itself.
     pub(crate) fates: Vec<Fate>,
@@ -108,7 +113,8 @@ pub(crate) struct ServiceOutcome {
     pub(crate) ended_on: BTreeSet<String>,
     /// True if a task that was created since the deployment has run.
     pub(crate) has_new_task_run: bool,
-    /// True if its tasks serve most of the time nevertheless. One that waits for its restart then counts as running.
+    /// True if its tasks are in a restart loop, but serve most of the time. A task that waits for its restart then
+    /// counts as running.
     pub(crate) has_slow_loop: bool,
     /// True if the tasks of its loop serve for some seconds at least.
     pub(crate) serves_in_loop: bool,
@@ -134,12 +140,13 @@ impl ServiceOutcome {
         self.ways.iter().rev().filter(|way| way.counts()).max_by_key(harm)
     }
 
-    /// The longest time for which it is down, as far as its tasks show that.
+    /// The longest downtime by task counts: without a serving program if that was measured, or else without a running
+    /// task.
     pub(crate) fn gap(&self) -> Option<Gap> {
         self.not_listening.or(self.down)
     }
 
-    /// How long it does not answer or, if it has no users, is down.
+    /// The longest time in which the service answers no request or, if it gets no requests, is down.
     pub(crate) fn outage(&self) -> SimDuration {
         match &self.requests {
             Some(requests) => requests.silence,
@@ -147,7 +154,7 @@ impl ServiceOutcome {
         }
     }
 
-    /// True if it still does not answer at the end or, if it has no users, is down.
+    /// True if requests to the service still fail at the end or, if it gets no requests, the service is down then.
     pub(crate) fn stays_down(&self) -> bool {
         match &self.requests {
             Some(requests) => requests.is_lasting,
@@ -187,7 +194,7 @@ pub(crate) enum End {
 }
 
 impl End {
-    /// Its name for programs.
+    /// The name of this state in machine-readable output.
     pub(crate) fn name(&self) -> &'static str {
         match self {
             End::Converged => "done",

@@ -23,7 +23,7 @@ use crate::specs::{replicas, restart_policy, runs_once};
 pub(super) struct Progress {
     /// Running tasks, and completed ones.
     ready: u64,
-    /// Those of them that have the current spec.
+    /// The number of ready tasks that have the current spec.
     pub(super) up_to_date: u64,
     pub(super) desired: u64,
     step: UpdateStep,
@@ -38,6 +38,7 @@ pub(super) struct Progress {
 }
 
 impl Progress {
+    /// Counts the tasks of `service`, one for each slot, and notes how far its update is.
     pub(super) fn of(service: &Service, store: &Store, cluster: &Cluster) -> Self {
         let is_job = service.spec.mode.is_job();
         let state = service.update_status.as_ref().map(|status| status.state);
@@ -88,6 +89,7 @@ impl Progress {
         progress
     }
 
+    /// True if there is nothing to wait for: the service has all its tasks and is idle, or its update has paused.
     pub(super) fn has_converged(&self) -> bool {
         self.is_paused || !self.is_busy && self.ready >= self.desired
     }
@@ -98,38 +100,41 @@ impl Progress {
 struct UpdateStep {
     service: ServiceId,
     is_rollback: bool,
-    /// The replicas that it has dealt with, whether or not their new tasks last, and all that it has to.
+    /// The slots that the update has finished, whether or not their new tasks last, and its total number of slots.
     slots: Option<(u64, u64)>,
 }
 
-/// Tells whether a deployment gets on. An update whose new tasks fail beside the old ones starts over forever, which does not count.
+/// Detects whether a deployment still makes progress. An update whose new tasks fail beside the old ones starts over
+/// forever, which is not progress.
 #[derive(Default)]
-pub(super) struct Headway {
+pub(super) struct StallDetector {
+    /// The highest number of up-to-date tasks so far.
     most_up_to_date: u64,
-    /// The steps since then.
+    /// The update steps that were observed since `most_up_to_date` last rose.
     seen: BTreeSet<UpdateStep>,
-    /// The current ones, each with whether it is new.
+    /// The steps of the latest sample. The value is false for a step to which an update has returned.
     current: BTreeMap<UpdateStep, bool>,
 }
 
-impl Headway {
-    /// Takes a further look at all services.
-    pub(super) fn is_made(&mut self, all: &[Progress]) -> bool {
-        let up_to_date = all.iter().map(|progress| progress.up_to_date).sum();
-        let mut is_made = up_to_date > self.most_up_to_date;
+impl StallDetector {
+    /// Takes the next sample of all services. Returns true if more tasks are up to date than ever, or if an update
+    /// has reached a new step or waits for a timer in one.
+    pub(super) fn observe(&mut self, services: &[Progress]) -> bool {
+        let up_to_date = services.iter().map(|progress| progress.up_to_date).sum();
+        let mut has_progress = up_to_date > self.most_up_to_date;
         let mut earlier = std::mem::take(&mut self.current);
-        if is_made {
+        if has_progress {
             self.most_up_to_date = up_to_date;
             self.seen.clear();
             earlier.clear();
         }
-        for Progress { step, awaits_timer, .. } in all {
+        for Progress { step, awaits_timer, .. } in services {
             let is_first = self.seen.insert(*step);
             let is_new = is_first || earlier.get(step) == Some(&true);
-            is_made |= is_first || is_new && *awaits_timer;
+            has_progress |= is_first || is_new && *awaits_timer;
             self.current.insert(*step, is_new);
         }
-        is_made
+        has_progress
     }
 }
 
@@ -143,18 +148,21 @@ pub(crate) fn eligible_nodes<'a>(
     store.nodes().filter(move |node| takes_tasks(node) && constraint::node_matches(&constraints, node, seed))
 }
 
+/// True if a node is ready and active.
 pub(super) fn takes_tasks(node: &Node) -> bool {
     node.status.state == NodeState::Ready && node.spec.availability == Availability::Active
 }
 
-/// The names of the chosen nodes that meet the constraints of a spec. They only matter for mounts, so without one there are none.
+/// The names of the nodes that pass `is_chosen` and meet the constraints of `spec`. They only matter for mounts, so
+/// the set is empty for a spec without mounts.
 pub(super) fn allowed_nodes(
     spec: &ServiceSpec,
     cluster: &Cluster,
     seed: u64,
     is_chosen: fn(&Node) -> bool,
 ) -> BTreeSet<String> {
-    let (view, constraints) = (cluster.simulation().view(), spec.task.constraints());
+    let view = cluster.simulation().view();
+    let constraints = spec.task.constraints();
     let nodes =
         view.store().filter(|_| !spec.task.container.mounts.is_empty()).into_iter().flat_map(Store::nodes);
     let allowed = nodes.filter(|node| is_chosen(node) && constraint::node_matches(&constraints, node, seed));
@@ -173,7 +181,7 @@ pub(super) fn node_memory(cluster: &Cluster) -> Vec<NodeMemory> {
     store.nodes().map(of_node).collect()
 }
 
-/// The memory of a node that no task reserves.
+/// The bytes of memory of a node that no task reserves.
 pub(crate) fn free_memory(node: &Node, store: &Store) -> i64 {
     let active =
         store.tasks_of_node(node.id).filter(|task| task.is_active() && !task.status.state.is_terminal());
@@ -205,7 +213,7 @@ pub(super) fn running_tasks(
     store.tasks_of_service(service).filter(runs).map(|task| (task.id, node(task))).collect()
 }
 
-/// The time until the update of a service was complete and, `with_tasks`, its last task ran.
+/// The time from `start` until the update of a service was complete and, if `with_tasks` is set, its last task ran.
 pub(super) fn time_to_converge(
     service: &Service,
     store: &Store,
@@ -219,7 +227,7 @@ pub(super) fn time_to_converge(
     last.map_or(SimDuration::ZERO, |last| last.since(start))
 }
 
-/// How the latest of some tasks has ended by itself. A failure comes before a completion.
+/// How the latest of `tasks` has ended by itself. Any failed task takes precedence over the completed ones.
 pub(super) fn last_end<'a>(tasks: impl Iterator<Item = &'a Arc<Task>>, cluster: &Cluster) -> Option<TaskEnd> {
     let ended = tasks.filter(|task| RestartLoop::of_end(task.status.state).is_some());
     let last = ended.max_by_key(|task| (task.status.state != TaskState::Complete, task.status.timestamp))?;
@@ -230,8 +238,9 @@ pub(super) fn last_end<'a>(tasks: impl Iterator<Item = &'a Arc<Task>>, cluster: 
     })
 }
 
-/// The same for the tasks of a service that have ended since it `settled`. A service counts as converged from the moment at
-/// which an unhealthy task is complete and not replaced, so those count from the `start` of the deployment.
+/// How the latest task of `service` has ended by itself since `settled`; a failure takes precedence. Unhealthy tasks
+/// count from the `start` of the deployment, because a service looks converged once such a task is complete and not
+/// replaced.
 pub(super) fn recent_end(
     service: &Service,
     cluster: &Cluster,
@@ -246,9 +255,10 @@ pub(super) fn recent_end(
 }
 
 /// The history of a metric that counts tasks, for each service.
-pub(super) struct Counts<'a>(BTreeMap<ServiceId, &'a [(SimTime, u64)]>);
+pub(super) struct TaskCountHistory<'a>(BTreeMap<ServiceId, &'a [(SimTime, u64)]>);
 
-impl<'a> Counts<'a> {
+impl<'a> TaskCountHistory<'a> {
+    /// Takes the history of the metric with the name `key` from `recording`.
     pub(super) fn of(recording: &'a Recording, key: &str) -> Self {
         let metric = METRICS.iter().position(|metric| metric.name == key);
         let mut counts = BTreeMap::new();
@@ -259,28 +269,28 @@ impl<'a> Counts<'a> {
                 counts.insert(service, &measurement.history[..]);
             }
         }
-        Counts(counts)
+        TaskCountHistory(counts)
     }
 
-    /// The number at the end.
+    /// The task count of `service` at the end of the run.
     pub(super) fn last(&self, service: ServiceId) -> u64 {
         self.0.get(&service).and_then(|history| history.last()).map_or(0, |(_, count)| *count)
     }
 
-    /// How long after `start` the number has last risen, if it has.
+    /// How long after `start` the task count of `service` has last risen. `None` if it has not.
     pub(super) fn last_rise(&self, service: ServiceId, start: SimTime) -> Option<SimDuration> {
         let history = self.0.get(&service).copied().unwrap_or_default();
         let rise = history.windows(2).rfind(|pair| pair[1].0 > start && pair[1].1 > pair[0].1);
         rise.map(|pair| pair[1].0.since(start))
     }
 
-    /// How long after `start` the number was first above zero.
+    /// How long after `start` the task count of `service` first changed to a value above zero.
     pub(super) fn first_task(&self, service: ServiceId, start: SimTime) -> Option<SimDuration> {
         let history = self.0.get(&service)?;
         history.iter().find(|(time, count)| *time > start && *count > 0).map(|(time, _)| time.since(start))
     }
 
-    /// The minimum from a time on, and the longest time without any task.
+    /// The lowest task count of `service` between `start` and `end`, and its longest time without any task.
     pub(super) fn since(&self, service: ServiceId, start: SimTime, end: SimTime) -> (u64, Option<Gap>) {
         let history = self.0.get(&service).copied().unwrap_or_default();
         let first = history.partition_point(|(time, _)| *time <= start);
@@ -290,8 +300,9 @@ impl<'a> Counts<'a> {
             fewest = fewest.min(*count);
             if *count == 0 {
                 let next = history.get(index + 1).map(|(next, _)| *next);
-                let (from, length) = (time.since(start), next.unwrap_or(end).since(*time));
-                if longest.is_none_or(|known| length > known.length) {
+                let from = time.since(start);
+                let length = next.unwrap_or(end).since(*time);
+                if longest.is_none_or(|gap| length > gap.length) {
                     longest = Some(Gap { from, length, is_open: next.is_none() });
                 }
             }
@@ -305,13 +316,14 @@ pub(crate) fn working<'a>(
     service: &Service,
     cluster: &'a Cluster,
 ) -> impl Iterator<Item = &'a Task> + use<'a> {
-    let (setup, id) = (cluster.simulation().view().setup(), service.id);
+    let setup = cluster.simulation().view().setup();
+    let id = service.id;
     let runs_once = runs_once(&service.spec);
     cluster.store().into_iter().flat_map(move |store| {
         store.tasks_of_service(id).map(|task| &**task).filter(move |task| {
             let host = task.node.and_then(|node| store.node(node)).map(|node| node.host);
             let failure = host.and_then(|host| setup.extensions().initial_state.failure(task, host, setup));
-            let lasts = failure.is_none_or(|own| !matches!(own.end, FailureEnd::Exit { .. }));
+            let lasts = failure.is_none_or(|failure| !matches!(failure.end, FailureEnd::Exit { .. }));
             task.status.state == TaskState::Running && task.desired_state <= TaskState::Complete && lasts
                 || runs_once
                     && task.status.state == TaskState::Complete

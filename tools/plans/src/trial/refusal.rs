@@ -42,7 +42,7 @@ impl Refusal {
             .find(|attempt| attempt.action == Action::Update && matches!(attempt.kind, ObjectKind::File(_)))
     }
 
-    /// What to do about it, if docker's message does not say.
+    /// How to avoid the refusal, if docker's message does not say.
     pub(crate) fn remedy(&self) -> Option<&'static str> {
         let Refusal::Errors { errors, .. } = self else { return None };
         let is_constraint = errors

@@ -8,12 +8,12 @@ use sim_core::model::setup::ProxyKind;
 use sim_core::model::{Fact, Failure, ObjectId, ProxyFailure, ProxyProblem, TrafficId};
 use sim_core::record::Recording;
 
-/// The fewest requests in a row whose failure shows that a service does not answer at all.
-const SERIES_MIN: u64 = 10;
-use super::traffic::{Asked, CLIENT_TIMEOUT, PORT_LOAD, Stream};
+use super::traffic::{CLIENT_TIMEOUT, DeclaredIn, PORT_LOAD, Stream};
 use super::{End, ServiceOutcome};
 use crate::inputs::users::{Source, Way};
 
+/// The fewest requests in a row whose failure shows that a service does not answer at all.
+const CONSECUTIVE_FAILURES_MIN: u64 = 10;
 const NANOS_PER_SECOND: u64 = 1_000_000_000;
 /// The problems of a proxy with which requests may not fail in reality.
 const NOT_SIMULATED: [ProxyProblem; 3] =
@@ -26,7 +26,7 @@ pub struct RequestLoss {
     pub rate: u64,
     /// Requests sent in the seconds from the first to the last failure.
     pub sent: u64,
-    /// Those of them that were not answered.
+    /// How many of the `sent` requests were not answered.
     pub lost: u64,
     /// How many failed for each cause.
     pub causes: BTreeMap<&'static str, u64>,
@@ -52,14 +52,15 @@ impl RequestLoss {
     }
 }
 
-/// What a run has shown about one way to a service. Ways of which it has shown nothing have none: their requests failed
-/// before the deployment already, depend on something that is not simulated, or lost their sender or their entry node.
+/// What happened to the requests on one way to a service: a port, a route or a call. Absent for untested ways, whose
+/// requests failed before the deployment, depend on something that is not simulated, or lost their sender or entry
+/// node.
 #[derive(Clone, Debug)]
 pub(crate) struct WayOutcome {
     pub(crate) source: Source,
     pub(crate) traffic: TrafficId,
-    /// Which files ask for it. A way that only the new ones have fails until it opens.
-    pub(crate) asked: Asked,
+    /// Whether the old files, the new files or both declare the way. A new way fails until it opens.
+    pub(crate) declared_in: DeclaredIn,
     pub(crate) loss: RequestLoss,
     /// True if no request was answered in the last second.
     pub(crate) ends_silent: bool,
@@ -83,9 +84,10 @@ pub(crate) enum Cause {
 }
 
 impl WayOutcome {
-    /// True if its failures are those of the deployment: the way is meant to stay, and it is not cut off.
+    /// True if failures on this way count as downtime of the deployment: the way is meant to stay, and is not cut
+    /// off.
     pub(crate) fn counts(&self) -> bool {
-        self.asked == Asked::Always && self.cut_off.is_none()
+        self.declared_in == DeclaredIn::Both && self.cut_off.is_none()
     }
 }
 
@@ -101,7 +103,7 @@ impl Cause {
 }
 
 /// The failed requests of one source that were sent in one second, and failed alike.
-struct Failed {
+struct FailureBatch {
     second: u64,
     count: u64,
     failure: Failure,
@@ -111,7 +113,7 @@ struct Failed {
 
 /// The requests that were sent in one second, as far as they say something about the service.
 #[derive(Clone, Copy)]
-struct Second {
+struct SecondTally {
     begins: SimTime,
     answered: u64,
     failed: u64,
@@ -130,9 +132,10 @@ pub(super) fn add_to(
         let mut failed = failures.remove(&stream.id).unwrap_or_default();
         // A caller that ends is not the fault of the service, and a proxy that is down counts at its own port.
         let is_routed = stream.sender.source.route().is_some();
-        failed
-            .retain(|one| if is_routed { one.has_reached_proxy } else { one.failure != Failure::ClientGone });
-        service.ways.extend(way(stream, &failed, service, recording, start));
+        failed.retain(
+            |batch| if is_routed { batch.has_reached_proxy } else { batch.failure != Failure::ClientGone },
+        );
+        service.ways.extend(way_outcome(stream, &failed, service, recording, start));
     }
     for service in services.values_mut() {
         service.requests = service.worst_way().map(|way| way.loss.clone());
@@ -141,64 +144,86 @@ pub(super) fn add_to(
 
 /// Why the requests of each source have failed, the most frequent cause first.
 pub(crate) fn failure_causes(recording: &Recording) -> BTreeMap<TrafficId, Vec<Cause>> {
-    failures(recording).into_iter().map(|(source, failed)| (source, ranked(failed.iter()))).collect()
+    failures(recording)
+        .into_iter()
+        .map(|(source, failed)| (source, causes_by_frequency(failed.iter())))
+        .collect()
 }
 
 /// The failed requests of each source.
-fn failures(recording: &Recording) -> BTreeMap<TrafficId, Vec<Failed>> {
-    let mut all: BTreeMap<TrafficId, Vec<Failed>> = BTreeMap::new();
+fn failures(recording: &Recording) -> BTreeMap<TrafficId, Vec<FailureBatch>> {
+    let mut by_source: BTreeMap<TrafficId, Vec<FailureBatch>> = BTreeMap::new();
     for record in &recording.facts {
         let Fact::RequestsFailed(fact) = &record.fact else { continue };
         let at_proxy = recording.proxy_failure(record.id);
         let (failure, cause) = (fact.failure, Cause::of(fact.failure, at_proxy));
         let (first, last) = (fact.first_sent.as_nanos(), fact.last_sent.as_nanos());
-        // They are taken to be evenly spaced.
-        let step = ((last - first) / fact.count.saturating_sub(1).max(1)).max(1);
-        let mut done = 0;
+        // The requests of one fact are taken to be evenly spaced.
+        let spacing_nanos = ((last - first) / fact.count.saturating_sub(1).max(1)).max(1);
+        let mut assigned = 0;
         for second in first / NANOS_PER_SECOND..=last / NANOS_PER_SECOND {
             let is_last = second == last / NANOS_PER_SECOND;
-            let until =
-                if is_last { fact.count } else { ((second + 1) * NANOS_PER_SECOND - first).div_ceil(step) };
-            let count = until.min(fact.count) - done;
-            done += count;
-            let failed = Failed { second, count, failure, cause, has_reached_proxy: at_proxy.is_some() };
-            all.entry(fact.traffic).or_default().extend((count > 0).then_some(failed));
+            let until = if is_last {
+                fact.count
+            } else {
+                ((second + 1) * NANOS_PER_SECOND - first).div_ceil(spacing_nanos)
+            };
+            let count = until.min(fact.count) - assigned;
+            assigned += count;
+            let failed =
+                FailureBatch { second, count, failure, cause, has_reached_proxy: at_proxy.is_some() };
+            by_source.entry(fact.traffic).or_default().extend((count > 0).then_some(failed));
         }
     }
-    all
+    by_source
 }
 
-fn way(
+/// Measures the requests of `stream` since `start`. `None` if they say nothing about the service; see [`WayOutcome`].
+fn way_outcome(
     stream: &Stream,
-    failed: &[Failed],
+    failed: &[FailureBatch],
     service: &ServiceOutcome,
     recording: &Recording,
     start: SimTime,
 ) -> Option<WayOutcome> {
-    let (source, asked) = (&stream.sender.source, stream.sender.asked);
-    let first = start.as_nanos() / NANOS_PER_SECOND;
-    let has = |problem| failed.iter().any(|one| one.cause == Cause::Proxy(problem));
-    let has_worked = has_answered(stream, recording, start) && failed.iter().all(|one| one.second >= first);
+    let (source, declared_in) = (&stream.sender.source, stream.sender.declared_in);
+    let first_second = start.as_nanos() / NANOS_PER_SECOND;
+    let has_proxy_problem = |problem| failed.iter().any(|batch| batch.cause == Cause::Proxy(problem));
+    let has_worked =
+        has_answered(stream, recording, start) && failed.iter().all(|batch| batch.second >= first_second);
     let has_moved = !service.is_down && stream.nodes.iter().any(|node| !service.nodes.contains(node));
-    if !has_worked && asked != Asked::After || has_moved || NOT_SIMULATED.into_iter().any(has) {
+    if !has_worked && declared_in != DeclaredIn::NewFiles
+        || has_moved
+        || NOT_SIMULATED.into_iter().any(has_proxy_problem)
+    {
         return None;
     }
     let (seconds, end) = seconds(stream, failed, recording, start);
-    let last_heard = seconds.iter().rfind(|second| second.answered + second.failed > 0)?;
-    if last_heard.begins + secs(2) < end {
+    let last_active = seconds.iter().rfind(|second| second.answered + second.failed > 0)?;
+    if last_active.begins + secs(2) < end {
         return None;
     }
     let loss = loss(stream, &seconds, failed, service, start);
-    let causes = ranked(failed.iter());
-    let last = last_heard.begins.as_nanos() / NANOS_PER_SECOND;
-    let lasting = ranked(failed.iter().filter(|one| one.second + 2 > last)).first().copied();
+    let causes = causes_by_frequency(failed.iter());
+    let last_second = last_active.begins.as_nanos() / NANOS_PER_SECOND;
+    let final_cause =
+        causes_by_frequency(failed.iter().filter(|batch| batch.second + 2 > last_second)).first().copied();
     // Each poll draws a network anew, so such a route fails now and then.
-    let is_erratic = has(ProxyProblem::RandomNetwork).then_some(Cause::Proxy(ProxyProblem::RandomNetwork));
+    let erratic_cause =
+        has_proxy_problem(ProxyProblem::RandomNetwork).then_some(Cause::Proxy(ProxyProblem::RandomNetwork));
     let is_complete = service.end == End::Converged && !service.is_down;
-    let cut_off = lasting.filter(|_| loss.is_lasting).or(is_erratic);
+    let cut_off = final_cause.filter(|_| loss.is_lasting).or(erratic_cause);
     let cut_off = cut_off.filter(|_| is_complete && !matches!(source.way, Way::Port(_)));
-    let ends_silent = last_heard.answered == 0;
-    Some(WayOutcome { source: source.clone(), traffic: stream.id, asked, loss, ends_silent, causes, cut_off })
+    let ends_silent = last_active.answered == 0;
+    Some(WayOutcome {
+        source: source.clone(),
+        traffic: stream.id,
+        declared_in,
+        loss,
+        ends_silent,
+        causes,
+        cut_off,
+    })
 }
 
 /// True if requests were answered before the deployment, and by the service that they are meant for.
@@ -207,18 +232,18 @@ fn has_answered(stream: &Stream, recording: &Recording, start: SimTime) -> bool 
     let before = tally.between(SimTime::ZERO, start);
     let services: BTreeSet<_> =
         tally.answered_by().filter_map(|(task, _)| census.task(task)?.service).collect();
-    before.answered > 0 && services.into_iter().any(|id| census.service_name(id) == stream.sender.former)
+    before.answered > 0 && services.into_iter().any(|id| census.service_name(id) == stream.sender.old_service)
 }
 
 /// The seconds since the deployment whose requests have all ended, and when the next one would begin.
 fn seconds(
     stream: &Stream,
-    failed: &[Failed],
+    failed: &[FailureBatch],
     recording: &Recording,
     start: SimTime,
-) -> (Vec<Second>, SimTime) {
+) -> (Vec<SecondTally>, SimTime) {
     let mut counts: BTreeMap<u64, u64> = BTreeMap::new();
-    failed.iter().for_each(|one| *counts.entry(one.second).or_default() += one.count);
+    failed.iter().for_each(|batch| *counts.entry(batch.second).or_default() += batch.count);
     // Failures become facts up to a second later.
     let mut end = SimTime::from_secs((recording.ended.as_nanos() / NANOS_PER_SECOND).saturating_sub(1));
     let mut seconds = Vec::new();
@@ -226,35 +251,36 @@ fn seconds(
         recording.tallies[stream.id.index()].seconds().filter(|(begins, _)| *begins >= start)
     {
         let failed = counts.get(&(begins.as_nanos() / NANOS_PER_SECOND)).copied().unwrap_or(0);
-        let is_open = tallied.under_way() > 0 && begins + CLIENT_TIMEOUT > recording.ended;
-        if is_open || begins >= end {
+        let has_requests_in_flight = tallied.under_way() > 0 && begins + CLIENT_TIMEOUT > recording.ended;
+        if has_requests_in_flight || begins >= end {
             end = end.min(begins);
             break;
         }
-        seconds.push(Second { begins, answered: tallied.answered, failed });
+        seconds.push(SecondTally { begins, answered: tallied.answered, failed });
     }
     (seconds, end)
 }
 
 /// The causes of some failures, the most frequent first.
-fn ranked<'a>(failed: impl Iterator<Item = &'a Failed>) -> Vec<Cause> {
+fn causes_by_frequency<'a>(failed: impl Iterator<Item = &'a FailureBatch>) -> Vec<Cause> {
     let mut counts: BTreeMap<Cause, u64> = BTreeMap::new();
-    failed.for_each(|one| *counts.entry(one.cause).or_default() += one.count);
+    failed.for_each(|batch| *counts.entry(batch.cause).or_default() += batch.count);
     let mut causes: Vec<Cause> = counts.keys().copied().collect();
     causes.sort_by_key(|cause| Reverse(counts[cause]));
     causes
 }
 
+/// Sums up the requests from the first to the last second with a failure.
 fn loss(
     stream: &Stream,
-    seconds: &[Second],
-    failed: &[Failed],
+    seconds: &[SecondTally],
+    failed: &[FailureBatch],
     service: &ServiceOutcome,
     start: SimTime,
 ) -> RequestLoss {
     let silence = longest_outage(stream, seconds, service, start);
     let mut loss = RequestLoss { rate: stream.rate, silence, ..RequestLoss::default() };
-    let has_failures = |second: &Second| second.failed > 0;
+    let has_failures = |second: &SecondTally| second.failed > 0;
     let (Some(first), Some(last)) =
         (seconds.iter().position(has_failures), seconds.iter().rposition(has_failures))
     else {
@@ -265,8 +291,8 @@ fn loss(
         loss.lost += second.failed;
     }
     let span = seconds[first].begins..=seconds[last].begins;
-    for one in failed.iter().filter(|one| span.contains(&SimTime::from_secs(one.second))) {
-        *loss.causes.entry(one.failure.cause().name()).or_default() += one.count;
+    for batch in failed.iter().filter(|batch| span.contains(&SimTime::from_secs(batch.second))) {
+        *loss.causes.entry(batch.failure.cause().name()).or_default() += batch.count;
     }
     loss.span = (span.start().since(start), span.end().since(start) + secs(1));
     loss.is_lasting = last + 2 >= seconds.len() || service.not_serving > 0;
@@ -277,32 +303,36 @@ fn loss(
 /// second in which the sender could not ask counts if no task ran or served.
 fn longest_outage(
     stream: &Stream,
-    seconds: &[Second],
+    seconds: &[SecondTally],
     service: &ServiceOutcome,
     start: SimTime,
 ) -> SimDuration {
-    let is_down = |second: &Second| {
+    let is_down = |second: &SecondTally| {
         let middle = second.begins.since(start) + SimDuration::from_millis(500);
         let gaps = [service.down, service.not_listening];
         gaps.iter().flatten().any(|gap| (gap.from..gap.from + gap.length).contains(&middle))
     };
-    let is_silent = |second: &Second| second.answered == 0 && (second.failed > 0 || is_down(second));
-    let share = |second: Option<&Second>| {
+    let is_silent = |second: &SecondTally| second.answered == 0 && (second.failed > 0 || is_down(second));
+    let failed_millis = |second: Option<&SecondTally>| {
         second.map_or(0, |second| second.failed * 1_000 / (second.failed + second.answered).max(1))
     };
     // A proxy that chooses at random can hit an ended task a few times in a row.
     let is_random = stream.sender.source.route().is_some_and(|route| route.kind == ProxyKind::Caddy);
-    let shortest = if is_random && service.down.is_none() { 3 } else { 1 };
-    // While a task serves, a few failures in a row are only those of the others.
-    let telling = if service.gap().is_none() { SERIES_MIN.div_ceil(stream.rate) as usize } else { 1 };
-    let (mut longest, mut place) = (0, 0_usize);
+    let min_seconds_for_proxy = if is_random && service.down.is_none() { 3 } else { 1 };
+    // While a task serves, a few failures in a row may all have hit the other tasks.
+    let min_outage_seconds =
+        if service.gap().is_none() { CONSECUTIVE_FAILURES_MIN.div_ceil(stream.rate) as usize } else { 1 };
+    let (mut longest_millis, mut run_start) = (0, 0_usize);
     for run in seconds.split(|second| !is_silent(second)) {
-        if run.len() >= telling.max(shortest) {
-            let before = place.checked_sub(1).and_then(|place| seconds.get(place));
-            longest =
-                longest.max(run.len() as u64 * 1_000 + share(before) + share(seconds.get(place + run.len())));
+        if run.len() >= min_outage_seconds.max(min_seconds_for_proxy) {
+            let before = run_start.checked_sub(1).and_then(|index| seconds.get(index));
+            longest_millis = longest_millis.max(
+                run.len() as u64 * 1_000
+                    + failed_millis(before)
+                    + failed_millis(seconds.get(run_start + run.len())),
+            );
         }
-        place += run.len() + 1;
+        run_start += run.len() + 1;
     }
-    SimDuration::from_millis(longest)
+    SimDuration::from_millis(longest_millis)
 }

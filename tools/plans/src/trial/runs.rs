@@ -1,7 +1,7 @@
 //! The runs of a deployment, with several seeds.
 use std::sync::Arc;
 
-use super::start::Starts;
+use super::start::StartCache;
 use super::{Outcome, ServiceOutcome, Trial, in_parallel};
 use crate::inputs::Prepared;
 
@@ -10,7 +10,7 @@ pub(crate) struct Runs<'a> {
     pub(crate) prepared: &'a Prepared,
     pub(crate) outcomes: Vec<Outcome>,
     /// Shared by all deployments that one plan tries.
-    starts: Arc<Starts>,
+    start_cache: Arc<StartCache>,
     /// Called after each run.
     tick: &'a (dyn Fn() + Sync),
 }
@@ -18,12 +18,12 @@ pub(crate) struct Runs<'a> {
 impl<'a> Runs<'a> {
     /// A deployment that has not run yet.
     pub(crate) fn new(prepared: &'a Prepared, tick: &'a (dyn Fn() + Sync)) -> Self {
-        Runs { prepared, outcomes: Vec::new(), starts: Arc::default(), tick }
+        Runs { prepared, outcomes: Vec::new(), start_cache: Arc::default(), tick }
     }
 
     /// The runs of another deployment to the same cluster.
     pub(crate) fn variant(&self, prepared: &'a Prepared, seeds: impl IntoIterator<Item = u64>) -> Self {
-        let mut runs = Runs { starts: Arc::clone(&self.starts), ..Runs::new(prepared, self.tick) };
+        let mut runs = Runs { start_cache: Arc::clone(&self.start_cache), ..Runs::new(prepared, self.tick) };
         runs.add(seeds);
         runs
     }
@@ -34,9 +34,10 @@ impl<'a> Runs<'a> {
         self.outcomes.extend(outcomes);
     }
 
-    /// A run of the deployment as it is.
+    /// A trial of the unchanged deployment with `seed`. It has not run yet.
     pub(crate) fn trial(&self, seed: u64) -> Trial<'a> {
-        let (setup, deploy) = (Arc::clone(&self.prepared.setup), self.prepared.deploy.clone());
+        let setup = Arc::clone(&self.prepared.setup);
+        let deploy = self.prepared.deploy.clone();
         Trial {
             prepared: self.prepared,
             setup,
@@ -48,12 +49,12 @@ impl<'a> Runs<'a> {
         }
     }
 
-    /// Runs several trials at once.
+    /// Runs `trials` in parallel, and returns their outcomes in the same order.
     pub(crate) fn all(&self, trials: Vec<Trial<'_>>) -> Vec<Outcome> {
-        in_parallel(trials, self.tick, |trial| trial.run(&self.starts))
+        in_parallel(trials, self.tick, |trial| trial.run(&self.start_cache))
     }
 
-    /// What the runs have shown about a service.
+    /// The outcome of a service, given by its full name, in each run that has it.
     pub(crate) fn of(&self, service: &str) -> impl Iterator<Item = &ServiceOutcome> {
         self.outcomes.iter().filter_map(move |outcome| outcome.services.get(service))
     }

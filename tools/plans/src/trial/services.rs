@@ -82,6 +82,7 @@ impl ServicePlan {
         self.kept + self.replaced + self.stopped
     }
 
+    /// True if the deployment leaves the service unchanged.
     pub(crate) fn stays(&self) -> bool {
         matches!(self.action, Action::None | Action::Orphan)
     }
@@ -90,21 +91,20 @@ impl ServicePlan {
 /// What becomes of a service that the deployment changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Ending {
-    /// That of its first run that fails, if any does.
+    /// The final state in the first run that fails, or [`End::Converged`] if none does.
     Run(End),
-    /// In that run the update is undone, and the rollback pauses.
+    /// In the first run that fails, the update is undone and the rollback pauses.
     PausedRollback,
+    /// An existing job runs again.
     RunsAgain,
     /// Its new tasks do their work and exit, although it is not a job.
     RunsOnce,
     /// A new job completes.
     FirstRun,
-    /// That of the first run in which a job does not complete.
+    /// The final state of a job in the first run in which it does not complete.
     FailedJob(End),
     /// Docker gives up the deployment, in some runs only after it has changed this service.
-    Refused {
-        may_be_reached: bool,
-    },
+    Refused { may_be_reached: bool },
 }
 
 impl Ending {
@@ -120,6 +120,7 @@ impl Ending {
 }
 
 impl Runs<'_> {
+    /// Sums up how `service` ends over all runs. A run that fails outweighs those that succeed.
     pub(crate) fn ending(&self, service: &ServicePlan) -> Ending {
         let name = super::full_name(self, &service.name);
         match self.of(&name).find(|run| run.end != End::Converged) {
@@ -146,20 +147,16 @@ impl Runs<'_> {
         }
     }
 
-    /// In how many runs a service has each end, by the name of that.
+    /// The number of runs for each way in which `service` ends, by [`Ending::name`].
     pub(crate) fn ends(&self, service: &ServicePlan) -> BTreeMap<&'static str, usize> {
         let mut counts = BTreeMap::new();
         let name = super::full_name(self, &service.name);
         for outcome in &self.outcomes {
             let Some(run) = outcome.services.get(&name) else { continue };
             let is_refused = outcome.refusal.is_some() && run.end == End::Converged;
-            *counts
-                .entry(if is_refused {
-                    Ending::Refused { may_be_reached: true }.name()
-                } else {
-                    run.end.name()
-                })
-                .or_default() += 1;
+            let ending =
+                if is_refused { Ending::Refused { may_be_reached: true }.name() } else { run.end.name() };
+            *counts.entry(ending).or_default() += 1;
         }
         counts
     }
@@ -168,70 +165,80 @@ impl Runs<'_> {
     pub(crate) fn services(&self) -> Vec<ServicePlan> {
         let names: BTreeSet<&String> =
             self.outcomes.iter().flat_map(|outcome| outcome.services.keys()).collect();
-        names.into_iter().map(|name| service(self, name)).collect()
+        names.into_iter().map(|name| service_plan(self, name)).collect()
     }
 }
 
-fn service(runs: &Runs<'_>, name: &str) -> ServicePlan {
-    let seen: Vec<&ServiceOutcome> = runs.of(name).collect();
-    // Where the runs differ, one that fails counts, or else the one that moves most tasks.
-    let moved = |run: &&&ServiceOutcome| run.replaced + run.new + run.stopped;
-    let first = seen
-        .iter()
-        .rev()
-        .max_by_key(|run| (run.end != End::Converged, run.before != run.after, moved(run)))
-        .copied()
-        .unwrap_or(seen[0]);
+/// Sums up all runs for the service with the full name `name`.
+fn service_plan(runs: &Runs<'_>, name: &str) -> ServicePlan {
+    let outcomes: Vec<&ServiceOutcome> = runs.of(name).collect();
+    let worst = worst_outcome(&outcomes);
     let stack = &runs.prepared.deploy.stack;
     let is_in_files = runs.prepared.deploy.services.iter().any(|create| create.spec.annotations.name == name);
-    let fields = match (&first.before, &first.after) {
-        (Some(before), Some(after)) => differences(before, after, &|id| network(runs, id)),
+    let fields = match (&worst.before, &worst.after) {
+        (Some(before), Some(after)) => differences(before, after, &|id| network_name(runs, id)),
         _ => Vec::new(),
     };
-    let touched =
-        seen.iter().any(|run| run.replaced + run.new + run.stopped > 0) && !keeps_spec(runs.prepared, first);
-    let action = match (&first.before, &first.after) {
+    let is_touched = outcomes.iter().any(|run| run.replaced + run.new + run.stopped > 0)
+        && !keeps_spec(runs.prepared, worst);
+    let action = match (&worst.before, &worst.after) {
         (_, None) => Action::Remove,
         (None, _) => Action::Create,
         _ if !is_in_files => Action::Orphan,
-        _ if fields.is_empty() && !touched && !seen.iter().any(|run| run.runs_again) => Action::None,
+        _ if fields.is_empty() && !is_touched && !outcomes.iter().any(|run| run.runs_again) => Action::None,
         _ => Action::Update,
     };
     let spec: &ServiceSpec =
-        first.after.as_ref().or(first.before.as_ref()).expect("it exists before or after");
+        worst.after.as_ref().or(worst.before.as_ref()).expect("it exists before or after");
     let ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
     let mut ports: Vec<u16> = ports.map(|port| port.published_port).filter(|port| *port > 0).collect();
     ports.sort_unstable();
     // A task that is being restarted may have no node yet.
     let nodes: BTreeSet<&String> =
-        seen.iter().flat_map(|run| &run.nodes).filter(|node| !node.is_empty()).collect();
-    let took = || seen.iter().map(|run| run.took);
+        outcomes.iter().flat_map(|run| &run.nodes).filter(|node| !node.is_empty()).collect();
+    let took = || outcomes.iter().map(|run| run.took);
     let has_converged = |run: &&ServiceOutcome| run.end == End::Converged;
-    // The run may have ended while a task that is going to fail was up.
-    let doomed = || first.lasting().map_or(0, |lasting| first.replaced.saturating_sub(lasting - first.kept));
-    let doomed = if first.replaced > 0 && !first.has_slow_loop { doomed() } else { 0 };
+    let about_to_fail = replacements_about_to_fail(worst);
     ServicePlan {
         name: plain(key(stack, name)),
         action,
         image: plain(&spec.task.container.image),
         fields,
-        kept: first.kept,
-        replaced: first.replaced - doomed,
-        new: first.new,
-        stopped: first.stopped + doomed,
+        kept: worst.kept,
+        replaced: worst.replaced - about_to_fail,
+        new: worst.new,
+        stopped: worst.stopped + about_to_fail,
         parallelism: spec.update.unwrap_or_default().parallelism,
-        eligible: first.eligible,
+        eligible: worst.eligible,
         nodes: nodes.into_iter().map(|node| plain(node)).collect(),
         ports,
-        converges: seen.iter().all(has_converged),
+        converges: outcomes.iter().all(has_converged),
         took: (took().min().unwrap_or_default(), took().max().unwrap_or_default()),
-        lost: seen.iter().filter_map(|run| Some(run.requests.as_ref()?.lost)).max().unwrap_or(0),
-        fewest: seen.iter().map(|run| run.fewest).min().unwrap_or(0),
+        lost: outcomes.iter().filter_map(|run| Some(run.requests.as_ref()?.lost)).max().unwrap_or(0),
+        fewest: outcomes.iter().map(|run| run.fewest).min().unwrap_or(0),
     }
 }
 
+/// The run that represents a service: one that fails, or else one that changes its spec, or else the one that moves
+/// most tasks. Of equal runs, the first one.
+fn worst_outcome<'a>(outcomes: &[&'a ServiceOutcome]) -> &'a ServiceOutcome {
+    let severity = |run: &&ServiceOutcome| {
+        let moved_tasks = run.replaced + run.new + run.stopped;
+        (run.end != End::Converged, run.before != run.after, moved_tasks)
+    };
+    outcomes.iter().copied().rev().max_by_key(severity).unwrap_or(outcomes[0])
+}
+
+/// The number of replacement tasks that happened to be up at the end of a run, and are going to fail.
+fn replacements_about_to_fail(outcome: &ServiceOutcome) -> u64 {
+    if outcome.replaced == 0 || outcome.has_slow_loop {
+        return 0;
+    }
+    outcome.lasting().map_or(0, |lasting| outcome.replaced.saturating_sub(lasting - outcome.kept))
+}
+
 /// The name of a network as the stack file has it.
-fn network(runs: &Runs<'_>, id: NetworkId) -> String {
+fn network_name(runs: &Runs<'_>, id: NetworkId) -> String {
     let names = &runs.outcomes[0].networks;
     let name = names.get(&id).map_or("?", String::as_str);
     key(&runs.prepared.deploy.stack, name).to_owned()
@@ -239,15 +246,15 @@ fn network(runs: &Runs<'_>, id: NetworkId) -> String {
 
 /// True if the deployment gives a service the spec that it and all its tasks have. Tasks that come and go meanwhile were
 /// starting anyway, or end by themselves.
-fn keeps_spec(prepared: &Prepared, seen: &ServiceOutcome) -> bool {
-    let (Some(before), Some(after)) = (&seen.before, &seen.after) else { return false };
+fn keeps_spec(prepared: &Prepared, outcome: &ServiceOutcome) -> bool {
+    let (Some(before), Some(after)) = (&outcome.before, &outcome.after) else { return false };
     let comparable = |spec: &ServiceSpec| {
         let mut task = TaskSpec::clone(&spec.task);
         task.placement.iter_mut().for_each(|placement| placement.platforms.clear());
         (task, spec.endpoint.clone(), spec.mode)
     };
     let mut existing = prepared.setup.initial.existing.services.iter();
-    let own = existing.find(|service| service.create.spec.annotations.name == after.annotations.name);
+    let in_dump = existing.find(|service| service.create.spec.annotations.name == after.annotations.name);
     comparable(before) == comparable(after)
-        && own.is_none_or(|service| service.tasks.iter().all(|task| task.older.is_none()))
+        && in_dump.is_none_or(|service| service.tasks.iter().all(|task| task.older.is_none()))
 }

@@ -9,29 +9,31 @@ use sim_core::model::{NodeState, Service, TaskId, TaskState, UpdateState};
 /// How long a cluster must stay calm before it has settled, besides the time that its programs need.
 pub(crate) const STABLE_PERIOD: SimDuration = secs(3);
 
-/// How a cluster looks after a further second.
+/// A sample of the state of a cluster. A trial takes one each second.
 #[derive(Default)]
 pub(crate) struct Look {
     /// True if the managers have nothing left to do.
     pub(crate) is_idle: bool,
     /// True if nothing is missing that the trial waits for.
     pub(crate) is_well: bool,
-    /// True if the managers get on with their work.
+    /// True if the managers have made progress since the previous sample.
     pub(crate) has_progress: bool,
-    /// How long after the last progress the trial gives up, unless the cluster is well.
+    /// How long after the last progress the trial gives up, unless the cluster is healthy.
     pub(crate) timeout: SimDuration,
 }
 
-/// Takes a look each second until the cluster is well and its managers have been idle for `stable`. Returns for how
-/// long they have been. None if the trial gives up, or the looks end.
-pub(crate) fn settle(stable: SimDuration, looks: impl Iterator<Item = Look>) -> Option<SimDuration> {
-    let (mut idle, mut stalled) = (None, SimDuration::ZERO);
-    for look in looks {
-        idle = look.is_idle.then(|| idle.map_or(SimDuration::ZERO, |idle| idle + secs(1)));
-        stalled = if look.has_progress { SimDuration::ZERO } else { stalled + secs(1) };
-        if look.is_well && idle >= Some(stable) {
-            return idle;
-        } else if !look.is_well && stalled > look.timeout {
+/// Consumes one sample for each second until the cluster is healthy and its managers have been idle for `stable`.
+/// Returns how long they have been idle. `None` if the cluster stalls for longer than the timeout, or the samples
+/// end.
+pub(crate) fn settle(stable: SimDuration, samples: impl Iterator<Item = Look>) -> Option<SimDuration> {
+    let (mut idle_time, mut stalled_time) = (None, SimDuration::ZERO);
+    for sample in samples {
+        idle_time =
+            sample.is_idle.then(|| idle_time.map_or(SimDuration::ZERO, |idle_time| idle_time + secs(1)));
+        stalled_time = if sample.has_progress { SimDuration::ZERO } else { stalled_time + secs(1) };
+        if sample.is_well && idle_time >= Some(stable) {
+            return idle_time;
+        } else if !sample.is_well && stalled_time > sample.timeout {
             return None;
         }
     }
@@ -52,6 +54,7 @@ pub(super) struct Activity {
 }
 
 impl Activity {
+    /// Reads the activity of `service` from its update status and its tasks.
     pub(super) fn of(service: &Service, store: &Store, cluster: &Cluster) -> Self {
         let update = service.update_status.as_ref().map(|status| status.state);
         let is_updating = matches!(update, Some(UpdateState::Updating | UpdateState::RollbackStarted));
@@ -70,7 +73,7 @@ impl Activity {
         activity
     }
 
-    /// True unless the managers take the service to be as they want it.
+    /// True if the service is being updated, or a task is pending, starting or stopping.
     pub(super) fn is_unfinished(&self) -> bool {
         self.is_updating || self.is_pending || self.is_starting || self.is_stopping
     }

@@ -13,16 +13,16 @@ use super::{Base, Refusal, Trial, start_cluster};
 use crate::inputs::Prepared;
 
 /// The most clusters that are kept.
-const KEPT_MAX: usize = 48;
+const ENTRIES_MAX: usize = 48;
 
-/// The clusters from which trials begin.
+/// A cache of the clusters from which trials begin.
 #[derive(Default)]
-pub(super) struct Starts {
-    kept: Mutex<Vec<Arc<Start>>>,
+pub(super) struct StartCache {
+    entries: Mutex<Vec<Arc<CacheEntry>>>,
 }
 
-/// A cluster, and all that it depends on.
-struct Start {
+/// A cluster that is simulated on first use, with all its inputs as the cache key.
+struct CacheEntry {
     setup: Arc<Setup>,
     urls: BTreeMap<String, RequestUrl>,
     was: Option<StackDeploy>,
@@ -31,22 +31,23 @@ struct Start {
     cluster: OnceLock<Result<Base, Refusal>>,
 }
 
-impl Starts {
-    /// A cluster that runs the stack as it was, and whose sources of requests can ask for these URLs.
+impl StartCache {
+    /// Forks a cluster that runs the old stack, and whose sources of requests can ask for `urls`. Fails if docker
+    /// refuses the old stack.
     pub(super) fn fork(
         &self,
         trial: &Trial<'_>,
         urls: BTreeMap<String, RequestUrl>,
     ) -> Result<Cluster, Refusal> {
         let Prepared { was, uncalled_images, .. } = trial.prepared;
-        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_same = |start: &&Arc<Start>| {
-            (start.seed, &start.urls, &start.was) == (trial.seed, &urls, was)
-                && start.uncalled_images == *uncalled_images
-                && is_same_cluster(&start.setup, &trial.setup)
+        let mut entries = self.entries.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_same = |entry: &&Arc<CacheEntry>| {
+            (entry.seed, &entry.urls, &entry.was) == (trial.seed, &urls, was)
+                && entry.uncalled_images == *uncalled_images
+                && is_same_cluster(&entry.setup, &trial.setup)
         };
-        let start = kept.iter().find(is_same).cloned().unwrap_or_else(|| {
-            let start = Arc::new(Start {
+        let entry = entries.iter().find(is_same).cloned().unwrap_or_else(|| {
+            let entry = Arc::new(CacheEntry {
                 setup: Arc::clone(&trial.setup),
                 urls,
                 was: was.clone(),
@@ -54,18 +55,19 @@ impl Starts {
                 seed: trial.seed,
                 cluster: OnceLock::new(),
             });
-            if kept.len() < KEPT_MAX {
-                kept.push(Arc::clone(&start));
+            if entries.len() < ENTRIES_MAX {
+                entries.push(Arc::clone(&entry));
             }
-            start
+            entry
         });
-        drop(kept);
-        let base = start.cluster.get_or_init(|| simulate(trial, &start.urls).map(Base::new));
+        drop(entries);
+        let base = entry.cluster.get_or_init(|| deploy_old_stack(trial, &entry.urls).map(Base::new));
         base.as_ref().map(Base::fork).map_err(Refusal::clone)
     }
 }
 
-fn simulate(trial: &Trial<'_>, urls: &BTreeMap<String, RequestUrl>) -> Result<Cluster, Refusal> {
+/// Starts a cluster, deploys the old files if there are any, and waits until their services converge or stall.
+fn deploy_old_stack(trial: &Trial<'_>, urls: &BTreeMap<String, RequestUrl>) -> Result<Cluster, Refusal> {
     let mut setup = Arc::clone(&trial.setup);
     if !urls.is_empty() {
         Arc::make_mut(&mut setup).extensions_mut().urls.extend(urls.clone());
@@ -88,6 +90,7 @@ fn simulate(trial: &Trial<'_>, urls: &BTreeMap<String, RequestUrl>) -> Result<Cl
     Ok(cluster)
 }
 
+/// A copy of `was` in which each service also has its constraints from `pins`.
 fn pinned(was: &StackDeploy, pins: &BTreeMap<String, Vec<String>>) -> StackDeploy {
     let mut pinned = was.clone();
     for create in &mut pinned.services {
@@ -100,11 +103,11 @@ fn pinned(was: &StackDeploy, pins: &BTreeMap<String, Vec<String>>) -> StackDeplo
 }
 
 /// True if two set-ups of one plan are equal in all that trials change.
-fn is_same_cluster(one: &Arc<Setup>, other: &Arc<Setup>) -> bool {
-    Arc::ptr_eq(one, other)
-        || one.images == other.images
-            && one.extensions() == other.extensions()
-            && one.initial == other.initial
-            && one.settings == other.settings
-            && one.hosts.values().eq(other.hosts.values())
+fn is_same_cluster(left: &Arc<Setup>, right: &Arc<Setup>) -> bool {
+    Arc::ptr_eq(left, right)
+        || left.images == right.images
+            && left.extensions() == right.extensions()
+            && left.initial == right.initial
+            && left.settings == right.settings
+            && left.hosts.values().eq(right.hosts.values())
 }

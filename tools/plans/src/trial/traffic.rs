@@ -16,13 +16,14 @@ use crate::words::belongs;
 
 /// Requests per second to a published port, unless the user says otherwise. Many sources share [`LOAD_MAX`].
 pub(super) const PORT_LOAD: u64 = 100;
-/// The same for a route. Its requests cost more, and its outages are longer.
+/// The default requests per second through a route. They cost more than those to a port, and their outages are
+/// longer.
 const ROUTE_LOAD: u64 = 20;
-/// The same for a call.
+/// The default requests per second from one service to another.
 const CALL_LOAD: u64 = 10;
 /// Requests per second of all sources that have no load of their own.
 const LOAD_MAX: u64 = 200;
-/// A source sends at least this many, so that the length of an outage can be measured.
+/// The fewest requests per second of a source with a default load, so that the length of an outage can be measured.
 const LOAD_MIN: u64 = 5;
 /// The most routes of a service that get requests, and the most calls to it.
 const WAYS_MAX: usize = 4;
@@ -33,29 +34,28 @@ const COOL_DOWN: SimDuration = secs(6);
 /// The time after which a request is answered or has timed out.
 pub(super) const CLIENT_TIMEOUT: SimDuration = secs(11);
 
-/// Which files ask for a way.
+/// Which stack files declare a port, a route or a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Asked {
-    /// Only the old ones.
-    Before,
-    /// Only the new ones.
-    After,
-    Always,
+pub(crate) enum DeclaredIn {
+    OldFiles,
+    NewFiles,
+    Both,
 }
 
 /// A source of requests in a trial.
 pub(super) struct Sender {
-    /// The old route and the final backend.
+    /// The address that clients used before the deployment, with the service that answers there afterwards.
     pub(super) source: Source,
     /// The service that answered before. It differs if the service was renamed.
-    pub(super) former: String,
-    pub(super) asked: Asked,
+    pub(super) old_service: String,
+    pub(super) declared_in: DeclaredIn,
 }
 
-/// A source that sends.
+/// A [`Sender`] whose requests have started.
 pub(super) struct Stream {
     pub(super) sender: Sender,
     pub(super) id: TrafficId,
+    /// Requests per second.
     pub(super) rate: u64,
     /// The nodes to which it sends, if it sends to a port in host mode.
     pub(super) nodes: Vec<String>,
@@ -67,7 +67,8 @@ pub(super) struct Senders(Vec<Sender>);
 impl Senders {
     /// The ports and routes of the stack as it was, the ports that its services get, and the calls that stay.
     pub(super) fn of(trial: &Trial<'_>) -> Self {
-        let (setup, stack) = (&trial.setup, &trial.deploy.stack);
+        let setup = &trial.setup;
+        let stack = &trial.deploy.stack;
         if setup.without_gossip {
             return Senders(Vec::new());
         }
@@ -96,32 +97,22 @@ impl Senders {
             if is_needed && (*count <= WAYS_MAX || matches!(source.way, Way::Port(_))) {
                 let renamed = successor.filter(|_| !kept.contains(&(address(source), &source.service)));
                 let service = renamed.map_or(&source.service, |new| &new.service).clone();
-                let mut way = source.way.clone();
-                // The proxy sends the same requests to the port that the new labels name.
-                if let (Way::Route(route), Some(new)) = (&mut way, successor.and_then(|new| new.route())) {
-                    route.target = new.target;
-                }
-                // Those who ask other nodes than those of its tasks have to change, which is a finding of its own.
-                if let (Way::Port(port), Some(Source { way: Way::Port(new), .. })) = (&mut way, successor)
-                    && new.mode == PublishMode::Host
-                {
-                    port.mode = new.mode;
-                }
+                let way = way_during_deployment(source, successor.copied());
                 senders.push(Sender {
                     source: Source { service, way },
-                    former: source.service.clone(),
-                    asked: if successor.is_some() { Asked::Always } else { Asked::Before },
+                    old_service: source.service.clone(),
+                    declared_in: if successor.is_some() { DeclaredIn::Both } else { DeclaredIn::OldFiles },
                 });
             }
         }
-        let known: BTreeSet<String> = before.iter().map(address).collect();
+        let old_addresses: BTreeSet<String> = before.iter().map(address).collect();
         for source in after.iter().filter(|source| old.contains_key(&source.service)) {
             let is_in_mesh = matches!(source.way, Way::Port(port) if port.mode == PublishMode::Ingress);
-            if is_in_mesh && !known.contains(&address(source)) {
+            if is_in_mesh && !old_addresses.contains(&address(source)) {
                 senders.push(Sender {
                     source: source.clone(),
-                    former: source.service.clone(),
-                    asked: Asked::After,
+                    old_service: source.service.clone(),
+                    declared_in: DeclaredIn::NewFiles,
                 });
             }
         }
@@ -147,20 +138,20 @@ impl Senders {
         if trial.setup.without_gossip {
             return Vec::new();
         }
-        self.0.extend(chosen_ports(cluster, trial));
-        let ready = cluster.nodes().into_iter().filter(|node| node.state == NodeState::Ready);
-        let ready: Vec<String> = ready.map(|node| node.host).collect();
-        let share = (LOAD_MAX / self.0.len().max(1) as u64).max(LOAD_MIN);
+        self.0.extend(senders_for_dynamic_ports(cluster, trial));
+        let ready_nodes = cluster.nodes().into_iter().filter(|node| node.state == NodeState::Ready);
+        let ready_nodes: Vec<String> = ready_nodes.map(|node| node.host).collect();
+        let fair_share = (LOAD_MAX / self.0.len().max(1) as u64).max(LOAD_MIN);
         let mut streams = Vec::new();
         for sender in self.0 {
-            let (requests, usual, nodes) = match &sender.source.way {
+            let (requests, default_rate, nodes) = match &sender.source.way {
                 Way::Port(port) => {
-                    let nodes = entry_nodes(cluster, &sender.former, *port, &ready);
+                    let nodes = entry_nodes(cluster, &sender.old_service, *port, &ready_nodes);
                     let name = format!("users of {}, port {}", sender.source.service, port.published);
-                    (from_outside(&sender.former, *port, name, &nodes, trial), PORT_LOAD, nodes)
+                    (from_outside(&sender.old_service, *port, name, &nodes, trial), PORT_LOAD, nodes)
                 }
                 Way::Route(route) => {
-                    let mut nodes = entry_nodes(cluster, &route.proxy, route.port, &ready);
+                    let mut nodes = entry_nodes(cluster, &route.proxy, route.port, &ready_nodes);
                     if route.is_assumed {
                         nodes.retain(|node| Some(node) != trial.crash.as_ref());
                         nodes.truncate(1);
@@ -174,8 +165,13 @@ impl Senders {
                 Way::Call(call) => (Some(from_caller(call, cluster, trial)), CALL_LOAD, Vec::new()),
             };
             let Some(requests) = requests else { continue };
-            let rate =
-                trial.prepared.load.get(&sender.source.service).copied().unwrap_or(usual.min(share)).max(1);
+            let rate = trial
+                .prepared
+                .load
+                .get(&sender.source.service)
+                .copied()
+                .unwrap_or(default_rate.min(fair_share))
+                .max(1);
             let id = cluster.send(requests.every(SimDuration::from_nanos(1_000_000_000 / rate)));
             let is_host_port = matches!(sender.source.way, Way::Port(port) if port.mode == PublishMode::Host);
             streams.push(Stream { sender, id, rate, nodes: if is_host_port { nodes } else { Vec::new() } });
@@ -184,6 +180,22 @@ impl Senders {
         cluster.run_for(until.since(cluster.now()));
         streams
     }
+}
+
+/// The old way of `source`, adapted to the `successor` that answers at the same address after the deployment.
+fn way_during_deployment(source: &Source, successor: Option<&Source>) -> Way {
+    let mut way = source.way.clone();
+    // The proxy sends the same requests to the port that the new labels name.
+    if let (Way::Route(route), Some(new)) = (&mut way, successor.and_then(Source::route)) {
+        route.target = new.target;
+    }
+    // Clients of nodes without a task have to change, which is a finding of its own.
+    if let (Way::Port(port), Some(Source { way: Way::Port(new), .. })) = (&mut way, successor)
+        && new.mode == PublishMode::Host
+    {
+        port.mode = new.mode;
+    }
+    way
 }
 
 /// Lets time pass until the proxies have seen the services as they have been since `stable`, and unanswered requests have
@@ -224,7 +236,7 @@ fn name_of_route(route: &Route) -> String {
 }
 
 /// The sources for the ports whose numbers the managers have chosen.
-fn chosen_ports(cluster: &Cluster, trial: &Trial<'_>) -> Vec<Sender> {
+fn senders_for_dynamic_ports(cluster: &Cluster, trial: &Trial<'_>) -> Vec<Sender> {
     let mut senders = Vec::new();
     for create in trial.deploy.services.iter().filter(|create| !create.spec.mode.is_job()) {
         let name = &create.spec.annotations.name;
@@ -237,7 +249,7 @@ fn chosen_ports(cluster: &Cluster, trial: &Trial<'_>) -> Vec<Sender> {
         };
         for port in service.published_ports().filter_map(Port::of).filter(is_chosen) {
             let source = Source { service: name.clone(), way: Way::Port(port) };
-            senders.push(Sender { source, former: name.clone(), asked: Asked::Always });
+            senders.push(Sender { source, old_service: name.clone(), declared_in: DeclaredIn::Both });
         }
     }
     senders
@@ -249,11 +261,12 @@ fn entry_nodes(cluster: &Cluster, service: &str, port: Port, ready: &[String]) -
         return ready.to_vec();
     }
     let running = cluster.tasks(service).into_iter().filter(|task| task.state == TaskState::Running);
-    let own: Vec<String> = running.filter_map(|task| task.host).collect();
-    ready.iter().filter(|node| own.contains(node)).cloned().collect()
+    let task_nodes: Vec<String> = running.filter_map(|task| task.host).collect();
+    ready.iter().filter(|node| task_nodes.contains(node)).cloned().collect()
 }
 
-/// None without nodes. If a node is to fail, a load balancer in front of the nodes checks them.
+/// Requests from outside to `port` of `service`, through `nodes`. `None` without nodes. If the trial crashes a node,
+/// a load balancer in front of the nodes checks their health.
 fn from_outside(
     service: &str,
     port: Port,
@@ -268,19 +281,25 @@ fn from_outside(
     }))
 }
 
-/// A call without a port goes to the first one that the program is known to listen on, with its old image or its new one.
+/// The requests of a call between services. Without a port, they go to the first TCP port of the old or else the new
+/// image, or else to port 80.
 fn from_caller(call: &Call, cluster: &Cluster, trial: &Trial<'_>) -> Requests {
-    let old = cluster.store().and_then(|store| store.service_by_name(&call.service)).map(|own| &*own.spec);
-    let new =
-        trial.deploy.services.iter().map(|own| &own.spec).find(|own| own.annotations.name == call.service);
+    let old =
+        cluster.store().and_then(|store| store.service_by_name(&call.service)).map(|service| &*service.spec);
+    let new = trial
+        .deploy
+        .services
+        .iter()
+        .map(|create| &create.spec)
+        .find(|spec| spec.annotations.name == call.service);
     let first_port = |spec: &ServiceSpec| {
         let ports =
             trial.setup.images.profile(&spec.task.container.image, HostId(0)).server.ports.as_ref()?;
         ports.iter().find(|(protocol, _)| *protocol == TransportProtocol::Tcp).map(|(_, port)| *port)
     };
-    let usual = || old.into_iter().chain(new).find_map(first_port);
+    let default_port = || old.into_iter().chain(new).find_map(first_port);
     let requests =
-        Requests::to(&call.service).from(&call.caller).port(call.port.or_else(usual).unwrap_or(80));
+        Requests::to(&call.service).from(&call.caller).port(call.port.or_else(default_port).unwrap_or(80));
     requests.with(|traffic| {
         traffic.name = format!("calls of {} to {}", call.caller, call.service);
         traffic.address = call.host.to_ascii_lowercase();

@@ -11,7 +11,7 @@ use crate::specs::{has_check, runs_once};
 use crate::trial::{Action, End, Outcome, RequestLoss, Runs, ServicePlan, Trial, full_name};
 use crate::words::span;
 
-/// What happens to a service in such a case.
+/// What happens to a service if its release is broken, or a node fails during the deployment.
 #[derive(Clone, Debug)]
 pub struct WhatIf {
     /// The case, for programs: `image-missing`, `never-healthy`, `ends-at-once` or `node-fails`.
@@ -43,16 +43,18 @@ pub(crate) const IMAGE_MISSING: &str = "image-missing";
 pub(crate) const ENDS_AT_ONCE: &str = "ends-at-once";
 pub(crate) const NODE_FAILS: &str = "node-fails";
 
-/// The cases of a bad release of each new image, and perhaps of a node that fails.
+/// Tries a missing and a failing version of each new image and, if `with_node_failure` is set, the loss of a node.
+/// Returns one case for each affected service and fault. Empty if docker refuses the deployment.
 pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure: bool) -> Vec<Case> {
     let is_refused = runs.outcomes.iter().any(|outcome| outcome.refusal.is_some());
-    let seen = &runs.outcomes[0].services;
+    let first_run = &runs.outcomes[0].services;
     // An image that runs already is neither missing nor broken.
-    let running: BTreeSet<&str> = seen.values().filter_map(|run| run.before.as_deref()).map(image).collect();
+    let running_images: BTreeSet<&str> =
+        first_run.values().filter_map(|run| run.before.as_deref()).map(image).collect();
     let released = |service: &'_ ServicePlan| {
-        let spec = seen.get(&full_name(runs, &service.name))?.after.as_deref()?;
+        let spec = first_run.get(&full_name(runs, &service.name))?.after.as_deref()?;
         let is_released =
-            service.action == Action::Update && !running.contains(image(spec)) && !runs_once(spec);
+            service.action == Action::Update && !running_images.contains(image(spec)) && !runs_once(spec);
         is_released.then_some(spec)
     };
     let (updated, specs): (Vec<&ServicePlan>, Vec<&ServiceSpec>) =
@@ -61,60 +63,55 @@ pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure
         return Vec::new();
     }
     // A broken program fails its health check. Where nothing checks it, only an exit shows.
-    let exits =
+    let is_unchecked =
         |name: &str| specs.iter().any(|spec| image(spec) == name && !has_check(&runs.prepared.setup, spec));
     let groups = independent_groups(runs, &specs);
-    let count = groups.iter().max().map_or(0, |last| last + 1);
-    let bad_releases = (0..count).flat_map(|group| {
-        let members = specs.iter().zip(&groups).filter(|(_, own)| **own == group);
+    let group_count = groups.iter().max().map_or(0, |last| last + 1);
+    let bad_releases = (0..group_count).flat_map(|group| {
+        let members = specs.iter().zip(&groups).filter(|(_, member_group)| **member_group == group);
         let images: Vec<&str> = members.map(|(spec, _)| image(spec)).collect();
         let missing =
             with_broken_images(runs, &images, |_, image| (image.missing, image.cached) = (true, false));
         let failing = with_broken_images(runs, &images, |name, image| {
             image.health.healthy_after = SimDuration::from_secs(1_000_000);
-            image.exit = exits(name).then_some(Exit { code: 1, after: SimDuration::from_secs(1) });
+            image.exit = is_unchecked(name).then_some(Exit { code: 1, after: SimDuration::from_secs(1) });
         });
         [missing, failing]
     });
     let node = busiest_node(runs, &updated).filter(|_| with_node_failure);
-    let lost = node.clone().map(|node| Trial { crash: Some(node), ..runs.trial(1) });
-    let outcomes = runs.all(bad_releases.chain(lost).collect());
+    let node_failure = node.clone().map(|node| Trial { crash: Some(node), ..runs.trial(1) });
+    // The outcomes are two for each group, missing and failing, and then that of the node failure.
+    let outcomes = runs.all(bad_releases.chain(node_failure).collect());
     let mut cases = Vec::new();
     for ((service, spec), group) in updated.into_iter().zip(&specs).zip(groups) {
-        let (name, missing, failing) = (&service.image, &outcomes[2 * group], &outcomes[2 * group + 1]);
+        let name = &service.image;
+        let missing = &outcomes[2 * group];
+        let failing = &outcomes[2 * group + 1];
         cases.extend(case(IMAGE_MISSING, format!("{name} cannot be pulled"), service, runs, missing));
-        let (kind, words) = match exits(image(spec)) {
+        let (kind, words) = match is_unchecked(image(spec)) {
             true => (ENDS_AT_ONCE, "exits with an error after 1 s"),
             false => ("never-healthy", "never becomes healthy"),
         };
         cases.extend(case(kind, format!("{name} {words}"), service, runs, failing));
-        if let (Some(node), Some(outcome)) = (&node, outcomes.get(2 * count)) {
+        if let (Some(node), Some(outcome)) = (&node, outcomes.get(2 * group_count)) {
             cases.extend(case(NODE_FAILS, format!("{node} fails meanwhile"), service, runs, outcome));
         }
     }
     cases
 }
 
-/// The number of a group for each of these services. No service calls or needs another one of its group, because the bad
-/// release of either would hide that of the other.
+/// Assigns a group number to each of `specs`, by greedy graph colouring. No service calls or needs another one of its
+/// group, because the bad release of either would hide that of the other.
 fn independent_groups(runs: &Runs<'_>, specs: &[&ServiceSpec]) -> Vec<usize> {
-    let services: Vec<_> = runs.prepared.deploy.services.iter().collect();
-    let directory = Directory::of(&services);
-    let mut links: BTreeSet<_> =
-        calls::of(&services).into_iter().map(|call| [call.caller, call.service]).collect();
-    for caller in &services {
-        let needs = runs.prepared.setup.extensions().needs_of(image(&caller.spec));
-        let needs = needs.start.iter().map(|own| &own.need).chain(&needs.health);
-        let needed = needs.filter_map(|need| directory.find(caller, &need.name));
-        links.extend(needed.map(|(own, _)| [caller, own].map(|create| create.spec.annotations.name.clone())));
-    }
+    let links = dependencies(runs);
     let mut neighbours = BTreeMap::<&String, Vec<&String>>::new();
-    for [one, other] in &links {
-        neighbours.entry(one).or_default().push(other);
-        neighbours.entry(other).or_default().push(one);
+    for [caller, callee] in &links {
+        neighbours.entry(caller).or_default().push(callee);
+        neighbours.entry(callee).or_default().push(caller);
     }
     let mut groups = BTreeMap::new();
-    let group = |spec: &&ServiceSpec| {
+    let mut assigned = Vec::new();
+    for spec in specs {
         let name = &spec.annotations.name;
         let taken: BTreeSet<usize> = neighbours
             .get(name)
@@ -124,15 +121,33 @@ fn independent_groups(runs: &Runs<'_>, specs: &[&ServiceSpec]) -> Vec<usize> {
             .collect();
         let free = (0..taken.len()).find(|group| !taken.contains(group)).unwrap_or(taken.len());
         groups.insert(name.clone(), free);
-        free
-    };
-    specs.iter().map(group).collect()
+        assigned.push(free);
+    }
+    assigned
+}
+
+/// The full names of each pair of services of which the first calls or needs the second.
+fn dependencies(runs: &Runs<'_>) -> BTreeSet<[String; 2]> {
+    let services: Vec<_> = runs.prepared.deploy.services.iter().collect();
+    let directory = Directory::of(&services);
+    let mut links: BTreeSet<_> =
+        calls::of(&services).into_iter().map(|call| [call.caller, call.service]).collect();
+    for caller in &services {
+        let needs = runs.prepared.setup.extensions().needs_of(image(&caller.spec));
+        let needs = needs.start.iter().map(|start_need| &start_need.need).chain(&needs.health);
+        let needed = needs.filter_map(|need| directory.find(caller, &need.name));
+        links.extend(
+            needed.map(|(callee, _)| [caller, callee].map(|create| create.spec.annotations.name.clone())),
+        );
+    }
+    links
 }
 
 fn image(spec: &ServiceSpec) -> &str {
     &spec.task.container.image
 }
 
+/// A trial in which `fault` has changed the profile of each of `images`.
 fn with_broken_images<'a>(
     runs: &Runs<'a>,
     images: &[&str],
@@ -152,29 +167,30 @@ fn with_broken_images<'a>(
     trial
 }
 
-/// The node with the most tasks of these services that is not needed for the quorum.
+/// The node that runs most of the `updated` services in the first run, among those that the quorum does not need.
 fn busiest_node(runs: &Runs<'_>, updated: &[&ServicePlan]) -> Option<String> {
     let setup = &runs.prepared.setup;
-    let is_single_manager = |name: &str| {
+    let is_needed_for_quorum = |name: &str| {
         setup.managers().count() < 3
             && setup.managers().any(|host| setup.hosts.get(host).is_some_and(|host| host.name == name))
     };
-    let mut tasks = BTreeMap::<&str, usize>::new();
+    let mut service_counts = BTreeMap::<&str, usize>::new();
     for service in updated {
-        let seen = runs.outcomes[0].services.get(&full_name(runs, &service.name));
+        let outcome = runs.outcomes[0].services.get(&full_name(runs, &service.name));
         // A task that is being restarted may have no node yet.
-        for node in seen
+        for node in outcome
             .iter()
-            .flat_map(|seen| &seen.nodes)
-            .filter(|node| !node.is_empty() && !is_single_manager(node))
+            .flat_map(|outcome| &outcome.nodes)
+            .filter(|node| !node.is_empty() && !is_needed_for_quorum(node))
         {
-            *tasks.entry(node).or_default() += 1;
+            *service_counts.entry(node).or_default() += 1;
         }
     }
-    let busiest = tasks.into_iter().min_by_key(|(_, count)| std::cmp::Reverse(*count));
+    let busiest = service_counts.into_iter().min_by_key(|(_, count)| std::cmp::Reverse(*count));
     busiest.map(|(name, _)| name.to_owned())
 }
 
+/// Describes what the trial with `outcome` has done to `service`. `None` if the trial says nothing about it.
 fn case(
     case: &'static str,
     text: String,
@@ -182,16 +198,22 @@ fn case(
     runs: &Runs<'_>,
     outcome: &Outcome,
 ) -> Option<Case> {
-    let seen = outcome.services.get(&full_name(runs, &service.name))?;
+    let run = outcome.services.get(&full_name(runs, &service.name))?;
     // A rollback does not help if the old tasks fail too.
-    if seen.was_failing && seen.end == End::RolledBack {
+    if run.was_failing && run.end == End::RolledBack {
         return None;
     }
-    let end = seen.end.name();
-    let (took, fewest, requests) = (seen.took, seen.fewest, seen.requests.clone());
-    let (service, before) = (service.name.clone(), service.before());
-    let what_if = WhatIf { case, text, service, outcome: end, took, fewest, before, requests };
-    let ending = match (&seen.end, seen.update) {
+    let what_if = WhatIf {
+        case,
+        text,
+        service: service.name.clone(),
+        outcome: run.end.name(),
+        took: run.took,
+        fewest: run.fewest,
+        before: service.before(),
+        requests: run.requests.clone(),
+    };
+    let ending = match (&run.end, run.update) {
         (End::Exits(..), Some(UpdateState::Completed)) => "completes with failing tasks".to_owned(),
         (End::Stuck(_), Some(UpdateState::Completed)) => "completes with missing tasks".to_owned(),
         _ => what_if.ending(),

@@ -5,7 +5,7 @@ use crate::findings::reach::shown::{self, CutOff};
 use crate::findings::reach::{self, variable};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
 use crate::inputs::users::Way;
-use crate::trial::{Asked, Cause};
+use crate::trial::{Cause, DeclaredIn};
 
 pub(crate) const KIND: Kind = Kind {
     code: "cut-off",
@@ -22,7 +22,7 @@ pub(crate) const KIND: Kind = Kind {
 fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let prepared = evidence.runs.prepared;
     let mut all = shown::cut_off(evidence.runs);
-    all.retain(|cut| cut.way.asked == Asked::Always);
+    all.retain(|cut| cut.way.declared_in == DeclaredIn::Both);
     if all.is_empty() {
         return Vec::new();
     }

@@ -6,7 +6,7 @@ use sim_core::model::{PublishMode, ServiceSpec, TransportProtocol};
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::inputs::users::Way;
-use crate::trial::{Asked, End, Runs, ServiceOutcome, ServicePlan};
+use crate::trial::{DeclaredIn, End, Runs, ServiceOutcome, ServicePlan};
 use crate::words::{list, span};
 
 pub(crate) const KIND: Kind = Kind {
@@ -44,7 +44,8 @@ fn changed_ports(
     let noun = plural(closed.len() as u64, "Port", "Ports");
     let text = format!("{noun} {} of {name} {closes}{opens}.", numbers(&closed));
     let mut finding = KIND.finding(Some(name), text).at_keys(&["ports"]).about(&numbers(&closed));
-    let new_ways = seen.iter().flat_map(|run| &run.ways).filter(|way| way.asked == Asked::After);
+    let new_ways =
+        seen.iter().flat_map(|run| &run.ways).filter(|way| way.declared_in == DeclaredIn::NewFiles);
     if let Some(slowest) = new_ways.max_by_key(|way| (way.loss.is_lasting, way.loss.span.1))
         && let Way::Port(port) = slowest.source.way
     {

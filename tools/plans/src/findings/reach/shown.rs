@@ -3,7 +3,7 @@ use std::collections::BTreeMap;
 
 use crate::findings::{Proof, ReportedFinding, Witness, how_often};
 use crate::inputs::users::Way;
-use crate::trial::{Asked, Cause, Runs, WayOutcome};
+use crate::trial::{Cause, DeclaredIn, Runs, WayOutcome};
 use crate::words::{key, plain};
 
 /// A way whose requests fail, with the cause and the seed of the run.
@@ -27,7 +27,7 @@ pub(crate) fn cut_off<'a>(runs: &'a Runs<'_>) -> Vec<CutOff<'a>> {
     let mut all: BTreeMap<(&str, &str), Vec<Failed<'_>>> = BTreeMap::new();
     let services = runs.outcomes.iter().flat_map(|outcome| outcome.services.values());
     for (way, seed) in services.flat_map(|service| service.ways.iter().map(|way| (way, service.seed))) {
-        let Some(cause) = way.cut_off.filter(|_| way.asked != Asked::After) else { continue };
+        let Some(cause) = way.cut_off.filter(|_| way.declared_in != DeclaredIn::NewFiles) else { continue };
         let owner = if let Way::Call(call) = &way.source.way { &call.caller } else { &way.source.service };
         let same = all.entry((owner, &way.source.service)).or_default();
         if same.first().is_none_or(|(first, ..)| first.source == way.source) {
@@ -57,7 +57,7 @@ impl CutOff<'_> {
             && match &self.way.source.way {
                 Way::Call(call) => finding.keys.last() == Some(&call.variable),
                 Way::Route(route)
-                    if self.way.asked == Asked::Always
+                    if self.way.declared_in == DeclaredIn::Both
                         && let Some(failing) = &finding.failing =>
                 {
                     failing.includes(&route.url, self.cause)
