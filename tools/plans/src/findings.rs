@@ -80,18 +80,18 @@ impl Level {
 }
 
 impl Finding {
-    /// What its kind is about.
+    /// The topic of the finding's kind.
     pub(crate) fn topic(&self) -> Option<Topic> {
         KINDS.iter().find(|kind| kind.code == self.code).map(|kind| kind.topic)
     }
 
-    /// True if it is about requests that fail, or a service without a task.
+    /// True for a warning or problem about requests that fail, or about a service without a task.
     pub(crate) fn is_about_requests(&self) -> bool {
         self.topic() == Some(Topic::Requests) && self.level != Level::Note
     }
 }
 
-/// A finding together with what [`Finding`] has no field for. It dereferences to that.
+/// A [`Finding`] with further details, such as its line and its diff. It dereferences to the finding.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct ReportedFinding {
@@ -107,19 +107,19 @@ pub struct ReportedFinding {
     pub(crate) claim: String,
     /// True if it is about requests that fail, or a service that is down, only while tasks are replaced.
     pub(crate) is_passing: bool,
-    /// What ends such a harm, in a few words: `until Traefik's next poll`.
+    /// What ends a transient outage or loss of requests, in a few words: `until Traefik's next poll`.
     pub(crate) until: Option<String>,
     /// True if it is a note only because the deployment leaves its service alone.
     pub(crate) is_dormant: bool,
-    /// The keys that lead to that line, from the top of the file.
+    /// The YAML keys that lead to the line of the finding, from the top of the file.
     pub(crate) keys: Vec<String>,
     /// The key that distinguishes it from other findings of its kind and service, such as a port or the name of a volume.
     pub(crate) subject: String,
     /// The requests through a proxy that it makes fail, if its rule knows them.
     pub(crate) failing: Option<Failing>,
-    /// A run that shows it.
+    /// A run in which the finding comes true.
     pub(crate) witness: Option<Witness>,
-    /// That run as a scenario, if scenarios were asked for.
+    /// The run of the `witness` as a scenario, if scenarios were asked for.
     pub(crate) scenario: Option<ScenarioFile>,
     /// For how long some requests fail, if that is longer than its `times`.
     pub(crate) partial_loss: Option<SimDuration>,
@@ -127,9 +127,9 @@ pub struct ReportedFinding {
     pub(crate) counts_start: bool,
     /// True if it may not hold on the real nodes.
     pub(crate) rests_on_assumed_nodes: bool,
-    /// What it has in common with the findings of other services that have the same cause.
+    /// A key for the cause. Findings of several services with the same key are merged by [`rank`].
     pub(crate) cause: Option<String>,
-    /// Those other services, once their findings are a part of this one.
+    /// The services whose findings were merged into this one.
     pub(crate) other_services: Vec<String>,
     /// Why `--fix` does not write its advice.
     pub(crate) unwritten: Option<&'static str>,
@@ -145,30 +145,33 @@ pub struct ScenarioFile {
 }
 
 impl ScenarioFile {
-    /// What each begins with.
+    /// The comment with which each written scenario begins.
     pub const MARK: &'static str = "# Written by swarm-sim plan.";
 }
 
 impl ReportedFinding {
+    /// Records `run` as the witness of this finding.
     pub(crate) fn shown_by(mut self, run: &ServiceOutcome, proof: Proof) -> Self {
         self.witness = Some(Witness::of(run, proof));
         self
     }
 
-    /// The seed of a run that shows it.
+    /// The seed of a run in which the finding comes true.
     pub(crate) fn seed(&self) -> Option<u64> {
-        self.witness.map(|own| own.seed)
+        self.witness.map(|witness| witness.seed)
     }
 
+    /// Sets the key by which [`rank`] merges the findings of several services.
     pub(crate) fn caused_by(mut self, cause: String) -> Self {
         self.cause = Some(cause);
         self
     }
 
-    /// If it rests on the assumed nodes, it is at most a warning.
+    /// If `is_assumed`, marks the finding as resting on assumed nodes, and caps its level at a warning.
     pub(crate) fn assumed_if(mut self, is_assumed: bool) -> Self {
         if is_assumed {
-            (self.level, self.rests_on_assumed_nodes) = (self.level.min(Level::Warning), true);
+            self.level = self.level.min(Level::Warning);
+            self.rests_on_assumed_nodes = true;
         }
         self
     }
@@ -179,7 +182,7 @@ impl ReportedFinding {
         self
     }
 
-    /// Finds its line. One that is about no key of the files gets the line with `services`.
+    /// Sets `at` to the line of the finding's keys in `stack`, or else to the line with `services`.
     pub(crate) fn locate(&mut self, stack: &Stack) {
         self.at = stack.location(&self.keys).or_else(|| {
             self.keys = vec!["services".to_owned()];
@@ -199,18 +202,18 @@ impl ReportedFinding {
         self
     }
 
-    /// Makes it a problem if the harm is certain.
+    /// Raises the level to a problem if the harm is certain.
     pub(crate) fn problem_if(self, is_certain: bool) -> Self {
         if is_certain { self.at_level(Level::Problem) } else { self }
     }
 
-    /// Says which requests it makes fail.
+    /// Records which requests through a proxy fail because of this finding.
     pub(crate) fn fails(mut self, requests: Failing) -> Self {
         self.failing = Some(requests);
         self
     }
 
-    /// Sets its subject.
+    /// Sets the subject, which distinguishes the finding from others of its kind and service.
     pub(crate) fn about(mut self, subject: &str) -> Self {
         subject.clone_into(&mut self.subject);
         self
@@ -258,14 +261,14 @@ impl DerefMut for ReportedFinding {
     }
 }
 
-/// The text of a finding, and its claim for where there is no room for all of it. A single clause is its own claim.
+/// The text of a finding, with a short form (`claim`) for summaries. A single clause is its own claim.
 #[derive(Clone)]
 pub(crate) struct Statement {
     pub(crate) claim: String,
     pub(crate) text: String,
 }
 
-/// A claim that is followed by more: `: nothing pins it.`
+/// A statement whose text is `claim` followed by `rest`, such as `: nothing pins it.`
 pub(crate) fn claim(claim: String, rest: &str) -> Statement {
     Statement { text: format!("{claim}{rest}"), claim }
 }
@@ -290,6 +293,7 @@ pub(crate) struct Kind {
 }
 
 impl Kind {
+    /// A finding of this kind at its usual level, about `service` or else the whole stack.
     pub(crate) fn finding(&self, service: Option<&str>, text: impl Into<Statement>) -> ReportedFinding {
         let Statement { claim, text } = text.into();
         let finding = Finding {
@@ -331,14 +335,14 @@ pub(crate) struct Evidence<'a> {
 }
 
 impl Evidence<'_> {
-    /// Looks at each service with what all runs have shown about it.
+    /// Calls `find` for each service with its outcome in every run, and collects the findings.
     pub(crate) fn each_service<F: IntoIterator<Item = ReportedFinding>>(
         &self,
         find: impl Fn(&Runs<'_>, &ServicePlan, &[&ServiceOutcome]) -> F,
     ) -> Vec<ReportedFinding> {
         let of_service = |service: &ServicePlan| {
-            let seen: Vec<&ServiceOutcome> = self.runs.of(&full_name(self.runs, &service.name)).collect();
-            find(self.runs, service, &seen)
+            let outcomes: Vec<&ServiceOutcome> = self.runs.of(&full_name(self.runs, &service.name)).collect();
+            find(self.runs, service, &outcomes)
         };
         self.services.iter().flat_map(of_service).collect()
     }
@@ -351,7 +355,7 @@ impl Evidence<'_> {
     /// The findings of all kinds.
     pub(crate) fn findings(&self) -> Vec<ReportedFinding> {
         let mut findings: Vec<ReportedFinding> = KINDS.iter().flat_map(|kind| (kind.find)(self)).collect();
-        findings.iter_mut().for_each(|finding| witness::add_to_rule(finding, self.runs));
+        findings.iter_mut().for_each(|finding| witness::attach_if_missing(finding, self.runs));
         findings
     }
 }
@@ -361,29 +365,48 @@ pub(crate) fn rank(findings: &mut Vec<ReportedFinding>, accepted: &Accepted) {
     for finding in findings.iter_mut() {
         finding.is_accepted = accepted.has(finding.service.as_deref(), finding.code);
     }
+    sort_worst_first(findings);
+    merge_by_cause(findings);
+    remove_repeated_reasons(findings);
+}
+
+/// Puts accepted findings last, new ones before standing ones, and then sorts by falling level.
+fn sort_worst_first(findings: &mut [ReportedFinding]) {
     // Data in danger matters more than an outage of its service, also if the harm is not certain.
-    let is_danger =
+    let is_data_warning =
         |finding: &&ReportedFinding| finding.topic() == Some(Topic::Data) && finding.level == Level::Warning;
     let endangered: BTreeSet<_> =
-        findings.iter().filter(is_danger).map(|finding| finding.service.clone()).collect();
+        findings.iter().filter(is_data_warning).map(|finding| finding.service.clone()).collect();
     findings.sort_by_key(|finding| {
-        let yields = finding.is_about_requests() && endangered.contains(&finding.service);
-        (finding.is_accepted, !finding.is_new, Reverse(if yields { Level::Warning } else { finding.level }))
+        let ranks_as_warning = finding.is_about_requests() && endangered.contains(&finding.service);
+        (
+            finding.is_accepted,
+            !finding.is_new,
+            Reverse(if ranks_as_warning { Level::Warning } else { finding.level }),
+        )
     });
-    let key = |index: usize, own: &ReportedFinding| {
-        (own.cause.clone().ok_or(index), own.code, own.level, own.is_new, own.is_accepted)
-    };
-    for (_, mut same) in
-        grouped(std::mem::take(findings).into_iter().enumerate().map(|(index, own)| (key(index, &own), own)))
-    {
-        let mut first = same.remove(0);
-        first.other_services = same.into_iter().filter_map(|own| own.finding.service).collect();
+}
+
+/// Merges findings with the same cause, kind, level and status into the first of them, which then names the other
+/// services.
+fn merge_by_cause(findings: &mut Vec<ReportedFinding>) {
+    let keyed = std::mem::take(findings).into_iter().enumerate().map(|(index, finding)| {
+        // The index gives a finding without a cause a group of its own.
+        let cause = finding.cause.clone().ok_or(index);
+        ((cause, finding.code, finding.level, finding.is_new, finding.is_accepted), finding)
+    });
+    for (_, mut group) in grouped(keyed) {
+        let mut first = group.remove(0);
+        first.other_services = group.into_iter().filter_map(|finding| finding.finding.service).collect();
         if !first.other_services.is_empty() {
             first.text = format!("{} The same holds for {}.", first.text, full_list(&first.other_services));
         }
         findings.push(first);
     }
-    // A reason that several findings of a service share is given once.
+}
+
+/// Keeps a reason that several findings of a service share only in the first of them.
+fn remove_repeated_reasons(findings: &mut [ReportedFinding]) {
     let mut given = BTreeSet::new();
     for finding in findings {
         let service = finding.service.clone();

@@ -50,6 +50,7 @@ impl FromStr for Acceptance {
     }
 }
 
+/// The code of the kind that `word` names. Fails for an unknown kind, and for a refusal, which cannot be accepted.
 fn code(word: &str) -> Result<&'static str, AcceptanceError> {
     let quoted = format!("`{}`", plain(&word.chars().take(60).collect::<String>()));
     let codes = KINDS.iter().filter(|kind| kind.topic != Topic::Refusal).map(|kind| kind.code);
@@ -82,8 +83,9 @@ impl Accepted {
             stack.service_keys().into_iter().map(|(service, _)| service).collect();
         let mut accepted =
             Accepted { allows_key_in_service: stack.allows_extensions_in_services(), ..Accepted::default() };
-        let own = services.iter().map(|service| (Some(service.clone()), stack.service_words(service, &KEYS)));
-        for (service, words) in std::iter::once((None, stack.words(&KEYS))).chain(own) {
+        let per_service =
+            services.iter().map(|service| (Some(service.clone()), stack.service_words(service, &KEYS)));
+        for (service, words) in std::iter::once((None, stack.words(&KEYS))).chain(per_service) {
             for word in words.into_iter().filter(|word| !RETIRED.contains(&word.as_str())) {
                 match code(&word) {
                     Ok(code) => accepted.kinds.push(Acceptance { service: service.clone(), code }),

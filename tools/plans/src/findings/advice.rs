@@ -44,7 +44,7 @@ impl Setting {
     }
 }
 
-/// `a health check, start-first and traefik.swarm.lbswarm=true`.
+/// Summarizes settings for a sentence: `a health check, start-first and traefik.swarm.lbswarm=true`.
 pub(crate) fn in_short(settings: &[Setting]) -> String {
     let words = |setting: &Setting| match setting.keys().as_slice() {
         ["healthcheck", "test"] => Some("a health check".to_owned()),
@@ -56,7 +56,7 @@ pub(crate) fn in_short(settings: &[Setting]) -> String {
     full_list(&settings.iter().filter_map(words).collect::<Vec<_>>())
 }
 
-/// `deploy.replicas: 2, deploy.update_config.delay: 5s`.
+/// Lists settings with their paths and values: `deploy.replicas: 2, deploy.update_config.delay: 5s`.
 pub(crate) fn in_words(settings: &[Setting]) -> String {
     let settings = settings.iter().map(|setting| format!("{}: {}", setting.path, setting.value));
     settings.collect::<Vec<_>>().join(", ")

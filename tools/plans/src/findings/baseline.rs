@@ -19,7 +19,7 @@ use crate::inputs::{Gaps, Prepared};
 use crate::trial::{Action, End, Runs, ServiceOutcome, ServicePlan, full_name};
 use crate::words::{belongs, span};
 
-/// The runs of the baseline that are made at first. Only a finding that they leave open costs more.
+/// How many runs of the baseline are made at first. More follow only if a finding still looks new.
 const FIRST_RUNS: usize = 2;
 
 /// The settings that decide whether users notice a replacement of tasks.
@@ -38,11 +38,12 @@ const ROLLOUT_SETTINGS: [&str; 12] = [
     "networks",
 ];
 
-/// Sets `is_new` of all findings.
+/// Sets `is_new` and `is_passing` of all findings, by running the baseline where needed. Standing findings about
+/// unchanged services become notes.
 pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
     findings.iter_mut().for_each(|finding| finding.is_passing = is_passing(finding, evidence.runs));
-    let is_open = |finding: &ReportedFinding| finding.is_new && may_be_preexisting(finding, evidence);
-    if evidence.is_new || !findings.iter().any(is_open) {
+    let is_undecided = |finding: &ReportedFinding| finding.is_new && may_be_preexisting(finding, evidence);
+    if evidence.is_new || !findings.iter().any(is_undecided) {
         return;
     }
     let runs = evidence.runs;
@@ -50,46 +51,61 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
     let released: BTreeSet<String> = touched.map(|service| full_name(runs, &service.name)).collect();
     let prepared = prepare(runs, &released);
     let mut baseline = runs.variant(&prepared, []);
-    let all = if released.is_empty() { 1 } else { runs.outcomes.len() };
+    let run_count = if released.is_empty() { 1 } else { runs.outcomes.len() };
     let mut preexisting = Vec::new();
-    for count in [FIRST_RUNS.min(all), all] {
+    for count in [FIRST_RUNS.min(run_count), run_count] {
         baseline.add(baseline.outcomes.len() as u64 + 1..=count as u64);
         // A release undoes nothing.
         let services = baseline.outcomes.iter_mut().flat_map(|outcome| outcome.services.values_mut());
         services.for_each(|service| service.previous = None);
         preexisting = findings_of(&baseline, &released);
-        for finding in findings.iter_mut().filter(|finding| is_open(finding)) {
+        for finding in findings.iter_mut().filter(|finding| is_undecided(finding)) {
             finding.is_new = match finding.is_passing {
                 true => is_worsened(finding, evidence, &baseline),
                 false => !preexisting.iter().any(|old| covers(old, finding, &baseline)),
             };
         }
         let depends_on_seed = |finding: &ReportedFinding| finding.topic() != Some(Topic::Settings);
-        if count == all || !findings.iter().any(|finding| is_open(finding) && depends_on_seed(finding)) {
+        if count == run_count
+            || !findings.iter().any(|finding| is_undecided(finding) && depends_on_seed(finding))
+        {
             break;
         }
     }
     for finding in findings {
-        // What the deployment leaves alone must not decide its verdict.
-        let is_left_alone =
-            !finding.is_passing && service_of(finding, evidence).is_some_and(ServicePlan::stays);
-        if !finding.is_new && (is_left_alone || evidence.services.iter().all(ServicePlan::stays)) {
-            finding.is_dormant = finding.level != Level::Note;
-            finding.level = Level::Note;
+        mute_if_untouched(finding, evidence);
+        if is_undecided(finding) && finding.is_passing {
+            explain_new_downtime(finding, evidence, &baseline, &preexisting);
         }
+    }
+}
 
-        if is_open(finding) && finding.is_passing {
-            // The baseline has no update of a service that suffers from the change of another one.
-            let comparison = with_old_settings(finding, &baseline)
-                .filter(|_| service_of(finding, evidence).is_some_and(is_touched));
-            finding.reasons.extend(comparison);
-            let is_own = |old: &&ReportedFinding| old.service == finding.service;
-            let had_overlap =
-                preexisting.iter().filter(is_own).any(|old| is_overlap_in_update(old, &baseline));
-            if had_overlap && only_stops_first(finding, evidence) {
-                downgrade_to_note(finding);
-            }
-        }
+/// Makes a note of a standing finding about what the deployment leaves alone, so that it does not decide the verdict.
+fn mute_if_untouched(finding: &mut ReportedFinding, evidence: &Evidence<'_>) {
+    let is_left_alone = !finding.is_passing && service_of(finding, evidence).is_some_and(ServicePlan::stays);
+    if !finding.is_new && (is_left_alone || evidence.services.iter().all(ServicePlan::stays)) {
+        finding.is_dormant = finding.level != Level::Note;
+        finding.level = Level::Note;
+    }
+}
+
+/// Adds what an update cost before the change to a finding about transient downtime. The finding becomes a note if
+/// the downtime ends an overlap of two writers that is among the `preexisting` findings.
+fn explain_new_downtime(
+    finding: &mut ReportedFinding,
+    evidence: &Evidence<'_>,
+    baseline: &Runs<'_>,
+    preexisting: &[ReportedFinding],
+) {
+    // The baseline has no update of a service that suffers from the change of another one.
+    let comparison = comparison_with_baseline(finding, baseline)
+        .filter(|_| service_of(finding, evidence).is_some_and(is_touched));
+    finding.reasons.extend(comparison);
+    let is_same_service = |old: &&ReportedFinding| old.service == finding.service;
+    let had_overlap =
+        preexisting.iter().filter(is_same_service).any(|old| is_overlap_in_update(old, baseline));
+    if had_overlap && only_stops_first(finding, evidence) {
+        downgrade_to_note(finding);
     }
 }
 
@@ -97,7 +113,7 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
 fn only_stops_first(finding: &ReportedFinding, evidence: &Evidence<'_>) -> bool {
     let Some(service) = service_of(finding, evidence) else { return false };
     let changes = |path: &str| service.fields.iter().any(|field| field.path == path);
-    let specs = seen(finding, evidence.runs).into_iter().filter_map(|run| run.after.as_ref());
+    let specs = outcomes_of(finding, evidence.runs).into_iter().filter_map(|run| run.after.as_ref());
     changes("deploy.update_config.order")
         && service.stopped == 0
         && (service.before() == 1 || !changes("deploy.update_config.parallelism"))
@@ -114,7 +130,8 @@ fn downgrade_to_note(finding: &mut ReportedFinding) {
     finding.level = Level::Note;
 }
 
-/// False for what only this very change can cause, and for what it does whatever the old files did: it harms data, or cannot finish.
+/// True if the baseline could have this finding too. False for findings that only this change can cause, and for a
+/// change that harms data or cannot finish, which counts as new whatever the old files did.
 fn may_be_preexisting(finding: &ReportedFinding, evidence: &Evidence<'_>) -> bool {
     let is_problem = finding.level == Level::Problem;
     let is_always_new = |service: &ServicePlan| {
@@ -122,7 +139,7 @@ fn may_be_preexisting(finding: &ReportedFinding, evidence: &Evidence<'_>) -> boo
         let is_of_rollout = matches!(finding.topic(), Some(Topic::Rollout | Topic::Requests));
         let fails = !service.converges
             && (is_problem && is_of_rollout
-                || finding.witness.is_some_and(|own| is_of_rollout || own.proof == Proof::Ending));
+                || finding.witness.is_some_and(|witness| is_of_rollout || witness.proof == Proof::Ending));
         !matches!(service.action, Action::Update | Action::None)
             || is_touched(service) && (harms_data || fails)
     };
@@ -137,17 +154,20 @@ fn service_of<'a>(finding: &ReportedFinding, evidence: &Evidence<'a>) -> Option<
     evidence.services.iter().find(|service| Some(&service.name) == finding.service.as_ref())
 }
 
+/// True if the deployment updates a service in a way that starts, stops or replaces tasks.
 fn is_touched(service: &ServicePlan) -> bool {
     let moves = service.replaced + service.new + service.stopped > 0;
     service.action == Action::Update && (moves || service.fields.iter().any(|field| field.replaces_tasks))
 }
 
-/// The stack as it was, with a new release for the services of these full names.
+/// The inputs of the baseline: the old stack, with a new image digest for the services whose full names are in
+/// `released`.
 fn prepare(runs: &Runs<'_>, released: &BTreeSet<String>) -> Prepared {
     let mut prepared = runs.prepared.clone();
-    let mut deploy = prepared.was.clone().unwrap_or_else(|| deployed(runs.prepared));
+    let mut deploy = prepared.was.clone().unwrap_or_else(|| stack_from_dump(runs.prepared));
     // The client keeps the digest of an image whose label is the same, and takes the given one otherwise.
-    (deploy.resolve_image, deploy.prune) = (ResolveImage::Never, false);
+    deploy.resolve_image = ResolveImage::Never;
+    deploy.prune = false;
     for spec in deploy.services.iter_mut().map(|create| &mut create.spec) {
         if released.contains(&spec.annotations.name) {
             spec.annotations.labels.entry(STACK_IMAGE_LABEL.to_owned()).or_default().push('+');
@@ -170,18 +190,19 @@ fn prepare(runs: &Runs<'_>, released: &BTreeSet<String>) -> Prepared {
 }
 
 /// The stack as the dump has it.
-fn deployed(prepared: &Prepared) -> StackDeploy {
-    let (existing, stack) = (&prepared.setup.initial.existing, &prepared.deploy.stack);
+fn stack_from_dump(prepared: &Prepared) -> StackDeploy {
+    let existing = &prepared.setup.initial.existing;
+    let stack = &prepared.deploy.stack;
     let services = existing.services.iter().map(|service| &service.create);
     let services: Vec<_> =
         services.filter(|create| belongs(&create.spec.annotations.labels, stack)).cloned().collect();
     let used = services.iter().flat_map(|create| &create.networks).map(|network| &network.network);
     let used: BTreeSet<&String> = used.collect();
-    let (own, external): (Vec<_>, Vec<_>) = (existing.networks.iter())
+    let (stack_networks, external): (Vec<_>, Vec<_>) = (existing.networks.iter())
         .filter(|network| used.contains(&network.annotations.name))
         .partition(|network| belongs(&network.annotations.labels, stack));
     StackDeploy {
-        networks: own.into_iter().cloned().collect(),
+        networks: stack_networks.into_iter().cloned().collect(),
         external_networks: external.iter().map(|network| network.annotations.name.clone()).collect(),
         files: Vec::new(),
         services,
@@ -193,21 +214,23 @@ fn deployed(prepared: &Prepared) -> StackDeploy {
 fn assume_same_times(prepared: &mut Prepared, old: &ServiceSpec) {
     let mut specs = prepared.deploy.services.iter().map(|create| &create.spec);
     let Some(new) = specs.find(|spec| spec.annotations.name == old.annotations.name) else { return };
-    let (old, new) = (&old.task.container.image, &new.task.container.image);
+    let old = &old.task.container.image;
+    let new = &new.task.container.image;
     let [mut profile, assumed] =
         [old, new].map(|image| prepared.setup.images.profile(image, HostId(0)).clone());
-    if !prepared.described_images.contains(new) && times(&profile) != times(&assumed) {
+    if !prepared.described_images.contains(new) && startup_times(&profile) != startup_times(&assumed) {
         [profile.pull, profile.start, profile.server.listens_after, profile.health.healthy_after] =
-            times(&assumed);
+            startup_times(&assumed);
         let images = &mut Arc::make_mut(&mut prepared.setup).images;
         images.listed.insert(old.clone(), ImageSetup { profile, ..ImageSetup::default() });
     }
 }
 
-fn times(profile: &ImageProfile) -> [SimDuration; 4] {
+fn startup_times(profile: &ImageProfile) -> [SimDuration; 4] {
     [profile.pull, profile.start, profile.server.listens_after, profile.health.healthy_after]
 }
 
+/// The findings of the baseline, in which the `released` services count as updated. Empty if docker refuses it.
 fn findings_of(baseline: &Runs<'_>, released: &BTreeSet<String>) -> Vec<ReportedFinding> {
     if baseline.outcomes.iter().any(|outcome| outcome.refusal.is_some()) {
         return Vec::new();
@@ -223,7 +246,7 @@ fn findings_of(baseline: &Runs<'_>, released: &BTreeSet<String>) -> Vec<Reported
     Evidence { runs: baseline, services: &services, is_new: false, accepted: &Accepted::default() }.findings()
 }
 
-/// True if a finding of the baseline is the same one, and no less severe.
+/// True if `old`, a finding of the baseline, is about the same thing as `new` and no less severe.
 fn covers(old: &ReportedFinding, new: &ReportedFinding, baseline: &Runs<'_>) -> bool {
     // Without a service or a subject, only its text says what a finding is about.
     let is_identified = new.service.is_some() || !new.subject.is_empty();
@@ -237,8 +260,8 @@ fn covers(old: &ReportedFinding, new: &ReportedFinding, baseline: &Runs<'_>) -> 
         && !is_passing(old, baseline)
 }
 
-/// What the runs have shown about the service of a finding.
-fn seen<'a>(finding: &ReportedFinding, runs: &'a Runs<'_>) -> Vec<&'a ServiceOutcome> {
+/// The outcome of the finding's service in each run. Empty for a finding without a service.
+fn outcomes_of<'a>(finding: &ReportedFinding, runs: &'a Runs<'_>) -> Vec<&'a ServiceOutcome> {
     let name = finding.service.as_ref().map(|service| full_name(runs, service));
     runs.outcomes.iter().filter_map(|outcome| outcome.services.get(name.as_ref()?)).collect()
 }
@@ -250,11 +273,11 @@ fn is_passing(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
         && finding.level != Level::Note
         && finding.times.is_some()
         && finding.service.is_some()
-        && seen(finding, runs).iter().all(recovers)
+        && outcomes_of(finding, runs).iter().all(recovers)
 }
 
 /// The harm of a run to the users of a service: the time for which all requests would have to fail to lose as many.
-fn harm(run: &ServiceOutcome) -> SimDuration {
+fn equivalent_downtime(run: &ServiceOutcome) -> SimDuration {
     let losses = run.requests.iter().filter(|loss| !loss.is_small());
     let times = losses.map(|loss| SimDuration::from_millis(loss.lost * 1_000 / loss.rate.max(1)));
     times.fold(downtime(run), SimDuration::max)
@@ -267,7 +290,8 @@ fn downtime(run: &ServiceOutcome) -> SimDuration {
 
 /// True if the settings of the change make a passing harm clearly worse than it is in every run of the baseline.
 fn is_worsened(finding: &ReportedFinding, evidence: &Evidence<'_>, baseline: &Runs<'_>) -> bool {
-    let (now, before) = (seen(finding, evidence.runs), seen(finding, baseline));
+    let now = outcomes_of(finding, evidence.runs);
+    let before = outcomes_of(finding, baseline);
     let Some(service) = service_of(finding, evidence).filter(|_| !before.is_empty()) else { return true };
     // A service that the change leaves alone, or that waits for others, suffers from the change of another one.
     let waits = !evidence.runs.prepared.setup.extensions().needs_of(&service.image).is_empty();
@@ -276,13 +300,15 @@ fn is_worsened(finding: &ReportedFinding, evidence: &Evidence<'_>, baseline: &Ru
     if !causes.iter().any(|service| changes_rollout(service, evidence.runs)) {
         return false;
     }
-    let mut harms: Vec<SimDuration> = now.iter().map(|run| harm(run)).collect();
-    harms.sort_unstable();
+    let mut downtimes: Vec<SimDuration> = now.iter().map(|run| equivalent_downtime(run)).collect();
+    downtimes.sort_unstable();
     // The worst runs are left out, since another seed may have done the same to the baseline.
-    let usual = harms[(harms.len() - 1) * 3 / 4];
-    let worst_before = before.iter().map(|run| harm(run)).max().unwrap_or_default();
+    let upper_quartile = downtimes[(downtimes.len() - 1) * 3 / 4];
+    let worst_before = before.iter().map(|run| equivalent_downtime(run)).max().unwrap_or_default();
     let loses_last_task = now.iter().all(|run| run.fewest == 0) && before.iter().all(|run| run.fewest > 0);
-    worst_before.is_zero() || loses_last_task || usual > worst_before.times(2) + SimDuration::from_secs(1)
+    worst_before.is_zero()
+        || loses_last_task
+        || upper_quartile > worst_before.times(2) + SimDuration::from_secs(1)
 }
 
 /// True if a service comes or goes, has other settings for its rollout, or an image that is known to behave otherwise.
@@ -291,7 +317,8 @@ fn changes_rollout(service: &ServicePlan, runs: &Runs<'_>) -> bool {
     let name = full_name(runs, &service.name);
     let specs = runs.of(&name).find_map(|run| run.before.as_ref().zip(run.after.as_ref()));
     let Some((before, after)) = specs else { return true };
-    let (old, new) = (&before.task.container.image, &after.task.container.image);
+    let old = &before.task.container.image;
+    let new = &after.task.container.image;
     let profile = |image| runs.prepared.setup.images.profile(image, HostId(0));
     let needs = |image| runs.prepared.setup.extensions().needs_of(image);
     service.fields.iter().any(is_for_rollout)
@@ -300,8 +327,8 @@ fn changes_rollout(service: &ServicePlan, runs: &Runs<'_>) -> bool {
 }
 
 /// A sentence that compares a transient harm with the baseline.
-fn with_old_settings(finding: &ReportedFinding, baseline: &Runs<'_>) -> Option<String> {
-    if seen(finding, baseline).iter().any(|run| run.end != End::Converged) {
+fn comparison_with_baseline(finding: &ReportedFinding, baseline: &Runs<'_>) -> Option<String> {
+    if outcomes_of(finding, baseline).iter().any(|run| run.end != End::Converged) {
         return None;
     }
     // The two figures must measure the same. Docker stops listing a task some seconds before its program ends.
@@ -310,7 +337,9 @@ fn with_old_settings(finding: &ReportedFinding, baseline: &Runs<'_>) -> Option<S
         SimDuration::ZERO => downtime(run),
         outage => outage,
     };
-    let worst = seen(finding, baseline).into_iter().max_by_key(|run| (outage(run), harm(run)))?;
+    let worst = outcomes_of(finding, baseline)
+        .into_iter()
+        .max_by_key(|run| (outage(run), equivalent_downtime(run)))?;
     let result = match (&worst.requests, outage(worst)) {
         (_, outage) if !outage.is_zero() => format!("takes it down for {}", span(outage)),
         (None, _) => "always leaves a task running".to_owned(),

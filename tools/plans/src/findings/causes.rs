@@ -2,7 +2,8 @@
 use reports::proxy_sentence;
 use sim_core::kernel::SimDuration;
 use sim_core::model::{
-    Failure, HostId, OomKill, OomScope, ProxyProblem, PublishMode, ServiceMode, UpdateOrder, UpdateState,
+    Failure, HostId, OomKill, OomScope, ProxyProblem, PublishMode, ServiceMode, ServiceSpec, UpdateOrder,
+    UpdateState,
 };
 
 use crate::inputs::assumed::proxy_name;
@@ -15,73 +16,89 @@ use crate::words::{key, list, memory, plain, span, variable_name};
 pub(crate) const UNHEALTHY: &str =
     "Swarm stops an unhealthy task. Its program then exits with code 0, so docker lists it as complete.";
 
-/// Why users get no answer.
-pub(super) fn of_outage(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutcome) -> Vec<String> {
-    let mut reasons = Vec::new();
-    let Some(after) = &seen.after else { return reasons };
-    let update = after.update.unwrap_or_default();
-    let changes = |start: &str| service.fields.iter().any(|field| field.path.starts_with(start));
-    let replaces = service.fields.iter().any(|field| field.replaces_tasks);
-    let is_moved = !replaces && changes("deploy.placement");
-    let all = service.before();
-    let stops_first = (replaces || is_moved) && update.order == UpdateOrder::StopFirst;
-    if service.action == Action::Create {
-        reasons.push(format!(
-            "Docker removes the service that answered before, and only then creates {}.",
-            service.name
-        ));
-    } else if is_moved && after.mode == ServiceMode::Global {
-        reasons.push(
-            "Its tasks no longer fit their nodes. They stop at once: update_config does not apply."
-                .to_owned(),
-        );
-    } else if stops_first && all == 1 {
-        let why = if is_moved { " no longer fits its node, and" } else { "" };
-        reasons.push(format!("Its only task{why} stops before the new one starts."));
-    } else if stops_first && (update.parallelism == 0 || update.parallelism >= all) {
-        reasons.push(format!(
-            "All its tasks stop before new ones start (update_config.parallelism: {}).",
-            update.parallelism
-        ));
-    }
-    reasons.extend(wait_for_check(runs, seen).map(|wait| {
+/// Sentences that explain why the users of `service` get no answer in the run with `outcome`.
+pub(super) fn of_outage(runs: &Runs<'_>, service: &ServicePlan, outcome: &ServiceOutcome) -> Vec<String> {
+    let Some(after) = &outcome.after else { return Vec::new() };
+    let mut reasons = Vec::from_iter(of_all_tasks_stopping(service, after));
+    reasons.extend(wait_for_check(runs, outcome).map(|wait| {
         format!(
             "A new task counts as running only after its first health check, which comes after {} (healthcheck.interval).",
             span(wait)
         )
     }));
-    if seen.requests.is_none() {
-        let idle = || of_idle_program(runs, seen).filter(|_| seen.not_listening.is_some());
-        reasons.extend(of_passing_exits(seen).or_else(idle));
+    if outcome.requests.is_none() {
+        let idle = || of_idle_program(runs, outcome).filter(|_| outcome.not_listening.is_some());
+        reasons.extend(of_transient_exits(outcome).or_else(idle));
     }
-    reasons.extend(of_loss(runs, service, seen));
+    reasons.extend(of_loss(runs, service, outcome));
     reasons
 }
 
-/// That new tasks have exited for lack of a dependency, in a deployment that succeeds nevertheless.
-fn of_passing_exits(seen: &ServiceOutcome) -> Option<String> {
-    let need = seen.missing_need.as_ref().filter(|_| seen.end == End::Converged && seen.not_serving == 0)?;
+/// A sentence about why all old tasks stop before a new one starts, if the deployment of the spec `after` does that.
+fn of_all_tasks_stopping(service: &ServicePlan, after: &ServiceSpec) -> Option<String> {
+    let update = after.update.unwrap_or_default();
+    let changes = |start: &str| service.fields.iter().any(|field| field.path.starts_with(start));
+    let replaces = service.fields.iter().any(|field| field.replaces_tasks);
+    let is_moved = !replaces && changes("deploy.placement");
+    let old_task_count = service.before();
+    let stops_first = (replaces || is_moved) && update.order == UpdateOrder::StopFirst;
+    if service.action == Action::Create {
+        Some(format!(
+            "Docker removes the service that answered before, and only then creates {}.",
+            service.name
+        ))
+    } else if is_moved && after.mode == ServiceMode::Global {
+        Some(
+            "Its tasks no longer fit their nodes. They stop at once: update_config does not apply."
+                .to_owned(),
+        )
+    } else if stops_first && old_task_count == 1 {
+        let why = if is_moved { " no longer fits its node, and" } else { "" };
+        Some(format!("Its only task{why} stops before the new one starts."))
+    } else if stops_first && (update.parallelism == 0 || update.parallelism >= old_task_count) {
+        Some(format!(
+            "All its tasks stop before new ones start (update_config.parallelism: {}).",
+            update.parallelism
+        ))
+    } else {
+        None
+    }
+}
+
+/// A sentence about new tasks that have exited for lack of a dependency, in a deployment that succeeds nevertheless.
+fn of_transient_exits(outcome: &ServiceOutcome) -> Option<String> {
+    let need = outcome
+        .missing_need
+        .as_ref()
+        .filter(|_| outcome.end == End::Converged && outcome.not_serving == 0)?;
     Some(format!(
         "Its program needs {}, so its tasks exit and are restarted until that answers.",
         plain(need)
     ))
 }
 
-/// Why a task that runs does not serve.
-pub(super) fn of_idle_program(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<String> {
-    let (setup, image) = (&runs.prepared.setup, &seen.after.as_ref()?.task.container.image);
-    let needs: Vec<String> =
-        setup.extensions().needs_of(image).start.iter().map(|own| plain(&own.need.to_string())).collect();
+/// A sentence about why a running task does not serve: its program hangs, waits for a dependency, or starts slowly.
+pub(super) fn of_idle_program(runs: &Runs<'_>, outcome: &ServiceOutcome) -> Option<String> {
+    let setup = &runs.prepared.setup;
+    let image = &outcome.after.as_ref()?.task.container.image;
+    let needs: Vec<String> = setup
+        .extensions()
+        .needs_of(image)
+        .start
+        .iter()
+        .map(|start_need| plain(&start_need.need.to_string()))
+        .collect();
     let time = profiles(setup, image).map(|profile| profile.server.listens_after).max()?;
-    Some(of_hang(runs, seen).unwrap_or_else(|| match needs.is_empty() {
+    Some(of_hang(runs, outcome).unwrap_or_else(|| match needs.is_empty() {
         true => format!("Its program listens {} after it starts.", span(time)),
         false => format!("Its program needs {} before it listens.", list(&needs)),
     }))
 }
 
-/// That programs hang at the end of a run, if any does.
-fn of_hang(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<String> {
-    let (setup, spec) = (&runs.prepared.setup, seen.after.as_ref().filter(|_| seen.not_serving > 0)?);
+/// A sentence about when and where the program hangs. `None` if none hangs at the end of the run.
+fn of_hang(runs: &Runs<'_>, outcome: &ServiceOutcome) -> Option<String> {
+    let setup = &runs.prepared.setup;
+    let spec = outcome.after.as_ref().filter(|_| outcome.not_serving > 0)?;
     let time = span(time_to_hang(setup, spec)?);
     let hangs =
         |host: HostId| setup.images.profile(&spec.task.container.image, host).server.hangs_after.is_some();
@@ -93,51 +110,52 @@ fn of_hang(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<String> {
 }
 
 /// The interval of a health check, if waiting for the first one is most of the time without a task.
-fn wait_for_check(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<SimDuration> {
+fn wait_for_check(runs: &Runs<'_>, outcome: &ServiceOutcome) -> Option<SimDuration> {
     const DEFAULT_INTERVAL: SimDuration = SimDuration::from_secs(30);
-    let container = &seen.after.as_ref().filter(|_| seen.end == End::Converged)?.task.container;
+    let container = &outcome.after.as_ref().filter(|_| outcome.end == End::Converged)?.task.container;
     let image = runs.prepared.setup.images.profile(&container.image, HostId(0));
     let checks = || container.health.iter().chain(&image.health.check);
     let is_on = checks().find_map(|check| check.test.first()).is_some_and(|kind| kind != "NONE");
     // In a start period, checks have another interval.
     let has_start_period = checks().any(|check| check.start_period.is_some_and(|period| !period.is_zero()));
     let interval = checks().find_map(|check| check.interval.filter(|interval| !interval.is_zero()));
-    let (interval, down) = (interval.unwrap_or(DEFAULT_INTERVAL), seen.down?.length);
+    let interval = interval.unwrap_or(DEFAULT_INTERVAL);
+    let down = outcome.down?.length;
     (is_on && !has_start_period && interval <= down && down < interval.times(2)).then_some(interval)
 }
 
-/// What users wait for, in a few words.
-pub(super) fn until(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<String> {
-    if let Some(wait) = wait_for_check(runs, seen) {
+/// What ends an outage, in a few words: `until a new task runs`.
+pub(super) fn until(runs: &Runs<'_>, outcome: &ServiceOutcome) -> Option<String> {
+    if let Some(wait) = wait_for_check(runs, outcome) {
         return Some(format!("until the first health check, after {}", span(wait)));
     }
-    let way = seen.worst_way();
+    let way = outcome.worst_way();
     let route = way.and_then(|way| way.source.route()).filter(|route| !route.poll.is_zero());
     match (way.and_then(|way| way.causes.first()), route) {
         (Some(Cause::StillListed | Cause::NotListed), Some(route)) => {
             Some(format!("until {}'s next poll", proxy_name(route.kind)))
         }
         (Some(Cause::Other(Failure::NotListening)), _) => Some("until the new task listens".to_owned()),
-        (None, _) if seen.not_listening.is_some() => Some("until the new task listens".to_owned()),
-        _ => seen.down.map(|_| "until a new task runs".to_owned()),
+        (None, _) if outcome.not_listening.is_some() => Some("until the new task listens".to_owned()),
+        _ => outcome.down.map(|_| "until a new task runs".to_owned()),
     }
 }
 
-/// Which requests fail, and why.
-pub(super) fn of_loss(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutcome) -> Vec<String> {
-    let Some(way) = seen.worst_way() else { return Vec::new() };
+/// Sentences that explain which requests to `service` fail, and why.
+pub(super) fn of_loss(runs: &Runs<'_>, service: &ServicePlan, outcome: &ServiceOutcome) -> Vec<String> {
+    let Some(way) = outcome.worst_way() else { return Vec::new() };
     let stack = &runs.prepared.deploy.stack;
     let mut reasons = Vec::new();
-    let failing = || seen.ways.iter().filter(|way| way.counts() && way.loss.lost > 0);
+    let failing = || outcome.ways.iter().filter(|way| way.counts() && way.loss.lost > 0);
     if let Some(routed) = std::iter::once(way).chain(failing()).find(|way| way.source.route().is_some()) {
         reasons.push(format!("Route: {}.", routed.source.path(stack)));
         reasons.extend(
             routed.source.route().map(|route| at_proxy(stack, service, route, routed)).unwrap_or_default(),
         );
     }
-    reasons.extend(before_it_listens(runs, seen, way));
-    reasons.extend(of_passing_exits(seen).filter(|_| seen.requests.is_some()));
-    reasons.extend(of_idle_program(runs, seen).filter(|_| seen.not_serving > 0));
+    reasons.extend(before_it_listens(runs, outcome, way));
+    reasons.extend(of_transient_exits(outcome).filter(|_| outcome.requests.is_some()));
+    reasons.extend(of_idle_program(runs, outcome).filter(|_| outcome.not_serving > 0));
     let mut callers: Vec<String> = Vec::new();
     for way in failing() {
         if let Way::Call(call) = &way.source.way {
@@ -147,7 +165,7 @@ pub(super) fn of_loss(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutc
     if !callers.is_empty() {
         reasons.push(format!("The assumed calls to {} from {} fail.", service.name, list(&callers)));
     }
-    let ports = seen.after.iter().flat_map(|spec| &spec.endpoint).flat_map(|endpoint| &endpoint.ports);
+    let ports = outcome.after.iter().flat_map(|spec| &spec.endpoint).flat_map(|endpoint| &endpoint.ports);
     if matches!(way.source.way, Way::Port(_))
         && ports.into_iter().any(|port| port.publish_mode == PublishMode::Host)
     {
@@ -156,7 +174,7 @@ pub(super) fn of_loss(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutc
     reasons
 }
 
-/// The part of a proxy in failed requests.
+/// Sentences that explain how the proxy of `route` contributes to the failed requests of `way`.
 fn at_proxy(stack: &str, service: &ServicePlan, route: &Route, way: &WayOutcome) -> Vec<String> {
     let proxy = plain(if route.is_assumed { proxy_name(route.kind) } else { key(stack, &route.proxy) });
     let poll = span(route.poll);
@@ -185,11 +203,11 @@ fn at_proxy(stack: &str, service: &ServicePlan, route: &Route, way: &WayOutcome)
     reasons
 }
 
-/// That a new task got requests before its program listened, if it did.
-fn before_it_listens(runs: &Runs<'_>, seen: &ServiceOutcome, way: &WayOutcome) -> Option<String> {
-    let container = &seen.after.as_ref()?.task.container;
+/// A sentence about a new task that got requests before its program listened. `None` if none did.
+fn before_it_listens(runs: &Runs<'_>, outcome: &ServiceOutcome, way: &WayOutcome) -> Option<String> {
+    let container = &outcome.after.as_ref()?.task.container;
     let image = runs.prepared.setup.images.profile(&container.image, HostId(0));
-    let cannot_start = seen.data.iter().any(|(note, _)| note.fact.event.ends_the_program());
+    let cannot_start = outcome.data.iter().any(|(note, _)| note.fact.event.ends_the_program());
     let is_checked = container.health.is_some() || image.health.check.is_some();
     let listens_after = image.server.listens_after;
     if !way.causes.contains(&Cause::Other(Failure::NotListening)) || cannot_start || listens_after.is_zero() {
@@ -209,20 +227,21 @@ fn before_it_listens(runs: &Runs<'_>, seen: &ServiceOutcome, way: &WayOutcome) -
 }
 
 /// Why a service does not get all its tasks.
-pub(super) fn of_obstacle(obstacle: &Obstacle, seen: &ServiceOutcome) -> String {
-    let order = seen.after.as_ref().map(|spec| spec.update.unwrap_or_default().order);
-    let starts_first = seen.update == Some(UpdateState::Updating) && order == Some(UpdateOrder::StartFirst);
-    let reserves = seen
+pub(super) fn of_obstacle(obstacle: &Obstacle, outcome: &ServiceOutcome) -> String {
+    let order = outcome.after.as_ref().map(|spec| spec.update.unwrap_or_default().order);
+    let starts_first =
+        outcome.update == Some(UpdateState::Updating) && order == Some(UpdateOrder::StartFirst);
+    let reserves = outcome
         .before
         .iter()
         .filter_map(|spec| spec.task.resources.as_ref()?.reservations.as_ref())
-        .any(|own| *own != Default::default());
-    let is_held = |node: &NodeReason| {
+        .any(|reservations| *reservations != Default::default());
+    let is_occupied_by_old_task = |node: &NodeReason| {
         ["host ports", "max replicas"].contains(&node.filter) || node.filter == "resources" && reserves
     };
     let reason = match obstacle {
         Obstacle::TaskError(error) => return docker_says(error),
-        Obstacle::Unschedulable(nodes) if starts_first && nodes.iter().any(is_held) => {
+        Obstacle::Unschedulable(nodes) if starts_first && nodes.iter().any(is_occupied_by_old_task) => {
             "Each new task starts before an old one stops (start-first), and no node can take one more:"
         }
         Obstacle::Unschedulable(_) => "No node can take the next task:",
@@ -238,7 +257,8 @@ pub(super) fn of_obstacle(obstacle: &Obstacle, seen: &ServiceOutcome) -> String 
     reason.to_owned()
 }
 
-/// What is behind an exit code of 137. `is_assumed` says that the size of the nodes is.
+/// A sentence that explains an out-of-memory kill (exit code 137). `is_assumed` is true if the size of the nodes is
+/// assumed.
 pub(crate) fn of_kill(kill: OomKill, is_assumed: bool) -> String {
     let size = memory(i64::try_from(kill.available_bytes).unwrap_or(i64::MAX));
     let assumed = if is_assumed { " (assumed)" } else { "" };
@@ -248,10 +268,12 @@ pub(crate) fn of_kill(kill: OomKill, is_assumed: bool) -> String {
     }
 }
 
+/// Sentences about an out-of-memory kill in the service `name` that is calculated, and that no run shows.
 pub(crate) fn of_unseen_kill(name: &str, kill: UnseenKill) -> String {
     let (victim, rest) =
         if kill.is_child { ("a child process", "; the task stays Running") } else { ("each task", "") };
-    let (age, size) = (span(kill.age), memory(kill.bytes));
+    let age = span(kill.age);
+    let size = memory(kill.bytes);
     let when = match kill.is_at_limit {
         true => format!("at its memory limit of {size}"),
         false => format!("assuming that it has a node of {size} to itself"),

@@ -11,9 +11,9 @@ pub(super) fn variables(container: &ContainerSpec) -> impl Iterator<Item = (&str
     container.env.iter().map(|entry| entry.split_once('=').unwrap_or((entry, "")))
 }
 
-/// The value of one of them.
+/// The value of the environment variable `name`.
 pub(super) fn variable<'a>(container: &'a ContainerSpec, name: &str) -> Option<&'a str> {
-    variables(container).find(|(own, _)| *own == name).map(|(_, value)| value)
+    variables(container).find(|(key, _)| *key == name).map(|(_, value)| value)
 }
 
 /// The entry point and the command.
@@ -37,10 +37,10 @@ pub(super) fn disables_check(container: &ContainerSpec) -> bool {
     container.health.as_ref().is_some_and(|health| health.test.first().is_some_and(|form| form == "NONE"))
 }
 
-/// The first operator of a shell among words that no shell reads.
+/// A shell operator, such as `&&`, that is one of `words`. Without a shell, the program gets it as an argument.
 pub(super) fn stray_operator<S: AsRef<str>>(words: &[S]) -> Option<&'static str> {
-    let is_there = |operator: &&str| words.iter().any(|word| word.as_ref() == *operator);
-    OPERATORS.into_iter().find(is_there)
+    let is_among_words = |operator: &&str| words.iter().any(|word| word.as_ref() == *operator);
+    OPERATORS.into_iter().find(is_among_words)
 }
 
 /// The variables that a script reads without a default: `$NAME` and `${NAME}`.

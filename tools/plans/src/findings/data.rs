@@ -8,21 +8,23 @@ use super::{Kind, Proof, ReportedFinding, Witness, how_often};
 use crate::specs::starts_first;
 use crate::trial::{Runs, ServiceOutcome, ServicePlan, full_name};
 
-/// Says what a service does, if a note shows that.
-type Harm = fn(&DataNote) -> Option<&'static str>;
+/// Describes the harm that a note shows as the predicate of a sentence, such as `damages its data`. `None` for other
+/// notes.
+type DescribeHarm = fn(&DataNote) -> Option<&'static str>;
 
-/// What the new tasks have found in their volumes, in all runs.
-fn notes<'a>(seen: &'a [&'a ServiceOutcome]) -> impl Iterator<Item = &'a DataNote> {
-    seen.iter().flat_map(|run| &run.data).map(|(note, _)| note).filter(|note| is_about_data(note))
+/// The notes of all runs about what tasks have found in their volumes.
+fn notes<'a>(outcomes: &'a [&'a ServiceOutcome]) -> impl Iterator<Item = &'a DataNote> {
+    outcomes.iter().flat_map(|run| &run.data).map(|(note, _)| note).filter(|note| is_about_data(note))
 }
 
+/// False for a note about a mount that only possibly holds data.
 fn is_about_data(note: &DataNote) -> bool {
     note.certainty != DataCertainty::Possible
 }
 
-/// True if a run has shown this harm.
-pub(super) fn has_shown(seen: &[&ServiceOutcome], harm: Harm) -> bool {
-    notes(seen).any(|note| harm(note).is_some())
+/// True if `describe_harm` recognizes a data note of any run.
+pub(super) fn has_shown(outcomes: &[&ServiceOutcome], describe_harm: DescribeHarm) -> bool {
+    notes(outcomes).any(|note| describe_harm(note).is_some())
 }
 
 /// True for a finding about several tasks that have the same data open.
@@ -37,30 +39,33 @@ pub(crate) fn is_overlap(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
         || finding.code == data_unusable::KIND.code && finding.service.as_ref().is_some_and(has_met_lock)
 }
 
-/// True if `start-first` causes such an overlap, or may do so.
+/// True for a finding about tasks that have the same data open, or may have, because of `start-first`.
 pub(crate) fn is_overlap_in_update(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
     let name = full_name(runs, finding.service.as_deref().unwrap_or_default());
     let specs = runs.prepared.deploy.services.iter().map(|create| &create.spec);
-    let mut own = specs.filter(|spec| spec.annotations.name == name);
-    is_overlap(finding, runs) && finding.subject != two_on_one_volume::REPLICAS && own.any(starts_first)
+    let mut service_specs = specs.filter(|spec| spec.annotations.name == name);
+    is_overlap(finding, runs)
+        && finding.subject != two_on_one_volume::REPLICAS
+        && service_specs.any(starts_first)
 }
 
 /// A finding for a harm that a run has shown. The first such run gives the details.
 pub(super) fn first_harm(
     kind: &'static Kind,
     service: &ServicePlan,
-    seen: &[&ServiceOutcome],
-    (harm, proof): (Harm, Proof),
+    outcomes: &[&ServiceOutcome],
+    describe_harm: DescribeHarm,
+    proof: Proof,
 ) -> Option<ReportedFinding> {
-    let first_of = |run: &&ServiceOutcome| {
+    let mut harmed_runs = outcomes.iter().filter_map(|run| {
         let mut notes = run.data.iter().filter(|(note, _)| is_about_data(note));
-        notes.find_map(|(note, sentence)| Some((harm(note)?, sentence.clone(), run.seed)))
-    };
-    let shown: Vec<(&str, String, u64)> = seen.iter().filter_map(first_of).collect();
-    let (predicate, sentence, seed) = shown.first()?;
-    let (name, often) = (&service.name, how_often(shown.len(), seen.len()));
-    let mut finding = kind.finding(Some(name), format!("{name} {predicate}{often}."));
+        notes.find_map(|(note, sentence)| Some((run, describe_harm(note)?, sentence)))
+    });
+    let (first_run, predicate, sentence) = harmed_runs.next()?;
+    let name = &service.name;
+    let frequency = how_often(1 + harmed_runs.count(), outcomes.len());
+    let mut finding = kind.finding(Some(name), format!("{name} {predicate}{frequency}."));
     finding.reasons.push(format!("{sentence}."));
-    finding.witness = Some(Witness { seed: *seed, proof });
+    finding.witness = Some(Witness::of(first_run, proof));
     Some(finding)
 }

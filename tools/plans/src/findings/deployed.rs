@@ -8,30 +8,31 @@ use crate::inputs::Prepared;
 use crate::specs::{existing, replicas, restart_policy};
 use crate::trial::{ServiceOutcome, ServicePlan, full_name};
 
-/// A service of the files.
-pub(super) struct Deployed<'a> {
+/// A service of the new files, with its old spec and its outcome in each run.
+pub(super) struct DeployedService<'a> {
     pub(super) prepared: &'a Prepared,
     pub(super) plan: &'a ServicePlan,
     /// Its name in the files.
     pub(super) name: &'a str,
-    /// None if it is new. After an update that has failed, the last spec that has worked.
+    /// The old spec; `None` for a new service. After an update that has failed, the last spec that has worked.
     pub(super) before: Option<&'a ServiceSpec>,
-    /// As the files have it, also if its update is rolled back.
+    /// The spec as the new files have it, also if the update is rolled back.
     pub(super) after: &'a ServiceSpec,
-    /// What the runs have shown about it. There is at least one.
-    pub(super) seen: Vec<&'a ServiceOutcome>,
+    /// The outcome of the service in each run. Never empty.
+    pub(super) outcomes: Vec<&'a ServiceOutcome>,
 }
 
 /// The services of the files.
-pub(super) fn all<'a>(evidence: &Evidence<'a>) -> Vec<Deployed<'a>> {
-    let (runs, prepared) = (evidence.runs, evidence.runs.prepared);
+pub(super) fn all<'a>(evidence: &Evidence<'a>) -> Vec<DeployedService<'a>> {
+    let runs = evidence.runs;
+    let prepared = evidence.runs.prepared;
     let deployed = |plan: &'a ServicePlan| {
         let name = full_name(runs, &plan.name);
         let mut specs = prepared.deploy.services.iter().map(|create| &create.spec);
         let after = specs.find(|spec| spec.annotations.name == name)?;
-        let seen: Vec<&ServiceOutcome> = runs.of(&name).collect();
-        let before = prepared.last_working(&name).or(seen.first()?.before.as_deref());
-        Some(Deployed { prepared, plan, name: &plan.name, before, after, seen })
+        let outcomes: Vec<&ServiceOutcome> = runs.of(&name).collect();
+        let before = prepared.last_working(&name).or(outcomes.first()?.before.as_deref());
+        Some(DeployedService { prepared, plan, name: &plan.name, before, after, outcomes })
     };
     evidence.services.iter().filter_map(deployed).collect()
 }
@@ -41,28 +42,28 @@ pub(super) fn earlier_services(prepared: &Prepared) -> impl Iterator<Item = &Ser
     existing(&prepared.setup).chain(prepared.was.iter().flat_map(|was| &was.services))
 }
 
-/// Looks at each service of the files.
+/// Calls `find` for each service of the new files, and collects the findings.
 pub(super) fn each<F: IntoIterator<Item = ReportedFinding>>(
     evidence: &Evidence<'_>,
-    find: impl Fn(&Deployed<'_>) -> F,
+    find: impl Fn(&DeployedService<'_>) -> F,
 ) -> Vec<ReportedFinding> {
     all(evidence).iter().flat_map(find).collect()
 }
 
-impl<'a> Deployed<'a> {
-    /// True if it has tasks before the deployment, or is scaled up from 0 and so may have data from earlier.
+impl<'a> DeployedService<'a> {
+    /// True if the service has tasks before the deployment, or is scaled up from 0 and so may have data from earlier.
     pub(super) fn may_have_data(&self) -> bool {
         self.plan.before() > 0 || self.is_resumed()
     }
 
-    /// True if it is scaled up from 0. Its owner may have stopped it in order to copy or convert its data.
+    /// True if the service is scaled up from 0. Its owner may have stopped it in order to copy or convert its data.
     pub(super) fn is_resumed(&self) -> bool {
         self.before.is_some_and(|before| replicas(before) == Some(0)) && replicas(self.after) != Some(0)
     }
 
-    /// Its spec in the cluster. That is not [`Deployed::before`] after an update that has failed.
-    pub(super) fn present(&self) -> Option<&'a ServiceSpec> {
-        self.seen[0].before.as_deref()
+    /// The spec that the cluster has now. It differs from [`Self::before`] after an update that has failed.
+    pub(super) fn current_spec(&self) -> Option<&'a ServiceSpec> {
+        self.outcomes[0].before.as_deref()
     }
 
     pub(super) fn container(&self) -> &'a ContainerSpec {
@@ -79,7 +80,7 @@ impl<'a> Deployed<'a> {
         known_images::of_reference(image).filter(|_| self.prepared.known_images.contains(image))
     }
 
-    /// True if its tasks are meant to end.
+    /// True for a job, and for a service whose tasks are never restarted.
     pub(super) fn runs_once(&self) -> bool {
         self.after.mode.is_job() || restart_policy(&self.after.task).condition == RestartCondition::None
     }

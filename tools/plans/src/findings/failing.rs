@@ -8,24 +8,26 @@ use crate::trial::Cause;
 /// The requests to its service that a finding makes fail.
 #[derive(Clone, Debug)]
 pub(crate) struct Failing {
-    /// What the proxy says of them. Empty if it forwards them, and they fail at the task.
+    /// The problems that the proxy reports for the requests. Empty if it forwards them, and they fail at the task.
     problems: Vec<ProxyProblem>,
-    /// None for all routes.
+    /// The URLs of the requests. `None` for all routes.
     urls: Option<Vec<RequestUrl>>,
     /// The requests to other services that fail with them, by full name.
     others: Vec<(String, Failing)>,
 }
 
 impl Failing {
+    /// All requests that the proxy fails with one of `problems`.
     pub(crate) fn at_proxy(problems: &[ProxyProblem]) -> Self {
         Failing { problems: problems.to_vec(), urls: None, others: Vec::new() }
     }
 
+    /// All requests that the proxy forwards, and that fail at the task.
     pub(crate) fn at_task() -> Self {
         Failing::at_proxy(&[])
     }
 
-    /// Narrows them down to these routes, if there are any.
+    /// Restricts the requests to the URLs of `routes`. Without routes, nothing changes.
     pub(crate) fn on<'a>(mut self, routes: impl IntoIterator<Item = &'a DeclaredRoute>) -> Self {
         for route in routes {
             self.urls.get_or_insert_default().extend_from_slice(&route.urls);
@@ -38,15 +40,16 @@ impl Failing {
         self.others.push((service.to_owned(), requests));
     }
 
-    /// As [`Failing::includes`], for requests to another service.
+    /// True if the finding explains why requests for `url` to another `service` have failed with `cause`.
     pub(crate) fn includes_other(&self, service: &str, url: &RequestUrl, cause: Cause) -> bool {
         self.others.iter().any(|(name, requests)| name == service && requests.includes(url, cause))
     }
 
-    /// True if requests for a URL that have failed in this way are among them.
+    /// True if the finding explains why requests for `url` have failed with `cause`.
     pub(crate) fn includes(&self, url: &RequestUrl, cause: Cause) -> bool {
-        let is_same =
-            |own: &RequestUrl| (own.host.is_empty() || own.host == url.host) && own.path == url.path;
+        let is_same = |affected: &RequestUrl| {
+            (affected.host.is_empty() || affected.host == url.host) && affected.path == url.path
+        };
         self.urls.as_ref().is_none_or(|urls| urls.iter().any(is_same))
             && match cause {
                 Cause::Proxy(problem) => self.problems.contains(&problem),

@@ -3,8 +3,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::model::{Constraint, ServiceSpec};
 
-use super::deployed::{self, Deployed};
-use super::places::{Kept, is_same_volume};
+use super::deployed::{self, DeployedService};
+use super::places::{DataMount, is_same_volume};
 use crate::inputs::data_nodes::{DataNodes, REMOVED_NODE};
 use crate::specs::{is_about_role, replicas};
 use crate::trial::{Runs, ServiceOutcome};
@@ -16,8 +16,8 @@ pub(super) type Nodes = BTreeSet<String>;
 /// A service that has written to a place before the deployment.
 pub(super) struct Origin<'a> {
     pub(super) spec: &'a ServiceSpec,
-    /// Its name in the files, unless it is the service that gets the place.
-    pub(super) other: Option<String>,
+    /// Its name in the files. `None` if it is the same service that gets the place.
+    pub(super) other_service: Option<String>,
     /// What a dump shows of its tasks.
     pub(super) history: Option<&'a DataNodes>,
     /// The nodes that may have its data: those of its tasks in a dump, or else all that meet its constraints. None if these are
@@ -26,93 +26,104 @@ pub(super) struct Origin<'a> {
 }
 
 impl Origin<'_> {
-    /// True if it is scaled to 0. Its owner may have stopped it in order to copy its data.
+    /// True if the old service is scaled to 0. Its owner may have stopped it in order to copy its data.
     pub(super) fn is_stopped(&self) -> bool {
         replicas(self.spec) == Some(0)
     }
 
     /// True if none of these nodes can have its data.
     pub(super) fn is_apart_from(&self, nodes: &Nodes) -> bool {
-        self.nodes.as_ref().is_some_and(|own| own.is_disjoint(nodes) && !own.contains(REMOVED_NODE))
+        self.nodes
+            .as_ref()
+            .is_some_and(|data_nodes| data_nodes.is_disjoint(nodes) && !data_nodes.contains(REMOVED_NODE))
     }
 
     /// True if a dump shows it running on each of its [nodes](Origin::nodes).
     pub(super) fn is_seen_running(&self) -> bool {
-        self.history.is_some_and(|own| !own.now.is_empty())
+        self.history.is_some_and(|history| !history.now.is_empty())
     }
 }
 
-impl<'a> Deployed<'a> {
-    /// The services whose data it gets with a mount: itself, and those that give the place up. One that is stopped only counts
-    /// if all are.
-    pub(super) fn origins(&self, kept: &Kept<'_>, runs: &'a Runs<'_>) -> Vec<Origin<'a>> {
-        let (deploy, name) = (&self.prepared.deploy, &self.after.annotations.name);
-        let has_it = |spec: &'a ServiceSpec| {
-            let is_near = belongs(&spec.annotations.labels, &deploy.stack);
-            let is_same = |old: &Kept<'_>| {
-                is_same_volume(old.mount, kept.mount)
-                    || is_near && (old.place == kept.place || old.mount.source == kept.mount.source)
+impl<'a> DeployedService<'a> {
+    /// The services whose data this service finds in `data_mount`: its own old version, or services that give up that
+    /// place. Stopped services count only if all are stopped.
+    pub(super) fn origins(&self, data_mount: &DataMount<'_>, runs: &'a Runs<'_>) -> Vec<Origin<'a>> {
+        let deploy = &self.prepared.deploy;
+        let name = &self.after.annotations.name;
+        let mounts_place = |spec: &'a ServiceSpec| {
+            let is_in_stack = belongs(&spec.annotations.labels, &deploy.stack);
+            let is_same = |old: &DataMount<'_>| {
+                is_same_volume(old.mount, data_mount.mount)
+                    || is_in_stack
+                        && (old.place == data_mount.place || old.mount.source == data_mount.mount.source)
             };
             !spec.mode.is_job() && self.data_mounts(spec).iter().any(is_same)
         };
-        let keeps_it = |old: &ServiceSpec| {
+        let keeps_place = |old: &ServiceSpec| {
             let mut specs = deploy.services.iter().map(|create| &create.spec);
             specs.any(|new| {
-                new.annotations.name == old.annotations.name && replicas(new) != Some(0) && has_it(new)
+                new.annotations.name == old.annotations.name && replicas(new) != Some(0) && mounts_place(new)
             })
         };
-        let own = self.before.filter(|spec| has_it(spec));
-        let is_in_use = own.is_some_and(|spec| replicas(spec) != Some(0));
-        let others = deployed::earlier_services(self.prepared)
-            .map(|create| &create.spec)
-            .filter(|old| !is_in_use && old.annotations.name != *name && has_it(old) && !keeps_it(old));
+        let old_spec = self.before.filter(|spec| mounts_place(spec));
+        let is_in_use = old_spec.is_some_and(|spec| replicas(spec) != Some(0));
+        let others = deployed::earlier_services(self.prepared).map(|create| &create.spec).filter(|old| {
+            !is_in_use && old.annotations.name != *name && mounts_place(old) && !keeps_place(old)
+        });
         let mut origins: Vec<Origin<'a>> =
-            own.into_iter().chain(others).filter_map(|spec| self.origin(spec, runs)).collect();
+            old_spec.into_iter().chain(others).filter_map(|spec| self.origin(spec, runs)).collect();
         if !origins.iter().all(Origin::is_stopped) {
             origins.retain(|origin| !origin.is_stopped());
         }
         origins
     }
 
-    /// None if the service has never run.
+    /// Where the old service with `spec` may have left data. `None` if it has never run.
     fn origin(&self, spec: &'a ServiceSpec, runs: &'a Runs<'_>) -> Option<Origin<'a>> {
-        let (prepared, name) = (self.prepared, &spec.annotations.name);
-        let (history, seen) = (prepared.data_nodes.get(name), runs.of(name).next());
-        let shown = history.and_then(DataNodes::in_use).cloned();
+        let prepared = self.prepared;
+        let name = &spec.annotations.name;
+        let history = prepared.data_nodes.get(name);
+        let first_run = runs.of(name).next();
+        let nodes_in_dump = history.and_then(DataNodes::in_use).cloned();
         // Docker forgets the tasks of a service that is scaled to 0.
-        let has_run = shown.is_some()
+        let has_run = nodes_in_dump.is_some()
             || replicas(spec) == Some(0)
-            || seen.is_some_and(|run| !run.nodes_before.is_empty());
-        let allowed = || self.known(spec, &seen?.allowed_before).filter(|nodes| !nodes.is_empty());
+            || first_run.is_some_and(|run| !run.nodes_before.is_empty());
+        let allowed =
+            || self.hostnames_if_known(spec, &first_run?.allowed_before).filter(|nodes| !nodes.is_empty());
         has_run.then(|| Origin {
             spec,
-            other: (*name != self.after.annotations.name).then(|| plain(key(&prepared.deploy.stack, name))),
+            other_service: (*name != self.after.annotations.name)
+                .then(|| plain(key(&prepared.deploy.stack, name))),
             history,
-            nodes: shown.or_else(allowed),
+            nodes: nodes_in_dump.or_else(allowed),
         })
     }
 
     /// The nodes that meet its new constraints. None if these are assumed.
     pub(super) fn allowed_nodes(&self) -> Option<Nodes> {
-        self.known(self.after, &self.seen[0].allowed)
+        self.hostnames_if_known(self.after, &self.outcomes[0].allowed)
     }
 
-    /// Those of them that take tasks.
+    /// The ready and active nodes that meet its new constraints. `None` if these are assumed.
     pub(super) fn available_nodes(&self) -> Option<Nodes> {
-        self.known(self.after, &self.seen[0].available)
+        self.hostnames_if_known(self.after, &self.outcomes[0].available)
     }
 
     /// True if the deployment starts a task in place of an old one, or the first one.
     pub(super) fn starts_anew(&self) -> bool {
         let starts = |run: &&ServiceOutcome| run.replaced > 0 || run.new > 0 && run.kept == 0;
-        self.seen.iter().any(starts)
+        self.outcomes.iter().any(starts)
     }
 
-    /// The hostnames of simulated nodes, if a dump, the files or the flags say which nodes meet the constraints of a spec.
-    fn known(&self, spec: &ServiceSpec, nodes: &BTreeSet<String>) -> Option<Nodes> {
+    /// The hostnames of the simulated `nodes`. `None` unless a dump, the files or the flags say which nodes meet the
+    /// constraints of `spec`.
+    fn hostnames_if_known(&self, spec: &ServiceSpec, nodes: &BTreeSet<String>) -> Option<Nodes> {
         let prepared = self.prepared;
-        let is_decided = |own: &Constraint| {
-            is_about_role(own) || prepared.basis.cluster.is_some() || prepared.stated.decides(own)
+        let is_decided = |constraint: &Constraint| {
+            is_about_role(constraint)
+                || prepared.basis.cluster.is_some()
+                || prepared.stated.decides(constraint)
         };
         (prepared.knows_nodes() && spec.task.constraints().iter().all(is_decided)).then(|| {
             let hostnames: BTreeMap<&String, &str> =

@@ -10,7 +10,7 @@ use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::{ContainerSpec, ServiceSpec, Storage};
 
 use super::commands::variable;
-use super::deployed::Deployed;
+use super::deployed::DeployedService;
 use crate::dump::has_digest;
 use crate::specs::{names_node, replicas, starts_first};
 use crate::trial::quotations;
@@ -18,7 +18,7 @@ use crate::words::plain;
 
 /// The endings of single files that hold data, and not settings.
 const DATA_FILES: [&str; 4] = [".db", ".sqlite", ".sqlite3", "/acme.json"];
-/// Those of MySQL and MariaDB, MongoDB, and Redis.
+/// The flags that set the data folder of MySQL and MariaDB, MongoDB, and Redis.
 const DATA_FLAGS: [&str; 3] = ["--datadir", "--dbpath", "--dir"];
 /// How the paths in `/dev` begin that can hold data: shared memory and disks.
 const STORAGE_DEVICES: [&str; 8] = ["shm", "disk", "mapper", "md", "nvme", "sd", "vd", "xvd"];
@@ -36,7 +36,7 @@ pub(super) struct Place {
 }
 
 impl Place {
-    /// True if each node has its own.
+    /// True if each node has a separate copy of this place.
     pub(super) fn is_local(&self) -> bool {
         matches!(self.storage, Storage::NamedVolume | Storage::HostPath)
     }
@@ -45,6 +45,7 @@ impl Place {
         matches!(self.storage, Storage::NamedVolume | Storage::Plugin)
     }
 
+    /// The place of `folder` inside this place.
     fn below(self, folder: &str) -> Self {
         let join = |path: String, part: &str| match path.is_empty() {
             true => part.to_owned(),
@@ -82,7 +83,7 @@ impl fmt::Display for Place {
 }
 
 /// A mount with data.
-pub(super) struct Kept<'a> {
+pub(super) struct DataMount<'a> {
     pub(super) mount: &'a Mount,
     pub(super) place: Place,
     /// True if the image says that its data is there.
@@ -92,11 +93,11 @@ pub(super) struct Kept<'a> {
 /// A path at which an image keeps its data.
 pub(super) struct DataPath<'a> {
     pub(super) path: String,
-    /// None if the data ends with the task.
-    pub(super) kept: Option<Kept<'a>>,
+    /// The mount that holds the path. `None` if the data ends with the task.
+    pub(super) data_mount: Option<DataMount<'a>>,
 }
 
-/// True if a path is a folder or lies in it.
+/// True if `path` is `folder` or lies in it.
 pub(super) fn contains(folder: &str, path: &str) -> bool {
     Path::new(path).starts_with(folder)
 }
@@ -152,8 +153,8 @@ fn is_device(mount: &Mount) -> bool {
     name.is_some_and(|name| !STORAGE_DEVICES.iter().any(|start| name.starts_with(start)))
 }
 
-impl<'a> Deployed<'a> {
-    /// True if some values of what is unknown make two places one.
+impl<'a> DeployedService<'a> {
+    /// True if two places are equal, or could be for some values of the unknown variables.
     pub(super) fn may_be_same(&self, left: &Place, right: &Place) -> bool {
         // The value of a variable may end with a slash.
         let differ = |left: &str, right: &str| match self.is_unknown(left) || self.is_unknown(right) {
@@ -166,7 +167,7 @@ impl<'a> Deployed<'a> {
     }
 
     /// The mounts with data that it has before and after the deployment, as they are afterwards.
-    pub(super) fn lasting_mounts(&self) -> Vec<Kept<'a>> {
+    pub(super) fn lasting_mounts(&self) -> Vec<DataMount<'a>> {
         let before = self.before.filter(|_| self.plan.before() > 0);
         let old = before.map(|spec| self.data_mounts(spec)).unwrap_or_default();
         let mut mounts = self.data_mounts(self.after);
@@ -179,8 +180,8 @@ impl<'a> Deployed<'a> {
         let (storage, source) = mount.place(&self.prepared.setup);
         let folder = mount.options.other.get("volume-subpath").map_or("", String::as_str);
         let lasts = !matches!(storage, Storage::Container | Storage::AnonymousVolume);
-        let name =
-            quotations::address(mount, &self.prepared.setup).map_or(source.clone(), |own| own.address());
+        let name = quotations::address(mount, &self.prepared.setup)
+            .map_or(source.clone(), |secret| secret.address());
         lasts.then(|| {
             Place { storage, source: Secret::new(source), name, folder: String::new() }.below(folder)
         })
@@ -192,15 +193,16 @@ impl<'a> Deployed<'a> {
         Some(self.place(mount)?.below(rest.unwrap_or_default()))
     }
 
-    /// What the image says about its data.
-    pub(super) fn behaviour(&self, spec: &ServiceSpec) -> Option<&'a DataBehaviour> {
-        let (prepared, container) = (self.prepared, &spec.task.container);
-        let behaviour =
+    /// What the image of `spec` declares about its data. `None` for a job.
+    pub(super) fn data_behaviour(&self, spec: &ServiceSpec) -> Option<&'a DataBehaviour> {
+        let prepared = self.prepared;
+        let container = &spec.task.container;
+        let data_behaviour =
             prepared.own_data.get(container).or(prepared.setup.extensions().data_of(&container.image));
-        behaviour.filter(|_| !spec.mode.is_job())
+        data_behaviour.filter(|_| !spec.mode.is_job())
     }
 
-    /// True if its image is mostly used for data that may be lost.
+    /// True if the service runs a known image as a cache, whose data may be lost, both before and after the change.
     pub(super) fn is_cache(&self) -> bool {
         self.known_image().is_some_and(|image| {
             image.is_cache_in(self.container())
@@ -208,78 +210,88 @@ impl<'a> Deployed<'a> {
         })
     }
 
-    /// True if its replicas may share a node only because there are so few assumed ones.
+    /// True if replicas with local data may share a node only because the plan assumes too few nodes.
     pub(super) fn is_crowding_assumed(&self) -> bool {
         let constraints = self.after.task.constraints();
         let is_pinned = constraints.iter().any(names_node);
         let (managers, workers) = self.prepared.basis.nodes;
         let has_more_nodes = !self.prepared.knows_nodes()
-            || managers + workers > 1 && constraints.iter().any(|one| self.prepared.assumes(one));
+            || managers + workers > 1
+                && constraints.iter().any(|constraint| self.prepared.assumes(constraint));
         has_more_nodes
             && !is_pinned
             && replicas(self.after) > Some(1)
             && !starts_first(self.after)
-            && self.data_mounts(self.after).iter().all(|kept| kept.place.is_local())
+            && self.data_mounts(self.after).iter().all(|data_mount| data_mount.place.is_local())
     }
 
-    /// True if it has data that its image declares, and that may not be lost.
+    /// True if a mount holds data that the image declares, and the service is not a cache.
     pub(super) fn has_declared_data(&self) -> bool {
-        !self.is_cache() && self.data_mounts(self.after).iter().any(|kept| kept.is_declared)
+        !self.is_cache() && self.data_mounts(self.after).iter().any(|data_mount| data_mount.is_declared)
     }
 
     /// The paths at which the image says that it keeps data.
     pub(super) fn data_paths(&self, spec: &'a ServiceSpec) -> Vec<DataPath<'a>> {
-        let (Some(behaviour), container) = (self.behaviour(spec), &spec.task.container) else {
+        let (Some(data_behaviour), container) = (self.data_behaviour(spec), &spec.task.container) else {
             return Vec::new();
         };
-        let kept = |path: &str| {
-            // A `VOLUME` of the image hides a mount above it.
-            let hides = |mount: &Mount, volume: &str| {
-                contains(volume, path)
-                    && contains(&mount.target, volume)
-                    && !is_same_path(&mount.target, volume)
-            };
-            let above = mount_at(container, path)
-                .filter(|mount| !behaviour.volumes.iter().any(|volume| hides(mount, volume)));
-            let is_inside = |mount: &&Mount| contains(path, &mount.target) && self.seems_to_hold_data(mount);
-            let mount = above.or_else(|| container.mounts.iter().find(is_inside))?;
-            let mut place = self.place_in(mount, path)?;
-            if self.known_image().is_some_and(|image| image.name() == "rabbitmq") {
-                place = place.below(&rabbitmq_node(container));
-            } else if behaviour.per_hostname {
-                place = place.below(&container.hostname);
-            }
-            Some(Kept { mount, place, is_declared: true })
-        };
-        let mut paths = behaviour.paths_of(container);
+        let mut paths = data_behaviour.paths_of(container);
         match (paths.first_mut(), data_flag(container).filter(|_| self.known_image().is_some())) {
             (Some(_), Some(path)) if has_digest(path) => paths.clear(),
             (Some(first), Some(path)) => path.clone_into(first),
             _ => {}
         }
-        paths.into_iter().map(|path| DataPath { kept: kept(&path), path }).collect()
+        paths
+            .into_iter()
+            .map(|path| DataPath { data_mount: self.mount_for_data(container, data_behaviour, &path), path })
+            .collect()
+    }
+
+    /// The mount that keeps what the image writes to `path`: the innermost one above the path, or else one inside it.
+    /// `None` if that data ends with the task.
+    fn mount_for_data(
+        &self,
+        container: &'a ContainerSpec,
+        data_behaviour: &DataBehaviour,
+        path: &str,
+    ) -> Option<DataMount<'a>> {
+        // A `VOLUME` of the image hides a mount above it.
+        let hides = |mount: &Mount, volume: &str| {
+            contains(volume, path) && contains(&mount.target, volume) && !is_same_path(&mount.target, volume)
+        };
+        let above = mount_at(container, path)
+            .filter(|mount| !data_behaviour.volumes.iter().any(|volume| hides(mount, volume)));
+        let is_inside = |mount: &&Mount| contains(path, &mount.target) && self.seems_to_hold_data(mount);
+        let mount = above.or_else(|| container.mounts.iter().find(is_inside))?;
+        let mut place = self.place_in(mount, path)?;
+        if self.known_image().is_some_and(|image| image.name() == "rabbitmq") {
+            place = place.below(&rabbitmq_node(container));
+        } else if data_behaviour.per_hostname {
+            place = place.below(&container.hostname);
+        }
+        Some(DataMount { mount, place, is_declared: true })
     }
 
     /// The writable mounts whose files the next task is likely to need, those with declared data first.
-    pub(super) fn data_mounts(&self, spec: &'a ServiceSpec) -> Vec<Kept<'a>> {
+    pub(super) fn data_mounts(&self, spec: &'a ServiceSpec) -> Vec<DataMount<'a>> {
         let mut mounts = self.writable_mounts(spec);
-        mounts.retain(|kept| kept.is_declared || self.seems_to_hold_data(kept.mount));
+        mounts.retain(|data_mount| data_mount.is_declared || self.seems_to_hold_data(data_mount.mount));
         mounts
     }
 
     /// The mounts that may hold data and outlast a task, those with declared data first.
-    pub(super) fn writable_mounts(&self, spec: &'a ServiceSpec) -> Vec<Kept<'a>> {
+    pub(super) fn writable_mounts(&self, spec: &'a ServiceSpec) -> Vec<DataMount<'a>> {
         let declared: Vec<&Mount> =
-            self.data_paths(spec).into_iter().filter_map(|path| Some(path.kept?.mount)).collect();
-        let kept = |mount: &'a Mount| {
-            Some(Kept { mount, place: self.place(mount)?, is_declared: declared.contains(&mount) })
+            self.data_paths(spec).into_iter().filter_map(|path| Some(path.data_mount?.mount)).collect();
+        let with_place = |mount: &'a Mount| {
+            Some(DataMount { mount, place: self.place(mount)?, is_declared: declared.contains(&mount) })
         };
-        let mut mounts: Vec<Kept<'a>> = WritableMount::all(spec)
+        let mut mounts: Vec<DataMount<'a>> = WritableMount::all(spec)
             .map(WritableMount::mount)
             .filter(|mount| !is_device(mount))
-            .filter_map(kept)
+            .filter_map(with_place)
             .collect();
-        mounts.sort_by_key(|kept| !kept.is_declared);
+        mounts.sort_by_key(|data_mount| !data_mount.is_declared);
         mounts
     }
 

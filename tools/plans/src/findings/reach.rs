@@ -22,7 +22,7 @@ use crate::inputs::{Prepared, assumed};
 use crate::unknown::Unknown;
 use crate::words::{belongs, key, plain};
 
-/// Judges a layout. The second one is the layout before the change; without a change it is the same.
+/// A rule about reachability. It gets the layouts after and before the change; without a change, both are the same.
 pub(crate) type Check = fn(&Layout<'_>, &Layout<'_>) -> Vec<ReportedFinding>;
 
 /// The checks that need no change to compare with.
@@ -45,7 +45,7 @@ pub(crate) struct Layout<'a> {
     /// The services that keep running although the files no longer have them.
     orphans: BTreeSet<&'a str>,
     /// True if the cluster has no other services.
-    pub(crate) is_whole: bool,
+    pub(crate) is_whole_cluster: bool,
     pub(crate) setup: &'a Setup,
     pub(crate) unknown: &'a Unknown,
     /// The deployment that leads to it, if any.
@@ -55,20 +55,21 @@ pub(crate) struct Layout<'a> {
     pub(crate) routed: Vec<Routed<'a>>,
 }
 
-/// What is wrong with these services as they are. `is_whole` says that the cluster has no others. Findings name services
-/// without the prefix of `stack`, which may be empty.
+/// The reachability findings of `services` as they are, without a change. `is_whole_cluster` says that the cluster has no
+/// other services. Findings name services without the prefix of `stack`, which may be empty.
 pub(crate) fn of_services(
     stack: &str,
     services: &[&ServiceCreate],
-    is_whole: bool,
+    is_whole_cluster: bool,
     setup: &Setup,
     unknown: &Unknown,
 ) -> Vec<ReportedFinding> {
-    let layout = Layout::new(stack, services.to_vec(), is_whole, setup, unknown);
+    let layout = Layout::new(stack, services.to_vec(), is_whole_cluster, setup, unknown);
     CHECKS.iter().flat_map(|check| check(&layout, &layout)).collect()
 }
 
-/// The routes that the labels of these services ask for, each as its service and its host names, or else its own name.
+/// The routes that the labels of `services` ask for. Each is the full name of its service with its host names, or
+/// with a description if it has none.
 pub(crate) fn routes(
     services: &[&ServiceCreate],
     setup: &Setup,
@@ -76,7 +77,7 @@ pub(crate) fn routes(
 ) -> BTreeSet<(String, Vec<String>)> {
     let layout = Layout::new("", services.to_vec(), false, setup, unknown);
     let mut routes = BTreeSet::new();
-    for routed in layout.routed.iter().filter(|routed| routed.is_meant()) {
+    for routed in layout.routed.iter().filter(|routed| routed.is_enabled()) {
         for route in &routed.declared.routes {
             let mut names: Vec<String> = route.urls.iter().map(|url| url.host.clone()).collect();
             names.retain(|host| !host.is_empty());
@@ -90,16 +91,17 @@ pub(crate) fn routes(
     routes
 }
 
-/// The findings of a check for a deployment, with what the runs add. Of other stacks, only what the deployment brings about counts.
+/// Runs `check` for a deployment, and adds the simulated failures that confirm its findings. Findings about services
+/// outside the files are kept only if the deployment causes them.
 pub(crate) fn in_plan(evidence: &Evidence<'_>, check: Check) -> Vec<ReportedFinding> {
     let prepared = evidence.runs.prepared;
     let (before, after) = layouts(prepared);
-    let is_own = |finding: &ReportedFinding| !finding.keys.is_empty();
+    let is_in_files = |finding: &ReportedFinding| !finding.keys.is_empty();
     let mut findings = check(&after, &before);
-    if !findings.iter().all(is_own) {
+    if !findings.iter().all(is_in_files) {
         let identity = |finding: &ReportedFinding| (finding.service.clone(), finding.subject.clone());
         let standing: BTreeSet<_> = check(&before, &before).iter().map(identity).collect();
-        findings.retain(|finding| is_own(finding) || !standing.contains(&identity(finding)));
+        findings.retain(|finding| is_in_files(finding) || !standing.contains(&identity(finding)));
     }
     for cut in shown::cut_off(evidence.runs) {
         let is_about_way = |finding: &&mut ReportedFinding| {
@@ -117,12 +119,13 @@ pub(crate) fn in_plan(evidence: &Evidence<'_>, check: Check) -> Vec<ReportedFind
 
 /// The cluster before and after a deployment.
 pub(crate) fn layouts(prepared: &Prepared) -> (Layout<'_>, Layout<'_>) {
-    let (stack, deploy) = (prepared.deploy.stack.as_str(), &prepared.deploy);
+    let stack = prepared.deploy.stack.as_str();
+    let deploy = &prepared.deploy;
     let before: BTreeMap<_, _> =
         earlier_services(prepared).map(|create| (full_name(create), create)).collect();
-    let is_own = |create: &ServiceCreate| belongs(&create.spec.annotations.labels, stack);
+    let is_in_stack = |create: &ServiceCreate| belongs(&create.spec.annotations.labels, stack);
     let mut orphans: BTreeSet<&str> =
-        before.values().filter(|create| is_own(create)).map(|create| full_name(create)).collect();
+        before.values().filter(|create| is_in_stack(create)).map(|create| full_name(create)).collect();
     let mut after = before.clone();
     for create in &deploy.services {
         orphans.remove(full_name(create));
@@ -131,18 +134,25 @@ pub(crate) fn layouts(prepared: &Prepared) -> (Layout<'_>, Layout<'_>) {
     if deploy.prune {
         after.retain(|name, _| !orphans.contains(name));
     }
-    let is_whole = prepared.basis.cluster.is_some();
+    let is_whole_cluster = prepared.basis.cluster.is_some();
     let [before, after] = [before, after].map(|services| {
-        Layout::new(stack, services.into_values().collect(), is_whole, &prepared.setup, &prepared.unknown)
+        Layout::new(
+            stack,
+            services.into_values().collect(),
+            is_whole_cluster,
+            &prepared.setup,
+            &prepared.unknown,
+        )
     });
     (before, Layout { orphans, prepared: Some(prepared), ..after })
 }
 
 impl<'a> Layout<'a> {
+    /// Indexes `services`, except assumed proxies, and lets each proxy review their labels.
     fn new(
         stack: &'a str,
         mut services: Vec<&'a ServiceCreate>,
-        is_whole: bool,
+        is_whole_cluster: bool,
         setup: &'a Setup,
         unknown: &'a Unknown,
     ) -> Self {
@@ -153,7 +163,7 @@ impl<'a> Layout<'a> {
             by_name: services.iter().map(|create| (full_name(create), *create)).collect(),
             services,
             orphans: BTreeSet::new(),
-            is_whole,
+            is_whole_cluster,
             setup,
             unknown,
             prepared: None,
@@ -169,7 +179,7 @@ impl<'a> Layout<'a> {
         self.by_name.get(name).copied()
     }
 
-    /// The labels for a proxy that a service of another layout has in this one.
+    /// The entry of this layout for the same service and kind of proxy as `other`, which is from another layout.
     pub(crate) fn counterpart(&self, other: &Routed<'_>) -> Option<&Routed<'a>> {
         let name = full_name(other.service);
         let first = self.routed.partition_point(|routed| full_name(routed.service) < name);
@@ -182,6 +192,7 @@ impl<'a> Layout<'a> {
         &self.proxies[routed.proxy]
     }
 
+    /// True if `service` keeps running although the files no longer have it.
     pub(crate) fn is_orphan(&self, service: &ServiceCreate) -> bool {
         self.orphans.contains(full_name(service))
     }
@@ -208,8 +219,9 @@ impl<'a> Layout<'a> {
 
     /// What the files say about the networking of a service, and Swarm ignores.
     pub(crate) fn ignored(&self, service: &ServiceCreate) -> IgnoredNetworking {
-        let own = self.prepared.filter(|_| belongs(&service.spec.annotations.labels, self.stack));
-        own.and_then(|own| own.stack.ignored_networking(key(self.stack, full_name(service))))
+        let prepared = self.prepared.filter(|_| belongs(&service.spec.annotations.labels, self.stack));
+        prepared
+            .and_then(|prepared| prepared.stack.ignored_networking(key(self.stack, full_name(service))))
             .unwrap_or_default()
     }
 
@@ -245,8 +257,10 @@ pub(crate) fn networks(service: &ServiceCreate) -> Vec<&str> {
     service.networks.iter().map(|network| network.network.as_str()).collect()
 }
 
-pub(crate) fn share_network(one: &ServiceCreate, other: &ServiceCreate) -> bool {
-    one.networks.iter().any(|own| other.networks.iter().any(|theirs| theirs.network == own.network))
+pub(crate) fn share_network(left: &ServiceCreate, right: &ServiceCreate) -> bool {
+    left.networks
+        .iter()
+        .any(|attachment| right.networks.iter().any(|other| other.network == attachment.network))
 }
 
 /// True if a network has the prefix of the stack of a service. Other stacks rarely join such a network.

@@ -7,7 +7,7 @@ use sim_core::model::command::ResolveImage;
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
 
-use super::deployed::Deployed;
+use super::deployed::DeployedService;
 use crate::words::plain;
 
 /// The prefixes of version numbers in tags.
@@ -22,7 +22,7 @@ pub(super) struct Version {
 }
 
 impl Version {
-    /// None for a name such as `latest`, and for the id of a commit.
+    /// Parses the tag of an image reference. `None` for a name such as `latest`, and for the id of a commit.
     pub(super) fn of(reference: &str) -> Option<Self> {
         let tag = tag_of(reference);
         let (prefix, rest) =
@@ -36,7 +36,8 @@ impl Version {
         (!numbers.is_empty() && !is_commit).then_some(Version { prefix, numbers })
     }
 
-    /// Compares the numbers that both have: `3.6` stands for any `3.6.x`. None if they count in different ways.
+    /// Compares the numbers that both versions have: `3.6` stands for any `3.6.x`. `None` if only one of them is a
+    /// date.
     pub(super) fn compare(&self, other: &Version) -> Option<Ordering> {
         let is_date = |version: &Version| version.numbers[0] >= 2000;
         let length = self.numbers.len().min(other.numbers.len());
@@ -60,18 +61,19 @@ pub(crate) fn is_downgrade(old: &str, new: &str) -> bool {
     versions.is_some_and(|(old, new)| new.compare(&old) == Some(Ordering::Less))
 }
 
-/// A reference without its digest.
-pub(crate) fn shown(reference: &str) -> String {
+/// An image reference as findings print it, without its digest.
+pub(crate) fn printable_image(reference: &str) -> String {
     plain(reference.split('@').next().unwrap_or_default())
 }
 
-impl<'a> Deployed<'a> {
+impl<'a> DeployedService<'a> {
     /// The old and the new image, if their names or tags are known to differ.
     pub(super) fn images(&self) -> Option<(&'a str, &'a str)> {
-        let (old, new) = (self.old_container()?.image.as_str(), self.container().image.as_str());
+        let old = self.old_container()?.image.as_str();
+        let new = self.container().image.as_str();
         // Unless images are resolved, docker keeps one that was set by hand.
         let is_kept = self
-            .seen
+            .outcomes
             .iter()
             .all(|run| run.after.as_ref().is_some_and(|spec| spec.task.container.image == old))
             && self.prepared.deploy.resolve_image != ResolveImage::Always;
@@ -93,7 +95,8 @@ impl<'a> Deployed<'a> {
     }
 }
 
-/// True if an image does not start on what another version of it has written. None if that is not known.
+/// True if `image` does not start on data that `writer`, another version of it, has written. `None` if that is not
+/// known.
 pub(crate) fn refuses_data(setup: &Setup, image: &str, writer: &str) -> Option<bool> {
     let data = setup.extensions().data_of(image).filter(|_| image_name(writer) == image_name(image))?;
     Some(!data.reads.allows(data.version_of(image)?, data.version_of(writer.split('@').next()?)?))

@@ -6,6 +6,7 @@ use sim_core::model::{DataEvent, TrafficId};
 use super::{ReportedFinding, kinds};
 use crate::trial::{End, Runs, ServiceOutcome, full_name};
 
+/// A run in which a finding comes true, and what shows it there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Witness {
     pub(crate) seed: u64,
@@ -33,47 +34,45 @@ impl Witness {
 }
 
 impl Proof {
-    /// The requests on the worst way to a service or, if it has no users, its tasks.
+    /// The proof of downtime in `run`: the failed requests on the worst way or, without requests, the lack of a task.
     pub(crate) fn of_users(run: &ServiceOutcome) -> Self {
         run.worst_way().map_or(Proof::NoTask, |way| Proof::Requests(way.traffic, way.loss.lost))
     }
 }
 
 /// Gives a finding that follows from the files the first run in which it comes true, if there is one.
-pub(super) fn add_to_rule(finding: &mut ReportedFinding, runs: &Runs<'_>) {
+pub(super) fn attach_if_missing(finding: &mut ReportedFinding, runs: &Runs<'_>) {
     let Some(name) = finding.service.as_ref().filter(|_| finding.witness.is_none()) else { return };
-    let is_among = |kinds: &[&super::Kind]| kinds.iter().any(|kind| kind.code == finding.code);
-    let has = |run: &ServiceOutcome, is_meant: fn(&DataEvent) -> bool| {
-        run.data.iter().any(|(note, _)| is_meant(&note.fact.event))
-    };
-    let proof = |run: &ServiceOutcome| {
-        if is_among(&[
-            &kinds::starts_without_data::KIND,
-            &kinds::data_not_kept::KIND,
-            &kinds::volume_left_behind::KIND,
-        ]) {
-            // Damage hides the loss from the expectations of a scenario.
-            let is_damaged = has(run, |event| {
-                matches!(event, DataEvent::SecondWriter { outcome: Some(SecondWriter::Damages), .. })
-            });
-            (has(run, |event| event.left().is_some()) && !is_damaged).then_some(Proof::DataLost)
-        } else if is_among(&[&kinds::two_on_one_volume::KIND]) {
-            has(run, |event| matches!(event, DataEvent::SecondWriter { .. })).then_some(Proof::TwoWriters)
-        } else {
-            let is_unhealthy = matches!(
-                run.end,
-                End::Paused | End::RolledBack | End::Exits(None | Some(RestartLoop::Completion), _)
-            );
-            let cannot_pass = run
-                .after
-                .iter()
-                .flat_map(|spec| &spec.task.container.health)
-                .any(|check| check.always_fails());
-            (is_among(&[&kinds::placeholder_check::KIND, &kinds::check_fails::KIND])
-                && is_unhealthy
-                && cannot_pass)
-                .then_some(Proof::Ending)
-        }
-    };
-    finding.witness = runs.of(&full_name(runs, name)).find_map(|run| Some(Witness::of(run, proof(run)?)));
+    let witness_in = |run: &ServiceOutcome| Some(Witness::of(run, proof_in(run, finding.code)?));
+    finding.witness = runs.of(&full_name(runs, name)).find_map(witness_in);
+}
+
+/// What confirms a finding of the kind `code` in `run`. Only kinds about data and health checks can be confirmed.
+fn proof_in(run: &ServiceOutcome, code: &str) -> Option<Proof> {
+    let is_among = |kinds: &[&super::Kind]| kinds.iter().any(|kind| kind.code == code);
+    let has_event =
+        |is_match: fn(&DataEvent) -> bool| run.data.iter().any(|(note, _)| is_match(&note.fact.event));
+    if is_among(&[
+        &kinds::starts_without_data::KIND,
+        &kinds::data_not_kept::KIND,
+        &kinds::volume_left_behind::KIND,
+    ]) {
+        // Damage hides the loss from the expectations of a scenario.
+        let is_damaged = has_event(|event| {
+            matches!(event, DataEvent::SecondWriter { outcome: Some(SecondWriter::Damages), .. })
+        });
+        (has_event(|event| event.left().is_some()) && !is_damaged).then_some(Proof::DataLost)
+    } else if is_among(&[&kinds::two_on_one_volume::KIND]) {
+        has_event(|event| matches!(event, DataEvent::SecondWriter { .. })).then_some(Proof::TwoWriters)
+    } else if is_among(&[&kinds::placeholder_check::KIND, &kinds::check_fails::KIND]) {
+        let is_unhealthy = matches!(
+            run.end,
+            End::Paused | End::RolledBack | End::Exits(None | Some(RestartLoop::Completion), _)
+        );
+        let cannot_pass =
+            run.after.iter().flat_map(|spec| &spec.task.container.health).any(|check| check.always_fails());
+        (is_unhealthy && cannot_pass).then_some(Proof::Ending)
+    } else {
+        None
+    }
 }

@@ -11,7 +11,8 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 fn finding((service, error): &(Option<String>, AcceptanceError)) -> ReportedFinding {
-    let (owner, error) = (service.as_deref().unwrap_or("the stack"), error.to_string());
+    let owner = service.as_deref().unwrap_or("the stack");
+    let error = error.to_string();
     let end = if error.ends_with('?') { "" } else { "." };
     KIND.finding(service.as_deref(), format!("In `accept` of {owner}, {error}{end}")).at_keys(&KEYS)
 }

@@ -4,7 +4,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::ContainerSpec;
 
 use crate::findings::commands::disables_check;
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::words::span;
 
@@ -15,40 +15,50 @@ pub(crate) const KIND: Kind = Kind {
     meaning: &[
         "a health check gives up before the assumed start of a known image, or much sooner than it did; or the image's own check is no longer disabled",
     ],
-    find: |evidence| deployed::each(evidence, |service| enabled(service).or_else(|| impatient(service))),
+    find: |evidence| {
+        deployed::each(evidence, |service| enabled_again(service).or_else(|| gives_up_early(service)))
+    },
 };
 
-/// A check that waits this long is patient enough for most programs, whatever it was before.
-const PATIENT: SimDuration = SimDuration::from_secs(60);
+/// A check that gives up this late leaves most programs enough time, whatever it was before.
+const AMPLE_TIMEOUT: SimDuration = SimDuration::from_secs(60);
 
-fn enabled(service: &Deployed<'_>) -> Option<ReportedFinding> {
-    let (name, container) = (service.name, service.container());
-    let uses_own_check = container.health.as_ref().is_none_or(|health| health.test.is_empty());
+/// Reports that the health check of the image is no longer disabled.
+fn enabled_again(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+    let name = service.name;
+    let container = service.container();
+    let uses_image_check = container.health.as_ref().is_none_or(|health| health.test.is_empty());
     let text = format!("{name} gets the health check of its image again, if that has one: it was disabled.");
-    let why = "Swarm stops a task that does not pass it, such as one that runs another command.";
-    (disables_check(service.old_container()?) && uses_own_check)
-        .then(|| service.finding(&KIND, text, &[why]).at_keys(&["healthcheck"]).about("enabled"))
+    let reason = "Swarm stops a task that does not pass it, such as one that runs another command.";
+    (disables_check(service.old_container()?) && uses_image_check)
+        .then(|| service.finding(&KIND, text, &[reason]).at_keys(&["healthcheck"]).about("enabled"))
 }
 
-fn impatient(service: &Deployed<'_>) -> Option<ReportedFinding> {
-    let (name, container) = (service.name, service.container());
+/// Reports a check that gives up before a known image has started, or much sooner than the old check.
+fn gives_up_early(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+    let name = service.name;
+    let container = service.container();
     let is_unknown = |key: &&str| service.is_unknown_setting(&format!("healthcheck.{key}"));
-    let waits =
+    let timeout =
         last_check(container).filter(|_| !["interval", "retries", "start_period"].iter().any(is_unknown))?;
     let period = |container: &ContainerSpec| container.health.as_ref().and_then(|health| health.start_period);
-    let is_cut = |old: &ContainerSpec, waited: SimDuration| match period(container) < period(old) {
-        true => waits.times(4) <= waited.times(3),
-        false => waits.times(2) <= waited && waits < PATIENT,
+    let is_shortened = |old: &ContainerSpec, old_timeout: SimDuration| match period(container) < period(old) {
+        true => timeout.times(4) <= old_timeout.times(3),
+        false => timeout.times(2) <= old_timeout && timeout < AMPLE_TIMEOUT,
     };
-    let waited =
-        service.old_container().and_then(|old| last_check(old).filter(|waited| is_cut(old, *waited)));
-    let needs = service.known_image().and_then(|image| image.time_to_start()).filter(|needs| waits < *needs);
-    let (subject, contrast) = match (needs, waited) {
-        (Some(needs), _) => ("start", format!("but it needs {} to start (assumed)", span(needs))),
-        (None, Some(waited)) => ("cut", format!("and no longer after {}", span(waited))),
+    let old_timeout = service
+        .old_container()
+        .and_then(|old| last_check(old).filter(|old_timeout| is_shortened(old, *old_timeout)));
+    let start_time = service
+        .known_image()
+        .and_then(|image| image.time_to_start())
+        .filter(|start_time| timeout < *start_time);
+    let (subject, contrast) = match (start_time, old_timeout) {
+        (Some(start_time), _) => ("start", format!("but it needs {} to start (assumed)", span(start_time))),
+        (None, Some(old_timeout)) => ("cut", format!("and no longer after {}", span(old_timeout))),
         (None, None) => return None,
     };
-    let text = format!("The health check of {name} gives up after {}, {contrast}.", span(waits));
-    let why = "A task that starts more slowly is stopped, again and again. A longer start_period does not delay a quick one.";
-    Some(service.finding(&KIND, text, &[why]).at_keys(&["healthcheck", "start_period"]).about(subject))
+    let text = format!("The health check of {name} gives up after {}, {contrast}.", span(timeout));
+    let reason = "A task that starts more slowly is stopped, again and again. A longer start_period does not delay a quick one.";
+    Some(service.finding(&KIND, text, &[reason]).at_keys(&["healthcheck", "start_period"]).about(subject))
 }

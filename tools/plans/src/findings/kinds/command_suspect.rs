@@ -1,6 +1,6 @@
 //! A command is written for a shell that does not read it.
 use crate::findings::commands;
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 
 pub(crate) const KIND: Kind = Kind {
@@ -13,20 +13,23 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     let container = service.container();
     let words = commands::words(container);
     if commands::script_at(&words).is_none() && words.iter().any(|word| keeps_quotes(word)) {
         let text = format!("A flag in the command of {} has quotes as a part of its value.", service.name);
-        let why = "No shell removes them from an item of a list.";
-        return Some(service.finding(&KIND, text, &[why]).at_keys(&["command"]).about("quotes"));
+        let reason = "No shell removes them from an item of a list.";
+        return Some(service.finding(&KIND, text, &[reason]).at_keys(&["command"]).about("quotes"));
     }
     let is_set = |name: &&str| commands::variable(container, name).is_some();
-    let (subject, what) = if let Some(script) = commands::script_at(&words) {
-        let is_cut = script + 1 < words.len()
+    let (subject, predicate) = if let Some(script) = commands::script_at(&words) {
+        let is_split = script + 1 < words.len()
             && !words[script].contains([' ', '$', '\n'])
             && !service.is_unknown(words[script]);
-        ("script", is_cut.then(|| "gives `sh -c` several words, of which it runs only the first".to_owned())?)
+        (
+            "script",
+            is_split.then(|| "gives `sh -c` several words, of which it runs only the first".to_owned())?,
+        )
     } else if let Some(operator) = commands::stray_operator(&words) {
         ("operator", format!("passes `{operator}` to its program, because no shell reads it"))
     } else {
@@ -35,7 +38,7 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         let variable = single.flat_map(|word| commands::references(word)).find(is_set)?;
         ("variable", format!("passes ${variable} as text, because no shell replaces it"))
     };
-    let text = format!("The command of {} {what}.", service.name);
+    let text = format!("The command of {} {predicate}.", service.name);
     let key = if container.args.is_empty() { "entrypoint" } else { "command" };
     Some(service.finding(&KIND, text, &["Write it as `[sh, -c, 'SCRIPT']`."]).at_keys(&[key]).about(subject))
 }
@@ -45,8 +48,8 @@ fn keeps_quotes(word: &str) -> bool {
     let Some((flag, value)) = word.strip_prefix("--").and_then(|word| word.split_once('=')) else {
         return false;
     };
-    let has = |quote: char| {
+    let is_quoted_with = |quote: char| {
         value.ends_with(quote) && value.matches(quote).count() == if value.starts_with(quote) { 2 } else { 1 }
     };
-    !flag.contains(' ') && (has('"') || has('\''))
+    !flag.contains(' ') && (is_quoted_with('"') || is_quoted_with('\''))
 }

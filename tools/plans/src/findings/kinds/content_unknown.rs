@@ -22,21 +22,21 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     for kind in FileKind::ALL {
         let files = deploy.files.iter().filter(|file| file.kind == kind);
         let names = files.map(|file| &file.annotations.name).filter(|name| gaps.uncompared.contains(name));
-        let (kind, names): (_, Vec<&str>) =
-            (kind.name(), names.map(|name| key(&deploy.stack, name)).collect());
-        let shown = list(&names.iter().map(|name| plain(name)).collect::<Vec<_>>());
+        let names: Vec<&str> = names.map(|name| key(&deploy.stack, name)).collect();
+        let kind = kind.name();
+        let name_list = list(&names.iter().map(|name| plain(name)).collect::<Vec<_>>());
         let text = match names.len() {
             0 => continue,
             1 => format!(
-                "The {kind} {shown} gets another file under the same name, and one of the two is missing."
+                "The {kind} {name_list} gets another file under the same name, and one of the two is missing."
             ),
             _ => format!(
-                "The {kind}s {shown} each get another file under the same name, and one of the two is missing."
+                "The {kind}s {name_list} each get another file under the same name, and one of the two is missing."
             ),
         };
-        let why = format!("If they differ, docker refuses the deployment: give the {kind} a new name.");
+        let reason = format!("If they differ, docker refuses the deployment: give the {kind} a new name.");
         let finding = KIND.finding(None, text).about(names[0]).at_keys(&[&format!("{kind}s"), names[0]]);
-        findings.push(finding.at_level(Level::Warning).because([why]));
+        findings.push(finding.at_level(Level::Warning).because([reason]));
     }
     if !unknown_files.is_empty() {
         let text = format!(

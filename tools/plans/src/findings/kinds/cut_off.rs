@@ -4,6 +4,7 @@ use reports::proxy_sentence;
 use crate::findings::reach::shown::{self, CutOff};
 use crate::findings::reach::{self, variable};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::inputs::Prepared;
 use crate::inputs::users::Way;
 use crate::trial::{Cause, DeclaredIn};
 
@@ -21,53 +22,59 @@ pub(crate) const KIND: Kind = Kind {
 
 fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let prepared = evidence.runs.prepared;
-    let mut all = shown::cut_off(evidence.runs);
-    all.retain(|cut| cut.way.declared_in == DeclaredIn::Both);
-    if all.is_empty() {
+    let mut cuts = shown::cut_off(evidence.runs);
+    cuts.retain(|cut| cut.way.declared_in == DeclaredIn::Both);
+    if cuts.is_empty() {
         return Vec::new();
     }
-    let mut named: Vec<ReportedFinding> =
+    let mut rule_findings: Vec<ReportedFinding> =
         reach::CHECKS.iter().flat_map(|check| reach::in_plan(evidence, *check)).collect();
-    named.retain(|finding| finding.level != Level::Note);
-    let finding = |cut: &CutOff<'_>| {
-        let source = &cut.way.source;
-        let service =
-            |name: &str| prepared.deploy.services.iter().find(|create| reach::full_name(create) == name);
-        let (rests_on_unknown, is_assumed) = match &source.way {
-            Way::Call(call) => {
-                (service(&call.caller).and_then(|caller| variable(caller, &call.variable)).is_none(), false)
-            }
-            Way::Route(route) => {
-                let mut labels = service(&source.service)?.spec.annotations.labels.iter();
-                (
-                    labels.any(|(key, value)| !key.ends_with(".rule") && prepared.unknown.is_in(value)),
-                    route.is_assumed,
-                )
-            }
-            Way::Port(_) => return None,
-        };
-        // A broken proxy and a conflict of names concern several services.
-        let is_wide =
-            |code| [super::proxy_settings::KIND.code, super::route_conflict::KIND.code].contains(&code);
-        let explains = |other: &ReportedFinding| {
-            let is_dependent = source.route().zip(other.failing.as_ref()).is_some_and(|(route, failing)| {
-                failing.includes_other(&source.service, &route.url, cut.cause)
-            });
-            other.service.as_ref() == Some(&cut.owner)
-                || is_dependent
-                || source.route().is_some() && is_wide(other.code)
-        };
-        if rests_on_unknown || named.iter().any(explains) {
-            return None;
+    rule_findings.retain(|finding| finding.level != Level::Note);
+    cuts.retain(|cut| !rule_findings.iter().any(|other| explains(other, cut)));
+    cuts.iter().filter_map(|cut| finding(cut, prepared)).collect()
+}
+
+/// True if `other`, a finding of another kind, already says why the way is cut off.
+fn explains(other: &ReportedFinding, cut: &CutOff<'_>) -> bool {
+    let source = &cut.way.source;
+    // A broken proxy and a conflict of names concern several services.
+    let concerns_several_services =
+        |code| [super::proxy_settings::KIND.code, super::route_conflict::KIND.code].contains(&code);
+    let is_dependent = source
+        .route()
+        .zip(other.failing.as_ref())
+        .is_some_and(|(route, failing)| failing.includes_other(&source.service, &route.url, cut.cause));
+    other.service.as_ref() == Some(&cut.owner)
+        || is_dependent
+        || source.route().is_some() && concerns_several_services(other.code)
+}
+
+/// The finding for a route or call that is cut off. `None` if the failure may come from a value that the plan does not
+/// know.
+fn finding(cut: &CutOff<'_>, prepared: &Prepared) -> Option<ReportedFinding> {
+    let source = &cut.way.source;
+    let service =
+        |name: &str| prepared.deploy.services.iter().find(|create| reach::full_name(create) == name);
+    let rests_on_unknown = match &source.way {
+        Way::Call(call) => {
+            service(&call.caller).and_then(|caller| variable(caller, &call.variable)).is_none()
         }
-        let mut finding = KIND.finding(Some(&cut.owner), cut.sentence.clone()).about(&source.service);
-        finding.level = if is_assumed { Level::Warning } else { Level::Problem };
-        finding.witness = Some(cut.witness);
-        finding.requests = Some(cut.way.loss.clone());
-        if let Cause::Proxy(problem) = cut.cause {
-            finding.reasons.push(proxy_sentence(problem, "The proxy", Some(&cut.owner), "") + ".");
+        Way::Route(_) => {
+            let mut labels = service(&source.service)?.spec.annotations.labels.iter();
+            labels.any(|(key, value)| !key.ends_with(".rule") && prepared.unknown.is_in(value))
         }
-        Some(finding)
+        Way::Port(_) => return None,
     };
-    all.iter().filter_map(finding).collect()
+    if rests_on_unknown {
+        return None;
+    }
+    let is_assumed = source.route().is_some_and(|route| route.is_assumed);
+    let mut finding = KIND.finding(Some(&cut.owner), cut.sentence.clone()).about(&source.service);
+    finding.level = if is_assumed { Level::Warning } else { Level::Problem };
+    finding.witness = Some(cut.witness);
+    finding.requests = Some(cut.way.loss.clone());
+    if let Cause::Proxy(problem) = cut.cause {
+        finding.reasons.push(proxy_sentence(problem, "The proxy", Some(&cut.owner), "") + ".");
+    }
+    Some(finding)
 }

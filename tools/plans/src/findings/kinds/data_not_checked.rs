@@ -2,9 +2,9 @@
 use sim_core::model::setup::Reads;
 
 use super::data_unusable;
-use crate::findings::deployed::{self, Deployed};
-use crate::findings::places::{Kept, contains, is_same_volume};
-use crate::findings::versions::{is_same_repository, shown};
+use crate::findings::deployed::{self, DeployedService};
+use crate::findings::places::{DataMount, contains, is_same_volume};
+use crate::findings::versions::{is_same_repository, printable_image};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 
 pub(crate) const KIND: Kind = Kind {
@@ -19,32 +19,28 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
-    let (before, (old, new)) = (service.before?, service.images()?);
-    // A tool of a database image, such as a backup, does not read what it has written.
-    let is_tool = service.behaviour(service.after).is_some_and(|data| {
-        !data.paths.is_empty()
-            && data.paths_of(service.container()).is_empty()
-            && service
-                .data_mounts(service.after)
-                .iter()
-                .all(|kept| data.paths.iter().all(|path| !contains(&kept.mount.target, path)))
-    });
-    if is_tool || !service.may_have_data() || data_unusable::find(service).is_some() {
+pub(super) fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+    let before = service.before?;
+    let (old, new) = service.images()?;
+    if is_database_tool(service) || !service.may_have_data() || data_unusable::find(service).is_some() {
         return None;
     }
     let mounts = service.data_mounts(service.after);
-    let stays = |old: &Kept<'_>| {
+    let stays = |old: &DataMount<'_>| {
         mounts.iter().any(|new| new.place == old.place || is_same_volume(old.mount, new.mount))
     };
-    let kept = service.data_mounts(before).into_iter().find(stays)?;
-    let (old_data, new_data) =
-        (service.behaviour(before).filter(|_| kept.is_declared), service.behaviour(service.after));
-    let rule =
-        old_data.zip(new_data).map(|(was, is)| (was.version_of(old).zip(is.version_of(new)), is.reads));
+    let data_mount = service.data_mounts(before).into_iter().find(stays)?;
+    let old_data = service.data_behaviour(before).filter(|_| data_mount.is_declared);
+    let new_data = service.data_behaviour(service.after);
+    // If both images declare data: the versions of their formats, and which versions the new image reads.
+    let rule = old_data
+        .zip(new_data)
+        .map(|(old_data, new_data)| (old_data.version_of(old).zip(new_data.version_of(new)), new_data.reads));
     let is_new_major = service.versions().is_some_and(|(old, new)| new.is_new_major_after(&old));
-    let (why, level) = match rule {
-        _ if !is_same_repository(old, new) && kept.is_declared => ("They are different images.", KIND.level),
+    let (reason, level) = match rule {
+        _ if !is_same_repository(old, new) && data_mount.is_declared => {
+            ("They are different images.", KIND.level)
+        }
         Some((Some(_), reads)) if reads.is_complete() => return None,
         _ if service.is_downgraded() => {
             ("The new version is older, and upgrades of data are rarely undone.", KIND.level)
@@ -54,7 +50,7 @@ pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
             ("A new major version may refuse the files, or convert them irreversibly.", KIND.level)
         }
         None => return None,
-        Some((Some((written, own)), _)) if written == own => return None,
+        Some((Some((writer, reader)), _)) if writer == reader => return None,
         Some((versions, reads)) => (
             versions.map_or(
                 "A tag without a number can be any version.",
@@ -63,9 +59,23 @@ pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
             if reads == Reads::Any { Level::Note } else { KIND.level },
         ),
     };
-    let (name, old, new) = (service.name, shown(old), shown(new));
+    let name = service.name;
+    let old = printable_image(old);
+    let new = printable_image(new);
     let text =
         format!("It was not checked whether {new} can read the data of {name}, which {old} has written.");
-    let remedy = format!("Read the upgrade notes of the image, and back up {} first.", kept.place);
-    Some(service.finding(&KIND, text, &[why, &remedy]).at_keys(&["image"]).at_level(level))
+    let remedy = format!("Read the upgrade notes of the image, and back up {} first.", data_mount.place);
+    Some(service.finding(&KIND, text, &[reason, &remedy]).at_keys(&["image"]).at_level(level))
+}
+
+/// True if the service runs a tool of a database image, such as a backup, which does not read what it has written.
+fn is_database_tool(service: &DeployedService<'_>) -> bool {
+    service.data_behaviour(service.after).is_some_and(|data| {
+        !data.paths.is_empty()
+            && data.paths_of(service.container()).is_empty()
+            && service
+                .data_mounts(service.after)
+                .iter()
+                .all(|data_mount| data.paths.iter().all(|path| !contains(&data_mount.mount.target, path)))
+    })
 }

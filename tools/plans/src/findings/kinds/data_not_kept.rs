@@ -2,7 +2,7 @@
 use sim_core::model::setup::SecondWriter;
 
 use super::starts_without_data;
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
 use crate::words::plain;
 
@@ -18,12 +18,15 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
-    let (name, container, behaviour) = (service.name, service.container(), service.behaviour(service.after)?);
+fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+    let name = service.name;
+    let container = service.container();
+    let data_behaviour = service.data_behaviour(service.after)?;
     let paths = service.data_paths(service.after);
-    let beside = service.data_mounts(service.after).into_iter().find(|kept| !kept.is_declared);
+    let other_mount =
+        service.data_mounts(service.after).into_iter().find(|data_mount| !data_mount.is_declared);
     let has_unknown_target = container.mounts.iter().any(|mount| service.is_unknown(&mount.target));
-    if service.runs_once() || has_unknown_target || service.is_cache() && beside.is_none() {
+    if service.runs_once() || has_unknown_target || service.is_cache() && other_mount.is_none() {
         return None;
     }
     if starts_without_data::find(service).is_some() {
@@ -32,23 +35,28 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let first = paths.first().filter(|first| !service.is_unknown(&first.path))?;
     let path = plain(&first.path);
     let has_fixed_name = !container.hostname.is_empty() && !container.hostname.contains(".Task.ID");
-    let (why, remedy) = match (&first.kept, beside) {
-        (Some(_), _) if !behaviour.per_hostname || has_fixed_name => return None,
+    let (reason, remedy) = match (&first.data_mount, other_mount) {
+        (Some(_), _) if !data_behaviour.per_hostname || has_fixed_name => return None,
         (Some(_), _) => {
             ("its folder is named after its host name".to_owned(), "Give it a fixed `hostname`.".to_owned())
         }
-        (None, Some(kept)) => (
-            format!("it writes to {path}, but {} is mounted at {}", kept.place, plain(&kept.mount.target)),
+        (None, Some(data_mount)) => (
+            format!(
+                "it writes to {path}, but {} is mounted at {}",
+                data_mount.place,
+                plain(&data_mount.mount.target)
+            ),
             format!("Export the data, then mount a volume at {path} itself."),
         ),
         (None, None) => {
             (format!("no volume is mounted at {path}"), "Export the data before you add one.".to_owned())
         }
     };
-    let text = claim(format!("{name} loses its data with each task"), &format!(": {why}."));
+    let text = claim(format!("{name} loses its data with each task"), &format!(": {reason}."));
     let finding =
         service.finding(&KIND, text, &[]).at_keys(&["volumes"]).because(service.before.map(|_| remedy));
-    let is_database = matches!(behaviour.second_writer, Some(SecondWriter::Fails | SecondWriter::Damages));
+    let is_database =
+        matches!(data_behaviour.second_writer, Some(SecondWriter::Fails | SecondWriter::Damages));
     let is_lost = service.plan.replaced > 0 && !service.is_cache();
     Some(finding.problem_if(is_lost && (is_database || service.known_image().is_none())))
 }

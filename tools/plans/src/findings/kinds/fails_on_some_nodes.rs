@@ -10,20 +10,22 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| evidence.each_service(find),
 };
 
-fn find(_: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
+fn find(_: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<ReportedFinding> {
     let has_failed =
         |run: &&ServiceOutcome| !run.ended_on.is_empty() && run.task_end != Some(TaskEnd::Completed);
-    let failed: Vec<&ServiceOutcome> = seen.iter().copied().filter(has_failed).collect();
-    let (first, nodes) = (failed.first()?, rollout::where_tasks_end(seen));
-    if nodes.is_empty() || service.stays() || seen.iter().any(|run| run.end != End::Converged) {
+    let failed: Vec<&ServiceOutcome> = outcomes.iter().copied().filter(has_failed).collect();
+    let first = failed.first()?;
+    let nodes = rollout::where_tasks_end(outcomes);
+    if nodes.is_empty() || service.stays() || outcomes.iter().any(|run| run.end != End::Converged) {
         return None;
     }
-    let why = match &first.task_end {
+    let reason = match &first.task_end {
         Some(TaskEnd::Failed(error)) => causes::docker_says(error),
         Some(TaskEnd::Unhealthy | TaskEnd::Completed) | None => causes::UNHEALTHY.to_owned(),
     };
-    let (name, often) = (&service.name, how_often(failed.len(), seen.len()));
-    let finding = KIND.finding(Some(name), format!("New tasks of {name} fail{nodes}{often}."));
+    let name = &service.name;
+    let frequency = how_often(failed.len(), outcomes.len());
+    let finding = KIND.finding(Some(name), format!("New tasks of {name} fail{nodes}{frequency}."));
     let end = "In the end all replicas run, on other nodes.".to_owned();
-    Some(finding.because([why, end]))
+    Some(finding.because([reason, end]))
 }

@@ -14,8 +14,8 @@ pub(crate) const KIND: Kind = Kind {
 fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let finding = |MissingFile { config, file }: &MissingFile| {
         let text = format!("The file {} of the config {} does not exist.", plain(file), plain(config));
-        let why = "Docker refuses the deployment unless a script creates the file first.";
-        KIND.finding(None, text).about(file).at_keys(&["configs", config, "file"]).because([why])
+        let reason = "Docker refuses the deployment unless a script creates the file first.";
+        KIND.finding(None, text).about(file).at_keys(&["configs", config, "file"]).because([reason])
     };
     evidence.runs.prepared.gaps.missing.iter().map(finding).collect()
 }

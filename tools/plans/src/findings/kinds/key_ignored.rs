@@ -1,7 +1,7 @@
 //! Docker ignores a key of the file.
 use sim_core::model::spec::ContainerOptions;
 
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
 use crate::words::{list, plain};
 
@@ -17,7 +17,7 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 /// The keys without which a container runs differently, each with what follows or helps.
-const MATTER: [(&str, &str); 13] = [
+const SIGNIFICANT_KEYS: [(&str, &str); 13] = [
     ("cgroup_parent", "its containers stay in the default cgroup"),
     ("cgroupns_mode", "its containers get the default of the engine"),
     ("devices", "its containers cannot open these devices"),
@@ -38,12 +38,13 @@ const MATTER: [(&str, &str); 13] = [
 
 fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let prepared = evidence.runs.prepared;
-    let (keys, old_keys) =
-        (prepared.stack.ignored_keys(), prepared.was_stack.as_ref().map(|was| was.ignored_keys()));
-    let of_service = |service: &Deployed<'_>| {
+    let keys = prepared.stack.ignored_keys();
+    let old_keys = prepared.was_stack.as_ref().map(|was| was.ignored_keys());
+    let of_service = |service: &DeployedService<'_>| {
         let finding = |pair: &(String, String)| {
             let is_added = old_keys.as_ref().map_or(service.before.is_none(), |old| !old.contains(pair));
-            let (key, (level, effect)) = (&pair.1, effect(service, &pair.1, is_added)?);
+            let key = &pair.1;
+            let (level, effect) = effect(service, &pair.1, is_added)?;
             let text = claim(format!("Swarm ignores `{key}` of {}", service.name), &format!(": {effect}."));
             Some(service.finding(&KIND, text, &[]).at_keys(&[key]).about(key).at_level(level))
         };
@@ -52,12 +53,14 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     deployed::each(evidence, of_service).into_iter().chain(of_networks(evidence)).collect()
 }
 
-fn effect(service: &Deployed<'_>, key: &str, is_added: bool) -> Option<(Level, &'static str)> {
+/// The level and the consequence of an ignored `key`. `None` if it is not worth a finding. `is_added` says that this
+/// change adds the key.
+fn effect(service: &DeployedService<'_>, key: &str, is_added: bool) -> Option<(Level, &'static str)> {
     if key == "tmpfs" && ContainerOptions::of(service.container()).read_only {
         let effect = "with `read_only`, it cannot write to these paths. Write `type: tmpfs` under `volumes`";
         return Some((Level::Problem, effect));
     }
-    if let Some((_, effect)) = MATTER.into_iter().find(|(known, _)| *known == key) {
+    if let Some((_, effect)) = SIGNIFICANT_KEYS.into_iter().find(|(known, _)| *known == key) {
         return Some((KIND.level, effect));
     }
     // Despite its warning, the client takes `restart` unless `restart_policy` is set.
@@ -78,9 +81,11 @@ fn effect(service: &Deployed<'_>, key: &str, is_added: bool) -> Option<(Level, &
     }
 }
 
+/// Reports the existing networks whose options the files change.
 fn of_networks(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let finding = |(network, options): &(String, Vec<&'static str>)| {
-        let (name, options) = (plain(network), list(options));
+        let name = plain(network);
+        let options = list(options);
         let text = claim(
             format!("The network {name} exists and keeps its {options}"),
             ": docker does not change networks.",

@@ -1,6 +1,6 @@
 //! A memory limit is below what the program takes.
-use crate::findings::deployed::{self, Deployed};
-use crate::findings::versions::shown;
+use crate::findings::deployed::{self, DeployedService};
+use crate::findings::versions::printable_image;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::findings::{causes, commands};
 use crate::specs::memory_limit;
@@ -19,43 +19,47 @@ pub(crate) const KIND: Kind = Kind {
 
 const SETTING: &str = "deploy.resources.limits.memory";
 
-fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     if service.is_unknown_setting(SETTING) {
         return None;
     }
     let finding = match unseen_kill(&service.prepared.setup, service.after) {
         Some(kill) => service.finding(&KIND, causes::of_unseen_kill(service.name, kill), &[]).about("use"),
         None => memory_limit(service.after)
-            .and_then(|limit| below_need(service, limit).or_else(|| cut(service, limit)))?,
+            .and_then(|limit| below_need(service, limit).or_else(|| halved_limit(service, limit)))?,
     };
     Some(finding.at_keys(&["deploy", "resources", "limits", "memory"]))
 }
 
-fn cut(service: &Deployed<'_>, limit: i64) -> Option<ReportedFinding> {
+/// Reports a `limit`, in bytes, that is at most half of the old one.
+fn halved_limit(service: &DeployedService<'_>, limit: i64) -> Option<ReportedFinding> {
     let mut unknown = service.prepared.unknown.old_settings.iter();
     let is_known = !unknown.any(|setting| setting.service == service.name && setting.path == SETTING);
     let old = memory_limit(service.before?).filter(|old| is_known && limit <= old / 2)?;
-    let (name, from, to) = (service.name, memory(old), memory(limit));
-    let text = match memory_limit(service.present()?) == Some(old) {
+    let name = service.name;
+    let from = memory(old);
+    let to = memory(limit);
+    let text = match memory_limit(service.current_spec()?) == Some(old) {
         true => format!("The memory limit of {name} falls from {from} to {to}."),
         false => {
             format!("The memory limit of {name} is {to}, and was {from} before the update that has failed.")
         }
     };
-    let why = "At its limit, a program is killed. Check what it takes at its start and under load (`docker stats`).";
-    Some(service.finding(&KIND, text, &[why]).about("cut"))
+    let reason = "At its limit, a program is killed. Check what it takes at its start and under load (`docker stats`).";
+    Some(service.finding(&KIND, text, &[reason]).about("cut"))
 }
 
-fn below_need(service: &Deployed<'_>, limit: i64) -> Option<ReportedFinding> {
+/// Reports a `limit`, in bytes, that the Java heap fills, or that is below the need of a known image.
+fn below_need(service: &DeployedService<'_>, limit: i64) -> Option<ReportedFinding> {
     let container = service.container();
     let values = commands::variables(container).map(|(_, value)| value).chain(commands::words(container));
-    let heap = values.flat_map(str::split_whitespace).filter_map(heap).max();
+    let heap = values.flat_map(str::split_whitespace).filter_map(java_heap_bytes).max();
     let least = || service.known_image()?.least_memory(&container.image).filter(|least| limit < *least);
     let need = match heap.filter(|heap| *heap >= limit) {
         Some(_) => "its Java heap alone may take that much (-Xmx)".to_owned(),
         None => format!(
             "{} needs {} with its default settings (assumed)",
-            shown(&container.image),
+            printable_image(&container.image),
             memory(least()?)
         ),
     };
@@ -63,8 +67,8 @@ fn below_need(service: &Deployed<'_>, limit: i64) -> Option<ReportedFinding> {
     Some(service.finding(&KIND, text, &["At its limit, a program is killed."]))
 }
 
-/// The bytes of `-Xmx2g`.
-fn heap(word: &str) -> Option<i64> {
+/// The heap size that a flag such as `-Xmx2g` sets. `None` for other words.
+fn java_heap_bytes(word: &str) -> Option<i64> {
     let size = word.trim_matches(['"', '\'']).strip_prefix("-Xmx")?.to_ascii_lowercase();
     let (number, shift) = [('k', 10), ('m', 20), ('g', 30)]
         .into_iter()

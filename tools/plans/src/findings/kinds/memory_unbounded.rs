@@ -3,7 +3,7 @@ use scenarios::advice::internal::has_word;
 use scenarios::known_images::tag_of;
 
 use crate::findings::commands::{self, file_name};
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
 use crate::specs::memory_limit;
 
@@ -18,30 +18,13 @@ pub(crate) const KIND: Kind = Kind {
 /// The first version without a fixed default heap.
 const AUTOMATIC_HEAP: (u32, u32) = (7, 11);
 
-fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     service.known_image().filter(|image| image.name() == "elasticsearch")?;
     let container = service.container();
     let mut numbers = tag_of(&container.image).split(['.', '-']).map_while(|part| part.parse::<u32>().ok());
     let version = (numbers.next()?, numbers.next().unwrap_or(0));
-    let files = container.configs.iter().chain(&container.secrets).flat_map(|file| &file.target);
-    let mut targets =
-        files.map(|target| &target.name).chain(container.mounts.iter().map(|mount| &mount.target));
-    let may_set_heap = |(name, value): (&str, &str)| {
-        service.is_unknown(name)
-            || has_word(name, &["java"])
-                && (value.is_empty()
-                    || service.is_unknown(value)
-                    || has_word(value, &["Xmx", "Xms", "MaxHeapSize"]))
-    };
-    let mut reservations = service.after.task.resources.iter().flat_map(|own| &own.reservations);
-    let is_sized = memory_limit(service.after).is_some()
-        || service.is_unknown_setting("deploy.resources.limits.memory")
-        || reservations.any(|own| own.memory_bytes > 0)
-        || commands::variables(container).any(may_set_heap)
-        || targets
-            .any(|path| path.contains("jvm.options") || file_name(path.trim_end_matches('/')) == "config");
     // With a command of its own, the image mostly runs one of its tools.
-    if version < AUTOMATIC_HEAP || is_sized || !commands::words(container).is_empty() {
+    if version < AUTOMATIC_HEAP || may_bound_heap(service) || !commands::words(container).is_empty() {
         return None;
     }
     let text = claim(
@@ -53,4 +36,26 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         text,
         &["Set deploy.resources.limits.memory, or -Xms and -Xmx in ES_JAVA_OPTS."],
     ))
+}
+
+/// True if the service has a memory limit or reservation, or a variable or file that may set the size of the heap.
+fn may_bound_heap(service: &DeployedService<'_>) -> bool {
+    let container = service.container();
+    let files = container.configs.iter().chain(&container.secrets).flat_map(|file| &file.target);
+    let mut targets =
+        files.map(|target| &target.name).chain(container.mounts.iter().map(|mount| &mount.target));
+    let may_set_heap = |(name, value): (&str, &str)| {
+        service.is_unknown(name)
+            || has_word(name, &["java"])
+                && (value.is_empty()
+                    || service.is_unknown(value)
+                    || has_word(value, &["Xmx", "Xms", "MaxHeapSize"]))
+    };
+    let mut reservations = service.after.task.resources.iter().flat_map(|resources| &resources.reservations);
+    memory_limit(service.after).is_some()
+        || service.is_unknown_setting("deploy.resources.limits.memory")
+        || reservations.any(|reserved| reserved.memory_bytes > 0)
+        || commands::variables(container).any(may_set_heap)
+        || targets
+            .any(|path| path.contains("jvm.options") || file_name(path.trim_end_matches('/')) == "config")
 }

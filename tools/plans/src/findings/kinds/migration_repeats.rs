@@ -4,7 +4,7 @@ use shell::internal::outline_of_check;
 use sim_core::model::setup::image_name;
 
 use crate::findings::commands::{self, file_name};
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
 use crate::specs::{replicas, restarts_always};
 
@@ -17,9 +17,9 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 /// Subcommands, scripts and services that migrate and exit.
-const NAMES: [&str; 3] = ["migrate", "migrations", "migrator"];
-/// The same in two words.
-const PAIRS: [[&str; 2]; 5] = [
+const MIGRATION_NAMES: [&str; 3] = ["migrate", "migrations", "migrator"];
+/// Commands of two words that migrate and exit.
+const MIGRATION_COMMANDS: [[&str; 2]; 5] = [
     ["alembic", "upgrade"],
     ["db", "upgrade"],
     ["liquibase", "update"],
@@ -27,10 +27,10 @@ const PAIRS: [[&str; 2]; 5] = [
     ["migration", "up"],
 ];
 /// Words of a command that keeps running.
-const LASTING_WORDS: [&str; 10] =
+const SERVER_WORDS: [&str; 10] =
     ["consume", "daemon", "runserver", "serve", "server", "sleep", "start", "tail", "watch", "worker"];
 
-fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     let is_unknown = |path: &&str| service.is_unknown_setting(&format!("deploy.{path}"));
     let is_restarted = restarts_always(service.after)
         && replicas(service.after) != Some(0)
@@ -50,29 +50,30 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     Some(service.finding(&KIND, text, &[remedy]).at_keys(&["deploy", "restart_policy"]))
 }
 
-/// Many servers migrate before they start, so only the last command counts.
-fn ends_with_migration(service: &Deployed<'_>) -> bool {
+/// True if the last command of the service looks like a migration or, without a command, its name does. Many servers
+/// migrate before they start, so earlier commands do not count.
+fn ends_with_migration(service: &DeployedService<'_>) -> bool {
     let container = service.container();
     let words = [&container.command[..], &container.args].concat();
     if words.is_empty() {
-        return service.name.rsplit(['-', '_']).next().is_some_and(|last| NAMES.contains(&last));
+        return service.name.rsplit(['-', '_']).next().is_some_and(|last| MIGRATION_NAMES.contains(&last));
     }
     let calls = outline_of_check(&words);
     let Some(last) = calls.iter().rfind(|call| !["echo", "exit"].contains(&call.program())) else {
         return false;
     };
-    let is_open = |word: &String| has_word(word, &LASTING_WORDS) || word.contains([' ', ';']);
-    if last.words.iter().any(is_open) || commands::stray_operator(&last.words).is_some() {
+    let may_keep_running = |word: &String| has_word(word, &SERVER_WORDS) || word.contains([' ', ';']);
+    if last.words.iter().any(may_keep_running) || commands::stray_operator(&last.words).is_some() {
         return false;
     }
     // What follows a flag may be its value.
-    let plain = last.words.iter().enumerate().filter(|(place, word)| {
-        let flag = last.words[..*place].last().filter(|word| word.starts_with('-'));
+    let positional = last.words.iter().enumerate().filter(|(index, word)| {
+        let flag = last.words[..*index].last().filter(|word| word.starts_with('-'));
         !word.starts_with('-') && flag.is_none_or(|flag| flag.contains('=') || flag == "--")
     });
-    let parts: Vec<&str> = plain.flat_map(|(_, word)| word.split(':')).collect();
+    let parts: Vec<&str> = positional.flat_map(|(_, word)| word.split(':')).collect();
     let script = parts.last().and_then(|path| file_name(path).split('.').next());
-    parts.iter().chain(&script).any(|part| NAMES.contains(part))
-        || parts.windows(2).any(|pair| PAIRS.iter().any(|known| known == pair))
+    parts.iter().chain(&script).any(|part| MIGRATION_NAMES.contains(part))
+        || parts.windows(2).any(|pair| MIGRATION_COMMANDS.iter().any(|known| known == pair))
         || container.command.is_empty() && image_name(&container.image) == "migrate/migrate"
 }

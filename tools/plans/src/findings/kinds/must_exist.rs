@@ -35,19 +35,22 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let mut new = externals(&prepared.deploy);
     new.retain(|object| !old.contains(object) && (object.0 == VOLUME || prepared.basis.cluster.is_none()));
     let of_kind = |kind: &str| {
-        let names: Vec<&str> = new.iter().filter(|(own, _)| *own == kind).map(|(_, name)| *name).collect();
-        let (first, section) = (*names.first()?, format!("{kind}s"));
+        let names: Vec<&str> =
+            new.iter().filter(|(object_kind, _)| *object_kind == kind).map(|(_, name)| *name).collect();
+        let first = *names.first()?;
+        let section = format!("{kind}s");
         let noun = if names.len() == 1 { kind } else { &section };
         let names: Vec<String> = names.iter().map(|name| plain(name)).collect();
         let text = format!("The external {noun} {} must exist before the deployment.", list(&names));
         let mut finding = KIND.finding(None, text).at_keys(&[&section, first]).about(kind);
-        let silent = "A node that lacks such a volume creates an empty one, without an error.";
-        finding.reasons.extend((kind == VOLUME).then(|| silent.to_owned()));
+        let volume_caveat = "A node that lacks such a volume creates an empty one, without an error.";
+        finding.reasons.extend((kind == VOLUME).then(|| volume_caveat.to_owned()));
         Some(finding)
     };
     ["secret", "config", "network", VOLUME].into_iter().filter_map(of_kind).collect()
 }
 
+/// The sources of all mounts of a service, each with the kind `volume`.
 fn volumes(create: &ServiceCreate) -> impl Iterator<Item = (&'static str, &str)> {
     create.spec.task.container.mounts.iter().map(|mount| (VOLUME, mount.source.as_str()))
 }
@@ -57,12 +60,12 @@ fn externals(deploy: &StackDeploy) -> BTreeSet<(&'static str, &str)> {
     let networks =
         deploy.external_networks.iter().map(String::as_str).filter(|name| !BUILT_IN.contains(name));
     let mut objects: BTreeSet<(&str, &str)> = networks.map(|name| ("network", name)).collect();
-    let own: BTreeSet<(&str, &str)> =
+    let created_files: BTreeSet<(&str, &str)> =
         deploy.files.iter().map(|file| (file.kind.name(), file.annotations.name.as_str())).collect();
     for container in deploy.services.iter().map(|create| &create.spec.task.container) {
         for kind in FileKind::ALL {
             let files = container.files(kind).iter().map(|file| (kind.name(), file.name.as_str()));
-            objects.extend(files.filter(|file| !own.contains(file)));
+            objects.extend(files.filter(|file| !created_files.contains(file)));
         }
         let mounts = container.mounts.iter().filter(|mount| is_external(mount));
         objects.extend(mounts.map(|mount| (VOLUME, mount.source.as_str())));

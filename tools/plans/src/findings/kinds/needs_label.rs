@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 
 use scenarios::suggest::closest;
 
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
 use crate::inputs::assumed::{added, is_assumed, wanted};
 use crate::words::list;
@@ -30,12 +30,14 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     deployed::each(evidence, |service| new_labels(service, &known))
 }
 
-fn new_labels(service: &Deployed<'_>, known: &[&str]) -> Option<ReportedFinding> {
-    let (name, after) = (service.name, service.seen[0].after.as_deref()?);
+/// Reports the assumed node labels that a service newly needs. `known` has the labels that the old files need.
+fn new_labels(service: &DeployedService<'_>, known: &[&str]) -> Option<ReportedFinding> {
+    let name = service.name;
+    let after = service.outcomes[0].after.as_deref()?;
     let added = added(service.before, after);
     let added: Vec<String> = added
         .iter()
-        .filter(|one| service.prepared.assumes(one))
+        .filter(|constraint| service.prepared.assumes(constraint))
         .map(wanted)
         .filter(|label| !service.is_unknown(label))
         .collect();
@@ -44,21 +46,22 @@ fn new_labels(service: &Deployed<'_>, known: &[&str]) -> Option<ReportedFinding>
         return None;
     }
     let text = format!("{name} needs a node with {}, which the old file did not need.", list(&new));
-    let meant = new.iter().find_map(|label| misspelled(label, known));
+    let intended = new.iter().find_map(|label| misspelled(label, known));
     let harm = if service.plan.before() > 0 { "its update never ends" } else { "it never starts" };
-    let why = format!("The plan assumes that a node has it. If none does, {harm}.");
-    let level = if meant.is_none() { Level::Note } else { KIND.level };
+    let reason = format!("The plan assumes that a node has it. If none does, {harm}.");
+    let level = if intended.is_none() { Level::Note } else { KIND.level };
     let finding = KIND.finding(Some(name), text).at_keys(&["deploy", "placement", "constraints"]);
     Some(
         finding
             .caused_by(list(&new))
             .at_level(level)
-            .because(meant.map(|meant| format!("Did you mean {meant}?")))
-            .because([why]),
+            .because(intended.map(|intended| format!("Did you mean {intended}?")))
+            .because([reason]),
     )
 }
 
-/// The known `key=value` of which another one looks like a misspelling. Names that differ in digits are meant to differ.
+/// The `key=value` among `known` of which `label` looks like a misspelling. Names that differ only in digits are
+/// meant to differ.
 fn misspelled<'a>(label: &str, known: &[&'a str]) -> Option<&'a str> {
     let (key, value) = label.split_once('=')?;
     let letters = |text: &str| text.replace(|letter: char| letter.is_ascii_digit(), "");

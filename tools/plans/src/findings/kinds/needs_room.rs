@@ -1,7 +1,7 @@
 //! A service reserves more than a usual node has, and no dump shows that one is large enough.
 use sim_core::model::ServiceSpec;
 
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::inputs::assumed::usual_resources;
 use crate::words::{cpus, list, memory};
@@ -16,20 +16,21 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     let reserved = |spec: Option<&ServiceSpec>| {
         spec.and_then(|spec| spec.task.resources.as_ref()?.reservations.clone()).unwrap_or_default()
     };
-    let (old, new, usual) =
-        (reserved(service.before), reserved(service.seen[0].after.as_deref()), usual_resources());
-    let amounts = [
-        (new.nano_cpus > old.nano_cpus.max(usual.nano_cpus) && !service.prepared.stated.has_size("cpus"))
-            .then(|| format!("{} CPUs", cpus(new.nano_cpus))),
-        (new.memory_bytes > old.memory_bytes.max(usual.memory_bytes)
-            && !service.prepared.stated.has_size("memory"))
-        .then(|| format!("{} of memory", memory(new.memory_bytes))),
-    ];
-    let amounts: Vec<String> = amounts.into_iter().flatten().collect();
+    let old = reserved(service.before);
+    let new = reserved(service.outcomes[0].after.as_deref());
+    let usual = usual_resources();
+    let stated = &service.prepared.stated;
+    let mut amounts = Vec::new();
+    if new.nano_cpus > old.nano_cpus.max(usual.nano_cpus) && !stated.has_size("cpus") {
+        amounts.push(format!("{} CPUs", cpus(new.nano_cpus)));
+    }
+    if new.memory_bytes > old.memory_bytes.max(usual.memory_bytes) && !stated.has_size("memory") {
+        amounts.push(format!("{} of memory", memory(new.memory_bytes)));
+    }
     if amounts.is_empty() || service.prepared.basis.cluster.is_some() {
         return None;
     }

@@ -12,15 +12,19 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| evidence.each_service(find),
 };
 
-fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
+fn find(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<ReportedFinding> {
     // An outage without end is a finding of its own.
-    let is_untold =
+    let is_unreported =
         |run: &&ServiceOutcome| run.not_serving > 0 && (run.outage().is_zero() || !run.stays_down());
-    let affected: Vec<&ServiceOutcome> = seen.iter().copied().filter(is_untold).collect();
+    let affected: Vec<&ServiceOutcome> = outcomes.iter().copied().filter(is_unreported).collect();
     let worst = affected.iter().max_by_key(|run| run.not_serving)?;
-    let (idle, all) = (worst.not_serving, counted(worst.kept + worst.replaced + worst.new, "task"));
-    let (name, verbs) = (&service.name, plural(idle, "runs but does", "run but do"));
-    let text =
-        format!("{idle} of {all} of {name} {verbs} not serve{}.", how_often(affected.len(), seen.len()));
+    let idle = worst.not_serving;
+    let total = counted(worst.kept + worst.replaced + worst.new, "task");
+    let name = &service.name;
+    let verbs = plural(idle, "runs but does", "run but do");
+    let text = format!(
+        "{idle} of {total} of {name} {verbs} not serve{}.",
+        how_often(affected.len(), outcomes.len())
+    );
     Some(KIND.finding(Some(name), text).because(causes::of_idle_program(runs, worst)))
 }

@@ -1,7 +1,7 @@
 //! Only one node can run a service.
 use sim_core::model::PublishMode;
 
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
 use crate::inputs::users::published_ports;
 use crate::trial::Action;
@@ -15,36 +15,36 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, single_node),
 };
 
-fn single_node(service: &Deployed<'_>) -> Option<ReportedFinding> {
+/// Reports a new service, or one with new constraints, for which a dump has only one eligible node.
+fn single_node(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     let is_placed_anew = service.plan.action == Action::Create
         || service.plan.fields.iter().any(|field| field.path == "deploy.placement.constraints");
     if !is_placed_anew || service.prepared.basis.cluster.is_none() {
         return None;
     }
-    let (name, node) = (service.name, service.plan.nodes.first()?);
-    if service.seen[0].eligible != 1 || service.plan.nodes.len() != 1 {
+    let name = service.name;
+    let node = service.plan.nodes.first()?;
+    if service.outcomes[0].eligible != 1 || service.plan.nodes.len() != 1 {
         return None;
     }
-    let constraints = service.seen[0]
+    let constraints = service.outcomes[0]
         .after
         .iter()
         .flat_map(|spec| &spec.task.placement)
         .flat_map(|placement| &placement.constraints);
     let constraints: Vec<String> = constraints.map(|constraint| plain(constraint)).collect();
-    let why = match constraints.is_empty() {
+    let reason = match constraints.is_empty() {
         true => String::new(),
         false => format!(": no other available node has {}", list(&constraints)),
     };
     let text = claim(
         format!("{name} can run on {node} only"),
-        &format!("{why}. If {node} fails, {name} stays down."),
+        &format!("{reason}. If {node} fails, {name} stays down."),
     );
     // Local data and a port in host mode are reasons to pin a service.
-    let has_reason = service.data_mounts(service.after).iter().any(|kept| kept.place.is_local())
+    let has_reason = service.data_mounts(service.after).iter().any(|data_mount| data_mount.place.is_local())
         || published_ports(service.after).iter().any(|port| port.mode == PublishMode::Host);
-    Some(KIND.finding(Some(name), text).at_level(if has_reason || service.prepared.basis.nodes == (1, 0) {
-        Level::Note
-    } else {
-        KIND.level
-    }))
+    let is_single_node_cluster = service.prepared.basis.nodes == (1, 0);
+    let level = if has_reason || is_single_node_cluster { Level::Note } else { KIND.level };
+    Some(KIND.finding(Some(name), text).at_level(level))
 }

@@ -14,10 +14,11 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| evidence.each_service(outage),
 };
 
+/// Reports the longest outage of `service` over all runs, with its causes.
 pub(super) fn outage(
     runs: &Runs<'_>,
     service: &ServicePlan,
-    seen: &[&ServiceOutcome],
+    outcomes: &[&ServiceOutcome],
 ) -> Option<ReportedFinding> {
     // The tasks of a program that cannot read its data run again and again, so their gaps say nothing. Nor does an
     // outage that ends because a task has moved away from that data.
@@ -26,21 +27,16 @@ pub(super) fn outage(
             || run.data.iter().any(|(note, _)| note.fact.event.left().is_some()))
             && run.data.iter().any(|(note, _)| note.fact.event.ends_the_program())
     };
-    if !is_meant_to_answer(service, seen) || seen.iter().any(is_unmeasured) {
+    if !is_meant_to_answer(service, outcomes) || outcomes.iter().any(is_unmeasured) {
         return None;
     }
     let affected: Vec<&ServiceOutcome> =
-        seen.iter().copied().filter(|run| !run.outage().is_zero() && !run.is_unreached).collect();
+        outcomes.iter().copied().filter(|run| !run.outage().is_zero() && !run.is_unreached).collect();
     let worst = affected.iter().max_by_key(|run| run.outage())?;
     let shortest = affected.iter().map(|run| run.outage()).min()?;
     let name = &service.name;
-    let often = how_often(affected.len(), seen.len());
-    let counts_start = worst.requests.is_none() && worst.not_listening.is_some();
-    let what = match &worst.requests {
-        Some(_) => format!("{name} does not answer"),
-        None if counts_start => format!("{name} is down"),
-        None => format!("No task of {name} runs"),
-    };
+    let frequency = how_often(affected.len(), outcomes.len());
+    let counts_start = counts_start(worst);
     let is_lasting = worst.stays_down();
     let from = match (&worst.requests, worst.down) {
         // The longest of the gaps in a loop need not be the first.
@@ -49,28 +45,12 @@ pub(super) fn outage(
         (Some(requests), None) => requests.span.0,
         (None, _) => worst.gap()?.from,
     };
-    let runs_in_loop = worst.restart_loop().is_some() && worst.has_new_task_run;
-    let text = match is_lasting {
-        _ if worst.has_slow_loop || runs_in_loop && worst.requests.is_none() => {
-            format!("{what} between its restarts{often}.")
-        }
-        true if worst.restart_loop().is_none() && worst.worst_way().is_some_and(|way| !way.ends_silent) => {
-            format!(
-                "{what} for {}{often}, and then only at times: it never recovers.",
-                spans(shortest, worst.outage())
-            )
-        }
-        _ if worst.serves_in_loop => {
-            format!("{what} from {} on{often}, except for a while after each restart.", span(from))
-        }
-        true => format!("{what} from {} on, and never recovers{often}.", span(from)),
-        false => format!("{what} for {}{often}.", spans(shortest, worst.outage())),
-    };
+    let text = outage_text(name, worst, from, shortest, &frequency);
     let mut finding = KIND.finding(Some(name), text);
     finding.reasons = causes::of_outage(runs, service, worst);
     finding.until = causes::until(runs, worst);
     // Losses are counted in whole seconds, which adds up to one at each end.
-    let losses = seen.iter().flat_map(|run| &run.ways).filter(|way| way.counts() && !way.loss.is_small());
+    let losses = outcomes.iter().flat_map(|run| &run.ways).filter(|way| way.counts() && !way.loss.is_small());
     let longest =
         losses.map(|way| way.loss.length()).max().filter(|_| !is_lasting && worst.restart_loop().is_none());
     if let Some(length) = longest.filter(|length| *length > worst.outage() + SimDuration::from_secs(2)) {
@@ -87,12 +67,51 @@ pub(super) fn outage(
     Some(finding.assumed_if(rollout::lacks_assumed_node(runs, worst)))
 }
 
-/// True if a service has tasks before the deployment, or the users of a service that is removed, and is meant to have tasks
-/// after it.
-pub(super) fn is_meant_to_answer(service: &ServicePlan, seen: &[&ServiceOutcome]) -> bool {
-    let is_scaled_to_zero = seen.iter().any(|run| run.after.as_deref().and_then(replicas) == Some(0));
-    let has_taken_over = service.action == Action::Create && seen.iter().any(|run| run.requests.is_some());
-    let is_repaired = seen.iter().all(|run| run.was_down && run.is_well && !run.stays_down());
+/// True if the outage of `run` is measured by when programs listen, because the service got no requests.
+fn counts_start(run: &ServiceOutcome) -> bool {
+    run.requests.is_none() && run.not_listening.is_some()
+}
+
+/// The sentence about the outage of the `worst` run, which begins `from` after the deployment. `shortest` is the
+/// shortest outage of the affected runs.
+fn outage_text(
+    name: &str,
+    worst: &ServiceOutcome,
+    from: SimDuration,
+    shortest: SimDuration,
+    frequency: &str,
+) -> String {
+    let symptom = match &worst.requests {
+        Some(_) => format!("{name} does not answer"),
+        None if counts_start(worst) => format!("{name} is down"),
+        None => format!("No task of {name} runs"),
+    };
+    let runs_in_loop = worst.restart_loop().is_some() && worst.has_new_task_run;
+    match worst.stays_down() {
+        _ if worst.has_slow_loop || runs_in_loop && worst.requests.is_none() => {
+            format!("{symptom} between its restarts{frequency}.")
+        }
+        true if worst.restart_loop().is_none() && worst.worst_way().is_some_and(|way| !way.ends_silent) => {
+            format!(
+                "{symptom} for {}{frequency}, and then only at times: it never recovers.",
+                spans(shortest, worst.outage())
+            )
+        }
+        _ if worst.serves_in_loop => {
+            format!("{symptom} from {} on{frequency}, except for a while after each restart.", span(from))
+        }
+        true => format!("{symptom} from {} on, and never recovers{frequency}.", span(from)),
+        false => format!("{symptom} for {}{frequency}.", spans(shortest, worst.outage())),
+    }
+}
+
+/// True if downtime of `service` counts: it existed before or takes over the users of a removed service, is not
+/// scaled to zero, and is not merely being repaired.
+pub(super) fn is_meant_to_answer(service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> bool {
+    let is_scaled_to_zero = outcomes.iter().any(|run| run.after.as_deref().and_then(replicas) == Some(0));
+    let has_taken_over =
+        service.action == Action::Create && outcomes.iter().any(|run| run.requests.is_some());
+    let is_repaired = outcomes.iter().all(|run| run.was_down && run.is_well && !run.stays_down());
     !is_scaled_to_zero
         && !is_repaired
         && (has_taken_over || matches!(service.action, Action::Update | Action::None))

@@ -1,7 +1,7 @@
 //! A service that can run on several nodes mounts a file that lies beside the stack file.
 use sim_core::model::spec::Mount;
 
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::is_same_path;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::words::{list, plain};
@@ -16,11 +16,12 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
-    if service.seen[0].eligible < 2 {
+fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+    if service.outcomes[0].eligible < 2 {
         return None;
     }
-    let data: Vec<&Mount> = service.data_mounts(service.after).iter().map(|kept| kept.mount).collect();
+    let data: Vec<&Mount> =
+        service.data_mounts(service.after).iter().map(|data_mount| data_mount.mount).collect();
     let lines = service.prepared.stack.service_words(service.name, &["volumes"]);
     let relative = lines.iter().filter(|line| line.starts_with('.')).filter_map(|line| {
         let (source, target) = line.split_once(':')?;
@@ -37,10 +38,10 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         service.name,
         list(&sources)
     );
-    let why = "A node without that path rejects the task. Configs reach every node.";
+    let reason = "A node without that path rejects the task. Configs reach every node.";
     Some(
         service
-            .finding(&KIND, text, &[why])
+            .finding(&KIND, text, &[reason])
             .at_keys(&["volumes", targets.first()?])
             .caused_by(list(&sources)),
     )

@@ -12,16 +12,17 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| evidence.each_service(find),
 };
 
-fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
-    let (first, often) = rollout::first_failure(seen, |end| *end == End::Paused)?;
-    let (name, survivors) = (&service.name, rollout::survivors(service, first));
+fn find(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<ReportedFinding> {
+    let (first, frequency) = rollout::first_failure(outcomes, |end| *end == End::Paused)?;
+    let name = &service.name;
+    let survivors = rollout::survivors(service, first);
     let is_rollback = first.update == Some(UpdateState::RollbackPaused);
-    let what = if is_rollback { "fails, and its rollback pauses" } else { "pauses" };
-    let text = claim(format!("The update of {name} {what}{often} and waits for you"), &survivors);
+    let predicate = if is_rollback { "fails, and its rollback pauses" } else { "pauses" };
+    let text = claim(format!("The update of {name} {predicate}{frequency} and waits for you"), &survivors);
     let undone = "The service has its old spec again, and a task fails during the rollback too.";
     let finding = KIND
         .finding(Some(name), text)
-        .because([rollout::why_update_fails(service, first, seen)])
+        .because([rollout::why_update_fails(service, first, outcomes)])
         .because(is_rollback.then_some(undone));
     Some(finding.shown_by(first, Proof::Ending).because(rollout::why_program_exits(runs, service, first)))
 }

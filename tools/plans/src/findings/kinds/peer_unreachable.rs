@@ -26,8 +26,14 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| reach::in_plan(evidence, check),
 };
 
-/// The level, the subject, the finding and its remedy.
-type Doubt = (Level, String, (Statement, String));
+/// Why a host in the settings of a service does not lead where it should.
+struct Flaw {
+    level: Level,
+    /// The service that is meant, or else the setting.
+    subject: String,
+    text: Statement,
+    remedy: String,
+}
 
 pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
     let old = mentions::of(before);
@@ -39,23 +45,32 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
     for service in &after.services {
         stacks.entry(stack_of(service)).or_default().push(service);
     }
-    let (mut findings, mut seen, mut explained) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+    let mut findings = Vec::new();
+    let mut reported = BTreeSet::new();
+    let mut explained = BTreeSet::new();
     for mention in mentions::of(after).iter().filter(|mention| !after.is_orphan(mention.caller)) {
         let caller = full_name(mention.caller);
-        let was = earlier.get(&(caller, mention.setting.as_str())).map_or(&[][..], Vec::as_slice);
-        let case = Case { layout: after, before, mention, was, siblings: &stacks[stack_of(mention.caller)] };
-        let Some((level, subject, texts)) = case.doubt() else { continue };
+        let old_mentions = earlier.get(&(caller, mention.setting.as_str())).map_or(&[][..], Vec::as_slice);
+        let check = MentionCheck {
+            layout: after,
+            before,
+            mention,
+            old_mentions,
+            siblings: &stacks[stack_of(mention.caller)],
+        };
+        let Some(Flaw { level, subject, text, remedy }) = check.flaw() else { continue };
         explained.extend(
             [Some(caller), mention.callee.map(|(callee, _)| full_name(callee))].into_iter().flatten(),
         );
-        if seen.insert((caller, subject.clone())) {
-            findings
-                .push(after.finding(&KIND, level, mention.caller, &mention.keys(), texts).about(&subject));
+        if reported.insert((caller, subject.clone())) {
+            findings.push(
+                after.finding(&KIND, level, mention.caller, &mention.keys(), (text, remedy)).about(&subject),
+            );
         }
     }
     for ([caller, callee], finding) in in_files::check(after, before) {
         explained.extend([caller, callee]);
-        findings.extend(seen.insert((caller, finding.subject.clone())).then_some(finding));
+        findings.extend(reported.insert((caller, finding.subject.clone())).then_some(finding));
     }
     for service in after.services.iter().filter(|service| !explained.contains(full_name(service))) {
         findings.extend(left_network(service, before, after).or_else(|| missing_socket(service, after)));
@@ -64,9 +79,9 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
     findings
 }
 
-/// True if two names differ by a slip, or by an ending or a beginning.
-fn is_nearly(one: &str, other: &str) -> bool {
-    strsim::damerau_levenshtein(one, other) <= 2 || one.contains(other) || other.contains(one)
+/// True if two names are at most two edits apart, or one contains the other.
+fn is_similar(left: &str, right: &str) -> bool {
+    strsim::damerau_levenshtein(left, right) <= 2 || left.contains(right) || right.contains(left)
 }
 
 fn stack_of(service: &ServiceCreate) -> &str {
@@ -74,50 +89,87 @@ fn stack_of(service: &ServiceCreate) -> &str {
 }
 
 /// The name of a service within its stack.
-fn own_name(service: &ServiceCreate) -> &str {
+fn name_in_stack(service: &ServiceCreate) -> &str {
     key(stack_of(service), full_name(service))
 }
 
-/// One host in the settings of a service. Sentences quote it only if it is the name of a service.
-struct Case<'a> {
+/// The service that a mention names, if the name resolves.
+fn resolved_callee<'a>(mention: &Mention<'a>) -> Option<&'a ServiceCreate> {
+    let (callee, resolves) = mention.callee?;
+    resolves.then_some(callee)
+}
+
+/// The inputs for checking one host in the settings of a service. Sentences quote the host only if it is the name of
+/// a service, since it may be secret.
+struct MentionCheck<'a> {
     layout: &'a Layout<'a>,
     before: &'a Layout<'a>,
     mention: &'a Mention<'a>,
     /// What the same setting named before.
-    was: &'a [&'a Mention<'a>],
+    old_mentions: &'a [&'a Mention<'a>],
     /// The services of the caller's stack.
     siblings: &'a [&'a ServiceCreate],
 }
 
-impl Case<'_> {
-    fn doubt(&self) -> Option<Doubt> {
+impl MentionCheck<'_> {
+    /// What is wrong with the host, if anything.
+    fn flaw(&self) -> Option<Flaw> {
         match self.mention.callee {
             Some((callee, resolves)) => self.of_service(callee, resolves),
-            None if self.mention.is_local() => self.local(),
-            None if self.mention.is_for_swarm() => self.nobody(),
+            None if self.mention.is_local() => self.of_localhost(),
+            None if self.mention.is_for_swarm() => self.of_unknown_host(),
             None => None,
         }
     }
 
-    /// The service that the setting led to before, by this name or by another one.
-    fn reached(&self, by_same_name: bool) -> Option<&ServiceCreate> {
-        let is_new = self.was.iter().all(|old| old.host != self.mention.host);
-        let old =
-            self.was.iter().filter(|old| if by_same_name { old.host == self.mention.host } else { is_new });
-        old.filter_map(|old| old.callee).find(|(_, resolves)| *resolves).map(|(callee, _)| callee)
+    /// The service to which the same host in this setting resolved before the change.
+    fn old_callee_of_same_host(&self) -> Option<&ServiceCreate> {
+        self.old_mentions
+            .iter()
+            .filter(|old| old.host == self.mention.host)
+            .find_map(|old| resolved_callee(old))
     }
 
-    fn of_service(&self, callee: &ServiceCreate, resolves: bool) -> Option<Doubt> {
-        let Case { layout, mention, .. } = self;
-        let (place, caller, name) = (mention.place(layout), layout.name(mention.caller), layout.name(callee));
+    /// The service to which this setting led before the change, if it did not have this host then.
+    fn old_callee_of_other_host(&self) -> Option<&ServiceCreate> {
+        self.old_mentions.iter().find_map(|old| resolved_callee(old)).filter(|_| self.is_new_host())
+    }
+
+    /// True if the setting did not name this host before the change.
+    fn is_new_host(&self) -> bool {
+        self.old_mentions.iter().all(|old| old.host != self.mention.host)
+    }
+
+    /// The other services of the caller's stack.
+    fn other_services(&self) -> impl Iterator<Item = &ServiceCreate> {
+        self.siblings.iter().copied().filter(|other| full_name(other) != full_name(self.mention.caller))
+    }
+
+    /// A flaw whose remedy is to write the name of the `intended` service.
+    fn wrong_name(&self, level: Level, text: impl Into<Statement>, intended: &ServiceCreate) -> Flaw {
+        let remedy = format!("Write {} instead.", name_in_stack(intended));
+        Flaw { level, subject: self.layout.name(intended), text: text.into(), remedy }
+    }
+
+    /// Checks a host that names `callee`: the files may no longer have that service, or the name may not resolve.
+    fn of_service(&self, callee: &ServiceCreate, resolves: bool) -> Option<Flaw> {
+        let MentionCheck { layout, mention, .. } = self;
+        let place = mention.place(layout);
+        let caller = layout.name(mention.caller);
+        let name = layout.name(callee);
         if resolves {
             let text = format!("{place} names {name}, which the files no longer have");
             let text = claim(text, &format!(". It works until {name} is removed."));
             let remedy = "Name the service that takes its place.".to_owned();
-            return layout.is_orphan(callee).then_some((Level::Warning, name, (text, remedy)));
+            return layout.is_orphan(callee).then_some(Flaw {
+                level: Level::Warning,
+                subject: name,
+                text,
+                remedy,
+            });
         }
-        let theirs = networks(callee);
-        if theirs
+        let callee_networks = networks(callee);
+        if callee_networks
             .iter()
             .chain(&networks(mention.caller))
             .any(|network| layout.is_unknown(network) || *network == "host")
@@ -125,138 +177,162 @@ impl Case<'_> {
             return None;
         }
         // Services often share variables that only some of them use.
-        let level = if self.reached(true).is_some() { Level::Problem } else { Level::Warning };
+        let level = if self.old_callee_of_same_host().is_some() { Level::Problem } else { Level::Warning };
         if share_network(callee, mention.caller) {
             let text =
                 format!("{place} names {name} by an alias that it has on none of the networks of {caller}.");
-            return Some((level, name, (text.into(), format!("Write {}.", full_name(callee)))));
+            let remedy = format!("Write {}.", full_name(callee));
+            return Some(Flaw { level, subject: name, text: text.into(), remedy });
         }
         let text = claim(
             format!("{place} names {name}, but the two share no network"),
             ": the name does not resolve.",
         );
-        let has_left = |service: &ServiceCreate| {
+        let network_left_by = |service: &ServiceCreate| {
             let old = networks(self.before.service(full_name(service))?);
             let other = if full_name(service) == full_name(callee) { mention.caller } else { callee };
             let network = old.into_iter().find(|network| networks(other).contains(network))?;
             Some((layout.short(network), layout.name(service)))
         };
-        let usual = || Some((layout.short(theirs.first()?), caller.clone()));
-        let remedy = match has_left(mention.caller).or_else(|| has_left(callee)).or_else(usual) {
+        let first_of_callee = || Some((layout.short(callee_networks.first()?), caller.clone()));
+        let remedy = match network_left_by(mention.caller)
+            .or_else(|| network_left_by(callee))
+            .or_else(first_of_callee)
+        {
             Some((network, service)) => format!("Add {network} to services.{service}.networks."),
             None => "Put both on one network.".to_owned(),
         };
-        Some((level, name, (text, remedy)))
+        Some(Flaw { level, subject: name, text, remedy })
     }
 
-    fn local(&self) -> Option<Doubt> {
-        let Case { layout, mention, .. } = self;
+    /// Checks whether `localhost` stands for another service: the one that the setting named before, or a database
+    /// with that port.
+    fn of_localhost(&self) -> Option<Flaw> {
+        let MentionCheck { layout, mention, .. } = self;
         let has_port = |service: &ServiceCreate, port| {
             listening::of_image(service, layout).is_some_and(|ports| ports.contains(&port))
-                || listening::published(service).any(|own| own.target_port == port)
+                || listening::published(service).any(|mapping| mapping.target_port == port)
         };
         let by_port = || {
-            let port = mention.port.filter(|port| listening::inner_program(*port).is_some())?;
+            let port = mention.port.filter(|port| listening::internal_program(*port).is_some())?;
             let image = &mention.caller.spec.task.container.image;
             let is_other =
                 |other: &&ServiceCreate| other.spec.task.container.image != *image && has_port(other, port);
             self.siblings.iter().copied().find(is_other).filter(|_| !has_port(mention.caller, port))
         };
-        let meant =
-            self.reached(false).or_else(by_port).filter(|_| !networks(mention.caller).contains(&"host"))?;
-        let name = layout.name(meant);
+        let intended = self
+            .old_callee_of_other_host()
+            .or_else(by_port)
+            .filter(|_| !networks(mention.caller).contains(&"host"))?;
+        let name = layout.name(intended);
         let mode = match layout.ignored(mention.caller).network_mode.is_empty() {
             true => ".",
             false => ". Swarm ignores network_mode.",
         };
         let text =
             format!("{} names localhost, which is its own container and not {name}", mention.place(layout));
-        Some((Level::Warning, name, (claim(text, mode), format!("Write {} instead.", own_name(meant)))))
+        Some(self.wrong_name(Level::Warning, claim(text, mode), intended))
     }
 
-    /// No known service has the name.
-    fn nobody(&self) -> Option<Doubt> {
-        let Case { layout, mention, siblings, .. } = self;
-        let (place, host, caller) = (mention.place(layout), mention.host.as_str(), mention.caller);
-        let is_closed = layout.is_whole || networks(caller).iter().all(|network| is_private(caller, network));
-        let level = if is_closed { Level::Problem } else { Level::Warning };
-        let others = || siblings.iter().copied().filter(|other| full_name(other) != full_name(caller));
+    /// Checks a host that is not the name of any known service.
+    fn of_unknown_host(&self) -> Option<Flaw> {
+        let MentionCheck { layout, mention, .. } = self;
+        let caller = mention.caller;
         // A container answers to its host name too, which may be a template.
-        if variable(caller, &mention.setting).is_some_and(|value| value.contains("{{"))
-            || others().any(|other| {
-                other.spec.task.container.hostname.eq_ignore_ascii_case(host) && share_network(other, caller)
-            })
-        {
+        let is_template = variable(caller, &mention.setting).is_some_and(|value| value.contains("{{"));
+        let is_hostname = self.other_services().any(|other| {
+            other.spec.task.container.hostname.eq_ignore_ascii_case(&mention.host)
+                && share_network(other, caller)
+        });
+        if is_template || is_hostname {
             return None;
         }
-        let doubt = |level, text: String, meant: &ServiceCreate| {
-            Some((level, layout.name(meant), (text.into(), format!("Write {} instead.", own_name(meant)))))
-        };
-        if let Some(old) = self.reached(true) {
-            return match layout.service(full_name(old)) {
-                Some(same) => doubt(
-                    level,
-                    format!("{place} names {} by a name that it no longer has there.", layout.name(same)),
-                    same,
-                ),
-                None => {
-                    let text = format!("{place} names {}, which this deployment removes.", layout.name(old));
-                    Some((
-                        level,
-                        layout.name(old),
-                        (text.into(), "Name the service that takes its place.".to_owned()),
-                    ))
-                }
-            };
+        let knows_all_peers =
+            layout.is_whole_cluster || networks(caller).iter().all(|network| is_private(caller, network));
+        let level = if knows_all_peers { Level::Problem } else { Level::Warning };
+        self.lost_name(level)
+            .or_else(|| self.ignored_name(level))
+            .or_else(|| self.misspelt_name(knows_all_peers))
+            .or_else(|| self.new_unknown_name().filter(|_| knows_all_peers))
+    }
+
+    /// Detects a host that resolved before the change, and whose service is removed or has lost that name.
+    fn lost_name(&self, level: Level) -> Option<Flaw> {
+        let old = self.old_callee_of_same_host()?;
+        let place = self.mention.place(self.layout);
+        let name = self.layout.name(old);
+        if let Some(callee) = self.layout.service(full_name(old)) {
+            let text = format!("{place} names {name} by a name that it no longer has there.");
+            return Some(self.wrong_name(level, text, callee));
         }
+        let text = format!("{place} names {name}, which this deployment removes.");
+        let remedy = "Name the service that takes its place.".to_owned();
+        Some(Flaw { level, subject: name, text: text.into(), remedy })
+    }
+
+    /// Detects a host that is a `container_name` or an alias in `links`, both of which Swarm ignores.
+    fn ignored_name(&self, level: Level) -> Option<Flaw> {
+        let MentionCheck { layout, mention, .. } = self;
+        let place = mention.place(layout);
+        let is_host = |name: &str| name.eq_ignore_ascii_case(&mention.host);
         if let Some(other) =
-            others().find(|other| layout.ignored(other).container_name.eq_ignore_ascii_case(host))
+            self.other_services().find(|other| is_host(&layout.ignored(other).container_name))
         {
-            return doubt(
-                level,
-                format!("{place} names the container_name of {}, which Swarm ignores.", layout.name(other)),
-                other,
-            );
+            let text =
+                format!("{place} names the container_name of {}, which Swarm ignores.", layout.name(other));
+            return Some(self.wrong_name(level, text, other));
         }
-        let links = layout.ignored(caller).links;
-        let linked = links
-            .iter()
-            .filter_map(|link| link.split_once(':'))
-            .find(|(_, alias)| alias.eq_ignore_ascii_case(host));
-        if let Some(other) = linked.and_then(|(name, _)| others().find(|other| own_name(other) == name)) {
-            return doubt(
-                level,
-                format!("{place} names {} by its alias in links, which Swarm ignores.", layout.name(other)),
-                other,
-            );
+        let links = layout.ignored(mention.caller).links;
+        let (linked, _) =
+            links.iter().filter_map(|link| link.split_once(':')).find(|(_, alias)| is_host(alias))?;
+        let other = self.other_services().find(|other| name_in_stack(other) == linked)?;
+        let text =
+            format!("{place} names {} by its alias in links, which Swarm ignores.", layout.name(other));
+        Some(self.wrong_name(level, text, other))
+    }
+
+    /// Suggests the service that the setting named before, or one with a similar name. `knows_all_peers` says that no
+    /// unknown service shares a network with the caller.
+    fn misspelt_name(&self, knows_all_peers: bool) -> Option<Flaw> {
+        let MentionCheck { layout, mention, .. } = self;
+        let names: Vec<&str> =
+            self.other_services().map(name_in_stack).filter(|name| name.len() > 3).collect();
+        let similar = closest(&mention.host, &names)
+            .filter(|name| (knows_all_peers || self.is_new_host()) && is_similar(&mention.host, name))
+            .and_then(|name| self.other_services().find(|other| name_in_stack(other) == name));
+        let other =
+            self.old_callee_of_other_host().and_then(|old| layout.service(full_name(old))).or(similar)?;
+        let place = mention.place(layout);
+        let text = format!("{place} names a host that no service of the stack has as its name");
+        let text = claim(text, &format!(". Is {} meant?", layout.name(other)));
+        let remedy = format!("If so, write {}.", name_in_stack(other));
+        Some(Flaw { level: Level::Warning, subject: layout.name(other), text, remedy })
+    }
+
+    /// Detects an unknown host that the change gives to an existing service.
+    fn new_unknown_name(&self) -> Option<Flaw> {
+        let MentionCheck { layout, mention, siblings, .. } = self;
+        let has_changed = self.is_new_host() && self.before.service(full_name(mention.caller)).is_some();
+        // A file with one service is often a part of a larger stack.
+        let is_whole_stack = layout.is_whole_cluster || siblings.len() > 1;
+        if !has_changed || !is_whole_stack {
+            return None;
         }
-        let names: Vec<&str> = others().map(own_name).filter(|name| name.len() > 3).collect();
-        let is_new = self.was.iter().all(|old| old.host != host);
-        let similar = closest(host, &names).filter(|name| (is_closed || is_new) && is_nearly(host, name));
-        let similar = similar.and_then(|name| others().find(|other| own_name(other) == name));
-        if let Some(other) = self.reached(false).and_then(|old| layout.service(full_name(old))).or(similar) {
-            let text = format!("{place} names a host that no service of the stack has as its name");
-            let text = claim(text, &format!(". Is {} meant?", layout.name(other)));
-            return Some((
-                Level::Warning,
-                layout.name(other),
-                (text, format!("If so, write {}.", own_name(other))),
-            ));
-        }
-        let has_changed = is_new && self.before.service(full_name(caller)).is_some();
+        let place = mention.place(layout);
         let text = format!("{place} names a host that no service on its networks has as its name.");
         let remedy = "Correct the name, or add the network on which that host is.".to_owned();
-        // A file with one service is often a part of a larger stack.
-        (is_closed && has_changed && (layout.is_whole || siblings.len() > 1))
-            .then(|| (Level::Warning, mention.setting.clone(), (text.into(), remedy)))
+        Some(Flaw { level: Level::Warning, subject: mention.setting.clone(), text: text.into(), remedy })
     }
 }
 
-/// A service leaves a network, and files that are not read may name it, or name others for it.
+/// Reports a service that leaves an external network, or the last one that it shared with others. Files that the plan
+/// does not read may rely on that network.
 fn left_network(service: &ServiceCreate, before: &Layout<'_>, after: &Layout<'_>) -> Option<ReportedFinding> {
-    let (old, own) = (before.service(full_name(service))?, networks(service));
-    let left: Vec<&str> = networks(old).into_iter().filter(|network| !own.contains(network)).collect();
-    if left.is_empty() || left.iter().chain(&own).any(|network| after.is_unknown(network)) {
+    let old = before.service(full_name(service))?;
+    let new_networks = networks(service);
+    let left: Vec<&str> =
+        networks(old).into_iter().filter(|network| !new_networks.contains(network)).collect();
+    if left.is_empty() || left.iter().chain(&new_networks).any(|network| after.is_unknown(network)) {
         return None;
     }
     let is_same = |other: &ServiceCreate| full_name(other) == full_name(service);
@@ -265,12 +341,12 @@ fn left_network(service: &ServiceCreate, before: &Layout<'_>, after: &Layout<'_>
     let shared_before = |other: &&ServiceCreate| {
         before.service(full_name(other)).is_some_and(|other| share_network(other, old))
     };
-    let lost: Vec<String> = others().filter(shared_before).map(|other| after.name(other)).collect();
-    let is_alone = !lost.is_empty() && !others().any(|other| share_network(other, service));
+    let old_peers: Vec<String> = others().filter(shared_before).map(|other| after.name(other)).collect();
+    let is_alone = !old_peers.is_empty() && !others().any(|other| share_network(other, service));
     // The networks of proxies, and of the services behind them, have findings of their own.
-    let has_proxy = before.routed.iter().any(|routed| is_same(routed.service) && routed.is_meant())
+    let has_proxy = before.routed.iter().any(|routed| is_same(routed.service) && routed.is_enabled())
         || before.proxies.iter().any(|proxy| proxy.service.is_some_and(is_same));
-    let external = left.iter().find(|network| !is_private(service, network) && !after.is_whole);
+    let external = left.iter().find(|network| !is_private(service, network) && !after.is_whole_cluster);
     let name = after.name(service);
     let (network, text) = match external {
         _ if has_proxy => return None,
@@ -282,7 +358,10 @@ fn left_network(service: &ServiceCreate, before: &Layout<'_>, after: &Layout<'_>
         ),
         None if is_alone => (
             &left[0],
-            format!("{name} no longer shares a network with {}, or with any other service.", list(&lost)),
+            format!(
+                "{name} no longer shares a network with {}, or with any other service.",
+                list(&old_peers)
+            ),
         ),
         None => return None,
     };
@@ -291,18 +370,19 @@ fn left_network(service: &ServiceCreate, before: &Layout<'_>, after: &Layout<'_>
     Some(after.finding(&KIND, Level::Warning, service, &["networks"], (text, remedy)).about(network))
 }
 
-/// A service loses a name on a network that other stacks may use.
+/// Reports a service that loses an alias on a network that other stacks may use.
 fn lost_alias(service: &ServiceCreate, before: &Layout<'_>, after: &Layout<'_>) -> Option<ReportedFinding> {
-    let old = before.service(full_name(service)).filter(|_| !after.is_whole)?;
+    let old = before.service(full_name(service)).filter(|_| !after.is_whole_cluster)?;
     let mut shared = old.networks.iter().filter(|old| !is_private(service, &old.network));
     let (network, alias) = shared.find_map(|old| {
-        let has = |other: &ServiceCreate, alias: &String| {
-            let mut own =
-                other.networks.iter().filter(|own| own.network == old.network).flat_map(|own| &own.aliases);
-            own.any(|own| own == alias || after.is_unknown(own))
+        let may_have_alias = |other: &ServiceCreate, alias: &String| {
+            let attachments = other.networks.iter().filter(|attachment| attachment.network == old.network);
+            attachments
+                .flat_map(|attachment| &attachment.aliases)
+                .any(|name| name == alias || after.is_unknown(name))
         };
         let is_lost = |alias: &&String| {
-            !after.is_unknown(alias) && !after.services.iter().any(|other| has(other, alias))
+            !after.is_unknown(alias) && !after.services.iter().any(|other| may_have_alias(other, alias))
         };
         let alias =
             old.aliases.iter().find(is_lost).filter(|_| networks(service).contains(&old.network.as_str()))?;
@@ -313,19 +393,20 @@ fn lost_alias(service: &ServiceCreate, before: &Layout<'_>, after: &Layout<'_>) 
     Some(after.finding(&KIND, Level::Warning, service, &["networks"], (text, remedy)).about(&alias))
 }
 
-/// `DOCKER_HOST` names a socket that no mount provides.
+/// Reports a `DOCKER_HOST` that names a socket which no mount provides.
 fn missing_socket(service: &ServiceCreate, layout: &Layout<'_>) -> Option<ReportedFinding> {
-    fn real(path: &str) -> &str {
+    fn normalized(path: &str) -> &str {
         path.strip_prefix("/var")
             .filter(|rest| rest.starts_with("/run"))
             .unwrap_or(path)
             .trim_end_matches('/')
     }
-    let socket = real(variable(service, "DOCKER_HOST")?.strip_prefix("unix://")?);
+    let socket = normalized(variable(service, "DOCKER_HOST")?.strip_prefix("unix://")?);
     let container = &service.spec.task.container;
     let provides = |mount: &Mount| {
-        let below =
-            socket.strip_prefix(real(&mount.target)).filter(|rest| rest.is_empty() || rest.starts_with('/'));
+        let below = socket
+            .strip_prefix(normalized(&mount.target))
+            .filter(|rest| rest.is_empty() || rest.starts_with('/'));
         // The program that shares a volume puts its socket at the top of it.
         below.is_some_and(|rest| mount.kind == MountKind::Bind || rest.matches('/').count() <= 1)
             || layout.is_unknown(&mount.target)

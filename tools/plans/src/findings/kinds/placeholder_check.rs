@@ -1,5 +1,5 @@
 //! A health check runs the placeholder that advice shows for a command that only the user knows.
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 
 pub(crate) const KIND: Kind = Kind {
@@ -12,7 +12,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, placeholder_check),
 };
 
-fn placeholder_check(service: &Deployed<'_>) -> Option<ReportedFinding> {
+fn placeholder_check(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     service.container().health.as_ref().filter(|check| check.is_placeholder())?;
     let name = service.name;
     let text = format!(

@@ -21,13 +21,16 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| [evidence.each_service(changed_ports), evidence.each_service(leaves_mesh)].concat(),
 };
 
+/// Reports the published ports that a service gives up and no other service of the stack takes, with those that it
+/// opens.
 fn changed_ports(
     runs: &Runs<'_>,
     service: &ServicePlan,
-    seen: &[&ServiceOutcome],
+    outcomes: &[&ServiceOutcome],
 ) -> Option<ReportedFinding> {
-    let first = seen.first()?;
-    let (before, after) = (ports(first.before.as_deref()?), ports(first.after.as_deref()?));
+    let first = outcomes.first()?;
+    let before = ports(first.before.as_deref()?);
+    let after = ports(first.after.as_deref()?);
     let of_stack: BTreeSet<_> =
         runs.prepared.deploy.services.iter().flat_map(|create| ports(&create.spec)).collect();
     let closed: Vec<_> = before.difference(&after).filter(|port| !of_stack.contains(port)).collect();
@@ -35,7 +38,8 @@ fn changed_ports(
     if closed.is_empty() {
         return None;
     }
-    let (name, closes) = (&service.name, plural(closed.len() as u64, "closes", "close"));
+    let name = &service.name;
+    let closes = plural(closed.len() as u64, "closes", "close");
     let opens = match opened.len() {
         0 => String::new(),
         1 => format!(", port {} opens", numbers(&opened)),
@@ -45,7 +49,7 @@ fn changed_ports(
     let text = format!("{noun} {} of {name} {closes}{opens}.", numbers(&closed));
     let mut finding = KIND.finding(Some(name), text).at_keys(&["ports"]).about(&numbers(&closed));
     let new_ways =
-        seen.iter().flat_map(|run| &run.ways).filter(|way| way.declared_in == DeclaredIn::NewFiles);
+        outcomes.iter().flat_map(|run| &run.ways).filter(|way| way.declared_in == DeclaredIn::NewFiles);
     if let Some(slowest) = new_ways.max_by_key(|way| (way.loss.is_lasting, way.loss.span.1))
         && let Way::Port(port) = slowest.source.way
     {
@@ -62,17 +66,20 @@ fn changed_ports(
     Some(finding)
 }
 
-fn leaves_mesh(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
-    let first = seen.first().filter(|run| run.end == End::Converged && !run.is_down)?;
+/// Reports ports that change from the routing mesh to host mode, unless the service runs on every node.
+fn leaves_mesh(
+    runs: &Runs<'_>,
+    service: &ServicePlan,
+    outcomes: &[&ServiceOutcome],
+) -> Option<ReportedFinding> {
+    let first = outcomes.first().filter(|run| run.end == End::Converged && !run.is_down)?;
     let in_mode = |spec: &ServiceSpec, mode| -> BTreeSet<_> {
-        let all = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
-        let own = all.filter(|port| port.published_port > 0 && port.publish_mode == mode);
-        own.map(|port| (port.published_port, port.protocol)).collect()
+        let mappings = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+        let matching = mappings.filter(|port| port.published_port > 0 && port.publish_mode == mode);
+        matching.map(|port| (port.published_port, port.protocol)).collect()
     };
-    let (before, after) = (
-        in_mode(first.before.as_deref()?, PublishMode::Ingress),
-        in_mode(first.after.as_deref()?, PublishMode::Host),
-    );
+    let before = in_mode(first.before.as_deref()?, PublishMode::Ingress);
+    let after = in_mode(first.after.as_deref()?, PublishMode::Host);
     let left: Vec<_> = before.intersection(&after).collect();
     if left.is_empty() || first.nodes.len() >= runs.prepared.setup.hosts.values().count() {
         return None;
@@ -83,8 +90,8 @@ fn leaves_mesh(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome])
         numbers(&left),
         service.name
     );
-    let why = "Host mode bypasses the routing mesh. Clients, DNS and load balancers must use the nodes of the tasks.";
-    Some(KIND.finding(Some(&service.name), text).because([why]).at_keys(&["ports"]).about("host mode"))
+    let reason = "Host mode bypasses the routing mesh. Clients, DNS and load balancers must use the nodes of the tasks.";
+    Some(KIND.finding(Some(&service.name), text).because([reason]).at_keys(&["ports"]).about("host mode"))
 }
 
 /// The ports that a service publishes under a number of its own choice.
@@ -93,6 +100,7 @@ fn ports(spec: &ServiceSpec) -> BTreeSet<(u16, TransportProtocol)> {
     ports.filter(|port| port.published_port > 0).map(|port| (port.published_port, port.protocol)).collect()
 }
 
+/// Lists ports for a sentence: `80 and 53/udp`.
 fn numbers(ports: &[&(u16, TransportProtocol)]) -> String {
     let text = |(number, protocol): &&(u16, TransportProtocol)| match protocol {
         TransportProtocol::Tcp => number.to_string(),

@@ -22,15 +22,21 @@ const OPEN_IMAGES: [&str; 6] =
     ["alertmanager", "cadvisor", "consul", "node-exporter", "prometheus", "pushgateway"];
 
 pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
-    let judge = |service: &&ServiceCreate| bound(service, after).or_else(|| opened(service, before, after));
-    after.services.iter().filter_map(judge).collect()
+    let check_service = |service: &&ServiceCreate| {
+        ignored_address(service, after).or_else(|| newly_published(service, before, after))
+    };
+    after.services.iter().filter_map(check_service).collect()
 }
 
-fn bound(service: &ServiceCreate, layout: &Layout<'_>) -> Option<ReportedFinding> {
+/// Reports ports that the file binds to an address such as 127.0.0.1, which Swarm ignores.
+fn ignored_address(service: &ServiceCreate, layout: &Layout<'_>) -> Option<ReportedFinding> {
     let mut ports = layout.ignored(service).bound_ports;
     // With a dump, the stack as it was has no files of its own.
-    ports.retain(|port| listening::published(service).any(|own| u32::from(own.target_port) == port.target));
-    let (first, name) = (ports.first()?, layout.name(service));
+    ports.retain(|port| {
+        listening::published(service).any(|mapping| u32::from(mapping.target_port) == port.target)
+    });
+    let first = ports.first()?;
+    let name = layout.name(service);
     let number =
         |port: &stacks::BoundPort| if port.published == 0 { port.target } else { port.published }.to_string();
     let numbers: Vec<String> = ports.iter().map(number).collect();
@@ -47,17 +53,22 @@ fn bound(service: &ServiceCreate, layout: &Layout<'_>) -> Option<ReportedFinding
     Some(finding.about(&numbers.join(" ")))
 }
 
-/// A service that runs already publishes a port that is usually for other services only.
-fn opened(service: &ServiceCreate, before: &Layout<'_>, layout: &Layout<'_>) -> Option<ReportedFinding> {
+/// Reports an existing service that starts to publish a port which is usually for other services only.
+fn newly_published(
+    service: &ServiceCreate,
+    before: &Layout<'_>,
+    layout: &Layout<'_>,
+) -> Option<ReportedFinding> {
     let old = before.service(full_name(service))?;
     let image = known_images::of_reference(&service.spec.task.container.image);
-    let open = image.map(known_images::KnownImage::name).filter(|name| OPEN_IMAGES.contains(name));
+    let open_image = image.map(known_images::KnownImage::name).filter(|name| OPEN_IMAGES.contains(name));
     let is_new =
-        |port: &&PortConfig| listening::published(old).all(|own| own.target_port != port.target_port);
+        |port: &&PortConfig| listening::published(old).all(|mapping| mapping.target_port != port.target_port);
     let mut ports = listening::published(service).filter(is_new);
     let (port, program) =
-        ports.find_map(|port| Some((port, listening::inner_program(port.target_port).or(open)?)))?;
-    let (name, target) = (layout.name(service), port.target_port);
+        ports.find_map(|port| Some((port, listening::internal_program(port.target_port).or(open_image)?)))?;
+    let name = layout.name(service);
+    let target = port.target_port;
     let nodes = if port.publish_mode == PublishMode::Ingress { "all nodes" } else { "its nodes" };
     let text = format!("{name} now publishes its port {target} ({program}) on all addresses of {nodes}.");
     let remedy = format!(

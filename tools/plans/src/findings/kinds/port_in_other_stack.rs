@@ -3,6 +3,7 @@ use scenarios::advice::internal::has_word;
 use sim_core::model::{PortConfig, PublishMode};
 
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
+use crate::inputs::Prepared;
 use crate::words::{key, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -19,36 +20,14 @@ pub(crate) const KIND: Kind = Kind {
 fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let prepared = evidence.runs.prepared;
     let stack = &prepared.deploy.stack;
-    let others = prepared.neighbours.iter().filter(|other| other.stack != *stack);
-    let others: Vec<_> = others
-        .flat_map(|other| other.ports.iter().map(move |(service, port)| (other, service, port)))
-        .collect();
-    let folder = prepared.neighbours.iter().find(|own| own.stack == *stack).map(|own| &own.folder);
-    // If the cluster has the other port already, the runs show the refusal.
-    let is_deployed = |name: &str, port: &PortConfig| {
-        let specs = prepared.setup.initial.existing.services.iter().map(|service| &service.create.spec);
-        let endpoints = specs.filter(|spec| spec.annotations.name == name).flat_map(|spec| &spec.endpoint);
-        endpoints.flat_map(|endpoint| &endpoint.ports).any(|other| collide(port, other))
-    };
     let mut findings = Vec::new();
     for spec in prepared.deploy.services.iter().map(|create| &create.spec) {
         let service = plain(key(stack, &spec.annotations.name));
         for port in spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports) {
-            let (number, is_known) =
-                (port.published_port.to_string(), !prepared.unknown.is_port(port.published_port));
+            let Some(other) = rival(prepared, &service, port) else { continue };
+            let number = port.published_port.to_string();
+            let is_known = !prepared.unknown.is_port(port.published_port);
             let written = prepared.unknown.show(&number);
-            let mut same = others.iter().filter(|(_, _, theirs)| collide(port, theirs));
-            let other = same.find_map(|(other, name, _)| {
-                // Stacks in different folders, and instances of one stack, often have their own value of `${PORT}`.
-                let shares_value = **name != service
-                    && (folder == Some(&other.folder) || has_word(&written, &[name, &service]));
-                let name = format!("{}_{name}", other.stack);
-                (other.unknown.show(&number) == written
-                    && (is_known || shares_value)
-                    && !is_deployed(&name, port))
-                .then_some(name)
-            });
-            let Some(other) = other else { continue };
             let (level, condition) = if is_known {
                 (KIND.level, "On one cluster")
             } else {
@@ -69,7 +48,41 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     findings
 }
 
-/// Ports in host mode only need different nodes.
+/// The full name of the first service of another planned stack that also publishes `port` of `service`.
+fn rival(prepared: &Prepared, service: &str, port: &PortConfig) -> Option<String> {
+    let stack = &prepared.deploy.stack;
+    let folder = prepared
+        .neighbours
+        .iter()
+        .find(|neighbour| neighbour.stack == *stack)
+        .map(|neighbour| &neighbour.folder);
+    let number = port.published_port.to_string();
+    let is_known = !prepared.unknown.is_port(port.published_port);
+    let written = prepared.unknown.show(&number);
+    for other in prepared.neighbours.iter().filter(|other| other.stack != *stack) {
+        for (name, _) in other.ports.iter().filter(|(_, other_port)| collide(port, other_port)) {
+            // Stacks in different folders, and instances of one stack, often have their own value of `${PORT}`.
+            let shares_value =
+                name != service && (folder == Some(&other.folder) || has_word(&written, &[name, service]));
+            let is_same_number = other.unknown.show(&number) == written && (is_known || shares_value);
+            let full_name = format!("{}_{name}", other.stack);
+            // If the cluster has the other port already, the runs show the refusal.
+            if is_same_number && !is_deployed(prepared, &full_name, port) {
+                return Some(full_name);
+            }
+        }
+    }
+    None
+}
+
+/// True if the cluster already has the service `name` with a port that collides with `port`.
+fn is_deployed(prepared: &Prepared, name: &str, port: &PortConfig) -> bool {
+    let specs = prepared.setup.initial.existing.services.iter().map(|service| &service.create.spec);
+    let endpoints = specs.filter(|spec| spec.annotations.name == name).flat_map(|spec| &spec.endpoint);
+    endpoints.flat_map(|endpoint| &endpoint.ports).any(|other| collide(port, other))
+}
+
+/// True if one cluster cannot publish both ports. Two ports in host mode only need different nodes.
 fn collide(left: &PortConfig, right: &PortConfig) -> bool {
     (left.published_port, left.protocol) == (right.published_port, right.protocol)
         && [left, right].iter().any(|port| port.publish_mode == PublishMode::Ingress)

@@ -6,6 +6,7 @@ use sim_core::proxy::requests_for;
 
 use crate::findings::reach::{full_name, is_private, networks};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::inputs::Neighbour;
 use crate::inputs::assumed::polling_kind;
 use crate::words::{key, list, plain};
 
@@ -21,35 +22,23 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let prepared = evidence.runs.prepared;
     let deploy = &prepared.deploy;
     // The runs have the proxies of a dump and of the stack itself.
-    if prepared.basis.cluster.is_some() || deploy.services.iter().any(|own| polling_kind(&own.spec).is_some())
+    if prepared.basis.cluster.is_some()
+        || deploy.services.iter().any(|create| polling_kind(&create.spec).is_some())
     {
         return Vec::new();
     }
     let finding = |service: &ServiceCreate| {
-        let all = prepared
+        let all_proxies = prepared
             .neighbours
             .iter()
             .flat_map(|other| other.proxies.iter().map(move |proxy| (other, proxy)));
-        let proxies: Vec<_> = all.filter(|(_, proxy)| is_asked_for(proxy, service)).collect();
-        let own = networks(service);
-        let may_reach = proxies.iter().any(|(other, proxy)| {
-            // The names of its own networks begin with that of its stack, which may be a guess.
-            let is_same = |theirs: &str, ours: &str| {
-                ours == theirs
-                    || is_private(proxy, theirs) && ours.ends_with(&format!("_{}", key(&other.stack, theirs)))
-            };
-            let theirs = networks(proxy);
-            theirs.iter().any(|theirs| {
-                *theirs == "host"
-                    || own
-                        .iter()
-                        .any(|ours| !is_private(service, ours) && is_same(theirs, ours) || ours == theirs)
-            }) || theirs.iter().any(|theirs| other.unknown.is_in(theirs))
-        });
+        let proxies: Vec<_> = all_proxies.filter(|(_, proxy)| is_asked_for(proxy, service)).collect();
+        let service_networks = networks(service);
+        let is_reachable = proxies.iter().any(|(other, proxy)| may_reach(proxy, other, service));
         // A service with nothing but networks of its own stack has a finding without this knowledge.
-        let is_open = own.iter().any(|name| *name == "host" || prepared.unknown.is_in(name))
-            || own.iter().all(|name| is_private(service, name));
-        let (_, proxy) = proxies.first().filter(|_| !may_reach && !is_open)?;
+        let is_exempt = service_networks.iter().any(|name| *name == "host" || prepared.unknown.is_in(name))
+            || service_networks.iter().all(|name| is_private(service, name));
+        let (_, proxy) = proxies.first().filter(|_| !is_reachable && !is_exempt)?;
         let name = plain(key(&deploy.stack, full_name(service)));
         let text = format!(
             "{name} shares no network with its proxy {}, which is on {}.",
@@ -61,6 +50,23 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
         Some(KIND.finding(Some(&name), text).at_keys(&["networks"]).because([remedy]))
     };
     deploy.services.iter().filter_map(finding).collect()
+}
+
+/// True if `proxy`, which belongs to the stack `neighbour`, may share a network with `service`.
+fn may_reach(proxy: &ServiceCreate, neighbour: &Neighbour, service: &ServiceCreate) -> bool {
+    networks(proxy).into_iter().any(|proxy_network| {
+        // The private networks of the proxy begin with the name of its stack, which may be a guess.
+        let suffix = format!("_{}", key(&neighbour.stack, proxy_network));
+        let may_be_same = |network: &str| {
+            network == proxy_network
+                || is_private(proxy, proxy_network)
+                    && !is_private(service, network)
+                    && network.ends_with(&suffix)
+        };
+        proxy_network == "host"
+            || neighbour.unknown.is_in(proxy_network)
+            || networks(service).into_iter().any(may_be_same)
+    })
 }
 
 /// True if the labels of a service give it a route in a proxy. A default route does not count.

@@ -21,30 +21,35 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
-    let judge = |routed: &Routed<'_>| {
-        let (proxy, own) = (after.proxy_of(routed), networks(routed.service));
+    let check_service = |routed: &Routed<'_>| {
+        let proxy = after.proxy_of(routed);
+        let service_networks = networks(routed.service);
         let named = routed.declared.network.iter().map(|(_, name)| name).chain(&proxy.settings.networks);
-        let mut all = own
+        let mut involved = service_networks
             .iter()
             .copied()
             .chain(proxy.service.map(networks).unwrap_or_default())
             .chain(named.map(String::as_str));
         // Names that are partly unknown can only be compared with themselves.
-        let is_labelled =
-            routed.declared.network.as_ref().is_some_and(|(_, name)| own.contains(&name.as_str()));
-        if all
+        let is_labelled = routed
+            .declared
+            .network
+            .as_ref()
+            .is_some_and(|(_, name)| service_networks.contains(&name.as_str()));
+        if involved
             .any(|name| name == "host" || after.is_unknown(name) && (!is_labelled || proxy.service.is_some()))
         {
             return None;
         }
-        let case = Case { layout: after, routed, proxy, own, name: after.name(routed.service) };
+        let check =
+            NetworkCheck { layout: after, routed, proxy, service_networks, name: after.name(routed.service) };
         match proxy.service {
-            Some(service) => case.with_proxy(&networks(service)),
-            None => case.without_proxy(before),
+            Some(service) => check.with_known_proxy(&networks(service)),
+            None => check.with_assumed_proxy(before),
         }
     };
-    let is_reached = |routed: &&Routed<'_>| routed.is_meant() && routed.used_ports().next().is_some();
-    after.routed.iter().filter(is_reached).filter_map(judge).collect()
+    let is_reached = |routed: &&Routed<'_>| routed.is_enabled() && routed.used_ports().next().is_some();
+    after.routed.iter().filter(is_reached).filter_map(check_service).collect()
 }
 
 /// The networks of a service of which Traefik takes one.
@@ -53,17 +58,19 @@ fn choices(service: &ServiceCreate) -> Vec<&str> {
     networks(service).into_iter().chain(has_mesh.then_some(INGRESS)).collect()
 }
 
-/// One service that a route leads to.
-struct Case<'a> {
+/// The inputs for checking whether a proxy can reach one service.
+struct NetworkCheck<'a> {
     layout: &'a Layout<'a>,
     routed: &'a Routed<'a>,
     proxy: &'a Proxy<'a>,
-    /// Its networks.
-    own: Vec<&'a str>,
+    /// The full names of the networks of the service.
+    service_networks: Vec<&'a str>,
     name: String,
 }
 
-impl Case<'_> {
+impl NetworkCheck<'_> {
+    /// A finding that points at the network label if `subject` is `label`, and else at `networks`. Always `Some`, as
+    /// the rules return it.
     fn finding(
         &self,
         level: Level,
@@ -87,12 +94,12 @@ impl Case<'_> {
         )
     }
 
-    fn listed(&self, names: &[&str], conjunction: &str) -> String {
+    fn network_list(&self, names: &[&str], conjunction: &str) -> String {
         list_with(&names.iter().map(|name| self.layout.short(name)).collect::<Vec<_>>(), conjunction)
     }
 
-    /// The label that makes Traefik take a network.
-    fn label_for(&self, network: &str) -> String {
+    /// Advises the label that makes Traefik use `network`.
+    fn label_remedy(&self, network: &str) -> String {
         let labels = TraefikLabels::of(&self.routed.service.spec.annotations.labels);
         let label = labels.spelling(self.proxy.settings.reads_swarm_labels).key("network");
         let prefix =
@@ -105,11 +112,12 @@ impl Case<'_> {
         Spelling::Swarm.is_of(label) && self.proxy.settings.reads_swarm_labels == Some(false)
     }
 
-    /// Why Traefik has a choice.
-    fn choice(&self) -> String {
-        let (name, choices) = (&self.name, choices(self.routed.service));
+    /// A clause that says why Traefik does not know which network of the service to use.
+    fn ambiguity(&self) -> String {
+        let name = &self.name;
+        let choices = choices(self.routed.service);
         let mesh = if choices.contains(&INGRESS) { " (for its published port)" } else { "" };
-        let on = format!("{name} is on {}{mesh}", self.listed(&choices, "and"));
+        let on = format!("{name} is on {}{mesh}", self.network_list(&choices, "and"));
         match &self.routed.declared.network {
             None => format!("{on}, and no label says which network to use"),
             Some((label, _)) if self.is_unread(label) => {
@@ -121,18 +129,26 @@ impl Case<'_> {
         }
     }
 
-    /// The files or the dump have the proxy, on these networks.
-    fn with_proxy(&self, theirs: &[&str]) -> Option<ReportedFinding> {
-        let Case { routed, proxy, name, .. } = self;
-        let (program, wanted) = (proxy.name(), &proxy.settings.networks);
+    /// Checks the service against a proxy of the files or the dump, which is on `proxy_networks`.
+    fn with_known_proxy(&self, proxy_networks: &[&str]) -> Option<ReportedFinding> {
+        let NetworkCheck { proxy, name, .. } = self;
+        let proxy_name = proxy.name();
+        let wanted = &proxy.settings.networks;
         let is_usable = |network: &&str| {
             proxy.kind == ProxyKind::Traefik || wanted.is_empty() || wanted.iter().any(|name| name == network)
         };
-        let shared: Vec<&str> = self.own.iter().copied().filter(|network| theirs.contains(network)).collect();
+        let shared: Vec<&str> = self
+            .service_networks
+            .iter()
+            .copied()
+            .filter(|network| proxy_networks.contains(network))
+            .collect();
         let Some(common) = shared.iter().copied().find(is_usable) else {
-            let usable: Vec<&str> = theirs.iter().copied().filter(is_usable).collect();
-            let text =
-                format!("{program} cannot reach {name}, which is only on {}.", self.listed(&self.own, "and"));
+            let usable: Vec<&str> = proxy_networks.iter().copied().filter(is_usable).collect();
+            let text = format!(
+                "{proxy_name} cannot reach {name}, which is only on {}.",
+                self.network_list(&self.service_networks, "and")
+            );
             let remedy = match (shared.first(), &usable[..]) {
                 (Some(network), _) => {
                     format!("Add {network} to CADDY_INGRESS_NETWORKS, which takes full names.")
@@ -140,11 +156,18 @@ impl Case<'_> {
                 (None, []) => format!("Add a network of the proxy to services.{name}.networks."),
                 (None, [only]) => format!("Add {} to services.{name}.networks.", self.layout.short(only)),
                 (None, _) => {
-                    format!("Add one of {} to services.{name}.networks.", self.listed(&usable, "and"))
+                    format!("Add one of {} to services.{name}.networks.", self.network_list(&usable, "and"))
                 }
             };
             return self.finding(Level::Problem, "apart", (text, remedy));
         };
+        self.wrong_choice(&shared, common)
+    }
+
+    /// Reports that Traefik uses a network other than the `shared` ones, or may do so. The remedy names `common`.
+    fn wrong_choice(&self, shared: &[&str], common: &str) -> Option<ReportedFinding> {
+        let NetworkCheck { routed, proxy, name, .. } = self;
+        let wanted = &proxy.settings.networks;
         let label = routed.declared.network.as_ref();
         let is_unread = label.is_some_and(|(key, _)| self.is_unread(key));
         let named = label.filter(|_| !is_unread).map(|(_, name)| name).or(wanted.first());
@@ -154,30 +177,30 @@ impl Case<'_> {
         let has_noticed = [ProxyProblem::OtherNetwork, ProxyProblem::RandomNetwork]
             .iter()
             .any(|problem| routed.notice(*problem).is_some());
-        let may_draw =
+        let may_pick_at_random =
             !proxy.is_known && named.is_none() && choices(self.routed.service).len() > shared.len();
         if proxy.kind != ProxyKind::Traefik
-            || !has_noticed && !may_draw
-            || routed.has(RouteKind::Frontend) && !may_draw
+            || !has_noticed && !may_pick_at_random
+            || routed.has_route(RouteKind::Frontend) && !may_pick_at_random
         {
             return None;
         }
-        let text = match named.filter(|named| self.own.contains(&named.as_str())) {
+        let text = match named.filter(|named| self.service_networks.contains(&named.as_str())) {
             Some(named) => format!(
                 "Traefik is told to reach {name} over {}, and is not on that network.",
                 self.layout.short(named)
             )
             .into(),
             None => claim(
-                self.choice(),
+                self.ambiguity(),
                 &format!(
                     ". {}Traefik draws one at each poll, and requests time out unless it is {}.",
-                    if may_draw { "If its configuration names none, " } else { "" },
-                    self.listed(&shared, "or")
+                    if may_pick_at_random { "If its configuration names none, " } else { "" },
+                    self.network_list(shared, "or")
                 ),
             ),
         };
-        self.finding(level, subject, (text, self.label_for(common)))
+        self.finding(level, subject, (text, self.label_remedy(common)))
     }
 
     /// The networks of a service that a proxy in another stack may be on, the likeliest first.
@@ -190,60 +213,51 @@ impl Case<'_> {
         let fronts = running
             .filter(|service| assumed::is_proxy(&service.spec))
             .chain(self.layout.services.iter().copied().filter(is_front));
-        let theirs: Vec<&str> = fronts.flat_map(networks).collect();
-        let mut own = networks(routed.service);
-        own.sort_by_key(|own| !theirs.contains(own));
-        match routed.declared.network.as_ref().and_then(|(_, named)| own.iter().find(|own| *own == named)) {
+        let proxy_networks: Vec<&str> = fronts.flat_map(networks).collect();
+        let mut service_networks = networks(routed.service);
+        service_networks.sort_by_key(|network| !proxy_networks.contains(network));
+        match routed
+            .declared
+            .network
+            .as_ref()
+            .and_then(|(_, named)| service_networks.iter().find(|network| *network == named))
+        {
             Some(named)
                 if !is_private(routed.service, named)
-                    || own.iter().all(|own| is_private(routed.service, own)) =>
+                    || service_networks.iter().all(|network| is_private(routed.service, network)) =>
             {
                 vec![*named]
             }
-            _ => own
+            _ => service_networks
                 .into_iter()
-                .filter(|own| !is_private(routed.service, own) || theirs.contains(own))
+                .filter(|network| !is_private(routed.service, network) || proxy_networks.contains(network))
                 .collect(),
         }
     }
 
-    /// The proxy is in another stack, so its networks and its flags are unknown.
-    fn without_proxy(&self, before: &Layout<'_>) -> Option<ReportedFinding> {
-        let Case { routed, proxy, name, .. } = self;
+    /// Checks the service against a proxy in another stack, whose networks and flags are unknown.
+    fn with_assumed_proxy(&self, before: &Layout<'_>) -> Option<ReportedFinding> {
+        let NetworkCheck { routed, proxy, name, .. } = self;
         let old = before.counterpart(routed);
-        let (program, candidates) = (proxy.name(), self.candidates(routed));
-        let earlier = old.map(|old| self.candidates(old)).unwrap_or_default();
+        let proxy_name = proxy.name();
+        let candidates = self.candidates(routed);
+        let old_candidates = old.map(|old| self.candidates(old)).unwrap_or_default();
         let label = routed.declared.network.as_ref();
-        let Some(likely) = candidates.iter().find(|network| earlier.contains(network)).or(candidates.first())
+        let Some(likely) =
+            candidates.iter().find(|network| old_candidates.contains(network)).or(candidates.first())
         else {
-            // The proxy has probably joined a network of the stack, if that is how it reaches services already.
-            let is_precedent = |other: &Routed<'_>| {
-                other.is_meant() && networks(other.service).iter().all(|network| self.own.contains(network))
-            };
-            let has_precedent = old.is_none() && before.routed.iter().any(is_precedent);
-            let text = format!(
-                "{name} is only on {}, so {program} cannot reach it from another stack unless it joins such a network.",
-                self.listed(&self.own, "and")
-            );
-            let remedy = match earlier.first().copied().or(label.map(|(_, named)| named.as_str())) {
-                Some(network) => format!("Add {} to services.{name}.networks.", self.layout.short(network)),
-                None => format!(
-                    "Add the proxy's network to services.{name}.networks, and declare it as external."
-                ),
-            };
-            let level = if has_precedent { Level::Note } else { Level::Warning };
-            return self.finding(level, "apart", (text, remedy));
+            return self.only_private_networks(before, &old_candidates);
         };
-        let left: Vec<&str> = earlier
+        let left: Vec<&str> = old_candidates
             .iter()
             .copied()
-            .filter(|network| !self.own.contains(network) && !self.layout.is_unknown(network))
+            .filter(|network| !self.service_networks.contains(network) && !self.layout.is_unknown(network))
             .collect();
-        if !left.is_empty() && (label.is_none() || !earlier.contains(likely)) {
+        if !left.is_empty() && (label.is_none() || !old_candidates.contains(likely)) {
             let text = format!(
-                "{name} leaves {}. {program} now reaches it only if it is on {}.",
-                self.listed(&left, "and"),
-                self.listed(&candidates, "or")
+                "{name} leaves {}. {proxy_name} now reaches it only if it is on {}.",
+                self.network_list(&left, "and"),
+                self.network_list(&candidates, "or")
             );
             return self.finding(
                 Level::Warning,
@@ -254,12 +268,53 @@ impl Case<'_> {
         if proxy.kind != ProxyKind::Traefik || choices(self.routed.service).len() < 2 {
             return None;
         }
-        let remedy = self.label_for(likely);
+        self.doubtful_label(old, &candidates, likely)
+    }
+
+    /// Reports a service that has no network on which a proxy of another stack is likely to be. `old_candidates` are
+    /// those that it had before the change.
+    fn only_private_networks(&self, before: &Layout<'_>, old_candidates: &[&str]) -> Option<ReportedFinding> {
+        let NetworkCheck { routed, proxy, name, .. } = self;
+        let old = before.counterpart(routed);
+        let proxy_name = proxy.name();
+        let label = routed.declared.network.as_ref();
+        // The proxy has probably joined a network of the stack, if that is how it reaches services already.
+        let is_precedent = |other: &Routed<'_>| {
+            other.is_enabled()
+                && networks(other.service).iter().all(|network| self.service_networks.contains(network))
+        };
+        let has_precedent = old.is_none() && before.routed.iter().any(is_precedent);
+        let text = format!(
+            "{name} is only on {}, so {proxy_name} cannot reach it from another stack unless it joins such a network.",
+            self.network_list(&self.service_networks, "and")
+        );
+        let remedy = match old_candidates.first().copied().or(label.map(|(_, named)| named.as_str())) {
+            Some(network) => format!("Add {} to services.{name}.networks.", self.layout.short(network)),
+            None => {
+                format!("Add the proxy's network to services.{name}.networks, and declare it as external.")
+            }
+        };
+        let level = if has_precedent { Level::Note } else { Level::Warning };
+        self.finding(level, "apart", (text, remedy))
+    }
+
+    /// Reports a network label that is missing, names none of the `candidates`, or changes its spelling, for a service
+    /// on several networks. `likely` is the best guess at the network of the assumed Traefik.
+    fn doubtful_label(
+        &self,
+        old: Option<&Routed<'_>>,
+        candidates: &[&str],
+        likely: &str,
+    ) -> Option<ReportedFinding> {
+        let NetworkCheck { routed, proxy, name, .. } = self;
+        let proxy_name = proxy.name();
+        let label = routed.declared.network.as_ref();
+        let remedy = self.label_remedy(likely);
         let Some((key, named)) = label else {
             let rest = format!(
-                ". Unless {program} has a default network, it draws one at each poll, and requests may time out."
+                ". Unless {proxy_name} has a default network, it draws one at each poll, and requests may time out."
             );
-            let text = claim(self.choice(), &rest);
+            let text = claim(self.ambiguity(), &rest);
             // Many proxies have a default network. This one may have none if labels are in use, or were not needed so far.
             let needed_none =
                 |old: &Routed<'_>| old.declared.network.is_some() || choices(old.service).len() < 2;
@@ -271,16 +326,16 @@ impl Case<'_> {
                 (text, remedy),
             );
         };
-        if !self.own.contains(&named.as_str()) {
+        if !self.service_networks.contains(&named.as_str()) {
             let text = claim(
-                self.choice(),
-                &format!(". {program} then draws one at each poll, and requests may time out."),
+                self.ambiguity(),
+                &format!(". {proxy_name} then draws one at each poll, and requests may time out."),
             );
             return self.finding(Level::Warning, "label", (text, remedy));
         }
         if !candidates.contains(&named.as_str()) {
             let text = format!(
-                "{key} tells {program} to reach {name} over {}, a network of this stack only.",
+                "{key} tells {proxy_name} to reach {name} over {}, a network of this stack only.",
                 self.layout.short(named)
             );
             return self.finding(Level::Warning, "label", (text, remedy));

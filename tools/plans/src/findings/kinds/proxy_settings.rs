@@ -7,7 +7,7 @@ use sim_core::model::ProxyProblem;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::constraint::Constraint;
 use sim_core::model::setup::{ProxyKind, SwarmPart};
-use sim_core::proxy::Notice;
+use sim_core::proxy::{Notice, ProxySettings};
 
 use crate::findings::reach::{self, Layout, Proxy, full_name, is_private, mentions, networks, variable};
 use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim, commands};
@@ -26,7 +26,7 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 /// The prefixes of the flags of Traefik 2 and 3.
-const FLAGS: [&str; 9] = [
+const FLAG_PREFIXES: [&str; 9] = [
     "accesslog",
     "certificatesresolvers",
     "entrypoints",
@@ -40,50 +40,60 @@ const FLAGS: [&str; 9] = [
 /// The variables without which docker-socket-proxy refuses what a poll asks for.
 const SOCKET_PROXY_NEEDS: [&str; 3] = ["NETWORKS", "SERVICES", "TASKS"];
 
-/// The level, the subject, the key below the service, the finding and its remedy.
-type Flaw = (Level, &'static str, &'static str, (Statement, String));
+/// Something that is wrong with a proxy.
+struct Flaw {
+    level: Level,
+    subject: &'static str,
+    /// The key below the service that the finding points at.
+    key: &'static str,
+    text: Statement,
+    remedy: String,
+}
 
 pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
-    let judge = |proxy: &Proxy<'_>| {
+    let check_proxy = |proxy: &Proxy<'_>| {
         let service = proxy.service?;
         let old = before
             .proxies
             .iter()
             .find(|old| old.service.is_some_and(|old| full_name(old) == full_name(service)));
-        let case = Case { layout: after, before, proxy, old, service, name: after.name(service) };
-        let (level, subject, key, texts) = (proxy.notices.iter().find_map(|notice| case.noticed(notice)))
-            .or_else(|| case.misspelt_flag())
-            .or_else(|| case.without_socket())
-            .or_else(|| case.refused_by_socket_proxy())
-            .or_else(|| case.on_worker())
-            .or_else(|| case.takes_away())
-            .or_else(|| case.old_flag_with_latest())?;
-        Some(after.finding(&KIND, level, service, &[key], texts).about(subject))
+        let check = ProxyCheck { layout: after, before, proxy, old, service, name: after.name(service) };
+        let Flaw { level, subject, key, text, remedy } =
+            (proxy.notices.iter().find_map(|notice| check.explain_notice(notice)))
+                .or_else(|| check.misspelt_flag())
+                .or_else(|| check.without_socket())
+                .or_else(|| check.refused_by_socket_proxy())
+                .or_else(|| check.on_worker())
+                .or_else(|| check.removed_features())
+                .or_else(|| check.old_flag_with_latest())?;
+        Some(after.finding(&KIND, level, service, &[key], (text, remedy)).about(subject))
     };
-    after.proxies.iter().filter_map(judge).collect()
+    after.proxies.iter().filter_map(check_proxy).collect()
 }
 
-/// One proxy.
-struct Case<'a> {
+/// The inputs for checking the settings of one proxy.
+struct ProxyCheck<'a> {
     layout: &'a Layout<'a>,
     before: &'a Layout<'a>,
     proxy: &'a Proxy<'a>,
-    /// The same before the change.
+    /// The proxy before the change. `None` if it is new.
     old: Option<&'a Proxy<'a>>,
     service: &'a ServiceCreate,
     name: String,
 }
 
-impl Case<'_> {
+impl ProxyCheck<'_> {
+    /// Turns what the proxy logs about its own settings into a flaw with a remedy.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
-    fn noticed(&self, notice: &Notice) -> Option<Flaw> {
-        let Case { layout, proxy, name, .. } = self;
-        let (problem, about) = (notice.problem, notice.name.as_str());
-        let sentence = || proxy_sentence(problem, name, None, about) + ".";
+    fn explain_notice(&self, notice: &Notice) -> Option<Flaw> {
+        let ProxyCheck { layout, proxy, name, .. } = self;
+        let problem = notice.problem;
+        let culprit = notice.name.as_str();
+        let sentence = || proxy_sentence(problem, name, None, culprit) + ".";
         let exits = format!("{name} exits at its start");
-        let if_known = if proxy.is_known { Level::Problem } else { Level::Warning };
+        let level_if_known = if proxy.is_known { Level::Problem } else { Level::Warning };
         let (level, key, text, remedy) = match problem {
-            _ if layout.is_unknown(about) => return None,
+            _ if layout.is_unknown(culprit) => return None,
             ProxyProblem::FlagRemoved | ProxyProblem::FlagTooNew => (
                 Level::Problem,
                 "command",
@@ -93,14 +103,14 @@ impl Case<'_> {
             ProxyProblem::NotSimulated if proxy.settings.major > Some(1) => (
                 Level::Problem,
                 "command",
-                claim(exits, &format!(": {about} is a flag of Traefik 1.")),
+                claim(exits, &format!(": {culprit} is a flag of Traefik 1.")),
                 "Write --providers.swarm, or --providers.docker.swarmMode for Traefik 2.".to_owned(),
             ),
             ProxyProblem::NoSwarmProvider => {
                 let is_needed = layout
                     .routed
                     .iter()
-                    .any(|routed| routed.is_meant() && !routed.declared.routes.is_empty());
+                    .any(|routed| routed.is_enabled() && !routed.declared.routes.is_empty());
                 let flag = if proxy.settings.major == Some(2) {
                     "--providers.docker.swarmMode"
                 } else {
@@ -108,7 +118,7 @@ impl Case<'_> {
                 };
                 let is_alone = layout.proxies.iter().filter(|other| other.kind == proxy.kind).count() == 1;
                 (
-                    if is_needed && is_alone { if_known } else { Level::Warning },
+                    if is_needed && is_alone { level_if_known } else { Level::Warning },
                     "command",
                     format!(
                         "{name} reads only the labels of containers on its own node, and no deploy.labels."
@@ -118,60 +128,65 @@ impl Case<'_> {
                 )
             }
             ProxyProblem::NoSocket if variable(self.service, "DOCKER_HOST").is_none() => (
-                if_known,
+                level_if_known,
                 "volumes",
-                format!("{name} has no mount for {about} and no other endpoint, so it gets no routes.")
+                format!("{name} has no mount for {culprit} and no other endpoint, so it gets no routes.")
                     .into(),
-                format!("Add /var/run/docker.sock:{about}:ro to services.{name}.volumes."),
+                format!("Add /var/run/docker.sock:{culprit}:ro to services.{name}.volumes."),
             ),
             ProxyProblem::InvalidValue => {
                 (Level::Warning, "command", sentence().into(), "Correct the value.".to_owned())
             }
             _ => return None,
         };
-        Some((level, problem.name(), key, (text, remedy)))
+        Some(Flaw { level, subject: problem.name(), key, text, remedy })
     }
 
-    /// Runs take such a Traefik for version 2, which the nodes may still have under that tag.
+    /// Detects `traefik:latest` with the `swarmMode` flag. Runs take it for version 2, which the nodes may still have
+    /// under that tag.
     fn old_flag_with_latest(&self) -> Option<Flaw> {
-        let is_latest = matches!(
-            self.service
-                .spec
-                .task
-                .container
-                .image
-                .trim_start_matches("docker.io/")
-                .trim_start_matches("library/"),
-            "traefik" | "traefik:latest"
-        );
+        let image = &self.service.spec.task.container.image;
+        let image = image.trim_start_matches("docker.io/").trim_start_matches("library/");
+        let is_latest = matches!(image, "traefik" | "traefik:latest");
         let text = format!(
             "{} has the flag swarmMode of Traefik 2, which is assumed. A new pull of traefik:latest gives a later version, which exits with that flag.",
             self.name
         );
         let remedy = "Pin the image to traefik:v2.11, or write --providers.swarm.".to_owned();
-        (is_latest && self.proxy.settings.reads_swarm_labels == Some(false))
-            .then(|| (Level::Warning, "latest", "image", (text.into(), remedy)))
+        (is_latest && self.proxy.settings.reads_swarm_labels == Some(false)).then(|| Flaw {
+            level: Level::Warning,
+            subject: "latest",
+            key: "image",
+            text: text.into(),
+            remedy,
+        })
     }
 
+    /// Detects a flag of Traefik 2 or 3 whose first part nearly matches a known one.
     fn misspelt_flag(&self) -> Option<Flaw> {
         let is_read = self.proxy.kind == ProxyKind::Traefik && self.proxy.settings.major > Some(1);
         let words = self.service.spec.task.container.args.iter().filter(|_| is_read);
         let mut starts = words.filter_map(|word| word.strip_prefix("--")?.split(['.', '=']).next());
-        let (flag, meant) = starts.find_map(|flag| {
-            Some((flag, closest(flag, &FLAGS).filter(|meant| !meant.eq_ignore_ascii_case(flag))?))
+        let (flag, intended) = starts.find_map(|flag| {
+            Some((
+                flag,
+                closest(flag, &FLAG_PREFIXES).filter(|intended| !intended.eq_ignore_ascii_case(flag))?,
+            ))
         })?;
         let text = format!(
             "Traefik has no flags that begin with --{flag}, and exits unless a file replaces its flags."
         );
         let level = if self.proxy.is_known { Level::Problem } else { Level::Warning };
-        Some((level, "flag", "command", (text.into(), format!("Write --{meant}."))))
+        let remedy = format!("Write --{intended}.");
+        Some(Flaw { level, subject: "flag", key: "command", text: text.into(), remedy })
     }
 
-    /// True if it asks the engine of its own node.
+    /// True if the proxy asks the engine of its own node for the services, which only a manager can list.
     fn needs_manager(&self) -> bool {
         self.proxy.reviewer.needs_manager() && variable(self.service, "DOCKER_HOST").is_none()
     }
 
+    /// Detects a Caddy that cannot reach any engine.
     fn without_socket(&self) -> Option<Flaw> {
         let mut mounts = self.service.spec.task.container.mounts.iter();
         let has_socket = mounts.any(|mount| mount.target.contains("/run") || mount.target.ends_with(".sock"));
@@ -181,14 +196,16 @@ impl Case<'_> {
         );
         let remedy =
             format!("Add /var/run/docker.sock:/var/run/docker.sock to services.{}.volumes.", self.name);
-        (self.proxy.kind == ProxyKind::Caddy && self.needs_manager() && !has_socket).then_some((
-            Level::Problem,
-            "socket",
-            "volumes",
-            (text.into(), remedy),
-        ))
+        (self.proxy.kind == ProxyKind::Caddy && self.needs_manager() && !has_socket).then_some(Flaw {
+            level: Level::Problem,
+            subject: "socket",
+            key: "volumes",
+            text: text.into(),
+            remedy,
+        })
     }
 
+    /// Detects a docker-socket-proxy that does not allow all requests of a poll.
     fn refused_by_socket_proxy(&self) -> Option<Flaw> {
         let is_socket_proxy = |service: &ServiceCreate| {
             let known = known_images::of_reference(&service.spec.task.container.image);
@@ -197,122 +214,146 @@ impl Case<'_> {
         if !self.layout.services.iter().any(|service| is_socket_proxy(service)) {
             return None;
         }
-        let own = mentions::of(self.layout)
+        let proxy_mentions = mentions::of(self.layout)
             .into_iter()
             .filter(|mention| full_name(mention.caller) == full_name(self.service));
-        let (other, _) =
-            own.filter_map(|mention| mention.callee).find(|(callee, _)| is_socket_proxy(callee))?;
-        let is_off = |name: &&str| variable(other, name).is_none_or(|value| value == "0");
+        let (socket_proxy, _) = proxy_mentions
+            .filter_map(|mention| mention.callee)
+            .find(|(callee, _)| is_socket_proxy(callee))?;
+        let is_off = |name: &&str| variable(socket_proxy, name).is_none_or(|value| value == "0");
         let missing: Vec<&str> = SOCKET_PROXY_NEEDS.into_iter().filter(is_off).collect();
-        let other_name = self.layout.name(other);
-        let text =
-            format!("{other_name} does not let {} list the {}.", self.name, list(&missing).to_lowercase());
-        let remedy = format!("Set {} to 1 in services.{other_name}.environment.", list(&missing));
+        let socket_proxy_name = self.layout.name(socket_proxy);
+        let text = format!(
+            "{socket_proxy_name} does not let {} list the {}.",
+            self.name,
+            list(&missing).to_lowercase()
+        );
+        let remedy = format!("Set {} to 1 in services.{socket_proxy_name}.environment.", list(&missing));
         // The variables may be in a file that the plan does not have.
-        let mut names = commands::variables(&other.spec.task.container).map(|(name, _)| name);
+        let mut names = commands::variables(&socket_proxy.spec.task.container).map(|(name, _)| name);
         let is_known = !names.any(|name| self.layout.is_unknown(name));
-        (!missing.is_empty() && is_known).then_some((
-            Level::Warning,
-            "socket-proxy",
-            "environment",
-            (text.into(), remedy),
-        ))
+        (!missing.is_empty() && is_known).then_some(Flaw {
+            level: Level::Warning,
+            subject: "socket-proxy",
+            key: "environment",
+            text: text.into(),
+            remedy,
+        })
     }
 
+    /// Detects a proxy that needs a manager, and whose constraints put it on a worker or allow that.
     fn on_worker(&self) -> Option<Flaw> {
-        let wants = |service: &ServiceCreate, role: &str| {
+        let requires_role = |service: &ServiceCreate, role: &str| {
             let is_for = |constraint: &Constraint| {
                 !self.layout.is_unknown(constraint.value()) && asks_for_role(constraint, role)
             };
             service.spec.task.constraints().iter().any(is_for)
         };
         let has_workers = self.layout.setup.hosts.iter().any(|(_, host)| host.part == SwarmPart::Worker);
-        let was_tied = self.old.and_then(|old| old.service).is_some_and(|old| wants(old, "manager"));
-        let is_free = self.service.spec.task.constraints().is_empty();
-        let (level, place) = match () {
-            () if !self.needs_manager() || wants(self.service, "manager") => return None,
-            () if wants(self.service, "worker") => (Level::Problem, "runs"),
-            () if has_workers && (was_tied || is_free && self.layout.is_whole) => (Level::Warning, "can run"),
-            () => return None,
+        let required_manager =
+            self.old.and_then(|old| old.service).is_some_and(|old| requires_role(old, "manager"));
+        let is_unconstrained = self.service.spec.task.constraints().is_empty();
+        if !self.needs_manager() || requires_role(self.service, "manager") {
+            return None;
+        }
+        let (level, verb) = if requires_role(self.service, "worker") {
+            (Level::Problem, "runs")
+        } else if has_workers && (required_manager || is_unconstrained && self.layout.is_whole_cluster) {
+            (Level::Warning, "can run")
+        } else {
+            return None;
         };
-        let text = format!("{} {place} on a worker, whose engine does not list services", self.name);
+        let text = format!("{} {verb} on a worker, whose engine does not list services", self.name);
         let text = claim(text, ". It has no routes there.");
         let remedy = "Write node.role == manager in deploy.placement.constraints.".to_owned();
-        Some((level, "worker", "deploy", (text, remedy)))
+        Some(Flaw { level, subject: "worker", key: "deploy", text, remedy })
     }
 
-    /// What the proxy had, and what services that the plan does not know may rely on.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
-    fn takes_away(&self) -> Option<Flaw> {
-        let Case { layout, proxy, service, .. } = self;
+    /// Detects what the change takes from the proxy, and what services that the plan does not know may rely on.
+    fn removed_features(&self) -> Option<Flaw> {
+        let ProxyCheck { layout, proxy, service, .. } = self;
         let (old, old_service) = self.old.and_then(|old| Some((old, old.service?)))?;
-        let (was, now) = (&old.settings, &proxy.settings);
-        let mut lost: Vec<String> = Vec::new();
-        let mut compare = |noun: &str, was: &[String], now: &[String]| {
-            let is_known = !was.iter().chain(now).any(|name| layout.is_unknown(name));
-            lost.extend(
-                was.iter()
-                    .filter(|name| is_known && !now.contains(name))
-                    .map(|name| format!("the {noun} {name}")),
-            );
-        };
-        let shared = |service: &ServiceCreate| -> Vec<String> {
-            networks(service)
-                .into_iter()
-                .filter(|network| !is_private(service, network))
-                .map(str::to_owned)
-                .collect()
-        };
-        compare("network", &shared(old_service), &shared(service));
-        if !layout.is_whole {
-            let middlewares = |layout: &Layout<'_>| -> Vec<String> {
-                let own =
-                    layout.routed.iter().filter(|routed| full_name(routed.service) == full_name(service));
-                own.flat_map(|routed| &routed.declared.middlewares).map(|(name, _)| name.clone()).collect()
-            };
-            // One that its own routers used is taken to be for them.
-            let routes = self.before.routed.iter().flat_map(|routed| &routed.declared.routes);
-            let used: Vec<&str> = routes
-                .flat_map(|route| &route.middlewares)
-                .filter_map(|name| reach::in_labels(name))
-                .collect();
-            let offered: Vec<String> =
-                middlewares(self.before).into_iter().filter(|name| !used.contains(&name.as_str())).collect();
-            compare("middleware", &offered, &middlewares(layout));
-            if !was.may_have_file && !now.may_have_file {
-                compare("entry point", &was.entry_points, &now.entry_points);
-                compare("certificate resolver", &was.resolvers, &now.resolvers);
-                match proxy.kind {
-                    ProxyKind::Traefik => compare("default network", &was.networks, &now.networks),
-                    _ if now.networks.is_empty() => {}
-                    _ if was.networks.is_empty() => {
-                        compare("ingress network", &shared(service), &now.networks)
-                    }
-                    _ => compare("ingress network", &was.networks, &now.networks),
-                }
-                let is_constrained = now.constraints.is_some() && now.constraints != was.constraints;
-                let changes = [
-                    (now.needs_enable && !was.needs_enable, &*format!("routes without {ENABLE}")),
-                    (is_constrained, "routes outside its new constraints"),
-                    (was.has_file_provider && !now.has_file_provider, "the provider for files"),
-                    (now.has_new_rules && !was.has_new_rules, "rules in the syntax of Traefik 2"),
-                    (was.has_new_rules && !now.has_new_rules, "rules in the syntax of Traefik 3"),
-                ];
-                lost.extend(
-                    changes.iter().filter(|(is_lost, _)| *is_lost).map(|(_, what)| (*what).to_owned()),
-                );
+        let mut lost = self.removed("network", &external_networks(old_service), &external_networks(service));
+        if !layout.is_whole_cluster {
+            lost.extend(self.removed_middlewares());
+            if !old.settings.may_have_file && !proxy.settings.may_have_file {
+                lost.extend(self.removed_settings(&old.settings));
             }
-            if (was.reads_swarm_labels, now.reads_swarm_labels) == (Some(true), Some(false)) {
+            if old.settings.reads_swarm_labels == Some(true)
+                && proxy.settings.reads_swarm_labels == Some(false)
+            {
                 lost.push(format!("the labels {}", Spelling::Swarm.key("*")));
             }
         }
         let text =
             format!("{} no longer has {}, which services of other stacks may need.", self.name, list(&lost));
-        let remedy = if layout.is_whole {
+        let remedy = if layout.is_whole_cluster {
             "Check those services first."
         } else {
             "A plan with a dump checks their labels."
         };
-        (!lost.is_empty()).then(|| (Level::Warning, "lost", "command", (text.into(), remedy.to_owned())))
+        (!lost.is_empty()).then(|| Flaw {
+            level: Level::Warning,
+            subject: "lost",
+            key: "command",
+            text: text.into(),
+            remedy: remedy.to_owned(),
+        })
     }
+
+    /// `the NOUN NAME` for each name that is in `old` and not in `new`. Empty if any name is unknown.
+    fn removed(&self, noun: &str, old: &[String], new: &[String]) -> Vec<String> {
+        if old.iter().chain(new).any(|name| self.layout.is_unknown(name)) {
+            return Vec::new();
+        }
+        old.iter().filter(|name| !new.contains(name)).map(|name| format!("the {noun} {name}")).collect()
+    }
+
+    /// Describes the middlewares that the labels of the proxy no longer offer to other stacks.
+    fn removed_middlewares(&self) -> Vec<String> {
+        let middlewares = |layout: &Layout<'_>| -> Vec<String> {
+            let entries =
+                layout.routed.iter().filter(|routed| full_name(routed.service) == full_name(self.service));
+            entries.flat_map(|routed| &routed.declared.middlewares).map(|(name, _)| name.clone()).collect()
+        };
+        // A middleware that a known router used is taken to be for that router.
+        let routes = self.before.routed.iter().flat_map(|routed| &routed.declared.routes);
+        let used: Vec<&str> =
+            routes.flat_map(|route| &route.middlewares).filter_map(|name| reach::in_labels(name)).collect();
+        let offered: Vec<String> =
+            middlewares(self.before).into_iter().filter(|name| !used.contains(&name.as_str())).collect();
+        self.removed("middleware", &offered, &middlewares(self.layout))
+    }
+
+    /// Describes what the `old` settings of the proxy provided, and the new ones do not.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
+    fn removed_settings(&self, old: &ProxySettings) -> Vec<String> {
+        let new = &self.proxy.settings;
+        let mut lost = self.removed("entry point", &old.entry_points, &new.entry_points);
+        lost.extend(self.removed("certificate resolver", &old.resolvers, &new.resolvers));
+        lost.extend(match self.proxy.kind {
+            ProxyKind::Traefik => self.removed("default network", &old.networks, &new.networks),
+            // Without a list, Caddy uses all its networks.
+            _ if new.networks.is_empty() => Vec::new(),
+            _ if old.networks.is_empty() => {
+                self.removed("ingress network", &external_networks(self.service), &new.networks)
+            }
+            _ => self.removed("ingress network", &old.networks, &new.networks),
+        });
+        let is_constrained = new.constraints.is_some() && new.constraints != old.constraints;
+        let changes = [
+            (new.needs_enable && !old.needs_enable, &*format!("routes without {ENABLE}")),
+            (is_constrained, "routes outside its new constraints"),
+            (old.has_file_provider && !new.has_file_provider, "the provider for files"),
+            (new.has_new_rules && !old.has_new_rules, "rules in the syntax of Traefik 2"),
+            (old.has_new_rules && !new.has_new_rules, "rules in the syntax of Traefik 3"),
+        ];
+        lost.extend(changes.iter().filter(|(is_lost, _)| *is_lost).map(|(_, feature)| (*feature).to_owned()));
+        lost
+    }
+}
+
+/// The networks of `service` that do not belong to its stack.
+fn external_networks(service: &ServiceCreate) -> Vec<String> {
+    networks(service).into_iter().filter(|network| !is_private(service, network)).map(str::to_owned).collect()
 }

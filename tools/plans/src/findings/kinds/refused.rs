@@ -26,17 +26,18 @@ pub(crate) const KIND: Kind = Kind {
 /// The subject of a refusal that depends on the order and the pace of the client.
 pub(crate) const BY_CHANCE: &str = "order";
 
+/// Reports docker's error, what it has changed by then, and what helps. `None` if no run is refused.
 fn refusal(runs: &Runs<'_>) -> Option<ReportedFinding> {
     let refusals: Vec<&Refusal> =
         runs.outcomes.iter().filter_map(|outcome| outcome.refusal.as_ref()).collect();
     // Docker takes the services in a random order. The run in which it gets furthest leaves the most behind.
     let steps = |refusal: &Refusal| if let Refusal::Errors { done, .. } = refusal { done.len() } else { 0 };
-    let first = refusals.iter().min_by_key(|refusal| std::cmp::Reverse(steps(refusal)))?;
-    let (often, error) =
-        (how_often(refusals.len(), runs.outcomes.len()), plain(first.to_string().trim_end_matches('.')));
-    let certain = KIND.finding(None, format!("Docker refuses the deployment{often}: {error}."));
-    let refused = if let Refusal::Errors { errors, .. } = first {
-        errors.iter().find_map(|own| own.attempt.as_ref())
+    let furthest = refusals.iter().min_by_key(|refusal| std::cmp::Reverse(steps(refusal)))?;
+    let frequency = how_often(refusals.len(), runs.outcomes.len());
+    let error = plain(furthest.to_string().trim_end_matches('.'));
+    let certain = KIND.finding(None, format!("Docker refuses the deployment{frequency}: {error}."));
+    let refused = if let Refusal::Errors { errors, .. } = furthest {
+        errors.iter().find_map(|error| error.attempt.as_ref())
     } else {
         None
     };
@@ -55,40 +56,48 @@ fn refusal(runs: &Runs<'_>) -> Option<ReportedFinding> {
         None => certain,
     };
     let Prepared { gaps, unknown, .. } = runs.prepared;
-    finding.is_new = !refusals.iter().any(|own| gaps.old_refusal == Some(unknown.show(&own.to_string())));
-    if let Refusal::Errors { errors, done } = first {
-        if let Some(attempt) = errors.iter().find_map(|error| error.attempt.as_ref()) {
+    finding.is_new =
+        !refusals.iter().any(|refusal| gaps.old_refusal == Some(unknown.show(&refusal.to_string())));
+    if let Refusal::Errors { done, .. } = furthest {
+        if let Some(attempt) = refused {
             let section = format!("{}s", attempt.kind);
             finding = finding.at_keys(&[&section, key(&runs.prepared.deploy.stack, &attempt.name)]);
         }
-        finding
-            .reasons
-            .push(done_by_then(done, errors.iter().find_map(|error| Some(error.attempt.as_ref()?.kind))));
+        finding.reasons.push(done_by_then(done, refused.map(|attempt| attempt.kind)));
     }
-    if let Some(edit) = first.edit() {
-        let (kind, stack) = (edit.kind, &runs.prepared.deploy.stack);
-        finding.reasons.push(format!(
-            "The content of a {kind} cannot change. Give it a new name, such as {}_v2; the services that use it then get \
-             new tasks.",
-            plain(key(stack, &edit.name))
-        ));
-        let others = edited(runs.prepared).into_iter().filter(|name| **name != edit.name);
-        let others: Vec<String> = others.map(|name| plain(key(stack, name))).collect();
-        finding.reasons.extend((!others.is_empty()).then(|| format!("Do the same for {}.", list(&others))));
+    if let Some(edit) = furthest.edit() {
+        finding.reasons.extend(rename_advice(runs.prepared, edit));
     }
-    finding.reasons.extend(first.remedy().map(|remedy| format!("To avoid it, {remedy}.")));
+    finding.reasons.extend(furthest.remedy().map(|remedy| format!("To avoid it, {remedy}.")));
     Some(finding)
 }
 
-/// The ports of the routing mesh that a service takes from others of the files, each with the full name of that.
+/// Advises new names for the config or secret whose `edit` docker has refused, and for all other edited ones.
+fn rename_advice(prepared: &Prepared, edit: &ObjectChange) -> Vec<String> {
+    let kind = edit.kind;
+    let stack = &prepared.deploy.stack;
+    let mut advice = vec![format!(
+        "The content of a {kind} cannot change. Give it a new name, such as {}_v2; the services that use it then get \
+             new tasks.",
+        plain(key(stack, &edit.name))
+    )];
+    let others = edited_files(prepared).into_iter().filter(|name| **name != edit.name);
+    let others: Vec<String> = others.map(|name| plain(key(stack, name))).collect();
+    advice.extend((!others.is_empty()).then(|| format!("Do the same for {}.", list(&others))));
+    advice
+}
+
+/// The ports of the routing mesh that the service `name` takes over from other services of the files, each with the
+/// full name of its old owner.
 fn handovers<'a>(prepared: &'a Prepared, name: &str) -> Vec<(u16, &'a str)> {
     let ports = |name: &str| {
-        let create = prepared.deploy.services.iter().find(|own| own.spec.annotations.name == name)?;
+        let create = prepared.deploy.services.iter().find(|create| create.spec.annotations.name == name)?;
         Some(Vec::from_iter(published_ports(&create.spec).iter().map(|port| port.published)))
     };
     let wanted = ports(name).unwrap_or_default();
     let given_up = |old: &'a ServiceCreate| {
-        let (owner, old) = (old.spec.annotations.name.as_str(), published_ports(&old.spec));
+        let owner = old.spec.annotations.name.as_str();
+        let old = published_ports(&old.spec);
         let kept = ports(owner)?;
         let mut in_mesh =
             old.iter().filter(|port| port.mode == PublishMode::Ingress).map(|port| port.published);
@@ -99,17 +108,21 @@ fn handovers<'a>(prepared: &'a Prepared, name: &str) -> Vec<(u16, &'a str)> {
 
 /// True if no order of the updates frees the ports that a service wants, as when two swap theirs.
 fn waits_for_itself(prepared: &Prepared, name: &str) -> bool {
-    let (mut open, mut seen) = (vec![name], BTreeSet::new());
-    while let Some(next) = open.pop() {
-        open.extend(
-            handovers(prepared, next).into_iter().map(|(_, owner)| owner).filter(|owner| seen.insert(*owner)),
+    let mut pending = vec![name];
+    let mut visited = BTreeSet::new();
+    while let Some(next) = pending.pop() {
+        pending.extend(
+            handovers(prepared, next)
+                .into_iter()
+                .map(|(_, owner)| owner)
+                .filter(|owner| visited.insert(*owner)),
         );
     }
-    seen.contains(name)
+    visited.contains(name)
 }
 
 /// The names of the configs and secrets that exist with another content.
-fn edited(prepared: &Prepared) -> Vec<&String> {
+fn edited_files(prepared: &Prepared) -> Vec<&String> {
     let old = prepared.was.iter().flat_map(|was| &was.files).chain(&prepared.setup.initial.existing.files);
     let old: BTreeMap<_, _> =
         old.map(|file| ((file.kind.name(), &file.annotations.name), &file.data)).collect();
@@ -120,7 +133,8 @@ fn edited(prepared: &Prepared) -> Vec<&String> {
     prepared.deploy.files.iter().filter(is_edited).map(|file| &file.annotations.name).collect()
 }
 
-/// What the files change, if docker refuses them. Edited configs and secrets are taken to have new names.
+/// The changes that the files ask for, if docker refuses them in every run; otherwise empty. Edited configs and
+/// secrets are taken to have new names.
 pub(crate) fn intended(runs: &Runs<'_>) -> Vec<ServicePlan> {
     let Some(refusal) =
         runs.outcomes[0].refusal.as_ref().filter(|_| runs.outcomes.iter().all(|run| run.refusal.is_some()))
@@ -133,17 +147,17 @@ pub(crate) fn intended(runs: &Runs<'_>) -> Vec<ServicePlan> {
     // A longer name might exceed docker's limit.
     let renamed = |(index, name): (usize, &String)| (name.clone(), format!("edited-{index}-file"));
     let names: BTreeMap<String, String> =
-        edited(runs.prepared).into_iter().enumerate().map(renamed).collect();
+        edited_files(runs.prepared).into_iter().enumerate().map(renamed).collect();
     let mut trial = runs.trial(1);
     trial.deploy.files.iter_mut().for_each(|file| rename(&mut file.annotations.name, &names));
     trial.deploy.services.iter_mut().for_each(|create| rename_files(&mut create.spec, &names));
-    let mut other = runs.variant(runs.prepared, []);
-    other.outcomes = runs.all(vec![trial]);
-    let shown = names.into_iter().map(|(old, new)| (new, format!("{old}{RENEWED}"))).collect();
-    for spec in other.outcomes[0].services.values_mut().filter_map(|service| service.after.as_mut()) {
-        rename_files(Arc::make_mut(spec), &shown);
+    let mut retry = runs.variant(runs.prepared, []);
+    retry.outcomes = runs.all(vec![trial]);
+    let display_names = names.into_iter().map(|(old, new)| (new, format!("{old}{RENEWED}"))).collect();
+    for spec in retry.outcomes[0].services.values_mut().filter_map(|service| service.after.as_mut()) {
+        rename_files(Arc::make_mut(spec), &display_names);
     }
-    let mut services = if other.outcomes[0].refusal.is_none() { other.services() } else { Vec::new() };
+    let mut services = if retry.outcomes[0].refusal.is_none() { retry.services() } else { Vec::new() };
     services.retain(|service| !service.stays());
     services
 }
@@ -159,8 +173,8 @@ fn with_unreached(runs: &Runs<'_>) -> Vec<ServicePlan> {
             // Only managers give a spec its networks and its digest.
             let mut spec = create.spec.clone();
             let task = Arc::make_mut(&mut spec.task);
-            (task.networks, task.container.digest) =
-                (before.task.networks.clone(), before.task.container.digest);
+            task.networks.clone_from(&before.task.networks);
+            task.container.digest = before.task.container.digest;
             service.fields = differences(before, &spec, &|_| String::new());
             service.action = if service.fields.is_empty() { Action::None } else { Action::Update };
         }
@@ -180,7 +194,8 @@ fn rename(name: &mut String, names: &BTreeMap<String, String>) {
     }
 }
 
-/// What docker has done before it gives up, in the order of its first step of each kind.
+/// Sentences that count what docker has `done` before it gives up, by action and kind of object. `refused` is the
+/// kind of the object that it fails on.
 fn done_by_then(done: &[ObjectChange], refused: Option<details::ObjectKind>) -> String {
     let mut parts = Vec::new();
     for (index, step) in done.iter().enumerate() {

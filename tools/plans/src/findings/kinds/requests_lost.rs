@@ -12,12 +12,13 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| evidence.each_service(failed_requests),
 };
 
+/// Reports the share of requests that fail in the worst run, unless the service has an outage.
 fn failed_requests(
     runs: &Runs<'_>,
     service: &ServicePlan,
-    seen: &[&ServiceOutcome],
+    outcomes: &[&ServiceOutcome],
 ) -> Option<ReportedFinding> {
-    if !is_meant_to_answer(service, seen) || outage(runs, service, seen).is_some() {
+    if !is_meant_to_answer(service, outcomes) || outage(runs, service, outcomes).is_some() {
         return None;
     }
     let is_affected = |run: &&ServiceOutcome| {
@@ -25,7 +26,7 @@ fn failed_requests(
         let counts = |loss: &RequestLoss| !loss.is_small() || loss.lost > 0 && run.not_serving > 0;
         !run.is_unreached && run.requests.as_ref().is_some_and(counts)
     };
-    let affected: Vec<&ServiceOutcome> = seen.iter().copied().filter(is_affected).collect();
+    let affected: Vec<&ServiceOutcome> = outcomes.iter().copied().filter(is_affected).collect();
     let worst = affected.iter().max_by_key(|run| run.failed_requests())?;
     let requests = worst.requests.as_ref()?;
     let percent = (requests.lost * 100).div_ceil(requests.sent.max(1));
@@ -33,11 +34,12 @@ fn failed_requests(
         true => format!("from {} on, and it never recovers", span(requests.span.0)),
         false => format!("for {}", span(requests.length())),
     };
-    let (name, often) = (&service.name, how_often(affected.len(), seen.len()));
+    let name = &service.name;
+    let frequency = how_often(affected.len(), outcomes.len());
     // A trial sees too few rounds of a restart loop to know the share of the requests that it costs.
     let share =
         if worst.restart_loop().is_some() { "Some".to_owned() } else { format!("{percent} % of the") };
-    let text = format!("{share} requests to {name} fail {when}{often}.");
+    let text = format!("{share} requests to {name} fail {when}{frequency}.");
     let mut finding = KIND.finding(Some(name), text);
     finding.reasons = causes::of_loss(runs, service, worst);
     finding.until = causes::until(runs, worst);

@@ -10,10 +10,11 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| evidence.each_service(find),
 };
 
-fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
-    let (first, often) = rollout::first_failure(seen, |end| *end == End::RolledBack)?;
-    let text = format!("The update of {} fails{often} and is rolled back.", service.name);
-    let why = ["The command reports success all the same.", &rollout::why_update_fails(service, first, seen)];
-    let finding = KIND.finding(Some(&service.name), text).because(why);
+fn find(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<ReportedFinding> {
+    let (first, frequency) = rollout::first_failure(outcomes, |end| *end == End::RolledBack)?;
+    let text = format!("The update of {} fails{frequency} and is rolled back.", service.name);
+    let reason =
+        ["The command reports success all the same.", &rollout::why_update_fails(service, first, outcomes)];
+    let finding = KIND.finding(Some(&service.name), text).because(reason);
     Some(finding.shown_by(first, Proof::Ending).because(rollout::why_program_exits(runs, service, first)))
 }

@@ -22,11 +22,12 @@ pub(crate) const KIND: Kind = Kind {
 
 /// All routes that the labels of a service ask for, wherever they are.
 fn routes<'a>(routed: &'a Routed<'_>) -> impl Iterator<Item = &'a DeclaredRoute> + Clone {
-    let is_meant = routed.is_meant();
-    routed.declared.routes.iter().chain(&routed.misplaced.routes).filter(move |_| is_meant)
+    let is_enabled = routed.is_enabled();
+    routed.declared.routes.iter().chain(&routed.misplaced.routes).filter(move |_| is_enabled)
 }
 
-fn shown(url: &RequestUrl) -> String {
+/// The host and the path of a URL, without a lone `/` after a host.
+fn url_text(url: &RequestUrl) -> String {
     if url.path == "/" && !url.host.is_empty() {
         url.host.clone()
     } else {
@@ -36,57 +37,75 @@ fn shown(url: &RequestUrl) -> String {
 
 fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
     let urls = |layout: &Layout<'_>| -> BTreeSet<String> {
-        layout.routed.iter().flat_map(routes).flat_map(|route| &route.urls).map(shown).collect()
+        layout.routed.iter().flat_map(routes).flat_map(|route| &route.urls).map(url_text).collect()
     };
-    let (urls_before, urls_after) = (urls(before), urls(after));
+    let urls_before = urls(before);
+    let urls_after = urls(after);
     let entry_points: BTreeSet<&String> =
         before.routed.iter().flat_map(routes).flat_map(|route| &route.entry_points).collect();
-    let judge = |old: &Routed<'_>| {
+    let check_service = |old: &Routed<'_>| {
         let service =
             after.service(full_name(old.service)).filter(|service| replicas(&service.spec) != Some(0))?;
-        let (new, name) = (after.counterpart(old), after.name(service));
-        let (level, label, texts) = lost(old, new, &name, [&urls_before, &urls_after], after)
-            .or_else(|| altered(old, new?, &name, &entry_points, after))
-            .or_else(|| no_longer_disabled(old, new, &name, after))?;
-        Some(after.finding(&KIND, level, service, &["deploy", "labels", &label], texts))
+        let new = after.counterpart(old);
+        let name = after.name(service);
+        let RouteChange { level, label, text, remedy } =
+            lost_route(old, new, &name, [&urls_before, &urls_after], after)
+                .or_else(|| altered_router(old, new?, &name, &entry_points, after))
+                .or_else(|| no_longer_disabled(old, new, &name, after))?;
+        Some(after.finding(&KIND, level, service, &["deploy", "labels", &label], (text, remedy)))
     };
-    before.routed.iter().filter_map(judge).collect()
+    before.routed.iter().filter_map(check_service).collect()
 }
 
-/// The level, the label concerned, the finding and its remedy.
-type Change = (Level, String, (String, String));
+/// A change of the routes of a service that is worth a finding.
+struct RouteChange {
+    level: Level,
+    /// The label that the finding points at. Empty if none is left.
+    label: String,
+    text: String,
+    remedy: String,
+}
 
-/// Requests that a service got, and that no route is for now.
-fn lost(
+impl RouteChange {
+    fn warning(label: &str, text: String, remedy: impl Into<String>) -> Self {
+        RouteChange { level: Level::Warning, label: label.to_owned(), text, remedy: remedy.into() }
+    }
+}
+
+/// Detects URLs, or a TCP or UDP router, that led to the service `name` and have no route now.
+fn lost_route(
     old: &Routed<'_>,
     new: Option<&Routed<'_>>,
     name: &str,
     [urls_before, urls_after]: [&BTreeSet<String>; 2],
     layout: &Layout<'_>,
-) -> Option<Change> {
-    let now: Vec<&DeclaredRoute> = new.into_iter().flat_map(routes).collect();
+) -> Option<RouteChange> {
+    let new_routes: Vec<&DeclaredRoute> = new.into_iter().flat_map(routes).collect();
     let is_served = |url: &&RequestUrl| {
-        now.iter().any(|route| route.kind != RouteKind::Stream && route.may_match(url))
-            || urls_after.contains(&shown(url))
+        new_routes.iter().any(|route| route.kind != RouteKind::Stream && route.may_match(url))
+            || urls_after.contains(&url_text(url))
     };
-    let added: Vec<&RequestUrl> =
-        now.iter().flat_map(|route| &route.urls).filter(|url| !urls_before.contains(&shown(url))).collect();
+    let added: Vec<&RequestUrl> = new_routes
+        .iter()
+        .flat_map(|route| &route.urls)
+        .filter(|url| !urls_before.contains(&url_text(url)))
+        .collect();
     // What is unknown may be what was written out before, and the other way round.
     let may_be_same = |old: &RequestUrl, new: &RequestUrl| match old.host == new.host {
         true => !layout.differ(&old.path, &new.path),
         false if old.host.is_empty() || new.host.is_empty() => {
-            layout.is_unknown(&shown(old)) || layout.is_unknown(&shown(new))
+            layout.is_unknown(&url_text(old)) || layout.is_unknown(&url_text(new))
         }
         false => !layout.differ(&old.host, &new.host),
     };
     let is_gone = |url: &&RequestUrl| !is_served(url) && !added.iter().any(|new| may_be_same(url, new));
     let gone: BTreeSet<String> =
-        routes(old).flat_map(|route| &route.urls).filter(is_gone).map(shown).collect();
-    let added: BTreeSet<String> = added.into_iter().map(shown).collect();
-    let label = now.first().map_or_else(String::new, |route| route.label.clone());
+        routes(old).flat_map(|route| &route.urls).filter(is_gone).map(url_text).collect();
+    let added: BTreeSet<String> = added.into_iter().map(url_text).collect();
+    let label = new_routes.first().map_or_else(String::new, |route| route.label.clone());
     if !gone.is_empty() {
         let text = format!("Requests for {} no longer reach {name}.", list(&Vec::from_iter(gone)));
-        let remedy = match (added.is_empty(), new.is_some_and(|new| !new.is_meant())) {
+        let remedy = match (added.is_empty(), new.is_some_and(|new| !new.is_enabled())) {
             (_, true) => format!("{ENABLE} is false now."),
             (true, false) => "If they should, keep the labels of that route.".to_owned(),
             (false, false) => format!(
@@ -94,83 +113,111 @@ fn lost(
                 list(&Vec::from_iter(added))
             ),
         };
-        return Some((Level::Warning, label, (text, remedy)));
+        return Some(RouteChange::warning(&label, text, remedy));
     }
     let is_stream = |route: &&DeclaredRoute| route.kind == RouteKind::Stream;
     let mut streams = routes(old).filter(is_stream);
-    let has_fewer = streams.clone().count() > now.iter().copied().filter(is_stream).count();
-    let router = streams.find(|route| has_fewer && now.iter().all(|other| other.label != route.label))?;
+    let has_fewer = streams.clone().count() > new_routes.iter().copied().filter(is_stream).count();
+    let router =
+        streams.find(|route| has_fewer && new_routes.iter().all(|other| other.label != route.label))?;
     let text = format!("Connections through the TCP or UDP router {} no longer reach {name}.", router.name);
-    Some((Level::Warning, label, (text, "If they should, keep the labels of that router.".to_owned())))
+    Some(RouteChange::warning(&label, text, "If they should, keep the labels of that router."))
 }
 
-/// A router that stays, with settings that the proxy may not have.
-fn altered(
+/// Detects labels that are now for another version of Traefik, or a router with risky new settings. `entry_points`
+/// are those that any route used before.
+fn altered_router(
     old: &Routed<'_>,
     new: &Routed<'_>,
     name: &str,
     entry_points: &BTreeSet<&String>,
     layout: &Layout<'_>,
-) -> Option<Change> {
-    let is_checked = layout.proxy_of(new).is_known;
-    if new.has(RouteKind::Frontend) != old.has(RouteKind::Frontend)
-        && new.has(RouteKind::Http) != old.has(RouteKind::Http)
+) -> Option<RouteChange> {
+    if new.has_route(RouteKind::Frontend) != old.has_route(RouteKind::Frontend)
+        && new.has_route(RouteKind::Http) != old.has_route(RouteKind::Http)
         && layout.proxy_of(new).settings.major.is_none()
     {
-        let version = if new.has(RouteKind::Frontend) { "Traefik 1" } else { "Traefik 2 or 3" };
+        let version = if new.has_route(RouteKind::Frontend) { "Traefik 1" } else { "Traefik 2 or 3" };
         let text =
             format!("The labels of {name} are now for {version}, and other versions do not read them.");
-        return Some((
-            Level::Warning,
-            routes(new).next()?.label.clone(),
-            (text, "Check the version of the proxy.".to_owned()),
+        return Some(RouteChange::warning(
+            &routes(new).next()?.label,
+            text,
+            "Check the version of the proxy.",
         ));
     }
-    new.declared.routes.iter().filter(|_| new.is_meant()).find_map(|route| {
+    new.declared.routes.iter().filter(|_| new.is_enabled()).find_map(|route| {
         let is_same = |other: &&DeclaredRoute| other.kind == route.kind && other.name == route.name;
-        let (was, router) = (routes(old).find(is_same)?, &route.name);
-        let is_untried = |point: &&String| !entry_points.contains(point) && !layout.is_unknown(point);
-        let has_other_with_tls = routes(new).any(|other| other.has_tls && other.rule == route.rule);
-        let was_known = !was.entry_points.iter().chain(&was.resolver).any(|name| layout.is_unknown(name));
-        let texts = if let Some(point) = route.entry_points.iter().find(is_untried).filter(|_| !is_checked && was_known) {
-            (
-                format!("The router {router} of {name} now needs the entry point {point}. Traefik drops it if that does not exist."),
-                format!("Check that the proxy has --entrypoints.{point}.address, or plan with a dump."),
-            )
-        } else if was.has_tls && !has_other_with_tls {
-            (
-                format!("The router {router} of {name} no longer has TLS. Requests over HTTPS get 404, unless its entry point has TLS."),
-                format!("To keep it, write {}=true.", Section::Routers.key(router, "tls")),
-            )
-        } else {
-            let is_known = was_known && !route.resolver.iter().any(|name| layout.is_unknown(name));
-            let is_changed = was.resolver != route.resolver && route.has_tls && (!is_checked || route.resolver.is_none());
-            let resolver = was.resolver.as_ref().filter(|_| is_known && is_changed)?;
-            (
-                format!("The router {router} of {name} no longer gets its certificate from the resolver {resolver}."),
-                "Check that it gets one elsewhere: browsers refuse Traefik's default certificate.".to_owned(),
-            )
-        };
-        Some((Level::Warning, route.label.clone(), texts))
+        compare_router(routes(old).find(is_same)?, route, new, name, entry_points, layout)
     })
 }
 
-/// A service that turned Traefik away, and now has no labels for it.
+/// Detects a router that needs an entry point outside `entry_points`, loses TLS, or loses its certificate resolver.
+/// `route` is one of the routes of `new`.
+fn compare_router(
+    old_route: &DeclaredRoute,
+    route: &DeclaredRoute,
+    new: &Routed<'_>,
+    name: &str,
+    entry_points: &BTreeSet<&String>,
+    layout: &Layout<'_>,
+) -> Option<RouteChange> {
+    let is_proxy_known = layout.proxy_of(new).is_known;
+    let router = &route.name;
+    let is_untried = |point: &&String| !entry_points.contains(point) && !layout.is_unknown(point);
+    let has_other_with_tls = routes(new).any(|other| other.has_tls && other.rule == route.rule);
+    let was_known =
+        !old_route.entry_points.iter().chain(&old_route.resolver).any(|name| layout.is_unknown(name));
+    let (text, remedy) = if let Some(point) =
+        route.entry_points.iter().find(is_untried).filter(|_| !is_proxy_known && was_known)
+    {
+        (
+            format!(
+                "The router {router} of {name} now needs the entry point {point}. Traefik drops it if that does not exist."
+            ),
+            format!("Check that the proxy has --entrypoints.{point}.address, or plan with a dump."),
+        )
+    } else if old_route.has_tls && !has_other_with_tls {
+        (
+            format!(
+                "The router {router} of {name} no longer has TLS. Requests over HTTPS get 404, unless its entry point has TLS."
+            ),
+            format!("To keep it, write {}=true.", Section::Routers.key(router, "tls")),
+        )
+    } else {
+        let is_known = was_known && !route.resolver.iter().any(|name| layout.is_unknown(name));
+        let is_changed = old_route.resolver != route.resolver
+            && route.has_tls
+            && (!is_proxy_known || route.resolver.is_none());
+        let resolver = old_route.resolver.as_ref().filter(|_| is_known && is_changed)?;
+        (
+            format!(
+                "The router {router} of {name} no longer gets its certificate from the resolver {resolver}."
+            ),
+            "Check that it gets one elsewhere: browsers refuse Traefik's default certificate.".to_owned(),
+        )
+    };
+    Some(RouteChange::warning(&route.label, text, remedy))
+}
+
+/// Detects a service that had `traefik.enable=false`, and now has no labels for Traefik.
 fn no_longer_disabled(
     old: &Routed<'_>,
     new: Option<&Routed<'_>>,
     name: &str,
     layout: &Layout<'_>,
-) -> Option<Change> {
+) -> Option<RouteChange> {
     let may_expose =
         layout.proxies.iter().any(|proxy| proxy.kind == old.kind && !proxy.settings.needs_enable);
     let text = format!(
         "{name} loses {ENABLE}=false. Unless exposedByDefault is false, Traefik logs \"port is missing\" for it at each poll."
     );
     let remedy = "Keep the label in deploy.labels.".to_owned();
-    (old.declared.enable.is_some() && !old.is_meant() && new.is_none() && may_expose).then_some((
-        Level::Note,
-        String::new(),
-        (text, remedy),
-    ))
+    let was_disabled = old.declared.enable.is_some() && !old.is_enabled();
+    (was_disabled && new.is_none() && may_expose).then_some(RouteChange {
+        level: Level::Note,
+        label: String::new(),
+        text,
+        remedy,
+    })
 }

@@ -21,7 +21,7 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 /// Kinds of middlewares that hardly two sites define alike.
-const OF_ONE_SITE: [&str; 7] = [
+const SITE_SPECIFIC_MIDDLEWARES: [&str; 7] = [
     "addprefix",
     "basicauth",
     "digestauth",
@@ -34,14 +34,15 @@ const OF_ONE_SITE: [&str; 7] = [
 pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
     let mut findings = same_names(after);
     findings.extend(same_rules(after));
-    if !after.is_whole {
-        findings.extend(after.routed.iter().filter_map(|routed| common_name(routed, after, before)));
+    if !after.is_whole_cluster {
+        findings
+            .extend(after.routed.iter().filter_map(|routed| generic_middleware_name(routed, after, before)));
     }
     findings
 }
 
 /// A finding about several services, at the first of them that the files have.
-fn about_all(
+fn conflict_finding(
     layout: &Layout<'_>,
     level: Level,
     rivals: &[&Routed<'_>],
@@ -55,10 +56,10 @@ fn about_all(
         );
     }
     let texts = (text, remedy);
-    let each = rivals
-        .iter()
-        .map(|one| layout.finding(&KIND, level, one.service, &["deploy", "labels", label], texts.clone()));
-    each.min_by_key(|finding| finding.keys.is_empty())
+    let candidates = rivals.iter().map(|rival| {
+        layout.finding(&KIND, level, rival.service, &["deploy", "labels", label], texts.clone())
+    });
+    candidates.min_by_key(|finding| finding.keys.is_empty())
 }
 
 fn names(layout: &Layout<'_>, rivals: &[&Routed<'_>]) -> String {
@@ -66,65 +67,80 @@ fn names(layout: &Layout<'_>, rivals: &[&Routed<'_>]) -> String {
 }
 
 /// True if services run one program, as when requests are shared between two releases on purpose.
-fn are_alike(rivals: &[&Routed<'_>]) -> bool {
+fn run_same_image(rivals: &[&Routed<'_>]) -> bool {
     let images = rivals.iter().map(|routed| image_name(&routed.service.spec.task.container.image));
     images.collect::<BTreeSet<_>>().len() == 1
 }
 
+/// Reports each router, middleware or Traefik service whose name several services define.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
 fn same_names(layout: &Layout<'_>) -> Vec<ReportedFinding> {
     let mut conflicts: BTreeMap<(ProxyProblem, &str), Vec<&Routed<'_>>> = BTreeMap::new();
-    for routed in layout.routed.iter().filter(|routed| routed.is_meant()) {
+    for routed in layout.routed.iter().filter(|routed| routed.is_enabled()) {
         for notice in routed.notices.iter().filter(|notice| !layout.is_unknown(&notice.name)) {
-            let counts = match notice.problem {
+            let is_conflict = match notice.problem {
                 ProxyProblem::RouterConflict | ProxyProblem::DefinitionConflict => true,
                 ProxyProblem::SharedService => routed.used_ports().any(|port| port.name == notice.name),
                 _ => false,
             };
-            if counts {
+            if is_conflict {
                 conflicts.entry((notice.problem, &notice.name)).or_default().push(routed);
             }
         }
     }
-    let finding = |((problem, name), rivals): ((ProxyProblem, &str), Vec<&Routed<'_>>)| {
-        let (proxy, who) = (layout.proxy_of(rivals[0]).name(), names(layout, &rivals));
-        let (level, text) = match problem {
-            ProxyProblem::RouterConflict => (
-                Level::Problem,
-                format!("{proxy} drops the router {name}, because {who} define it differently."),
-            ),
-            ProxyProblem::DefinitionConflict => (
-                Level::Problem,
-                format!(
-                    "{proxy} drops the routers of {who} that use {name}, because several services define it differently."
-                ),
-            ),
-            _ => (
-                if are_alike(&rivals) { Level::Warning } else { Level::Problem },
-                format!(
-                    "{proxy} spreads the requests for {who} over all services whose labels define the service {name}."
-                ),
-            ),
-        };
-        let remedy = format!(
-            "All stacks share the names in Traefik's labels: replace {name} by a name of its own in each service."
-        );
-        let routes = rivals.iter().flat_map(|rival| rival.routes_with(problem, name));
-        let label = Section::Routers.key(name, "rule");
-        Some(
-            about_all(layout, level, &rivals, &label, (text.into(), remedy))?
-                .about(&format!("{} {name}", problem.name()))
-                .fails(Failing::at_proxy(&[problem]).on(routes)),
-        )
-    };
-    conflicts.into_iter().filter_map(finding).collect()
+    conflicts
+        .into_iter()
+        .filter_map(|((problem, name), rivals)| name_conflict(layout, problem, name, &rivals))
+        .collect()
 }
 
+/// The finding for `rivals` whose labels all use `name`, which the proxy reports as `problem`.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
+fn name_conflict(
+    layout: &Layout<'_>,
+    problem: ProxyProblem,
+    name: &str,
+    rivals: &[&Routed<'_>],
+) -> Option<ReportedFinding> {
+    let proxy = layout.proxy_of(rivals[0]).name();
+    let rival_names = names(layout, rivals);
+    let (level, text) = match problem {
+        ProxyProblem::RouterConflict => (
+            Level::Problem,
+            format!("{proxy} drops the router {name}, because {rival_names} define it differently."),
+        ),
+        ProxyProblem::DefinitionConflict => (
+            Level::Problem,
+            format!(
+                "{proxy} drops the routers of {rival_names} that use {name}, because several services define it differently."
+            ),
+        ),
+        _ => (
+            if run_same_image(rivals) { Level::Warning } else { Level::Problem },
+            format!(
+                "{proxy} spreads the requests for {rival_names} over all services whose labels define the service {name}."
+            ),
+        ),
+    };
+    let remedy = format!(
+        "All stacks share the names in Traefik's labels: replace {name} by a name of its own in each service."
+    );
+    let routes = rivals.iter().flat_map(|rival| rival.routes_with(problem, name));
+    let label = Section::Routers.key(name, "rule");
+    Some(
+        conflict_finding(layout, level, rivals, &label, (text.into(), remedy))?
+            .about(&format!("{} {name}", problem.name()))
+            .fails(Failing::at_proxy(&[problem]).on(routes)),
+    )
+}
+
+/// Reports services whose HTTP routes have the same rule, entry points, TLS setting and priority.
 fn same_rules(layout: &Layout<'_>) -> Vec<ReportedFinding> {
     let mut by_rule: BTreeMap<_, Vec<(&Routed<'_>, &DeclaredRoute)>> = BTreeMap::new();
-    for routed in layout.routed.iter().filter(|routed| routed.is_meant()) {
-        let own: BTreeSet<&String> = routed.used_ports().map(|port| &port.name).collect();
-        let leads_here = |route: &&DeclaredRoute| route.service.iter().any(|name| own.contains(name));
+    for routed in layout.routed.iter().filter(|routed| routed.is_enabled()) {
+        let defined_services: BTreeSet<&String> = routed.used_ports().map(|port| &port.name).collect();
+        let leads_here =
+            |route: &&DeclaredRoute| route.service.iter().any(|name| defined_services.contains(name));
         for route in routed.declared.routes.iter().filter(leads_here) {
             let Some(url) = route.urls.first().filter(|url| !url.host.is_empty()) else { continue };
             if route.kind == RouteKind::Http && !layout.is_unknown(&route.rule) {
@@ -136,27 +152,33 @@ fn same_rules(layout: &Layout<'_>) -> Vec<ReportedFinding> {
     }
     let finding = |mut routes: Vec<(&Routed<'_>, &DeclaredRoute)>| {
         routes.dedup_by_key(|(routed, _)| full_name(routed.service).to_owned());
-        let (rivals, (first, route)) =
-            (routes.iter().map(|(routed, _)| *routed).collect::<Vec<_>>(), routes[0]);
+        let rivals = routes.iter().map(|(routed, _)| *routed).collect::<Vec<_>>();
+        let (first, route) = routes[0];
         let is_traefik = first.kind == ProxyKind::Traefik;
         // Routers of one name are merged or dropped.
         if rivals.len() < 2 || is_traefik && routes.iter().all(|(_, other)| other.name == route.name) {
             return None;
         }
-        let (who, host) = (names(layout, &rivals), &route.urls[0].host);
+        let rival_names = names(layout, &rivals);
+        let host = &route.urls[0].host;
         let effect =
             if is_traefik { "Only one of them gets the requests" } else { "Caddy mixes their answers" };
         let texts = (
-            claim(format!("{who} have the same rule for {host}"), &format!(". {effect}.")),
+            claim(format!("{rival_names} have the same rule for {host}"), &format!(". {effect}.")),
             "Give each its own host name or path.".to_owned(),
         );
-        Some(about_all(layout, Level::Warning, &rivals, &route.label, texts)?.about(host))
+        Some(conflict_finding(layout, Level::Warning, &rivals, &route.label, texts)?.about(host))
     };
     by_rule.into_values().filter_map(finding).collect()
 }
 
-/// A new middleware for one site whose name says nothing of that site, so that another stack may have it too.
-fn common_name(routed: &Routed<'_>, after: &Layout<'_>, before: &Layout<'_>) -> Option<ReportedFinding> {
+/// Reports a new site-specific middleware whose name says nothing of the site, so that another stack may use the name
+/// too.
+fn generic_middleware_name(
+    routed: &Routed<'_>,
+    after: &Layout<'_>,
+    before: &Layout<'_>,
+) -> Option<ReportedFinding> {
     let old = before.counterpart(routed).filter(|_| after.proxy_of(routed).service.is_none())?;
     let words = |text: &str| -> Vec<String> {
         text.split(|c: char| !c.is_alphanumeric())
@@ -166,11 +188,11 @@ fn common_name(routed: &Routed<'_>, after: &Layout<'_>, before: &Layout<'_>) -> 
     };
     let image = image_name(&routed.service.spec.task.container.image);
     let routers = routed.declared.routes.iter().map(|route| route.name.as_str());
-    let own: Vec<String> = routers.chain([full_name(routed.service), image]).flat_map(words).collect();
+    let site_words: Vec<String> = routers.chain([full_name(routed.service), image]).flat_map(words).collect();
     let (name, _) = routed.declared.middlewares.iter().find(|(name, kind)| {
-        OF_ONE_SITE.contains(&kind.as_str())
+        SITE_SPECIFIC_MIDDLEWARES.contains(&kind.as_str())
             && old.declared.middlewares.iter().all(|(known, _)| known != name)
-            && !own.iter().any(|word| name.contains(word))
+            && !site_words.iter().any(|word| name.contains(word))
             && !after.is_unknown(name)
     })?;
     let text = format!(

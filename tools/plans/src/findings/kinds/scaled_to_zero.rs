@@ -1,5 +1,5 @@
 //! A service that ran gets no replicas.
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::specs::replicas;
 
@@ -11,7 +11,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     if replicas(service.after) != Some(0)
         || service.plan.before() == 0
         || service.runs_once()

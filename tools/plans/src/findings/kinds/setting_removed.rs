@@ -4,7 +4,7 @@ use sim_core::model::ServiceSpec;
 
 use crate::fields::Change;
 use crate::findings::commands::disables_check;
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::words::{list, variable_name};
 
@@ -19,7 +19,8 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, removed_settings),
 };
 
-fn removed_settings(service: &Deployed<'_>) -> Option<ReportedFinding> {
+/// Reports removed resource settings, constraints and health checks, and variables that have become empty.
+fn removed_settings(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     const PROTECTION: [&str; 3] = ["deploy.resources", "deploy.placement.constraints", "healthcheck.test"];
     let name = service.name;
     let is_protection = |path: &str| PROTECTION.iter().any(|start| path.starts_with(start));
@@ -30,29 +31,31 @@ fn removed_settings(service: &Deployed<'_>) -> Option<ReportedFinding> {
         .filter(|field| field.change == Change::Removed && is_protection(&field.path));
     let mut gone: Vec<String> = gone.map(|field| field.path.clone()).collect();
     let variables = |spec: &ServiceSpec, is_empty: bool| -> Vec<String> {
-        let all = spec.task.container.env.iter().filter_map(|variable| variable.split_once('='));
-        let wanted = all.filter(|(_, value)| value.is_empty() == is_empty);
+        let entries = spec.task.container.env.iter().filter_map(|variable| variable.split_once('='));
+        let wanted = entries.filter(|(_, value)| value.is_empty() == is_empty);
         wanted.map(|(name, _)| variable_name(name)).collect()
     };
-    let (before, after) = (service.before?, service.seen[0].after.as_ref()?);
+    let before = service.before?;
+    let after = service.outcomes[0].after.as_ref()?;
     // What a failed update has added never protected it.
     let since_working = crate::fields::differences(before, after, &|id| format!("{id:?}"));
     gone.retain(|path| since_working.iter().any(|field| field.path == *path));
     if disables_check(&before.task.container) {
         gone.retain(|path| path != "healthcheck.test");
     }
-    let had = variables(before, false);
-    let empty: Vec<String> = variables(after, true).into_iter().filter(|name| had.contains(name)).collect();
+    let formerly_set = variables(before, false);
+    let empty: Vec<String> =
+        variables(after, true).into_iter().filter(|name| formerly_set.contains(name)).collect();
     let mut texts = Vec::new();
     if !gone.is_empty() {
         let them = plural(gone.len() as u64, "it", "them");
         texts.push(format!("{name} loses {}: the file does not have {them}.", list(&gone)));
     }
     if !empty.is_empty() {
-        let (is, it) = if empty.len() == 1 { ("is", "it") } else { ("are", "they") };
+        let (verb, pronoun) = if empty.len() == 1 { ("is", "it") } else { ("are", "they") };
         let variable = plural(empty.len() as u64, "variable", "variables");
         texts.push(format!(
-            "The environment {variable} {} of {name} {is} empty now: {is} {it} set where docker runs?",
+            "The environment {variable} {} of {name} {verb} empty now: {verb} {pronoun} set where docker runs?",
             list(&empty)
         ));
     }

@@ -7,7 +7,7 @@ use sim_core::model::setup::image_name;
 
 use crate::calls::{self, Directory};
 use crate::findings::commands::file_name;
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::reach::files::{self, ConfigFile, hosts_in};
 use crate::findings::reach::{self, full_name, listening, share_network};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
@@ -30,7 +30,7 @@ enum Program {
     HaProxy,
 }
 
-/// When a proxy looks up a name, unless it does so often.
+/// When a proxy resolves the names of its backends. A proxy that does so often has no such value.
 #[derive(Clone, Copy, PartialEq)]
 enum Lookup {
     AtStart,
@@ -46,25 +46,29 @@ struct Proxy<'a> {
 }
 
 fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
-    let (prepared, services) = (evidence.runs.prepared, deployed::all(evidence));
+    let prepared = evidence.runs.prepared;
+    let services = deployed::all(evidence);
     let (_, layout) = reach::layouts(prepared);
     let directory = Directory::of(&layout.services);
     let mut findings = Vec::new();
     for &service in &layout.services {
-        let is_restarted =
-            |own: &Deployed<'_>| own.after.annotations.name == full_name(service) && own.plan.kept == 0;
+        let is_restarted = |planned: &DeployedService<'_>| {
+            planned.after.annotations.name == full_name(service) && planned.plan.kept == 0
+        };
         let Some(program) = program(service) else { continue };
         if services.iter().any(is_restarted) || replicas(&service.spec) == Some(0) {
             continue;
         }
         let proxy = Proxy { service, program, files: files::of(service, prepared) };
-        let stale =
-            services.iter().filter(|own| own.plan.replaced > 0 && !own.runs_once()).filter_map(|own| {
-                let backend = layout.service(&own.after.annotations.name)?;
+        let stale = services
+            .iter()
+            .filter(|planned| planned.plan.replaced > 0 && !planned.runs_once())
+            .filter_map(|planned| {
+                let backend = layout.service(&planned.after.annotations.name)?;
                 let ports = listening::of_image(backend, &layout).unwrap_or_default();
-                let is_database = ports.iter().any(|port| listening::inner_program(*port).is_some());
+                let is_database = ports.iter().any(|port| listening::internal_program(*port).is_some());
                 let is_likely = !is_database || program == Program::HaProxy;
-                Some((proxy.lookup(backend, &directory, is_likely)?, own.name))
+                Some((proxy.lookup(backend, &directory, is_likely)?, planned.name))
             });
         let name = layout.name(service);
         findings.extend(
@@ -74,7 +78,8 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     findings
 }
 
-/// By the end of the name of its image, which leaves out `nginx-exporter` and proxies that watch the engine.
+/// Recognizes nginx or HAProxy by the end of the image name, which leaves out `nginx-exporter` and proxies that watch
+/// the engine.
 fn program(service: &ServiceCreate) -> Option<Program> {
     let image = file_name(image_name(service.spec.task.container.image.split('@').next()?));
     match image
@@ -88,23 +93,28 @@ fn program(service: &ServiceCreate) -> Option<Program> {
 }
 
 impl Proxy<'_> {
-    /// None if it keeps no addresses of the tasks. `is_likely` says that an unknown configuration may well name the service.
+    /// When the proxy resolves the task addresses of `backend`. `None` if it does not keep them. `is_likely` says
+    /// that an unknown configuration may well name the backend.
     fn lookup(&self, backend: &ServiceCreate, directory: &Directory<'_>, is_likely: bool) -> Option<Lookup> {
         let is_dnsrr =
             backend.spec.endpoint.iter().any(|endpoint| endpoint.mode == EndpointMode::DnsRoundRobin);
-        let gives_tasks = |host: &str| {
+        let resolves_to_tasks = |host: &str| {
             (is_dnsrr || host.starts_with("tasks."))
                 && directory
                     .find(self.service, host)
-                    .is_some_and(|(own, resolves)| resolves && full_name(own) == full_name(backend))
+                    .is_some_and(|(callee, resolves)| resolves && full_name(callee) == full_name(backend))
         };
         let settings = || self.files.iter().flat_map(ConfigFile::settings);
-        let hosts: Vec<_> =
-            self.files.iter().flat_map(ConfigFile::hosts).filter(|(host, _)| gives_tasks(host)).collect();
+        let hosts: Vec<_> = self
+            .files
+            .iter()
+            .flat_map(ConfigFile::hosts)
+            .filter(|(host, _)| resolves_to_tasks(host))
+            .collect();
         let mut uses =
             settings().filter(|setting| hosts_in(*setting).iter().any(|host| hosts.contains(host)));
         let resolver = settings().find(|(name, _)| ["resolver", "resolvers"].contains(name));
-        let is_fixed = |(name, value): (&str, &str)| match self.program {
+        let is_resolved_once = |(name, value): (&str, &str)| match self.program {
             Program::Nginx => {
                 name.ends_with("_pass") && !value.contains('$')
                     || name == "server" && !has_word(value, &["resolve"])
@@ -113,25 +123,26 @@ impl Proxy<'_> {
                 name.starts_with("server") && !settings().any(|(_, value)| has_word(value, &["resolvers"]))
             }
         };
-        if uses.any(is_fixed) {
+        if uses.any(is_resolved_once) {
             return Some(Lookup::AtStart);
         }
         if let Some((_, options)) = resolver {
             let is_set =
-                |(name, value): (&str, &str)| name == "set" && value.split([' ', '"']).any(gives_tasks);
+                |(name, value): (&str, &str)| name == "set" && value.split([' ', '"']).any(resolves_to_tasks);
             let is_named = !hosts.is_empty() || settings().any(is_set);
             return (self.program == Program::Nginx && is_named && !options.contains("valid="))
                 .then_some(Lookup::OnExpiry);
         }
-        let is_in_variable =
-            calls::hosts(&self.service.spec.task.container).iter().any(|(_, host, _)| gives_tasks(host));
-        let is_near =
+        let is_in_variable = calls::hosts(&self.service.spec.task.container)
+            .iter()
+            .any(|(_, host, _)| resolves_to_tasks(host));
+        let is_dnsrr_peer =
             is_dnsrr && share_network(self.service, backend) && full_name(backend) != full_name(self.service);
-        (is_in_variable || is_likely && is_near && self.has_unknown_configuration())
+        (is_in_variable || is_likely && is_dnsrr_peer && self.has_unknown_configuration())
             .then_some(Lookup::Unknown)
     }
 
-    /// True if it mounts a configuration that cannot be read, or if its image may have one built in.
+    /// True if the proxy mounts a configuration that cannot be read, or if its image may have one built in.
     fn has_unknown_configuration(&self) -> bool {
         let container = &self.service.spec.task.container;
         let files = container.configs.iter().chain(&container.secrets).flat_map(|file| &file.target);
@@ -147,6 +158,7 @@ impl Proxy<'_> {
     }
 }
 
+/// The finding for a proxy that keeps the old task addresses of `backends`. It points at the first of them.
 fn finding(proxy: &str, program: Program, lookup: Lookup, backends: &[&str]) -> ReportedFinding {
     let (verb, rest) = match lookup {
         Lookup::AtStart => {

@@ -1,5 +1,5 @@
 //! A service gets another user, and its files keep their owner.
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::words::plain;
 
@@ -13,21 +13,21 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     let [old, new] = [service.old_container()?, service.container()]
         .map(|container| container.user.split(':').next().unwrap_or_default());
     if ["", "0", "root"].contains(&new) || !service.prepared.unknown.differ(old, new) {
         return None;
     }
-    let kept = service.lasting_mounts().into_iter().find(|kept| kept.place.is_local())?;
+    let data_mount = service.lasting_mounts().into_iter().find(|data_mount| data_mount.place.is_local())?;
     let writer =
         if old.is_empty() { "the user of its image".to_owned() } else { format!("user {}", plain(old)) };
     let text = format!(
         "{} now runs as user {}, but {writer} has written its files in {}.",
         service.name,
         plain(new),
-        kept.place
+        data_mount.place
     );
-    let why = "Docker does not change their owner. Check that the new user may write there.";
-    Some(service.finding(&KIND, text, &[why]).at_keys(&["user"]))
+    let reason = "Docker does not change their owner. Check that the new user may write there.";
+    Some(service.finding(&KIND, text, &[reason]).at_keys(&["user"]))
 }

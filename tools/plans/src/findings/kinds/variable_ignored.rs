@@ -4,9 +4,9 @@ use sim_core::model::setup::image_name;
 
 use crate::dump::has_digest;
 use crate::findings::commands::{file_name, variable};
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::{Place, contains};
-use crate::findings::versions::shown;
+use crate::findings::versions::printable_image;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::words::list;
 
@@ -26,7 +26,7 @@ struct Family {
     images: &'static str,
     /// The folder that has their data, or a folder with it.
     folder: &'static str,
-    /// What they read only then. Each may also end in `_FILE`.
+    /// The variables that the images read only when they create their data. Each may also end in `_FILE`.
     variables: &'static str,
 }
 
@@ -65,34 +65,37 @@ const FAMILIES: [Family; 6] = [
     },
 ];
 
-fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
-    let (old, new) = (service.old_container()?, service.container());
-    let image = shown(&new.image);
-    let is_own =
+fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+    let old = service.old_container()?;
+    let new = service.container();
+    let image = printable_image(&new.image);
+    let has_image =
         |family: &&Family| family.images.split(' ').any(|name| name == file_name(image_name(&image)));
     // Another entry point may apply the variables at each start.
-    let family = FAMILIES.iter().find(is_own).filter(|_| new.command.is_empty())?;
+    let family = FAMILIES.iter().find(has_image).filter(|_| new.command.is_empty())?;
     let place = lasting_data(service, family)?;
     let names =
         family.variables.split_whitespace().flat_map(|name| [name.to_owned(), format!("{name}_FILE")]);
     let changed: Vec<String> = names.filter(|name| changes(service, old, name)).collect();
-    let (first, name) = (changed.first()?, service.name);
+    let first = changed.first()?;
+    let name = service.name;
     let (change, them) = if changed.len() == 1 { ("changes", "it") } else { ("change", "them") };
     let text = format!(
         "{} of {name} {change}, but {image} reads {them} only when it starts without data.",
         list(&changed)
     );
-    let why = format!(
+    let reason = format!(
         "What is in {place} stays as it is, and clients with a new name or password fail. Make the same change inside {name}, \
          unless you have done so."
     );
-    Some(service.finding(&KIND, text, &[&why]).at_keys(&["environment", first]))
+    Some(service.finding(&KIND, text, &[&reason]).at_keys(&["environment", first]))
 }
 
 /// Where the new task finds the data of the old one.
-fn lasting_data(service: &Deployed<'_>, family: &Family) -> Option<Place> {
-    let (old, new) = (service.old_container()?, service.container());
-    let is_per_hostname = service.behaviour(service.after).is_some_and(|data| data.per_hostname);
+fn lasting_data(service: &DeployedService<'_>, family: &Family) -> Option<Place> {
+    let old = service.old_container()?;
+    let new = service.container();
+    let is_per_hostname = service.data_behaviour(service.after).is_some_and(|data| data.per_hostname);
     let keeps_hostname =
         old.hostname == new.hostname && !new.hostname.is_empty() && !new.hostname.contains(".Task.ID");
     if is_per_hostname && !keeps_hostname || variable(old, "PGDATA") != variable(new, "PGDATA") {
@@ -100,25 +103,28 @@ fn lasting_data(service: &Deployed<'_>, family: &Family) -> Option<Place> {
     }
     let is_described = !service.data_paths(service.after).is_empty();
     let mut mounts = service.lasting_mounts().into_iter();
-    let kept = mounts
-        .find(|kept| kept.is_declared || !is_described && contains(family.folder, &kept.mount.target))?;
-    Some(kept.place)
+    let data_mount = mounts.find(|data_mount| {
+        data_mount.is_declared || !is_described && contains(family.folder, &data_mount.mount.target)
+    })?;
+    Some(data_mount.place)
 }
 
 /// The value of a variable, or the name of the secret if it names the file of one.
-fn source<'a>(container: &'a ContainerSpec, name: &str) -> Option<&'a str> {
+fn value_or_secret<'a>(container: &'a ContainerSpec, name: &str) -> Option<&'a str> {
     let value = variable(container, name)?;
     if !name.ends_with("_FILE") {
         return Some(value);
     }
     let mut secrets = container.secrets.iter();
-    let secret = secrets
-        .find(|secret| secret.target.as_ref().is_some_and(|own| file_name(&own.name) == file_name(value)));
+    let secret = secrets.find(|secret| {
+        secret.target.as_ref().is_some_and(|target| file_name(&target.name) == file_name(value))
+    });
     secret.map(|secret| secret.name.as_str())
 }
 
-fn changes(service: &Deployed<'_>, old: &ContainerSpec, name: &str) -> bool {
-    source(old, name).zip(source(service.container(), name)).is_some_and(|(old, new)| {
+/// True if both the `old` and the new container set the variable `name`, and the values are known to differ.
+fn changes(service: &DeployedService<'_>, old: &ContainerSpec, name: &str) -> bool {
+    value_or_secret(old, name).zip(value_or_secret(service.container(), name)).is_some_and(|(old, new)| {
         !(has_digest(old) && service.is_unknown(new)) && service.prepared.unknown.differ(old, new)
     })
 }

@@ -3,8 +3,8 @@ use sim_core::DataNote;
 use sim_core::model::DataEvent;
 
 use crate::findings::commands;
-use crate::findings::deployed::{self, Deployed};
-use crate::findings::versions::shown;
+use crate::findings::deployed::{self, DeployedService};
+use crate::findings::versions::printable_image;
 use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, claim};
 use crate::inputs::required;
 use crate::words::plain;
@@ -20,7 +20,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     // A missing `env_file` may have any variable.
     if commands::variables(service.container()).any(|(name, _)| service.is_unknown(name)) {
         return None;
@@ -28,17 +28,19 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     Some(still_read(service).or_else(|| required(service))?.at_keys(&["environment"]))
 }
 
-fn still_read(service: &Deployed<'_>) -> Option<ReportedFinding> {
-    let (old, new) = (service.old_container()?, service.container());
+/// Reports a variable that the change removes, and that the command or the health check still reads.
+fn still_read(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+    let old = service.old_container()?;
+    let new = service.container();
     let check = commands::check(new).map_or(&[][..], |(command, _)| command);
-    let has = |container, name: &str| commands::variable(container, name).is_some();
+    let is_set = |container, name: &str| commands::variable(container, name).is_some();
     let scripts = [("command", commands::words(new).join(" ")), ("health check", check.join(" "))];
-    scripts.iter().find_map(|(what, script)| {
+    scripts.iter().find_map(|(reader, script)| {
         let is_gone =
-            |name: &&str| has(old, name) && !has(new, name) && !script.contains(&format!("{name}="));
+            |name: &&str| is_set(old, name) && !is_set(new, name) && !script.contains(&format!("{name}="));
         let variable = commands::references(script).find(is_gone)?;
         let text = format!(
-            "The {what} of {} still reads {}, which it no longer gets.",
+            "The {reader} of {} still reads {}, which it no longer gets.",
             service.name,
             plain(variable)
         );
@@ -46,23 +48,27 @@ fn still_read(service: &Deployed<'_>) -> Option<ReportedFinding> {
     })
 }
 
-/// A database that has run without the variable has its data already, and does not need it.
-fn required(service: &Deployed<'_>) -> Option<ReportedFinding> {
-    let (prepared, container) = (service.prepared, service.container());
+/// Reports a variable that the image needs to create its data. A database that has run without the variable has its
+/// data already, and does not need it.
+fn required(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+    let prepared = service.prepared;
+    let container = service.container();
     let lacking = |spec| required::lacking(&prepared.setup, spec, &prepared.unknown);
-    let exit = |note: &DataNote| {
+    let missing_variable = |note: &DataNote| {
         if let DataEvent::VariableMissing { variable } = &note.fact.event {
             Some(plain(variable))
         } else {
             None
         }
     };
-    if let Some((run, variable)) =
-        service.seen.iter().find_map(|run| Some((run, run.data.iter().find_map(|(note, _)| exit(note))?)))
+    if let Some((run, variable)) = service
+        .outcomes
+        .iter()
+        .find_map(|run| Some((run, run.data.iter().find_map(|(note, _)| missing_variable(note))?)))
     {
-        let why = format!(": {} needs it to create its data.", shown(&container.image));
-        let text = claim(format!("{} exits, because it does not get {variable}", service.name), &why);
-        let has_moved = service.lasting_mounts().iter().any(|kept| kept.is_declared);
+        let reason = format!(": {} needs it to create its data.", printable_image(&container.image));
+        let text = claim(format!("{} exits, because it does not get {variable}", service.name), &reason);
+        let has_moved = service.lasting_mounts().iter().any(|data_mount| data_mount.is_declared);
         let finding = service
             .finding(&KIND, text, &[])
             .about(&variable)
@@ -75,7 +81,7 @@ fn required(service: &Deployed<'_>) -> Option<ReportedFinding> {
         .and(lacking(service.after))
         .filter(|_| service.before.and_then(lacking).is_none())?;
     let variable = data.missing_variable(container)?;
-    let why = format!(": {} exits if it starts without data.", shown(&container.image));
-    let text = claim(format!("{} does not get {variable}", service.name), &why);
+    let reason = format!(": {} exits if it starts without data.", printable_image(&container.image));
+    let text = claim(format!("{} does not get {variable}", service.name), &reason);
     Some(service.finding(&KIND, text, &[]).about(variable))
 }

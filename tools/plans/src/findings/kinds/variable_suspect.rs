@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use scenarios::known_images::tag_of;
 
 use crate::findings::commands;
-use crate::findings::deployed::{self, Deployed};
-use crate::findings::versions::{Version, shown};
+use crate::findings::deployed::{self, DeployedService};
+use crate::findings::versions::{Version, printable_image};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
 use crate::words::{list, plain, variable_name};
 
@@ -20,49 +20,38 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 /// Words that many names of variables have. The names of the services and images of a stack count too.
-const WORDS: &str = "ACCESS ADDRESS ADMIN ALLOWED AUTHENTICATION BACKUP BROKER BUCKET CACHE CERTIFICATE CLICKHOUSE CLIENT \
+const COMMON_WORDS: &str = "ACCESS ADDRESS ADMIN ALLOWED AUTHENTICATION BACKUP BROKER BUCKET CACHE CERTIFICATE CLICKHOUSE CLIENT \
     CLUSTER CONFIG CONNECTION DATABASE DEBUG DEFAULT DIRECTORY DISABLE DOMAIN ELASTICSEARCH EMAIL ENABLE ENCRYPTION ENDPOINT \
     ENVIRONMENT EXTERNAL GRAFANA HOSTNAME INTERNAL INTERVAL KAFKA KEYCLOAK MARIADB MEMORY MINIO MONGO MYSQL NETWORK PASSWORD \
     POSTGRES PRIVATE PROMETHEUS PROTOCOL PROVIDER PROXY PUBLIC RABBITMQ REDIS REPLICATION SECRET SECURITY SERVER SERVICE \
     SESSION STORAGE TIMEOUT TIMEZONE TOKEN USERNAME VERSION WORKER";
-/// In shorter words, a swap often gives another word.
-const SWAP_MIN: usize = 5;
-/// In shorter words, a letter more or less often gives another word.
-const LETTER_MIN: usize = 8;
+/// The shortest word in which two swapped letters count as a typo. In shorter words, a swap often gives another word.
+const SWAP_LENGTH_MIN: usize = 5;
+/// The shortest word in which a missing or added letter counts as a typo. In shorter words, that often gives another
+/// word.
+const INSERTION_LENGTH_MIN: usize = 8;
 
 fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let services = deployed::all(evidence);
     let names = services.iter().flat_map(|service| [service.name, &service.container().image]);
-    let words = names.chain([WORDS]).flat_map(words_of).filter(|word| word.len() >= SWAP_MIN);
+    let words = names.chain([COMMON_WORDS]).flat_map(words_of).filter(|word| word.len() >= SWAP_LENGTH_MIN);
     let known: BTreeSet<String> = words.map(str::to_ascii_uppercase).collect();
     services.iter().flat_map(|service| of_service(service, &known)).collect()
 }
 
-fn of_service(service: &Deployed<'_>, known: &BTreeSet<String>) -> Vec<ReportedFinding> {
-    let finding = |entry: &String| {
-        let name = entry.split('=').next().unwrap_or_default();
-        // What follows the name in a malformed entry may be its value.
-        let start = plain(name.split([':', ' ']).next().unwrap_or_default());
-        let (what, rest) = if name.contains(":/") && !entry.contains('=') {
-            ("has the form of a mount", ": is the line `volumes:` missing above it?".to_owned())
-        } else if name.contains(' ') || name.contains(':') && !entry.contains('=') {
-            ("has a space or a colon in its name", ": write NAME=value.".to_owned())
-        } else if entry.split_once('=').is_some_and(|(_, value)| has_misplaced_dollar(service, name, value)) {
-            ("has `{$` where `${` may be meant", ".".to_owned())
-        } else if service.is_unknown(name) {
-            return None;
-        } else {
-            ("may be misspelled", format!(": did you mean {}?", corrected(name, known)?))
-        };
-        let text = claim(format!("The variable {start} of {} {what}", service.name), &rest);
-        Some(service.finding(&KIND, text, &[]).at_keys(&["environment", &start]).about(&start))
-    };
+/// The findings about the variables of one service. `known` has the correctly spelled words, in upper case.
+fn of_service(service: &DeployedService<'_>, known: &BTreeSet<String>) -> Vec<ReportedFinding> {
     let is_set = |name: &str| commands::variable(service.container(), name).is_some();
-    let has_twin = |entry: &&String| {
+    let is_also_spelled_right = |entry: &&String| {
         corrected(entry.split('=').next().unwrap_or_default(), known).is_some_and(|name| is_set(&name))
     };
-    let mut findings: Vec<_> =
-        service.container().env.iter().filter(|entry| !has_twin(entry)).filter_map(finding).collect();
+    let mut findings: Vec<_> = service
+        .container()
+        .env
+        .iter()
+        .filter(|entry| !is_also_spelled_right(entry))
+        .filter_map(|entry| malformed(service, entry, known))
+        .collect();
     if findings.is_empty() {
         findings.extend(renamed(service, known));
     }
@@ -70,57 +59,86 @@ fn of_service(service: &Deployed<'_>, known: &BTreeSet<String>) -> Vec<ReportedF
     findings
 }
 
-/// The values that keep their quotes. If the change adds some, only those.
-fn quoted(service: &Deployed<'_>) -> Option<ReportedFinding> {
+/// Reports an `entry` of the environment that does not have the form `NAME=value`, has `{$` for `${`, or has a typo in
+/// its name.
+fn malformed(
+    service: &DeployedService<'_>,
+    entry: &str,
+    known: &BTreeSet<String>,
+) -> Option<ReportedFinding> {
+    let name = entry.split('=').next().unwrap_or_default();
+    // What follows the name in a malformed entry may be its value.
+    let printable_name = plain(name.split([':', ' ']).next().unwrap_or_default());
+    let (predicate, rest) = if name.contains(":/") && !entry.contains('=') {
+        ("has the form of a mount", ": is the line `volumes:` missing above it?".to_owned())
+    } else if name.contains(' ') || name.contains(':') && !entry.contains('=') {
+        ("has a space or a colon in its name", ": write NAME=value.".to_owned())
+    } else if entry.split_once('=').is_some_and(|(_, value)| has_misplaced_dollar(service, name, value)) {
+        ("has `{$` where `${` may be meant", ".".to_owned())
+    } else if service.is_unknown(name) {
+        return None;
+    } else {
+        ("may be misspelled", format!(": did you mean {}?", corrected(name, known)?))
+    };
+    let text = claim(format!("The variable {printable_name} of {} {predicate}", service.name), &rest);
+    Some(service.finding(&KIND, text, &[]).at_keys(&["environment", &printable_name]).about(&printable_name))
+}
+
+/// Reports variables whose values keep their quotes. If the change adds such variables, only those are named.
+fn quoted(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     let names = |container| -> Vec<String> {
         commands::variables(container)
             .filter(|(_, value)| keeps_quotes(value))
             .map(|(name, _)| variable_name(name))
             .collect()
     };
-    let (all, old) = (names(service.container()), service.old_container().map(names).unwrap_or_default());
-    let added: Vec<String> = all.iter().filter(|name| !old.contains(name)).cloned().collect();
-    let (listed, subject) = if added.is_empty() { (all, "quotes") } else { (added, "new quotes") };
-    let (first, name) = (listed.first()?, service.name);
-    let what = match listed.len() {
+    let current = names(service.container());
+    let old = service.old_container().map(names).unwrap_or_default();
+    let added: Vec<String> = current.iter().filter(|name| !old.contains(name)).cloned().collect();
+    let (listed, subject) = if added.is_empty() { (current, "quotes") } else { (added, "new quotes") };
+    let first = listed.first()?;
+    let name = service.name;
+    let summary = match listed.len() {
         1 => format!("The variable {first} of {name} has quotes as a part of its value"),
         _ => format!("The variables {} of {name} have quotes as a part of their values", list(&listed)),
     };
-    let text = claim(what, ": docker keeps those after `=`.");
+    let text = claim(summary, ": docker keeps those after `=`.");
     Some(service.finding(&KIND, text, &[]).at_keys(&["environment", first]).about(subject))
 }
 
-/// A value gets another name, although the program that reads it stays the same.
-fn renamed(service: &Deployed<'_>, known: &BTreeSet<String>) -> Option<ReportedFinding> {
-    let (old, new) = (service.old_container()?, service.container());
+/// Reports a value that moves to another variable, although the program that reads it stays the same.
+fn renamed(service: &DeployedService<'_>, known: &BTreeSet<String>) -> Option<ReportedFinding> {
+    let old = service.old_container()?;
+    let new = service.container();
     // Scripts and files of settings may read variables too.
     let has_other_readers = !new.configs.is_empty() || commands::words(old) != commands::words(new);
     let is_fixed = Version::of(&new.image).is_some() && !service.is_unknown(tag_of(&new.image));
-    if has_other_readers || !is_fixed || shown(&old.image) != shown(&new.image) {
+    if has_other_readers || !is_fixed || printable_image(&old.image) != printable_image(&new.image) {
         return None;
     }
-    let only_in = |one, other| -> Vec<(&str, &str)> {
+    let only_in = |container, other| -> Vec<(&str, &str)> {
         let names: BTreeSet<&str> = commands::variables(other).map(|(name, _)| name).collect();
-        commands::variables(one).filter(|(name, _)| !names.contains(name)).collect()
+        commands::variables(container).filter(|(name, _)| !names.contains(name)).collect()
     };
-    let (gone, added) = (only_in(old, new), only_in(new, old));
+    let gone = only_in(old, new);
+    let added = only_in(new, old);
     let (from, to) = gone.iter().find_map(|(from, value)| {
         // Switches and small numbers are equal by chance.
-        let is_telling =
+        let is_distinctive =
             value.len() > "false".len() && corrected(from, known).is_none() && !from.contains([' ', ':']);
         added
             .iter()
-            .find(|(_, same)| is_telling && same == value)
+            .find(|(_, new_value)| is_distinctive && new_value == value)
             .map(|(to, _)| (plain(from), variable_name(to)))
     })?;
     let text =
         format!("The variable {from} of {} is now called {to}, but its image stays the same.", service.name);
-    let why = format!("Check that {} reads the new name.", shown(&new.image));
-    Some(service.finding(&KIND, text, &[&why]).at_keys(&["environment", &to]).about(&to))
+    let reason = format!("Check that {} reads the new name.", printable_image(&new.image));
+    Some(service.finding(&KIND, text, &[&reason]).at_keys(&["environment", &to]).about(&to))
 }
 
 /// True if the line of a variable has `{$NAME}`, of which docker keeps the braces.
-fn has_misplaced_dollar(service: &Deployed<'_>, name: &str, value: &str) -> bool {
+fn has_misplaced_dollar(service: &DeployedService<'_>, name: &str, value: &str) -> bool {
     let line = || {
         service.prepared.stack.location(&["services", service.name, "environment", name].map(str::to_owned))
     };
@@ -138,30 +156,31 @@ fn words_of(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| !c.is_ascii_alphabetic())
 }
 
-/// The name with a known word in place of one that is a slip away from it.
+/// Returns `name` with its first misspelled word replaced by a `known` one. `None` if it has no typo.
 fn corrected(name: &str, known: &BTreeSet<String>) -> Option<String> {
-    words_of(name).filter(|word| word.len() >= SWAP_MIN).find_map(|word| {
+    words_of(name).filter(|word| word.len() >= SWAP_LENGTH_MIN).find_map(|word| {
         let upper = word.to_ascii_uppercase();
-        let meant = match known.contains(&upper) {
+        let intended = match known.contains(&upper) {
             true => (word != upper && word[1..] == upper[1..]).then_some(&upper)?,
-            false => known.iter().find(|meant| is_slip(upper.as_bytes(), meant.as_bytes()))?,
+            false => known.iter().find(|intended| is_typo(upper.as_bytes(), intended.as_bytes()))?,
         };
         let is_lower = word.bytes().all(|byte| byte.is_ascii_lowercase());
         Some(variable_name(&name.replacen(
             word,
-            &if is_lower { meant.to_ascii_lowercase() } else { meant.clone() },
+            &if is_lower { intended.to_ascii_lowercase() } else { intended.clone() },
             1,
         )))
     })
 }
 
-/// True if two neighbours are swapped, or an inner letter is missing or added. Endings differ on purpose.
-fn is_slip(word: &[u8], meant: &[u8]) -> bool {
-    let same = word.iter().zip(meant).take_while(|(left, right)| left == right).count();
-    match (&word[same..], &meant[same..]) {
-        _ if same == 0 => false,
+/// True if `word` is `intended` with two adjacent letters swapped, or an inner letter missing or added. First letters
+/// and endings differ on purpose.
+fn is_typo(word: &[u8], intended: &[u8]) -> bool {
+    let common_prefix = word.iter().zip(intended).take_while(|(left, right)| left == right).count();
+    match (&word[common_prefix..], &intended[common_prefix..]) {
+        _ if common_prefix == 0 => false,
         ([a, b, rest @ ..], [c, d, other @ ..]) if (a, b, rest) == (d, c, other) => true,
-        _ if meant.len() < LETTER_MIN => false,
+        _ if intended.len() < INSERTION_LENGTH_MIN => false,
         ([_, rest @ ..], other) | (other, [_, rest @ ..]) if rest == other => !rest.is_empty(),
         _ => false,
     }

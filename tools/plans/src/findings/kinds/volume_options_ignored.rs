@@ -2,7 +2,7 @@
 use sim_core::model::LOCAL_DRIVER;
 use sim_core::model::spec::Mount;
 
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::{is_external, is_same_volume};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::inputs::assumed::has_wrong_driver;
@@ -19,7 +19,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &Deployed<'_>) -> Vec<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Vec<ReportedFinding> {
     let old_mounts = service.old_container().map_or(&[][..], |container| &container.mounts);
     let changed = |new: &Mount| {
         let old = old_mounts
@@ -38,23 +38,29 @@ fn driver(mount: &Mount) -> &str {
     if mount.driver.is_empty() { LOCAL_DRIVER } else { &mount.driver }
 }
 
-fn finding(service: &Deployed<'_>, old: &Mount, new: &Mount) -> ReportedFinding {
-    let (name, volume) = (service.name, plain(&new.source));
-    let what = if driver(old) == driver(new) { "options" } else { "driver" };
+/// Reports a volume whose driver or options differ between the mounts `old` and `new`.
+fn finding(service: &DeployedService<'_>, old: &Mount, new: &Mount) -> ReportedFinding {
+    let name = service.name;
+    let volume = plain(&new.source);
+    let setting = if driver(old) == driver(new) { "options" } else { "driver" };
     let text =
-        format!("{name} does not get the new {what} of {volume} on a node that has this volume already.");
+        format!("{name} does not get the new {setting} of {volume} on a node that has this volume already.");
     let finding =
         service.finding(&KIND, text, &[]).at_keys(&["volumes", &new.target]).about(&volume).caused_by(volume);
-    let Some((had, gets)) = service.place(old).zip(service.place(new)).filter(|(old, new)| old != new) else {
+    let Some((old_place, new_place)) =
+        service.place(old).zip(service.place(new)).filter(|(old, new)| old != new)
+    else {
         return finding.because(["Docker never changes a volume. Under a new name it is created anew."]);
     };
-    let why = if driver(old) != driver(new) && had.source == gets.source {
+    let reason = if driver(old) != driver(new) && old_place.source == new_place.source {
         plain(&format!("There it still uses the driver {}, and on other nodes {}.", driver(old), driver(new)))
     } else {
-        format!("There it still uses {had}, and on other nodes {gets}.")
+        format!("There it still uses {old_place}, and on other nodes {new_place}.")
     };
     let remedy = "Stop the service, copy the data, and give the volume a new name.";
-    let is_declared =
-        service.data_mounts(service.after).iter().any(|kept| kept.is_declared && kept.mount == new);
-    finding.because([why.as_str(), remedy]).problem_if(is_declared && !service.is_cache())
+    let is_declared = service
+        .data_mounts(service.after)
+        .iter()
+        .any(|data_mount| data_mount.is_declared && data_mount.mount == new);
+    finding.because([reason.as_str(), remedy]).problem_if(is_declared && !service.is_cache())
 }

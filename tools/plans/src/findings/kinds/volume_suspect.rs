@@ -4,7 +4,7 @@ use std::path::Path;
 use sim_core::model::spec::{Mount, MountKind};
 
 use crate::findings::Proof;
-use crate::findings::deployed::{self, Deployed};
+use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
 use crate::inputs::assumed::has_wrong_driver;
 use crate::trial::{End, Obstacle, ServiceOutcome};
@@ -42,7 +42,7 @@ const FILE_EXTENSIONS: [&str; 16] = [
 ];
 
 fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
-    let all = deployed::each(evidence, |service| {
+    let findings = deployed::each(evidence, |service| {
         let mounts = service.container().mounts.iter();
         let named = mounts.filter(|mount| mount.kind == MountKind::Volume && !mount.source.is_empty());
         named
@@ -53,38 +53,44 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
         let cause = finding.subject.clone();
         finding.caused_by(cause)
     };
-    all.into_iter().map(with_cause).collect()
+    findings.into_iter().map(with_cause).collect()
 }
 
 /// True if the tasks of a run wait for a plugin that cannot exist.
 pub(super) fn lacks_driver(run: &ServiceOutcome) -> bool {
-    matches!(&run.end, End::Stuck(Obstacle::Unschedulable(nodes)) if nodes.iter().any(|own| own.filter == "plugins"))
+    matches!(&run.end, End::Stuck(Obstacle::Unschedulable(nodes)) if nodes.iter().any(|group| group.filter == "plugins"))
         && run.after.iter().flat_map(|spec| &spec.task.container.mounts).any(has_wrong_driver)
 }
 
-fn wrong_driver(service: &Deployed<'_>, mount: &Mount) -> Option<ReportedFinding> {
+/// Reports a volume whose driver is not a volume driver. It is a problem if a run shows pending tasks.
+fn wrong_driver(service: &DeployedService<'_>, mount: &Mount) -> Option<ReportedFinding> {
     has_wrong_driver(mount).then(|| {
-        let (volume, name, driver) = (plain(&mount.source), service.name, &mount.driver);
+        let volume = plain(&mount.source);
+        let name = service.name;
+        let driver = &mount.driver;
         let text = claim(
             format!("The volume {volume} of {name} has the driver {driver}, which is not a volume driver"),
             ": tasks stay pending.",
         );
         let finding = service.finding(&KIND, text, &["Remove `driver` from the volume."]);
         let finding = finding.at_keys(&["volumes", &mount.target]).about(&volume);
-        match service.seen.iter().find(|run| lacks_driver(run)) {
+        match service.outcomes.iter().find(|run| lacks_driver(run)) {
             Some(run) => finding.shown_by(run, Proof::Ending).at_level(Level::Problem),
             None => finding,
         }
     })
 }
 
-fn as_file(service: &Deployed<'_>, mount: &Mount) -> Option<ReportedFinding> {
+/// Reports a volume that is mounted at a path with the extension of a file.
+fn as_file(service: &DeployedService<'_>, mount: &Mount) -> Option<ReportedFinding> {
     let extension = Path::new(&mount.target).extension()?.to_str()?;
     (FILE_EXTENSIONS.contains(&extension) && !mount.options.other.contains_key("volume-subpath")).then(|| {
-        let what = plain(&format!("{} at {}", mount.source, mount.target));
-        let text =
-            format!("{} mounts the volume {what}, but a volume is a folder and not a file.", service.name);
+        let volume_at_target = plain(&format!("{} at {}", mount.source, mount.target));
+        let text = format!(
+            "{} mounts the volume {volume_at_target}, but a volume is a folder and not a file.",
+            service.name
+        );
         let remedy = "Use a config for the file, or mount the volume at a folder.";
-        service.finding(&KIND, text, &[remedy]).at_keys(&["volumes", &mount.target]).about(&what)
+        service.finding(&KIND, text, &[remedy]).at_keys(&["volumes", &mount.target]).about(&volume_at_target)
     })
 }

@@ -21,18 +21,25 @@ pub(crate) struct ConfigFile<'a> {
     text: &'a str,
 }
 
-/// Those of a service. Secrets are never searched.
+/// The configuration files of `service` whose text is known. Secrets are never searched.
 pub(crate) fn of<'a>(service: &'a ServiceCreate, prepared: &'a Prepared) -> Vec<ConfigFile<'a>> {
-    let (container, Prepared { deploy, nearby, unknown, .. }) = (&service.spec.task.container, prepared);
-    let configs = container.configs.iter().filter_map(|own| {
+    let container = &service.spec.task.container;
+    let Prepared { deploy, nearby, unknown, .. } = prepared;
+    let configs = container.configs.iter().filter_map(|reference| {
         let file = deploy
             .files
             .iter()
-            .find(|file| file.kind == FileKind::Config && file.annotations.name == own.name)?;
+            .find(|file| file.kind == FileKind::Config && file.annotations.name == reference.name)?;
         let text =
             std::str::from_utf8(&file.data).ok().filter(|_| unknown.file_with(&file.data).is_none())?;
-        let name = format!("config {}", key(&deploy.stack, &own.name));
-        Some(ConfigFile { name, key: "configs", target: Some(&own.target.as_ref()?.name), service, text })
+        let name = format!("config {}", key(&deploy.stack, &reference.name));
+        Some(ConfigFile {
+            name,
+            key: "configs",
+            target: Some(&reference.target.as_ref()?.name),
+            service,
+            text,
+        })
     });
     let mounted = container.mounts.iter().filter_map(|mount| {
         Some((nearby.mounted.get(&mount.source)?, "volumes", Some(mount.target.as_str())))
@@ -66,7 +73,7 @@ impl<'a> ConfigFile<'a> {
         })
     }
 
-    /// What may be hosts, each with its port. They are parts of values that may be secret.
+    /// The words of the file that may be hosts, each with its port. They are parts of values that may be secret.
     pub(crate) fn hosts(&self) -> BTreeSet<(&'a str, Option<u16>)> {
         let is_overridden =
             |name| self.target.is_none() && variable(&self.service.spec.task.container, name).is_some();
@@ -80,7 +87,7 @@ impl<'a> ConfigFile<'a> {
     }
 }
 
-/// What may be hosts in one setting.
+/// The words of one setting that may be hosts, each with its port.
 pub(crate) fn hosts_in<'a>((name, value): (&str, &'a str)) -> Vec<(&'a str, Option<u16>)> {
     // In HAProxy's `server LABEL HOST:PORT`, the label is not a host.
     let name = if name == "server" && value.contains([' ', '\t']) { "" } else { name };

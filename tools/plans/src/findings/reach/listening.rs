@@ -7,7 +7,7 @@ use super::{Layout, variable};
 /// Variables that give many programs their port.
 const PORT_VARIABLES: [&str; 5] = ["PORT", "HTTP_PORT", "SERVER_PORT", "APP_PORT", "LISTEN_PORT"];
 /// The usual ports of programs that only other services should reach.
-const INNER_PORTS: [(u16, &str); 12] = [
+const INTERNAL_PORTS: [(u16, &str); 12] = [
     (1433, "SQL Server"),
     (2181, "ZooKeeper"),
     (2375, "the Docker API"),
@@ -23,8 +23,8 @@ const INNER_PORTS: [(u16, &str); 12] = [
 ];
 
 /// The database, cache or queue that usually has a port.
-pub(crate) fn inner_program(port: u16) -> Option<&'static str> {
-    INNER_PORTS.iter().find(|(own, _)| *own == port).map(|(_, name)| *name)
+pub(crate) fn internal_program(port: u16) -> Option<&'static str> {
+    INTERNAL_PORTS.iter().find(|(usual_port, _)| *usual_port == port).map(|(_, name)| *name)
 }
 
 /// All TCP ports of a known or described image. None if they are unknown, or if the service may move them.
@@ -42,7 +42,7 @@ pub(crate) fn of_settings(service: &ServiceCreate) -> Vec<(u16, &'static str)> {
     let mut ports: Vec<(u16, &str)> = PORT_VARIABLES.into_iter().filter_map(of_variable).collect();
     ports.extend(of_command(container));
     let check = container.health.as_ref().map(|check| check.test.join(" ")).unwrap_or_default();
-    ports.extend(after(&check, &["localhost:", "127.0.0.1:"]).map(|port| (port, "its health check")));
+    ports.extend(ports_after(&check, &["localhost:", "127.0.0.1:"]).map(|port| (port, "its health check")));
     if ["//localhost/", "//127.0.0.1/"].iter().any(|url| format!("{check}/").contains(&format!("http:{url}")))
     {
         ports.push((80, "its health check"));
@@ -50,13 +50,14 @@ pub(crate) fn of_settings(service: &ServiceCreate) -> Vec<(u16, &'static str)> {
     ports
 }
 
+/// The ports that the command tells the program to listen on, each with the words `its command`.
 fn of_command(container: &ContainerSpec) -> Vec<(u16, &'static str)> {
     let command = [&container.command[..], &container.args[..]].concat().join(" ");
-    after(&command, &["0.0.0.0:", "--port=", "--port "]).map(|port| (port, "its command")).collect()
+    ports_after(&command, &["0.0.0.0:", "--port=", "--port "]).map(|port| (port, "its command")).collect()
 }
 
 /// The ports in the command, and in variables that seem to be about the program itself, each with its setting.
-fn own_ports(container: &ContainerSpec) -> Vec<(u16, &str)> {
+fn configured_ports(container: &ContainerSpec) -> Vec<(u16, &str)> {
     let variables = || container.env.iter().filter_map(|variable| variable.split_once('='));
     let is_for_peer = |name: &str| {
         let prefix = name.strip_suffix("PORT").filter(|prefix| !prefix.is_empty());
@@ -82,29 +83,30 @@ fn own_ports(container: &ContainerSpec) -> Vec<(u16, &str)> {
     ports
 }
 
-/// If a setting has moved the program away from a port: that in words, and the new port.
+/// If a setting moves the program away from `port`: a clause that says so, and the new port.
 pub(crate) fn moved(old: &ServiceSpec, new: &ServiceSpec, port: u16) -> Option<(String, u16)> {
-    let (before, now) = (own_ports(&old.task.container), own_ports(&new.task.container));
+    let before = configured_ports(&old.task.container);
+    let now = configured_ports(&new.task.container);
     // Programs are also told their published port, for the links that they make.
     let is_announced = |number: u16| {
         let mut published = new.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
-        published.any(|own| (own.published_port, own.target_port) == (number, port))
+        published.any(|mapping| (mapping.published_port, mapping.target_port) == (number, port))
     };
     let is_successor = |(number, setting): &&(u16, &str)| {
         before.contains(&(port, setting)) && (!is_announced(*number) || *setting == "PORT")
     };
     let (number, setting) =
-        now.iter().find(is_successor).filter(|_| now.iter().all(|(own, _)| *own != port))?;
+        now.iter().find(is_successor).filter(|_| now.iter().all(|(new_port, _)| *new_port != port))?;
     Some((format!("{setting} changes from {port} to {number}"), *number))
 }
 
-/// The numbers that follow one of some marks.
-fn after<'a>(text: &'a str, marks: &'a [&str]) -> impl Iterator<Item = u16> + 'a {
+/// The port numbers in `text` that directly follow one of `marks`.
+fn ports_after<'a>(text: &'a str, marks: &'a [&str]) -> impl Iterator<Item = u16> + 'a {
     let rests = marks.iter().flat_map(move |mark| text.split(*mark).skip(1));
     rests.filter_map(|rest| rest.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok())
 }
 
-/// True if a variable, the command or the health check of a service has a number.
+/// True if the number `port` occurs in a variable, the command or the health check of `service`.
 pub(crate) fn mentions(service: &ServiceCreate, port: u16) -> bool {
     let container = &service.spec.task.container;
     let check = container.health.iter().flat_map(|check| &check.test);
@@ -117,20 +119,24 @@ pub(crate) fn published(service: &ServiceCreate) -> impl Iterator<Item = &PortCo
     service.spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports)
 }
 
-/// The port of the container behind a number that is only a published one.
-pub(crate) fn behind(service: &ServiceCreate, port: u16) -> Option<u16> {
-    let is_own = published(service).any(|own| own.target_port == port) || mentions(service, port);
-    published(service).find(|own| own.published_port == port && !is_own).map(|own| own.target_port)
+/// The target port to which the published `port` leads. `None` if the container may also listen on `port` itself.
+pub(crate) fn mapped_target(service: &ServiceCreate, port: u16) -> Option<u16> {
+    let is_container_port =
+        published(service).any(|mapping| mapping.target_port == port) || mentions(service, port);
+    published(service)
+        .find(|mapping| mapping.published_port == port && !is_container_port)
+        .map(|mapping| mapping.target_port)
 }
 
 /// True if nothing differs that could make the program listen elsewhere.
-pub(crate) fn is_same_program(one: &ServiceCreate, other: &ServiceCreate) -> bool {
-    let (one, other) = (&one.spec.task.container, &other.spec.task.container);
+pub(crate) fn is_same_program(left: &ServiceCreate, right: &ServiceCreate) -> bool {
+    let left = &left.spec.task.container;
+    let right = &right.spec.task.container;
     let names = |files: &[FileReference]| files.iter().map(|file| file.name.clone()).collect();
-    let configs: [Vec<String>; 2] = [names(&one.configs), names(&other.configs)];
-    (&one.image, &one.command, &one.args) == (&other.image, &other.command, &other.args)
-        && one.env.len() == other.env.len()
-        && one.env.iter().all(|variable| other.env.contains(variable))
-        && one.mounts.iter().map(|mount| &mount.target).eq(other.mounts.iter().map(|mount| &mount.target))
+    let configs: [Vec<String>; 2] = [names(&left.configs), names(&right.configs)];
+    (&left.image, &left.command, &left.args) == (&right.image, &right.command, &right.args)
+        && left.env.len() == right.env.len()
+        && left.env.iter().all(|variable| right.env.contains(variable))
+        && left.mounts.iter().map(|mount| &mount.target).eq(right.mounts.iter().map(|mount| &mount.target))
         && configs[0] == configs[1]
 }

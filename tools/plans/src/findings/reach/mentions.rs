@@ -32,7 +32,7 @@ impl Mention<'_> {
         }
     }
 
-    /// `DATABASE_URL of api`.
+    /// Where the host is named, for the start of a sentence: `DATABASE_URL of api`.
     pub(crate) fn place(&self, layout: &Layout<'_>) -> String {
         let setting = if self.setting == COMMAND { "The command" } else { &self.setting };
         format!("{setting} of {}", layout.name(self.caller))
@@ -45,18 +45,22 @@ impl Mention<'_> {
     /// True if only Docker's DNS can resolve its host.
     pub(crate) fn is_for_swarm(&self) -> bool {
         let container = &self.caller.spec.task.container;
-        let is_own = |name: &str| name.eq_ignore_ascii_case(&self.host);
+        let is_mentioned_host = |name: &str| name.eq_ignore_ascii_case(&self.host);
         let aliases = self.caller.networks.iter().flat_map(|network| &network.aliases).map(String::as_str);
-        let extra = container.hosts.iter().flat_map(|line| line.split([' ', ':']));
+        let extra_hosts = container.hosts.iter().flat_map(|line| line.split([' ', ':']));
         self.host.starts_with(|c: char| c.is_ascii_alphabetic())
             && self.host.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_'))
             && !["localhost", "true", "false", "none", "null", "auto"].contains(&self.host.as_str())
             && container.dns.search.is_empty()
-            && !aliases.chain(extra).chain([container.hostname.as_str(), full_name(self.caller)]).any(is_own)
+            && !aliases
+                .chain(extra_hosts)
+                .chain([container.hostname.as_str(), full_name(self.caller)])
+                .any(is_mentioned_host)
     }
 }
 
-/// A service with its flags and the rest of its command as further variables.
+/// A copy of `service` whose flags and remaining command are also environment variables, so that one search finds the
+/// hosts in both.
 fn with_command(service: &ServiceCreate) -> ServiceCreate {
     let mut service = service.clone();
     let container = &mut Arc::make_mut(&mut service.spec.task).container;
@@ -72,7 +76,7 @@ fn with_command(service: &ServiceCreate) -> ServiceCreate {
     service
 }
 
-/// All that are known, by caller.
+/// All hosts that the services of `layout` name, in the order of the callers. Unknown values are left out.
 pub(crate) fn of<'a>(layout: &Layout<'a>) -> Vec<Mention<'a>> {
     let services: Vec<ServiceCreate> = layout.services.iter().map(|service| with_command(service)).collect();
     let calls = calls::of(&services.iter().collect::<Vec<_>>());

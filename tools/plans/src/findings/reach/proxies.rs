@@ -30,7 +30,8 @@ pub(crate) struct Proxy<'a> {
 pub(crate) struct Routed<'a> {
     pub(crate) service: &'a ServiceCreate,
     pub(crate) kind: ProxyKind,
-    /// Its place among the proxies of the layout. Of several, it is the one that gets furthest with the service.
+    /// The index of its proxy in the layout. Of several proxies, it is the one with the fewest obstacles to the
+    /// service.
     pub(super) proxy: usize,
     /// What `deploy.labels` ask for.
     pub(crate) declared: Declared,
@@ -48,8 +49,8 @@ impl Proxy<'_> {
 }
 
 impl Routed<'_> {
-    /// False if its labels turn the proxy away, or if it is scaled to zero.
-    pub(crate) fn is_meant(&self) -> bool {
+    /// True if the service should get requests: its labels do not disable the proxy, and it is not scaled to zero.
+    pub(crate) fn is_enabled(&self) -> bool {
         let enable = self.declared.enable.as_ref().or(self.misplaced.enable.as_ref());
         let is_off = enable.is_some_and(|value| ["false", "0", "f"].contains(&value.to_lowercase().as_str()));
         !is_off && replicas(&self.service.spec) != Some(0)
@@ -59,13 +60,16 @@ impl Routed<'_> {
         self.notices.iter().find(|notice| notice.problem == problem)
     }
 
-    /// The routes whose labels have the name that a notice gives. None if the problem is one of the whole service.
+    /// The routes that a notice about `problem` and `name` concerns. Empty if the problem is one of the whole
+    /// service.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
     pub(crate) fn routes_with(&self, problem: ProxyProblem, name: &str) -> Vec<&DeclaredRoute> {
         // A notice has the whole list of entry points.
         let first = name.split(',').next().unwrap_or(name).trim();
-        let is_named = |own: &String| {
-            [own.as_str(), in_labels(own).unwrap_or(own)].iter().any(|own| own.eq_ignore_ascii_case(first))
+        let is_named = |reference: &String| {
+            [reference.as_str(), in_labels(reference).unwrap_or(reference)]
+                .iter()
+                .any(|spelling| spelling.eq_ignore_ascii_case(first))
         };
         let has_name = |route: &&DeclaredRoute| match problem {
             ProxyProblem::AmbiguousService | ProxyProblem::RouterConflict => is_named(&route.name),
@@ -80,8 +84,8 @@ impl Routed<'_> {
         self.declared.routes.iter().filter(has_name).collect()
     }
 
-    /// True if it has routes of this kind.
-    pub(crate) fn has(&self, kind: RouteKind) -> bool {
+    /// True if `deploy.labels` declare a route of `kind`.
+    pub(crate) fn has_route(&self, kind: RouteKind) -> bool {
         self.declared.routes.iter().any(|route| route.kind == kind)
     }
 
@@ -133,6 +137,7 @@ fn setup_of(service: &ServiceCreate, layout: &Layout<'_>) -> Option<ProxySetup> 
 }
 
 impl<'a> Proxy<'a> {
+    /// The proxy that `service` runs or, without a service, an assumed one with default settings.
     fn new(setup: &ProxySetup, service: Option<&'a ServiceCreate>, layout: &Layout<'_>) -> Self {
         let nothing = ContainerSpec::default();
         let container = service.map_or(&nothing, |service| &service.spec.task.container);
@@ -144,12 +149,33 @@ impl<'a> Proxy<'a> {
         Proxy { kind: setup.kind, service, reviewer, settings, is_known, notices: Vec::new() }
     }
 
-    /// What it notices about each service of a layout, and last about itself.
+    /// What the labels of `service` ask of this proxy, whose index in the layout is `proxy_index`. `None` if no label
+    /// is for it. The notices are left empty.
+    fn read_labels(&self, service: &'a ServiceCreate, proxy_index: usize) -> Option<Routed<'a>> {
+        let service_labels = &service.spec.annotations.labels;
+        let declared = self.reviewer.declared(service_labels);
+        let misplaced = self.reviewer.declared(&service.spec.task.container.labels);
+        let is_for_proxy = |labels: &Declared| {
+            labels.enable.is_some() || labels.routes.len() + labels.ports.len() + labels.middlewares.len() > 0
+        };
+        let has_typo = self.kind == ProxyKind::Traefik && labels::misspelt(service_labels).is_some();
+        (is_for_proxy(&declared) || is_for_proxy(&misplaced) || has_typo).then_some(Routed {
+            service,
+            kind: self.kind,
+            proxy: proxy_index,
+            declared,
+            misplaced,
+            notices: Vec::new(),
+        })
+    }
+
+    /// Simulates one poll. Returns the notices about each service of `layout` in order, and last those about the
+    /// proxy itself.
     fn poll(&self, layout: &Layout<'_>) -> Vec<Vec<Notice>> {
         let declared = |service: &&ServiceCreate| self.reviewer.declared(&service.spec.annotations.labels);
         let middlewares = layout.services.iter().flat_map(|service| declared(service).middlewares);
         let defined: BTreeSet<String> = middlewares.map(|(name, _)| name).collect();
-        let as_read = |service: &&ServiceCreate| {
+        let without_external_middlewares = |service: &&ServiceCreate| {
             let mut service = (*service).clone();
             let labels = &mut service.spec.annotations.labels;
             // Another stack may define a middleware, which must not hide what else is wrong with a router.
@@ -157,7 +183,7 @@ impl<'a> Proxy<'a> {
                 labels.iter_mut().filter(|(key, _)| key.to_lowercase().ends_with(".middlewares"))
             {
                 let is_elsewhere = |name: &&str| {
-                    !layout.is_whole && !name.contains('@') && !defined.contains(&name.to_lowercase())
+                    !layout.is_whole_cluster && !name.contains('@') && !defined.contains(&name.to_lowercase())
                 };
                 let kept: Vec<&str> =
                     names.split(',').map(str::trim).filter(|name| !is_elsewhere(name)).collect();
@@ -165,7 +191,7 @@ impl<'a> Proxy<'a> {
             }
             service
         };
-        let services: Vec<ServiceCreate> = layout.services.iter().map(as_read).collect();
+        let services: Vec<ServiceCreate> = layout.services.iter().map(without_external_middlewares).collect();
         let attached = self.service.map_or_else(|| services.iter().flat_map(networks).collect(), networks);
         let attached: BTreeSet<&str> = attached.into_iter().collect();
         let attached: Vec<String> = attached.into_iter().map(str::to_owned).collect();
@@ -187,39 +213,32 @@ pub(super) fn review<'a>(layout: &Layout<'a>) -> (Vec<Proxy<'a>>, Vec<Routed<'a>
             proxies.push(Proxy::new(&ProxySetup::new(kind), None, layout));
         }
     }
-    let mut all: Vec<Routed<'a>> = Vec::new();
-    for (place, proxy) in proxies.iter_mut().enumerate() {
-        let asking = |(index, service): (usize, &&'a ServiceCreate)| {
-            let [own, inner] = [&service.spec.annotations.labels, &service.spec.task.container.labels];
-            let [declared, misplaced] = [own, inner].map(|labels| proxy.reviewer.declared(labels));
-            let asks = |labels: &Declared| {
-                labels.enable.is_some()
-                    || labels.routes.len() + labels.ports.len() + labels.middlewares.len() > 0
-            };
-            let has_typo = proxy.kind == ProxyKind::Traefik && labels::misspelt(own).is_some();
-            let (kind, notices) = (proxy.kind, Vec::new());
-            (asks(&declared) || asks(&misplaced) || has_typo)
-                .then_some((index, Routed { service, kind, proxy: place, declared, misplaced, notices }))
-        };
-        let routed: Vec<(usize, Routed<'a>)> =
-            layout.services.iter().enumerate().filter_map(asking).collect();
-        if routed.is_empty() && proxy.service.is_none() {
+    let mut all_routed: Vec<Routed<'a>> = Vec::new();
+    for (proxy_index, proxy) in proxies.iter_mut().enumerate() {
+        let mut labelled = Vec::new();
+        for (index, service) in layout.services.iter().enumerate() {
+            labelled.extend(proxy.read_labels(service, proxy_index).map(|routed| (index, routed)));
+        }
+        if labelled.is_empty() && proxy.service.is_none() {
             continue;
         }
         let mut notices = proxy.poll(layout);
         proxy.notices = notices.pop().unwrap_or_default();
-        let with_notices = |(index, one): (usize, Routed<'a>)| Routed {
-            notices: std::mem::take(&mut notices[index]),
-            ..one
-        };
-        all.extend(routed.into_iter().map(with_notices));
+        for (index, mut routed) in labelled {
+            routed.notices = std::mem::take(&mut notices[index]);
+            all_routed.push(routed);
+        }
     }
-    all.sort_by_key(|routed| {
-        let has = |problem| routed.notice(problem).is_some();
-        let distance =
-            (has(ProxyProblem::Constrained), has(ProxyProblem::OtherNetwork), routed.notices.len());
-        (full_name(routed.service), routed.kind.name(), distance)
+    // Of several proxies of one kind, a service keeps the one with the fewest obstacles.
+    all_routed.sort_by_key(|routed| {
+        let has_notice = |problem| routed.notice(problem).is_some();
+        let obstacles = (
+            has_notice(ProxyProblem::Constrained),
+            has_notice(ProxyProblem::OtherNetwork),
+            routed.notices.len(),
+        );
+        (full_name(routed.service), routed.kind.name(), obstacles)
     });
-    all.dedup_by_key(|routed| (full_name(routed.service), routed.kind));
-    (proxies, all)
+    all_routed.dedup_by_key(|routed| (full_name(routed.service), routed.kind));
+    (proxies, all_routed)
 }

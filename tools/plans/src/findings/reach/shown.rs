@@ -6,8 +6,13 @@ use crate::inputs::users::Way;
 use crate::trial::{Cause, DeclaredIn, Runs, WayOutcome};
 use crate::words::{key, plain};
 
-/// A way whose requests fail, with the cause and the seed of the run.
-type Failed<'a> = (&'a WayOutcome, Cause, u64);
+/// A way whose requests fail for good in the run with `seed`.
+#[derive(Clone, Copy)]
+struct FailedWay<'a> {
+    way: &'a WayOutcome,
+    cause: Cause,
+    seed: u64,
+}
 
 /// A way to a service that the deployment cuts off.
 pub(crate) struct CutOff<'a> {
@@ -21,35 +26,36 @@ pub(crate) struct CutOff<'a> {
     pub(crate) sentence: String,
 }
 
-/// The first such way of each pair of services.
+/// The routes and calls that the deployment cuts off: the first one for each pair of owner and answering service.
 pub(crate) fn cut_off<'a>(runs: &'a Runs<'_>) -> Vec<CutOff<'a>> {
     let stack = &runs.prepared.deploy.stack;
-    let mut all: BTreeMap<(&str, &str), Vec<Failed<'_>>> = BTreeMap::new();
+    let mut by_pair: BTreeMap<(&str, &str), Vec<FailedWay<'_>>> = BTreeMap::new();
     let services = runs.outcomes.iter().flat_map(|outcome| outcome.services.values());
     for (way, seed) in services.flat_map(|service| service.ways.iter().map(|way| (way, service.seed))) {
         let Some(cause) = way.cut_off.filter(|_| way.declared_in != DeclaredIn::NewFiles) else { continue };
         let owner = if let Way::Call(call) = &way.source.way { &call.caller } else { &way.source.service };
-        let same = all.entry((owner, &way.source.service)).or_default();
-        if same.first().is_none_or(|(first, ..)| first.source == way.source) {
-            same.push((way, cause, seed));
+        let failures = by_pair.entry((owner, &way.source.service)).or_default();
+        if failures.first().is_none_or(|first| first.way.source == way.source) {
+            failures.push(FailedWay { way, cause, seed });
         }
     }
-    let summary = |((owner, _), seen): ((&str, &str), Vec<Failed<'a>>)| {
-        let (way, cause, seed) = seen[0];
+    let summary = |((owner, _), failures): ((&str, &str), Vec<FailedWay<'a>>)| {
+        let FailedWay { way, cause, seed } = failures[0];
         let witness = Witness { seed, proof: Proof::Requests(way.traffic, way.loss.lost) };
-        let verb = if seen.iter().all(|(way, ..)| way.loss.is_lasting) { "keep failing" } else { "fail" };
-        let often = how_often(seen.len(), runs.outcomes.len());
+        let verb =
+            if failures.iter().all(|failure| failure.way.loss.is_lasting) { "keep failing" } else { "fail" };
+        let frequency = how_often(failures.len(), runs.outcomes.len());
         let sentence = format!(
-            "Simulated: requests over {} {verb} after the deployment{often}.",
+            "Simulated: requests over {} {verb} after the deployment{frequency}.",
             way.source.path(stack)
         );
         CutOff { owner: plain(key(stack, owner)), way, cause, witness, sentence }
     };
-    all.into_iter().map(summary).collect()
+    by_pair.into_iter().map(summary).collect()
 }
 
 impl CutOff<'_> {
-    /// True if a finding of a rule is about this way. Those about calls point at the variable.
+    /// True if `finding` is about this way. A finding about a call is recognized by the variable that it points at.
     pub(crate) fn is_subject_of(&self, finding: &ReportedFinding) -> bool {
         let is_about_setting =
             finding.keys.get(2).is_some_and(|key| ["environment", "command"].contains(&key.as_str()));

@@ -9,21 +9,23 @@ use crate::findings::reach::{Layout, Routed, full_name};
 use crate::findings::{Failing, ReportedFinding};
 use crate::words::{Names, distinct, list, plain};
 
-/// The other services that miss something which `owner` defines, each with the name of that.
-fn of<'a>(owner: &Routed<'_>, layout: &'a Layout<'a>) -> Vec<(&'a Routed<'a>, &'a str)> {
+/// The other services that refer to a definition of `owner` which the proxy misses, each with the name of the
+/// definition.
+fn dependents_of<'a>(owner: &Routed<'_>, layout: &'a Layout<'a>) -> Vec<(&'a Routed<'a>, &'a str)> {
     let others = layout
         .routed
         .iter()
-        .filter(|other| other.is_meant() && full_name(other.service) != full_name(owner.service));
+        .filter(|other| other.is_enabled() && full_name(other.service) != full_name(owner.service));
     let notices = others.flat_map(|other| other.notices.iter().map(move |notice| (other, notice)));
-    let missing = notices
-        .filter(|(_, notice)| notice.problem == MissingReference && noun(owner, &notice.name).is_some());
+    let missing = notices.filter(|(_, notice)| {
+        notice.problem == MissingReference && definition_kind(owner, &notice.name).is_some()
+    });
     missing.map(|(other, notice)| (other, notice.name.as_str())).collect()
 }
 
-/// What the labels of a service define under a name.
-fn noun(owner: &Routed<'_>, name: &str) -> Option<&'static str> {
-    if owner.declared.middlewares.iter().any(|(own, _)| own.eq_ignore_ascii_case(name)) {
+/// Whether the labels of `owner` define `name` as a `middleware` or a `service`. `None` if they do not define it.
+fn definition_kind(owner: &Routed<'_>, name: &str) -> Option<&'static str> {
+    if owner.declared.middlewares.iter().any(|(defined, _)| defined.eq_ignore_ascii_case(name)) {
         return Some("middleware");
     }
     owner.declared.ports.iter().any(|port| port.name.eq_ignore_ascii_case(name)).then_some("service")
@@ -34,10 +36,11 @@ pub(super) fn merge(findings: &mut Vec<ReportedFinding>, after: &Layout<'_>, bef
     let mut explained = BTreeSet::new();
     for owner in after.routed.iter().filter(|routed| !routed.notices.is_empty()) {
         let name = Some(after.name(owner.service));
-        let Some(finding) = findings.iter_mut().find(|own| own.service == name) else { continue };
-        let dependents = of(owner, after);
+        let Some(finding) = findings.iter_mut().find(|finding| finding.service == name) else { continue };
+        let dependents = dependents_of(owner, after);
         let Some(failing) = finding.failing.as_mut().filter(|_| !dependents.is_empty()) else { continue };
-        let (mut routers, mut hosts) = (BTreeSet::new(), BTreeSet::new());
+        let mut routers = BTreeSet::new();
+        let mut hosts = BTreeSet::new();
         for (other, used) in &dependents {
             let routes = other.routes_with(MissingReference, used);
             routers.extend(routes.iter().map(|route| &route.name));
@@ -46,8 +49,9 @@ pub(super) fn merge(findings: &mut Vec<ReportedFinding>, after: &Layout<'_>, bef
             explained.insert((Some(after.name(other.service)), subject(MissingReference, used)));
         }
         hosts.remove("");
-        let definitions =
-            dependents.iter().filter_map(|(_, used)| Some(format!("{} {used}", noun(owner, used)?)));
+        let definitions = dependents
+            .iter()
+            .filter_map(|(_, used)| Some(format!("{} {used}", definition_kind(owner, used)?)));
         finding.text += &plain(&format!(
             " Without its {}, Traefik drops {} of {}{}.",
             list(&distinct(definitions)),
@@ -66,5 +70,5 @@ pub(super) fn merge(findings: &mut Vec<ReportedFinding>, after: &Layout<'_>, bef
             finding.subject += " with further routers";
         }
     }
-    findings.retain(|own| !explained.contains(&(own.service.clone(), own.subject.clone())));
+    findings.retain(|finding| !explained.contains(&(finding.service.clone(), finding.subject.clone())));
 }

@@ -3,54 +3,63 @@ use std::collections::BTreeSet;
 
 use sim_core::model::command::ServiceCreate;
 
-use super::{Case, KIND, Mention, share_network};
+use super::{Flaw, KIND, Mention, MentionCheck, share_network};
 use crate::calls::Directory;
 use crate::findings::reach::{Layout, files, full_name};
 use crate::findings::{Level, ReportedFinding};
 
-/// The findings, each after the full names of the two services. They are warnings, as a program may not use all of a file.
+/// The findings about hosts in configuration files, each with the full names of the caller and the callee. They are
+/// warnings, as a program may not use all of a file.
 pub(super) fn check<'a>(after: &Layout<'a>, before: &Layout<'a>) -> Vec<([&'a str; 2], ReportedFinding)> {
     let Some(prepared) = after.prepared else { return Vec::new() };
     let [now, earlier] = [after, before].map(|layout| Directory::of(&layout.services));
     let callers = || prepared.deploy.services.iter();
     let mut findings = Vec::new();
     for (caller, file) in
-        callers().flat_map(|own| files::of(own, prepared).into_iter().map(move |file| (own, file)))
+        callers().flat_map(|caller| files::of(caller, prepared).into_iter().map(move |file| (caller, file)))
     {
         // Services often share a file of which each uses a part.
-        let is_own = || {
+        let is_exclusive = || {
             let mut others = callers().filter(|other| full_name(other) != full_name(caller));
             file.target.is_some()
-                && others.all(|other| files::of(other, prepared).iter().all(|own| own.name != file.name))
+                && others.all(|other| {
+                    files::of(other, prepared).iter().all(|other_file| other_file.name != file.name)
+                })
         };
-        let mut seen = BTreeSet::new();
+        let mut checked_callees = BTreeSet::new();
         for (host, port) in file.hosts() {
             let callee = now.find(caller, host);
             let old = before.service(full_name(caller)).and_then(|old| earlier.find(old, host));
             let old = old.filter(|(_, resolves)| *resolves);
-            let Some((meant, resolves)) = callee.or(old) else { continue };
+            let Some((intended, resolves)) = callee.or(old) else { continue };
             let has_hostname = |other: &&ServiceCreate| {
                 other.spec.task.container.hostname.eq_ignore_ascii_case(host) && share_network(other, caller)
             };
-            if old.is_none() && (resolves || port.is_none() || !is_own())
-                || !seen.insert(full_name(meant))
+            if old.is_none() && (resolves || port.is_none() || !is_exclusive())
+                || !checked_callees.insert(full_name(intended))
                 || after.services.iter().any(has_hostname)
             {
                 continue;
             }
             let host = host.strip_prefix("tasks.").unwrap_or(host).to_ascii_lowercase();
-            let [mention, was] = [callee, old].map(|callee| Mention {
+            let [mention, old_mention] = [callee, old].map(|callee| Mention {
                 caller,
                 setting: format!("The {}", file.name),
                 host: host.clone(),
                 port,
                 callee,
             });
-            let case = Case { layout: after, before, mention: &mention, was: &[&was], siblings: &[] };
-            if let Some((_, subject, texts)) = case.doubt() {
+            let check = MentionCheck {
+                layout: after,
+                before,
+                mention: &mention,
+                old_mentions: &[&old_mention],
+                siblings: &[],
+            };
+            if let Some(Flaw { subject, text, remedy, .. }) = check.flaw() {
                 let finding =
-                    after.finding(&KIND, Level::Warning, caller, &[file.key], texts).about(&subject);
-                findings.push(([full_name(caller), full_name(meant)], finding));
+                    after.finding(&KIND, Level::Warning, caller, &[file.key], (text, remedy)).about(&subject);
+                findings.push(([full_name(caller), full_name(intended)], finding));
             }
         }
     }
