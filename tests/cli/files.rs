@@ -197,3 +197,12 @@ fn paths_in_printed_commands_are_single_words_and_no_flags() {
     assert!(run(&folder, &words("learn a;b.yaml")).stderr.contains("`swarm-sim shell 'a;b.yaml'`"));
     assert!(run(&folder, &words("sweep s.yaml --seeds 0..1 --plan=-p")).stdout.contains("--merge ./-p\n"));
 }
+
+#[test]
+fn the_command_that_fetches_a_branch_quotes_it() {
+    let folder = folder("printed-branch");
+    fs::write(folder.join("s.yml"), "services: {web: {image: nginx}}").expect("written");
+    std::process::Command::new("git").args(["init", "-q"]).current_dir(&folder).status().expect("git runs");
+    let ran = run(&folder, &words("plan s.yml --was git:origin/a;b"));
+    assert!(ran.stderr.contains("`git fetch origin 'a;b:refs/remotes/origin/a;b'`"), "{ran:?}");
+}

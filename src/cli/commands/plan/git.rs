@@ -4,6 +4,7 @@ use std::process::{Command, Output, Stdio};
 use std::{env, io};
 
 use scenarios::limits::{self, Limit};
+use scenarios::shell::quote_for_terminal;
 
 use crate::child;
 use crate::failure::CliError;
@@ -69,11 +70,12 @@ fn ask_about(path: &Path, arguments: &[&str]) -> Option<String> {
 
 fn unknown_reference(top: &Path, reference: &str) -> CliError {
     let is_shallow = matches!(text(top, &["rev-parse", "--is-shallow-repository"]), Ok(Ok(answer)) if answer.trim() == "true");
-    let fetch = match reference.strip_prefix("origin/").filter(|branch| !branch.contains(['~', '^'])) {
-        Some(branch) if is_shallow => {
-            format!("git fetch --depth=1 origin {branch}:refs/remotes/origin/{branch}")
-        }
-        Some(branch) => format!("git fetch origin {branch}:refs/remotes/origin/{branch}"),
+    let is_branch = |name: &&str| !name.contains(['~', '^']) && !name.starts_with('-');
+    let branch = reference.strip_prefix("origin/").filter(is_branch);
+    let refspec = branch.map(|branch| quote_for_terminal(&format!("{branch}:refs/remotes/origin/{branch}")));
+    let fetch = match refspec {
+        Some(refspec) if is_shallow => format!("git fetch --depth=1 origin {refspec}"),
+        Some(refspec) => format!("git fetch origin {refspec}"),
         None if is_shallow => "git fetch --unshallow".to_owned(),
         None => "git fetch".to_owned(),
     };

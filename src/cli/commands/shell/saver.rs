@@ -59,6 +59,7 @@ impl Saver {
         })));
         if let Some(path) = &arguments.save {
             saver.state().check(path)?;
+            files::check_distinct(&[("--save", path.clone())])?;
             let on_signal = saver.clone();
             signals::save_before_exit(move || {
                 on_signal.flush().unwrap_or_else(|failure| output::print_failure(&failure));
