@@ -87,8 +87,9 @@ fn an_ingress_network_keeps_its_name_and_subnet_and_carries_requests() {
             &dump_with(&[network("ingress", "10.0.0.0/24", false), network("mesh", subnet, true)]),
         );
         let text = run(&folder, IMPORT).stdout;
-        let scenario =
+        let mut scenario =
             scenarios::Scenario::parse(&text, "imported", &Default::default()).expect("it is valid");
+        scenario.setup.expects_traffic = true;
         let mut cluster = scenarios::Cluster::new(scenario.setup.into(), 0, sim_core::Keep::Nothing);
         let store = cluster.store().expect("there is a leader");
         let ingress = store.networks().find(|network| network.spec.ingress).expect("there is one");
@@ -185,7 +186,7 @@ fn a_recreated_network_keeps_its_options_and_names_the_concealed_ones() {
         output.contains("/22 --opt=com.docker.network.driver.mtu=1350 --opt=encrypted back-3"),
         "{output}"
     );
-    assert!(output.contains("the option plugin.mode, the option plugin.token."), "{output}");
+    assert!(output.contains("the option plugin.mode, the option plugin.token, the label team."), "{output}");
     assert!(!output.contains("LEAK") && !output.contains("vxlanid"), "{output}");
 }
 

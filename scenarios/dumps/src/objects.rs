@@ -93,7 +93,9 @@ pub fn node_names(nodes: &[DumpedNode]) -> BTreeMap<&str, String> {
     let mut names = BTreeMap::new();
     for node in nodes {
         let is_allowed = |c: &char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.');
-        let hostname: String = node.description.hostname.chars().filter(is_allowed).take(50).collect();
+        // A command would take a name that begins with `-` for an option.
+        let hostname: String =
+            node.description.hostname.chars().filter(is_allowed).skip_while(|c| *c == '-').take(50).collect();
         let name =
             unused_name(if hostname.is_empty() { "node" } else { &hostname }, |name| taken.contains(name));
         taken.insert(name.clone());

@@ -12,7 +12,7 @@ use crate::doctor::copy;
 use crate::doctor::draft::Candidate;
 use crate::doctor::group::Group;
 
-/// From this Jaro similarity on, the value in a constraint counts as a misspelling of the value that a node has.
+/// Above this Jaro similarity, the value in a constraint counts as a misspelling of the value that a node has.
 const TYPO_SIMILARITY: f64 = 0.85;
 
 /// The repairs that let the node with this ID take the tasks of a group. If that is the host of their data, which has lost its
