@@ -77,7 +77,7 @@ fn inspect(service: &str) -> String {
     format!("service inspect --format \"{{{{json .Spec}}}}\" {service}")
 }
 
-/// The same with another line, to look twice.
+/// Like [`inspect`], but quoted differently, so that a timeline can have both lines.
 fn inspect_again(service: &str) -> String {
     format!("service inspect --format '{{{{json .Spec}}}}' {service}")
 }

@@ -213,7 +213,7 @@ impl CasesAround {
 
 /// The case with all the time that services get to recover, if they are expected to.
 fn with_recovery_time(base: &Base, case: Case) -> Case {
-    (0..base.survival.len()).find_map(|need| base.with_patience(&case, need)).unwrap_or(case)
+    (0..base.survival.len()).find_map(|need| base.with_long_timeout(&case, need)).unwrap_or(case)
 }
 
 /// If a service has not recovered, the case gets much more time, and runs again.
@@ -231,7 +231,9 @@ fn run_case(
         .iter()
         .enumerate()
         .filter(|(_, expectation)| failed.iter().any(|unmet| unmet.at == expectation.at));
-    let Some(longer) = broken.find_map(|(index, _)| base.with_patience(case, index)) else { return outcome };
+    let Some(longer) = broken.find_map(|(index, _)| base.with_long_timeout(case, index)) else {
+        return outcome;
+    };
     *case = longer;
     check.run(&base.read(&base.text(case)), &mut |_| ())
 }

@@ -79,8 +79,10 @@ fn is_diagnosed([scenario, expected]: [&Path; 2]) {
     let mut transcript = found.to_text(true).to_string();
     for row in &found.diagnoses {
         let has_blank = |line: &String| line.ends_with(" NODE");
-        for repair in
-            row.repairs.iter().filter(|own| !own.commands.is_empty() && !own.commands.iter().any(has_blank))
+        for repair in row
+            .repairs
+            .iter()
+            .filter(|repair| !repair.commands.is_empty() && !repair.commands.iter().any(has_blank))
         {
             let mut repaired = cluster.fork();
             for command in repair.commands.iter().filter(|line| !line.starts_with("docker login")) {
@@ -90,7 +92,7 @@ fn is_diagnosed([scenario, expected]: [&Path; 2]) {
             let remains = checkup(&repaired)
                 .diagnoses
                 .iter()
-                .any(|own| own.code == row.code && own.services == row.services);
+                .any(|diagnosis| diagnosis.code == row.code && diagnosis.services == row.services);
             assert!(!remains || repair.assumption.is_some(), "{repair:?}");
             transcript += &format!(
                 "\n{}: {}",
@@ -143,12 +145,12 @@ fn a_comparison_says_what_becomes_of_the_faults_of_a_dump() {
     for (dump, expected) in
         [("closed-port.json", "Down from the start"), ("crash-loop.json", "tasks that fail or wait")]
     {
-        let said = run(
+        let output = run(
             Path::new("tests/testdata/doctor/dumps"),
             &["run", dump, "--also", "kubernetes", "--details"],
         )
         .stdout;
-        assert!(said.split_whitespace().collect::<Vec<_>>().join(" ").contains(expected), "{said}");
+        assert!(output.split_whitespace().collect::<Vec<_>>().join(" ").contains(expected), "{output}");
     }
 }
 
@@ -173,8 +175,8 @@ fn the_manual_has_all_diagnoses() {
 #[test]
 fn a_later_question_about_a_dump_keeps_its_diagnoses() {
     let arguments = ["why", "node-down.json", "shop_cache", "--until", "60s"];
-    let said = run(Path::new("tests/testdata/doctor/dumps"), &arguments).stdout;
-    assert!(said.contains("At the moment of the dump: shop_cache runs on"), "{said}");
+    let output = run(Path::new("tests/testdata/doctor/dumps"), &arguments).stdout;
+    assert!(output.contains("At the moment of the dump: shop_cache runs on"), "{output}");
 }
 
 #[test]
@@ -182,8 +184,8 @@ fn an_image_that_docker_keeps_does_not_go_back() {
     for (resolve, goes_back) in [("always", true), ("never", false)] {
         let arguments =
             ["plan", "-c", "by-hand-stack.yml", "--cluster", "by-hand.json", "--resolve-image", resolve];
-        let said = run(Path::new("tests/testdata/doctor/dumps"), &arguments).stdout;
-        assert_eq!(said.contains("to the older shop/app:1.0"), goes_back, "{said}");
+        let output = run(Path::new("tests/testdata/doctor/dumps"), &arguments).stdout;
+        assert_eq!(output.contains("to the older shop/app:1.0"), goes_back, "{output}");
     }
 }
 

@@ -42,16 +42,16 @@ impl Drop for Served {
 #[test]
 fn the_page_is_served_and_its_questions_are_answered() {
     let served = Served::new();
-    let own = format!("Host: {}\r\n", served.host);
-    let (status, page) = served.ask("GET /", &own, "");
+    let host_header = format!("Host: {}\r\n", served.host);
+    let (status, page) = served.ask("GET /", &host_header, "");
     assert_eq!(status, 200);
     assert!(page.contains(r#""label":"playground.yaml""#), "the page begins with the playground");
     let question =
         r#"{"ask":"run","name":"worker-failure","add":[{"at":"10s","docker":"service scale web=2"}]}"#;
-    let (status, answer) = served.ask("POST /ask", &own, question);
+    let (status, answer) = served.ask("POST /ask", &host_header, question);
     assert_eq!(status, 200);
     assert!(answer.contains(r#"- { at: 10s, docker: \"service scale web=2\" }"#), "{}", &answer[..400]);
-    assert_eq!(served.ask("GET /etc/passwd", &own, "").0, 404);
+    assert_eq!(served.ask("GET /etc/passwd", &host_header, "").0, 404);
 }
 
 #[test]
@@ -62,12 +62,12 @@ fn what_comes_from_a_link_sees_no_files() {
     std::fs::write(folder.join("stack.yml"), "services: { hidden: { image: nginx } }\n")
         .expect("it is written");
     let served = Served::with("open-files", &[&folder.join("mine.yaml").to_string_lossy()]);
-    let own = format!("Host: {}\r\n", served.host);
+    let host_header = format!("Host: {}\r\n", served.host);
     let question =
         r#"{"ask":"run","name":"worker-failure","add":[{"at":"1s","docker":"stack deploy -c stack.yml x"}]}"#;
-    assert!(served.ask("GET /", &own, "").1.contains(r#""files":true"#));
-    assert!(served.ask("POST /ask", &own, question).1.contains("x_hidden"));
-    let (status, answer) = served.ask("POST /ask-without-files", &own, question);
+    assert!(served.ask("GET /", &host_header, "").1.contains(r#""files":true"#));
+    assert!(served.ask("POST /ask", &host_header, question).1.contains("x_hidden"));
+    let (status, answer) = served.ask("POST /ask-without-files", &host_header, question);
     assert!(status == 200 && answer.contains("problem") && !answer.contains("hidden"), "{answer}");
 }
 
@@ -86,8 +86,9 @@ fn the_page_begins_in_the_chosen_language() {
 #[test]
 fn other_pages_get_no_answer() {
     let served = Served::new();
-    let own = format!("Host: {}\r\n", served.host);
-    let foreign = [format!("{own}Origin: http://example.com\r\n"), "Host: example.com\r\n".to_owned()];
+    let host_header = format!("Host: {}\r\n", served.host);
+    let foreign =
+        [format!("{host_header}Origin: http://example.com\r\n"), "Host: example.com\r\n".to_owned()];
     for headers in foreign {
         let (status, answer) = served.ask("POST /ask", &headers, r#"{"ask":"library"}"#);
         assert_eq!((status, answer.as_str()), (403, "this address answers only the page of swarm-sim\n"));

@@ -106,9 +106,9 @@ fn control_loops_do_not_know_each_other() {
     let all = sources("sim-core/src/manager", ".rs");
     let module =
         |source: &Source| module_of(source.path.strip_prefix("sim-core/src").expect("it lies there"));
-    for own in LOOPS {
-        let files: Vec<&Source> = all.iter().filter(|source| module(source)[1] == *own).collect();
-        assert!(!files.is_empty(), "the control loop {own} has no file");
+    for control_loop in LOOPS {
+        let files: Vec<&Source> = all.iter().filter(|source| module(source)[1] == *control_loop).collect();
+        assert!(!files.is_empty(), "the control loop {control_loop} has no file");
         for source in files {
             let others = used_loops(&module(source), &source.code());
             assert!(others.is_empty(), "{} uses {others:?}, not only the store", source.path.display());
@@ -119,11 +119,12 @@ fn control_loops_do_not_know_each_other() {
 #[test]
 fn crates_depend_on_those_below_them() {
     for Source { text, .. } in sources("", "Cargo.toml") {
-        let own = text.split("\n[workspace]").next().expect("a split has a first part");
-        let name = own.lines().find_map(|line| line.strip_prefix("name = ")).expect("a package has a name");
+        let package = text.split("\n[workspace]").next().expect("a split has a first part");
+        let name =
+            package.lines().find_map(|line| line.strip_prefix("name = ")).expect("a package has a name");
         let height = CRATES.iter().position(|layer| layer.contains(&name.trim_matches('"')));
         for other in CRATES[height.unwrap_or_else(|| panic!("{name} has no place in CRATES"))..].concat() {
-            assert!(!depends(own, other), "{name} depends on {other}");
+            assert!(!depends(package, other), "{name} depends on {other}");
         }
     }
 }
@@ -145,7 +146,7 @@ fn used_loops(module: &[String], text: &str) -> Vec<&'static str> {
     LOOPS
         .iter()
         .copied()
-        .filter(|other| module.get(1).is_none_or(|own| own != other) && is_named(other))
+        .filter(|other| module.get(1).is_none_or(|this_loop| this_loop != other) && is_named(other))
         .collect()
 }
 

@@ -53,7 +53,8 @@ fn every_link_and_anchor_resolves() {
         for link in links(text) {
             let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
             let file = target(path, file);
-            let has_anchor = anchor.is_empty() || known.get(&file).is_some_and(|own| own.contains(anchor));
+            let has_anchor =
+                anchor.is_empty() || known.get(&file).is_some_and(|anchors| anchors.contains(anchor));
             broken.extend((file.is_none() || !has_anchor).then(|| format!("{}: {link}", path.display())));
             count += 1;
         }

@@ -18,7 +18,7 @@ struct File {
 }
 
 impl Imports {
-    /// Those of the crate whose `lib.rs` or `main.rs` is `root`.
+    /// The imports of the crate whose `lib.rs` or `main.rs` is `root`.
     pub fn of(root: &Source, sources: &[Source]) -> Self {
         let (folder, code) = (root.path.parent().unwrap_or(Path::new("")), root.code());
         let modules: BTreeSet<&str> = names_after("mod", &code).filter(|name| *name != COMPAT).collect();
@@ -93,14 +93,14 @@ fn items(code: &str) -> impl Iterator<Item = &str> {
 
 /// The functions that a module adds to a type of another one, as `Type::function(`. Their callers need no import.
 fn foreign_functions(files: &[File]) -> BTreeMap<String, String> {
-    let own: BTreeSet<_> =
+    let defined: BTreeSet<_> =
         files.iter().flat_map(|file| items(&file.code).map(|item| (&file.module[0], item))).collect();
     let mut functions = BTreeMap::new();
     for File { module, code } in files {
         for block in code.split("\nimpl ").skip(1).filter_map(|rest| rest.split("\n}").next()) {
             let (name, is_trait) =
                 (first_name(block), block.split('{').next().is_some_and(|head| head.contains(" for ")));
-            if !is_trait && !own.contains(&(&module[0], name)) {
+            if !is_trait && !defined.contains(&(&module[0], name)) {
                 let calls = names_after("fn", block).map(|function| format!("{name}::{function}("));
                 functions.extend(calls.map(|call| (call, module[0].clone())));
             }

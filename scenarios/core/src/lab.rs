@@ -40,7 +40,7 @@ pub use self::commands::adopted_address;
 pub use self::completion::{completions, words};
 use self::draft::{Draft, Progress};
 pub use self::grammar::grammar;
-pub(crate) use self::player::{Done, Player, Wording};
+pub(crate) use self::player::{AppliedAction, Player, Wording};
 pub use self::shell::Shell;
 pub use self::statements::is_incomplete;
 #[doc(hidden)]

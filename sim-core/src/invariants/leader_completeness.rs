@@ -20,11 +20,11 @@ impl Invariant for LeaderCompleteness {
         if raft.term() > self.checked_term {
             self.checked_term = raft.term();
             let EntryId { term, index } = self.committed;
-            let own = raft.term_at(index);
+            let leader_term = raft.term_at(index);
             let compacted = index < raft.first_index();
-            if !compacted && own != Some(term) {
+            if !compacted && leader_term != Some(term) {
                 return Err(format!(
-                    "{host:?} leads without entry {index} of {term:?}; it has {own:?} there"
+                    "{host:?} leads without entry {index} of {term:?}; it has {leader_term:?} there"
                 ));
             }
         }

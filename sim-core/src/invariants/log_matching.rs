@@ -31,10 +31,10 @@ impl Invariant for LogMatching {
         let first = if appended { seen.index + 1 } else { raft.commit_index().min(seen.index) + 1 };
         for entry in raft.entries_from(first) {
             let EntryId { term, index } = entry.id;
-            let own = (raft.term_at(index - 1), entry_digest(entry));
-            let known = *self.entries.entry((index, term)).or_insert(own);
-            let same_before = known.0.is_none() || own.0.is_none() || known.0 == own.0;
-            if !same_before || known.1 != own.1 {
+            let local = (raft.term_at(index - 1), entry_digest(entry));
+            let known = *self.entries.entry((index, term)).or_insert(local);
+            let same_before = known.0.is_none() || local.0.is_none() || known.0 == local.0;
+            if !same_before || known.1 != local.1 {
                 return Err(format!(
                     "entry {} of {host:?} differs from the entry that others have under this id",
                     entry.id

@@ -15,7 +15,7 @@ const BETWEEN_SUMS: SimDuration = SimDuration::from_secs(60);
 #[derive(Clone, Debug, Default)]
 pub(super) struct Requests {
     /// Failed requests that facts have reported.
-    told: SortedMap<TrafficId, u64>,
+    reported: SortedMap<TrafficId, u64>,
     ended: SortedMap<TaskId, SimTime>,
     /// The answers to each source at the last check: all, and those of each task.
     answered: IdMap<TrafficId, (u64, IdMap<TaskId, u64>)>,
@@ -32,7 +32,7 @@ pub(super) struct Requests {
 impl Invariant for Requests {
     fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
         if let Event::Core(Fact::RequestsFailed(failed)) = record.fact {
-            *self.told.entry(failed.traffic).or_default() += failed.count;
+            *self.reported.entry(failed.traffic).or_default() += failed.count;
         }
         if let Event::Core(Fact::Container { task, event, .. }) = record.fact {
             if matches!(event, ContainerEvent::Exited { .. } | ContainerEvent::Lost) {
@@ -68,11 +68,11 @@ impl Invariant for Requests {
             if sent != ended + open {
                 return Err(format!("{id:?} sent {sent}: {ended} have ended, {open} are in flight"));
             }
-            let (told, unreported) = (of(&self.told, id), of(&unreported, id));
-            if total.failed() != told + unreported {
+            let (reported, unreported) = (of(&self.reported, id), of(&unreported, id));
+            if total.failed() != reported + unreported {
                 let failed = total.failed();
                 return Err(format!(
-                    "{failed} of {id:?} failed: facts report {told}, {unreported} are still to be reported"
+                    "{failed} of {id:?} failed: facts report {reported}, {unreported} are still to be reported"
                 ));
             }
             if adds_up_now {

@@ -199,8 +199,8 @@ impl FailureScope {
             FailureScope::Ports => spec
                 .endpoint
                 .iter()
-                .flat_map(|own| &own.ports)
-                .eq(task.endpoint.iter().flat_map(|own| &own.spec.ports)),
+                .flat_map(|endpoint| &endpoint.ports)
+                .eq(task.endpoint.iter().flat_map(|endpoint| &endpoint.spec.ports)),
             FailureScope::Limits => had == has,
             FailureScope::Sources => old.mounts.iter().all(|old| {
                 new.mounts.iter().any(|new| {

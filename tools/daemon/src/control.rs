@@ -46,7 +46,7 @@ impl ControlAnswer {
     /// All output as one text.
     ///
     /// # Errors
-    /// The same text, if the last line of the shell has failed.
+    /// Fails with that output if the last line of the shell has failed.
     pub fn into_text(self) -> Result<String, SessionError> {
         let exchanges = match self {
             ControlAnswer::Own(text) => return Ok(text),

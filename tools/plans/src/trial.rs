@@ -34,14 +34,14 @@ pub(crate) use self::obstacle::Obstacle;
 pub(crate) use self::obstacle::filter_detail;
 pub(crate) use self::outcome::{End, Gap, Outcome, ServiceOutcome, TaskEnd};
 use self::progress::{Progress, StallDetector, node_memory};
-pub(crate) use self::progress::{eligible_nodes, free_memory, is_well, working};
+pub(crate) use self::progress::{eligible_nodes, free_memory, is_healthy, working};
 pub(crate) use self::refusal::{Refusal, deploy_stack};
 pub use self::requests::RequestLoss;
 pub(crate) use self::requests::{Cause, WayOutcome, failure_causes};
 pub(crate) use self::runs::{Runs, full_name};
 pub(crate) use self::services::Ending;
 pub use self::services::{Action, ServicePlan};
-use self::settle::{Look, STABLE_PERIOD, settle};
+use self::settle::{STABLE_PERIOD, Sample, settle};
 use self::start::StartCache;
 pub(crate) use self::traffic::DeclaredIn;
 use self::traffic::Senders;
@@ -162,7 +162,7 @@ impl Trial<'_> {
         let mut stall_detector = StallDetector::default();
         let take_sample = || {
             cluster.run_for(secs(1));
-            let Some(store) = cluster.store() else { return Look { timeout, ..Look::default() } };
+            let Some(store) = cluster.store() else { return Sample { timeout, ..Sample::default() } };
             let services =
                 store.services().filter(|service| belongs(&service.spec.annotations.labels, &deploy.stack));
             let progresses: Vec<Progress> =
@@ -171,7 +171,7 @@ impl Trial<'_> {
             let has_converged = progresses.iter().all(Progress::has_converged);
             let timeout = timeout
                 + progresses.iter().map(|progress| progress.inherited_delay).max().unwrap_or_default();
-            Look { is_idle: has_converged, is_well: has_converged, has_progress, timeout }
+            Sample { is_idle: has_converged, is_healthy: has_converged, has_progress, timeout }
         };
         let idle = settle(stable, std::iter::repeat_with(take_sample))?;
         Some(cluster.now() - idle)

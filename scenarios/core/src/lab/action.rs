@@ -33,11 +33,11 @@ pub trait Workbench {
 
 /// Something that the shell does to a cluster. It has been checked, so applying it cannot fail.
 #[derive(Clone, Debug)]
-pub struct Action(pub(super) Deed);
+pub struct Action(pub(super) ActionKind);
 
 #[derive(Clone, Debug)]
-pub(super) enum Deed {
-    Docker(Box<DockerDeed>),
+pub(super) enum ActionKind {
+    Docker(Box<DockerAction>),
     /// A fault, as a scenario file has it between the braces after `fault:`.
     Fault(String),
     /// The end of the last fault with this text.
@@ -47,7 +47,7 @@ pub(super) enum Deed {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct DockerDeed {
+pub(super) struct DockerAction {
     pub(super) host: HostId,
     /// The words after `docker`.
     pub(super) line: String,
@@ -73,7 +73,7 @@ impl Action {
     /// True if it sends requests, for which the cluster must expect traffic.
     #[must_use]
     pub fn starts_traffic(&self) -> bool {
-        matches!(self.0, Deed::Traffic(_))
+        matches!(self.0, ActionKind::Traffic(_))
     }
 
     /// Applies the action to the cluster for which it was made, or to a copy at the same moment.
@@ -84,18 +84,20 @@ impl Action {
         const CHECKED: &str = "the shell has checked it";
         let mut performed = Performed::default();
         match &self.0 {
-            Deed::Docker(docker) => {
+            ActionKind::Docker(docker) => {
                 if let Some(address) = docker.address {
                     cluster.adopt_address(address);
                 }
                 performed.command =
                     Some(cluster.send_parsed(Some(docker.host), &docker.line, docker.command.clone()));
             }
-            Deed::Fault(text) => cluster.fault(text).expect(CHECKED),
-            Deed::EndOfFault(text) => {
+            ActionKind::Fault(text) => cluster.fault(text).expect(CHECKED),
+            ActionKind::EndOfFault(text) => {
                 cluster.faults_in(text).expect(CHECKED).iter().for_each(|fault| cluster.end_fault(fault));
             }
-            Deed::Traffic(text) => performed.traffic = Some(cluster.start_traffic(text).expect(CHECKED)),
+            ActionKind::Traffic(text) => {
+                performed.traffic = Some(cluster.start_traffic(text).expect(CHECKED))
+            }
         }
         performed
     }
@@ -108,7 +110,7 @@ impl Action {
         let table = |text: &str| edit::value(&format!("{{ {text} }}")).unwrap_or_default();
         let time = at.to_string();
         match &self.0 {
-            Deed::Docker(docker) => {
+            ActionKind::Docker(docker) => {
                 let (line, input) = docker.as_entry.as_ref().ok_or_else(|| docker.line.clone())?;
                 let on = setup.hosts.get(docker.host).map(|host| &host.name);
                 let mut entry = json!({ "at": time, "on": on, "docker": line });
@@ -120,9 +122,9 @@ impl Action {
                 }
                 entries.push(entry);
             }
-            Deed::Fault(text) => entries.push(json!({ "at": time, "fault": table(text) })),
-            Deed::Traffic(text) => entries.push(json!({ "at": time, "traffic": table(text) })),
-            Deed::EndOfFault(text) => {
+            ActionKind::Fault(text) => entries.push(json!({ "at": time, "fault": table(text) })),
+            ActionKind::Traffic(text) => entries.push(json!({ "at": time, "traffic": table(text) })),
+            ActionKind::EndOfFault(text) => {
                 let fault = table(text);
                 let begun = entries.iter_mut().rfind(|entry| entry["fault"] == fault);
                 let since = |entry: &Value| crate::units::duration(entry["at"].as_str()?).ok();

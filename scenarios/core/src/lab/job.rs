@@ -8,7 +8,7 @@ use sim_core::model::{HostId, NodeRole};
 use sim_core::run::HostState;
 use stacks::Client;
 
-use super::action::{Action, Deed, Performed, Workbench};
+use super::action::{Action, ActionKind, Performed, Workbench};
 use super::prose::Place;
 use super::shell::{MissingHost, Shell, TYPING};
 use super::statements::{Flaw, Statement};
@@ -296,7 +296,7 @@ impl<'a> Job<'a> {
     }
 
     /// Does something to the cluster now.
-    pub(super) fn act(&mut self, deed: Deed) -> Result<Performed, Stop> {
+    pub(super) fn act(&mut self, deed: ActionKind) -> Result<Performed, Stop> {
         // In a scenario, the entries of the timeline and repairs come first at their instant.
         if self.cluster().simulation().next_stimulus_time() == Some(self.now()) {
             self.pass(MILLISECOND)?;

@@ -15,7 +15,7 @@ use sim_core::model::{HostId, ObjectId, Setup, ZoneId};
 use sim_core::record::Keep;
 use stacks::{Client, FileError};
 
-pub(crate) use self::oversight::Done;
+pub(crate) use self::oversight::AppliedAction;
 use self::oversight::{ActionLog, Rules};
 use super::action::{Action, Performed, Workbench};
 use super::draft::Progress;
@@ -30,7 +30,7 @@ pub(crate) struct Player {
     /// The set-up without anything that the scripts did, but with the hosts that they added.
     base: Setup,
     source: ScriptSource,
-    bench: OwnBench,
+    bench: PlayerWorkbench,
     pub(crate) shell: Shell,
     pub(crate) exchanges: Vec<Exchange>,
     /// For each exchange, the index of its script and its line there.
@@ -38,7 +38,7 @@ pub(crate) struct Player {
 }
 
 #[derive(Clone)]
-struct OwnBench {
+struct PlayerWorkbench {
     cluster: Cluster,
     wording: Wording,
     log: ActionLog,
@@ -94,7 +94,7 @@ impl Player {
         Player {
             base,
             source,
-            bench: OwnBench { cluster, wording, log: ActionLog::default() },
+            bench: PlayerWorkbench { cluster, wording, log: ActionLog::default() },
             shell,
             exchanges: Vec::new(),
             places: Vec::new(),
@@ -263,7 +263,7 @@ fn without_scripts(setup: &Setup, source: &ScriptSource) -> Setup {
     base
 }
 
-impl Workbench for OwnBench {
+impl Workbench for PlayerWorkbench {
     fn cluster(&self) -> &Cluster {
         &self.cluster
     }

@@ -12,7 +12,7 @@ use stacks::Client;
 
 use super::progress::RunState;
 use super::{RunObserver, RunOptions, RunOutcome};
-use crate::lab::{Done, Player, Wording};
+use crate::lab::{AppliedAction, Player, Wording};
 use crate::{Scenario, edit, known_images};
 
 /// A scenario with its clusters. `O` observes its run from the start.
@@ -137,7 +137,7 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
 }
 
 /// Applies an action at its time. False if the facts up to it are not those of the player.
-fn replay(done: &Done, state: &mut RunState<'_>, observer: &mut dyn RunObserver) -> bool {
+fn replay(done: &AppliedAction, state: &mut RunState<'_>, observer: &mut dyn RunObserver) -> bool {
     if done.at > state.cluster.now() {
         state.reach(done.at, observer);
     }

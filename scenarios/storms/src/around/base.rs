@@ -267,7 +267,7 @@ impl Base {
     /// A copy of a case with much more time, if the property is the recovery of a service. None if it had that time
     /// already.
     #[must_use]
-    pub fn with_patience(&self, case: &Case, property: usize) -> Option<Case> {
+    pub fn with_long_timeout(&self, case: &Case, property: usize) -> Option<Case> {
         let is_recovery = matches!(self.survival.get(property)?.need, Need::Recovery(_));
         (is_recovery && !case.has_long_timeout).then(|| Case { has_long_timeout: true, ..case.clone() })
     }

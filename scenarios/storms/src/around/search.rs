@@ -108,7 +108,7 @@ fn findings(
         let mut best = outcomes[index].clone();
         // That a service does not recover is only said, or written into a file, after a long run.
         let longer_case = |seen: &Outcome| {
-            seen.broken.iter().find_map(|property| base.with_patience(&outcomes[index].case, *property))
+            seen.broken.iter().find_map(|property| base.with_long_timeout(&outcomes[index].case, *property))
         };
         let steps = best.case.step_count();
         let mut smaller = Vec::new();
@@ -134,7 +134,7 @@ fn findings(
             .collect();
         let is_alike = |other: &&Outcome| {
             broken.iter().all(|property| {
-                other.broken.contains(property) && base.with_patience(&other.case, *property).is_none()
+                other.broken.contains(property) && base.with_long_timeout(&other.case, *property).is_none()
             })
         };
         let others = outcomes

@@ -46,7 +46,7 @@ impl Addresses {
     }
 
     fn serial_of(&mut self, address: Ipv4Addr) -> Option<&mut Serial> {
-        let own = self.subnets.iter_mut().find(|(subnet, _)| subnet.contains(address));
-        own.map(|(_, serial)| serial)
+        let containing = self.subnets.iter_mut().find(|(subnet, _)| subnet.contains(address));
+        containing.map(|(_, serial)| serial)
     }
 }

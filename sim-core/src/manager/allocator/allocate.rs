@@ -173,7 +173,8 @@ impl Allocator {
         let attached = || node.attachments.iter().map(|attachment| attachment.network.id);
         let stays = |network| needed.contains(&network) && self.holdings.has_attachment(id, network);
         // Most changes of a task leave the networks of its node as they are.
-        if attached().all(stays) && needed.iter().all(|network| attached().any(|own| own == *network)) {
+        if attached().all(stays) && needed.iter().all(|network| attached().any(|current| current == *network))
+        {
             return None;
         }
         for attachment in &node.attachments {

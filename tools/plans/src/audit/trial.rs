@@ -17,7 +17,7 @@ use super::events::{Event, Kind, TimelineEntry};
 use super::model::{Model, Service};
 use crate::specs::{has_check, restart_delay, restart_policy};
 use crate::trial::exits::{BAD_NODES_MAX, DELAY_MAX};
-use crate::trial::settle::{Look, STABLE_PERIOD, has_work, settle};
+use crate::trial::settle::{STABLE_PERIOD, Sample, has_work, settle};
 use crate::trial::{Base, Cause, failure_causes, start_cluster, through_nodes};
 
 /// Requests per second to each site.
@@ -182,7 +182,7 @@ pub(super) fn bring_up(cluster: &mut Cluster) {
     let sample = || {
         cluster.run_for(secs(1));
         let is_busy = cluster.store().is_some_and(|store| has_work(store, cluster, newest));
-        Look { is_idle: !is_busy, is_well: !is_busy, has_progress: is_busy, ..Look::default() }
+        Sample { is_idle: !is_busy, is_healthy: !is_busy, has_progress: is_busy, ..Sample::default() }
     };
     settle(STABLE_PERIOD, std::iter::repeat_with(sample).take(SETTLE_SECONDS_MAX));
 }
@@ -304,11 +304,11 @@ impl<'a> Trial<'a> {
                 // It never shrinks during a wait, or the trial would end just when a service has come back.
                 observation_time = observation_time.max(self.time_for_late_recovery(event, lost));
             }
-            let is_well = is_idle && expects_leader && self.is_healthy();
+            let is_healthy = is_idle && expects_leader && self.is_healthy();
             // The first sample comes after a second.
-            Look {
+            Sample {
                 is_idle,
-                is_well,
+                is_healthy,
                 has_progress: !is_idle,
                 timeout: observation_time.saturating_sub(secs(1)),
             }

@@ -19,8 +19,8 @@ use super::{Diagnosis, Repair, shell};
 use crate::inputs::users::Route;
 use crate::specs::{restart_delay, stop_grace_period};
 use crate::trial::exits::{WAIT_MAX, time_to_fail_check};
-use crate::trial::settle::{Look, STABLE_PERIOD, settle};
-use crate::trial::{is_well, through_nodes, working};
+use crate::trial::settle::{STABLE_PERIOD, Sample, settle};
+use crate::trial::{is_healthy, through_nodes, working};
 use crate::words::{distinct, list, plain, span};
 
 /// The most repairs that a row offers.
@@ -294,10 +294,10 @@ fn run(
             .iter()
             .map(|service| working(service, &cluster).filter(|task| task.spec == service.spec.task).count())
             .sum();
-        let (is_well, has_progress) =
-            (stored.iter().all(|service| is_well(service, &cluster)), current > best);
+        let (is_healthy, has_progress) =
+            (stored.iter().all(|service| is_healthy(service, &cluster)), current > best);
         best = best.max(current);
-        Look { is_idle: is_well, is_well, has_progress, timeout }
+        Sample { is_idle: is_healthy, is_healthy, has_progress, timeout }
     };
     let idle = settle(STABLE_PERIOD, std::iter::repeat_with(look))?;
     let (took, store) = (span((cluster.now() - idle).since(start)), cluster.store()?);

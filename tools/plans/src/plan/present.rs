@@ -57,7 +57,7 @@ pub(super) fn assume_callers_recover(prepared: &mut Prepared, diagnoses: &[Diagn
         runs.add(1..=1);
         let is_back = |diagnosis: &&Diagnosis| {
             let outcomes = outcomes_of(diagnosis, &runs);
-            !outcomes.is_empty() && outcomes.iter().all(|run| run.is_well && !run.is_down)
+            !outcomes.is_empty() && outcomes.iter().all(|run| run.is_healthy && !run.is_down)
         };
         callers.extend(diagnoses.iter().filter(is_back).flat_map(|diagnosis| &diagnosis.callers));
     }
@@ -225,7 +225,7 @@ fn is_repaired(
     if outcomes.iter().all(is_stopped) || diagnosis.topic == Topic::Data {
         return None;
     }
-    let runs_again = outcomes.iter().all(|run| run.is_well || is_stopped(run));
+    let runs_again = outcomes.iter().all(|run| run.is_healthy || is_stopped(run));
     let data_losses = [kinds::volume_left_behind::KIND.code, kinds::starts_without_data::KIND.code];
     let loses_data =
         findings.iter().any(|finding| data_losses.contains(&finding.code) && finding.level == Level::Problem);

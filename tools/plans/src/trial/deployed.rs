@@ -16,7 +16,7 @@ use super::exits::{
     missing_need, nodes_of_ends, profiles, restart_loop, time_to_hang,
 };
 use super::progress::{
-    Progress, TaskCountHistory, allowed_nodes, eligible_nodes, free_memory, is_well, last_end, recent_end,
+    Progress, TaskCountHistory, allowed_nodes, eligible_nodes, free_memory, is_healthy, last_end, recent_end,
     running_tasks, takes_tasks, time_to_converge,
 };
 use super::{End, Obstacle, Outcome, ServiceOutcome, TaskEnd, Trial};
@@ -323,7 +323,7 @@ impl FinishedRun<'_> {
             was_failing: before.is_some_and(|before| before.is_failing(&self.trial.setup)),
             was_down: before.is_some_and(|before| before.working == 0),
             update: service.update_status.as_ref().map(|status| status.state),
-            is_well: is_well(service, self.cluster) && end == End::Converged,
+            is_healthy: is_healthy(service, self.cluster) && end == End::Converged,
             end,
             took: time_to_converge(service, store, self.start, !repeats)
                 .max(time_to_ready.unwrap_or_default()),

@@ -76,7 +76,7 @@ pub(crate) struct ServiceOutcome {
     pub(crate) data: Vec<(DataNote, String)>,
     pub(crate) end: End,
     /// True if it has all its tasks at the end and they last, whether or not the deployment has touched it.
-    pub(crate) is_well: bool,
+    pub(crate) is_healthy: bool,
     /// True if it existed before the deployment, without a task that worked.
     pub(crate) was_down: bool,
     /// True if its tasks did not start or soon failed before the deployment.

@@ -333,7 +333,7 @@ pub(crate) fn working<'a>(
 }
 
 /// True if a service has all its tasks, none of them is going to fail, and no update is unfinished.
-pub(crate) fn is_well(service: &Service, cluster: &Cluster) -> bool {
+pub(crate) fn is_healthy(service: &Service, cluster: &Cluster) -> bool {
     let Some(store) = cluster.store() else { return false };
     let is_updated = service
         .update_status

@@ -11,11 +11,11 @@ pub(crate) const STABLE_PERIOD: SimDuration = secs(3);
 
 /// A sample of the state of a cluster. A trial takes one each second.
 #[derive(Default)]
-pub(crate) struct Look {
+pub(crate) struct Sample {
     /// True if the managers have nothing left to do.
     pub(crate) is_idle: bool,
     /// True if nothing is missing that the trial waits for.
-    pub(crate) is_well: bool,
+    pub(crate) is_healthy: bool,
     /// True if the managers have made progress since the previous sample.
     pub(crate) has_progress: bool,
     /// How long after the last progress the trial gives up, unless the cluster is healthy.
@@ -25,15 +25,15 @@ pub(crate) struct Look {
 /// Consumes one sample for each second until the cluster is healthy and its managers have been idle for `stable`.
 /// Returns how long they have been idle. `None` if the cluster stalls for longer than the timeout, or the samples
 /// end.
-pub(crate) fn settle(stable: SimDuration, samples: impl Iterator<Item = Look>) -> Option<SimDuration> {
+pub(crate) fn settle(stable: SimDuration, samples: impl Iterator<Item = Sample>) -> Option<SimDuration> {
     let (mut idle_time, mut stalled_time) = (None, SimDuration::ZERO);
     for sample in samples {
         idle_time =
             sample.is_idle.then(|| idle_time.map_or(SimDuration::ZERO, |idle_time| idle_time + secs(1)));
         stalled_time = if sample.has_progress { SimDuration::ZERO } else { stalled_time + secs(1) };
-        if sample.is_well && idle_time >= Some(stable) {
+        if sample.is_healthy && idle_time >= Some(stable) {
             return idle_time;
-        } else if !sample.is_well && stalled_time > sample.timeout {
+        } else if !sample.is_healthy && stalled_time > sample.timeout {
             return None;
         }
     }

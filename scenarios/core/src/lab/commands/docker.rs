@@ -13,7 +13,7 @@ use sim_core::model::{CommandId, DockerCommand, HostId, ServiceId, Task, TaskSta
 use sim_core::progress::{ProgressEnd, ServiceProgress};
 use stacks::Client;
 
-use super::super::action::{Deed, DockerDeed};
+use super::super::action::{ActionKind, DockerAction};
 use super::super::job::{INTERRUPTED, Job, Outcome, Stop};
 use super::super::shell::TYPING;
 use super::containers::{self, ShellRole};
@@ -310,8 +310,8 @@ impl Job<'_> {
         address: Option<Ipv4Addr>,
     ) -> Result<CommandId, Stop> {
         let as_entry = self.as_entry(words, input, &read.files);
-        let deed = DockerDeed { host, line: line_of(words), command: read.parsed, address, as_entry };
-        self.act(Deed::Docker(Box::new(deed)))?.command.ok_or(Stop::Abort(1))
+        let deed = DockerAction { host, line: line_of(words), command: read.parsed, address, as_entry };
+        self.act(ActionKind::Docker(Box::new(deed)))?.command.ok_or(Stop::Abort(1))
     }
 
     /// Tells the engine that the program of a container has ended, which the shell has run.

@@ -6,7 +6,7 @@ use serde_json::Value;
 use sim_core::internal::FaultKind;
 use sim_core::model::{HostId, TrafficId};
 
-use super::super::action::Deed;
+use super::super::action::ActionKind;
 use super::super::job::{Job, Outcome, Stop};
 use crate::edit::{self, yaml};
 use crate::units::Quantity;
@@ -67,7 +67,7 @@ impl Job<'_> {
                 return Err(Stop::Abort(self.refuse(&format!("fault: {error}"))));
             }
         }
-        self.act(Deed::Fault(text))?;
+        self.act(ActionKind::Fault(text))?;
         if faults.iter().any(|fault| matches!(fault, FaultKind::Heal { .. })) {
             self.restore_firewalls()?;
         }
@@ -87,7 +87,7 @@ impl Job<'_> {
         let table = yaml::inline(&source);
         let text = table.trim_start_matches('{').strip_suffix('}').unwrap_or_default().trim().to_owned();
         self.cluster().read_traffic(&text).map_err(|errors| self.reject(prefix, &errors))?;
-        self.act(Deed::Traffic(text))?.traffic.ok_or(Stop::Abort(1))
+        self.act(ActionKind::Traffic(text))?.traffic.ok_or(Stop::Abort(1))
     }
 }
 

@@ -2,7 +2,7 @@
 use sim_core::internal::local::Socket;
 use sim_core::model::{HostId, SwarmPort, TransportProtocol};
 
-use super::super::action::Deed;
+use super::super::action::ActionKind;
 use super::super::job::{Job, Outcome, Stop};
 
 const USAGE: &str =
@@ -200,8 +200,8 @@ impl Job<'_> {
         for fault in
             self.shell.firewalls.values().flat_map(|firewall| firewall.faults.clone()).collect::<Vec<_>>()
         {
-            self.act(Deed::EndOfFault(fault.clone()))?;
-            self.act(Deed::Fault(fault))?;
+            self.act(ActionKind::EndOfFault(fault.clone()))?;
+            self.act(ActionKind::Fault(fault))?;
         }
         Ok(())
     }
@@ -215,7 +215,7 @@ fn apply(job: &mut Job<'_>, host: HostId, mut firewall: Firewall) -> Result<(), 
         faults.clear();
     }
     for ended in firewall.faults.iter().filter(|fault| !faults.contains(fault)) {
-        job.act(Deed::EndOfFault(ended.clone()))?;
+        job.act(ActionKind::EndOfFault(ended.clone()))?;
     }
     for begun in faults.iter().filter(|fault| !firewall.faults.contains(fault)) {
         job.inject(begun.clone())?;

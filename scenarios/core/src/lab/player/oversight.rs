@@ -7,8 +7,8 @@ use sim_core::model::command::{ServiceCommand, SpecChange, StackCommand};
 use sim_core::model::setup::{Exchange, Printed};
 use sim_core::model::{DockerCommand, ServiceMode};
 
-use super::super::action::{Action, Deed, Performed};
-use super::{OwnBench, Player};
+use super::super::action::{Action, ActionKind, Performed};
+use super::{Player, PlayerWorkbench};
 use crate::Cluster;
 
 /// The remark that recommends `why`.
@@ -46,21 +46,21 @@ impl Rules {
 #[derive(Clone, Default)]
 pub(super) struct ActionLog {
     /// The actions since the last call of [`Player::take_actions`].
-    actions: Vec<Done>,
+    actions: Vec<AppliedAction>,
     was_taken: bool,
     has_refused: bool,
 }
 
 /// An action that was applied.
 #[derive(Clone)]
-pub(crate) struct Done {
+pub(crate) struct AppliedAction {
     pub(crate) at: SimTime,
     pub(crate) action: Action,
     /// The hash of all facts after it.
     pub(crate) trace_hash: u64,
 }
 
-impl OwnBench {
+impl PlayerWorkbench {
     /// `None` if the action asks for too many tasks, or an earlier one has.
     pub(super) fn apply_and_log(&mut self, action: Action) -> Option<Performed> {
         if self.has_too_many_tasks()
@@ -71,7 +71,7 @@ impl OwnBench {
         }
         let performed = action.apply(&mut self.cluster);
         let (at, trace_hash) = (self.cluster.now(), self.cluster.simulation().trace_hash());
-        self.log.actions.push(Done { at, action, trace_hash });
+        self.log.actions.push(AppliedAction { at, action, trace_hash });
         Some(performed)
     }
 
@@ -88,7 +88,7 @@ impl OwnBench {
 impl Player {
     /// The actions since the last call. If the player has started again since then, or this is the first call, also the
     /// cluster at time zero to which they belong.
-    pub(crate) fn take_actions(&mut self) -> (Option<Cluster>, Vec<Done>) {
+    pub(crate) fn take_actions(&mut self) -> (Option<Cluster>, Vec<AppliedAction>) {
         let is_new = !std::mem::replace(&mut self.bench.log.was_taken, true);
         let start = || Player::at_start(self.base.clone(), self.source.clone(), self.bench.wording.clone());
         (is_new.then(|| start().bench.cluster), std::mem::take(&mut self.bench.log.actions))
@@ -149,7 +149,7 @@ fn tasks_of(mode: ServiceMode) -> u64 {
 /// The tasks that an action asks for.
 #[expect(clippy::wildcard_enum_match_arm, reason = "other commands name no number of tasks")]
 fn asked_for(action: &Action) -> u64 {
-    let Deed::Docker(docker) = &action.0 else { return 0 };
+    let ActionKind::Docker(docker) = &action.0 else { return 0 };
     let replicas = |change: &SpecChange| if let SpecChange::Replicas(count) = change { *count } else { 0 };
     let counts: Vec<u64> = match &docker.command.command {
         DockerCommand::Service(ServiceCommand::Create(create) | ServiceCommand::Replace(create)) => {

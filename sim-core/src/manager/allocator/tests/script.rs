@@ -24,13 +24,13 @@ struct ObjectNames {
     tasks: SortedMap<String, TaskId>,
     networks: SortedMap<String, NetworkId>,
     /// True while the script itself writes.
-    own: bool,
+    is_script_writing: bool,
     written: Vec<String>,
 }
 
 impl World for ObjectNames {
     fn committed(&mut self, changes: &ChangeSet, _bench: &mut Bench) {
-        if !std::mem::take(&mut self.own) {
+        if !std::mem::take(&mut self.is_script_writing) {
             let lines: Vec<String> = changes.iter().map(|change| self.describe(&change.object)).collect();
             self.written.extend(lines);
         }
@@ -69,7 +69,7 @@ impl Script {
 
     fn transact(&mut self, lines: &[&str]) {
         let Script { bench, names } = self;
-        names.own = true;
+        names.is_script_writing = true;
         let done: Result<(), StoreError> =
             bench.transact(|t| lines.iter().try_for_each(|line| names.line(&split_words(line), t)));
         done.expect("the script's own writes succeed");

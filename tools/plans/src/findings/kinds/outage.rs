@@ -111,7 +111,7 @@ pub(super) fn is_meant_to_answer(service: &ServicePlan, outcomes: &[&ServiceOutc
     let is_scaled_to_zero = outcomes.iter().any(|run| run.after.as_deref().and_then(replicas) == Some(0));
     let has_taken_over =
         service.action == Action::Create && outcomes.iter().any(|run| run.requests.is_some());
-    let is_repaired = outcomes.iter().all(|run| run.was_down && run.is_well && !run.stays_down());
+    let is_repaired = outcomes.iter().all(|run| run.was_down && run.is_healthy && !run.stays_down());
     !is_scaled_to_zero
         && !is_repaired
         && (has_taken_over || matches!(service.action, Action::Update | Action::None))
