@@ -8,6 +8,8 @@ pub use crate::compat::faults::plain_fault;
 pub use crate::compat::notes::{end_stimulus, fault_of, fault_stimulus, note_stimulus};
 pub use crate::compat::setup::{end_in, fault_in, secure_extensions};
 pub use crate::kernel::decimal::decimal;
+pub use crate::kernel::sort::SortIndirect;
+pub use crate::kernel::sorted::set::SetOperations;
 pub use crate::manager::scheduler::failures::MAX_FAILURES;
 pub use crate::metrics::conditions::Conditions;
 pub use crate::metrics::counterfactual::Counterfactual;

@@ -8,7 +8,7 @@ mod lookup;
 pub mod queue;
 pub mod random;
 mod shared;
-mod sort;
+pub(crate) mod sort;
 pub mod sorted;
 pub mod time;
 pub mod trace;

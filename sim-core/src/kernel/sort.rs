@@ -5,7 +5,8 @@
 use std::cmp::Ordering;
 
 /// Stable sorts, with the meaning of `sort`, `sort_by` and `sort_by_key`.
-pub(crate) trait SortIndirect<T> {
+pub trait SortIndirect<T> {
+    /// Sorts in ascending order.
     fn sort_indirect(&mut self)
     where
         T: Ord,
@@ -13,8 +14,10 @@ pub(crate) trait SortIndirect<T> {
         self.sort_indirect_by(T::cmp);
     }
 
+    /// Sorts by a comparison.
     fn sort_indirect_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
 
+    /// Sorts by a key, which is computed for each comparison.
     fn sort_indirect_by_key<K: Ord>(&mut self, mut key: impl FnMut(&T) -> K) {
         self.sort_indirect_by(|left, right| key(left).cmp(&key(right)));
     }

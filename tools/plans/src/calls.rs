@@ -1,6 +1,5 @@
 //! Which services name which in their environment. A service that names another one is taken to call it.
-use std::collections::BTreeMap;
-
+use sim_core::kernel::SortedMap;
 use sim_core::model::ContainerSpec;
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 
@@ -64,11 +63,11 @@ pub(crate) struct Call {
 }
 
 /// Services by their names and aliases.
-pub(crate) struct Directory<'a>(BTreeMap<String, Vec<&'a ServiceCreate>>);
+pub(crate) struct Directory<'a>(SortedMap<String, Vec<&'a ServiceCreate>>);
 
 impl<'a> Directory<'a> {
     pub(crate) fn of(services: &[&'a ServiceCreate]) -> Self {
-        let mut by_name: BTreeMap<String, Vec<&ServiceCreate>> = BTreeMap::new();
+        let mut by_name: SortedMap<String, Vec<&ServiceCreate>> = SortedMap::new();
         for service in services {
             let aliases = service.networks.iter().flat_map(|network| &network.aliases);
             for name in aliases.chain([&service.spec.annotations.name]) {
@@ -148,7 +147,7 @@ pub(crate) fn with_commands(services: &[&ServiceCreate]) -> Vec<Call> {
 
 /// What may be host names in the environment of a container, each as variable, host and port.
 pub(crate) fn hosts(container: &ContainerSpec) -> Vec<(&str, &str, Option<u16>)> {
-    let variables: BTreeMap<&str, &str> =
+    let variables: SortedMap<&str, &str> =
         container.env.iter().filter_map(|variable| variable.split_once('=')).collect();
     let mut hosts = Vec::new();
     for (&variable, &value) in &variables {
@@ -246,7 +245,7 @@ fn address_in(item: &str, is_host: bool) -> Option<(&str, bool)> {
 }
 
 /// The value of `DB_PORT` for `DB_HOST`.
-fn port_beside(variable: &str, variables: &BTreeMap<&str, &str>) -> Option<u16> {
+fn port_beside(variable: &str, variables: &SortedMap<&str, &str>) -> Option<u16> {
     let prefix =
         ["HOST", "HOSTNAME", "SERVER", "ADDR"].iter().find_map(|word| variable.strip_suffix(word))?;
     // `PORT` alone is where the program itself listens.

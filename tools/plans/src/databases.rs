@@ -1,9 +1,8 @@
 //! Which services may migrate a database, so that plans and audits must not advise an automatic rollback.
-use std::collections::BTreeSet;
-
 use scenarios::advice::internal::{has_word, is_migration};
 use scenarios::advice::keeps_data;
 use scenarios::known_images;
+use sim_core::kernel::SortedSet;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::{ServiceSpec, Setup};
 
@@ -34,7 +33,7 @@ pub(crate) struct Databases<'a> {
     setup: &'a Setup,
     unknown: &'a Unknown,
     /// The networks of the services that keep data.
-    networks: BTreeSet<&'a str>,
+    networks: SortedSet<&'a str>,
 }
 
 impl<'a> Databases<'a> {

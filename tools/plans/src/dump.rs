@@ -6,12 +6,11 @@ mod digest;
 mod recognize;
 mod unchanged;
 
-use std::collections::BTreeMap;
-
 use scenarios::api::convert;
 use scenarios::dump::Dump;
 use scenarios::dump::internal::{self, Addresses, LocalEngine, MARK};
 use serde_json::{Value, json};
+use sim_core::kernel::SortedMap;
 
 pub use self::digest::{Digests, KEY_VARIABLE};
 pub(crate) use self::recognize::{has_digest, recognize, take_unknown};
@@ -86,7 +85,7 @@ pub(crate) fn with_digests(mut dump: Dump, digests: &Digests) -> Dump {
     let converted =
         dump.services.iter().filter_map(|service| convert::service(&service.spec.clone().into()).ok());
     let converted: Vec<_> = converted.collect();
-    let by_name: BTreeMap<&String, _> =
+    let by_name: SortedMap<&String, _> =
         dump.services.iter().map(|service| (&service.spec.name, service)).collect();
     let mut addresses = Addresses::new();
     for call in calls::of(&converted.iter().collect::<Vec<_>>()) {

@@ -2,9 +2,9 @@
 //!
 //! [`Secret::setting`] decides which values a plan may contain. All others can hold passwords: of them, only the name is printed, and
 //! that they were added, changed or removed.
-use std::collections::{BTreeMap, BTreeSet};
-
 use scenarios::dump::internal::{HIDDEN, Secret, is_wrapped_line, readable_name};
+use sim_core::internal::{SetOperations, SortIndirect};
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::spec::{DEFAULT_MONITOR, HealthConfig, Labels, MountKind};
 use sim_core::model::{
     FileKind, GenericResource, NetworkId, PublishMode, Resources, RestartCondition, RestartPolicy,
@@ -76,7 +76,7 @@ impl Field {
     pub(crate) fn items(&self) -> Option<Items<'_>> {
         let (old, new) = self.present_values().filter(|_| LISTS.contains(&self.path.as_str()))?;
         let [old, new] = [old, new]
-            .map(|list| list.into_iter().flat_map(|list| list.split(SEPARATOR)).collect::<BTreeSet<&str>>());
+            .map(|list| list.into_iter().flat_map(|list| list.split(SEPARATOR)).collect::<SortedSet<&str>>());
         let items = Items {
             added: new.difference(&old).copied().collect(),
             removed: old.difference(&new).copied().collect(),
@@ -101,7 +101,7 @@ const SEPARATOR: &str = ", ";
 const NONE: &str = "none";
 
 /// The settings of a service by their path in the stack file. Defaults are filled in, so that only real differences show.
-struct Settings(BTreeMap<String, Secret>);
+struct Settings(SortedMap<String, Secret>);
 
 /// The secrets and configs that a service keeps, but with another path, owner or mode.
 fn moved_files(before: &ServiceSpec, after: &ServiceSpec) -> Vec<Field> {
@@ -135,7 +135,7 @@ pub(crate) fn differences(
     let moved = moved_files(before, after);
     let before = Settings::of(before, network);
     let after = Settings::of(after, network);
-    let paths: BTreeSet<&String> = before.0.keys().chain(after.0.keys()).collect();
+    let paths: SortedSet<&String> = before.0.keys().chain(after.0.keys()).collect();
     let field = |path: &String| {
         let old = before.0.get(path);
         let new = after.0.get(path);
@@ -156,7 +156,7 @@ pub(crate) fn differences(
     let mut fields: Vec<Field> = paths.into_iter().filter_map(field).collect();
     fields.dedup();
     fields.extend(moved);
-    fields.sort_by_key(|field| (field.path != "image", field.path != "deploy.replicas"));
+    fields.sort_indirect_by_key(|field| (field.path != "image", field.path != "deploy.replicas"));
     fields
 }
 
@@ -190,7 +190,7 @@ const KEEPS_TASKS: [&str; 6] = [
 
 impl Settings {
     fn of(spec: &ServiceSpec, network: &dyn Fn(NetworkId) -> String) -> Self {
-        let mut settings = Settings(BTreeMap::new());
+        let mut settings = Settings(SortedMap::new());
         settings.pairs("deploy.labels", &spec.annotations.labels);
         settings.mode(spec.mode);
         settings.update("deploy.update_config", spec.update.unwrap_or_default());
@@ -231,7 +231,7 @@ impl Settings {
     /// Values whose order means nothing.
     fn list(&mut self, path: &str, values: impl Iterator<Item = String>) {
         let mut values: Vec<String> = values.collect();
-        values.sort();
+        values.sort_indirect();
         self.set_some(path, values.join(SEPARATOR));
     }
 
@@ -312,7 +312,7 @@ impl Settings {
             self.set(key, value);
         }
         self.list("networks", task.networks.iter().map(|attachment| network(attachment.network)));
-        let aliases: BTreeSet<&String> =
+        let aliases: SortedSet<&String> =
             task.networks.iter().flat_map(|attachment| &attachment.aliases).collect();
         self.list("aliases", aliases.into_iter().cloned());
         self.resources(task);

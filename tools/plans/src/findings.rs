@@ -16,10 +16,10 @@ pub(crate) mod versions;
 mod witness;
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 use std::ops::{Deref, DerefMut};
 
-use sim_core::kernel::SimDuration;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SortedSet};
 use stacks::{Location, Stack};
 
 use self::accept::Accepted;
@@ -375,9 +375,9 @@ fn sort_worst_first(findings: &mut [ReportedFinding]) {
     // Data in danger matters more than an outage of its service, also if the harm is not certain.
     let is_data_warning =
         |finding: &&ReportedFinding| finding.topic() == Some(Topic::Data) && finding.level == Level::Warning;
-    let endangered: BTreeSet<_> =
+    let endangered: SortedSet<_> =
         findings.iter().filter(is_data_warning).map(|finding| finding.service.clone()).collect();
-    findings.sort_by_key(|finding| {
+    findings.sort_indirect_by_key(|finding| {
         let ranks_as_warning = finding.is_about_requests() && endangered.contains(&finding.service);
         (
             finding.is_accepted,
@@ -407,7 +407,7 @@ fn merge_by_cause(findings: &mut Vec<ReportedFinding>) {
 
 /// Keeps a reason that several findings of a service share only in the first of them.
 fn remove_repeated_reasons(findings: &mut [ReportedFinding]) {
-    let mut given = BTreeSet::new();
+    let mut given = SortedSet::new();
     for finding in findings {
         let service = finding.service.clone();
         finding.reasons.retain(|reason| given.insert((service.clone(), reason.clone())));

@@ -7,11 +7,11 @@ mod report;
 mod restore;
 mod without_runs;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use scenarios::known_images::{self, ImagesFile};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::HostId;
 use sim_core::model::setup::{OnStop, Ties, image_name};
 
@@ -311,20 +311,20 @@ fn basis_of(runs: &Runs<'_>, services: &[ServicePlan]) -> Basis {
         runs.outcomes[0].services.values().filter_map(|service| Some(service.requests.as_ref()?.rate));
     Basis {
         runs: runs.outcomes.len(),
-        load: rates.collect::<BTreeSet<u64>>().into_iter().collect(),
+        load: rates.collect::<SortedSet<u64>>().into_iter().collect(),
         assumes_pull: services.iter().any(|service| has_unknown_pull_time(runs.prepared, service)),
         ..runs.prepared.basis.clone()
     }
 }
 
 /// The names of the services to which any run has sent requests.
-fn services_with_requests(runs: &Runs<'_>, services: &[ServicePlan]) -> BTreeSet<String> {
+fn services_with_requests(runs: &Runs<'_>, services: &[ServicePlan]) -> SortedSet<String> {
     let names = services.iter().map(|service| &service.name);
     names.filter(|name| runs.of(&full_name(runs, name)).any(|run| run.requests.is_some())).cloned().collect()
 }
 
 /// The names of the services whose new tasks take an assumed time to pull their image or to start.
-fn services_with_assumed_times(prepared: &Prepared, services: &[ServicePlan]) -> BTreeSet<String> {
+fn services_with_assumed_times(prepared: &Prepared, services: &[ServicePlan]) -> SortedSet<String> {
     let assumed = services.iter().filter(|service| {
         let starts_known_image =
             service.new + service.replaced > 0 && prepared.known_images.contains(&service.image);

@@ -1,12 +1,11 @@
 //! A scenario to begin with: the first deployment of a stack, which is expected to run all its replicas.
-use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 use scenarios::edit::yaml::{inline, scalar};
 use scenarios::known_images::ImagesFile;
 use scenarios::shell::quote;
 use serde_json::Value;
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 use sim_core::model::command::ResolveImage;
 use sim_core::model::setup::{HostSetup, RequestUrl, SwarmPart, image_name};
 use sim_core::model::spec::ServiceMode;
@@ -90,7 +89,7 @@ pub fn first_deployment(
         cluster: STATED_NODES,
         was: &[],
         images: None,
-        load: BTreeMap::new(),
+        load: Default::default(),
         prune: false,
         now: None,
     };
@@ -180,7 +179,7 @@ fn unset_variables_sentence(prepared: &Prepared) -> Option<String> {
         Missing::Unnamed(_) => Some("a variable in a value that may be secret".to_owned()),
         Missing::Placeholder(_) | Missing::Concealed(_) | Missing::File(_) => None,
     };
-    let unset: BTreeSet<String> = prepared.unset.all().into_iter().filter_map(name).collect();
+    let unset: SortedSet<String> = prepared.unset.all().into_iter().filter_map(name).collect();
     (!unset.is_empty()).then(|| {
         format!(
             "Not set, and so empty: {}. Programs are assumed to start all the same.",
@@ -302,7 +301,7 @@ fn write_images(prepared: &Prepared, given: Option<&ImagesFile>, text: &mut Stri
     let specs = prepared.specs();
     let given = given.map(ImagesFile::entries).unwrap_or_default();
     let known = required::known_entries(&prepared.setup, &specs);
-    let images: BTreeSet<&String> = specs.iter().map(|spec| &spec.task.container.image).collect();
+    let images: SortedSet<&String> = specs.iter().map(|spec| &spec.task.container.image).collect();
     for image in images
         .into_iter()
         .filter(|image| !given.contains_key(*image) && !given.contains_key(image_name(image)))
@@ -353,7 +352,7 @@ fn assumed_keys(host: &HostSetup) -> String {
         (!entries.is_empty()).then(|| format!("{{{}}}", entries.join(", ")))
     };
     let labels = |labels: &Labels| table(&mut labels.iter().map(|(name, value)| (name, scalar(value))));
-    let mut plugins: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    let mut plugins: SortedMap<String, Vec<String>> = SortedMap::new();
     // Scenario files have no key for network plugins.
     for (kind, name) in host.plugins.iter().filter(|(kind, _)| kind != "Network") {
         plugins.entry(kind.to_lowercase()).or_default().push(scalar(name));
@@ -398,7 +397,7 @@ struct Traffic<'a> {
 fn traffic<'a>(users: &'a Users, prepared: &Prepared) -> (Vec<Traffic<'a>>, Vec<String>) {
     let mut traffic = Vec::new();
     let mut caveats = Vec::new();
-    let mut names = BTreeSet::new();
+    let mut names = SortedSet::new();
     for create in &prepared.deploy.services {
         let name = &create.spec.annotations.name;
         let ports = published_ports(&create.spec);

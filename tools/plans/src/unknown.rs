@@ -2,9 +2,8 @@
 //!
 //! Each gets a made-up word, which is valid in nearly all names and depends only on what it stands for. So it is the same
 //! in the old and the new files.
-use std::collections::{BTreeMap, BTreeSet};
-
 use scenarios::dump::internal::Secret;
+use sim_core::kernel::{SortedMap, SortedSet};
 
 /// How each word begins.
 const MARK: &str = "zq";
@@ -56,9 +55,9 @@ pub(crate) struct UnknownSetting {
 /// The placeholders in the files of a plan.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Unknown {
-    words: BTreeMap<String, Meaning>,
+    words: SortedMap<String, Meaning>,
     /// The texts that ports stand for.
-    ports: BTreeMap<u16, String>,
+    ports: SortedMap<u16, String>,
     /// The settings of the new files, and those of the old ones.
     pub(crate) settings: Vec<UnknownSetting>,
     pub(crate) old_settings: Vec<UnknownSetting>,
@@ -133,7 +132,7 @@ impl Unknown {
     }
 
     /// All that is unknown.
-    pub(crate) fn all(&self) -> BTreeSet<&Missing> {
+    pub(crate) fn all(&self) -> SortedSet<&Missing> {
         self.words.values().filter_map(Meaning::missing).collect()
     }
 

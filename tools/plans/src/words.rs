@@ -1,5 +1,4 @@
 //! Formats durations, sizes and lists.
-use std::collections::BTreeSet;
 use std::time::Duration;
 
 use reports::counted;
@@ -7,7 +6,7 @@ pub(crate) use reports::on_one_line as plain;
 pub(crate) use reports::phrases::{joined, wrap};
 pub use scenarios::dump::internal::cpus;
 use scenarios::dump::internal::{HIDDEN, readable_error};
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::spec::Labels;
 
@@ -130,7 +129,7 @@ pub(crate) fn grouped<K: PartialEq, V>(pairs: impl Iterator<Item = (K, V)>) -> V
 
 /// Each item once, where it first appears.
 pub(crate) fn distinct<T: Ord + Clone>(items: impl IntoIterator<Item = T>) -> Vec<T> {
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     items.into_iter().filter(|item| seen.insert(item.clone())).collect()
 }
 

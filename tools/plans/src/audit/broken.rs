@@ -1,8 +1,8 @@
 //! What does not work although nothing has happened.
-use std::collections::BTreeSet;
-
 use reports::plural;
 use serde_json::json;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedSet;
 
 use super::dead::{Symptom, TaskFailure};
 use super::model::{Model, ReachabilityProblem, Site};
@@ -21,14 +21,14 @@ pub(super) fn risks(model: &Model) -> Vec<Risk> {
         risks.push(refused_stack(model, stack, reason));
     }
     let mut by_failure = grouped(model.dead.iter().map(|(name, failure)| (failure, name)));
-    by_failure.sort();
+    by_failure.sort_indirect();
     for (failure, names) in &by_failure {
         risks.push(services_without_tasks(model, failure, names));
     }
     let problems = model.unreachable.iter();
     let mut by_kind =
         grouped(problems.map(|problem| ((problem.finding.code, problem.finding.level), problem)));
-    by_kind.sort_by_key(|(kind, _)| *kind);
+    by_kind.sort_indirect_by_key(|(kind, _)| *kind);
     for (_, problems) in &by_kind {
         risks.push(unreachable_services(model, problems));
     }
@@ -110,7 +110,7 @@ fn tried_fix(repair: &Repair) -> Option<RiskFix> {
 pub(super) fn caveats(model: &Model) -> Vec<String> {
     let names = model.names();
     let is_explained = |site: &Site| model.unreachable.iter().any(|problem| site.confirms(&problem.finding));
-    let unexplained_sites: BTreeSet<String> =
+    let unexplained_sites: SortedSet<String> =
         model.broken_sites.iter().filter(|site| !is_explained(site)).map(Site::name).collect();
     let placed: Vec<&String> =
         model.input.without_tasks.iter().filter(|name| model.is_judged(name)).collect();
@@ -145,11 +145,11 @@ pub(super) fn caveats(model: &Model) -> Vec<String> {
 
 /// The routes of judged services to which no requests were sent, each as `shop.example of web`. Empty for a cluster
 /// that is too large for any requests.
-fn routes_without_requests(model: &Model) -> BTreeSet<String> {
+fn routes_without_requests(model: &Model) -> SortedSet<String> {
     let sites = model.sites.iter().chain(&model.broken_sites);
-    let requested: BTreeSet<(String, String)> =
+    let requested: SortedSet<(String, String)> =
         sites.map(|site| (site.service.clone(), site.name())).collect();
-    let mut routes = BTreeSet::new();
+    let mut routes = SortedSet::new();
     for (service, host_names) in &model.routes {
         // One host name stands for all of a route.
         let is_requested = host_names.iter().any(|name| requested.contains(&(service.clone(), name.clone())));
@@ -288,7 +288,7 @@ fn unreachable_services(model: &Model, problems: &[&ReachabilityProblem]) -> Ris
     let (of_same_service, others): (Vec<_>, Vec<_>) =
         cases[1..].iter().partition(|case| case.service == first.service);
     cause.extend(of_same_service.iter().map(|case| format!(" Also: {}", case.text)));
-    let others = model.names().any(others.iter().flat_map(|case| &case.service).collect::<BTreeSet<_>>());
+    let others = model.names().any(others.iter().flat_map(|case| &case.service).collect::<SortedSet<_>>());
     cause.extend(others.map(|others| format!(" There is a mistake of this kind in {others}, too.")));
     let text = format!("Broken already: {}", first.text);
     let why_no_fix = format!("Not tried: {}", first.reasons.join(" "));
@@ -327,7 +327,7 @@ fn problem_without_fix(
     cause: String,
     cases: Vec<RiskCase>,
 ) -> Risk {
-    let services: BTreeSet<String> = cases.iter().flat_map(|case| case.service.clone()).collect();
+    let services: SortedSet<String> = cases.iter().flat_map(|case| case.service.clone()).collect();
     let is_noticed = |name| model.services.get(name).is_some_and(|service| service.is_noticed);
     Risk {
         code,

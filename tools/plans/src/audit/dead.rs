@@ -1,11 +1,10 @@
 //! The services that should run and have no task in the simulation, each with what its tasks say.
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use scenarios::Cluster;
 
 use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::{ServiceId, Setup, TaskState};
 use sim_core::record::Keep;
 
@@ -57,7 +56,7 @@ impl TaskFailure {
 pub(super) struct LongRun {
     pub(super) cluster: Cluster,
     /// The services whose tasks end by themselves, and none of which lasts.
-    pub(super) exiting: BTreeSet<ServiceId>,
+    pub(super) exiting: SortedSet<ServiceId>,
 }
 
 impl LongRun {
@@ -66,7 +65,7 @@ impl LongRun {
     pub(super) fn of(settled: &Cluster, setup: &Arc<Setup>) -> Option<Self> {
         let ended = services_with_ended_tasks(settled);
         let store = settled.store()?;
-        let mut exiting = BTreeSet::new();
+        let mut exiting = SortedSet::new();
         // The time from one start of a task to the next, for each service that may loop.
         let mut restart_periods = Vec::new();
         for service in store.services() {
@@ -91,7 +90,7 @@ impl LongRun {
 }
 
 /// The services with a task that has ended in a way that can begin a restart loop.
-fn services_with_ended_tasks(cluster: &Cluster) -> BTreeSet<ServiceId> {
+fn services_with_ended_tasks(cluster: &Cluster) -> SortedSet<ServiceId> {
     let ended = cluster.objects().tasks().filter(|(_, task)| task.ended.is_some());
     ended.filter_map(|(_, task)| RestartLoop::of_end(task.state).and(task.service)).collect()
 }

@@ -1,8 +1,7 @@
 //! What an audit lets happen to a cluster.
-use std::collections::{BTreeMap, BTreeSet};
-
 use scenarios::shell::quote;
 use serde_json::{Value, json};
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
 use sim_core::model::{Availability, ServiceMode};
@@ -134,7 +133,7 @@ impl Event {
     fn set_registries(&self, model: &Model, state: &str) -> Vec<TimelineEntry> {
         let images = model.services.values().map(|service| &service.spec.task.container.image);
         let images = images.filter(|_| self.lacks_registry).filter_map(|image| ImageReference::parse(image));
-        let names: BTreeSet<&str> = images.map(ImageReference::registry).collect();
+        let names: SortedSet<&str> = images.map(ImageReference::registry).collect();
         names.into_iter().map(|name| TimelineEntry::Fault(json!({ "registry": name, "is": state }))).collect()
     }
 }
@@ -222,7 +221,7 @@ fn update_events(model: &Model) -> Vec<Event> {
 
 /// The hosts in groups with the same role and the same tasks. The leader is alone.
 fn alike_hosts(model: &Model) -> Vec<Vec<String>> {
-    let mut tasks: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    let mut tasks: SortedMap<&str, Vec<&str>> = SortedMap::new();
     for (name, service) in &model.services {
         service.hosts.iter().for_each(|host| tasks.entry(host).or_default().push(name));
     }
@@ -238,13 +237,13 @@ fn alike_hosts(model: &Model) -> Vec<Vec<String>> {
 /// none.
 fn zones(model: &Model) -> Vec<((String, String), Vec<String>)> {
     let labels = scenarios::zones::labels(&model.setup);
-    let mut zones: BTreeMap<_, Vec<String>> = BTreeMap::new();
+    let mut zones: SortedMap<_, Vec<String>> = SortedMap::new();
     for host in model.hosts.iter().filter(|_| !model.is_assumed) {
         for (label, value) in host.labels.iter().filter(|(label, _)| labels.contains(&label.as_str())) {
             zones.entry((label.clone(), value.clone())).or_default().push(host.name.clone());
         }
     }
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     zones.retain(|_, hosts| (2..model.hosts.len()).contains(&hosts.len()) && seen.insert(hosts.clone()));
     zones.into_iter().collect()
 }

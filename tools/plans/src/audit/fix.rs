@@ -1,10 +1,10 @@
 //! Tries the remedy of a row: against the events of the row, and against all that can harm the data of its services.
-use std::collections::BTreeSet;
-
 use reports::internal::Impact;
 use scenarios::advice::internal::{Measurement, Verdict, confirm};
 use scenarios::cluster::secs;
 use scenarios::shell::quote;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedSet;
 
 use super::Trials;
 use super::events::{Event, Kind};
@@ -62,7 +62,7 @@ pub(super) fn try_remedy(trials: &Trials<'_>, baseline: &[Case], row: Row) -> (V
         return (vec![row], 0);
     }
     let subjects =
-        Vec::from_iter(row.cases.iter().map(|case| subject_of(&row, case)).collect::<BTreeSet<_>>());
+        Vec::from_iter(row.cases.iter().map(|case| subject_of(&row, case)).collect::<SortedSet<_>>());
     let Confirmation { verdicts, fix, attempts } = confirm_remedy(trials, baseline, &row, &subjects);
 
     let is_helped =
@@ -187,7 +187,7 @@ pub(super) fn find_conflicts(trials: &Trials<'_>, baseline: &[Case], rows: &mut 
 struct Attempt {
     fix: Fix,
     /// The indices of the events in which the fix has to help.
-    target_events: BTreeSet<usize>,
+    target_events: SortedSet<usize>,
     /// What its commands have done.
     applied: Outcome,
     /// What all events have done.
@@ -199,7 +199,7 @@ struct Attempt {
 impl Attempt {
     /// Applies a fix on a fork. Then tries the target events, the updates of the changed services, and each event that
     /// has harmed their data.
-    fn run(trials: &Trials<'_>, baseline: &[Case], fix: Fix, target_events: BTreeSet<usize>) -> Self {
+    fn run(trials: &Trials<'_>, baseline: &[Case], fix: Fix, target_events: SortedSet<usize>) -> Self {
         let of_data = baseline
             .iter()
             .filter(|case| case.harm.is_of_data() && case.service.iter().any(|name| fix.changes(name)));
@@ -207,7 +207,7 @@ impl Attempt {
             let event = &trials.events[*index];
             event.kind == Kind::Update && event.services.iter().any(|name| fix.changes(name))
         });
-        let events: BTreeSet<usize> =
+        let events: SortedSet<usize> =
             of_data.map(|case| case.event).chain(updates).chain(target_events.iter().copied()).collect();
         let (fixed, applied) = trial::prepare(trials.model, &trials.model.base, &fix.commands());
         let shortage = Shortage::after(trials, baseline, &fixed, &fix);
@@ -294,7 +294,7 @@ fn at_new_hosts(trials: &Trials<'_>, fixed: &Base, fix: &Fix, index: usize) -> V
             hosts.into_iter().filter(|host| old.iter().any(is_hit) && (has_left || !old.contains(host)));
         new.min_by_key(is_manager)
     };
-    let hosts: BTreeSet<String> = fix.changes.iter().filter_map(new_host).collect();
+    let hosts: SortedSet<String> = fix.changes.iter().filter_map(new_host).collect();
     hosts.into_iter().map(|host| (index, Event { hosts: vec![host], ..event.clone() })).collect()
 }
 
@@ -309,26 +309,26 @@ fn impact(harm: Option<Harm>) -> Impact<Option<Harm>> {
 }
 
 /// The fix to try for a row, and the indices of the events in which it has to help.
-fn candidate_fix(trials: &Trials<'_>, baseline: &[Case], row: &Row) -> (Fix, BTreeSet<usize>) {
+fn candidate_fix(trials: &Trials<'_>, baseline: &[Case], row: &Row) -> (Fix, SortedSet<usize>) {
     if row.remedy == Remedy::Promote {
         let events = row.cases.iter().map(|case| case.event).collect();
         return (promotion(trials, baseline, &events).unwrap_or_default(), events);
     }
     let mut fix = Fix::default();
-    let mut events = BTreeSet::new();
+    let mut events = SortedSet::new();
     for (name, case) in row.services() {
         fix.changes.extend(row.remedy.change(trials.model, name, &trials.events[case.event]));
         // Both kinds of a bad release are tried, and otherwise the worst event of each service.
         let is_tried = |other: &&Case| other.event == case.event || row.family == Family::Release;
         events.extend(row.cases.iter().filter(is_tried).map(|case| case.event));
     }
-    fix.changes.sort_by(|left, right| left.service.cmp(&right.service));
+    fix.changes.sort_indirect_by(|left, right| left.service.cmp(&right.service));
     (fix, events)
 }
 
 /// The fix that promotes workers. A swarm that keeps its quorum moves tasks, so services with data are pinned first.
 /// None if no promotion keeps the quorum, or if it is unclear which node has the data of such a service.
-fn promotion(trials: &Trials<'_>, baseline: &[Case], events: &BTreeSet<usize>) -> Option<Fix> {
+fn promotion(trials: &Trials<'_>, baseline: &[Case], events: &SortedSet<usize>) -> Option<Fix> {
     let model = trials.model;
     let workers = workers_to_promote(model, &trials.events)?;
     let mut changes = Vec::new();

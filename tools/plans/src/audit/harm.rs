@@ -1,9 +1,9 @@
 //! Judges what an event has done to each service, and why.
-use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::Path;
 
 use sim_core::DataNote;
+use sim_core::kernel::SortedMap;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::spec::Mount;
 use sim_core::model::{DataCertainty, DataEvent, Storage};
@@ -251,8 +251,8 @@ fn failing_sites<'a>(
     model: &'a Model,
     event: &Event,
     outcome: &Outcome,
-) -> BTreeMap<&'a str, Vec<(usize, Outage)>> {
-    let mut failing: BTreeMap<&str, Vec<(usize, Outage)>> = BTreeMap::new();
+) -> SortedMap<&'a str, Vec<(usize, Outage)>> {
+    let mut failing: SortedMap<&str, Vec<(usize, Outage)>> = SortedMap::new();
     let is_hit = |name: &String| {
         event.services.contains(name)
             || model.services[name].hosts.iter().any(|host| event.hosts.contains(host))

@@ -1,5 +1,4 @@
 //! The cluster when it has settled, and what an audit knows about its hosts, services and users.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use scenarios::Cluster;
@@ -7,7 +6,8 @@ use scenarios::advice::internal::{is_migration, must_run_once};
 use scenarios::advice::keeps_data;
 use scenarios::cluster::secs;
 use scenarios::known_images::{self, ImagesFile};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{HostSetup, SecondWriter, SwarmPart};
 use sim_core::model::{
@@ -47,15 +47,15 @@ pub(super) struct Model {
     /// The number of managers, up or not.
     pub(super) managers: usize,
     pub(super) leader: Option<String>,
-    pub(super) services: BTreeMap<String, Service>,
+    pub(super) services: SortedMap<String, Service>,
     /// The sites that answer requests.
     pub(super) sites: Vec<Site>,
     /// The sites whose requests fail although nothing has happened.
     pub(super) broken_sites: Vec<Site>,
     /// The routes that labels ask for, each as its service and its names.
-    pub(super) routes: BTreeSet<(String, Vec<String>)>,
+    pub(super) routes: SortedSet<(String, Vec<String>)>,
     /// The services that should run and are known to have no task.
-    pub(super) dead: BTreeMap<String, TaskFailure>,
+    pub(super) dead: SortedMap<String, TaskFailure>,
     /// The services that have no task in the simulation, and may well have one in reality.
     pub(super) idle: Vec<String>,
     /// The services without users whose tasks exit with code 0, and are restarted.
@@ -117,7 +117,7 @@ pub(super) struct Service {
     /// True if requests from outside go to it or through it.
     pub(super) has_users: bool,
     /// The services that name it in their environment.
-    pub(super) callers: BTreeSet<String>,
+    pub(super) callers: SortedSet<String>,
     /// True if it has users, or one of its callers is noticed.
     pub(super) is_noticed: bool,
 }
@@ -190,7 +190,7 @@ impl Model {
             sites: Vec::new(),
             broken_sites: Vec::new(),
             routes: reach::routes(&real_services, &setup, &input.unknown),
-            dead: BTreeMap::new(),
+            dead: SortedMap::new(),
             idle: Vec::new(),
             repeating: Vec::new(),
             watched_until: latest.now().as_nanos() / 1_000_000_000,
@@ -262,9 +262,9 @@ impl Model {
     /// Keeps the sites that answer: all routes, and one port of each service that no route goes through.
     fn keep_answering_sites(&mut self) {
         let mut failure_causes = trial::broken_sites(self);
-        let mut entries = BTreeSet::new();
+        let mut entries = SortedSet::new();
         let mut sites: Vec<(usize, Site)> = std::mem::take(&mut self.sites).into_iter().enumerate().collect();
-        sites.sort_by_key(|(_, site)| site.url.is_none());
+        sites.sort_indirect_by_key(|(_, site)| site.url.is_none());
         for (index, site) in sites {
             if let Some(causes) = failure_causes.remove(&index) {
                 self.broken_sites.push(Site { causes, ..site });
@@ -367,7 +367,7 @@ impl Model {
 
     /// Marks the services for which the dump does not show that they run on the node with their data.
     fn find_unclear_data(&mut self) {
-        let hostnames: BTreeMap<_, _> =
+        let hostnames: SortedMap<_, _> =
             self.setup.hosts.values().map(|host| (&host.name, hostname_of(host))).collect();
         for (name, nodes) in data_nodes::of(&self.input.dump).into_iter().filter(|_| !self.input.is_assumed) {
             let Some(service) = self.services.get_mut(&name).filter(|service| service.can_leave_data) else {
@@ -464,10 +464,10 @@ fn services(
     with_values: &Setup,
     input: &Input,
     long_run: Option<&LongRun>,
-) -> BTreeMap<String, Service> {
+) -> SortedMap<String, Service> {
     let databases = Databases::of(existing(with_values), setup, &input.unknown);
     let view = cluster.simulation().view();
-    let Some(store) = cluster.store() else { return BTreeMap::new() };
+    let Some(store) = cluster.store() else { return SortedMap::new() };
     let name_of = |host: HostId| view.host_name(host).to_owned();
     let service = |stored: &Arc<sim_core::model::Service>| {
         let name = stored.name();
@@ -502,7 +502,7 @@ fn services(
             is_migration: is_migration(&create.spec),
             may_migrate_data: databases.may_be_migrated_by(create),
             has_users: false,
-            callers: BTreeSet::new(),
+            callers: SortedSet::new(),
             is_noticed: false,
         };
         Some((name.to_owned(), service))

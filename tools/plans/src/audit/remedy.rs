@@ -1,8 +1,7 @@
 //! What may help against a cause, as docker commands. Nothing here starts a second task of a service with data, or moves one.
-use std::collections::BTreeSet;
-
 use scenarios::advice::internal::has_socket;
 use scenarios::shell::quote;
+use sim_core::kernel::SortedSet;
 use sim_core::model::spec::MountKind;
 use sim_core::model::{Availability, ServiceMode, UpdateOrder};
 
@@ -254,7 +253,7 @@ fn hostname(service: &str) -> String {
 /// are left alone, because those would move.
 pub(super) fn workers_to_promote<'a>(model: &'a Model, events: &[Event]) -> Option<Vec<&'a Host>> {
     let with_role = model.services.values().filter(|service| service.has_constraint("node.role"));
-    let bound: BTreeSet<&String> = with_role.flat_map(|service| &service.hosts).collect();
+    let bound: SortedSet<&String> = with_role.flat_map(|service| &service.hosts).collect();
     let zones: Vec<&Event> =
         events.iter().filter(|event| event.kind == Kind::Loss && event.zone.is_some()).collect();
     let mut managers: Vec<&Host> = model.hosts.iter().filter(|host| host.is_manager).collect();

@@ -1,5 +1,5 @@
 //! Finds the services whose next task has no node: as the cluster is, and after a fix that takes up room.
-use std::collections::BTreeSet;
+use sim_core::kernel::SortedSet;
 
 use super::Trials;
 use super::events::{Event, Kind, update_line};
@@ -14,9 +14,9 @@ use crate::trial::{Base, in_parallel};
 #[derive(Clone, Default)]
 pub(super) struct Shortage {
     /// The services whose update hangs, because it starts a task first and that finds no node.
-    pub(super) updates: BTreeSet<String>,
+    pub(super) updates: SortedSet<String>,
     /// The services that lack a replica for good, or stay down when a node fails or is drained.
-    pub(super) tasks: BTreeSet<String>,
+    pub(super) tasks: SortedSet<String>,
     /// The number of forks that it took to find out.
     pub(super) forks: usize,
 }
@@ -36,7 +36,8 @@ impl Shortage {
         let mut shortage = Shortage::default();
         shortage.find_hanging_updates(model, fixed, judged.filter(needs_room).cloned().collect());
         if takes_room {
-            shortage.tasks = &trial::pending(&cluster) - &trial::pending(&model.base.fork());
+            shortage.tasks =
+                trial::pending(&cluster).difference(&trial::pending(&model.base.fork())).cloned().collect();
             let stranded = shortage.stranded(trials, baseline, fixed);
             shortage.tasks.extend(stranded);
             shortage.tasks.retain(|name| !fix.pins(name));
@@ -52,7 +53,7 @@ impl Shortage {
             let mut stranded = after_updates(fixed);
             stranded.retain(|name| !fix.pins(name));
             if !stranded.is_empty() {
-                shortage.tasks = &stranded - &after_updates(&model.base);
+                shortage.tasks = stranded.difference(&after_updates(&model.base)).cloned().collect();
             }
         }
         shortage
@@ -74,7 +75,7 @@ impl Shortage {
 
     /// Tries each loss and drain on the `fixed` cluster. Returns the services that stay down for lack of a node, and did
     /// not in `baseline`, the cases without a fix.
-    fn stranded(&mut self, trials: &Trials<'_>, baseline: &[Case], fixed: &Base) -> BTreeSet<String> {
+    fn stranded(&mut self, trials: &Trials<'_>, baseline: &[Case], fixed: &Base) -> SortedSet<String> {
         let model = trials.model;
         let is_of_nodes = |(_, event): &(usize, &Event)| {
             matches!(event.kind, Kind::Loss | Kind::Drain) && !event.lacks_registry
@@ -97,7 +98,7 @@ impl Shortage {
     }
 
     pub(super) fn services(&self) -> impl Iterator<Item = &String> {
-        self.updates.union(&self.tasks)
+        self.updates.iter().chain(self.tasks.difference(&self.updates))
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -110,7 +111,7 @@ pub(super) fn hanging_updates(
     model: &Model,
     base: &Base,
     services: Vec<String>,
-) -> (BTreeSet<String>, Outcome) {
+) -> (SortedSet<String>, Outcome) {
     let event = Event { services, ..Event::of(Kind::Update) };
     let outcome = trial::run(model, base, &event);
     (event.services.into_iter().filter(|name| outcome.hangs(model, name)).collect(), outcome)

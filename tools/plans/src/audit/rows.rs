@@ -1,7 +1,8 @@
 //! Merges cases with one cause into rows, tries a remedy for each, and ranks them.
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
 
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::constraint;
 
 use super::Trials;
@@ -56,7 +57,7 @@ impl Row {
 
     /// Its services, each with its worst case.
     pub(super) fn services(&self) -> Vec<(&str, &Case)> {
-        let mut seen = BTreeSet::new();
+        let mut seen = SortedSet::new();
         let named = self.cases.iter().filter_map(|case| Some((case.service.as_deref()?, case)));
         named.filter(|(name, _)| seen.insert(*name)).collect()
     }
@@ -160,7 +161,7 @@ fn family(case: &Case, event: &Event) -> Family {
 
 /// The cases whose harm no smaller event already does to their service, such as the loss of one host of a zone.
 pub(super) fn uncovered_cases<'a>(events: &[Event], cases: &'a [Case]) -> Vec<&'a Case> {
-    let mut by_service: BTreeMap<&Option<String>, Vec<&Case>> = BTreeMap::new();
+    let mut by_service: SortedMap<&Option<String>, Vec<&Case>> = SortedMap::new();
     cases.iter().for_each(|case| by_service.entry(&case.service).or_default().push(case));
     let is_covered = |case: &Case| {
         let covers = |other: &&Case| {
@@ -182,11 +183,11 @@ fn group_into_rows(trials: &Trials<'_>, baseline: &[Case]) -> Vec<Row> {
     let events = &trials.events;
     let mut cases = uncovered_cases(events, baseline);
     let is_noticed = |case: &Case| case.service.as_ref().is_some_and(|name| model.services[name].is_noticed);
-    cases.sort_by_key(|case| {
+    cases.sort_indirect_by_key(|case| {
         (Reverse((case.harm.class(), is_noticed(case), case.harm)), events[case.event].kind)
     });
-    let mut worst_classes = BTreeMap::new();
-    let mut rows: BTreeMap<_, Vec<Case>> = BTreeMap::new();
+    let mut worst_classes = SortedMap::new();
+    let mut rows: SortedMap<_, Vec<Case>> = SortedMap::new();
     for case in cases {
         let event = &events[case.event];
         let cause = case.cause;
@@ -243,7 +244,7 @@ fn depends_on_nodes(service: &Service, cause: Cause) -> bool {
 /// Joins rows that tell one story: all that is tied to the same hosts and has no remedy, and an outage with and without
 /// the registry.
 fn join_related(trials: &Trials<'_>, rows: Vec<Row>) -> Vec<Row> {
-    let hosts = |row: &Row| -> BTreeSet<&String> {
+    let hosts = |row: &Row| -> SortedSet<&String> {
         row.cases.iter().flat_map(|case| &trials.events[case.event].hosts).collect()
     };
     let is_stuck = |row: &Row| row.cause == Cause::Tied && matches!(row.remedy, Remedy::Withheld(_));
@@ -276,7 +277,7 @@ fn join_related(trials: &Trials<'_>, rows: Vec<Row>) -> Vec<Row> {
                 earlier.cases.extend(row.cases);
                 let is_proxy =
                     |case: &Case| case.service.iter().any(|name| trials.model.services[name].is_proxy);
-                earlier.cases.sort_by_key(|case| !is_proxy(case));
+                earlier.cases.sort_indirect_by_key(|case| !is_proxy(case));
             }
             None => joined.push(row),
         }

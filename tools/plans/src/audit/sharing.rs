@@ -1,8 +1,7 @@
 //! Which data several nodes or several services have in common.
-use std::collections::BTreeSet;
-
 use reports::WritableMount;
 use scenarios::advice::internal::has_word;
+use sim_core::kernel::SortedSet;
 use sim_core::model::spec::Mount;
 use sim_core::model::{ServiceSpec, Setup, Storage};
 
@@ -83,7 +82,7 @@ pub(super) fn has_other_writer(model: &Model, service: &Service, source: &str) -
 
 /// The sentence that names the paths which only look shared.
 pub(super) fn caveat(model: &Model) -> Option<String> {
-    let paths: BTreeSet<String> = model
+    let paths: SortedSet<String> = model
         .services
         .values()
         .flat_map(|service| paths_that_look_shared(&model.setup, &service.spec))

@@ -1,6 +1,5 @@
 //! Where users send their requests.
-use std::collections::BTreeSet;
-
+use sim_core::kernel::SortedSet;
 use sim_core::model::PublishMode;
 use sim_core::model::setup::RequestUrl;
 
@@ -43,7 +42,7 @@ impl Site {
 
 /// One site for each port, and for each host name of a service.
 pub(super) fn sites(users: &Users) -> Vec<Site> {
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     let mut sites = Vec::new();
     for source in &users.sources {
         let (entry, port, url) = match &source.way {

@@ -1,11 +1,10 @@
 //! Deploys stack files to an assumed cluster, and describes the result as a dump would.
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use scenarios::cluster::secs;
 use scenarios::dump::{DumpedService, DumpedTask};
 use scenarios::{Cluster, known_images};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::{FileSpec, ServiceSpec, Setup, TaskState};
 use sim_core::record::Keep;
@@ -69,7 +68,7 @@ pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> R
 struct ReadStacks {
     read: Vec<ReadStack>,
     /// The services whose number of replicas is unknown.
-    uncertain: BTreeSet<String>,
+    uncertain: SortedSet<String>,
     /// The stacks whose files docker refuses, each with the reason.
     refused: Vec<(String, String)>,
 }
@@ -143,7 +142,7 @@ fn assumed_cluster(
     if let Some(images) = &options.images {
         images.add_to(&mut setup, &specs).map_err(PlanError::Cluster)?;
     }
-    let described: BTreeSet<String> = setup.images.listed.keys().cloned().collect();
+    let described: SortedSet<String> = setup.images.listed.keys().cloned().collect();
     let known = known_images::describe(&mut setup, &specs, &|image| described.contains(image));
     required::apply(&mut setup, &all, &[], &known, unknown);
     assumptions.extend(assumed::proxy(&mut setup, &[&all]));
@@ -155,7 +154,7 @@ fn assumed_cluster(
 /// The cluster as a dump.
 fn as_dump(cluster: &Cluster, setup: &Setup, read: &[ReadStack]) -> Input {
     let mut input = Input { is_assumed: true, images: proxy_images(setup), ..Input::default() };
-    let mut names = BTreeSet::new();
+    let mut names = SortedSet::new();
     let networks = read.iter().flat_map(|stack| &stack.objects.networks).cloned();
     input.dump.networks = networks.filter(|spec| names.insert(spec.name.clone())).map(network).collect();
     complete(&mut input.dump, setup, &[]);

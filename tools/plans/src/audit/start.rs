@@ -1,6 +1,5 @@
 //! The scenario from which all trials and all written scenarios start. It has no values that may be secret, so that a file
 //! shows exactly what was tried.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use scenarios::dump::internal::LocalEngine;
@@ -9,6 +8,8 @@ use scenarios::edit::yaml;
 use scenarios::known_images::ImagesFile;
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::setup::image_name;
 use sim_core::model::{ServiceSpec, Setup, TaskState};
 use stacks::api;
@@ -41,7 +42,7 @@ pub(super) struct Input {
     pub(super) images: Map<String, Value>,
     pub(super) unknown: Unknown,
     /// The services whose number of replicas is unknown.
-    pub(super) uncertain: BTreeSet<String>,
+    pub(super) uncertain: SortedSet<String>,
     /// The stacks that docker refuses, each with its reason.
     pub(super) refused: Vec<(String, String)>,
     /// The services that should run and have no running task in the dump.
@@ -53,7 +54,7 @@ pub(super) struct Input {
 
 impl Input {
     /// The services that lack tasks in the dump, or whose update has failed.
-    pub(super) fn broken_services(&self) -> BTreeSet<&String> {
+    pub(super) fn broken_services(&self) -> SortedSet<&String> {
         self.diagnoses
             .iter()
             .filter(|diagnosis| diagnosis.level == Level::Problem && diagnosis.topic != Topic::Data)
@@ -93,8 +94,8 @@ impl Input {
         let mut input = Input { dump: dump.clone(), diagnoses, ..Input::default() };
         let leads = |node: &DumpedNode| node.manager_status.as_ref().is_some_and(|status| status.leader);
         // The first manager of a scenario leads.
-        input.dump.nodes.sort_by_key(|node| !leads(node));
-        let ran: BTreeSet<&String> = (dump.tasks.iter())
+        input.dump.nodes.sort_indirect_by_key(|node| !leads(node));
+        let ran: SortedSet<&String> = (dump.tasks.iter())
             .filter(|task| task.is_running() || task.status.state == "complete")
             .map(|task| &task.service_id)
             .collect();
@@ -158,7 +159,7 @@ impl Start {
         let services = &setup.initial.existing.services;
         let specs: Vec<ServiceSpec> = services.iter().map(|service| service.create.spec.clone()).collect();
         let known = required::known_entries(assumed.unwrap_or(setup), &specs);
-        let mut hosts: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+        let mut hosts: SortedMap<&str, SortedSet<&str>> = SortedMap::new();
         for service in services {
             let tasks = service
                 .tasks
@@ -176,7 +177,11 @@ impl Start {
             if let Some(pull) = dumped[image_name(image)].get("pull") {
                 entry.entry("pull").or_insert(pull.clone());
             }
-            entry.entry("cached").or_insert(if hosts.is_empty() { json!("none") } else { json!(hosts) });
+            entry.entry("cached").or_insert(if hosts.is_empty() {
+                json!("none")
+            } else {
+                json!(Vec::from_iter(hosts))
+            });
             let mut broken = json!({ "cached": "none", "exit": { "code": 1, "after": "1s" } });
             for key in ["health", "pull"].into_iter().filter(|key| entry.contains_key(*key)) {
                 broken[key] = entry[key].clone();

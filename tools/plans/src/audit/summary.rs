@@ -1,9 +1,8 @@
 //! Puts the rows, what is broken already, what is fine and what is assumed into an [`Audit`].
-use std::collections::{BTreeMap, BTreeSet};
-
 use reports::{counted, plural};
 use scenarios::known_images;
-use sim_core::kernel::SimDuration;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 use sim_core::model::ServiceSpec;
 
 use super::events::{Event, Kind};
@@ -45,7 +44,7 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
         .filter(|(_, service)| service.is_judged)
         .map(|(name, _)| name.clone())
         .collect();
-    let visited: BTreeSet<&String> =
+    let visited: SortedSet<&String> =
         model.sites.iter().flat_map(|site| [&site.service, &site.entry]).collect();
     Audit {
         is_assumed: model.is_assumed,
@@ -88,16 +87,16 @@ fn ordered_risks(trials: &Trials<'_>, rows: &[Row], may_hang: Vec<String>) -> Ve
 /// The numbers of the rows whose commands pin each service, and promote each node.
 #[derive(Default)]
 struct EarlierFixes {
-    pins: BTreeMap<String, usize>,
-    promotions: BTreeMap<String, usize>,
+    pins: SortedMap<String, usize>,
+    promotions: SortedMap<String, usize>,
 }
 
 impl EarlierFixes {
     /// Records the fix of the row with this number. Returns the fix without the pins and promotions that earlier rows
     /// already have, and the numbers of those rows.
-    fn deduplicate(&mut self, fix: &Fix, number: usize) -> (Fix, BTreeSet<usize>) {
+    fn deduplicate(&mut self, fix: &Fix, number: usize) -> (Fix, SortedSet<usize>) {
         let mut fix = fix.clone();
-        let mut earlier_rows = BTreeSet::new();
+        let mut earlier_rows = SortedSet::new();
         for change in fix.changes.iter_mut().filter(|change| change.pin.is_some()) {
             let first = *self.pins.entry(change.service.clone()).or_insert(number);
             if first != number {
@@ -155,7 +154,7 @@ fn risk(trials: &Trials<'_>, row: &Row, number: usize, earlier: &mut EarlierFixe
         let wording = Wording::new(trials, row, model.names());
         cases.extend(row.cases.iter().map(|case| risk_case(trials, case, wording.case(case))));
     }
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     cases.retain(|case| seen.insert(case.text.clone()));
     let about = plain(&Wording::new(trials, row, Names(None)).case(&row.cases[0]));
     Risk {
@@ -224,7 +223,7 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     // An event whose command docker has refused was not shown to be harmless.
     let refused =
         trials.outcomes.iter().enumerate().filter(|(_, outcome)| outcome.is_refused).map(|(index, _)| index);
-    let harmful: BTreeSet<usize> = cases.iter().map(|case| case.event).chain(refused).collect();
+    let harmful: SortedSet<usize> = cases.iter().map(|case| case.event).chain(refused).collect();
 
     let mut phrases = harmless_losses_and_drains(trials, &harmful);
     phrases.extend(leader_election(trials));
@@ -247,7 +246,7 @@ fn events_of_kind(events: &[Event], kind: Kind) -> impl Iterator<Item = (usize, 
 }
 
 /// `the loss of w1 and w2`, `a drain of any node`, `the loss of zone=a`. `harmful` has the indices of the other events.
-fn harmless_losses_and_drains(trials: &Trials<'_>, harmful: &BTreeSet<usize>) -> Vec<String> {
+fn harmless_losses_and_drains(trials: &Trials<'_>, harmful: &SortedSet<usize>) -> Vec<String> {
     let model = trials.model;
     let harmless = |kind| {
         events_of_kind(&trials.events, kind)
@@ -292,7 +291,7 @@ fn leader_election(trials: &Trials<'_>) -> Option<String> {
 }
 
 /// `a cold start takes 40 s`, counted from when the power is back. None if the event is among the `harmful` ones.
-fn harmless_cold_start(trials: &Trials<'_>, harmful: &BTreeSet<usize>) -> Option<String> {
+fn harmless_cold_start(trials: &Trials<'_>, harmful: &SortedSet<usize>) -> Option<String> {
     let (index, _) =
         events_of_kind(&trials.events, Kind::ColdStart).find(|(index, _)| !harmful.contains(index))?;
     let (tasks_back, requests_back) = harm::time_to_recover(trials.model, &trials.outcomes[index])?;
@@ -322,7 +321,7 @@ fn is_registry_outage_harmless(events: &[Event], cases: &[Case]) -> bool {
 fn harmless_bad_releases(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     let model = trials.model;
     let of_releases = cases.iter().filter(|case| trials.events[case.event].kind.bad_tag().is_some());
-    let mut affected: BTreeSet<&String> = of_releases.flat_map(|case| &case.service).collect();
+    let mut affected: SortedSet<&String> = of_releases.flat_map(|case| &case.service).collect();
     affected.extend(never_released(trials));
     affected.extend(unseen_loops(trials, cases));
 
@@ -407,7 +406,7 @@ fn unchecked_data(model: &Model) -> Option<String> {
         let image = &service.spec.task.container.image;
         known_images::of_reference(image).is_none() && model.setup.extensions().data_of(image).is_none()
     });
-    unchecked.sort_by_key(|(_, service)| !service.must_run_once);
+    unchecked.sort_indirect_by_key(|(_, service)| !service.must_run_once);
     let names = model.names().any(unchecked.into_iter().map(|(name, _)| name))?;
     Some(format!("Not checked for data (unknown image, no volume): {names}."))
 }

@@ -1,13 +1,12 @@
 //! One event on a fork of the cluster, with users, until the cluster has settled.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::advice::internal::data_notes;
 use scenarios::cluster::{millis, secs};
 use scenarios::edit::yaml::inline;
-use sim_core::internal::MAX_FAILURES;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::{MAX_FAILURES, SortIndirect};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{NodeRole, NodeState, ServiceId, TaskId, TaskState, TrafficId, UpdateState};
 use sim_core::record::Keep;
 use sim_core::traffic::Counts;
@@ -69,9 +68,9 @@ pub(super) struct Outcome {
     pub(super) is_healthy: bool,
     pub(super) timeline: Vec<(SimTime, TimelineEntry)>,
     /// The number of tasks of each service that ran, in each second.
-    pub(super) running: BTreeMap<String, Vec<u64>>,
+    pub(super) running: SortedMap<String, Vec<u64>>,
     /// The seconds in which a service had no container at all, not even one that is starting.
-    pub(super) without_containers: BTreeSet<(ServiceId, usize)>,
+    pub(super) without_containers: SortedSet<(ServiceId, usize)>,
     pub(super) visits: Vec<SiteTraffic>,
     /// What tasks have found in their volumes, each with its service.
     pub(super) data: Vec<(String, DataNote)>,
@@ -81,17 +80,17 @@ pub(super) struct Outcome {
     pub(super) leaderless: u64,
     /// The services with a pending task when the cluster had settled. After an outage of the registry: when it had
     /// ended.
-    pub(super) pending: BTreeSet<String>,
+    pub(super) pending: SortedSet<String>,
     /// The services that recover once the lost hosts are back too, if the end of a registry's outage was not enough.
-    pub(super) recovered_with_hosts: BTreeSet<String>,
+    pub(super) recovered_with_hosts: SortedSet<String>,
     /// The services whose update is paused in the end.
-    pub(super) paused: BTreeSet<ServiceId>,
+    pub(super) paused: SortedSet<ServiceId>,
     /// The services whose update has not ended.
-    pub(super) updating: BTreeSet<ServiceId>,
+    pub(super) updating: SortedSet<ServiceId>,
     /// The services that still want a task of a broken image, and have no health check to keep requests from it.
-    pub(super) looping: BTreeSet<String>,
+    pub(super) looping: SortedSet<String>,
     /// The services with a task that was rejected meanwhile.
-    pub(super) rejected: BTreeSet<ServiceId>,
+    pub(super) rejected: SortedSet<ServiceId>,
     /// True if docker has refused a command.
     pub(super) is_refused: bool,
 }
@@ -155,7 +154,7 @@ pub(super) fn prepare(model: &Model, base: &Base, commands: &[String]) -> (Base,
 }
 
 /// The indices of the sites that fail although nothing happens. Each has its causes, if there are findings to compare them with.
-pub(super) fn broken_sites(model: &Model) -> BTreeMap<usize, Vec<Cause>> {
+pub(super) fn broken_sites(model: &Model) -> SortedMap<usize, Vec<Cause>> {
     // Only facts have the causes, and the base keeps none.
     let with_facts = (!model.unreachable.is_empty()).then(|| {
         let mut cluster = start_cluster(Arc::clone(&model.setup), 0, Keep::Facts);
@@ -371,7 +370,7 @@ impl<'a> Trial<'a> {
     }
 
     /// The services that are up and answer on a fork in which the hosts of an event come back.
-    fn recovered_with_hosts(&self, event: &Event) -> BTreeSet<String> {
+    fn recovered_with_hosts(&self, event: &Event) -> SortedSet<String> {
         let mut later = Trial::new(self.model, &Base::new(self.cluster.fork()));
         later.outcome.visits.clone_from(&self.outcome.visits);
         later.apply(vec![event.restart()]);
@@ -503,12 +502,12 @@ pub(super) fn hosts_of(cluster: &Cluster, service: &str) -> Vec<String> {
     let tasks = cluster.tasks(service).into_iter();
     let running = tasks.filter(|task| task.state == TaskState::Running && task.desired == TaskState::Running);
     let mut hosts: Vec<String> = running.filter_map(|task| task.host).collect();
-    hosts.sort();
+    hosts.sort_indirect();
     hosts
 }
 
 /// The services with a task that finds no node.
-pub(super) fn pending(cluster: &Cluster) -> BTreeSet<String> {
+pub(super) fn pending(cluster: &Cluster) -> SortedSet<String> {
     let tasks = cluster.store().into_iter().flat_map(Store::tasks);
     let waiting = tasks
         .filter(|task| task.status.state == TaskState::Pending && task.desired_state <= TaskState::Running);

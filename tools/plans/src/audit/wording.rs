@@ -1,10 +1,8 @@
 //! The sentences of a row.
 mod remedy;
 
-use std::collections::BTreeSet;
-
 use reports::{counted, plural};
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedSet};
 
 use super::Trials;
 use super::events::{Event, Kind};
@@ -72,7 +70,7 @@ impl<'a> Wording<'a> {
     }
 
     /// The hosts whose loss or drain alone harms `service`, or any service of the row if it is None.
-    fn hosts(&self, service: Option<&str>) -> BTreeSet<&'a str> {
+    fn hosts(&self, service: Option<&str>) -> SortedSet<&'a str> {
         let cases =
             self.row.cases.iter().filter(|case| service.is_none() || case.service.as_deref() == service);
         let events = cases.map(|case| &self.events[case.event]).filter(|event| event.hits_one_host());
@@ -105,7 +103,7 @@ impl<'a> Wording<'a> {
         };
         let mut parts: Vec<String> =
             verbs(true).map(|verbs| format!("{} {verbs}", self.node())).into_iter().collect();
-        let zones: BTreeSet<String> = events.iter().filter_map(|event| zone(event)).collect();
+        let zones: SortedSet<String> = events.iter().filter_map(|event| zone(event)).collect();
         parts.extend(verbs(false).map(|verbs| format!("{} {verbs}", any_of(&Vec::from_iter(zones)))));
         // A node that fails is enough to name.
         let names_no_host = parts.is_empty();
@@ -202,9 +200,9 @@ impl<'a> Wording<'a> {
     fn sites_behind_proxy(&self) -> Option<String> {
         let (name, case) = self.services.first()?;
         let routed = |site: &&Site| site.entry == *name && site.url.is_some();
-        let all: BTreeSet<String> = self.model.sites.iter().filter(routed).map(|site| site.name()).collect();
+        let all: SortedSet<String> = self.model.sites.iter().filter(routed).map(|site| site.name()).collect();
         let hit = case.sites.iter().map(|site| &self.model.sites[*site]).filter(routed);
-        let hit = hit.map(|site| site.name()).collect::<BTreeSet<_>>();
+        let hit = hit.map(|site| site.name()).collect::<SortedSet<_>>();
         let name = self.names.of(name);
         Some(match hit.len() {
             0 => return None,
@@ -369,7 +367,7 @@ impl<'a> Wording<'a> {
 
     /// Why no other node can take the services of the row.
     fn why_tied(&self) -> String {
-        let constraint_sets: BTreeSet<&[String]> = self.members().map(Service::constraints).collect();
+        let constraint_sets: SortedSet<&[String]> = self.members().map(Service::constraints).collect();
         let pronoun = self.inflect("it", "them");
         match constraint_sets.first().filter(|first| constraint_sets.len() == 1 || first.is_empty()) {
             Some([]) => "There is no other active node".to_owned(),

@@ -1,5 +1,4 @@
 //! What is known about a cluster, and the questions that several diagnoses ask about it.
-use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use reports::WritableMount;
@@ -9,6 +8,7 @@ use scenarios::dump::internal::{
 };
 use scenarios::dump::{Dump, DumpedNode};
 use scenarios::known_images;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::spec::Mount;
@@ -33,7 +33,7 @@ pub(super) struct Case<'a> {
     /// Which services name which others in their variables or commands.
     pub(super) calls: Vec<Call>,
     /// The hosts of the copy that meet the constraints of each service.
-    pub(super) allowed: BTreeMap<&'a str, BTreeSet<HostId>>,
+    pub(super) allowed: SortedMap<&'a str, SortedSet<HostId>>,
 }
 
 impl<'a> Case<'a> {
@@ -65,7 +65,7 @@ impl<'a> Case<'a> {
             services: histories(dump),
             copy: None,
             calls: Vec::new(),
-            allowed: BTreeMap::new(),
+            allowed: SortedMap::new(),
         }
     }
 
@@ -167,7 +167,7 @@ impl<'a> Case<'a> {
     }
 
     /// The IDs of the nodes on which a service has last written local data, as far as its history shows.
-    pub(super) fn data_nodes(&self, service: &ServiceHistory<'a>) -> BTreeSet<&'a str> {
+    pub(super) fn data_nodes(&self, service: &ServiceHistory<'a>) -> SortedSet<&'a str> {
         let writers = service.replicas.iter().filter_map(|replica| replica.writers().next());
         let has_data = self.local_mount(service).is_some();
         writers
@@ -178,9 +178,9 @@ impl<'a> Case<'a> {
 
     /// The other nodes on which a single replica that does not run has recently written its data. Then it is not known which
     /// copy counts.
-    pub(super) fn earlier_data_nodes(&self, service: &ServiceHistory<'a>) -> BTreeSet<&'a str> {
+    pub(super) fn earlier_data_nodes(&self, service: &ServiceHistory<'a>) -> SortedSet<&'a str> {
         let ([replica], Some(mount)) = (&service.replicas[..], self.local_mount(service)) else {
-            return BTreeSet::new();
+            return SortedSet::new();
         };
         let last: Vec<String> = self.data_nodes(service).iter().map(|node| self.hostname(node)).collect();
         let is_elsewhere = |writer: &&TaskRecord<'a>| !last.contains(&self.hostname(&writer.task.node_id));

@@ -1,12 +1,11 @@
 //! The simulated copy of a dumped cluster.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use scenarios::dump::internal::node_names;
 use scenarios::dump::{Dump, Values};
 use scenarios::{Cluster, Scenario, ScenarioOptions, known_images};
 use sim_core::Keep;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::Ties;
 use sim_core::model::{HostId, Service, Setup, constraint};
 
@@ -18,7 +17,7 @@ pub(super) struct ClusterCopy {
     /// The started cluster that trials fork. Its managers have looked at all tasks.
     pub(super) base: Base,
     /// The ID of the node of each host.
-    pub(super) nodes: BTreeMap<HostId, String>,
+    pub(super) nodes: SortedMap<HostId, String>,
 }
 
 impl ClusterCopy {
@@ -71,7 +70,7 @@ pub(super) fn service<'a>(cluster: &'a Cluster, name: &str) -> Option<&'a Arc<Se
 }
 
 /// The hosts that meet the constraints of a service, available or not.
-pub(super) fn allowed_hosts(cluster: &Cluster, name: &str) -> BTreeSet<HostId> {
+pub(super) fn allowed_hosts(cluster: &Cluster, name: &str) -> SortedSet<HostId> {
     let constraints =
         service(cluster, name).map(|service| service.spec.task.constraints()).unwrap_or_default();
     let nodes = cluster.store().into_iter().flat_map(|store| store.nodes());

@@ -1,7 +1,6 @@
 //! Replicas that have one trouble for one reason.
-use std::collections::BTreeSet;
-
 use scenarios::dump::internal::{Condition, ReplicaHistory, ServiceHistory, TaskRecord};
+use sim_core::kernel::SortedSet;
 use sim_core::model::image::ImageReference;
 
 use super::case::Case;
@@ -49,7 +48,7 @@ impl<'c, 'a> Group<'c, 'a> {
                 .chain([replica.witness()])
         });
         let nodes = tasks.map(|record| &record.task.node_id).filter(|node| !node.is_empty());
-        Vec::from_iter(nodes.map(|node| self.case.hostname(node)).collect::<BTreeSet<_>>())
+        Vec::from_iter(nodes.map(|node| self.case.hostname(node)).collect::<SortedSet<_>>())
     }
 
     /// A draft of this kind about the services of the group, with the task of the first replica as its evidence.

@@ -1,5 +1,4 @@
 //! Tries the candidates of a row on the copy of the cluster.
-use std::collections::BTreeSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use reports::plural;
@@ -8,7 +7,8 @@ use scenarios::advice::internal::is_harm;
 use scenarios::cluster::secs;
 use scenarios::dump::internal::{Condition, ServiceHistory, TaskRecord, node_names, with_node_reference};
 use scenarios::shell::quote;
-use sim_core::kernel::SimDuration;
+use sim_core::internal::SetOperations;
+use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::{DataCertainty, NodeState, Setup, TaskState, UpdateOrder, UpdateState};
 
 use super::case::Case;
@@ -366,7 +366,7 @@ fn data_risk<'a>(
     let is_harmed =
         notes.any(|note| is_harm(note) && working(stored, cluster).any(|task| task.id == note.fact.task));
     let nodes = case.data_nodes(service);
-    let allowed: BTreeSet<&str> =
+    let allowed: SortedSet<&str> =
         allowed_hosts(cluster, name).iter().map(|host| &*copy.nodes[host]).collect();
     let has_new_task = working(stored, cluster).any(|task| task.status.timestamp > Some(Default::default()));
     // Whether the two meet depends on the moment in a restart loop at which the command comes.

@@ -2,11 +2,11 @@
 //!
 //! Each digest has the salt of its dump, so it can still be compared after the dump was split, joined or imported. With a
 //! key, the salt is followed by `k` and a MAC of nothing, which shows whether a key is the right one.
-use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
 use ring::hmac;
 use ring::rand::{SecureRandom, SystemRandom};
+use sim_core::kernel::SortedMap;
 
 /// The environment variable with a key for the digests. The key is not stored in the dump.
 pub const KEY_VARIABLE: &str = "SWARM_SIM_DUMP_KEY";
@@ -24,7 +24,7 @@ pub struct Digests {
     salt: String,
     key: hmac::Key,
     /// If set, each digest is shown as its number in here.
-    numbers: Option<Mutex<BTreeMap<String, usize>>>,
+    numbers: Option<Mutex<SortedMap<String, usize>>>,
 }
 
 impl Digests {

@@ -1,10 +1,11 @@
 //! Finds the values of stack files among the digests of a dump.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use scenarios::dump::Dump;
 use scenarios::dump::internal::{
     CONFIG, Place, Secret, readable_name, visit_dump, visit_objects, visit_service,
 };
+use sim_core::kernel::{SortedMap, SortedSet};
 use stacks::Objects;
 
 use super::digest::{self, Digests, KEY_VARIABLE};
@@ -26,8 +27,8 @@ pub(crate) fn recognize(
     objects: &mut Objects,
     variables: &BTreeMap<String, String>,
 ) -> Result<(), PlanError> {
-    let mut values = BTreeMap::new();
-    let mut contents = BTreeMap::new();
+    let mut values = SortedMap::new();
+    let mut contents = SortedMap::new();
     for digests in digests_of(dump, variables)? {
         visit_objects(objects, &mut |place, value| {
             values.insert(digests.of(place.name, value.expose()), value.clone());
@@ -59,7 +60,7 @@ pub(crate) fn has_digest(value: &str) -> bool {
 
 /// A [`Digests`] for each salt in a dump. It fails if there are too many, or if `variables` lack the right key.
 fn digests_of(dump: &mut Dump, variables: &BTreeMap<String, String>) -> Result<Vec<Digests>, PlanError> {
-    let mut salts = BTreeSet::new();
+    let mut salts = SortedSet::new();
     let mut note = |value: &str| salts.extend(digest::find(value).map(|(_, salt)| salt.to_owned()));
     visit_dump(dump, &mut |_, value| {
         note(value.expose());
@@ -96,12 +97,12 @@ pub(crate) fn take_unknown(
             if has_value { readable_name(place.name) } else { place.name.to_owned() },
         )
     };
-    let mut subjects = BTreeSet::new();
+    let mut subjects = SortedSet::new();
     for spec in objects.services.iter_mut().filter(|_| !unknown.is_empty()) {
         let Some(deployed) = dump.services.iter().find(|service| service.spec.name == spec.name) else {
             continue;
         };
-        let mut digests = BTreeMap::new();
+        let mut digests = SortedMap::new();
         let service = key(stack, &deployed.spec.name);
         visit_service("", &mut deployed.spec.clone(), &mut |place, value| {
             digests.extend(has_digest(value.expose()).then(|| (id(place), value.clone())));

@@ -1,8 +1,8 @@
 //! What looks like a change in the cluster of a dump although the file is the one that is deployed.
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use scenarios::dump::Dump;
+use sim_core::kernel::SortedSet;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::ExistingService;
 use sim_core::model::spec::{ContainerOptions, DEFAULT_MONITOR};
@@ -14,7 +14,7 @@ use crate::specs::{restart_policy, stop_grace_period};
 /// Only tasks show which IDs the networks `host` and `bridge` have. A service without tasks is on such a network if the
 /// stack says so, and the dump has other networks but not this one.
 pub(crate) fn name_predefined_networks(dump: &mut Dump, objects: &Objects) {
-    let listed: BTreeSet<&String> = dump.networks.iter().map(|network| &network.id).collect();
+    let listed: SortedSet<&String> = dump.networks.iter().map(|network| &network.id).collect();
     for spec in objects.services.iter().filter(|_| !listed.is_empty()) {
         let Some(deployed) = dump.services.iter_mut().find(|service| service.spec.name == spec.name) else {
             continue;

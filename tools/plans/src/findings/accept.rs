@@ -1,9 +1,9 @@
 //! Findings that are intended: a stack file or the command line accepts their kind, for a service or for all of them.
-use std::collections::BTreeSet;
 use std::fmt;
 use std::str::FromStr;
 
 use docker_commands::suggest::closest;
+use sim_core::kernel::SortedSet;
 use stacks::Stack;
 
 use crate::findings::Topic;
@@ -79,7 +79,7 @@ pub(crate) struct Accepted {
 impl Accepted {
     /// What the files of a stack accept.
     pub(crate) fn of(stack: &Stack) -> Self {
-        let services: BTreeSet<String> =
+        let services: SortedSet<String> =
             stack.service_keys().into_iter().map(|(service, _)| service).collect();
         let mut accepted =
             Accepted { allows_key_in_service: stack.allows_extensions_in_services(), ..Accepted::default() };

@@ -2,11 +2,11 @@
 //!
 //! The baseline is the stack as it was, deployed over itself, with a new release of the image for each service whose tasks
 //! the change touches. The same kinds of findings judge it. What they find there as well, and no less severe, is standing.
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use scenarios::advice::keeps_data;
-use sim_core::kernel::SimDuration;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::command::{ResolveImage, STACK_IMAGE_LABEL, StackDeploy};
 use sim_core::model::setup::{ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec};
@@ -48,7 +48,7 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
     }
     let runs = evidence.runs;
     let touched = evidence.services.iter().filter(|service| is_touched(service));
-    let released: BTreeSet<String> = touched.map(|service| full_name(runs, &service.name)).collect();
+    let released: SortedSet<String> = touched.map(|service| full_name(runs, &service.name)).collect();
     let prepared = prepare(runs, &released);
     let mut baseline = runs.variant(&prepared, []);
     let run_count = if released.is_empty() { 1 } else { runs.outcomes.len() };
@@ -162,7 +162,7 @@ fn is_touched(service: &ServicePlan) -> bool {
 
 /// The inputs of the baseline: the old stack, with a new image digest for the services whose full names are in
 /// `released`.
-fn prepare(runs: &Runs<'_>, released: &BTreeSet<String>) -> Prepared {
+fn prepare(runs: &Runs<'_>, released: &SortedSet<String>) -> Prepared {
     let mut prepared = runs.prepared.clone();
     let mut deploy = prepared.was.clone().unwrap_or_else(|| stack_from_dump(runs.prepared));
     // The client keeps the digest of an image whose label is the same, and takes the given one otherwise.
@@ -197,7 +197,7 @@ fn stack_from_dump(prepared: &Prepared) -> StackDeploy {
     let services: Vec<_> =
         services.filter(|create| belongs(&create.spec.annotations.labels, stack)).cloned().collect();
     let used = services.iter().flat_map(|create| &create.networks).map(|network| &network.network);
-    let used: BTreeSet<&String> = used.collect();
+    let used: SortedSet<&String> = used.collect();
     let (stack_networks, external): (Vec<_>, Vec<_>) = (existing.networks.iter())
         .filter(|network| used.contains(&network.annotations.name))
         .partition(|network| belongs(&network.annotations.labels, stack));
@@ -231,7 +231,7 @@ fn startup_times(profile: &ImageProfile) -> [SimDuration; 4] {
 }
 
 /// The findings of the baseline, in which the `released` services count as updated. Empty if docker refuses it.
-fn findings_of(baseline: &Runs<'_>, released: &BTreeSet<String>) -> Vec<ReportedFinding> {
+fn findings_of(baseline: &Runs<'_>, released: &SortedSet<String>) -> Vec<ReportedFinding> {
     if baseline.outcomes.iter().any(|outcome| outcome.refusal.is_some()) {
         return Vec::new();
     }
@@ -301,7 +301,7 @@ fn is_worsened(finding: &ReportedFinding, evidence: &Evidence<'_>, baseline: &Ru
         return false;
     }
     let mut downtimes: Vec<SimDuration> = now.iter().map(|run| equivalent_downtime(run)).collect();
-    downtimes.sort_unstable();
+    downtimes.sort_indirect();
     // The worst runs are left out, since another seed may have done the same to the baseline.
     let upper_quartile = downtimes[(downtimes.len() - 1) * 3 / 4];
     let worst_before = before.iter().map(|run| equivalent_downtime(run)).max().unwrap_or_default();

@@ -1,6 +1,6 @@
 //! Where the local data of a service comes from, which nodes may have it, and which nodes may get the service.
-use std::collections::{BTreeMap, BTreeSet};
-
+use sim_core::internal::SetOperations;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{Constraint, ServiceSpec};
 
 use super::deployed::{self, DeployedService};
@@ -11,7 +11,7 @@ use crate::trial::{Runs, ServiceOutcome};
 use crate::words::{belongs, key, plain};
 
 /// Hostnames.
-pub(super) type Nodes = BTreeSet<String>;
+pub(super) type Nodes = SortedSet<String>;
 
 /// A service that has written to a place before the deployment.
 pub(super) struct Origin<'a> {
@@ -118,7 +118,7 @@ impl<'a> DeployedService<'a> {
 
     /// The hostnames of the simulated `nodes`. `None` unless a dump, the files or the flags say which nodes meet the
     /// constraints of `spec`.
-    fn hostnames_if_known(&self, spec: &ServiceSpec, nodes: &BTreeSet<String>) -> Option<Nodes> {
+    fn hostnames_if_known(&self, spec: &ServiceSpec, nodes: &SortedSet<String>) -> Option<Nodes> {
         let prepared = self.prepared;
         let is_decided = |constraint: &Constraint| {
             is_about_role(constraint)
@@ -126,7 +126,7 @@ impl<'a> DeployedService<'a> {
                 || prepared.stated.decides(constraint)
         };
         (prepared.knows_nodes() && spec.task.constraints().iter().all(is_decided)).then(|| {
-            let hostnames: BTreeMap<&String, &str> =
+            let hostnames: SortedMap<&String, &str> =
                 prepared.setup.hosts.values().map(|host| (&host.name, host.hostname())).collect();
             nodes.iter().filter_map(|name| hostnames.get(name)).map(|name| plain(name)).collect()
         })

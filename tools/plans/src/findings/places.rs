@@ -4,6 +4,7 @@ use std::path::Path;
 
 use reports::WritableMount;
 use scenarios::dump::internal::Secret;
+use sim_core::internal::SortIndirect;
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::setup::DataBehaviour;
 use sim_core::model::spec::{Mount, MountKind};
@@ -291,7 +292,7 @@ impl<'a> DeployedService<'a> {
             .filter(|mount| !is_device(mount))
             .filter_map(with_place)
             .collect();
-        mounts.sort_by_key(|data_mount| !data_mount.is_declared);
+        mounts.sort_indirect_by_key(|data_mount| !data_mount.is_declared);
         mounts
     }
 

@@ -6,8 +6,8 @@ pub(crate) mod mentions;
 mod proxies;
 pub(crate) mod shown;
 
-use std::collections::{BTreeMap, BTreeSet};
-
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::Setup;
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 use stacks::IgnoredNetworking;
@@ -41,9 +41,9 @@ pub(crate) struct Layout<'a> {
     /// The stack whose services are called by their short names. Empty for none.
     stack: &'a str,
     pub(crate) services: Vec<&'a ServiceCreate>,
-    by_name: BTreeMap<&'a str, &'a ServiceCreate>,
+    by_name: SortedMap<&'a str, &'a ServiceCreate>,
     /// The services that keep running although the files no longer have them.
-    orphans: BTreeSet<&'a str>,
+    orphans: SortedSet<&'a str>,
     /// True if the cluster has no other services.
     pub(crate) is_whole_cluster: bool,
     pub(crate) setup: &'a Setup,
@@ -74,9 +74,9 @@ pub(crate) fn routes(
     services: &[&ServiceCreate],
     setup: &Setup,
     unknown: &Unknown,
-) -> BTreeSet<(String, Vec<String>)> {
+) -> SortedSet<(String, Vec<String>)> {
     let layout = Layout::new("", services.to_vec(), false, setup, unknown);
-    let mut routes = BTreeSet::new();
+    let mut routes = SortedSet::new();
     for routed in layout.routed.iter().filter(|routed| routed.is_enabled()) {
         for route in &routed.declared.routes {
             let mut names: Vec<String> = route.urls.iter().map(|url| url.host.clone()).collect();
@@ -100,7 +100,7 @@ pub(crate) fn in_plan(evidence: &Evidence<'_>, check: Check) -> Vec<ReportedFind
     let mut findings = check(&after, &before);
     if !findings.iter().all(is_in_files) {
         let identity = |finding: &ReportedFinding| (finding.service.clone(), finding.subject.clone());
-        let standing: BTreeSet<_> = check(&before, &before).iter().map(identity).collect();
+        let standing: SortedSet<_> = check(&before, &before).iter().map(identity).collect();
         findings.retain(|finding| is_in_files(finding) || !standing.contains(&identity(finding)));
     }
     for cut in shown::cut_off(evidence.runs) {
@@ -121,10 +121,10 @@ pub(crate) fn in_plan(evidence: &Evidence<'_>, check: Check) -> Vec<ReportedFind
 pub(crate) fn layouts(prepared: &Prepared) -> (Layout<'_>, Layout<'_>) {
     let stack = prepared.deploy.stack.as_str();
     let deploy = &prepared.deploy;
-    let before: BTreeMap<_, _> =
+    let before: SortedMap<_, _> =
         earlier_services(prepared).map(|create| (full_name(create), create)).collect();
     let is_in_stack = |create: &ServiceCreate| belongs(&create.spec.annotations.labels, stack);
-    let mut orphans: BTreeSet<&str> =
+    let mut orphans: SortedSet<&str> =
         before.values().filter(|create| is_in_stack(create)).map(|create| full_name(create)).collect();
     let mut after = before.clone();
     for create in &deploy.services {
@@ -157,12 +157,12 @@ impl<'a> Layout<'a> {
         unknown: &'a Unknown,
     ) -> Self {
         services.retain(|create| !assumed::is_proxy(&create.spec));
-        services.sort_by_key(|create| full_name(create));
+        services.sort_indirect_by_key(|create| full_name(create));
         let mut layout = Layout {
             stack,
             by_name: services.iter().map(|create| (full_name(create), *create)).collect(),
             services,
-            orphans: BTreeSet::new(),
+            orphans: SortedSet::new(),
             is_whole_cluster,
             setup,
             unknown,

@@ -1,8 +1,7 @@
 //! What the kinds of findings about services that do not get all their tasks share.
-use std::collections::BTreeSet;
-
 use reports::plural;
 use sim_core::internal::RestartLoop;
+use sim_core::kernel::SortedSet;
 use sim_core::model::{ServiceMode, UpdateState};
 
 use super::{causes, how_often};
@@ -42,7 +41,7 @@ pub(super) fn survivors(service: &ServicePlan, outcome: &ServiceOutcome) -> Stri
 
 /// ` on worker-1`, if new tasks end by themselves on some of their nodes only.
 pub(super) fn where_tasks_end(outcomes: &[&ServiceOutcome]) -> String {
-    let nodes: BTreeSet<String> =
+    let nodes: SortedSet<String> =
         outcomes.iter().flat_map(|run| &run.ended_on).map(|node| plain(node)).collect();
     match !nodes.is_empty() && outcomes.iter().all(|run| nodes.len() < run.eligible) {
         true => format!(" on {}", list(&Vec::from_iter(nodes))),

@@ -4,9 +4,8 @@ mod equipment;
 mod nodes;
 mod proxy;
 
-use std::collections::BTreeMap;
-
 use scenarios::known_images;
+use sim_core::kernel::SortedMap;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::ProxyKind;
 use sim_core::model::{Constraint, FileKind, FileSpec, NetworkSpec, ServiceSpec, Setup};
@@ -46,7 +45,7 @@ pub(crate) fn provide_prerequisites(
     (stated, unknown): (&StatedCluster, &Unknown),
     size: NodeSize,
     assumptions: &mut Vec<Assumption>,
-) -> BTreeMap<String, Vec<String>> {
+) -> SortedMap<String, Vec<String>> {
     let deploys: Vec<&StackDeploy> = std::iter::once(deploy).chain(was).collect();
     let pins = nodes::meet_constraints(
         setup,

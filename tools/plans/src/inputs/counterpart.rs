@@ -1,8 +1,9 @@
 //! Takes what is unknown on one side of a change from the other side, so that it does not look changed.
-use std::collections::BTreeMap;
 
 use scenarios::dump::Dump;
 use serde_json::{Map, Value, json};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedMap;
 use sim_core::model::Setup;
 use sim_core::model::command::StackDeploy;
 use stacks::api::{ConfigSpec, ServiceSpec};
@@ -39,7 +40,7 @@ pub(super) fn align(
     let configs = &old.objects.configs;
     let secrets = &old.objects.secrets;
     let before = configs.iter().map(|spec| (&spec.name, &spec.data));
-    let before: BTreeMap<_, _> = before.chain(secrets.iter().map(|spec| (&spec.name, &spec.data))).collect();
+    let before: SortedMap<_, _> = before.chain(secrets.iter().map(|spec| (&spec.name, &spec.data))).collect();
     // The content of a missing file is that of the other side, even if its path has changed.
     let configs = new.objects.configs.iter_mut().map(|spec| (&spec.name, &mut spec.data));
     for (name, data) in configs.chain(new.objects.secrets.iter_mut().map(|spec| (&spec.name, &mut spec.data)))
@@ -113,7 +114,7 @@ fn rename_edited(
 }
 
 /// Replaces names of networks, configs and secrets, and constraints.
-fn rename(objects: &mut Objects, names: &BTreeMap<String, String>) {
+fn rename(objects: &mut Objects, names: &SortedMap<String, String>) {
     let networks =
         objects.networks.iter_mut().map(|spec| &mut spec.name).chain(&mut objects.external_networks);
     let configs = objects.configs.iter_mut().map(|spec| &mut spec.name);
@@ -151,7 +152,7 @@ pub(super) fn adopt(new: &mut Draft, stack: &str, dump: &Dump, unknown: &mut Unk
     let mut assumptions: Vec<Assumption> =
         rename_edited(&mut new.objects, unknown, is_edited).into_iter().collect();
     take_settings(new, &deployed, |_| true);
-    let mut names = BTreeMap::new();
+    let mut names = SortedMap::new();
     for spec in &mut new.objects.services {
         let Some(theirs) = deployed.iter().find(|other| other.name == spec.name) else { continue };
         adopt_environment(spec, theirs, unknown);
@@ -179,7 +180,7 @@ fn drop_unknown_constraints(objects: &mut Objects, unknown: &Unknown) -> Option<
             .extend(constraints.iter().filter(|text| unknown.has_word(text)).map(|text| unknown.show(text)));
         constraints.retain(|text| !unknown.has_word(text));
     }
-    dropped.sort();
+    dropped.sort_indirect();
     dropped.dedup();
     if dropped.is_empty() {
         return None;
@@ -247,14 +248,14 @@ fn adopt_ports(spec: &mut ServiceSpec, deployed: &ServiceSpec, unknown: &Unknown
                 (other.published_port, other.target_port);
         }
     }
-    ports.sort_by_key(|port| port.published_port);
+    ports.sort_indirect_by_key(|port| port.published_port);
 }
 
 /// Replaces texts with placeholders by the deployed ones that they can mean.
 struct Adoption<'a> {
     unknown: &'a Unknown,
     /// What each text has become.
-    taken: &'a mut BTreeMap<String, String>,
+    taken: &'a mut SortedMap<String, String>,
 }
 
 impl Adoption<'_> {
@@ -308,7 +309,7 @@ impl Adoption<'_> {
         let mut others: Vec<Option<String>> = theirs.iter().map(|item| Some(identity(item))).collect();
         // Equal items find each other first, then those that say most.
         let mut order: Vec<usize> = (0..identities.len()).collect();
-        order.sort_by_key(|index| {
+        order.sort_indirect_by_key(|index| {
             (self.unknown.has_word(&identities[*index]), self.unknown.is_word(&identities[*index]))
         });
         for index in order {

@@ -1,8 +1,7 @@
 //! Which nodes have the local data of a service, as far as the tasks in a dump show it.
-use std::collections::{BTreeMap, BTreeSet};
-
 use scenarios::dump::Dump;
 use scenarios::dump::internal::{ReplicaHistory, ServiceHistory, TaskRecord, histories};
+use sim_core::kernel::{SortedMap, SortedSet};
 
 use crate::words::{list, plain};
 
@@ -17,16 +16,16 @@ pub(crate) const REMOVED_NODE: &str = "a removed node";
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DataNodes {
     /// The nodes on which tasks of the service work now.
-    pub(crate) now: BTreeSet<String>,
+    pub(crate) now: SortedSet<String>,
     /// The other nodes on which an earlier task had one of the present mounts.
-    pub(crate) earlier: BTreeSet<String>,
+    pub(crate) earlier: SortedSet<String>,
     /// The nodes on which a task may have written data. The tasks of a crash loop have not.
-    written: BTreeSet<String>,
+    written: SortedSet<String>,
 }
 
 /// The nodes of each service, by its full name.
-pub(crate) fn of(dump: &Dump) -> BTreeMap<String, DataNodes> {
-    let hostnames: BTreeMap<&String, &String> =
+pub(crate) fn of(dump: &Dump) -> SortedMap<String, DataNodes> {
+    let hostnames: SortedMap<&String, &String> =
         dump.nodes.iter().map(|node| (&node.id, &node.description.hostname)).collect();
     let node = |record: &TaskRecord<'_>| {
         plain(hostnames.get(&record.task.node_id).map_or(REMOVED_NODE, |name| name.as_str()))
@@ -42,13 +41,16 @@ pub(crate) fn of(dump: &Dump) -> BTreeMap<String, DataNodes> {
                 .iter()
                 .any(|old| present.iter().any(|new| new.source == old.source))
         };
-        let now: BTreeSet<String> =
+        let now: SortedSet<String> =
             service.replicas.iter().filter_map(ReplicaHistory::working).map(node).collect();
-        let all: BTreeSet<String> =
+        let all: SortedSet<String> =
             service.tasks().filter(|record| record.may_have_run()).filter(has_mount).map(node).collect();
         let written =
             service.replicas.iter().flat_map(ReplicaHistory::writers).filter(has_mount).map(node).collect();
-        (service.name().to_owned(), DataNodes { earlier: &all - &now, now, written })
+        (
+            service.name().to_owned(),
+            DataNodes { earlier: all.difference(&now).cloned().collect(), now, written },
+        )
     };
     histories(dump).iter().map(nodes).collect()
 }
@@ -65,7 +67,7 @@ impl DataNodes {
     }
 
     /// The nodes that may have the copy which counts. None if the history shows no task that has run.
-    pub(crate) fn in_use(&self) -> Option<&BTreeSet<String>> {
+    pub(crate) fn in_use(&self) -> Option<&SortedSet<String>> {
         [&self.now, &self.written, &self.earlier].into_iter().find(|nodes| !nodes.is_empty())
     }
 

@@ -1,8 +1,8 @@
 //! Files beside a stack that docker does not read, but that show which hosts its services connect to.
-use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use scenarios::dump::internal::Secret;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::spec::MountKind;
 use stacks::Client;
@@ -29,15 +29,15 @@ pub(crate) struct NearbyFile {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct NearbyFiles {
     /// Configuration files below the folder of the stack, by the source of their bind mount.
-    pub(crate) mounted: BTreeMap<String, NearbyFile>,
+    pub(crate) mounted: SortedMap<String, NearbyFile>,
     /// Example files such as `app.env.example`, by the name of the missing file.
-    pub(crate) examples: BTreeMap<String, NearbyFile>,
+    pub(crate) examples: SortedMap<String, NearbyFile>,
 }
 
 impl NearbyFiles {
     pub(crate) fn read(deploy: &StackDeploy, unknown: &Unknown, client: &Client<'_>) -> Self {
         let mounts = deploy.services.iter().flat_map(|create| &create.spec.task.container.mounts);
-        let mut sources: BTreeSet<&String> =
+        let mut sources: SortedSet<&String> =
             mounts.filter(|mount| mount.kind == MountKind::Bind).map(|mount| &mount.source).collect();
         let local_path = |source: &str| local_path_of_mount(&client.folder, source);
         sources.retain(|source| {

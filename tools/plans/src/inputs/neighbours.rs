@@ -1,7 +1,6 @@
 //! The other stacks that are planned together with one, and so are taken to share its cluster.
-use std::collections::BTreeMap;
-
 use scenarios::dump::Dump;
+use sim_core::kernel::SortedMap;
 use sim_core::model::PortConfig;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::image_name;
@@ -26,7 +25,7 @@ pub struct Neighbour {
     pub(crate) proxies: Vec<ServiceCreate>,
     pub(crate) unknown: Unknown,
     /// The image of each service without its tag. None if it is unknown.
-    images: BTreeMap<String, Option<String>>,
+    images: SortedMap<String, Option<String>>,
 }
 
 impl Neighbour {
@@ -38,7 +37,7 @@ impl Neighbour {
         let stated = StatedCluster::of(&read.stack).ok()?;
         let deploy = read.deploy;
         let mut ports = Vec::new();
-        let mut images = BTreeMap::new();
+        let mut images = SortedMap::new();
         for spec in deploy.services.iter().map(|create| &create.spec) {
             let service = key(name, &spec.annotations.name);
             let image = image_name(&spec.task.container.image);
@@ -63,7 +62,7 @@ impl Neighbour {
     /// If a dump has no stack of its name, takes that of the only other one that has most of its services with their images.
     /// Returns the new name.
     pub fn rename_as_in(&mut self, dump: &Dump, taken: &[String]) -> Option<String> {
-        let mut stacks = BTreeMap::<&String, usize>::new();
+        let mut stacks = SortedMap::<&String, usize>::new();
         for spec in dump.services.iter().map(|service| &service.spec) {
             let Some(stack) = spec.labels.get(STACK_LABEL) else { continue };
             let image = spec.task_template.container_spec.image.split('@').next().unwrap_or_default();

@@ -1,5 +1,5 @@
 //! A deployment that is ready to be tried: its files as docker has read them, its simulated cluster, and what is assumed.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::SystemTime;
 
@@ -7,6 +7,7 @@ use scenarios::advice::keeps_data;
 use scenarios::dump::Dump;
 use scenarios::known_images;
 use sim_core::internal::TaskFlag;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::{ExistingTask, image_name};
 use sim_core::model::{Constraint, ServiceSpec, Setup, TaskState, UpdateState};
@@ -40,14 +41,14 @@ pub(crate) struct Prepared {
     /// Secrets and configs whose content the dump does not have.
     pub(crate) unknown_files: Vec<String>,
     /// The entries of images that the user has written, or that come from the dump.
-    pub(crate) described_images: BTreeSet<String>,
+    pub(crate) described_images: SortedSet<String>,
     /// The references that are described by known images.
     pub(crate) known_images: Vec<String>,
     pub(crate) own_data: OwnData,
     /// The known images that neither users nor other programs connect to.
     pub(crate) uncalled_images: Vec<String>,
     /// Further constraints for the first placement of the old tasks, by service.
-    pub(crate) pins: BTreeMap<String, Vec<String>>,
+    pub(crate) pins: SortedMap<String, Vec<String>>,
     /// What is taken for granted. Each part of a plan adds its own.
     pub(crate) assumptions: Vec<Assumption>,
     /// The placeholders for unset variables, templates and missing files.
@@ -60,9 +61,9 @@ pub(crate) struct Prepared {
     /// Services that fail in the dump and work in the runs from their start, with the number of their tasks that really work.
     pub(crate) recovering: BTreeMap<String, u64>,
     /// The nodes with the data of each service of the dump.
-    pub(crate) data_nodes: BTreeMap<String, DataNodes>,
+    pub(crate) data_nodes: SortedMap<String, DataNodes>,
     /// The specs that the tasks of the dump have had, for the services of which some have failed.
-    pub(crate) releases: BTreeMap<String, Releases>,
+    pub(crate) releases: SortedMap<String, Releases>,
     /// The stacks that are planned together with it.
     pub(crate) neighbours: Arc<[Neighbour]>,
     pub(crate) stated: StatedCluster,

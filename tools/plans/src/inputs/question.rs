@@ -1,5 +1,5 @@
 //! What a plan is asked about: the files of a stack, and the cluster to which they are deployed.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::SystemTime;
@@ -9,7 +9,7 @@ use scenarios::dump::{Dump, Values};
 use scenarios::known_images::{self, ImagesFile};
 use scenarios::{Scenario, ScenarioOptions};
 use sim_core::internal::FailureEnd;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::command::{ResolveImage, STACK_LABEL, StackDeploy};
 use sim_core::model::setup::{ExistingService, Images, Ties};
 use sim_core::model::{FileSpec, ServiceSpec, Setup};
@@ -106,7 +106,7 @@ impl Question<'_> {
                 size,
                 &mut assumptions,
             ),
-            Target::Dump { .. } => BTreeMap::new(),
+            Target::Dump { .. } => SortedMap::new(),
         };
         inputs::provide_unknown(&mut setup, &deploy, &unknown);
         setup.until = SimTime::FAR_FUTURE;
@@ -173,7 +173,7 @@ impl Question<'_> {
             recovering: BTreeMap::new(),
             data_nodes: match self.cluster {
                 Target::Dump { dump, .. } => data_nodes::of(dump),
-                Target::Nodes { .. } => BTreeMap::new(),
+                Target::Nodes { .. } => SortedMap::new(),
             },
             releases: dump.as_ref().map(releases::of).unwrap_or_default(),
             neighbours: Arc::clone(&inputs.neighbours),
@@ -190,7 +190,7 @@ impl Question<'_> {
     /// Refuses a `load` for a service that the stack does not have.
     fn check_load_names(&self, stack: &Stack) -> Result<(), PlanError> {
         let keys = stack.service_keys();
-        let services: BTreeSet<&str> = keys.iter().map(|(service, _)| service.as_str()).collect();
+        let services: SortedSet<&str> = keys.iter().map(|(service, _)| service.as_str()).collect();
         if let Some(unknown) = self.load.keys().find(|service| !services.contains(service.as_str())) {
             let known: Vec<&str> = services.iter().copied().collect();
             return Err(PlanError::Refused {
@@ -225,7 +225,7 @@ impl Question<'_> {
             return inputs::check_name(name).map(|()| name.to_owned());
         }
         let keys = stack.service_keys();
-        let services: BTreeSet<&str> = keys.iter().map(|(service, _)| service.as_str()).collect();
+        let services: SortedSet<&str> = keys.iter().map(|(service, _)| service.as_str()).collect();
         let Target::Dump { dump, name } = self.cluster else {
             // A name that is only a guess must not make those of the services too long.
             let longest = services.iter().map(|service| service.len()).max().unwrap_or(0);
@@ -235,7 +235,7 @@ impl Question<'_> {
                 .take(NAME_MAX.saturating_sub(longest + 1).max(1))
                 .collect());
         };
-        let mut stacks = BTreeMap::<&str, usize>::new();
+        let mut stacks = SortedMap::<&str, usize>::new();
         for service in &dump.services {
             let Some(stack) = service.spec.labels.get(STACK_LABEL) else { continue };
             let matches = services.contains(key(stack, &service.spec.name));
@@ -333,7 +333,7 @@ fn resolve_images(service: &mut ExistingService) {
 fn detach_unused_networks(setup: &mut Setup, deploys: &[Option<&StackDeploy>]) {
     let deploys = || deploys.iter().copied().flatten();
     let created = deploys().flat_map(|deploy| &deploy.networks).map(|network| &network.annotations.name);
-    let used: BTreeSet<&String> =
+    let used: SortedSet<&String> =
         created.chain(deploys().flat_map(|deploy| &deploy.external_networks)).collect();
     let stack = deploys().next().map_or("", |deploy| &deploy.stack);
     for service in &mut setup.initial.existing.services {
@@ -375,7 +375,7 @@ fn old_and_new_specs(setup: &Setup, was: Option<&StackDeploy>, deploy: &StackDep
 
 /// The specs of the services that publish a port, or that get requests from a proxy or another service.
 fn specs_with_requests<'a>(stack: &str, specs: &'a [ServiceSpec], users: &Users) -> Vec<&'a ServiceSpec> {
-    let asked: BTreeSet<&str> = users.sources.iter().map(|source| key(stack, &source.service)).collect();
+    let asked: SortedSet<&str> = users.sources.iter().map(|source| key(stack, &source.service)).collect();
     let is_asked = |spec: &&ServiceSpec| {
         asked.contains(key(stack, &spec.annotations.name))
             || spec.endpoint.as_ref().is_some_and(|endpoint| !endpoint.ports.is_empty())

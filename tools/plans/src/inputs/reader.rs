@@ -1,9 +1,9 @@
 //! Reads the files of a stack, with placeholders for what is unknown.
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 
 use scenarios::{deploy_of_objects, stack_deploy};
+use sim_core::kernel::SortedSet;
 use sim_core::model::Labels;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::template::{self, TemplateValues};
@@ -32,10 +32,10 @@ pub(super) struct Reader<'a> {
     inputs: &'a Inputs,
     pub(super) fills_placeholders: bool,
     /// Variables that are unknown although they have a default.
-    required: BTreeSet<String>,
+    required: SortedSet<String>,
     pub(super) unknown: RefCell<Unknown>,
     /// The absolute paths of the files that the new side lacks.
-    missing: RefCell<BTreeSet<String>>,
+    missing: RefCell<SortedSet<String>>,
     /// True once a file exists and cannot be read.
     pub(super) has_unreadable_file: Cell<bool>,
 }
@@ -46,7 +46,7 @@ impl<'a> Reader<'a> {
             client,
             inputs,
             fills_placeholders: false,
-            required: BTreeSet::new(),
+            required: SortedSet::new(),
             unknown: RefCell::default(),
             missing: RefCell::default(),
             has_unreadable_file: Cell::new(false),

@@ -1,11 +1,11 @@
 //! Which specs of a service have worked and which have failed, as far as the tasks in a dump show it.
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use scenarios::api::convert;
 use scenarios::dump::Dump;
 use scenarios::dump::internal::{ErrorClass, ServiceHistory, TaskRecord, histories};
-use sim_core::internal::FailureScope;
+use sim_core::internal::{FailureScope, SortIndirect};
+use sim_core::kernel::SortedMap;
 use sim_core::model::{ServiceSpec, TaskState};
 use stacks::api;
 
@@ -52,7 +52,7 @@ pub(crate) fn changes(old: &ServiceSpec, new: &ServiceSpec) -> Vec<Field> {
 }
 
 /// The releases of each service that has had a failed one, by its full name.
-pub(crate) fn of(dump: &Dump) -> BTreeMap<String, Releases> {
+pub(crate) fn of(dump: &Dump) -> SortedMap<String, Releases> {
     let releases = |service: &ServiceHistory<'_>| {
         let spec = |record: &TaskRecord<'_>| {
             let task_template = record.task.spec.clone();
@@ -97,7 +97,7 @@ pub(crate) fn failures<'h, 'a>(service: &'h ServiceHistory<'a>) -> Vec<&'h TaskR
             .min_by_key(|record| record.age)
     };
     let mut failures: Vec<_> = by_spec(service).into_iter().filter_map(last).collect();
-    failures.sort_by_key(|record| record.age);
+    failures.sort_indirect_by_key(|record| record.age);
     failures
 }
 

@@ -1,9 +1,8 @@
 //! What goes into the scenarios of plans and audits: objects with numbers in place of values that may be secret.
-use std::collections::BTreeMap;
-
 use scenarios::dump::{Dump, DumpedService, Values};
 use scenarios::edit;
 use serde_json::Value;
+use sim_core::kernel::SortedMap;
 use sim_core::model::Setup;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::Exit;
@@ -27,7 +26,7 @@ impl<'a> Concealer<'a> {
     /// services with their real command lines.
     pub(crate) fn dump<'b>(&self, dump: Dump, originals: impl Iterator<Item = &'b ServiceCreate>) -> Dump {
         let mut dump = with_digests(dump, &self.digests);
-        let originals: BTreeMap<&str, _> =
+        let originals: SortedMap<&str, _> =
             originals.map(|create| (&*create.spec.annotations.name, &create.spec.task.container)).collect();
         for service in &mut dump.services {
             let concealed = &mut service.spec.task_template.container_spec;

@@ -1,7 +1,6 @@
 //! What a plan says about unknown values.
-use std::collections::BTreeSet;
-
 use reports::counted;
+use sim_core::kernel::SortedSet;
 use stacks::Objects;
 
 use crate::assumption::Assumption;
@@ -47,7 +46,7 @@ pub(super) fn unknown_tags(
     unknown: &Unknown,
 ) -> Option<Assumption> {
     let mut subjects = Vec::new();
-    let mut tags = BTreeSet::new();
+    let mut tags = SortedSet::new();
     for service in &new.services {
         let image = &service.task_template.container_spec.image;
         let last = image.rsplit('/').next().unwrap_or_default();

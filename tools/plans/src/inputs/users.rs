@@ -1,8 +1,7 @@
 //! Who sends requests to the services of a stack: users, to published ports and through the proxies that labels name, and
 //! the services that name them.
-use std::collections::BTreeSet;
-
-use sim_core::kernel::SimDuration;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ProxyKind, ProxySetup, RequestUrl};
 use sim_core::model::{PortConfig, PublishMode, ServiceSpec, Setup, TransportProtocol};
@@ -73,7 +72,7 @@ impl Users {
     /// The sources for the services of a stack. The services of other stacks in the set-up can be proxies and callers.
     /// Jobs and services without replicas get no requests, and programs that run once take no part in calls.
     pub(crate) fn of(stack: &str, services: &[&ServiceCreate], setup: &Setup) -> Self {
-        let names: BTreeSet<&String> = services.iter().map(|create| &create.spec.annotations.name).collect();
+        let names: SortedSet<&String> = services.iter().map(|create| &create.spec.annotations.name).collect();
         let others = setup.initial.existing.services.iter().map(|service| &service.create).filter(|create| {
             !belongs(&create.spec.annotations.labels, stack) && !names.contains(&create.spec.annotations.name)
         });
@@ -105,7 +104,7 @@ impl Users {
     pub(crate) fn assumption(&self, stack: &str) -> Option<Assumption> {
         let calls =
             self.sources.iter().filter(|source| matches!(&source.way, Way::Call(call) if call.resolves));
-        let called: BTreeSet<String> = calls.map(|source| plain(key(stack, &source.service))).collect();
+        let called: SortedSet<String> = calls.map(|source| plain(key(stack, &source.service))).collect();
         let subjects: Vec<String> = called.into_iter().collect();
         let text =
             format!("Services are assumed to call those that their variables name: {}.", list(&subjects));
@@ -169,9 +168,9 @@ fn routes(service: &ServiceCreate, proxies: &[(&ServiceCreate, &ProxySetup)]) ->
             .any(|of_proxy| service.networks.iter().any(|of_service| of_service.network == of_proxy.network))
     };
     let mut proxies = proxies.to_vec();
-    proxies.sort_by_key(|(proxy, _)| is_apart(proxy));
+    proxies.sort_indirect_by_key(|(proxy, _)| is_apart(proxy));
     let mut routes: Vec<Route> = Vec::new();
-    let mut urls = BTreeSet::new();
+    let mut urls = SortedSet::new();
     for (proxy, setup) in proxies {
         let container = &proxy.spec.task.container;
         let ports = published_ports(&proxy.spec);

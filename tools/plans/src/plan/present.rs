@@ -1,10 +1,10 @@
 //! What is broken before a deployment, and whether the deployment repairs it.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use scenarios::dump::Dump;
 use scenarios::dump::internal::ErrorClass;
 use sim_core::internal::{FailureEnd, FailureScope, TaskFailure, TaskFlag};
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::ExistingService;
 use sim_core::model::{ObjectId, ServiceSpec, TaskState};
@@ -149,8 +149,8 @@ fn deployed_service<'a>(prepared: &'a Prepared, name: &str) -> Option<&'a Servic
 }
 
 /// Each service with each of its networks and each name that it resolves. Of services with one name, the last counts.
-fn reachable_names<'a>(services: impl Iterator<Item = &'a ServiceCreate>) -> BTreeSet<(String, String)> {
-    let by_name: BTreeMap<_, _> = services.map(|create| (&create.spec.annotations.name, create)).collect();
+fn reachable_names<'a>(services: impl Iterator<Item = &'a ServiceCreate>) -> SortedSet<(String, String)> {
+    let by_name: SortedMap<_, _> = services.map(|create| (&create.spec.annotations.name, create)).collect();
     let calls = calls::with_commands(
         &by_name.values().copied().filter(|create| replicas(&create.spec) != Some(0)).collect::<Vec<_>>(),
     );

@@ -1,7 +1,6 @@
 //! The scenario that shows a finding: the cluster, deployments and requests of its run, and the finding as an expectation.
 //!
 //! It has no values that may be secret, and so may differ from that run. It is therefore run itself before it is given.
-use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use docker_commands::api::convert::RESOLVE_IMAGE;
@@ -13,7 +12,7 @@ use scenarios::known_images::ImagesFile;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::ObjectId;
 use sim_core::model::command::{ResolveImage, StackCommand, StackDeploy};
 use sim_core::model::setup::{Load, Origin, Stimulus, Ties, image_name};
@@ -37,7 +36,7 @@ const SEEDS_MAX: u64 = 10;
 pub(super) fn add_to(findings: &mut [ReportedFinding], runs: &Runs<'_>, images: Option<&ImagesFile>) {
     let shown: Vec<_> =
         findings.iter_mut().filter(|finding| finding.witness.is_some()).take(SCENARIOS_MAX).collect();
-    let seeds = Vec::from_iter(shown.iter().filter_map(|finding| finding.seed()).collect::<BTreeSet<u64>>());
+    let seeds = Vec::from_iter(shown.iter().filter_map(|finding| finding.seed()).collect::<SortedSet<u64>>());
     let outcomes =
         runs.all(seeds.iter().map(|seed| Trial { keeps_story: true, ..runs.trial(*seed) }).collect());
     let prepared = runs.prepared;

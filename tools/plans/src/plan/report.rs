@@ -1,7 +1,6 @@
 //! A plan together with what [`Plan`] has no field for, and the plans of several stacks.
-use std::collections::{BTreeMap, BTreeSet};
-
 use docker_commands::suggest::closest;
+use sim_core::kernel::{SortedMap, SortedSet};
 
 use crate::assumption::Assumption;
 use crate::error::PlanError;
@@ -25,9 +24,9 @@ pub struct PlanReport {
     /// What is wrong before the deployment.
     pub(crate) broken: Vec<super::present::Broken>,
     /// What becomes of each service, by its name in the files.
-    pub(crate) endings: BTreeMap<String, Ending>,
+    pub(crate) endings: SortedMap<String, Ending>,
     /// For each service, the number of runs with each kind of end.
-    pub(crate) ends: BTreeMap<String, BTreeMap<&'static str, usize>>,
+    pub(crate) ends: SortedMap<String, SortedMap<&'static str, usize>>,
     /// False if `--fix` cannot edit the files, or has just done so.
     #[doc(hidden)]
     pub offers_fix: bool,
@@ -43,15 +42,15 @@ pub struct PlanReport {
     /// What becomes of the update in each case of [`Plan::what_if`], in words.
     pub(crate) what_if_endings: Vec<String>,
     /// The settings with which a service loses no requests if its new image is missing or broken.
-    pub(crate) against_bad_release: BTreeMap<String, Vec<Setting>>,
+    pub(crate) against_bad_release: SortedMap<String, Vec<Setting>>,
     /// The files with its advice, if they were asked for and any can be written.
     pub(crate) fixed: Option<FixedFiles>,
     /// What it takes for granted, besides what [`Plan::basis`] says.
     pub(crate) assumptions: Vec<Assumption>,
     /// The services that were sent requests. None if that is not known.
-    pub(crate) requested: Option<BTreeSet<String>>,
+    pub(crate) requested: Option<SortedSet<String>>,
     /// The services whose new tasks take an assumed time to pull their image or to start.
-    pub(crate) assumed_times: BTreeSet<String>,
+    pub(crate) assumed_times: SortedSet<String>,
 }
 
 impl PlanReport {
@@ -65,8 +64,8 @@ impl PlanReport {
             findings: plan.findings.iter().cloned().map(ReportedFinding::from).collect(),
             known_images: Vec::new(),
             fixed: None,
-            endings: BTreeMap::new(),
-            ends: BTreeMap::new(),
+            endings: SortedMap::new(),
+            ends: SortedMap::new(),
             offers_fix: true,
             story_seed: None,
             knows_nodes: plan.basis.cluster.is_some(),
@@ -75,7 +74,7 @@ impl PlanReport {
             intended: Vec::new(),
             skipped_services: Vec::new(),
             what_if_endings: plan.what_if.iter().map(WhatIf::ending).collect(),
-            against_bad_release: BTreeMap::new(),
+            against_bad_release: SortedMap::new(),
             assumptions: Vec::new(),
             requested: None,
             assumed_times: assumed.map(|service| service.name.clone()).collect(),
@@ -239,7 +238,7 @@ impl PlanSet {
 pub(crate) fn merged(reports: &[&PlanReport]) -> Vec<Assumption> {
     let mut all: Vec<Assumption> = reports.iter().flat_map(|report| report.assumptions.clone()).collect();
     let lines = || all.iter().filter(|assumption| assumption.code == UNKNOWN);
-    let subjects: BTreeSet<String> = lines().flat_map(|line| line.subjects.clone()).collect();
+    let subjects: SortedSet<String> = lines().flat_map(|line| line.subjects.clone()).collect();
     if lines().count() > 1 && !subjects.is_empty() {
         let subjects: Vec<String> = subjects.into_iter().collect();
         let has_before = reports.iter().any(|report| !report.plan.is_new);

@@ -1,9 +1,8 @@
 //! An audit as a document: a ranking of its risks, what is fine, and what it rests on.
 mod json;
 
-use std::collections::BTreeSet;
-
 use reports::{Tone, counted};
+use sim_core::kernel::SortedSet;
 
 use super::document::{Block, Document, Entry, Language, Span};
 use super::formats::terminal;
@@ -81,7 +80,7 @@ fn inherent(audit: &Audit) -> Option<String> {
     let cases = audit.risks.iter().filter(|risk| risk.is_inherent).flat_map(|risk| &risk.cases);
     let (of_releases, of_node): (Vec<_>, Vec<_>) =
         cases.partition(|case| ["broken-image", "missing-image"].contains(&case.event));
-    let services: BTreeSet<&String> = of_releases.iter().flat_map(|case| &case.service).collect();
+    let services: SortedSet<&String> = of_releases.iter().flat_map(|case| &case.service).collect();
     let node = (!of_node.is_empty()).then(|| "nothing runs while the only node is down".to_owned());
     let release = Names(audit.stack.as_deref())
         .any(services)
@@ -178,7 +177,7 @@ fn headline(audit: &Audit) -> String {
     let stack = audit.stack.as_ref().map(|stack| format!(" of {}", plain(stack))).unwrap_or_default();
     // Services that are broken already are not judged, but count here.
     let reported = audit.risks.iter().flat_map(|risk| &risk.services);
-    let services: BTreeSet<&String> = audit.services.iter().chain(reported).collect();
+    let services: SortedSet<&String> = audit.services.iter().chain(reported).collect();
     format!("{}{stack} on {nodes}: {found}.", counted(services.len() as u64, "service"))
 }
 

@@ -10,6 +10,8 @@ mod summary;
 
 use std::cmp::Reverse;
 
+use sim_core::internal::SortIndirect;
+
 use super::document::{Block, Document, Language};
 use super::formats::terminal;
 use crate::findings::ReportedFinding;
@@ -134,7 +136,9 @@ fn several_stacks(sections: &[Section<'_>], detail: Detail) -> Vec<Block> {
         }
     }
     if detail.is_comment() {
-        shown.sort_by_key(|section| Reverse(section.report.news().map(|finding| finding.level).max()));
+        shown.sort_indirect_by_key(|section| {
+            Reverse(section.report.news().map(|finding| finding.level).max())
+        });
     }
     let mut blocks = Vec::new();
     for section in shown {

@@ -1,11 +1,10 @@
 //! Reads the outcome of a run from the cluster at its end.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::advice::internal::data_notes;
 use sim_core::internal::{RestartLoop, user_options};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::keys;
 use sim_core::model::{Network, Service, ServiceId, ServiceSpec, Setup, TaskId, UpdateState};
 use sim_core::record::Recording;
@@ -32,9 +31,9 @@ pub(super) struct Snapshot {
     /// The spec before the last change that preceded the deployment.
     previous: Option<Arc<ServiceSpec>>,
     /// Its running tasks with their nodes.
-    running: BTreeMap<TaskId, String>,
+    running: SortedMap<TaskId, String>,
     /// The nodes that meet its constraints. Empty if it has no mount.
-    allowed: BTreeSet<String>,
+    allowed: SortedSet<String>,
     /// The number of its tasks that do not run, because they wait or have ended.
     idle: u64,
     has_converged: bool,
@@ -46,10 +45,10 @@ pub(super) struct Snapshot {
 
 impl Snapshot {
     /// The services of a stack, by name.
-    pub(super) fn of_stack(cluster: &Cluster, trial: &Trial<'_>) -> BTreeMap<String, Snapshot> {
+    pub(super) fn of_stack(cluster: &Cluster, trial: &Trial<'_>) -> SortedMap<String, Snapshot> {
         let stack = &trial.deploy.stack;
-        let Some(store) = cluster.simulation().view().store() else { return BTreeMap::new() };
-        let mut snapshots = BTreeMap::new();
+        let Some(store) = cluster.simulation().view().store() else { return SortedMap::new() };
+        let mut snapshots = SortedMap::new();
         let is_pinned = !trial.prepared.pins.is_empty();
         for service in store.services().filter(|service| belongs(&service.spec.annotations.labels, stack)) {
             let progress = Progress::of(service, store, cluster);
@@ -119,7 +118,7 @@ struct TaskChanges {
 
 impl TaskChanges {
     /// Compares the running tasks before and after the deployment. `idle` more old tasks did not run.
-    fn of_tasks(old: &BTreeMap<TaskId, String>, new: &BTreeMap<TaskId, String>, idle: u64) -> Self {
+    fn of_tasks(old: &SortedMap<TaskId, String>, new: &SortedMap<TaskId, String>, idle: u64) -> Self {
         let kept = new.keys().filter(|id| old.contains_key(id)).count() as u64;
         let gone = old.len() as u64 - kept;
         let added = new.len() as u64 - kept;
@@ -159,12 +158,12 @@ pub(super) struct FinishedRun<'a> {
     /// When all services first had their tasks, or else when the deployment started.
     pub(super) settled: SimTime,
     /// The forecast fate of each replica, for the services whose tasks may keep restarting.
-    pub(super) fates: BTreeMap<ServiceId, Vec<Fate>>,
+    pub(super) fates: SortedMap<ServiceId, Vec<Fate>>,
 }
 
 impl FinishedRun<'_> {
     /// Compares the cluster with the services that the stack had before.
-    pub(super) fn outcome(&self, mut before: BTreeMap<String, Snapshot>) -> Outcome {
+    pub(super) fn outcome(&self, mut before: SortedMap<String, Snapshot>) -> Outcome {
         let simulation = self.cluster.simulation();
         let requests: u64 = simulation.view().tallies().map(|(_, tally)| tally.total().sent).sum();
         let mut outcome =
@@ -225,7 +224,7 @@ impl FinishedRun<'_> {
         store: &Store,
         [listed, serving]: &[TaskCountHistory<'_>; 2],
     ) -> ServiceOutcome {
-        let no_tasks = BTreeMap::new();
+        let no_tasks = SortedMap::new();
         let old_tasks = before.map_or(&no_tasks, |before| &before.running);
         let deployed = self.deployed_spec(service);
         let after = as_written(&deployed);

@@ -1,11 +1,9 @@
 //! Programs that end by themselves, and what becomes of their replicas.
-use std::collections::BTreeSet;
-
 use scenarios::Cluster;
 use scenarios::cluster::secs;
 use sim_core::Store;
 use sim_core::internal::{RestartLoop, tasks_by_replica};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::setup::ImageProfile;
 use sim_core::model::spec::HealthConfig;
 use sim_core::model::{
@@ -80,7 +78,7 @@ pub(super) fn nodes_of_ends(
     end: &TaskEnd,
     cluster: &Cluster,
     start: SimTime,
-) -> BTreeSet<String> {
+) -> SortedSet<String> {
     let objects = cluster.objects();
     let node = |record: &FactRecord| {
         let Fact::TaskCreated { task, .. } = record.fact else { return None };
@@ -124,7 +122,7 @@ pub(crate) fn memory_kill(
 /// The dependency, such as `db:5432`, that a task of `service` still lacked when it ended by itself. The latest such
 /// fact since `start` counts.
 pub(super) fn missing_need(service: ServiceId, recording: &Recording, start: SimTime) -> Option<String> {
-    let mut visited_tasks = BTreeSet::new();
+    let mut visited_tasks = SortedSet::new();
     recording.extended_facts().iter().rev().take_while(|record| record.time >= start).find_map(|record| {
         let ExtendedFact::Need { event } = &record.fact else { return None };
         let task = recording.census.task(event.task()).filter(|task| task.service == Some(service))?;

@@ -3,11 +3,10 @@
 //! A deployment can be over before a loop shows, or in the middle of one that will end. So a copy of the cluster runs ahead,
 //! without requests. The trial follows it to the last change that is not a repetition, and so ends in the final state.
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 
 use scenarios::Cluster;
 use sim_core::internal::{LOOP_LENGTH_MIN, MAX_FAILURES, RestartLoop, tasks_by_replica};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::{Fact, FactRecord, Service, ServiceId, TaskId, UpdateState};
 
 use super::exits::{BAD_NODES_MAX, DELAY_MAX, Fate, differs_by_node, fate, fates, lifetime};
@@ -23,7 +22,7 @@ const SAMPLE_COUNT: u64 = 16;
 #[derive(Default)]
 pub(super) struct Forecast {
     /// The fate of each replica, for the services whose tasks may keep restarting.
-    pub(super) fates: BTreeMap<ServiceId, Vec<Fate>>,
+    pub(super) fates: SortedMap<ServiceId, Vec<Fate>>,
     /// The latest [`last_change`], if that is still to come.
     pub(super) last_change: Option<SimTime>,
     /// The number of events that the fork has simulated.
@@ -132,7 +131,7 @@ fn last_change(service: ServiceId, cluster: &Cluster, start: SimTime) -> Option<
         if let Fact::TaskCreated { task, .. } = record.fact { Some((task, record.time)) } else { None }
     };
     let recent = cluster.facts().iter().rev().take_while(|record| record.time >= start);
-    let created: BTreeMap<TaskId, SimTime> = recent.filter_map(creation).collect();
+    let created: SortedMap<TaskId, SimTime> = recent.filter_map(creation).collect();
     let change = |tasks: &Vec<TaskId>| match fate(tasks, cluster) {
         Fate::Loops(_) => tasks.iter().find_map(|task| created.get(task).copied()),
         Fate::Idle => None,

@@ -3,6 +3,7 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use sim_core::Store;
+use sim_core::internal::SortIndirect;
 use sim_core::model::{NodeId, NodeState, Service, Task, TaskState};
 
 use super::quotations::task_error;
@@ -96,7 +97,7 @@ fn rejected_nodes(task: &Task, cluster: &Cluster) -> Vec<NodeReason> {
             None => reasons.push(NodeReason { names: vec![name], filter, detail }),
         }
     }
-    reasons.sort_by_key(|reason| {
+    reasons.sort_indirect_by_key(|reason| {
         (reason.filter != "resources", reason.filter == "constraints", std::cmp::Reverse(reason.names.len()))
     });
     reasons

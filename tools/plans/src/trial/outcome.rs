@@ -1,10 +1,9 @@
 //! What a run of a deployment has shown.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use sim_core::DataNote;
 use sim_core::internal::RestartLoop;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{NetworkId, OomKill, ServiceSpec, Setup, UpdateState};
 
 use super::exits::{Fate, restart_loop};
@@ -16,11 +15,11 @@ pub(crate) struct Outcome {
     /// Why docker gave up, and what it had done by then.
     pub(crate) refusal: Option<Refusal>,
     /// The services of the stack by name, including those that the files no longer have.
-    pub(crate) services: BTreeMap<String, ServiceOutcome>,
+    pub(crate) services: SortedMap<String, ServiceOutcome>,
     /// The number of networks that did not exist.
     pub(crate) new_networks: u64,
     /// The names of all networks.
-    pub(crate) networks: BTreeMap<NetworkId, String>,
+    pub(crate) networks: SortedMap<NetworkId, String>,
     /// Existing networks, with the options that the files change and docker ignores.
     pub(crate) ignored_network_options: Vec<(String, Vec<&'static str>)>,
     /// The cost of the run: the number of simulated events and requests.
@@ -59,17 +58,17 @@ pub(crate) struct ServiceOutcome {
     /// The number of old tasks that have stopped without a replacement.
     pub(crate) stopped: u64,
     /// The nodes of its tasks at the end.
-    pub(crate) nodes: BTreeSet<String>,
+    pub(crate) nodes: SortedSet<String>,
     /// The nodes of its tasks before the deployment.
-    pub(crate) nodes_before: BTreeSet<String>,
+    pub(crate) nodes_before: SortedSet<String>,
     /// The number of ready nodes that meet its constraints.
     pub(crate) eligible: usize,
     /// The ready and active nodes that meet its constraints. Empty if it has no mount.
-    pub(crate) available: BTreeSet<String>,
+    pub(crate) available: SortedSet<String>,
     /// All nodes that meet its constraints, including those that take no tasks. Empty if it has no mount.
-    pub(crate) allowed: BTreeSet<String>,
+    pub(crate) allowed: SortedSet<String>,
     /// All nodes that met its constraints before the deployment. Empty if it had no mount.
-    pub(crate) allowed_before: BTreeSet<String>,
+    pub(crate) allowed_before: SortedSet<String>,
     /// The most free memory on any eligible node, in bytes. `None` unless the service is stuck.
     pub(crate) free_memory: Option<i64>,
     /// What has happened to its data since the deployment, each in a sentence.
@@ -110,7 +109,7 @@ pub(crate) struct ServiceOutcome {
     /// What becomes of each of its replicas. Empty unless its update has paused, or a new task has ended by itself.
     pub(crate) fates: Vec<Fate>,
     /// The nodes on which new tasks have ended by themselves, if their image behaves differently from node to node.
-    pub(crate) ended_on: BTreeSet<String>,
+    pub(crate) ended_on: SortedSet<String>,
     /// True if a task that was created since the deployment has run.
     pub(crate) has_new_task_run: bool,
     /// True if its tasks are in a restart loop, but serve most of the time. A task that waits for its restart then

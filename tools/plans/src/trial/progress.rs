@@ -1,10 +1,9 @@
 //! What the store and the metrics of a cluster tell about a service.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use scenarios::Cluster;
 use sim_core::internal::{FailureEnd, RestartLoop};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::{Label, METRICS};
 use sim_core::model::{
     Availability, Node, NodeState, Service, ServiceId, ServiceMode, ServiceSpec, Task, TaskId, TaskState,
@@ -65,7 +64,7 @@ impl Progress {
             is_busy: Activity::of(service, store, cluster).is_unfinished(),
             is_paused: matches!(state, Some(UpdateState::Paused | UpdateState::RollbackPaused)),
         };
-        let mut slots: BTreeMap<_, &Arc<Task>> = BTreeMap::new();
+        let mut slots: SortedMap<_, &Arc<Task>> = SortedMap::new();
         let is_numbered = !matches!(service.spec.mode, ServiceMode::Global | ServiceMode::GlobalJob);
         for task in store.tasks_of_service(service.id) {
             let node = if is_numbered { None } else { task.node };
@@ -111,9 +110,9 @@ pub(super) struct StallDetector {
     /// The highest number of up-to-date tasks so far.
     most_up_to_date: u64,
     /// The update steps that were observed since `most_up_to_date` last rose.
-    seen: BTreeSet<UpdateStep>,
+    seen: SortedSet<UpdateStep>,
     /// The steps of the latest sample. The value is false for a step to which an update has returned.
-    current: BTreeMap<UpdateStep, bool>,
+    current: SortedMap<UpdateStep, bool>,
 }
 
 impl StallDetector {
@@ -160,7 +159,7 @@ pub(super) fn allowed_nodes(
     cluster: &Cluster,
     seed: u64,
     is_chosen: fn(&Node) -> bool,
-) -> BTreeSet<String> {
+) -> SortedSet<String> {
     let view = cluster.simulation().view();
     let constraints = spec.task.constraints();
     let nodes =
@@ -200,7 +199,7 @@ pub(super) fn running_tasks(
     store: &Store,
     cluster: &Cluster,
     with_restarting: bool,
-) -> BTreeMap<TaskId, String> {
+) -> SortedMap<TaskId, String> {
     let runs = |task: &&Arc<Task>| {
         let state = task.status.state;
         (state == TaskState::Running || with_restarting && state < TaskState::Running)
@@ -255,13 +254,13 @@ pub(super) fn recent_end(
 }
 
 /// The history of a metric that counts tasks, for each service.
-pub(super) struct TaskCountHistory<'a>(BTreeMap<ServiceId, &'a [(SimTime, u64)]>);
+pub(super) struct TaskCountHistory<'a>(SortedMap<ServiceId, &'a [(SimTime, u64)]>);
 
 impl<'a> TaskCountHistory<'a> {
     /// Takes the history of the metric with the name `key` from `recording`.
     pub(super) fn of(recording: &'a Recording, key: &str) -> Self {
         let metric = METRICS.iter().position(|metric| metric.name == key);
-        let mut counts = BTreeMap::new();
+        let mut counts = SortedMap::new();
         for measurement in &recording.measurements {
             if let [Label::Service(service)] = measurement.labels[..]
                 && Some(measurement.metric) == metric

@@ -1,9 +1,10 @@
 //! What happened to the requests of a trial, and why.
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use scenarios::cluster::secs;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::ProxyKind;
 use sim_core::model::{Fact, Failure, ObjectId, ProxyFailure, ProxyProblem, TrafficId};
 use sim_core::record::Recording;
@@ -121,7 +122,7 @@ struct SecondTally {
 
 /// Gives each service the outcomes of its ways since `start`, and the requests of the worst one.
 pub(super) fn add_to(
-    services: &mut BTreeMap<String, ServiceOutcome>,
+    services: &mut SortedMap<String, ServiceOutcome>,
     streams: &[Stream],
     recording: &Recording,
     start: SimTime,
@@ -143,7 +144,7 @@ pub(super) fn add_to(
 }
 
 /// Why the requests of each source have failed, the most frequent cause first.
-pub(crate) fn failure_causes(recording: &Recording) -> BTreeMap<TrafficId, Vec<Cause>> {
+pub(crate) fn failure_causes(recording: &Recording) -> SortedMap<TrafficId, Vec<Cause>> {
     failures(recording)
         .into_iter()
         .map(|(source, failed)| (source, causes_by_frequency(failed.iter())))
@@ -151,8 +152,8 @@ pub(crate) fn failure_causes(recording: &Recording) -> BTreeMap<TrafficId, Vec<C
 }
 
 /// The failed requests of each source.
-fn failures(recording: &Recording) -> BTreeMap<TrafficId, Vec<FailureBatch>> {
-    let mut by_source: BTreeMap<TrafficId, Vec<FailureBatch>> = BTreeMap::new();
+fn failures(recording: &Recording) -> SortedMap<TrafficId, Vec<FailureBatch>> {
+    let mut by_source: SortedMap<TrafficId, Vec<FailureBatch>> = SortedMap::new();
     for record in &recording.facts {
         let Fact::RequestsFailed(fact) = &record.fact else { continue };
         let at_proxy = recording.proxy_failure(record.id);
@@ -230,7 +231,7 @@ fn way_outcome(
 fn has_answered(stream: &Stream, recording: &Recording, start: SimTime) -> bool {
     let (tally, census) = (&recording.tallies[stream.id.index()], &recording.census);
     let before = tally.between(SimTime::ZERO, start);
-    let services: BTreeSet<_> =
+    let services: SortedSet<_> =
         tally.answered_by().filter_map(|(task, _)| census.task(task)?.service).collect();
     before.answered > 0 && services.into_iter().any(|id| census.service_name(id) == stream.sender.old_service)
 }
@@ -242,7 +243,7 @@ fn seconds(
     recording: &Recording,
     start: SimTime,
 ) -> (Vec<SecondTally>, SimTime) {
-    let mut counts: BTreeMap<u64, u64> = BTreeMap::new();
+    let mut counts: SortedMap<u64, u64> = SortedMap::new();
     failed.iter().for_each(|batch| *counts.entry(batch.second).or_default() += batch.count);
     // Failures become facts up to a second later.
     let mut end = SimTime::from_secs((recording.ended.as_nanos() / NANOS_PER_SECOND).saturating_sub(1));
@@ -263,10 +264,10 @@ fn seconds(
 
 /// The causes of some failures, the most frequent first.
 fn causes_by_frequency<'a>(failed: impl Iterator<Item = &'a FailureBatch>) -> Vec<Cause> {
-    let mut counts: BTreeMap<Cause, u64> = BTreeMap::new();
+    let mut counts: SortedMap<Cause, u64> = SortedMap::new();
     failed.for_each(|batch| *counts.entry(batch.cause).or_default() += batch.count);
     let mut causes: Vec<Cause> = counts.keys().copied().collect();
-    causes.sort_by_key(|cause| Reverse(counts[cause]));
+    causes.sort_indirect_by_key(|cause| Reverse(counts[cause]));
     causes
 }
 

@@ -1,7 +1,6 @@
 //! What the runs of a deployment have shown about each service, summed up.
-use std::collections::{BTreeMap, BTreeSet};
-
-use sim_core::kernel::SimDuration;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 use sim_core::model::{NetworkId, ServiceSpec, TaskSpec, UpdateState};
 
 use super::{End, Runs, ServiceOutcome};
@@ -148,8 +147,8 @@ impl Runs<'_> {
     }
 
     /// The number of runs for each way in which `service` ends, by [`Ending::name`].
-    pub(crate) fn ends(&self, service: &ServicePlan) -> BTreeMap<&'static str, usize> {
-        let mut counts = BTreeMap::new();
+    pub(crate) fn ends(&self, service: &ServicePlan) -> SortedMap<&'static str, usize> {
+        let mut counts = SortedMap::new();
         let name = super::full_name(self, &service.name);
         for outcome in &self.outcomes {
             let Some(run) = outcome.services.get(&name) else { continue };
@@ -163,7 +162,7 @@ impl Runs<'_> {
 
     /// Sums up what the runs have shown about each service.
     pub(crate) fn services(&self) -> Vec<ServicePlan> {
-        let names: BTreeSet<&String> =
+        let names: SortedSet<&String> =
             self.outcomes.iter().flat_map(|outcome| outcome.services.keys()).collect();
         names.into_iter().map(|name| service_plan(self, name)).collect()
     }
@@ -192,9 +191,9 @@ fn service_plan(runs: &Runs<'_>, name: &str) -> ServicePlan {
         worst.after.as_ref().or(worst.before.as_ref()).expect("it exists before or after");
     let ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
     let mut ports: Vec<u16> = ports.map(|port| port.published_port).filter(|port| *port > 0).collect();
-    ports.sort_unstable();
+    ports.sort_indirect();
     // A task that is being restarted may have no node yet.
-    let nodes: BTreeSet<&String> =
+    let nodes: SortedSet<&String> =
         outcomes.iter().flat_map(|run| &run.nodes).filter(|node| !node.is_empty()).collect();
     let took = || outcomes.iter().map(|run| run.took);
     let has_converged = |run: &&ServiceOutcome| run.end == End::Converged;

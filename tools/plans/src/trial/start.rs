@@ -1,8 +1,8 @@
 //! The cluster with the stack as it was. It is simulated once for each seed, and then forked.
-use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use scenarios::Cluster;
+use sim_core::kernel::SortedMap;
 use sim_core::model::Setup;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::RequestUrl;
@@ -24,7 +24,7 @@ pub(super) struct StartCache {
 /// A cluster that is simulated on first use, with all its inputs as the cache key.
 struct CacheEntry {
     setup: Arc<Setup>,
-    urls: BTreeMap<String, RequestUrl>,
+    urls: SortedMap<String, RequestUrl>,
     was: Option<StackDeploy>,
     uncalled_images: Vec<String>,
     seed: u64,
@@ -37,7 +37,7 @@ impl StartCache {
     pub(super) fn fork(
         &self,
         trial: &Trial<'_>,
-        urls: BTreeMap<String, RequestUrl>,
+        urls: SortedMap<String, RequestUrl>,
     ) -> Result<Cluster, Refusal> {
         let Prepared { was, uncalled_images, .. } = trial.prepared;
         let mut entries = self.entries.lock().unwrap_or_else(PoisonError::into_inner);
@@ -67,7 +67,7 @@ impl StartCache {
 }
 
 /// Starts a cluster, deploys the old files if there are any, and waits until their services converge or stall.
-fn deploy_old_stack(trial: &Trial<'_>, urls: &BTreeMap<String, RequestUrl>) -> Result<Cluster, Refusal> {
+fn deploy_old_stack(trial: &Trial<'_>, urls: &SortedMap<String, RequestUrl>) -> Result<Cluster, Refusal> {
     let mut setup = Arc::clone(&trial.setup);
     if !urls.is_empty() {
         Arc::make_mut(&mut setup).extensions_mut().urls.extend(urls.clone());
@@ -91,7 +91,7 @@ fn deploy_old_stack(trial: &Trial<'_>, urls: &BTreeMap<String, RequestUrl>) -> R
 }
 
 /// A copy of `was` in which each service also has its constraints from `pins`.
-fn pinned(was: &StackDeploy, pins: &BTreeMap<String, Vec<String>>) -> StackDeploy {
+fn pinned(was: &StackDeploy, pins: &SortedMap<String, Vec<String>>) -> StackDeploy {
     let mut pinned = was.clone();
     for create in &mut pinned.services {
         if let Some(pins) = pins.get(&create.spec.annotations.name) {

@@ -1,9 +1,7 @@
 //! The requests of a trial: which sources send how many, and for how long.
-use std::collections::{BTreeMap, BTreeSet};
-
 use scenarios::Cluster;
 use scenarios::cluster::{NodeState, Requests, TaskState, secs};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{EntryCheck, Origin, RequestUrl};
 use sim_core::model::{HostId, PublishMode, ServiceSpec, TrafficId, TransportProtocol};
@@ -78,12 +76,12 @@ impl Senders {
         let new = by_name(stays.chain(&trial.deploy.services));
         let [before, after] = [&old, &new]
             .map(|services| Users::of(stack, &services.values().copied().collect::<Vec<_>>(), setup).sources);
-        let successors: BTreeMap<String, &Source> =
+        let successors: SortedMap<String, &Source> =
             after.iter().map(|source| (address(source), source)).collect();
-        let kept: BTreeSet<(String, &String)> =
+        let kept: SortedSet<(String, &String)> =
             after.iter().map(|source| (address(source), &source.service)).collect();
         let mut senders: Vec<Sender> = Vec::new();
-        let mut counts: BTreeMap<(&str, bool), usize> = BTreeMap::new();
+        let mut counts: SortedMap<(&str, bool), usize> = SortedMap::new();
         for source in &before {
             let successor = successors.get(&address(source));
             let is_needed = match &source.way {
@@ -105,7 +103,7 @@ impl Senders {
                 });
             }
         }
-        let old_addresses: BTreeSet<String> = before.iter().map(address).collect();
+        let old_addresses: SortedSet<String> = before.iter().map(address).collect();
         for source in after.iter().filter(|source| old.contains_key(&source.service)) {
             let is_in_mesh = matches!(source.way, Way::Port(port) if port.mode == PublishMode::Ingress);
             if is_in_mesh && !old_addresses.contains(&address(source)) {
@@ -120,7 +118,7 @@ impl Senders {
     }
 
     /// The URLs of the routed sources, by the name of the source.
-    pub(super) fn urls(&self) -> BTreeMap<String, RequestUrl> {
+    pub(super) fn urls(&self) -> SortedMap<String, RequestUrl> {
         self.routes().map(|route| (name_of_route(route), route.url.clone())).collect()
     }
 
@@ -213,7 +211,9 @@ pub(super) fn finish(streams: &[Stream], cluster: &mut Cluster, stable: SimTime,
 }
 
 /// Services by name. Of two with one name, the later one counts.
-fn by_name<'a>(services: impl Iterator<Item = &'a ServiceCreate>) -> BTreeMap<&'a String, &'a ServiceCreate> {
+fn by_name<'a>(
+    services: impl Iterator<Item = &'a ServiceCreate>,
+) -> SortedMap<&'a String, &'a ServiceCreate> {
     services.map(|create| (&create.spec.annotations.name, create)).collect()
 }
 

@@ -1,8 +1,7 @@
 //! What happens to a deployment if something else goes wrong at the same time.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 use sim_core::model::setup::{Exit, ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec, UpdateState};
 
@@ -49,7 +48,7 @@ pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure
     let is_refused = runs.outcomes.iter().any(|outcome| outcome.refusal.is_some());
     let first_run = &runs.outcomes[0].services;
     // An image that runs already is neither missing nor broken.
-    let running_images: BTreeSet<&str> =
+    let running_images: SortedSet<&str> =
         first_run.values().filter_map(|run| run.before.as_deref()).map(image).collect();
     let released = |service: &'_ ServicePlan| {
         let spec = first_run.get(&full_name(runs, &service.name))?.after.as_deref()?;
@@ -104,16 +103,16 @@ pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure
 /// group, because the bad release of either would hide that of the other.
 fn independent_groups(runs: &Runs<'_>, specs: &[&ServiceSpec]) -> Vec<usize> {
     let links = dependencies(runs);
-    let mut neighbours = BTreeMap::<&String, Vec<&String>>::new();
+    let mut neighbours = SortedMap::<&String, Vec<&String>>::new();
     for [caller, callee] in &links {
         neighbours.entry(caller).or_default().push(callee);
         neighbours.entry(callee).or_default().push(caller);
     }
-    let mut groups = BTreeMap::new();
+    let mut groups = SortedMap::new();
     let mut assigned = Vec::new();
     for spec in specs {
         let name = &spec.annotations.name;
-        let taken: BTreeSet<usize> = neighbours
+        let taken: SortedSet<usize> = neighbours
             .get(name)
             .into_iter()
             .flatten()
@@ -127,10 +126,10 @@ fn independent_groups(runs: &Runs<'_>, specs: &[&ServiceSpec]) -> Vec<usize> {
 }
 
 /// The full names of each pair of services of which the first calls or needs the second.
-fn dependencies(runs: &Runs<'_>) -> BTreeSet<[String; 2]> {
+fn dependencies(runs: &Runs<'_>) -> SortedSet<[String; 2]> {
     let services: Vec<_> = runs.prepared.deploy.services.iter().collect();
     let directory = Directory::of(&services);
-    let mut links: BTreeSet<_> =
+    let mut links: SortedSet<_> =
         calls::of(&services).into_iter().map(|call| [call.caller, call.service]).collect();
     for caller in &services {
         let needs = runs.prepared.setup.extensions().needs_of(image(&caller.spec));
@@ -174,7 +173,7 @@ fn busiest_node(runs: &Runs<'_>, updated: &[&ServicePlan]) -> Option<String> {
         setup.managers().count() < 3
             && setup.managers().any(|host| setup.hosts.get(host).is_some_and(|host| host.name == name))
     };
-    let mut service_counts = BTreeMap::<&str, usize>::new();
+    let mut service_counts = SortedMap::<&str, usize>::new();
     for service in updated {
         let outcome = runs.outcomes[0].services.get(&full_name(runs, &service.name));
         // A task that is being restarted may have no node yet.

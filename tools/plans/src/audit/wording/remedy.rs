@@ -1,7 +1,6 @@
 //! The sentences about the remedy of a row.
-use std::collections::BTreeSet;
-
 use reports::counted;
+use sim_core::kernel::SortedSet;
 
 use super::Wording;
 use crate::audit::events::Kind;
@@ -39,7 +38,7 @@ impl Wording<'_> {
     fn data_paths(&self) -> String {
         let images = self.members().map(|service| &service.spec.task.container.image);
         let data = images.filter_map(|image| self.model.setup.extensions().data_of(image));
-        let paths: BTreeSet<&String> = data.flat_map(|data| &data.paths).collect();
+        let paths: SortedSet<&String> = data.flat_map(|data| &data.paths).collect();
         if paths.is_empty() || self.services.len() > 1 {
             String::new()
         } else {

@@ -1,8 +1,7 @@
 //! Repairs for placement constraints that no node meets: label a node, or change the constraints.
-use std::collections::BTreeSet;
-
 use scenarios::Cluster;
 use scenarios::dump::internal::ServiceHistory;
+use sim_core::kernel::SortedSet;
 use sim_core::model::constraint::{Operator, label_name};
 
 use super::nodes::successor;
@@ -42,7 +41,7 @@ pub(super) fn for_services<'a>(
     let copy = case.copy.as_ref()?;
     let host = copy.host(node)?;
     let stored = cluster.store()?.nodes().find(|stored| stored.host == host)?;
-    let mut missing_labels = BTreeSet::new();
+    let mut missing_labels = SortedSet::new();
     let mut labels_suffice = true;
     let mut has_typo = false;
     let mut updates = Vec::new();
@@ -91,7 +90,12 @@ pub(super) fn for_services<'a>(
 }
 
 /// The repair that adds labels to the node with this ID. If any node could have the data, the user has to choose the node.
-fn labelling(case: &Case<'_>, node: &str, labels: BTreeSet<String>, is_data_node_unknown: bool) -> Candidate {
+fn labelling(
+    case: &Case<'_>,
+    node: &str,
+    labels: SortedSet<String>,
+    is_data_node_unknown: bool,
+) -> Candidate {
     let mut command = words(&["node", "update"]);
     for label in labels {
         command.extend(["--label-add".to_owned(), label]);

@@ -3,6 +3,7 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 
 use scenarios::Cluster;
+use sim_core::internal::SortIndirect;
 use sim_core::model::{Availability, HostId, TaskState};
 use sim_core::model::{GenericResource, NodeRole, Setup, Task};
 
@@ -74,7 +75,7 @@ pub(super) fn of<'a>(
             .zip(&assessed.verdicts)
             .filter(|(_, verdict)| !verdict.passes)
             .collect();
-        failed.sort_by_key(|(filter, _)| (*filter != "constraints", *filter == "ready"));
+        failed.sort_indirect_by_key(|(filter, _)| (*filter != "constraints", *filter == "ready"));
         let filter = failed.first().map_or("", |(filter, _)| *filter);
         let unmet = constraints.iter().filter(|constraint| !constraint.holds_for(node, 0)).count();
         // A manager is drained to keep tasks off it. Other nodes that are away have had their share of them.

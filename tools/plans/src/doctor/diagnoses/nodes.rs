@@ -2,6 +2,7 @@
 use reports::plural;
 use scenarios::dump::DumpedNode;
 use scenarios::dump::internal::{ErrorClass, ServiceHistory, is_away};
+use sim_core::internal::SortIndirect;
 use sim_core::model::TaskState;
 
 use super::{leader, quorum};
@@ -61,7 +62,7 @@ pub(super) fn find<'a>(case: &Case<'a>, waiting: &[&ServiceHistory<'a>]) -> Vec<
             node.status.state != "ready" && !node.status.state.is_empty() || is_unreachable(node)
         });
     let (stale, mut lost): (Vec<_>, Vec<_>) = lost.partition(|node| successor(case, node).is_some());
-    lost.sort_by_key(|node| (!is_unreachable(node), !is_away(node), &node.description.hostname));
+    lost.sort_indirect_by_key(|node| (!is_unreachable(node), !is_away(node), &node.description.hostname));
     stale.into_iter().map(|node| of_stale(case, node)).chain(of_lost(case, &lost, waiting)).collect()
 }
 

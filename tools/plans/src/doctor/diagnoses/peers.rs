@@ -1,5 +1,6 @@
 //! Nodes that are Ready, but with which the engine does not gossip.
 use scenarios::dump::DumpedNode;
+use sim_core::internal::SortIndirect;
 
 use crate::doctor::Topic;
 use crate::doctor::case::Case;
@@ -35,7 +36,7 @@ pub(super) fn find(case: &Case<'_>) -> Option<Draft> {
     let mut missing: Vec<_> = ready()
         .filter(|node| !peers.contains(&node.status.addr) && node.description.hostname != case.engine.name)
         .collect();
-    missing.sort_by_key(|node| &node.description.hostname);
+    missing.sort_indirect_by_key(|node| &node.description.hostname);
     let names: Vec<String> = missing.iter().map(|node| case.hostname(&node.id)).collect();
     let nodes =
         if names.len() > count { format!("at least {count} of {}", list(&names)) } else { list(&names) };

@@ -1,10 +1,10 @@
 //! Sorts the replicas that are in trouble by their root causes.
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use scenarios::Cluster;
 use scenarios::dump::internal::{Condition, ErrorClass, ServiceHistory, TaskRecord, is_away};
 use sim_core::internal::FailureScope;
+use sim_core::kernel::SortedMap;
 use sim_core::model::TaskState;
 
 use super::kinds::{add_other_reasons, of_error};
@@ -26,7 +26,7 @@ const PERIOD_MIN: Duration = Duration::from_secs(30);
 /// The rows, and the services that only wait for a node that is Down.
 pub(super) fn find<'c, 'a>(case: &'c Case<'a>) -> (Vec<Draft>, Vec<&'c ServiceHistory<'a>>) {
     let cluster = case.copy.as_ref().map(|copy| copy.base.fork());
-    let mut groups = BTreeMap::new();
+    let mut groups = SortedMap::new();
     let mut waiting = Vec::new();
     let members = case
         .services

@@ -1,8 +1,7 @@
 //! Networks without a free address.
-use std::collections::BTreeSet;
-
 use scenarios::dump::internal::{ErrorClass, ServiceHistory, VXLAN_OPTION, unused_name};
 use scenarios::dump::{Dump, DumpedNetwork};
+use sim_core::kernel::SortedSet;
 use sim_core::model::{PublishMode, TaskState};
 
 use crate::doctor::Topic;
@@ -41,7 +40,7 @@ pub(super) fn full<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<
             .iter()
             .flat_map(|member| member.tasks())
             .filter(|task| (TaskState::Pending..=TaskState::Running).contains(&task.state));
-        let nodes: BTreeSet<_> =
+        let nodes: SortedSet<_> =
             tasks.clone().map(|record| &record.task.node_id).filter(|node| !node.is_empty()).collect();
         let nodes = if network.ingress { case.dump.nodes.len() } else { nodes.len() };
         let with_address =

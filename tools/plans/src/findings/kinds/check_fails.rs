@@ -1,5 +1,6 @@
 //! The command of a health check cannot pass. Runs do not carry out commands, so this follows from rules.
 use shell::internal::Call;
+use sim_core::internal::SortIndirect;
 use sim_core::internal::traefik::TraefikLabels;
 use sim_core::model::{HostId, ServiceSpec};
 
@@ -146,7 +147,7 @@ fn other_port(service: &DeployedService<'_>) -> Option<String> {
         None if should_check_served_port(service, checked_port) => served_ports(service.after),
         None => Vec::new(),
     };
-    ports.sort_unstable();
+    ports.sort_indirect();
     ports.dedup();
     if ports.is_empty()
         || ports.contains(&checked_port)

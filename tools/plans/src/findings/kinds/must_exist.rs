@@ -1,6 +1,5 @@
 //! External objects that the stack has not used before, and that a plan cannot see.
-use std::collections::BTreeSet;
-
+use sim_core::kernel::SortedSet;
 use sim_core::model::FileKind;
 use sim_core::model::command::{ServiceCreate, StackDeploy};
 
@@ -26,7 +25,7 @@ const BUILT_IN: [&str; 3] = ["host", "bridge", "none"];
 
 fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let prepared = evidence.runs.prepared;
-    let mut old: BTreeSet<(&str, &str)> = earlier_services(prepared).flat_map(volumes).collect();
+    let mut old: SortedSet<(&str, &str)> = earlier_services(prepared).flat_map(volumes).collect();
     if let Some(was) = &prepared.was {
         old.extend(externals(was));
         old.extend(was.files.iter().map(|file| (file.kind.name(), file.annotations.name.as_str())));
@@ -56,11 +55,11 @@ fn volumes(create: &ServiceCreate) -> impl Iterator<Item = (&'static str, &str)>
 }
 
 /// The kinds and names of the objects that a stack uses and does not create.
-fn externals(deploy: &StackDeploy) -> BTreeSet<(&'static str, &str)> {
+fn externals(deploy: &StackDeploy) -> SortedSet<(&'static str, &str)> {
     let networks =
         deploy.external_networks.iter().map(String::as_str).filter(|name| !BUILT_IN.contains(name));
-    let mut objects: BTreeSet<(&str, &str)> = networks.map(|name| ("network", name)).collect();
-    let created_files: BTreeSet<(&str, &str)> =
+    let mut objects: SortedSet<(&str, &str)> = networks.map(|name| ("network", name)).collect();
+    let created_files: SortedSet<(&str, &str)> =
         deploy.files.iter().map(|file| (file.kind.name(), file.annotations.name.as_str())).collect();
     for container in deploy.services.iter().map(|create| &create.spec.task.container) {
         for kind in FileKind::ALL {

@@ -1,7 +1,6 @@
 //! A constraint asks for a label, a name or a platform of which the old files do not show that a node has it.
-use std::collections::BTreeSet;
-
 use scenarios::suggest::closest;
+use sim_core::kernel::SortedSet;
 
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
@@ -25,7 +24,7 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
         return Vec::new();
     };
     let old = was.services.iter().flat_map(|create| create.spec.task.constraints());
-    let known: BTreeSet<String> = old.filter(is_assumed).map(|constraint| wanted(&constraint)).collect();
+    let known: SortedSet<String> = old.filter(is_assumed).map(|constraint| wanted(&constraint)).collect();
     let known: Vec<&str> = known.iter().map(String::as_str).collect();
     deployed::each(evidence, |service| new_labels(service, &known))
 }

@@ -2,11 +2,10 @@
 mod dependents;
 mod middlewares;
 
-use std::collections::BTreeSet;
-
 use reports::proxy_sentence;
 use scenarios::dump::internal::{is_readable_label, readable_name};
 use sim_core::internal::traefik::{ENABLE, PORT, Section, Spelling, TraefikLabels};
+use sim_core::kernel::SortedSet;
 use sim_core::model::ProxyProblem;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::ProxyKind;
@@ -90,7 +89,7 @@ impl RouteCheck<'_> {
             .or_else(|| self.old_syntax());
         let mut findings = Vec::from_iter(first_flaw);
         findings.extend(self.missing_middlewares(definitions));
-        let mut subjects = BTreeSet::new();
+        let mut subjects = SortedSet::new();
         findings.retain(|finding| subjects.insert(finding.subject.clone()));
         if findings.is_empty() {
             findings.extend(self.missing_resolver());

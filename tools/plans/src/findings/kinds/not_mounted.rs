@@ -1,4 +1,5 @@
 //! A service names a file that it does not get, or loses one that it had.
+use sim_core::internal::SortIndirect;
 use sim_core::model::spec::MountKind;
 use sim_core::model::{ContainerSpec, FileKind};
 
@@ -168,7 +169,7 @@ fn names_missing_path(service: &DeployedService<'_>) -> Option<ReportedFinding> 
         }
     }
     // What the change takes away comes first.
-    findings.sort_by_key(|(is_unrelated_to_removal, _)| *is_unrelated_to_removal);
+    findings.sort_indirect_by_key(|(is_unrelated_to_removal, _)| *is_unrelated_to_removal);
     findings.dedup_by(|left, right| left.1.subject == right.1.subject);
     let subjects: Vec<String> = findings.iter().map(|(_, finding)| finding.subject.clone()).collect();
     let finding = findings.into_iter().next()?.1.about(&subjects.join(" "));

@@ -1,9 +1,8 @@
 //! A service names another one, and the name does not lead there.
 mod in_files;
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use scenarios::suggest::closest;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 use sim_core::model::spec::{Mount, MountKind};
 
@@ -37,17 +36,17 @@ struct Flaw {
 
 pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
     let old = mentions::of(before);
-    let mut earlier: BTreeMap<(&str, &str), Vec<&Mention<'_>>> = BTreeMap::new();
+    let mut earlier: SortedMap<(&str, &str), Vec<&Mention<'_>>> = SortedMap::new();
     for mention in &old {
         earlier.entry((full_name(mention.caller), &mention.setting)).or_default().push(mention);
     }
-    let mut stacks: BTreeMap<&str, Vec<&ServiceCreate>> = BTreeMap::new();
+    let mut stacks: SortedMap<&str, Vec<&ServiceCreate>> = SortedMap::new();
     for service in &after.services {
         stacks.entry(stack_of(service)).or_default().push(service);
     }
     let mut findings = Vec::new();
-    let mut reported = BTreeSet::new();
-    let mut explained = BTreeSet::new();
+    let mut reported = SortedSet::new();
+    let mut explained = SortedSet::new();
     for mention in mentions::of(after).iter().filter(|mention| !after.is_orphan(mention.caller)) {
         let caller = full_name(mention.caller);
         let old_mentions = earlier.get(&(caller, mention.setting.as_str())).map_or(&[][..], Vec::as_slice);

@@ -1,7 +1,7 @@
 //! A service no longer publishes a port, and publishes another one in its place.
-use std::collections::BTreeSet;
-
 use reports::plural;
+use sim_core::internal::SetOperations;
+use sim_core::kernel::SortedSet;
 use sim_core::model::{PublishMode, ServiceSpec, TransportProtocol};
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
@@ -31,7 +31,7 @@ fn changed_ports(
     let first = outcomes.first()?;
     let before = ports(first.before.as_deref()?);
     let after = ports(first.after.as_deref()?);
-    let of_stack: BTreeSet<_> =
+    let of_stack: SortedSet<_> =
         runs.prepared.deploy.services.iter().flat_map(|create| ports(&create.spec)).collect();
     let closed: Vec<_> = before.difference(&after).filter(|port| !of_stack.contains(port)).collect();
     let opened: Vec<_> = after.difference(&before).collect();
@@ -73,7 +73,7 @@ fn leaves_mesh(
     outcomes: &[&ServiceOutcome],
 ) -> Option<ReportedFinding> {
     let first = outcomes.first().filter(|run| run.end == End::Converged && !run.is_down)?;
-    let in_mode = |spec: &ServiceSpec, mode| -> BTreeSet<_> {
+    let in_mode = |spec: &ServiceSpec, mode| -> SortedSet<_> {
         let mappings = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
         let matching = mappings.filter(|port| port.published_port > 0 && port.publish_mode == mode);
         matching.map(|port| (port.published_port, port.protocol)).collect()
@@ -95,7 +95,7 @@ fn leaves_mesh(
 }
 
 /// The ports that a service publishes under a number of its own choice.
-fn ports(spec: &ServiceSpec) -> BTreeSet<(u16, TransportProtocol)> {
+fn ports(spec: &ServiceSpec) -> SortedSet<(u16, TransportProtocol)> {
     let ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
     ports.filter(|port| port.published_port > 0).map(|port| (port.published_port, port.protocol)).collect()
 }

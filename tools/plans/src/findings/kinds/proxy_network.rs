@@ -1,4 +1,5 @@
 //! The proxy has a route to a service, and uses an address that it cannot reach.
+use sim_core::internal::SortIndirect;
 use sim_core::internal::traefik::{Spelling, TraefikLabels, Version};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::ProxyKind;
@@ -215,7 +216,7 @@ impl NetworkCheck<'_> {
             .chain(self.layout.services.iter().copied().filter(is_front));
         let proxy_networks: Vec<&str> = fronts.flat_map(networks).collect();
         let mut service_networks = networks(routed.service);
-        service_networks.sort_by_key(|network| !proxy_networks.contains(network));
+        service_networks.sort_indirect_by_key(|network| !proxy_networks.contains(network));
         match routed
             .declared
             .network

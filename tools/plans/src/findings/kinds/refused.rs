@@ -1,8 +1,9 @@
 //! Docker gives up.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use reports::counted;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::details::{self, ObjectChange};
 use sim_core::model::{FileSpec, PublishMode, ServiceSpec};
@@ -109,7 +110,7 @@ fn handovers<'a>(prepared: &'a Prepared, name: &str) -> Vec<(u16, &'a str)> {
 /// True if no order of the updates frees the ports that a service wants, as when two swap theirs.
 fn waits_for_itself(prepared: &Prepared, name: &str) -> bool {
     let mut pending = vec![name];
-    let mut visited = BTreeSet::new();
+    let mut visited = SortedSet::new();
     while let Some(next) = pending.pop() {
         pending.extend(
             handovers(prepared, next)
@@ -124,7 +125,7 @@ fn waits_for_itself(prepared: &Prepared, name: &str) -> bool {
 /// The names of the configs and secrets that exist with another content.
 fn edited_files(prepared: &Prepared) -> Vec<&String> {
     let old = prepared.was.iter().flat_map(|was| &was.files).chain(&prepared.setup.initial.existing.files);
-    let old: BTreeMap<_, _> =
+    let old: SortedMap<_, _> =
         old.map(|file| ((file.kind.name(), &file.annotations.name), &file.data)).collect();
     let is_edited = |file: &&FileSpec| {
         old.get(&(file.kind.name(), &file.annotations.name))

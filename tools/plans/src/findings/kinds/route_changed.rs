@@ -1,7 +1,6 @@
 //! A route that worked is gone, or now depends on something that the plan cannot check. That may be intended.
-use std::collections::BTreeSet;
-
 use sim_core::internal::traefik::{ENABLE, Section};
+use sim_core::kernel::SortedSet;
 use sim_core::model::setup::RequestUrl;
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
@@ -36,12 +35,12 @@ fn url_text(url: &RequestUrl) -> String {
 }
 
 fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
-    let urls = |layout: &Layout<'_>| -> BTreeSet<String> {
+    let urls = |layout: &Layout<'_>| -> SortedSet<String> {
         layout.routed.iter().flat_map(routes).flat_map(|route| &route.urls).map(url_text).collect()
     };
     let urls_before = urls(before);
     let urls_after = urls(after);
-    let entry_points: BTreeSet<&String> =
+    let entry_points: SortedSet<&String> =
         before.routed.iter().flat_map(routes).flat_map(|route| &route.entry_points).collect();
     let check_service = |old: &Routed<'_>| {
         let service =
@@ -77,7 +76,7 @@ fn lost_route(
     old: &Routed<'_>,
     new: Option<&Routed<'_>>,
     name: &str,
-    [urls_before, urls_after]: [&BTreeSet<String>; 2],
+    [urls_before, urls_after]: [&SortedSet<String>; 2],
     layout: &Layout<'_>,
 ) -> Option<RouteChange> {
     let new_routes: Vec<&DeclaredRoute> = new.into_iter().flat_map(routes).collect();
@@ -99,9 +98,9 @@ fn lost_route(
         false => !layout.differ(&old.host, &new.host),
     };
     let is_gone = |url: &&RequestUrl| !is_served(url) && !added.iter().any(|new| may_be_same(url, new));
-    let gone: BTreeSet<String> =
+    let gone: SortedSet<String> =
         routes(old).flat_map(|route| &route.urls).filter(is_gone).map(url_text).collect();
-    let added: BTreeSet<String> = added.into_iter().map(url_text).collect();
+    let added: SortedSet<String> = added.into_iter().map(url_text).collect();
     let label = new_routes.first().map_or_else(String::new, |route| route.label.clone());
     if !gone.is_empty() {
         let text = format!("Requests for {} no longer reach {name}.", list(&Vec::from_iter(gone)));
@@ -130,7 +129,7 @@ fn altered_router(
     old: &Routed<'_>,
     new: &Routed<'_>,
     name: &str,
-    entry_points: &BTreeSet<&String>,
+    entry_points: &SortedSet<&String>,
     layout: &Layout<'_>,
 ) -> Option<RouteChange> {
     if new.has_route(RouteKind::Frontend) != old.has_route(RouteKind::Frontend)
@@ -159,7 +158,7 @@ fn compare_router(
     route: &DeclaredRoute,
     new: &Routed<'_>,
     name: &str,
-    entry_points: &BTreeSet<&String>,
+    entry_points: &SortedSet<&String>,
     layout: &Layout<'_>,
 ) -> Option<RouteChange> {
     let is_proxy_known = layout.proxy_of(new).is_known;

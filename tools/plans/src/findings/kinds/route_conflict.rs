@@ -1,7 +1,6 @@
 //! Several services use one name in their labels, or ask for the same requests.
-use std::collections::{BTreeMap, BTreeSet};
-
 use sim_core::internal::traefik::Section;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::ProxyProblem;
 use sim_core::model::setup::{ProxyKind, image_name};
 use sim_core::proxy::{DeclaredRoute, RouteKind};
@@ -69,13 +68,13 @@ fn names(layout: &Layout<'_>, rivals: &[&Routed<'_>]) -> String {
 /// True if services run one program, as when requests are shared between two releases on purpose.
 fn run_same_image(rivals: &[&Routed<'_>]) -> bool {
     let images = rivals.iter().map(|routed| image_name(&routed.service.spec.task.container.image));
-    images.collect::<BTreeSet<_>>().len() == 1
+    images.collect::<SortedSet<_>>().len() == 1
 }
 
 /// Reports each router, middleware or Traefik service whose name several services define.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
 fn same_names(layout: &Layout<'_>) -> Vec<ReportedFinding> {
-    let mut conflicts: BTreeMap<(ProxyProblem, &str), Vec<&Routed<'_>>> = BTreeMap::new();
+    let mut conflicts: SortedMap<(ProxyProblem, &str), Vec<&Routed<'_>>> = SortedMap::new();
     for routed in layout.routed.iter().filter(|routed| routed.is_enabled()) {
         for notice in routed.notices.iter().filter(|notice| !layout.is_unknown(&notice.name)) {
             let is_conflict = match notice.problem {
@@ -136,9 +135,9 @@ fn name_conflict(
 
 /// Reports services whose HTTP routes have the same rule, entry points, TLS setting and priority.
 fn same_rules(layout: &Layout<'_>) -> Vec<ReportedFinding> {
-    let mut by_rule: BTreeMap<_, Vec<(&Routed<'_>, &DeclaredRoute)>> = BTreeMap::new();
+    let mut by_rule: SortedMap<_, Vec<(&Routed<'_>, &DeclaredRoute)>> = SortedMap::new();
     for routed in layout.routed.iter().filter(|routed| routed.is_enabled()) {
-        let defined_services: BTreeSet<&String> = routed.used_ports().map(|port| &port.name).collect();
+        let defined_services: SortedSet<&String> = routed.used_ports().map(|port| &port.name).collect();
         let leads_here =
             |route: &&DeclaredRoute| route.service.iter().any(|name| defined_services.contains(name));
         for route in routed.declared.routes.iter().filter(leads_here) {

@@ -1,7 +1,6 @@
 //! The name or the value of an environment variable looks like a mistake.
-use std::collections::BTreeSet;
-
 use scenarios::known_images::tag_of;
+use sim_core::kernel::SortedSet;
 
 use crate::findings::commands;
 use crate::findings::deployed::{self, DeployedService};
@@ -35,12 +34,12 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let services = deployed::all(evidence);
     let names = services.iter().flat_map(|service| [service.name, &service.container().image]);
     let words = names.chain([COMMON_WORDS]).flat_map(words_of).filter(|word| word.len() >= SWAP_LENGTH_MIN);
-    let known: BTreeSet<String> = words.map(str::to_ascii_uppercase).collect();
+    let known: SortedSet<String> = words.map(str::to_ascii_uppercase).collect();
     services.iter().flat_map(|service| of_service(service, &known)).collect()
 }
 
 /// The findings about the variables of one service. `known` has the correctly spelled words, in upper case.
-fn of_service(service: &DeployedService<'_>, known: &BTreeSet<String>) -> Vec<ReportedFinding> {
+fn of_service(service: &DeployedService<'_>, known: &SortedSet<String>) -> Vec<ReportedFinding> {
     let is_set = |name: &str| commands::variable(service.container(), name).is_some();
     let is_also_spelled_right = |entry: &&String| {
         corrected(entry.split('=').next().unwrap_or_default(), known).is_some_and(|name| is_set(&name))
@@ -64,7 +63,7 @@ fn of_service(service: &DeployedService<'_>, known: &BTreeSet<String>) -> Vec<Re
 fn malformed(
     service: &DeployedService<'_>,
     entry: &str,
-    known: &BTreeSet<String>,
+    known: &SortedSet<String>,
 ) -> Option<ReportedFinding> {
     let name = entry.split('=').next().unwrap_or_default();
     // What follows the name in a malformed entry may be its value.
@@ -107,7 +106,7 @@ fn quoted(service: &DeployedService<'_>) -> Option<ReportedFinding> {
 }
 
 /// Reports a value that moves to another variable, although the program that reads it stays the same.
-fn renamed(service: &DeployedService<'_>, known: &BTreeSet<String>) -> Option<ReportedFinding> {
+fn renamed(service: &DeployedService<'_>, known: &SortedSet<String>) -> Option<ReportedFinding> {
     let old = service.old_container()?;
     let new = service.container();
     // Scripts and files of settings may read variables too.
@@ -117,7 +116,7 @@ fn renamed(service: &DeployedService<'_>, known: &BTreeSet<String>) -> Option<Re
         return None;
     }
     let only_in = |container, other| -> Vec<(&str, &str)> {
-        let names: BTreeSet<&str> = commands::variables(other).map(|(name, _)| name).collect();
+        let names: SortedSet<&str> = commands::variables(other).map(|(name, _)| name).collect();
         commands::variables(container).filter(|(name, _)| !names.contains(name)).collect()
     };
     let gone = only_in(old, new);
@@ -157,7 +156,7 @@ fn words_of(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns `name` with its first misspelled word replaced by a `known` one. `None` if it has no typo.
-fn corrected(name: &str, known: &BTreeSet<String>) -> Option<String> {
+fn corrected(name: &str, known: &SortedSet<String>) -> Option<String> {
     words_of(name).filter(|word| word.len() >= SWAP_LENGTH_MIN).find_map(|word| {
         let upper = word.to_ascii_uppercase();
         let intended = match known.contains(&upper) {

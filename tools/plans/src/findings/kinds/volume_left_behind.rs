@@ -1,4 +1,5 @@
 //! Tasks that go, or may go, to another node than their data.
+use sim_core::internal::SetOperations;
 use sim_core::model::constraint::{Constraint, Operator};
 use sim_core::model::{ServiceSpec, Storage};
 
@@ -179,7 +180,7 @@ fn unavailable(
 ) -> Option<Risk> {
     let data_nodes = origin.nodes.as_ref()?;
     let available = service.available_nodes()?;
-    let unavailable_nodes = data_nodes - &available;
+    let unavailable_nodes: SortedSet<String> = data_nodes.difference(&available).cloned().collect();
     let is_certain = origin.is_apart_from(&available);
     // The other tasks of a global service stay on their nodes.
     let stays = replicas(service.after).is_none() && origin.other_service.is_none() && !is_certain;

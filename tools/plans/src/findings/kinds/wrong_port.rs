@@ -1,6 +1,5 @@
 //! Requests go to a port of a container on which its program does not listen.
-use std::collections::BTreeSet;
-
+use sim_core::kernel::SortedSet;
 use sim_core::model::TransportProtocol;
 use sim_core::model::command::ServiceCreate;
 use sim_core::proxy::DeclaredPort;
@@ -34,7 +33,7 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
     let mut findings: Vec<ReportedFinding> = enabled.filter_map(of_route).collect();
     findings.extend(after.services.iter().filter_map(|service| of_ports(service, before, after)));
     let earlier = mentions::of(before);
-    let mut checked = BTreeSet::new();
+    let mut checked = SortedSet::new();
     let calls = mentions::of(after);
     let distinct =
         calls.iter().filter(|call| checked.insert((full_name(call.caller), &call.host, call.port)));

@@ -1,6 +1,5 @@
 //! The configuration files of a service whose text is known, and the hosts in them. They are searched, not parsed.
-use std::collections::BTreeSet;
-
+use sim_core::kernel::SortedSet;
 use sim_core::model::FileKind;
 use sim_core::model::command::ServiceCreate;
 
@@ -74,11 +73,11 @@ impl<'a> ConfigFile<'a> {
     }
 
     /// The words of the file that may be hosts, each with its port. They are parts of values that may be secret.
-    pub(crate) fn hosts(&self) -> BTreeSet<(&'a str, Option<u16>)> {
+    pub(crate) fn hosts(&self) -> SortedSet<(&'a str, Option<u16>)> {
         let is_overridden =
             |name| self.target.is_none() && variable(&self.service.spec.task.container, name).is_some();
         let settings = self.settings().filter(|(name, _)| !is_overridden(*name));
-        let mut hosts: BTreeSet<_> = settings.flat_map(hosts_in).collect();
+        let mut hosts: SortedSet<_> = settings.flat_map(hosts_in).collect();
         // nginx refers to a group of servers as if it were a host.
         for (_, group) in self.settings().filter(|(name, _)| *name == "upstream") {
             hosts.remove(&(group, None));

@@ -1,7 +1,7 @@
 //! The hosts that services name in their environment and their commands, whether or not a service has that name.
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use sim_core::kernel::SortedMap;
 use sim_core::model::command::ServiceCreate;
 
 use super::{Layout, full_name};
@@ -80,7 +80,7 @@ fn with_command(service: &ServiceCreate) -> ServiceCreate {
 pub(crate) fn of<'a>(layout: &Layout<'a>) -> Vec<Mention<'a>> {
     let services: Vec<ServiceCreate> = layout.services.iter().map(|service| with_command(service)).collect();
     let calls = calls::of(&services.iter().collect::<Vec<_>>());
-    let calls: BTreeMap<(&str, &str), &Call> =
+    let calls: SortedMap<(&str, &str), &Call> =
         calls.iter().map(|call| ((call.caller.as_str(), call.host.as_str()), call)).collect();
     let mut mentions = Vec::new();
     for (caller, service) in layout.services.iter().zip(&services) {

@@ -1,7 +1,7 @@
 //! The proxies of a layout, and what each notices about the services whose labels are for it.
-use std::collections::BTreeSet;
-
 use scenarios::known_images;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedSet;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ProxyKind, ProxySetup, image_name};
 use sim_core::model::{ContainerSpec, ProxyProblem};
@@ -92,7 +92,7 @@ impl Routed<'_> {
     /// The ports that its routes lead to. Others only keep Traefik from skipping the service.
     pub(crate) fn used_ports(&self) -> impl Iterator<Item = &DeclaredPort> {
         let Declared { routes, ports, .. } = &self.declared;
-        let used: BTreeSet<&str> =
+        let used: SortedSet<&str> =
             routes.iter().filter_map(|route| in_labels(route.service.as_ref()?)).collect();
         ports.iter().filter(move |port| used.contains(port.name.as_str()))
     }
@@ -101,7 +101,7 @@ impl Routed<'_> {
     pub(crate) fn requests(&self) -> String {
         let routes = self.declared.routes.iter().chain(&self.misplaced.routes);
         let hosts = routes.flat_map(|route| &route.urls).map(|url| url.host.as_str());
-        let hosts: BTreeSet<&str> = hosts.filter(|host| !host.is_empty()).collect();
+        let hosts: SortedSet<&str> = hosts.filter(|host| !host.is_empty()).collect();
         Names(None).any(hosts).map_or("Requests".to_owned(), |hosts| format!("Requests for {hosts}"))
     }
 }
@@ -174,7 +174,7 @@ impl<'a> Proxy<'a> {
     fn poll(&self, layout: &Layout<'_>) -> Vec<Vec<Notice>> {
         let declared = |service: &&ServiceCreate| self.reviewer.declared(&service.spec.annotations.labels);
         let middlewares = layout.services.iter().flat_map(|service| declared(service).middlewares);
-        let defined: BTreeSet<String> = middlewares.map(|(name, _)| name).collect();
+        let defined: SortedSet<String> = middlewares.map(|(name, _)| name).collect();
         let without_external_middlewares = |service: &&ServiceCreate| {
             let mut service = (*service).clone();
             let labels = &mut service.spec.annotations.labels;
@@ -193,7 +193,7 @@ impl<'a> Proxy<'a> {
         };
         let services: Vec<ServiceCreate> = layout.services.iter().map(without_external_middlewares).collect();
         let attached = self.service.map_or_else(|| services.iter().flat_map(networks).collect(), networks);
-        let attached: BTreeSet<&str> = attached.into_iter().collect();
+        let attached: SortedSet<&str> = attached.into_iter().collect();
         let attached: Vec<String> = attached.into_iter().map(str::to_owned).collect();
         let mut notices = vec![Vec::new(); services.len() + 1];
         for notice in self.reviewer.notices(&attached, &services.iter().collect::<Vec<_>>()) {
@@ -230,7 +230,7 @@ pub(super) fn review<'a>(layout: &Layout<'a>) -> (Vec<Proxy<'a>>, Vec<Routed<'a>
         }
     }
     // Of several proxies of one kind, a service keeps the one with the fewest obstacles.
-    all_routed.sort_by_key(|routed| {
+    all_routed.sort_indirect_by_key(|routed| {
         let has_notice = |problem| routed.notice(problem).is_some();
         let obstacles = (
             has_notice(ProxyProblem::Constrained),

@@ -1,5 +1,5 @@
 //! What the runs have shown about routes and calls that fail for good.
-use std::collections::BTreeMap;
+use sim_core::kernel::SortedMap;
 
 use crate::findings::{Proof, ReportedFinding, Witness, how_often};
 use crate::inputs::users::Way;
@@ -29,7 +29,7 @@ pub(crate) struct CutOff<'a> {
 /// The routes and calls that the deployment cuts off: the first one for each pair of owner and answering service.
 pub(crate) fn cut_off<'a>(runs: &'a Runs<'_>) -> Vec<CutOff<'a>> {
     let stack = &runs.prepared.deploy.stack;
-    let mut by_pair: BTreeMap<(&str, &str), Vec<FailedWay<'_>>> = BTreeMap::new();
+    let mut by_pair: SortedMap<(&str, &str), Vec<FailedWay<'_>>> = SortedMap::new();
     let services = runs.outcomes.iter().flat_map(|outcome| outcome.services.values());
     for (way, seed) in services.flat_map(|service| service.ways.iter().map(|way| (way, service.seed))) {
         let Some(cause) = way.cut_off.filter(|_| way.declared_in != DeclaredIn::NewFiles) else { continue };

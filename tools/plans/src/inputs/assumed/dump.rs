@@ -1,8 +1,7 @@
 //! An assumed cluster as a dump would describe it, so that it can be written as a scenario.
-use std::collections::BTreeSet;
-
 use scenarios::dump::{Dump, DumpedNetwork, DumpedNode, DumpedService, DumpedTask};
 use serde_json::{Map, Value, json};
+use sim_core::kernel::SortedSet;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{HostSetup, SwarmPart};
 use sim_core::model::{FileKind, GenericResource, Setup};
@@ -19,7 +18,7 @@ pub(crate) fn complete(dump: &mut Dump, setup: &Setup, networks: &[api::NetworkS
         dump.nodes = setup.hosts.values().map(node).collect();
     }
     let existing = &setup.initial.existing;
-    let known: BTreeSet<String> = dump.networks.iter().map(|network| network.name.clone()).collect();
+    let known: SortedSet<String> = dump.networks.iter().map(|network| network.name.clone()).collect();
     for name in existing
         .networks
         .iter()

@@ -1,7 +1,7 @@
 //! The plugins and resources of the nodes of a cluster without a dump: each has what the stack needs.
-use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::HostSetup;
 use sim_core::model::spec::Mount;
@@ -32,7 +32,7 @@ pub(super) fn install_plugins(setup: &mut Setup, deploys: &[&StackDeploy]) -> Op
     let is_missing = |plugin: &(&str, &str)| {
         !matches!(plugin.1, "" | "none") && !HostSetup::BUILT_IN_PLUGINS.contains(plugin)
     };
-    let missing: BTreeSet<(&str, &str)> = volumes.chain(logs).chain(networks).filter(is_missing).collect();
+    let missing: SortedSet<(&str, &str)> = volumes.chain(logs).chain(networks).filter(is_missing).collect();
     for host in setup.hosts.values_mut() {
         host.plugins.extend(missing.iter().map(|(kind, name)| ((*kind).to_owned(), (*name).to_owned())));
     }
@@ -97,8 +97,8 @@ pub(super) fn enlarge(
 }
 
 /// How much of each kind of generic resource, such as GPUs, all replicas of all deployments reserve together.
-fn generic_totals<'a>(deploys: &'a [&'a StackDeploy]) -> BTreeMap<&'a String, i64> {
-    let mut kinds: BTreeMap<&String, i64> = BTreeMap::new();
+fn generic_totals<'a>(deploys: &'a [&'a StackDeploy]) -> SortedMap<&'a String, i64> {
+    let mut kinds: SortedMap<&String, i64> = SortedMap::new();
     for spec in specs(deploys) {
         for resource in reservations(spec).into_iter().flat_map(|reserved| &reserved.generic) {
             if let GenericResource::Discrete { kind, value } = resource {
@@ -125,7 +125,7 @@ struct NodeLoad {
 
 /// How much of a resource the fullest node needs if the tasks of each service are spread over the nodes that can run them.
 fn needed_on_one_node(setup: &Setup, deploy: &StackDeploy, amount: &dyn Fn(&Resources) -> i64) -> i64 {
-    let mut loads: BTreeMap<usize, NodeLoad> = BTreeMap::new();
+    let mut loads: SortedMap<usize, NodeLoad> = SortedMap::new();
     for spec in deploy.services.iter().map(|create| &create.spec) {
         let Some(per_task) = reservations(spec).map(amount).filter(|per_task| *per_task > 0).map(i128::from)
         else {

@@ -1,10 +1,12 @@
 //! The nodes of a cluster without a dump. They get what the stack asks of nodes, so that they are not the cause of a
 //! problem.
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use reports::WritableMount;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::constraint::{Operator, label_name};
 use sim_core::model::setup::{HostSetup, SwarmPart};
@@ -65,13 +67,13 @@ pub(super) fn meet_constraints(
     was: Option<&StackDeploy>,
     is_open: &dyn Fn(&Constraint) -> bool,
     assumptions: &mut Vec<Assumption>,
-) -> BTreeMap<String, Vec<String>> {
+) -> SortedMap<String, Vec<String>> {
     let old_specs = || was.iter().flat_map(|was| &was.services).map(|create| &create.spec);
-    let old: BTreeMap<&String, &ServiceSpec> =
+    let old: SortedMap<&String, &ServiceSpec> =
         old_specs().map(|spec| (&spec.annotations.name, spec)).collect();
     let specs = || deploy.services.iter().map(|create| &create.spec);
     let mut claims: Vec<Claims> = setup.hosts.values().map(|_| Claims::new()).collect();
-    let mut pins = BTreeMap::new();
+    let mut pins = SortedMap::new();
     for new in specs().filter(|spec| matches!(spec.mode, ServiceMode::Replicated { .. })) {
         // On stated nodes the scheduler places the old tasks, unless the author has chosen a node for its data.
         let has_data = WritableMount::of(new).is_some();
@@ -93,7 +95,7 @@ pub(super) fn meet_constraints(
     let mut requirements: Vec<Requirement<'_>> = specs().chain(old_specs()).map(Requirement::of).collect();
     requirements.retain(|requirement| requirement.constraints.iter().any(is_open));
     // A proxy that polls its engine only works on a manager, so its labels go there, before others can ask for them.
-    requirements.sort_by_key(|requirement| {
+    requirements.sort_indirect_by_key(|requirement| {
         (super::polling_kind(requirement.spec).is_none(), Reverse(requirement.constraints.len()))
     });
     for requirement in &requirements {
@@ -104,7 +106,7 @@ pub(super) fn meet_constraints(
         .iter()
         .flat_map(|requirement| &requirement.constraints)
         .filter(|constraint| is_open(constraint));
-    let subjects: Vec<String> = all.map(wanted).collect::<BTreeSet<_>>().into_iter().collect();
+    let subjects: Vec<String> = all.map(wanted).collect::<SortedSet<_>>().into_iter().collect();
     if !subjects.is_empty() {
         let text = format!("As few nodes as possible are assumed to have {}.", list(&subjects));
         assumptions.push(Assumption { code: "node-labels", subjects, text });
@@ -164,7 +166,7 @@ impl<'a> Requirement<'a> {
                 });
             }
         }
-        candidates.sort();
+        candidates.sort_indirect();
         let names_one_node = open.iter().any(|constraint| {
             matches!(claim_key(constraint).as_str(), "node.hostname" | "node.labels.node.id")
         });

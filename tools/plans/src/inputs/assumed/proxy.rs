@@ -1,9 +1,9 @@
 //! The proxy that the labels of a stack ask for, if neither the stack nor the dump has it.
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use scenarios::known_images;
 use sim_core::internal::traefik::{PORT, Section, TraefikLabels};
+use sim_core::kernel::SortedSet;
 use sim_core::model::command::{ClientWait, NetworkReference, ServiceCreate, StackDeploy};
 use sim_core::model::setup::{ExistingService, ExistingTask, ImageSetup, ProxyKind, ProxySetup, SwarmPart};
 use sim_core::model::{
@@ -77,7 +77,7 @@ pub(crate) fn proxy(setup: &mut Setup, deploys: &[&StackDeploy]) -> Vec<Assumpti
         let poll = span(poll_interval(&program, &create.spec.task.container).unwrap_or_default());
         let name = proxy_name(kind);
         let on = plain(&list(&networks.iter().collect::<Vec<_>>()));
-        let subjects: BTreeSet<&str> =
+        let subjects: SortedSet<&str> =
             routed.iter().map(|service| key(stack, &service.spec.annotations.name)).collect();
         assumptions.push(Assumption {
             code: "proxy",
@@ -103,7 +103,7 @@ fn free_port(setup: &Setup, stack_services: &[&ServiceCreate]) -> PortConfig {
     let existing = setup.initial.existing.services.iter().map(|service| &service.create);
     let ports =
         stack_services.iter().copied().chain(existing).flat_map(|create| published_ports(&create.spec));
-    let taken: BTreeSet<u16> = ports.map(|port| port.published).collect();
+    let taken: SortedSet<u16> = ports.map(|port| port.published).collect();
     let published_port = (1..=u16::MAX).rfind(|port| !taken.contains(port)).unwrap_or_default();
     PortConfig { target_port: 80, published_port, publish_mode: PublishMode::Host, ..PortConfig::default() }
 }
@@ -148,10 +148,10 @@ fn add(setup: &mut Setup, mut create: ServiceCreate, program: ProxySetup) {
 }
 
 /// The networks on which a proxy reaches these services. One that the old files create exists from the start, then.
-fn networks(setup: &mut Setup, routed: &[&ServiceCreate], deploys: &[&StackDeploy]) -> BTreeSet<String> {
+fn networks(setup: &mut Setup, routed: &[&ServiceCreate], deploys: &[&StackDeploy]) -> SortedSet<String> {
     let existing = &mut setup.initial.existing.networks;
     let is_external = |name: &&String| deploys.iter().any(|deploy| deploy.external_networks.contains(name));
-    let mut networks = BTreeSet::new();
+    let mut networks = SortedSet::new();
     for service in routed {
         let attached = || service.networks.iter().map(|network| &network.network);
         let label = TraefikLabels::of(&service.spec.annotations.labels).option("network", None);
@@ -177,8 +177,8 @@ fn networks(setup: &mut Setup, routed: &[&ServiceCreate], deploys: &[&StackDeplo
 
 /// Labels that define the middlewares to which routers refer, and which no known service defines.
 fn missing_middlewares(stack_services: &[&ServiceCreate], others: &[ServiceCreate]) -> Labels {
-    let mut used = BTreeSet::new();
-    let mut defined = BTreeSet::new();
+    let mut used = SortedSet::new();
+    let mut defined = SortedSet::new();
     for create in stack_services.iter().copied().chain(others) {
         let labels = TraefikLabels::of(&create.spec.annotations.labels);
         defined.extend(labels.all(Section::Middlewares).map(|(name, _)| name.to_owned()));

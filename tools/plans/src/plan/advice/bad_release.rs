@@ -1,8 +1,7 @@
 //! What keeps a service answering if its new image is missing or broken.
-use std::collections::BTreeMap;
-
 use scenarios::advice::internal::Verdict;
 use scenarios::advice::{ServiceOption, Symptom};
+use sim_core::kernel::SortedMap;
 
 use super::confirm::{Goal, together};
 use super::files::Files;
@@ -24,13 +23,13 @@ pub(crate) fn against_bad_release(
     evidence: &Evidence<'_>,
     findings: &[ReportedFinding],
     files: &Files<'_>,
-) -> BTreeMap<String, Vec<Setting>> {
+) -> SortedMap<String, Vec<Setting>> {
     let runs = evidence.runs;
     let loses = |case: &&WhatIf| case.requests.as_ref().is_some_and(|loss| !loss.is_small());
     let losing = cases.iter().filter(|case| case.is_bad_release()).filter(loses);
     let names = distinct(losing.map(|case| case.service.as_str()));
     if names.is_empty() || runs.outcomes.len() < RUNS_MIN {
-        return BTreeMap::new();
+        return SortedMap::new();
     }
     let drafter = Drafter::new(runs);
     let remedy = |name: &str| {

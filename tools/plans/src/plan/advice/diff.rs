@@ -2,6 +2,7 @@
 use std::ops::Range;
 
 use scenarios::edit::internal::{Splice, apply};
+use sim_core::internal::SortIndirect;
 
 use super::document::StackDocument;
 
@@ -75,7 +76,7 @@ fn push(body: &mut String, sign: char, line: &str) {
 /// The lines that splices change, in their order.
 fn changes(document: &StackDocument<'_>, splices: &[&Splice]) -> Option<Vec<Change>> {
     let mut sorted = splices.to_vec();
-    sorted.sort_by_key(|splice| splice.range.start);
+    sorted.sort_indirect_by_key(|splice| splice.range.start);
     let line = |byte: usize| document.line_of(byte);
     let mut changes = Vec::new();
     for group in sorted.chunk_by(|first, second| line(first.range.end) == line(second.range.start)) {

@@ -1,9 +1,9 @@
 //! A stack file that is being edited, and which of its lines may be shown.
-use std::collections::BTreeSet;
 use std::ops::Deref;
 
 use scenarios::dump::internal::may_be_shown;
 use scenarios::edit::internal::{Document, ROOT};
+use sim_core::kernel::SortedSet;
 use stacks::StackFile;
 use stacks::syntax::Form;
 
@@ -14,7 +14,7 @@ pub(super) struct StackDocument<'a> {
     pub(super) name: &'a str,
     document: Document<'a>,
     /// The lines, counted from 0, with a value that may be secret.
-    secret_lines: BTreeSet<usize>,
+    secret_lines: SortedSet<usize>,
 }
 
 impl<'a> Deref for StackDocument<'a> {
@@ -35,9 +35,9 @@ impl<'a> StackDocument<'a> {
         let document = StackDocument {
             name: &file.name,
             document: Document::of_stack(text)?,
-            secret_lines: BTreeSet::new(),
+            secret_lines: SortedSet::new(),
         };
-        let mut secret_lines = BTreeSet::new();
+        let mut secret_lines = SortedSet::new();
         document.find_secrets(ROOT, &mut Vec::new(), &mut secret_lines);
         // Further documents are not read.
         let unread = document.line_of(document.end(ROOT)?) + 1..document.line_count();
@@ -46,8 +46,8 @@ impl<'a> StackDocument<'a> {
     }
 
     /// Adds the lines with values that may be secret in and below `node` to `lines`. `keys` is the path to that node.
-    fn find_secrets<'b>(&'b self, node: usize, keys: &mut Vec<&'b str>, lines: &mut BTreeSet<usize>) {
-        let hide = |node: usize, lines: &mut BTreeSet<usize>| {
+    fn find_secrets<'b>(&'b self, node: usize, keys: &mut Vec<&'b str>, lines: &mut SortedSet<usize>) {
+        let hide = |node: usize, lines: &mut SortedSet<usize>| {
             let start = self.line_of(self.head(node).start);
             lines.extend(self.end(node).into_iter().flat_map(|end| start..=self.line_of(end)));
         };

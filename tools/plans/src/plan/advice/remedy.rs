@@ -7,6 +7,7 @@ use scenarios::advice::{
 };
 use scenarios::edit::internal::quoted;
 use scenarios::known_images;
+use sim_core::internal::SortIndirect;
 use sim_core::model::command::{ServiceCreate, StackDeploy};
 use sim_core::model::{HostId, ServiceSpec, Setup};
 
@@ -209,7 +210,7 @@ impl<'a> Drafter<'a> {
             steps.push(step);
         }
         // Keys with a common parent stay together.
-        steps.sort_by_key(|RemedySetting { option, setting, .. }| {
+        steps.sort_indirect_by_key(|RemedySetting { option, setting, .. }| {
             (setting.keys()[0] != "healthcheck", setting.is_label(), *option == ServiceOption::Replicas)
         });
         let name = key(&prepared.deploy.stack, service).to_owned();

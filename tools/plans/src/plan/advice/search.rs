@@ -2,12 +2,12 @@
 //!
 //! Behind a proxy, no rule helps alone. So the search starts with all that apply.
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use scenarios::advice::internal::{Experiment, Subject, search};
 use scenarios::advice::{Rule, ServiceOption, Symptom};
-use sim_core::kernel::SimDuration;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SortedSet};
 
 use super::remedy::{Drafter, Remedy, sets, sets_label, with_remedies};
 use crate::inputs::Prepared;
@@ -68,7 +68,7 @@ pub(super) fn seeds<'a>(
     runs: &Runs<'_>,
     first: usize,
     remedies: impl IntoIterator<Item = &'a Remedy>,
-) -> BTreeSet<u64> {
+) -> SortedSet<u64> {
     let worst = |remedy: &Remedy| {
         let harm = |run: &&ServiceOutcome| {
             (run.end != End::Converged, run.outage(), run.failed_requests(), Reverse(run.seed))
@@ -143,7 +143,7 @@ impl Experiment for Deployments<'_> {
     fn optional_steps(&self, remedy: &Remedy) -> Vec<&'static Rule> {
         let mut rules: Vec<&Rule> =
             remedy.rules.iter().rev().copied().filter(|rule| !sets_label(rule)).collect();
-        rules.sort_by_key(|rule| remedy.is_complete() || !sets(rule, ServiceOption::HealthTest));
+        rules.sort_indirect_by_key(|rule| remedy.is_complete() || !sets(rule, ServiceOption::HealthTest));
         rules
     }
 

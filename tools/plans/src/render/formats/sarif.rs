@@ -1,8 +1,8 @@
 //! The alerts of documents as SARIF 2.1.0, which code scanning shows beside the lines of a pull request.
-use std::collections::BTreeMap;
 use std::path::Path;
 
 use serde_json::{Value, json};
+use sim_core::kernel::SortedMap;
 use stacks::Location;
 use stacks::internal::path_text;
 
@@ -13,7 +13,7 @@ pub(in crate::render) fn log(rules: &[Rule], document: &Document) -> Value {
     let mut results = Vec::new();
     for block in &document.blocks {
         let (Block::Entries(entries) | Block::Ranking { entries, .. }) = block else { continue };
-        let mut counts = BTreeMap::<&str, u64>::new();
+        let mut counts = SortedMap::<&str, u64>::new();
         for (entry, alert) in entries.iter().filter_map(|entry| Some((entry, entry.alert.as_ref()?))) {
             let count = counts.entry(&alert.identity).or_default();
             *count += 1;

@@ -3,6 +3,7 @@ use std::cmp::Reverse;
 
 use reports::{counted, plural};
 use serde_json::json;
+use sim_core::internal::SortIndirect;
 
 use super::Detail;
 use super::standing::by_kind;
@@ -169,7 +170,8 @@ pub(super) fn kinds(reports: &[&PlanReport], names_max: usize) -> Block {
     let findings =
         reports.iter().flat_map(|report| report.findings.iter().map(|finding| (&report.plan.stack, finding)));
     let mut findings: Vec<(&String, &ReportedFinding)> = findings.collect();
-    findings.sort_by_key(|(_, finding)| (finding.is_accepted, !finding.is_new, Reverse(finding.level)));
+    findings
+        .sort_indirect_by_key(|(_, finding)| (finding.is_accepted, !finding.is_new, Reverse(finding.level)));
     let named = findings.into_iter().map(|(stack, finding)| {
         let status = match (finding.is_accepted, finding.is_new) {
             (true, _) => "Accepted",

@@ -1,5 +1,5 @@
 //! Prints a failure once: findings that only follow from another finding become its reasons.
-use std::collections::{BTreeMap, BTreeSet};
+use sim_core::kernel::{SortedMap, SortedSet};
 
 use crate::findings::{Level, ReportedFinding, Topic, kinds};
 use crate::plan::PlanReport;
@@ -11,12 +11,12 @@ pub(super) fn folded<'a>(
     findings: impl Iterator<Item = &'a ReportedFinding>,
 ) -> Vec<ReportedFinding> {
     let findings: Vec<&ReportedFinding> = findings.collect();
-    let mut positions_by_service: BTreeMap<Option<&str>, Vec<usize>> = BTreeMap::new();
+    let mut positions_by_service: SortedMap<Option<&str>, Vec<usize>> = SortedMap::new();
     for (position, finding) in findings.iter().enumerate() {
         positions_by_service.entry(finding.service.as_deref()).or_default().push(position);
     }
     let failed = report.plan.services.iter().filter(|service| !service.converges);
-    let failed_services: BTreeSet<&str> = failed.map(|service| service.name.as_str()).collect();
+    let failed_services: SortedSet<&str> = failed.map(|service| service.name.as_str()).collect();
 
     // A finding is None here once it has become a reason.
     let mut printed: Vec<Option<ReportedFinding>> = findings.iter().copied().cloned().map(Some).collect();

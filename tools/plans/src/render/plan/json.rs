@@ -90,7 +90,7 @@ fn service_json(report: &PlanReport, service: &ServicePlan) -> Value {
         "name": service.name,
         "action": service.action.name(),
         "outcome": report.endings.get(&service.name).filter(|_| !service.stays()).map(|ending| ending.name()),
-        "runs_by_outcome": report.ends.get(&service.name),
+        "runs_by_outcome": report.ends.get(&service.name).map(|ends| Value::from_iter(ends.clone())),
         "image": service.image,
         "unchanged_tasks": service.kept,
         "new_tasks": service.new,

@@ -1,5 +1,6 @@
 //! What is not news, in few words: the findings that any update has too, and what a bad release would do.
 use reports::{counted, plural};
+use sim_core::internal::SortIndirect;
 use sim_core::kernel::SimDuration;
 
 use super::summary::{ASSUMED_NODES, ASSUMED_TIMES};
@@ -262,7 +263,7 @@ pub(super) fn bad_release(report: &PlanReport) -> Option<String> {
     };
     let services = report.plan.services.iter().filter(|service| service.converges);
     let mut groups = grouped(services.filter_map(|service| Some((worst(service)?, service.name.as_str()))));
-    groups.sort();
+    groups.sort_indirect();
     let is_single = matches!(groups.as_slice(), [(_, names)] if names.len() == 1);
     let image = if is_single { "the new image" } else { "a new image" };
     let clauses = groups.into_iter().map(|((ending, cause), names)| (cause, ending.clause(&names)));

@@ -1,7 +1,6 @@
 //! When Traefik skips a service, it also drops the routers of other services that use what its labels define.
-use std::collections::BTreeSet;
-
 use reports::plural;
+use sim_core::kernel::SortedSet;
 use sim_core::model::ProxyProblem::MissingReference;
 
 use super::subject;
@@ -33,14 +32,14 @@ fn definition_kind(owner: &Routed<'_>, name: &str) -> Option<&'static str> {
 
 /// Adds the dropped routers to the finding about the skipped service, in place of findings of their own.
 pub(super) fn merge(findings: &mut Vec<ReportedFinding>, after: &Layout<'_>, before: &Layout<'_>) {
-    let mut explained = BTreeSet::new();
+    let mut explained = SortedSet::new();
     for owner in after.routed.iter().filter(|routed| !routed.notices.is_empty()) {
         let name = Some(after.name(owner.service));
         let Some(finding) = findings.iter_mut().find(|finding| finding.service == name) else { continue };
         let dependents = dependents_of(owner, after);
         let Some(failing) = finding.failing.as_mut().filter(|_| !dependents.is_empty()) else { continue };
-        let mut routers = BTreeSet::new();
-        let mut hosts = BTreeSet::new();
+        let mut routers = SortedSet::new();
+        let mut hosts = SortedSet::new();
         for (other, used) in &dependents {
             let routes = other.routes_with(MissingReference, used);
             routers.extend(routes.iter().map(|route| &route.name));

@@ -1,8 +1,7 @@
 //! Routers that use a middleware which does not exist, or which only another stack or a file can define.
-use std::collections::BTreeSet;
-
 use scenarios::suggest::closest;
 use sim_core::internal::traefik::Section;
+use sim_core::kernel::SortedSet;
 use sim_core::model::ProxyProblem;
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
@@ -12,8 +11,8 @@ use crate::findings::{Failing, Level, ReportedFinding};
 
 /// The names of the middlewares that the labels of any service define, before and after the change.
 pub(super) struct Definitions<'a> {
-    before: BTreeSet<&'a str>,
-    after: BTreeSet<&'a str>,
+    before: SortedSet<&'a str>,
+    after: SortedSet<&'a str>,
 }
 
 impl<'a> Definitions<'a> {

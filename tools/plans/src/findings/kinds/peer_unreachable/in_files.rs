@@ -1,6 +1,5 @@
 //! A configuration file names a service, and the name does not lead there.
-use std::collections::BTreeSet;
-
+use sim_core::kernel::SortedSet;
 use sim_core::model::command::ServiceCreate;
 
 use super::{Flaw, KIND, Mention, MentionCheck, share_network};
@@ -26,7 +25,7 @@ pub(super) fn check<'a>(after: &Layout<'a>, before: &Layout<'a>) -> Vec<([&'a st
                     files::of(other, prepared).iter().all(|other_file| other_file.name != file.name)
                 })
         };
-        let mut checked_callees = BTreeSet::new();
+        let mut checked_callees = SortedSet::new();
         for (host, port) in file.hosts() {
             let callee = now.find(caller, host);
             let old = before.service(full_name(caller)).and_then(|old| earlier.find(old, host));
