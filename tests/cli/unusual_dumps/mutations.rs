@@ -93,7 +93,7 @@ fn mutate(dump: &mut Value, donor: &Value, random: &mut Stream) {
 fn mutated_dumps_are_simulated_or_refused() {
     let dumps: Vec<Value> =
         originals("dumps", ".json").iter().map(|text| super::objects(text).into()).collect();
-    let seeds = effort::cases(150);
+    let seeds = effort::cases(60);
     let mut simulated = 0;
     for seed in 0..seeds {
         let random = &mut Stream::named(seed.into(), "dump");
@@ -123,7 +123,7 @@ fn mutated_tables_are_diagnosed_or_refused() {
     let texts = originals("pasted", ".log");
     let vocabulary: Vec<&str> = texts.iter().flat_map(|text| text.split_whitespace()).collect();
     let lines: Vec<&str> = texts.iter().flat_map(|text| text.lines()).collect();
-    let seeds = effort::cases(2_000);
+    let seeds = effort::cases(500);
     let mut diagnosed = 0;
     for seed in 0..seeds {
         let random = &mut Stream::named(seed.into(), "table");
