@@ -208,7 +208,7 @@ impl<'a> Replay<'a> {
                     self.services.get_mut(service)
                 {
                     job.completed = 0;
-                    job.iteration = job.iteration + 1;
+                    job.iteration += 1;
                     *iteration_start = tasks.len();
                 }
                 self.apply_spec(*service, record.time);

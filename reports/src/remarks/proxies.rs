@@ -74,7 +74,7 @@ impl<'a> ProxyRemarks<'a> {
             let (failing, count) = self.failing.entry(proxy_name(proxy, self.objects)).or_default();
             if failing.is_none_or(|(known, _)| known != problem) && *count < REPEATS_MAX {
                 *failing = Some((problem, proxy));
-                *count = *count + 1;
+                *count += 1;
                 let text = sentence(problem, &self.names.name(proxy), None, "", self.locale);
                 let routes = match keeps_routes {
                     _ if problem == ProxyProblem::NotOnManager => say!(self.locale, "proxy-gets-no-routes"),

@@ -54,7 +54,7 @@ impl<K: Ord, T> Merger<K, T> {
         let series = &mut self.series[index];
         series.tasks.insert(task);
         series.until = at;
-        series.count = series.count + 1;
+        series.count += 1;
         known.is_none()
     }
 }

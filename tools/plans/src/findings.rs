@@ -24,7 +24,7 @@ use stacks::{Location, Stack};
 
 use self::accept::Accepted;
 pub use self::advice::{Advice, Setting};
-pub(crate) use self::advice::{in_short, in_words};
+pub(crate) use self::advice::{in_words, summarize_settings};
 pub(crate) use self::failing::Failing;
 use self::kinds::KINDS;
 pub(crate) use self::witness::{Proof, Witness};
@@ -106,7 +106,7 @@ pub struct ReportedFinding {
     /// What its text claims, without causes and consequences, and without a full stop.
     pub(crate) claim: String,
     /// True if it is about requests that fail, or a service that is down, only while tasks are replaced.
-    pub(crate) is_passing: bool,
+    pub(crate) is_transient: bool,
     /// What ends a transient outage or loss of requests, in a few words: `until Traefik's next poll`.
     pub(crate) until: Option<String>,
     /// True if it is a note only because the deployment leaves its service alone.
@@ -229,7 +229,7 @@ impl From<Finding> for ReportedFinding {
             is_new: true,
             at: None,
             diff: None,
-            is_passing: false,
+            is_transient: false,
             until: None,
             is_dormant: false,
             keys,

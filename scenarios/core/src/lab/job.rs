@@ -296,13 +296,13 @@ impl<'a> Job<'a> {
     }
 
     /// Does something to the cluster now.
-    pub(super) fn act(&mut self, deed: ActionKind) -> Result<Performed, Stop> {
+    pub(super) fn act(&mut self, action: ActionKind) -> Result<Performed, Stop> {
         // In a scenario, the entries of the timeline and repairs come first at their instant.
         if self.cluster().simulation().next_stimulus_time() == Some(self.now()) {
             self.pass(MILLISECOND)?;
         }
         self.needs_pause = true;
-        self.bench.perform(Action(deed)).ok_or(Stop::Abort(1))
+        self.bench.perform(Action(action)).ok_or(Stop::Abort(1))
     }
 
     /// Lets time pass.

@@ -6,12 +6,12 @@ use std::sync::{Mutex, PoisonError};
 
 use ring::hmac;
 use ring::rand::{SecureRandom, SystemRandom};
+use scenarios::dump::internal::DIGEST_START;
 use sim_core::kernel::SortedMap;
 
 /// The environment variable with a key for the digests. The key is not stored in the dump.
 pub const KEY_VARIABLE: &str = "SWARM_SIM_DUMP_KEY";
 
-const START: &str = "(digest-";
 const KEYED: char = 'k';
 const SALT_BYTES: usize = 8;
 const MAC_BYTES: usize = 16;
@@ -64,7 +64,7 @@ impl Digests {
         context.update(format!("{}:{}", name.len(), name.to_ascii_lowercase()).as_bytes());
         context.update(value.as_ref());
         let mac = hex(&context.sign().as_ref()[..MAC_BYTES]);
-        let Some(numbers) = &self.numbers else { return format!("{START}{}-{mac})", self.salt) };
+        let Some(numbers) = &self.numbers else { return format!("{DIGEST_START}{}-{mac})", self.salt) };
         let mut numbers = numbers.lock().unwrap_or_else(PoisonError::into_inner);
         let next = numbers.len() + 1;
         format!("(hidden-{})", numbers.entry(mac).or_insert(next))
@@ -73,9 +73,9 @@ impl Digests {
 
 /// The digest in a value of a dump, and its salt.
 pub(super) fn find(value: &str) -> Option<(&str, &str)> {
-    let rest = &value[value.find(START)?..];
+    let rest = &value[value.find(DIGEST_START)?..];
     let digest = &rest[..=rest.find(')')?];
-    let (salt, mac) = digest[START.len()..digest.len() - 1].split_once('-')?;
+    let (salt, mac) = digest[DIGEST_START.len()..digest.len() - 1].split_once('-')?;
     (mac.len() == 2 * MAC_BYTES).then_some((digest, salt))
 }
 

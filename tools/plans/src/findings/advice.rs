@@ -45,7 +45,7 @@ impl Setting {
 }
 
 /// Summarizes settings for a sentence: `a health check, start-first and traefik.swarm.lbswarm=true`.
-pub(crate) fn in_short(settings: &[Setting]) -> String {
+pub(crate) fn summarize_settings(settings: &[Setting]) -> String {
     let words = |setting: &Setting| match setting.keys().as_slice() {
         ["healthcheck", "test"] => Some("a health check".to_owned()),
         ["healthcheck", ..] | [] => None,

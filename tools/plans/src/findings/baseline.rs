@@ -38,10 +38,10 @@ const ROLLOUT_SETTINGS: [&str; 12] = [
     "networks",
 ];
 
-/// Sets `is_new` and `is_passing` of all findings, by running the baseline where needed. Standing findings about
+/// Sets `is_new` and `is_transient` of all findings, by running the baseline where needed. Standing findings about
 /// unchanged services become notes.
 pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
-    findings.iter_mut().for_each(|finding| finding.is_passing = is_passing(finding, evidence.runs));
+    findings.iter_mut().for_each(|finding| finding.is_transient = is_transient(finding, evidence.runs));
     let is_undecided = |finding: &ReportedFinding| finding.is_new && may_be_preexisting(finding, evidence);
     if evidence.is_new || !findings.iter().any(is_undecided) {
         return;
@@ -60,7 +60,7 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
         services.for_each(|service| service.previous = None);
         preexisting = findings_of(&baseline, &released);
         for finding in findings.iter_mut().filter(|finding| is_undecided(finding)) {
-            finding.is_new = match finding.is_passing {
+            finding.is_new = match finding.is_transient {
                 true => is_worsened(finding, evidence, &baseline),
                 false => !preexisting.iter().any(|old| covers(old, finding, &baseline)),
             };
@@ -74,7 +74,7 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
     }
     for finding in findings {
         mute_if_untouched(finding, evidence);
-        if is_undecided(finding) && finding.is_passing {
+        if is_undecided(finding) && finding.is_transient {
             explain_new_downtime(finding, evidence, &baseline, &preexisting);
         }
     }
@@ -82,7 +82,8 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
 
 /// Makes a note of a standing finding about what the deployment leaves alone, so that it does not decide the verdict.
 fn mute_if_untouched(finding: &mut ReportedFinding, evidence: &Evidence<'_>) {
-    let is_left_alone = !finding.is_passing && service_of(finding, evidence).is_some_and(ServicePlan::stays);
+    let is_left_alone =
+        !finding.is_transient && service_of(finding, evidence).is_some_and(ServicePlan::stays);
     if !finding.is_new && (is_left_alone || evidence.services.iter().all(ServicePlan::stays)) {
         finding.is_dormant = finding.level != Level::Note;
         finding.level = Level::Note;
@@ -257,7 +258,7 @@ fn covers(old: &ReportedFinding, new: &ReportedFinding, baseline: &Runs<'_>) -> 
     (old.code, &old.service, &old.subject) == (new.code, &new.service, &new.subject)
         && (is_identified || old.text == new.text)
         && old.level >= new.level
-        && !is_passing(old, baseline)
+        && !is_transient(old, baseline)
 }
 
 /// The outcome of the finding's service in each run. Empty for a finding without a service.
@@ -267,7 +268,7 @@ fn outcomes_of<'a>(finding: &ReportedFinding, runs: &'a Runs<'_>) -> Vec<&'a Ser
 }
 
 /// True for requests that fail, or a service that is down, only while tasks are replaced.
-fn is_passing(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
+fn is_transient(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
     let recovers = |run: &&ServiceOutcome| run.end == End::Converged && !run.stays_down();
     finding.topic() == Some(Topic::Requests)
         && finding.level != Level::Note

@@ -5,7 +5,7 @@ use sim_core::kernel::{SortedMap, SortedSet};
 use crate::assumption::Assumption;
 use crate::error::PlanError;
 use crate::findings::accept::Acceptance;
-use crate::findings::{Level, ReportedFinding, ScenarioFile, Setting, Topic, in_short};
+use crate::findings::{Level, ReportedFinding, ScenarioFile, Setting, Topic, summarize_settings};
 use crate::inputs::shown::{UNKNOWN, listing};
 use crate::plan::{FixedFiles, Plan, Verdict};
 use crate::trial::{Action, Ending, ServicePlan, WhatIf};
@@ -97,7 +97,10 @@ impl PlanReport {
                 "{}: {} ({})",
                 plain(finding.service.as_ref()?),
                 // The only advice that is given without a trial.
-                finding.advice.first().map_or("stop-first".to_owned(), |advice| in_short(&advice.settings)),
+                finding
+                    .advice
+                    .first()
+                    .map_or("stop-first".to_owned(), |advice| summarize_settings(&advice.settings)),
                 finding.unwritten?
             ))
         };
@@ -154,7 +157,7 @@ impl PlanReport {
 
     /// True if the length of a passing harm depends on times that no input gives.
     pub(crate) fn rests_on_assumed_times(&self, finding: &ReportedFinding) -> bool {
-        if !finding.is_passing {
+        if !finding.is_transient {
             return false;
         }
         match self.service(finding.service.as_deref()) {

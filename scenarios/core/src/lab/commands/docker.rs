@@ -310,8 +310,8 @@ impl Job<'_> {
         address: Option<Ipv4Addr>,
     ) -> Result<CommandId, Stop> {
         let as_entry = self.as_entry(words, input, &read.files);
-        let deed = DockerAction { host, line: line_of(words), command: read.parsed, address, as_entry };
-        self.act(ActionKind::Docker(Box::new(deed)))?.command.ok_or(Stop::Abort(1))
+        let action = DockerAction { host, line: line_of(words), command: read.parsed, address, as_entry };
+        self.act(ActionKind::Docker(Box::new(action)))?.command.ok_or(Stop::Abort(1))
     }
 
     /// Tells the engine that the program of a container has ended, which the shell has run.

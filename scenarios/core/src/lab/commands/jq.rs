@@ -106,7 +106,7 @@ impl<'a> Parser<'a> {
     /// Parses a filter without operators and suffixes. A leading dot is left for [`Parser::path`].
     fn primary(&mut self) -> Option<Filter> {
         self.rest = self.rest.trim_start();
-        self.parts = self.parts + 1;
+        self.parts += 1;
         (self.parts <= PARTS_MAX).then_some(())?;
         if self.rest.starts_with('.') {
             return Some(Filter::Identity);

@@ -177,7 +177,7 @@ fn prepare<'a>(
 fn is_known(new: &ReportedFinding, known: &[ReportedFinding]) -> bool {
     known.iter().filter(|old| old.service == new.service).any(|old| {
         let is_same = (old.code, &old.subject) == (new.code, &new.subject);
-        let is_price_of_safe_data = old.is_passing && old.level == Level::Note;
+        let is_price_of_safe_data = old.is_transient && old.level == Level::Note;
         let is_remainder = is_price_of_safe_data || old.is_about_requests() && new.level < old.level;
         is_same && (new.level <= old.level || old.is_dormant)
             || new.topic() == Some(Topic::Requests) && is_remainder

@@ -43,7 +43,7 @@ pub(super) fn sentences(reports: &[&PlanReport], with_details: bool) -> Vec<Stri
         .extend(assumptions.iter().filter_map(|assumption| sentence_about_unknown(assumption, has_before)));
     let printed = reports
         .iter()
-        .flat_map(|report| report.news().chain(report.standing().filter(|finding| finding.is_passing)));
+        .flat_map(|report| report.news().chain(report.standing().filter(|finding| finding.is_transient)));
     let printed: Vec<&ReportedFinding> = printed.collect();
     let pull = assumes_pull.then(|| "pulls take 5 s".to_owned());
     let phrases = pull

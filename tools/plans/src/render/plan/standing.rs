@@ -4,7 +4,7 @@ use sim_core::internal::SortIndirect;
 use sim_core::kernel::SimDuration;
 
 use super::summary::{ASSUMED_NODES, ASSUMED_TIMES};
-use crate::findings::{Level, ReportedFinding, Setting, Topic, in_short, kinds};
+use crate::findings::{Level, ReportedFinding, Setting, Topic, kinds, summarize_settings};
 use crate::plan::PlanReport;
 use crate::trial::{ServicePlan, WhatIf, what_if};
 use crate::words::{distinct, full_list, grouped, list, span};
@@ -18,7 +18,7 @@ const SLOW_ROLLBACK: SimDuration = SimDuration::from_secs(300);
 pub(super) fn line(report: &PlanReport) -> Option<String> {
     let matters = |finding: &&ReportedFinding| finding.level != Level::Note;
     let (passing, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
-        report.standing().filter(matters).partition(|finding| finding.is_passing);
+        report.standing().filter(matters).partition(|finding| finding.is_transient);
     let (data, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
         others.into_iter().partition(|finding| finding.topic() == Some(Topic::Data));
 
@@ -44,7 +44,7 @@ fn remedies(findings: &[&ReportedFinding]) -> Option<String> {
     let advised = findings.iter().filter_map(|finding| Some((finding.advice.first()?, *finding)));
     let remedies = advised
         .filter(|(advice, _)| advice.lost == 0)
-        .map(|(advice, finding)| (in_short(&advice.settings), finding));
+        .map(|(advice, finding)| (summarize_settings(&advice.settings), finding));
     let clause = |(settings, group): (String, Vec<&ReportedFinding>)| {
         let mut advised =
             group.iter().flat_map(|finding| finding.advice.first()).flat_map(|advice| &advice.settings);
@@ -161,7 +161,7 @@ fn summary_by_kind(opening: &str, findings: &[&ReportedFinding]) -> Option<Strin
             if group.len() > 1 { format!(", and {} more like it", group.len() - 1) } else { String::new() };
         let remedy =
             group[0].advice.first().filter(|_| group.len() == 1 && group[0].topic() == Some(Topic::Data));
-        let remedy = remedy.map(|advice| format!("; {} prevents that", in_short(&advice.settings)));
+        let remedy = remedy.map(|advice| format!("; {} prevents that", summarize_settings(&advice.settings)));
         let nodes = if group[0].rests_on_assumed_nodes { format!(" {ASSUMED_NODES}") } else { String::new() };
         format!("{}{nodes}{more}{}.", group[0].claim, remedy.unwrap_or_default())
     };
@@ -270,8 +270,10 @@ pub(super) fn bad_release(report: &PlanReport) -> Option<String> {
     let sentence =
         |(cause, clauses): (String, Vec<String>)| format!("If {image} is {cause}: {}.", clauses.join("; "));
     let mut sentences: Vec<String> = grouped(clauses).into_iter().map(sentence).collect();
-    let remedies =
-        report.against_bad_release.iter().map(|(name, settings)| (in_short(settings), name.as_str()));
+    let remedies = report
+        .against_bad_release
+        .iter()
+        .map(|(name, settings)| (summarize_settings(settings), name.as_str()));
     let clause = |(settings, names): (String, Vec<&str>)| {
         let lose = plural(names.len() as u64, "loses", "lose");
         format!("with {settings}, {} then {lose} no request", full_list(&names))

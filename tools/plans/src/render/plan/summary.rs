@@ -167,7 +167,7 @@ impl PlanReport {
             {
                 Some("no new problem, if the new tasks work")
             }
-            _ if self.news().any(|finding| finding.is_passing) => Some("no problem besides the pause"),
+            _ if self.news().any(|finding| finding.is_transient) => Some("no problem besides the pause"),
             (false, true) => Some("no new problem"),
             _ if self.findings.iter().any(|finding| finding.is_accepted && matters(finding)) => {
                 Some("no problem besides those accepted")
