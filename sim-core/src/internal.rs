@@ -50,3 +50,8 @@ pub mod local {
     pub use crate::model::setup::own_images::{HostImage, tagged};
     pub use crate::model::standalone::*;
 }
+
+/// Paths inside the cluster.
+pub mod unix_path {
+    pub use crate::model::unix_path::{extension, is_within, relative_to};
+}

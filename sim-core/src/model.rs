@@ -42,6 +42,7 @@ mod swarm_extras;
 pub mod task;
 pub mod template;
 pub mod token;
+pub(crate) mod unix_path;
 pub mod version;
 pub mod volume;
 

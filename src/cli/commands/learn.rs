@@ -37,7 +37,7 @@ fn find(name: &str, locale: Locale) -> Result<(Mission, Option<Entry>), CliError
     if let Some(entry) = course::find(name) {
         return Ok((entry.mission(locale), Some(entry)));
     }
-    if !Path::new(name).exists() && !name.contains(['.', '/']) {
+    if !Path::new(name).exists() && !name.contains(['.', '/', std::path::MAIN_SEPARATOR]) {
         return Err(CliError::refused(format!("unknown mission `{name}`"), course::help(name)));
     }
     let bytes = files::read_input(name, &limits::SCENARIO_FILE)?;

@@ -125,7 +125,7 @@ fn check_library_name(name: &str) -> Result<(), CliError> {
         let help = format!("the library has a scenario of this name: write `{stem}`");
         return Err(CliError::refused(format!("no such file: {name}"), help));
     }
-    if name.contains(['/', '.']) {
+    if name.contains(['.', '/', std::path::MAIN_SEPARATOR]) {
         return Ok(());
     }
     let help = similar_scenario(name).unwrap_or_else(scenario_help);

@@ -2,6 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use scenarios_core::known_images;
+use sim_core::internal::unix_path;
 use sim_core::model::command::{STACK_IMAGE_LABEL, STACK_LABEL};
 
 use super::arguments::{self, NextWord};
@@ -125,8 +126,7 @@ impl Concealer<'_> {
         }
         // A program may keep its data in a mount that a variable points into.
         let mount = mounts.iter().map(|target| target.trim_end_matches('/'));
-        let mount =
-            mount.filter(|target| std::path::Path::new(value).starts_with(target) && !target.is_empty());
+        let mount = mount.filter(|target| unix_path::is_within(value, target) && !target.is_empty());
         let addresses = self.addresses.get(&(service.to_owned(), format!("{name}={value}")));
         let known = addresses.cloned().or(mount.max().map(|target| format!("{target}/"))).unwrap_or_default();
         known + &(self.digest)(name, value.as_bytes())

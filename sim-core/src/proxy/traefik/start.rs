@@ -1,8 +1,6 @@
 //! What Traefik finds in its container at its start: its configuration file, flags of other versions, and the Docker socket.
-use std::path::Path;
-
-use crate::model::ProxyProblem;
 use crate::model::spec::ContainerSpec;
+use crate::model::{ProxyProblem, unix_path};
 
 /// The folder in which Traefik looks for its file first.
 const FOLDER: &str = "/etc/traefik";
@@ -87,8 +85,8 @@ pub(super) fn rejection(
 
 /// True if a mount provides the socket at a path. In the image, `/var/run` is a link to `/run`.
 pub(super) fn has_socket(container: &ContainerSpec, path: &str) -> bool {
-    fn real(path: &str) -> &Path {
-        Path::new(path.strip_prefix("/var").filter(|rest| rest.starts_with("/run")).unwrap_or(path))
+    fn real(path: &str) -> &str {
+        path.strip_prefix("/var").filter(|rest| rest.starts_with("/run")).unwrap_or(path)
     }
-    container.mounts.iter().any(|mount| real(path).starts_with(real(&mount.target)))
+    container.mounts.iter().any(|mount| unix_path::is_within(real(path), real(&mount.target)))
 }

@@ -1,12 +1,11 @@
 //! Checks mounts as Docker Engine does. The docker client and the managers accept mounts that the engine rejects, so
 //! the task fails on its node at every attempt.
 use std::borrow::Cow;
-use std::path::Path;
 
 use super::ExecutorHost;
-use crate::model::Task;
 use crate::model::spec::{Mount, MountKind};
 use crate::model::template::is_template;
+use crate::model::{Task, unix_path};
 use crate::volumes::is_shared_folder;
 
 /// The mounts of a task, with their templates expanded.
@@ -62,7 +61,7 @@ impl ExecutorHost {
         let hosts = &self.setup.hosts;
         let exists = |source: &str| {
             let here = &hosts[self.host];
-            here.folders.iter().any(|folder| Path::new(folder).starts_with(source))
+            here.folders.iter().any(|folder| unix_path::is_within(folder, source))
                 || is_shared_folder(&self.setup.shared_folders, source)
                 || hosts.values().all(|host| host.folders.is_empty())
         };

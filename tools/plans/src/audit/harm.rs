@@ -1,8 +1,8 @@
 //! Judges what an event has done to each service, and why.
 use std::ops::Range;
-use std::path::Path;
 
 use sim_core::DataNote;
+use sim_core::internal::unix_path;
 use sim_core::kernel::SortedMap;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::spec::Mount;
@@ -368,7 +368,7 @@ fn judge_data_note<'a>(model: &Model, service: &Service, note: &'a DataNote) -> 
 }
 
 fn is_scratch(mount: &Mount) -> bool {
-    SCRATCH_FOLDERS.iter().any(|folder| Path::new(&mount.target).starts_with(folder))
+    SCRATCH_FOLDERS.iter().any(|folder| unix_path::is_within(&mount.target, folder))
 }
 
 /// Why two tasks of a service write to the volume or path `source` at once. None if that is not worth reporting.

@@ -1,10 +1,9 @@
 //! Where a service keeps its data. It follows from the settings, so that it does not depend on the node that a run chooses.
 use std::fmt;
-use std::path::Path;
 
 use reports::WritableMount;
 use scenarios::dump::internal::Secret;
-use sim_core::internal::SortIndirect;
+use sim_core::internal::{SortIndirect, unix_path};
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::setup::DataBehaviour;
 use sim_core::model::spec::{Mount, MountKind};
@@ -100,11 +99,11 @@ pub(super) struct DataPath<'a> {
 
 /// True if `path` is `folder` or lies in it.
 pub(super) fn contains(folder: &str, path: &str) -> bool {
-    Path::new(path).starts_with(folder)
+    unix_path::is_within(path, folder)
 }
 
 pub(super) fn is_same_path(left: &str, right: &str) -> bool {
-    Path::new(left) == Path::new(right)
+    contains(left, right) && contains(right, left)
 }
 
 /// The innermost mount that contains a path.
@@ -190,8 +189,8 @@ impl<'a> DeployedService<'a> {
 
     /// The place of a path in a mount.
     pub(super) fn place_in(&self, mount: &Mount, path: &str) -> Option<Place> {
-        let rest = Path::new(path).strip_prefix(&mount.target).ok().and_then(Path::to_str);
-        Some(self.place(mount)?.below(rest.unwrap_or_default()))
+        let rest = unix_path::relative_to(path, &mount.target);
+        Some(self.place(mount)?.below(&rest.unwrap_or_default()))
     }
 
     /// What the image of `spec` declares about its data. `None` for a job.

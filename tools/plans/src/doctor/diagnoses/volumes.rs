@@ -1,10 +1,8 @@
 //! Replicas that run without their earlier data, or write to the same files.
-use std::path::Path;
-
 use scenarios::dump::DumpedNode;
 use scenarios::dump::internal::{ReplicaHistory, Secret, ServiceHistory, TaskRecord, is_away};
 use scenarios::{Cluster, known_images};
-use sim_core::internal::LOOP_LENGTH_MIN;
+use sim_core::internal::{LOOP_LENGTH_MIN, unix_path};
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::{DataCertainty, Storage, TaskState};
 
@@ -226,7 +224,7 @@ fn moved<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, replica: &ReplicaHis
     let is_known = setup.extensions().data_of(&case.spec(name)?.task.container.image).is_some();
     // A folder is often shared, or has only logs.
     let is_volume = mount.place(setup).0 == Storage::NamedVolume;
-    if !is_known && EXPENDABLE.iter().any(|folder| Path::new(&mount.target).starts_with(folder)) {
+    if !is_known && EXPENDABLE.iter().any(|folder| unix_path::is_within(&mount.target, folder)) {
         return None;
     }
     let now = replica.working().filter(|_| is_known || is_volume)?;

@@ -1,6 +1,5 @@
 //! A named volume has a driver that is not for volumes, or is mounted where a file is expected.
-use std::path::Path;
-
+use sim_core::internal::unix_path;
 use sim_core::model::spec::{Mount, MountKind};
 
 use crate::findings::Proof;
@@ -83,7 +82,7 @@ fn wrong_driver(service: &DeployedService<'_>, mount: &Mount) -> Option<Reported
 
 /// Reports a volume that is mounted at a path with the extension of a file.
 fn as_file(service: &DeployedService<'_>, mount: &Mount) -> Option<ReportedFinding> {
-    let extension = Path::new(&mount.target).extension()?.to_str()?;
+    let extension = unix_path::extension(&mount.target)?;
     (FILE_EXTENSIONS.contains(&extension) && !mount.options.other.contains_key("volume-subpath")).then(|| {
         let volume_at_target = plain(&format!("{} at {}", mount.source, mount.target));
         let text = format!(
