@@ -370,3 +370,20 @@ fn a_task_on_a_dead_node_does_not_keep_an_update_from_ending() {
     let row = output.lines().find(|line| line.contains("fails meanwhile"));
     assert!(row.is_some_and(|row| row.contains("is done after")), "{output}");
 }
+
+#[test]
+fn a_disabled_health_check_is_not_said_to_pass() {
+    let folder = folder("disabled-check");
+    let stack = "services: { web: { image: 'app:2', ports: ['80:80'], healthcheck: { disable: true }, deploy: { replicas: 2 } } }";
+    let images = "images: { app: { server: { listens_after: 5s } } }";
+    for (name, text) in [("new.yml", stack), ("old.yml", &stack.replace(":2", ":1")), ("images.yml", images)]
+    {
+        fs::write(folder.join(name), text).expect("written");
+    }
+    let ran = run(
+        &folder,
+        &["plan", "-c", "new.yml", "--was", "old.yml", "--images", "images.yml", "--format", "json"],
+    );
+    assert!(ran.stdout.contains("Without a health check the new one"), "{}", ran.stdout);
+    assert!(!ran.stdout.contains("passes its health check"), "{}", ran.stdout);
+}

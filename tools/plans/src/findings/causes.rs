@@ -8,6 +8,7 @@ use sim_core::model::{
 
 use crate::inputs::assumed::proxy_name;
 use crate::inputs::users::{Route, Way};
+use crate::specs::has_check;
 use crate::trial::exits::{UnseenKill, profiles, time_to_hang};
 use crate::trial::{Action, Cause, End, NodeReason, Obstacle, Runs, ServiceOutcome, ServicePlan, WayOutcome};
 use crate::words::{key, list, memory, plain, span, variable_name};
@@ -205,10 +206,11 @@ fn at_proxy(stack: &str, service: &ServicePlan, route: &Route, way: &WayOutcome)
 
 /// A sentence about a new task that got requests before its program listened. `None` if none did.
 fn before_it_listens(runs: &Runs<'_>, outcome: &ServiceOutcome, way: &WayOutcome) -> Option<String> {
-    let container = &outcome.after.as_ref()?.task.container;
+    let spec = outcome.after.as_ref()?;
+    let container = &spec.task.container;
     let image = runs.prepared.setup.images.profile(&container.image, HostId(0));
     let cannot_start = outcome.data.iter().any(|(note, _)| note.fact.event.ends_the_program());
-    let is_checked = container.health.is_some() || image.health.check.is_some();
+    let is_checked = has_check(&runs.prepared.setup, spec);
     let listens_after = image.server.listens_after;
     if !way.causes.contains(&Cause::Other(Failure::NotListening)) || cannot_start || listens_after.is_zero() {
         return None;

@@ -265,3 +265,8 @@ fn names_of_hosts_are_doubted_only_with_a_reason() {
         Some("node-exporter no longer answers to metrics on shared.")
     );
 }
+
+#[test]
+fn a_line_of_a_wrapped_secret_is_not_printed_as_a_typo() {
+    assert_absent("variable-suspect", &[("", "environment: ['q7Zx+TOEKN9w0Qx=']")]);
+}

@@ -1,4 +1,5 @@
 //! The name or the value of an environment variable looks like a mistake.
+use scenarios::dump::internal::is_wrapped_line;
 use scenarios::known_images::tag_of;
 use sim_core::kernel::SortedSet;
 
@@ -65,16 +66,16 @@ fn malformed(
     entry: &str,
     known: &SortedSet<String>,
 ) -> Option<ReportedFinding> {
-    let name = entry.split('=').next().unwrap_or_default();
+    let (name, value) = entry.split_once('=').unwrap_or((entry, ""));
     // What follows the name in a malformed entry may be its value.
     let printable_name = plain(name.split([':', ' ']).next().unwrap_or_default());
     let (predicate, rest) = if name.contains(":/") && !entry.contains('=') {
         ("has the form of a mount", ": is the line `volumes:` missing above it?".to_owned())
     } else if name.contains(' ') || name.contains(':') && !entry.contains('=') {
         ("has a space or a colon in its name", ": write NAME=value.".to_owned())
-    } else if entry.split_once('=').is_some_and(|(_, value)| has_misplaced_dollar(service, name, value)) {
+    } else if has_misplaced_dollar(service, name, value) {
         ("has `{$` where `${` may be meant", ".".to_owned())
-    } else if service.is_unknown(name) {
+    } else if service.is_unknown(name) || is_wrapped_line(name, value) {
         return None;
     } else {
         ("may be misspelled", format!(": did you mean {}?", corrected(name, known)?))
