@@ -210,6 +210,8 @@ fn fix_of_several_stacks_spares_shared_files_and_writes_all_or_nothing() {
     fs::set_permissions(change.0.join("b.yml"), permissions).unwrap();
     change.says(&format!("{fix} b=new.yml,b.yml"), 2, &["b.yml is read-only"]);
     assert_eq!(change.read("a.yml"), overlay);
+    change.says(&format!("{fix} --accept outage:nobody"), 2, &["nobody"]);
+    assert_eq!(change.read("a.yml"), overlay);
     change.says(fix, 0, &["Not written to new.yml, because prod reads it too", "Changed a.yml"]);
     assert_eq!(change.read("new.yml"), base);
     assert!(!change.says(fix, 0, &[]).contains("Changed"));

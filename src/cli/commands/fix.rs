@@ -34,13 +34,6 @@ pub(crate) fn can_edit(files: &[StackFile], of_all: &[StackFile]) -> bool {
         && files.last().is_some_and(|last| of_all.iter().filter(|other| is_same(other, last)).count() == 1)
 }
 
-/// Writes the advice for all stacks, or none of it, and says what has changed. Returns their files as they are now.
-pub(crate) fn apply(stacks: &[(Question<'_>, PlanOptions)]) -> Result<Vec<Vec<StackFile>>, CliError> {
-    let fix = Fix::find(stacks)?;
-    fix.commit_with(Transaction::default())?;
-    Ok(fix.files)
-}
-
 /// The advice for all stacks, as edits that are not yet written.
 #[derive(Default)]
 pub(crate) struct Fix {

@@ -26,7 +26,7 @@ use super::import::read_dump;
 use super::{fix, scenario_folder};
 use crate::arguments::{FailOn, PlanArguments, PlanFormat};
 use crate::failure::{CliError, catch_bug};
-use crate::files::{STANDARD, check_folder, label, read_input};
+use crate::files::{STANDARD, Transaction, check_folder, label, read_input};
 use crate::source::{client, read_images, refusal};
 use crate::{ExitStatus, output, progress};
 
@@ -45,7 +45,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     let old_sides =
         stacks.iter().zip(&files).map(|(stack, files)| older.read(&stack.files, files, &env_files));
     let old_sides = old_sides.collect::<Result<Vec<_>, _>>()?;
-    // This removes its temporary files before the runs, which the user may interrupt.
+    // This removes its temporary files before the runs, which can take long.
     drop(older);
     if let Some(command) = &arguments.render {
         for (NamedStack { files: names, .. }, files) in stacks.iter().zip(&mut files) {
@@ -105,18 +105,16 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         };
         questions.push((question, options));
     }
-    let fixed = if arguments.fix { fix::apply(&questions)? } else { files.clone() };
+    let fix = arguments.fix.then(|| fix::Fix::find(&questions)).transpose()?;
+    let fixed = fix.as_ref().map_or(&files, |fix| &fix.files);
     let files_of_all = files.concat();
     let mut reports = Vec::new();
     let mut is_untouched = true;
-    for (((question, options), files), old) in questions.into_iter().zip(&fixed).zip(&old_sides) {
+    for (((question, options), files), old) in questions.into_iter().zip(fixed).zip(&old_sides) {
         let before = question.files;
         let question = Question { files, ..question };
         let bar = progress::bar(0, "{pos} runs of the deployment, {elapsed}");
         let mut report = guarded(&bar, || plans::plan_report(&question, &options, &|| bar.inc(1)))?;
-        if arguments.fix {
-            fix::list_unwritten(&report, before, files);
-        }
         report.offers_fix =
             !arguments.fix && arguments.render.is_none() && fix::can_edit(before, &files_of_all);
         old.qualify(&mut report);
@@ -125,10 +123,19 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     }
     let set = PlanSet::new(reports);
     set.check_services(&arguments.accept).map_err(refusal)?;
+    let mut outputs = Transaction::default();
     if let Some(folder) = &arguments.scenarios {
         let all = set.reports.iter().flat_map(PlanReport::scenarios);
         let files: Vec<_> = all.map(|file| (&*file.name, &*file.text)).collect();
-        scenario_folder::write(folder, ("plan", ScenarioFile::MARK), &files)?;
+        outputs = scenario_folder::stage(folder, ("plan", ScenarioFile::MARK), &files)?;
+    }
+    if let Some(fix) = &fix {
+        fix.commit_with(outputs)?;
+        for ((report, before), after) in set.reports.iter().zip(&files).zip(fixed) {
+            fix::list_unwritten(report, before, after);
+        }
+    } else {
+        outputs.commit()?;
     }
     match arguments.format {
         PlanFormat::Text => output::print(&set.to_text(arguments.details))?,
