@@ -168,7 +168,10 @@ fn tables(run: &Run<'_>, text: &mut Text, locale: Locale) {
     let services = run.recording.census.services().filter(|(id, _)| is_there(*id));
     for (_, service) in services.take(TASK_TABLES_MAX) {
         let (tasks, others) = view.first_tasks(&service.name, TABLE_LINES_MAX - 1, now);
-        table(&title(&format!("service ps {}", service.name)), &tasks, others, text, locale);
+        // Readers paste the title, and a damaged dump can have any name.
+        let is_plain = service.name.chars().all(|c| c.is_alphanumeric() || "-_.".contains(c));
+        let operand = if is_plain { &service.name } else { "SERVICE" };
+        table(&title(&format!("service ps {operand}")), &tasks, others, text, locale);
     }
     for managers in view.managers_of_other_swarms() {
         let names: Vec<&str> = managers.iter().map(|host| run.recording.census.names().host(*host)).collect();

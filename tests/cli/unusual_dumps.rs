@@ -164,7 +164,6 @@ fn scenario_files_with_impossible_objects_are_refused() {
         ("services: [{ spec: { TaskTemplate: { ContainerSpec: { Image: a } } } }]", "has no name"),
         ("secrets: [a, A]", "is taken"),
         (&format!("services: [{{ {spec} }}, {{ {spec} }}]"), "is taken"),
-        (&format!("services: [{{ {spec}, tasks: [{{ node: m, slot: 0 }}] }}]"), "slot does not fit"),
     ] {
         fs::write(folder.join("a.yaml"), format!("name: a\ncluster: {{ managers: [m], {keys} }}\n"))
             .expect("it is written");
@@ -198,4 +197,48 @@ fn a_stack_that_joins_the_ingress_network_is_refused_as_by_docker() {
     fs::write(folder.join("stack.yml"), stack).expect("it is written");
     assert!(accepted(&folder, &["plan", "-c", "stack.yml"]).contains("cannot be explicitly attached"));
     assert!(!run(&folder, &["audit", "stack.yml"]).stderr.contains("panicked"));
+}
+
+/// Version 0.3.0 imported damaged dumps like this.
+#[test]
+fn a_task_whose_slot_does_not_fit_its_mode_is_replaced_like_any_other() {
+    let folder = folder("unusual-dumps-slots");
+    for (mode, slot) in [(json!({ "Replicated": { "Replicas": 1 } }), 0), (json!({ "Global": {} }), 2)] {
+        for mut entry in [
+            json!({ "fault": { "crash": "m", "for": "5s" } }),
+            json!({ "docker": "service update -d --force a" }),
+        ] {
+            entry["at"] = "5s".into();
+            let spec =
+                json!({ "Name": "a", "Mode": mode, "TaskTemplate": { "ContainerSpec": { "Image": "a" } } });
+            let service = json!({ "spec": spec, "tasks": [{ "node": "m", "slot": slot }] });
+            let scenario = json!({
+                "name": "a",
+                "cluster": { "managers": ["m"], "services": [service] },
+                "timeline": [entry],
+                "expect": [{ "at": "90s", "service": "a", "running": 1 }],
+            });
+            fs::write(folder.join("a.json"), scenario.to_string()).expect("it is written");
+            let output = run(&folder, &["run", "a.json", "--check"]);
+            assert_eq!(output.code, 0, "{scenario}\n{}{}", output.stdout, output.stderr);
+        }
+    }
+}
+
+#[test]
+fn a_proxy_can_use_an_ordinary_network_called_ingress() {
+    let dump = include_str!("../testdata/doctor/dumps/wrong-port-in-label.json");
+    let renamed = dump.replace(r#""Name":"ingress""#, r#""Name":"mesh""#).replace("shop_edge", "ingress");
+    let [usual, unusual] = [dump, &renamed].map(|dump| accepted(&folder_with("proxy", dump), DOCTOR));
+    assert_eq!(unusual, usual.replace("shop_edge", "ingress"));
+}
+
+#[test]
+fn no_command_has_a_service_name_that_a_shell_or_docker_would_interpret() {
+    let renamed =
+        |name: &str| folder_with("service-names", &NO_INGRESS.replace("\"web\"", &json!(name).to_string()));
+    let output = accepted(&renamed("web;>MARK"), &["run", "dump.json", "--until", "5s"]);
+    assert!(output.contains("docker service ps SERVICE"), "{output}");
+    let output = accepted(&renamed("-oweb"), &["audit", "dump.json", "--details"]);
+    assert!(output.contains("was left out") && !output.contains("-oweb"), "{output}");
 }

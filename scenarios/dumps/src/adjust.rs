@@ -159,10 +159,14 @@ fn revive_a_manager(dump: &mut Dump, remarks: &mut Vec<String>) {
     }
 }
 
-/// Drops services without a name. Docker cannot rename a service, so a rollback must not do that either.
+/// Drops services that no command can name. Docker cannot rename a service, so a rollback must not do that either.
 fn correct_service_names(dump: &mut Dump, remarks: &mut Vec<String>) {
     for service in dump.services.extract_if(.., |service| service.spec.name.is_empty()) {
         remarks.push(format!("the service {} was left out: it has no name", service.id));
+    }
+    let is_unsafe = |name: &str| name.starts_with('-') || name.contains(char::is_control);
+    for service in dump.services.extract_if(.., |service| is_unsafe(&service.spec.name)) {
+        remarks.push(format!("the service {} was left out: docker allows no such name", service.id));
     }
     for service in &mut dump.services {
         let name = &service.spec.name;

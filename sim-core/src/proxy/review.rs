@@ -186,16 +186,18 @@ impl Reviewer {
     /// What a poll notices if the proxy is on these networks, and each service has one running task.
     #[must_use]
     pub fn notices(&self, networks: &[String], services: &[&ServiceCreate]) -> Vec<Notice> {
-        let mut known = SortedMap::<String, Arc<Network>>::new();
+        // An ordinary network can be called `ingress` too, so the key also says whether it is that of the mesh.
+        let mut known = SortedMap::<(&str, bool), Arc<Network>>::new();
         let mut listed = Vec::new();
         for (index, create) in services.iter().enumerate() {
             let mut ports = create.spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
-            let mesh = ports.any(|port| port.publish_mode == PublishMode::Ingress).then_some(INGRESS);
-            let names =
-                mesh.into_iter().chain(create.networks.iter().map(|attachment| attachment.network.as_str()));
-            let address = |name: &str| {
+            let mesh = ports.any(|port| port.publish_mode == PublishMode::Ingress).then_some((INGRESS, true));
+            let names = mesh
+                .into_iter()
+                .chain(create.networks.iter().map(|attachment| (attachment.network.as_str(), false)));
+            let address = |(name, is_mesh)| {
                 let id = NetworkId::from_index(known.len());
-                let network = known.entry(name.to_owned()).or_insert_with(|| network(id, name));
+                let network = known.entry((name, is_mesh)).or_insert_with(|| network(id, name, is_mesh));
                 Address { network: Arc::clone(network), address: Ipv4Addr::UNSPECIFIED }
             };
             let addresses: Vec<Address> = names.map(address).collect();
@@ -210,7 +212,11 @@ impl Reviewer {
             let owner = Owner { id, spec, changed_by: FactId::START };
             listed.push(ListedService { owner, virtual_ips: addresses, tasks: vec![task] });
         }
-        let attached: Vec<NetworkId> = networks.iter().filter_map(|name| Some(known.get(name)?.id)).collect();
+        let attached: Vec<NetworkId> = known
+            .iter()
+            .filter(|((name, _), _)| networks.iter().any(|given| given == name))
+            .map(|(_, network)| network.id)
+            .collect();
         let surroundings = Surroundings {
             services: &listed,
             is_attached: &|network| attached.contains(&network),
@@ -234,8 +240,8 @@ impl Reviewer {
     }
 }
 
-fn network(id: NetworkId, name: &str) -> Arc<Network> {
-    let mut spec = NetworkSpec { ingress: name == INGRESS, ..NetworkSpec::default() };
+fn network(id: NetworkId, name: &str, is_mesh: bool) -> Arc<Network> {
+    let mut spec = NetworkSpec { ingress: is_mesh, ..NetworkSpec::default() };
     name.clone_into(&mut spec.annotations.name);
     Arc::new(Network::new(id, spec))
 }

@@ -2,7 +2,7 @@
 //!
 //! [`Secret::setting`] decides which values a plan may contain. All others can hold passwords: of them, only the name is printed, and
 //! that they were added, changed or removed.
-use scenarios::dump::internal::{HIDDEN, Secret, is_wrapped_line, readable_name};
+use scenarios::dump::internal::{DIGEST_START, HIDDEN, Secret, is_wrapped_line, readable_name};
 use sim_core::internal::{SetOperations, SortIndirect};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::spec::{DEFAULT_MONITOR, HealthConfig, Labels, MountKind};
@@ -168,7 +168,11 @@ fn readable_path(path: &str, values: [Option<&Secret>; 2]) -> String {
     }
     for section in ["environment.", "labels.", "deploy.labels."] {
         let Some(name) = path.strip_prefix(section) else { continue };
-        let is_wrapped = values.iter().flatten().all(|value| is_wrapped_line(name, value.expose()));
+        let is_wrapped = values.iter().flatten().all(|value| {
+            // Older dumps keep such a name, and have a digest in place of its padding.
+            let value = value.expose();
+            is_wrapped_line(name, if value.starts_with(DIGEST_START) { "" } else { value })
+        });
         return if is_wrapped {
             format!("{section}{HIDDEN}")
         } else {
@@ -408,6 +412,14 @@ mod tests {
         after.mode = ServiceMode::Replicated { replicas: 8 };
         Arc::make_mut(&mut after.task).container.image = "web:1.5".to_owned();
         assert_eq!(changes(&before, &after), ["image web:1.4 -> web:1.5", "deploy.replicas 3 -> 8"]);
+    }
+
+    #[test]
+    fn a_wrapped_line_in_an_older_dump_is_hidden() {
+        let digest = Secret::new(format!("{DIGEST_START}00-00)"));
+        let readable = |path| readable_path(path, [Some(&digest), None]);
+        assert_eq!(readable("environment.c2Vjb25kIGxpbmUsIGtleQ"), "environment.(hidden)");
+        assert_eq!(readable("environment.DATABASE_PASSWORD"), "environment.DATABASE_PASSWORD");
     }
 
     #[test]

@@ -256,11 +256,6 @@ fn read_task(
         TextOrTable::Table(table) => (&table.value, table.at),
     };
     let slot = reader.given(slot, "slot", number("slot", u64::from(u32::MAX)));
-    if let (ServiceMode::Replicated { .. }, Some(0)) | (ServiceMode::Global, Some(1..)) = (spec.mode, slot) {
-        let problem = Problem::Contradiction("the slot does not fit the mode of the service");
-        let help = "replicas have slots from 1, and the tasks of a global service have none";
-        return reader.reject(&reader.place(at, "slot"), problem, help);
-    }
     let states = [New, Pending, Assigned, Running, Complete, Shutdown, Failed, Rejected]
         .map(|state| (state.name(), state));
     let state = reader.given(state, "state", word("task state", &states)).unwrap_or(Running);

@@ -279,7 +279,9 @@ impl Model {
     fn find_users(&mut self, with_values: &Setup) {
         for site in self.sites.iter().chain(&self.broken_sites) {
             for name in [&site.entry, &site.service] {
-                self.services.entry(name.clone()).and_modify(|service| service.has_users = true);
+                if let Some(service) = self.services.get_mut(name) {
+                    service.has_users = true;
+                }
             }
         }
         for source in Users::of("", &existing_services(with_values), with_values).sources {

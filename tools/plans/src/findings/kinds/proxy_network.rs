@@ -117,7 +117,7 @@ impl NetworkCheck<'_> {
     fn ambiguity(&self) -> String {
         let name = &self.name;
         let choices = choices(self.routed.service);
-        let mesh = if choices.contains(&INGRESS) { " (for its published port)" } else { "" };
+        let mesh = if choices.len() > self.service_networks.len() { " (for its published port)" } else { "" };
         let on = format!("{name} is on {}{mesh}", self.network_list(&choices, "and"));
         match &self.routed.declared.network {
             None => format!("{on}, and no label says which network to use"),
