@@ -101,6 +101,7 @@ fn service_of(source: TrafficId, time: SimTime, recording: &Recording) -> Option
 }
 
 /// The fault of a link that has held up a request and was over when its client gave up, so that the task seems too slow.
+/// A fault that still lasts then gives `Failure::SlowWay` instead.
 fn slow_link(failed: &RequestsFailed, recording: &Recording) -> Option<FactId> {
     let entry = failed.entry?;
     let task_host = failed.host?;

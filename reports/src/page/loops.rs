@@ -164,6 +164,7 @@ impl<'a> Objects<'a> {
         track.specs.set(now, Some((spec, track.version, track.iteration)));
     }
 
+    /// True if the task has a health check, from its version of the spec or from its image on `host`.
     fn has_health_check(&self, task: TaskId, host: HostId) -> bool {
         let service = self.run.recording.census.task(task).and_then(|task| self.services.get(&task.service?));
         let spec =

@@ -19,7 +19,7 @@ use super::adjust::{adjust, needs_node_addresses};
 use super::history::{Condition, ServiceHistory, histories, is_away};
 use super::ingress::Ingress;
 use super::objects::{DumpedNetwork, DumpedNode, DumpedService, VXLAN_OPTION, node_names, unused_name};
-use super::secrets::proxies::Readers;
+use super::secrets::proxies::LabelReaders;
 use super::secrets::remove::{self, Values};
 
 /// How long a task usually needs from its creation until it runs, if its node has the image.
@@ -43,7 +43,7 @@ impl Dump {
         if values == Values::Keep {
             return self.clone().write(None);
         }
-        let readers = Readers::of(self);
+        let readers = LabelReaders::of(self);
         let mut imported = remove::from_all_but_specs(self, &readers).write(Some(&readers));
         let has_free_text = |service: &DumpedService| {
             let container = &service.spec.task_template.container_spec;
@@ -61,7 +61,7 @@ impl Dump {
     }
 
     /// Adjusts the dump and writes its scenario. With `readers`, specs lose the values that may be secret.
-    fn write(mut self, readers: Option<&Readers>) -> Imported {
+    fn write(mut self, readers: Option<&LabelReaders>) -> Imported {
         let adjustments = adjust(&mut self);
         self.remarks.extend(adjustments);
         let services = histories(&self);
@@ -74,11 +74,11 @@ impl Dump {
     }
 
     /// Writes the scenario. The replicas in `stuck`, given by service and slot, are flagged so that they stay where they
-    /// are.
+    /// are. With `readers`, which says what proxies read of labels, specs lose the values that may be secret.
     fn write_with(
         &self,
         services: &[ServiceHistory<'_>],
-        readers: Option<&Readers>,
+        readers: Option<&LabelReaders>,
         stuck: &BTreeSet<(String, Slot)>,
     ) -> Imported {
         let mut remarks = self.remarks.clone();

@@ -210,6 +210,7 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
 
 /// Makes the new files of the stack `name` comparable with a dump: the dump gets their values in place of its digests, and
 /// they get its values in place of what is unknown. Returns what that assumes.
+/// Fails if the digests were made with a key that is missing or different.
 fn align_with_dump(
     question: &Question<'_>,
     inputs: &Inputs,

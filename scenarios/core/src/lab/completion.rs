@@ -35,7 +35,8 @@ pub fn completions(line: &str, objects: &ObjectIndex) -> Vec<String> {
     words.into_iter().filter(|word| word.starts_with(prefix)).collect()
 }
 
-/// All words that are worth completing, wherever they stand: commands, docker's commands and flags, and the first names.
+/// All words that are worth completing, wherever they stand: commands, docker's commands and flags, and a limited
+/// number of the names of hosts, services and tasks.
 #[must_use]
 pub fn words(objects: &ObjectIndex) -> Vec<String> {
     const NAMES_MAX: usize = 500;

@@ -114,7 +114,7 @@ fn note_unused(unused: &[&Fence<'_>], statements: &mut [Statement]) {
     let mut rows = Vec::new();
     for fence in unused.iter().filter(|fence| fence.lines.iter().any(|line| !line.trim().is_empty())) {
         let before = statements.partition_point(|statement| statement.row < fence.row).saturating_sub(1);
-        match fence.remark_if_unused() {
+        match fence.remark_if_doubtful() {
             Some(remark) => statements[before].remarks.push(remark),
             None => rows.push((fence.row + 1).to_string()),
         }

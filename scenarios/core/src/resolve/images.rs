@@ -76,7 +76,7 @@ fn image(
     let mut profile = unlisted.clone();
     apply_keys(reader, &mut profile, file, Some(name), calls);
     super::infrastructure::token_lifetime(reader, name, file, &mut profile);
-    let on_stop = server::on_stop(reader, name, file, &mut profile);
+    let on_stop = server::read_on_stop(reader, name, file, &mut profile);
     reader.within("proxy", |reader| super::proxy::of_image(reader, name, file));
     let mut image = ImageSetup { profile, on: BTreeMap::new() };
     match &file.cached {

@@ -69,7 +69,8 @@ pub(super) fn change(
 }
 
 /// Reads `on_stop` of an image into its profile and the extensions. `ignore` is another way to write `ignores_stop`.
-pub(super) fn on_stop(
+/// Without the key, returns `KeepServing`.
+pub(super) fn read_on_stop(
     reader: &mut Reader<'_>,
     image: &str,
     file: &ImageFile,

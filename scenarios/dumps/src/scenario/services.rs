@@ -11,7 +11,7 @@ use crate::defaults::{task_without_defaults, without_defaults};
 use crate::errors::ErrorClass;
 use crate::history::{Condition, ReplicaHistory, ServiceHistory, TaskRecord};
 use crate::objects::DumpedTask;
-use crate::secrets::proxies::Readers;
+use crate::secrets::proxies::LabelReaders;
 use crate::secrets::remove;
 
 /// Writes the entries of `cluster.services`.
@@ -23,7 +23,7 @@ pub(super) struct ServiceWriter<'a> {
     /// The platforms of all nodes.
     pub(super) platforms: Vec<Platform>,
     /// If set, specs lose the values that may be secret.
-    pub(super) readers: Option<&'a Readers>,
+    pub(super) readers: Option<&'a LabelReaders>,
     /// The replicas that wait although nothing that is simulated is in their way.
     pub(super) stuck: &'a BTreeSet<(String, Slot)>,
     /// The tasks of all services that run.

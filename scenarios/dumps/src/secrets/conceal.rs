@@ -6,7 +6,7 @@ use sim_core::internal::unix_path;
 use sim_core::model::command::{STACK_IMAGE_LABEL, STACK_LABEL};
 
 use super::arguments::{self, NextWord};
-use super::proxies::{self, Readers};
+use super::proxies::{self, LabelReaders};
 use super::readable::is_place;
 use super::{Kind, Place, Secret, visit_dump};
 use crate::Dump;
@@ -46,7 +46,7 @@ type Digest<'a> = &'a dyn Fn(&str, &[u8]) -> String;
 struct Concealer<'a> {
     digest: Digest<'a>,
     addresses: &'a Addresses,
-    readers: &'a Readers,
+    readers: &'a LabelReaders,
     /// The variables with which known images move their data.
     data_variables: BTreeSet<&'static str>,
     next: NextWord,
@@ -54,7 +54,7 @@ struct Concealer<'a> {
 
 /// Replaces the values of a dump that may be secret by digests.
 pub fn conceal(dump: &mut Dump, digest: Digest<'_>, addresses: &Addresses) {
-    let readers = Readers::of(dump);
+    let readers = LabelReaders::of(dump);
     visit_dump(dump, &mut concealer(digest, addresses, &readers));
     dump.secrets.iter_mut().for_each(|secret| secret.data.clear());
     for config in dump.configs.iter_mut().filter(|config| !config.data.is_empty()) {
@@ -76,7 +76,7 @@ pub fn conceal(dump: &mut Dump, digest: Digest<'_>, addresses: &Addresses) {
 pub(super) fn concealer<'a>(
     digest: Digest<'a>,
     addresses: &'a Addresses,
-    readers: &'a Readers,
+    readers: &'a LabelReaders,
 ) -> impl FnMut(Place<'_>, Secret) -> String {
     let data_variables = known_images::all().iter().flat_map(|image| image.data_values("variable")).collect();
     let mut concealer = Concealer { digest, addresses, readers, data_variables, next: NextWord::Anything };

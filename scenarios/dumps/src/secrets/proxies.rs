@@ -95,16 +95,16 @@ pub(super) fn flag_of(variable: &str) -> Option<String> {
 
 /// What the proxies of a cluster read of labels.
 #[derive(Debug, Default)]
-pub(crate) struct Readers {
+pub(crate) struct LabelReaders {
     /// The constraints of Traefik's providers, which select services by any label.
     constraints: Vec<String>,
     /// What Caddy's labels begin with, besides `caddy`.
     prefixes: Vec<String>,
 }
 
-impl Readers {
+impl LabelReaders {
     pub(crate) fn of(dump: &Dump) -> Self {
-        let mut readers = Readers::default();
+        let mut readers = LabelReaders::default();
         dump.services.iter().for_each(|service| readers.add(&service.spec.task_template.container_spec));
         readers
     }
@@ -169,7 +169,7 @@ fn without_number(part: &str) -> String {
 /// True for a label of a proxy whose value cannot be secret.
 #[must_use]
 pub fn is_readable_label(name: &str, value: &str) -> bool {
-    Readers::default().label(name, value, HIDDEN).is_some_and(|shown| shown == value)
+    LabelReaders::default().label(name, value, HIDDEN).is_some_and(|shown| shown == value)
 }
 
 impl Secret {

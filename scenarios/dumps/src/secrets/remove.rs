@@ -2,7 +2,7 @@
 use stacks::api::ServiceSpec;
 
 use super::conceal::{Addresses, concealer};
-use super::proxies::Readers;
+use super::proxies::LabelReaders;
 use super::readable::{credential_ends, is_place};
 use super::{Place, Secret, places};
 use crate::Dump;
@@ -21,7 +21,7 @@ pub enum Values {
 }
 
 /// A copy without values that may be secret. Specs are left to [`from_service`], since tasks are told apart by them.
-pub(crate) fn from_all_but_specs(original: &Dump, readers: &Readers) -> Dump {
+pub(crate) fn from_all_but_specs(original: &Dump, readers: &LabelReaders) -> Dump {
     let mut dump = original.clone();
     places::visit_all_but_specs(&mut dump, &mut remover(readers));
     dump.secrets.iter_mut().for_each(|secret| secret.data.clear());
@@ -43,11 +43,11 @@ pub(crate) fn from_all_but_specs(original: &Dump, readers: &Readers) -> Dump {
     dump
 }
 
-pub(crate) fn from_service(spec: &mut ServiceSpec, readers: &Readers) {
+pub(crate) fn from_service(spec: &mut ServiceSpec, readers: &LabelReaders) {
     places::visit_service("", spec, &mut remover(readers));
 }
 
-fn remover(readers: &Readers) -> impl FnMut(Place<'_>, Secret) -> String {
+fn remover(readers: &LabelReaders) -> impl FnMut(Place<'_>, Secret) -> String {
     static NO_ADDRESSES: Addresses = Addresses::new();
     concealer(&|_, _| REMOVED.to_owned(), &NO_ADDRESSES, readers)
 }

@@ -12,7 +12,8 @@ use sim_core::record::Keep;
 /// The time in which managers take up the unfinished work of a dump.
 const RESUME_TIME: SimDuration = millis(200);
 
-/// A new cluster whose managers have looked at all tasks.
+/// A new cluster. If the set-up has unfinished work, it has run long enough for its managers to resume that.
+/// `keep` says whether it keeps its facts.
 pub(crate) fn start_cluster(setup: Arc<Setup>, seed: u64, keep: Keep) -> Cluster {
     let mut tasks = setup.initial.existing.services.iter().flat_map(|service| &service.tasks);
     let is_unfinished = tasks.any(|task| task.state < TaskState::Running)

@@ -173,7 +173,8 @@ pub(super) fn fences<'a>(lines: &'a [&'a str]) -> Vec<Fence<'a>> {
     }
 }
 
-/// The fenced blocks of a page, and if it has any, the unfenced blocks whose first line satisfies `is_command`.
+/// The fenced blocks of a page, and if it has any, the unfenced blocks whose first line satisfies `is_command`
+/// or begins an indented stack file.
 fn fences_with<'a>(lines: &'a [&'a str], is_command: fn(&str) -> bool) -> Vec<Fence<'a>> {
     let is_html = |row: usize| {
         lines[row].trim_start().starts_with("<pre")

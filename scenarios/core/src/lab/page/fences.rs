@@ -256,7 +256,7 @@ impl Fence<'_> {
     }
 
     /// The remark for a block that is neither run nor saved although it looks like commands or a file: its key and value.
-    pub(super) fn remark_if_unused(&self) -> Option<(&'static str, String)> {
+    pub(super) fn remark_if_doubtful(&self) -> Option<(&'static str, String)> {
         if self.is_for_trouble() {
             return Some(("shell-page-trouble", (self.row + 1).to_string()));
         }
