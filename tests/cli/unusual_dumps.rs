@@ -242,3 +242,18 @@ fn no_command_has_a_service_name_that_a_shell_or_docker_would_interpret() {
     let output = accepted(&renamed("-oweb"), &["audit", "dump.json", "--details"]);
     assert!(output.contains("was left out") && !output.contains("-oweb"), "{output}");
 }
+
+#[test]
+fn an_audit_names_a_node_by_its_id_if_docker_would_not_find_its_name() {
+    let dump = include_str!("../testdata/doctor/dumps/bind-source.json");
+    let node = objects(dump)
+        .into_iter()
+        .find(|object| object["Description"]["Hostname"] == "w2")
+        .expect("it is there");
+    let command = format!("docker node promote {}", node["ID"].as_str().expect("it has an ID"));
+    for hostname in ["w 2", "w1"] {
+        let renamed = dump.replace(r#""Hostname":"w2""#, &format!(r#""Hostname":"{hostname}""#));
+        let output = accepted(&folder_with("node-ids", &renamed), &["audit", "dump.json", "--details"]);
+        assert!(output.contains(&command), "{output}");
+    }
+}

@@ -1,5 +1,6 @@
 //! Puts the rows, what is broken already, what is fine and what is assumed into an [`Audit`].
 use reports::{counted, plural};
+use scenarios::dump::internal::node_names;
 use scenarios::known_images;
 use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
@@ -8,7 +9,7 @@ use sim_core::model::ServiceSpec;
 use super::events::{Event, Kind};
 use super::fix::Fix;
 use super::harm::{self, Case, Harm, Length};
-use super::model::Model;
+use super::model::{Host, Model};
 use super::rows::{self, Row};
 use super::trial::{self, Outcome, RATE, REQUEST_TIMEOUT};
 use super::wording::{self, Wording};
@@ -126,6 +127,8 @@ fn risk_fix(trials: &Trials<'_>, row: &Row, number: usize, earlier: &mut Earlier
             "node.hostname==NODE".clone_into(pin);
         }
         shown.promoted.fill("NODE".to_owned());
+    } else {
+        use_real_nodes(&mut shown, trials.model);
     }
     let numbers: Vec<String> = earlier_rows.iter().map(usize::to_string).collect();
     let rows = plural(numbers.len() as u64, "row", "rows");
@@ -142,6 +145,28 @@ fn risk_fix(trials: &Trials<'_>, row: &Row, number: usize, earlier: &mut Earlier
         remains: wording.remains(fix),
         commands: shown.commands().iter().map(|line| format!("docker {line}")).collect(),
     })
+}
+
+/// Names a node by its ID in the dump where only the simulation understands its name: if its hostname is ambiguous, was
+/// simplified, or looks like an option.
+fn use_real_nodes(fix: &mut Fix, model: &Model) {
+    let nodes = &model.input.dump.nodes;
+    let names = node_names(nodes);
+    let real_id = |host: &Host| {
+        let node = nodes.iter().find(|node| names[node.id.as_str()] == host.name)?;
+        let is_understood = host.argument == node.description.hostname && !host.argument.starts_with('-');
+        (!is_understood).then(|| node.id.clone())
+    };
+    for pin in fix.changes.iter_mut().filter_map(|change| change.pin.as_mut()) {
+        if let Some(id) = model.hosts.iter().find(|host| host.constraint == *pin).and_then(real_id) {
+            *pin = format!("node.id=={id}");
+        }
+    }
+    for argument in &mut fix.promoted {
+        if let Some(id) = model.hosts.iter().find(|host| host.argument == *argument).and_then(real_id) {
+            *argument = id;
+        }
+    }
 }
 
 /// A row as the risk with this number, counted from 1. The caller sets its file name.
