@@ -51,8 +51,8 @@ pub(super) fn unified(document: &StackDocument<'_>, splices: &[&Splice]) -> Opti
             change.old.clone().for_each(|line| push(&mut body, '-', document.line(line)));
             change.new.iter().for_each(|line| push(&mut body, '+', line));
             at = change.old.end;
-            removed = removed + change.old.len();
-            added = added + change.new.len();
+            removed += change.old.len();
+            added += change.new.len();
         }
         done = end + after;
         (end..done).for_each(|line| push(&mut body, ' ', document.line(line)));
