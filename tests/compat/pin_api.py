@@ -136,10 +136,12 @@ class Printer:
             part.get("lifetime") or (self.type(part["type"], inferred) if "type" in part else part["const"]["expr"])
             for part in angled["args"]
         ]
-        parts += [
-            f"{bound['name']} = {self.type(bound['binding']['equality']['type'], inferred)}"
-            for bound in angled["constraints"]
-        ]
+        for constraint in angled["constraints"]:
+            name, binding = constraint["name"], constraint["binding"]
+            if "equality" in binding:
+                parts.append(f"{name} = {self.type(binding['equality']['type'], inferred)}")
+            else:
+                parts.append(f"{name}: {self.bounds(binding['constraint'])}")
         return f"<{', '.join(parts)}>" if parts else ""
 
     def bounds(self, bounds: list[Json]) -> str:

@@ -45,3 +45,23 @@ mod f7024f69 {
     mod sweeps;
     mod viewer;
 }
+
+#[rustfmt::skip]
+#[path = "73a179de"]
+mod release_73a179de {
+    mod benches;
+    mod conformance;
+    mod daemon;
+    mod docker_api;
+    mod docker_commands;
+    mod kubernetes;
+    mod plans;
+    mod reports;
+    mod scenarios;
+    mod side_by_side;
+    mod sim_core;
+    mod stacks;
+    mod swarm_sim;
+    mod sweeps;
+    mod viewer;
+}
