@@ -53,7 +53,7 @@ export const dark = signal(matchMedia('(prefers-color-scheme: dark)').matches);
 
 const SPEEDS = [1, 2, 5, 10, 30, 100];
 /** The longest that the clock takes to a moment for which it is heading, in microseconds of real time. */
-const PATIENCE = 8e6;
+const SEEK_MICROS_MAX = 8e6;
 
 /** False for a time that is behind the veil. */
 export function isSeen(time: number): boolean {
@@ -207,7 +207,7 @@ effect(() => {
     return;
   }
   const goal = heading.value;
-  const least = goal === null ? 0 : (goal - now.peek()) / PATIENCE;
+  const least = goal === null ? 0 : (goal - now.peek()) / SEEK_MICROS_MAX;
   let before = performance.now();
   let frame = requestAnimationFrame(function tick(time) {
     const end = Math.min(goal ?? Infinity, run.peek()?.end ?? 0);
