@@ -32,12 +32,12 @@ fn is_orchestrator(writer: LoopKind) -> bool {
 fn assert_creation(writer: LoopKind, task: &Task) {
     let (state, desired) = (task.status.state, task.desired_state);
     let goal = if writer == LoopKind::Jobs { TaskState::Complete } else { TaskState::Running };
-    // A scenario may begin with a replica in slot 0, and its successors keep that slot.
-    let is_unplaced_replica = writer == LoopKind::Replicated && task.node.is_none();
+    // A scenario may begin with a slot that does not fit the mode of its service, and successors keep that slot.
+    let node_fits_mode = task.node.is_some() == (writer == LoopKind::Global);
     let is_permitted = is_orchestrator(writer)
         && state == TaskState::New
         && (desired == goal || desired == TaskState::Ready)
-        && (task.node.is_some() == (task.slot.0 == 0) || is_unplaced_replica || writer == LoopKind::Jobs);
+        && (task.node.is_some() == (task.slot.0 == 0) || node_fits_mode || writer == LoopKind::Jobs);
     assert!(is_permitted, "{writer:?} creates {:?} as {state}/{desired} on {:?}", task.id, task.node);
 }
 
