@@ -105,7 +105,8 @@ impl Plan {
         }
     }
 
-    /// True if anything changes.
+    /// True if the deployment creates, updates or removes a service, or creates a network. Configs and secrets alone do not
+    /// count, nor does a service that the files no longer have but that keeps running.
     #[must_use]
     pub fn changes(&self) -> bool {
         self.new_networks > 0 || !self.services.iter().all(ServicePlan::stays)

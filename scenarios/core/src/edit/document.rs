@@ -138,7 +138,8 @@ impl<'a> Document<'a> {
         &self.nodes[node].1
     }
 
-    /// The bytes of a scalar or an alias, or the opening bracket of a collection. In a stack file, they include its anchor.
+    /// The byte range of a node's first token: all of a scalar or an alias, or the opening bracket of a flow collection.
+    /// In a stack file, it begins at the node's anchor or tag, has nothing else of a block map, and is empty for a missing value.
     pub fn head(&self, node: usize) -> Range<usize> {
         self.nodes[node].0.clone()
     }

@@ -208,7 +208,8 @@ impl PlanSet {
         self.reports.iter().any(PlanReport::has_new_problem)
     }
 
-    /// True if any stack changes.
+    /// True if any stack creates, updates or removes a service, or creates a network. Configs and secrets alone do not
+    /// count, nor does a service that the files no longer have but that keeps running.
     #[must_use]
     pub fn changes(&self) -> bool {
         self.reports.iter().any(|report| report.plan.changes())

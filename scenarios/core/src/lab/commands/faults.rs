@@ -16,7 +16,8 @@ use crate::{NameKind, Problem, ScenarioErrors, limits, suggest};
 const TRAFFIC_DEFAULTS: [(&str, &str, &str); 2] = [("rate", "10/s", "users"), ("for", "60s", "for")];
 
 impl Job<'_> {
-    /// Reports the errors in something that is written as in scenario files, and ends the statement.
+    /// Reports the errors in something that is written as in scenario files, and marks the exchange as a mistake.
+    /// Returns the stop with which the caller ends the statement.
     pub(super) fn reject(&mut self, command: &str, errors: &ScenarioErrors) -> Stop {
         for error in errors.iter() {
             self.refuse(&format!("{command}: {}", error.problem));

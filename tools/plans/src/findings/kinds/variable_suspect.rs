@@ -173,8 +173,8 @@ fn corrected(name: &str, known: &SortedSet<String>) -> Option<String> {
     })
 }
 
-/// True if `word` is `intended` with two adjacent letters swapped, or an inner letter missing or added. First letters
-/// and endings differ on purpose.
+/// True if `word` is `intended` with two adjacent letters swapped, or an inner letter missing or added. A different first
+/// letter, or a last letter that is missing or added, is taken to be intended.
 fn is_typo(word: &[u8], intended: &[u8]) -> bool {
     let common_prefix = word.iter().zip(intended).take_while(|(left, right)| left == right).count();
     match (&word[common_prefix..], &intended[common_prefix..]) {
