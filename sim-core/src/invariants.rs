@@ -147,6 +147,7 @@ impl Checks {
             invariants.clear();
         }
         let check = |invariant: &mut dyn Invariant| invariant.after_event(host, manager);
+        each(&mut self.run, &mut self.violations, (time, event), check);
         each(invariants, &mut self.violations, (time, event), check);
     }
 

@@ -8,7 +8,8 @@ use self::stale::{Address, StaleVirtualIps, virtual_ips};
 use super::Invariant;
 use crate::cluster::SimulatedCluster;
 use crate::kernel::SortedSet;
-use crate::model::{NetworkAttachment, PublishMode, TaskState};
+use crate::manager::Manager;
+use crate::model::{HostId, NetworkAttachment, PublishMode, TaskState};
 use crate::raft::Term;
 use crate::store::Store;
 
@@ -22,6 +23,14 @@ pub(super) struct Addresses {
 }
 
 impl Invariant for Addresses {
+    fn after_event(&mut self, _host: HostId, manager: &Manager) -> Result<(), String> {
+        // An allocation can fail and succeed again between two sweeps.
+        if manager.leads() {
+            self.stale.note_unallocated(manager.store(), manager.raft().term());
+        }
+        Ok(())
+    }
+
     fn sweep(&mut self, cluster: &SimulatedCluster) -> Result<(), String> {
         if cluster.managers().all(|(_, manager)| self.in_order.contains(&manager.store().chain())) {
             return Ok(());

@@ -29,6 +29,16 @@ struct Listing {
 }
 
 impl StaleVirtualIps {
+    /// Remembers the virtual IPs of the services that wait for an allocation, until the next [`Self::observe`].
+    pub(super) fn note_unallocated(&mut self, store: &Store, term: Term) {
+        for service in store.services().filter(|service| lacks_virtual_ip(service, store)) {
+            let listing = Listing { service_version: service.meta.version, term, was_reassigned: false };
+            for address in virtual_ips(service) {
+                self.listings.entry((address, service.id)).or_insert(listing);
+            }
+        }
+    }
+
     /// Follows a manager's store in its Raft `term`. `held` has each address once for each holder.
     pub(super) fn observe(&mut self, store: &Store, term: Term, held: &[Address]) {
         let is_reassigned = |address: Address, service: ServiceId| {
@@ -46,6 +56,12 @@ impl StaleVirtualIps {
         for (&(address, service), listing) in &self.listings {
             if listing.was_reassigned || is_reassigned(address, service) {
                 listings.insert((address, service), Listing { was_reassigned: true, ..*listing });
+            } else if store
+                .service(service)
+                .is_some_and(|stored| stored.meta.version < listing.service_version)
+            {
+                // This store lags behind, so it says nothing about the listing.
+                listings.insert((address, service), *listing);
             }
         }
         self.listings = listings;
