@@ -1,7 +1,7 @@
 //! Paths of the user's machine, and how they appear inside the cluster, whose hosts run Linux.
 //!
 //! [`Path`] takes local paths apart and joins them. Where one becomes text, its separators are forward slashes on every
-//! system: `C:/work/shop/app.env`. Windows and Git accept that, so scenarios and messages need only one form.
+//! system: `C:/code/shop/app.env`. Windows and Git accept that, so scenarios and messages need only one form.
 use std::path::{Component, Path, PathBuf};
 
 /// Joins a path to an absolute folder, and removes `.` and `..` without following links, as the docker client does.
@@ -44,7 +44,7 @@ fn without_verbatim_prefix(path: &str) -> String {
     }
 }
 
-/// An absolute path of this machine as the source of a bind mount. `C:\work` becomes `/c/work`, which a Linux host accepts.
+/// An absolute path of this machine as the source of a bind mount. `C:\code` becomes `/c/code`, which a Linux host accepts.
 pub(crate) fn in_cluster(local_path: &str) -> String {
     match split_drive(local_path) {
         Some((drive, rest)) => format!("/{}{}", drive.to_ascii_lowercase(), rest.replace('\\', "/")),
@@ -52,7 +52,7 @@ pub(crate) fn in_cluster(local_path: &str) -> String {
     }
 }
 
-/// The path on this machine for the source of a bind mount: `/c/work` is `C:/work` if the client's folder is on drive C.
+/// The path on this machine for the source of a bind mount: `/c/code` is `C:/code` if the client's folder is on drive C.
 #[must_use]
 pub fn local_path_of_mount(client_folder: &str, source: &str) -> String {
     if let Some((drive, _)) = split_drive(client_folder)
@@ -98,11 +98,11 @@ mod tests {
     #[test]
     fn drives_and_shares_are_kept() {
         for (folder, path, expected) in [
-            (r"C:\work\shop", "app.env", "C:/work/shop/app.env"),
-            (r"C:\work\shop", "../x.env", "C:/work/x.env"),
-            (r"C:\work\shop", r"D:\other\..\a.yml", "D:/a.yml"),
-            ("C:/work/shop", r"..\..\..\x.env", "C:/x.env"),
-            (r"\\?\C:\work", "env/app.env", "C:/work/env/app.env"),
+            (r"C:\code\shop", "app.env", "C:/code/shop/app.env"),
+            (r"C:\code\shop", "../x.env", "C:/code/x.env"),
+            (r"C:\code\shop", r"D:\other\..\a.yml", "D:/a.yml"),
+            ("C:/code/shop", r"..\..\..\x.env", "C:/x.env"),
+            (r"\\?\C:\code", "env/app.env", "C:/code/env/app.env"),
             (r"\\nas\share\shop", "../../x.env", "//nas/share/x.env"),
             ("//nas/share/shop", "x.env", "//nas/share/shop/x.env"),
         ] {
@@ -112,16 +112,16 @@ mod tests {
 
     #[test]
     fn verbatim_paths_get_their_usual_spelling() {
-        assert_eq!(without_verbatim_prefix(r"\\?\C:\work"), r"C:\work");
+        assert_eq!(without_verbatim_prefix(r"\\?\C:\code"), r"C:\code");
         assert_eq!(without_verbatim_prefix(r"\\?\UNC\nas\share\a"), r"\\nas\share\a");
         assert_eq!(without_verbatim_prefix(r"\\?\Volume{1}\a"), r"\\?\Volume{1}\a");
     }
 
     #[test]
     fn a_mounted_file_has_a_unix_path_and_is_found_again() {
-        assert_eq!(in_cluster(r"C:\work/site.conf"), "/c/work/site.conf");
-        assert_eq!(local_path_of_mount("C:/work", "/c/work/site.conf"), "C:/work/site.conf");
-        assert_eq!(local_path_of_mount("C:/work", "/cache/a"), "/cache/a");
-        assert_eq!(local_path_of_mount("/c/work", &in_cluster("/c/work/a")), "/c/work/a");
+        assert_eq!(in_cluster(r"C:\code/site.conf"), "/c/code/site.conf");
+        assert_eq!(local_path_of_mount("C:/code", "/c/code/site.conf"), "C:/code/site.conf");
+        assert_eq!(local_path_of_mount("C:/code", "/cache/a"), "/cache/a");
+        assert_eq!(local_path_of_mount("/c/code", &in_cluster("/c/code/a")), "/c/code/a");
     }
 }
