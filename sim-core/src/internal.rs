@@ -32,6 +32,20 @@ pub use crate::record::restart_loops::{
     LOOP_LENGTH_MIN, Replica, RestartLoop, own_end, replica, tasks_by_replica, uniform_loops,
 };
 
+/// Impact and time series. The crate `swarm_sim` exports those of them that users need.
+pub mod measure {
+    pub use crate::kernel::ratio::Ratio;
+    pub use crate::metrics::history::{ReplicaCounts, ServiceHistory};
+    pub use crate::metrics::impact::{
+        LatencyRise, RequestOutcomes, ServiceImpact, SlowPeriod, WHOLE_RUN, is_from_users,
+    };
+    pub use crate::metrics::time_series::{
+        ClusterSample, JobRun, NODE_ROWS_MAX, NodeSample, STEPS_MAX, SeriesOptions, ServiceSample, StepError,
+        TaskTimes, TimeSeries, TrafficSample,
+    };
+    pub use crate::traffic::{LatencyHistogram, RECENT_MAX, RequestStats, ServiceLoad};
+}
+
 /// Traefik's labels and versions.
 pub mod traefik {
     pub use crate::proxy::traefik::keys::{ENABLE, PORT, ROOT, SECOND_PARTS, Section, Spelling, path};

@@ -10,6 +10,8 @@ mod availability;
 pub(crate) mod conditions;
 pub(crate) mod counterfactual;
 mod data;
+pub(crate) mod history;
+pub(crate) mod impact;
 pub mod keys;
 mod leader_changes;
 mod listed_as_healed;
@@ -23,6 +25,7 @@ mod series;
 mod task_counts;
 mod task_failures;
 mod task_starts;
+pub(crate) mod time_series;
 mod time_to_detect;
 mod time_to_heal;
 mod time_to_lead;
@@ -38,7 +41,7 @@ pub use self::object_index::{AllocatedNetwork, NodeEntry, ObjectIndex, ServiceEn
 pub use self::origins::Origins;
 pub use self::repetitions::Repetitions;
 pub use crate::compat::metrics::*;
-use crate::kernel::{BitSet, Shared, SimDuration, SimTime};
+use crate::kernel::{BitSet, Shared, SimDuration, SimTime, SortedSet};
 use crate::model::{
     AppliedFault, EventRecord, Fact, FactId, FactRecord, FailureCause, HostId, IdMap, NodeId, ServiceId,
     TrafficId,
@@ -393,6 +396,11 @@ impl Metrics {
             }
         }
         measurements
+    }
+
+    /// The services with a program that has finished its work, and was not meant to be restarted.
+    pub(crate) fn finished_services(&self) -> SortedSet<ServiceId> {
+        self.availability.services().filter(|(_, replicas)| replicas.has_finished).map(|(id, _)| id).collect()
     }
 
     /// Saves [`Self::read`] memory if no fact follows.

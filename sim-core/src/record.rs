@@ -5,11 +5,13 @@
 pub(crate) mod counterfactuals;
 pub(crate) mod events;
 mod forgetting;
+mod measures;
 mod networks;
 pub(crate) mod quotations;
 mod reachability;
 mod repetitions;
 pub(crate) mod restart_loops;
+mod sampler;
 mod specs;
 
 pub use specs::{Existence, SpecHistory};
@@ -59,6 +61,8 @@ pub struct Recorder {
     networks: networks::NetworkHistory,
     /// Waiting clients, if facts are kept or [`Recorder::follow_clients`] was called.
     clients: Option<Clients>,
+    /// The time series, if they were asked for.
+    sampler: Option<Box<sampler::Sampler>>,
     /// Messages that were delivered before the first fact.
     at_start: Option<u64>,
 }
@@ -102,6 +106,7 @@ impl Recorder {
             reachability: ReachabilityHistory::default(),
             networks: networks::NetworkHistory::default(),
             clients,
+            sampler: None,
             at_start: None,
         }
     }
@@ -185,11 +190,15 @@ impl Recorder {
             tallies: &tallies,
         };
         let ended = simulation.now();
+        let impact_details = self.impact_details(ended, view);
         let seed = view.seed();
         let progress = self.clients.map(|clients| clients.finish(ended, seed)).unwrap_or_default();
         self.metrics.finish(ended);
         let measurements = self.metrics.read(ended, gained);
         let (mut objects, origins) = self.metrics.into_parts();
+        objects.impact_details = impact_details;
+        objects.series =
+            self.sampler.map(|sampler| sampler.finish(ended, &objects, &measurements, view).into());
         objects.command_details = view.all_command_details().clone();
         objects.reachability = self.reachability.changes;
         objects.allocated_networks = self.networks.allocated;
@@ -314,6 +323,9 @@ impl Observer for Recorder {
         }
         let store = || record.commit.map_or_else(|| view.store(), |place| view.store_of(place.log));
         self.metrics.fact(record, store);
+        if let Some(sampler) = &mut self.sampler {
+            sampler.fact(record, self.metrics.objects(), &store);
+        }
         if let Some(fault) = fault {
             for host in fault.kind.hosts() {
                 self.metrics.set_frozen(*host, view.is_frozen(*host), fault);
@@ -341,9 +353,18 @@ impl Observer for Recorder {
     }
 
     fn instant_over(&mut self, time: SimTime, view: View<'_>) {
+        if let Some(sampler) = &mut self.sampler {
+            sampler.instant_over(self.metrics.objects());
+        }
         self.metrics.instant_over(time);
         self.clients_look(time, view);
         self.silent_instant_over(time, view);
+    }
+
+    fn step_over(&mut self, time: SimTime, view: View<'_>) {
+        if let Some(sampler) = &mut self.sampler {
+            sampler.sample_until(time, self.metrics.objects(), view);
+        }
     }
 
     fn silent_instant_over(&mut self, time: SimTime, view: View<'_>) {

@@ -1,5 +1,6 @@
 //! The main loop, which connects the event queue, the cluster and the observers.
 mod hosts;
+mod measuring;
 mod shortcuts;
 mod stepping;
 
@@ -34,6 +35,10 @@ pub trait Observer {
     /// and of all other instants without facts if [`Observer::needs_every_instant`] says so.
     fn silent_instant_over(&mut self, _time: SimTime, _view: View<'_>) {}
 
+    /// Called before the clock moves to `time`, if that ends a step of the time series.
+    #[doc(hidden)]
+    fn step_over(&mut self, _time: SimTime, _view: View<'_>) {}
+
     /// True if it has to see every instant at which anything happens, even to a single request, which makes the run
     /// slower. Asked once for each call that continues the run.
     fn needs_every_instant(&self) -> bool {
@@ -64,6 +69,10 @@ pub struct Simulation {
     shows_every_instant: bool,
     checks: Option<Checks>,
     next_sweep: SimTime,
+    /// The step of the time series, or zero if none are recorded.
+    series_step: SimDuration,
+    /// When their current step ends.
+    step_end: SimTime,
 }
 
 impl Simulation {
@@ -96,6 +105,8 @@ impl Simulation {
             shows_every_instant: false,
             checks: None,
             next_sweep: SimTime::ZERO,
+            series_step: SimDuration::ZERO,
+            step_end: SimTime::FAR_FUTURE,
         }
     }
 
@@ -254,7 +265,7 @@ impl Simulation {
         self.resume(observer);
         while self.step(before, observer) {}
         self.end_instant(before, observer);
-        self.effects.advance_to(end);
+        self.move_clock(end, observer);
         self.cluster.serve_until(before, &self.effects);
     }
 
@@ -329,9 +340,17 @@ impl Simulation {
         if due > self.effects.now() {
             self.end_instant(due, observer);
             self.cluster.serve_until(due, &self.effects);
-            self.effects.advance_to(due);
+            self.move_clock(due, observer);
         }
         self.events += 1;
+    }
+
+    #[inline(always)]
+    fn move_clock(&mut self, time: SimTime, observer: &mut dyn Observer) {
+        if time >= self.step_end {
+            self.end_steps(time, observer);
+        }
+        self.effects.advance_to(time);
     }
 
     /// Handles the next event of the queue.

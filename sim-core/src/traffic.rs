@@ -24,6 +24,7 @@ mod frozen_hosts;
 mod icmp;
 mod knowledge;
 mod losses;
+mod meter;
 mod request;
 mod retransmission;
 mod seconds;
@@ -46,6 +47,9 @@ pub use self::flows::{Flow, Flows};
 use self::frozen_hosts::FrozenHost;
 use self::icmp::IcmpLimiter;
 use self::losses::Losses;
+use self::meter::Meter;
+pub(crate) use self::meter::TrafficSteps;
+pub use self::meter::{LatencyHistogram, RECENT_MAX, RequestStats, ServiceLoad};
 use self::request::{Kind, List, Phase, RequestId, Requests};
 use self::server::{AnnouncedState, End, Server, Servers};
 use self::source::RequestSource;
@@ -125,6 +129,8 @@ pub(crate) struct TrafficEngine {
     losses: Losses,
     #[digest(skip = "only the capture of a run has them")]
     flows: Option<Shared<Flows>>,
+    #[digest(skip = "it only observes")]
+    meter: Option<Box<Meter>>,
     #[digest(value = queue.len())]
     queue: EventQueue<Step>,
     now: SimTime,
@@ -149,6 +155,7 @@ impl TrafficEngine {
             handovers: SortedMap::new(),
             losses: Losses::default(),
             flows: None,
+            meter: None,
             queue: EventQueue::new(),
             now: SimTime::ZERO,
         }
@@ -273,11 +280,16 @@ impl TrafficEngine {
             NetworkOrder::Enable { task, records } => self.servers.gain_backend(*task, records, because),
             NetworkOrder::Disable { task } => self.servers.lose_backend(*task, because),
             NetworkOrder::Signal { task, on_stop } => {
+                self.measure_closing(now, *task);
                 if let Some(lists) = self.servers.close_port(*task, *on_stop, because) {
+                    self.measure_server(now, *task);
                     self.break_requests(now, lists, End::Ended(because));
                 }
             }
-            NetworkOrder::Remove { task } => self.end_server(now, *task, End::Ended(because)),
+            NetworkOrder::Remove { task } => {
+                self.measure_closing(now, *task);
+                self.end_server(now, *task, End::Ended(because));
+            }
             NetworkOrder::Configure(_) | NetworkOrder::Attach { .. } | NetworkOrder::Detach { .. } => {}
             NetworkOrder::LeaveSwarm => self.forget_networks(now, host, because),
         }
@@ -327,6 +339,9 @@ impl TrafficEngine {
 
     /// Takes the failures since the last call, each with the fact that caused it and the part of a proxy in it.
     pub(crate) fn take_losses(&mut self) -> Vec<(FactId, RequestsFailed, Option<ProxyFailure>)> {
+        if let Some(meter) = &mut self.meter {
+            meter.forget_old_seconds(self.now);
+        }
         self.losses.take()
     }
 
@@ -393,12 +408,14 @@ impl TrafficEngine {
             waiting_count: 0,
         };
         self.servers.start(task, server);
+        self.measure_server(now, task);
     }
 
     /// Ends a process. Its clients receive a reset, unless the process vanished together with its machine.
     fn end_server(&mut self, now: SimTime, task: TaskId, end: End) {
         self.proxies.remove(&task);
         if let Some(lists) = self.servers.end(now, task, end) {
+            self.measure_server(now, task);
             self.break_requests(now, lists, end);
         }
     }

@@ -29,6 +29,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::{Arc, Mutex};
 
+use sim_core::internal::measure::SeriesOptions;
 use sim_core::metrics::{Measurement, ObjectIndex};
 use sim_core::model::setup::{Stimulus, TimelineEntry, Traffic};
 use sim_core::model::{ExtendedRecord, FactRecord, HostId, TrafficId};
@@ -173,6 +174,10 @@ impl Observer for Watched<'_> {
     fn silent_instant_over(&mut self, time: SimTime, view: View<'_>) {
         self.watcher.silent_instant_over(time, self.recorder, view);
         self.recorder.silent_instant_over(time, view);
+    }
+
+    fn step_over(&mut self, time: SimTime, view: View<'_>) {
+        self.recorder.step_over(time, view);
     }
 
     fn needs_every_instant(&self) -> bool {
@@ -356,6 +361,13 @@ impl Cluster {
     #[doc(hidden)]
     pub fn start_capture(&mut self) {
         self.simulation.start_capture();
+    }
+
+    /// Records the time series, for [`Recording::series`]. Call this before anything happens. The run does not change.
+    #[doc(hidden)]
+    pub fn record_series(&mut self, options: SeriesOptions) {
+        let (simulation, recorder) = self.parts_mut();
+        recorder.record_series(simulation, options);
     }
 
     /// The simulation behind the cluster, with its hashes and its read-only view.

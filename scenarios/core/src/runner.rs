@@ -18,6 +18,7 @@ pub(crate) mod without;
 use std::sync::Arc;
 
 use reports::locale::Locale;
+use sim_core::internal::measure::SeriesOptions;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ExplainRequest, ExtendedRecord, FactRecord};
@@ -66,6 +67,12 @@ pub trait RunObserver {
         false
     }
 
+    /// How to record the time series of a scenario, if something will read them. The page does.
+    #[doc(hidden)]
+    fn series(&self, scenario: &Scenario) -> Option<SeriesOptions> {
+        self.needs_capture().then(|| scenario.default_series().without_task_table())
+    }
+
     /// The number of kept facts at which the run begins to drop repeated ones: see [`Cluster::omit_repetitions`]. `None`
     /// keeps all facts. The observer sees every fact in either case.
     fn omits_repetitions_from(&self) -> Option<usize> {
@@ -78,6 +85,22 @@ pub trait RunObserver {
 pub struct NoRunObserver;
 
 impl RunObserver for NoRunObserver {}
+
+/// Observes nothing, and records the time series with these options.
+impl RunObserver for SeriesOptions {
+    fn series(&self, _scenario: &Scenario) -> Option<SeriesOptions> {
+        Some(*self)
+    }
+}
+
+impl Scenario {
+    /// The time series with the default step for its length and size.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn default_series(&self) -> SeriesOptions {
+        SeriesOptions::automatic(self.setup.until, self.setup.hosts.len())
+    }
+}
 
 /// A finished run.
 pub struct RunOutcome {

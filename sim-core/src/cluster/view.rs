@@ -1,5 +1,6 @@
 //! An observer's view of the cluster between two events.
 mod journal;
+mod measures;
 mod names;
 mod raft;
 mod tables;

@@ -164,6 +164,11 @@ impl fmt::Display for SimDuration {
 }
 
 impl SimTime {
+    /// The last multiple of `step` that is not after this time.
+    pub(crate) fn rounded_down(self, step: SimDuration) -> SimTime {
+        SimTime(self.0 - self.0 % step.0)
+    }
+
     /// Seconds with three decimals, rounded down, for display: `43.912 s`.
     #[must_use]
     pub fn in_seconds(self) -> String {

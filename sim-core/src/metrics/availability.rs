@@ -365,6 +365,7 @@ impl AvailabilityTracker {
             replicas.stop_serving(replica, id, record.time, cause, context.objects);
         }
         if has_finished {
+            replicas.has_finished = true;
             replicas.heal(replica, record.time);
         }
     }

@@ -74,6 +74,10 @@ pub struct ObjectIndex {
     pub(crate) repetitions: Repetitions,
     /// The set-up, likewise.
     pub(crate) setup: Option<Arc<Setup>>,
+    /// What impact needs besides the metrics, likewise.
+    pub(crate) impact_details: super::impact::ImpactDetails,
+    /// The time series if they were recorded, likewise.
+    pub(crate) series: Option<Arc<super::time_series::SeriesData>>,
     /// The runs that have checked the causes of this one.
     pub(crate) counterfactuals: Option<Vec<super::counterfactual::Counterfactual>>,
     /// The zone of each host.
@@ -111,6 +115,8 @@ impl ObjectIndex {
             volumes: Shared::default(),
             repetitions: Repetitions::default(),
             setup: None,
+            impact_details: Default::default(),
+            series: None,
             counterfactuals: None,
             zones: setup.hosts.values().map(|host| Place::Zone(host.zone)).collect(),
             horizon: None,

@@ -1,5 +1,6 @@
 //! The time for which a service lacked replicas: in reality, and as far as the managers knew.
 use super::availability::ServiceReplicas;
+use super::impact::is_down;
 use super::series::ServiceSeries;
 use super::{Label, MetricKind, Reading, RunEnd, Source, keys};
 use crate::kernel::SimTime;
@@ -33,6 +34,7 @@ fn per_service(end: &RunEnd<'_>, value: fn(&ServiceReplicas, SimTime) -> u64) ->
 }
 
 fn downtime(replicas: &ServiceReplicas, end: SimTime) -> u64 {
-    let without_any = replicas.serving.steps(end).filter(|(.., serving)| *serving == 0);
-    without_any.map(|(from, to, _)| replicas.lost.integral(from, to, |lost| lost.min(1))).sum()
+    let down_in =
+        |(from, to, serving)| replicas.lost.integral(from, to, |lost| is_down(serving, lost).into());
+    replicas.serving.steps(end).map(down_in).sum()
 }

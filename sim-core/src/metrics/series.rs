@@ -21,7 +21,7 @@ impl Series {
     }
 
     /// The integral from one time to another, in nanoseconds, of a function of the number.
-    pub(super) fn integral(&self, from: SimTime, to: SimTime, weight: fn(u64) -> u64) -> u64 {
+    pub(super) fn integral(&self, from: SimTime, to: SimTime, weight: impl Fn(u64) -> u64) -> u64 {
         let first = self.0.partition_point(|(time, _)| *time <= from).saturating_sub(1);
         let mut sum: u64 = 0;
         for (index, (start, value)) in self.0.iter().enumerate().skip(first) {

@@ -21,8 +21,12 @@ impl TrafficEngine {
         let tally = &mut self.source(request.source).tally;
         let took = at.since(request.first_sent);
         tally.answered(request.first_sent, took, request.answered_by(target), entry);
-        if took.saturating_sub(request.work) >= LATE_AFTER {
+        let is_late = took.saturating_sub(request.work) >= LATE_AFTER;
+        if is_late {
             tally.was_late(request.first_sent, entry);
+        }
+        if let Some(meter) = &mut self.meter {
+            meter.answered(&request, at, is_late);
         }
         self.capture(&request, None);
         self.follow_up(&request, at, None);
@@ -53,6 +57,9 @@ impl TrafficEngine {
         }
         if tries_again {
             source.tally.retried();
+            if let Some(meter) = &mut self.meter {
+                meter.retried(&request, now);
+            }
             return self.attempt(request.again(now), cluster);
         }
         let failed_attempt = gone.unwrap_or(failed_attempt);
@@ -65,6 +72,9 @@ impl TrafficEngine {
             let entry = if is_behind { request.entry } else { failed_attempt.entry };
             tally.failed(request.first_sent, failed_attempt.failure.cause(), entry);
             self.losses.add(&request, failed_attempt);
+            if let Some(meter) = &mut self.meter {
+                meter.failed(&request, now);
+            }
         }
         self.capture(&request, Some(failed_attempt));
         self.follow_up(&request, now, Some(failed_attempt));
@@ -185,10 +195,11 @@ impl TrafficEngine {
                 let server = servers.get_mut(target.task).expect("the request waits at a server");
                 requests.unlink(&mut server.waiting, Kind::Server, id);
                 server.waiting_count -= 1;
+                self.measure_server(self.now, target.task);
             }
             (Phase::Waiting | Phase::Sent | Phase::Hanging | Phase::Abandoned | Phase::Answered, _) => {}
         }
-        requests.remove(id)
+        self.requests.remove(id)
     }
 
     /// Lets the sender continue: a user thinks, and a program resumes the request that needed this answer.

@@ -11,7 +11,7 @@ use crate::model::setup::{Origin, Traffic as Plan};
 use crate::model::{FactId, Failure, HostId, NetworkId, TrafficId};
 
 /// Identifies one attempt of a request. The generation tells it apart from later ones in the same slot.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct RequestId {
     index: u32,
     generation: u32,
@@ -230,6 +230,15 @@ impl Requests {
     pub(super) fn get_mut(&mut self, id: RequestId) -> Option<&mut TrafficRequest> {
         let place = self.places.get_mut(id.index as usize)?;
         if place.generation == id.generation { place.request.as_mut() } else { None }
+    }
+
+    /// The request that has led to a call, directly or through other calls, as far back as they are still open.
+    pub(super) fn root_of(&self, id: RequestId) -> RequestId {
+        let parent = |id: &RequestId| {
+            let slot = &self.places[id.index as usize];
+            slot.request.as_ref().filter(|_| slot.generation == id.generation)?.parent
+        };
+        std::iter::successors(Some(id), parent).last().unwrap_or(id)
     }
 
     /// An attempt that has not ended.

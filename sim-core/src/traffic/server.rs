@@ -168,6 +168,11 @@ impl Servers {
         self.running.get(service).map_or(&[], Vec::as_slice)
     }
 
+    /// The running tasks of all services.
+    pub(super) fn all_running(&self) -> Vec<TaskId> {
+        self.running.values().flatten().copied().collect()
+    }
+
     /// Why a node has no backend on a path: the loss of the last one that it had, or that any node had. `None` if
     /// there never was one.
     pub(super) fn last_loss(

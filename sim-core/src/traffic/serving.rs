@@ -138,6 +138,7 @@ impl TrafficEngine {
         if has_time {
             self.serve(id);
         }
+        self.measure_server(now, target.task);
     }
 
     /// Keeps the connection open, if the client does that.
@@ -220,6 +221,7 @@ impl TrafficEngine {
             server.waiting_count -= 1;
             self.serve(next);
         }
+        self.measure_server(self.now, task);
         if phase == Phase::Abandoned {
             self.requests.remove(id);
         } else {

@@ -9,7 +9,7 @@ use super::tally::Tally;
 use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest, Stream};
 use crate::model::RunInput;
 use crate::model::setup::{ClientNetwork, Load, Origin, Traffic as Plan};
-use crate::model::{FactId, HostId};
+use crate::model::{FactId, HostId, TaskId};
 
 /// A source and its state.
 #[derive(Clone, Debug, StateDigest)]
@@ -92,6 +92,15 @@ impl RequestSource {
     /// The state of a client, which is created if needed.
     pub(super) fn client(&mut self, key: ClientKey) -> &mut Client {
         self.clients.entry(key).or_default()
+    }
+
+    /// The number of TCP connections that its clients keep open to a task.
+    pub(super) fn connections_to(&self, task: TaskId) -> u64 {
+        if self.plan.client.kept_connections == 0 || self.plan.sends_datagrams() {
+            return 0;
+        }
+        let connections = self.clients.values().filter_map(|client| client.connection);
+        connections.filter(|connection| connection.target.task == task).count() as u64
     }
 
     /// Forgets the flows that a machine without power no longer remembers.

@@ -16,6 +16,7 @@ use scenarios::runner::{self, RunObserver, RunOptions, RunOutcome};
 use scenarios::ties::{Scope, TieCheck, TieEffects};
 use scenarios::{NoSuchTask, Scenario};
 use sim_core::View;
+use sim_core::internal::measure::SeriesOptions;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ExtendedRecord, FactRecord};
@@ -308,6 +309,11 @@ impl RunObserver for ProgressAndTrace {
 
     fn needs_capture(&self) -> bool {
         self.page.is_some()
+    }
+
+    fn series(&self, scenario: &Scenario) -> Option<SeriesOptions> {
+        let options = scenario.default_series();
+        Some(if self.page.is_some() { options } else { options.without_task_table() })
     }
 
     fn omits_repetitions_from(&self) -> Option<usize> {

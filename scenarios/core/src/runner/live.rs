@@ -126,6 +126,9 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
             if observer.needs_capture() {
                 cluster.start_capture();
             }
+            if let Some(options) = observer.series(&self.read) {
+                cluster.record_series(options);
+            }
             self.follower =
                 Some((RunState::on(cluster, &self.read, RunOptions::default()).into_owned(), observer));
         }

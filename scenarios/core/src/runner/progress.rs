@@ -79,6 +79,9 @@ impl<'a> ScenarioRun<'a> {
         if observer.needs_capture() {
             state.cluster.start_capture();
         }
+        if let Some(options) = observer.series(scenario) {
+            state.cluster.record_series(options);
+        }
         ScenarioRun::resume(state, observer)
     }
 

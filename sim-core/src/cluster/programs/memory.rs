@@ -76,6 +76,15 @@ impl RunningProgram {
 }
 
 impl Programs {
+    pub(in crate::cluster) fn has_used_memory(&self) -> bool {
+        !self.memory.is_empty()
+    }
+
+    /// The bytes that the programs of a host use at a time.
+    pub(in crate::cluster) fn used_memory(&self, host: HostId, time: SimTime) -> u64 {
+        self.memory.get(&host).map_or(0, |memory| memory.usage.bytes_at(time))
+    }
+
     /// Changes the memory of a program from now on.
     pub(super) fn set_usage(&mut self, task: TaskId, usage: Option<Usage>, effects: &mut Effects) {
         let (program, now) = (self.get_mut(task), effects.now());

@@ -21,6 +21,8 @@ pub(in crate::metrics) struct ServiceReplicas {
     starting: Vec<u32>,
     /// True if the service may no longer want one of its lost replicas.
     pub(super) needs_review: bool,
+    /// True once a program has finished its work, and is not meant to be restarted.
+    pub(in crate::metrics) has_finished: bool,
     /// Number of replicas that serve.
     pub(in crate::metrics) serving: Series,
     /// Number of replicas in an outage.

@@ -1,0 +1,78 @@
+//! Gives access to the impact and the time series of a run.
+use std::ops::Range;
+
+use super::sampler::Sampler;
+use super::{Recorder, Recording};
+use crate::cluster::View;
+use crate::kernel::SimTime;
+use crate::metrics::Totals;
+use crate::metrics::history::ServiceHistory;
+use crate::metrics::impact::{ImpactDetails, ImpactInput, ServiceImpact, WHOLE_RUN};
+use crate::metrics::time_series::{SeriesOptions, TimeSeries};
+use crate::run::Simulation;
+
+impl Recorder {
+    /// Records the time series, for [`Recording::series`]. No hash changes.
+    ///
+    /// # Panics
+    /// If the run has begun.
+    #[doc(hidden)]
+    pub fn record_series(&mut self, simulation: &mut Simulation, options: SeriesOptions) {
+        assert!(self.at_start.is_none(), "time series are recorded from the start of a run");
+        simulation.measure_steps(options.step);
+        self.sampler = Some(Box::new(Sampler::new(options)));
+    }
+
+    /// Like [`Recording::impact_during`], for a run that has reached `now`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn impact_during(&self, period: Range<SimTime>, now: SimTime, view: View<'_>) -> Vec<ServiceImpact> {
+        let input = ImpactInput {
+            objects: self.objects(),
+            measurements: &self.metrics.read(now, Totals::default()),
+            details: &self.impact_details(now, view),
+            sources: view.setup().traffic.iter().zip(view.tallies().map(|(_, tally)| tally)).collect(),
+            ended: now,
+        };
+        input.measure(&period)
+    }
+
+    pub(super) fn impact_details(&self, now: SimTime, view: View<'_>) -> ImpactDetails {
+        ImpactDetails { finished: self.metrics.finished_services(), overdue: view.overdue_requests(now) }
+    }
+}
+
+impl Recording {
+    /// The availability and the downtime of each service, in the order of their creation.
+    #[must_use]
+    pub fn impact(&self) -> Vec<ServiceImpact> {
+        self.impact_during(WHOLE_RUN)
+    }
+
+    /// Like [`Self::impact`], for a part of the run. It has the requests that were sent in the seconds that begin in `period`.
+    #[must_use]
+    pub fn impact_during(&self, period: Range<SimTime>) -> Vec<ServiceImpact> {
+        let sources = self.census.setup.iter().flat_map(|setup| &setup.traffic);
+        let input = ImpactInput {
+            objects: &self.census,
+            measurements: &self.measurements,
+            details: &self.census.impact_details,
+            sources: sources.zip(&self.tallies).collect(),
+            ended: self.ended,
+        };
+        input.measure(&period)
+    }
+
+    /// Every change of the replicas of each service. Unlike the time series, every recording has them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn service_histories(&self) -> Vec<ServiceHistory> {
+        ServiceHistory::all(&self.census, &self.measurements)
+    }
+
+    /// The time series. `None` unless they were asked for before the run.
+    #[must_use]
+    pub fn series(&self) -> Option<TimeSeries<'_>> {
+        Some(TimeSeries { data: self.census.series.as_deref()?, tallies: &self.tallies, ended: self.ended })
+    }
+}

@@ -1,0 +1,200 @@
+//! Measures latency and load over time. It is off until something wants to read it, and in no hash.
+//!
+//! Time series and objectives count a request when it was first sent, like the [`Tally`](super::Tally). Controllers act during
+//! the run, when the slowest recent requests have no result yet, so for them a request counts when it ends.
+mod histogram;
+mod load;
+mod steps;
+
+use std::ops::Range;
+
+pub use self::histogram::LatencyHistogram;
+use self::load::Level;
+pub use self::load::ServiceLoad;
+pub use self::steps::RequestStats;
+pub(crate) use self::steps::TrafficSteps;
+use super::TrafficEngine;
+use super::request::{Phase, TrafficRequest};
+use super::server::Server;
+use super::tally::LATE_AFTER;
+use crate::kernel::{SimDuration, SimTime, SortedMap};
+use crate::model::{ObjectId, TaskId, TrafficId};
+
+/// How far controllers and claims can look back.
+pub const RECENT_MAX: SimDuration = SimDuration::from_secs(600);
+const SECOND: SimDuration = SimDuration::from_secs(1);
+
+/// The measurements that were asked for.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Meter {
+    /// For the time series.
+    pub(crate) steps: Option<TrafficSteps>,
+    recent: Option<Recent>,
+    windows: Vec<Window>,
+}
+
+/// The last [`RECENT_MAX`] or more, by second.
+#[derive(Clone, Debug)]
+struct Recent {
+    seconds: TrafficSteps,
+    /// The start of the first second that it has.
+    since: SimTime,
+}
+
+/// The requests that a source has sent in the period of an objective.
+#[derive(Clone, Debug)]
+struct Window {
+    source: TrafficId,
+    period: Range<SimTime>,
+    stats: RequestStats,
+}
+
+impl Meter {
+    /// Counts something that happens `now` to a request that was first `sent` earlier.
+    #[inline]
+    fn count(&mut self, source: TrafficId, sent: SimTime, now: SimTime, add: impl Fn(&mut RequestStats)) {
+        if let Some(steps) = &mut self.steps {
+            add(steps.step_mut(source, sent));
+        }
+        if let Some(recent) = &mut self.recent {
+            add(recent.seconds.step_mut(source, now));
+        }
+        for window in &mut self.windows {
+            if window.source == source && window.period.contains(&sent) {
+                add(&mut window.stats);
+            }
+        }
+    }
+
+    #[inline(never)]
+    pub(super) fn answered(&mut self, request: &TrafficRequest, at: SimTime, is_late: bool) {
+        self.count(request.source, request.first_sent, at, |stats| {
+            stats.latency.record(at.since(request.first_sent));
+            stats.late += u64::from(is_late);
+        });
+    }
+
+    pub(super) fn failed(&mut self, request: &TrafficRequest, now: SimTime) {
+        self.count(request.source, request.first_sent, now, |stats| stats.failed += 1);
+    }
+
+    pub(super) fn retried(&mut self, request: &TrafficRequest, now: SimTime) {
+        self.count(request.source, request.first_sent, now, |stats| stats.retries += 1);
+    }
+
+    #[inline(never)]
+    fn server_changed(&mut self, now: SimTime, task: TaskId, server: &Server) {
+        let capacity = if server.end.is_some() { 0 } else { server.behaviour.at_once.unwrap_or(1) };
+        let busy = server.working_count.min(capacity);
+        let level =
+            Level { queued: server.waiting_count.into(), busy: busy.into(), capacity: capacity.into() };
+        if let Some(steps) = &mut self.steps {
+            steps.set_level(now, task, &server.service, level);
+        }
+        if let Some(recent) = &mut self.recent {
+            recent.seconds.set_level(now, task, &server.service, level);
+        }
+    }
+
+    /// Keeps the memory for recent traffic bounded.
+    pub(super) fn forget_old_seconds(&mut self, now: SimTime) {
+        if let Some(recent) =
+            self.recent.as_mut().filter(|recent| now.since(recent.since) > RECENT_MAX.times(2))
+        {
+            recent.since = now.rounded_down(SECOND) - RECENT_MAX;
+            recent.seconds.forget_before(recent.since);
+        }
+    }
+
+    /// The recent seconds, and the last whole ones before `now` that cover `span`, as far as they were measured.
+    pub(crate) fn recent(&self, now: SimTime, span: SimDuration) -> Option<(&TrafficSteps, Range<SimTime>)> {
+        let recent = self.recent.as_ref()?;
+        let end = now.rounded_down(SECOND);
+        let span = span.min(RECENT_MAX).min(end.since(recent.since));
+        Some((&recent.seconds, (end - span).rounded_down(SECOND)..end))
+    }
+
+    /// The latencies in a period that was announced with [`TrafficEngine::measure_window`].
+    pub(crate) fn window(&self, source: TrafficId, period: &Range<SimTime>) -> Option<&LatencyHistogram> {
+        let window =
+            self.windows.iter().find(|window| window.source == source && window.period == *period)?;
+        Some(&window.stats.latency)
+    }
+}
+
+impl TrafficEngine {
+    pub(crate) fn meter(&self) -> Option<&Meter> {
+        self.meter.as_deref()
+    }
+
+    /// Measures traffic in steps, from now on.
+    pub(crate) fn measure_steps(&mut self, now: SimTime, step: SimDuration) {
+        self.meter.get_or_insert_default().steps = Some(TrafficSteps::new(step));
+        self.measure_all_servers(now);
+    }
+
+    /// Keeps the recent seconds from now on, unless it does so already.
+    pub(crate) fn measure_recent(&mut self, now: SimTime) {
+        let recent = Recent { seconds: TrafficSteps::new(SECOND), since: now.rounded_down(SECOND) };
+        self.meter.get_or_insert_default().recent.get_or_insert(recent);
+        self.measure_all_servers(now);
+    }
+
+    /// Measures the latencies of the requests that a source sends in a period.
+    pub(crate) fn measure_window(&mut self, source: TrafficId, period: Range<SimTime>) {
+        let meter = self.meter.get_or_insert_default();
+        if meter.window(source, &period).is_none() {
+            meter.windows.push(Window { source, period, stats: RequestStats::default() });
+        }
+    }
+
+    /// Call this whenever a process has started or ended, or the number of its requests has changed.
+    #[inline]
+    pub(super) fn measure_server(&mut self, now: SimTime, task: TaskId) {
+        if let Some(meter) = &mut self.meter
+            && let Some(server) = self.servers.get(task)
+        {
+            meter.server_changed(now, task, server);
+        }
+    }
+
+    fn measure_all_servers(&mut self, now: SimTime) {
+        for task in self.servers.all_running() {
+            self.measure_server(now, task);
+        }
+    }
+
+    /// Counts the keep-alive connections of a process that is about to close them.
+    pub(super) fn measure_closing(&mut self, now: SimTime, task: TaskId) {
+        let Some(meter) = &mut self.meter else { return };
+        if self.servers.get(task).is_none_or(|server| server.closed.is_some() || server.end.is_some()) {
+            return;
+        }
+        for (index, source) in self.sources.iter().enumerate().filter(|(_, source)| now < source.ends) {
+            let closed = source.connections_to(task);
+            if closed > 0 {
+                meter.count(TrafficId::from_index(index), now, now, |stats| {
+                    stats.closed_connections += closed
+                });
+            }
+        }
+    }
+
+    /// The users' requests in flight that can no longer be answered in time: their sources, and when they were first sent.
+    pub(crate) fn overdue(&self, now: SimTime) -> Vec<(TrafficId, SimTime)> {
+        let awaited = || self.requests.iter().filter(|(_, request)| request.phase != Phase::Abandoned);
+        // The work on a call is added to its caller only when the call ends.
+        let mut work = SortedMap::new();
+        for (id, request) in awaited() {
+            let sum: &mut SimDuration = work.entry(self.requests.root_of(id)).or_default();
+            *sum = *sum + request.work;
+        }
+        let mut overdue = Vec::new();
+        for (id, request) in awaited().filter(|(_, request)| request.parent.is_none()) {
+            if now.since(request.first_sent).saturating_sub(work[&id]) >= LATE_AFTER {
+                overdue.push((request.source, request.first_sent));
+            }
+        }
+        overdue
+    }
+}
