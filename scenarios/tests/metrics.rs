@@ -1,5 +1,7 @@
 //! Metrics mean what their names say: against a slow computation from the trace, and in examples.
+mod impact;
 mod oracle;
+mod series;
 mod trace;
 
 use std::fs;
