@@ -68,7 +68,7 @@ impl ScenarioFile {
     pub(crate) fn read(path: &Path) -> Result<Self, ReadError> {
         let label = path.to_string_lossy().into_owned();
         if let Some(text) = library::text(&label).filter(|_| !path.exists()) {
-            return ScenarioFile::new(text.as_bytes(), format!("{label}.yaml"), None);
+            return ScenarioFile::new(text.as_bytes(), format!("{label}.yaml"), None, None);
         }
         let unreadable = |error: std::io::Error| {
             let similar = suggest::closest(&label, &library::names().collect::<Vec<_>>());
@@ -80,21 +80,29 @@ impl ScenarioFile {
             .and_then(|file| limits::SCENARIO_FILE.read(file))
             .map_err(unreadable)?;
         let path = std::path::absolute(path).map_err(unreadable)?;
-        ScenarioFile::new(&bytes, label, Some(&path))
+        ScenarioFile::new(&bytes, label, Some(&path), None)
     }
 
     #[cfg(feature = "proptest")]
-    pub(crate) fn of_text(text: &str) -> Result<Self, ReadError> {
-        ScenarioFile::new(text.as_bytes(), "<text>".to_owned(), None)
+    pub(crate) fn of_text(text: &str, stack: Option<&str>) -> Result<Self, ReadError> {
+        ScenarioFile::new(text.as_bytes(), "<text>".to_owned(), None, stack)
     }
 
-    /// `path` is absolute.
-    fn new(bytes: &[u8], label: String, path: Option<&Path>) -> Result<Self, ReadError> {
+    /// `path` is absolute. `stack` names the stack of a stack file, instead of its folder.
+    fn new(bytes: &[u8], label: String, path: Option<&Path>, stack: Option<&str>) -> Result<Self, ReadError> {
         let here = std::env::current_dir().unwrap_or_default();
         let folder = path.and_then(Path::parent).unwrap_or(&here).to_string_lossy().into_owned();
-        let mut file = ScenarioFile { text: String::new(), is_stack: is_stack_file(bytes), label, folder };
-        file.text =
-            if file.is_stack { file.first_deployment(bytes, path)? } else { text_of(bytes, &file.label)? };
+        let mut file = ScenarioFile {
+            text: String::new(),
+            is_stack: stack.is_some() || is_stack_file(bytes),
+            label,
+            folder,
+        };
+        file.text = if file.is_stack {
+            file.first_deployment(bytes, path, stack)?
+        } else {
+            text_of(bytes, &file.label)?
+        };
         Ok(file)
     }
 
@@ -110,14 +118,19 @@ impl ScenarioFile {
     }
 
     #[cfg(feature = "stack-files")]
-    fn first_deployment(&self, bytes: &[u8], path: Option<&Path>) -> Result<String, ReadError> {
+    fn first_deployment(
+        &self,
+        bytes: &[u8],
+        path: Option<&Path>,
+        stack: Option<&str>,
+    ) -> Result<String, ReadError> {
         let file = stacks::StackFile { name: self.label.clone(), contents: bytes.to_vec() };
         let path = path.map_or("-".into(), Path::to_string_lossy).into_owned();
         let scenario = plans::internal::first_deployment(
             &[file],
             &[path],
             &self.client(),
-            None,
+            stack,
             None,
             Default::default(),
         );
@@ -133,7 +146,12 @@ impl ScenarioFile {
     }
 
     #[cfg(not(feature = "stack-files"))]
-    fn first_deployment(&self, _bytes: &[u8], _path: Option<&Path>) -> Result<String, ReadError> {
+    fn first_deployment(
+        &self,
+        _bytes: &[u8],
+        _path: Option<&Path>,
+        _stack: Option<&str>,
+    ) -> Result<String, ReadError> {
         Err(ReadError(format!(
             "{} is a stack file: turn on the feature `stack-files` of swarm-sim to read it",
             self.label

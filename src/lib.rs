@@ -74,9 +74,10 @@
 //! | ask why something is as it is, or why a task got its node | [`Cluster::try_why`], [`Cluster::explain`] |
 //! | read scenario and stack files, and judge their expectations | [`scenario::read`], [`Scenario`], [`Harness`] |
 //! | place tasks by your own rules | [`policy`] |
-//! | claim that something always, eventually or sometimes holds | [`Harness`], [`Cluster::add_invariant`] |
+//! | claim that something recovers, or always, eventually or sometimes holds | [`Harness`], [`Cluster::add_invariant`] |
 //! | run your own autoscaler or rebalancer | [`Harness::controller`] |
 //! | read nodes, services, tasks and facts | [`Cluster::store`], [`Cluster::facts`], [`model`] |
+//! | read availability, latency, load and time series | [`metrics`] |
 //! | read metrics, hashes and the state of Raft | [`Cluster::metrics`], [`Cluster::simulation`], [`engine`] |
 //! | search generated clusters, or faults around your own stack | `cases` |
 //! | test the scheduler or the orchestrators alone, which is much faster | `bench` |
@@ -103,6 +104,17 @@ pub use sim_core::{model, policy};
 pub mod kubernetes {
     pub use ::kubernetes::setup::{Amount, Budget};
     pub use scenarios::kubernetes::*;
+}
+
+/// Availability and downtime ([`Cluster::impact`]), recent traffic ([`Cluster::recent_requests`], [`Cluster::recent_load`]), and
+/// time series ([`Harness::series`]).
+pub mod metrics {
+    #[doc(inline)]
+    pub use sim_core::internal::measure::{
+        ClusterSample, JobRun, LatencyHistogram, LatencyRise, NodeSample, Ratio, ReplicaCounts,
+        RequestOutcomes, RequestStats, ServiceHistory, ServiceImpact, ServiceLoad, ServiceSample, SlowPeriod,
+        TaskTimes, TimeSeries, TrafficSample,
+    };
 }
 
 /// The parts of a [`Scenario`], its errors, the built-in library, and the runner behind `swarm-sim run`.

@@ -25,12 +25,22 @@ impl ClusterCases {
         CasesAround::new(ScenarioFile::read(file.as_ref())?)
     }
 
-    /// Cases that add faults and commands to the text of a scenario or stack. Its paths are relative to the working directory.
+    /// Cases that add faults and commands to the text of a scenario or stack. Its paths are relative to the working directory,
+    /// which also names a stack: prefer [`ClusterCases::around_stack`] for one.
     ///
     /// # Errors
     /// If it has a mistake.
     pub fn around_text(text: &str) -> Result<CasesAround, ReadError> {
-        CasesAround::new(ScenarioFile::of_text(text)?)
+        CasesAround::new(ScenarioFile::of_text(text, None)?)
+    }
+
+    /// Like [`ClusterCases::around_text`], for the text of a stack file that is deployed as `name`. Its service `web` is then
+    /// `name_web`, wherever the test runs.
+    ///
+    /// # Errors
+    /// If it has a mistake.
+    pub fn around_stack(name: &str, text: &str) -> Result<CasesAround, ReadError> {
+        CasesAround::new(ScenarioFile::of_text(text, Some(name))?)
     }
 }
 

@@ -4,6 +4,7 @@ mod around;
 mod cases;
 mod guide;
 mod harness;
+mod measures;
 mod planted;
 mod wide;
 

@@ -16,7 +16,7 @@ mod first {
     #[test]
     fn a_lost_worker_is_replaced() -> Result<(), Box<dyn std::error::Error>> {
         let harness =
-            Harness::new().eventually("app-1 heals", secs(60), |swarm| swarm.service("app-1").is_complete());
+            Harness::new().recovers("app-1 heals", secs(60), |swarm| swarm.service("app-1").is_complete());
         let cases = ClusterCases::new().workers(1..=3).faults(&[FaultKind::Crash]);
         cases.service_options(&[]).spare_managers().check(&harness)?;
         Ok(())
@@ -26,7 +26,7 @@ mod first {
 #[test]
 fn the_first_property_fails_as_the_page_shows() {
     let harness =
-        Harness::new().eventually("app-1 heals", secs(15), |swarm| swarm.service("app-1").is_complete());
+        Harness::new().recovers("app-1 heals", secs(15), |swarm| swarm.service("app-1").is_complete());
     let outcome = ClusterCases::new()
         .workers(1..=3)
         .faults(&[FaultKind::Crash])
@@ -63,6 +63,52 @@ fn a_controller_goes_too_far() {
         ClusterCases::new().check(&harness.run_twice()).expect_err("it makes up for tasks that have no room");
 
     assert!(found.scenario.is_some_and(|file| file.contains("app-1=13")));
+}
+
+/// Keeps the replicas of web 60 % busy.
+fn autoscaler(swarm: &Cluster) -> Option<String> {
+    let web = swarm.service("web");
+    let busy = swarm.recent_load("web", secs(10)).utilization?.to_f64() * web.alive() as f64;
+    let wanted = ((busy / 0.6).ceil() as u64).clamp(2, 20);
+    (wanted != web.wanted()).then(|| format!("service scale --detach web={wanted}"))
+}
+
+fn keeps_up() -> Harness {
+    Harness::new().controller(secs(15), autoscaler).recovers("users get fast answers", secs(90), |swarm| {
+        let recent = swarm.recent_requests("users", secs(10));
+        recent.failed == 0 && recent.latency.percentile(99).is_none_or(|p99| p99 < secs(1))
+    })
+}
+
+#[test]
+fn an_autoscaler_keeps_up_with_a_spike_unless_it_is_too_large() -> Result<(), Box<dyn Error>> {
+    let spike = |rate: u32| {
+        super::harness::parse(&format!(
+            "
+name: spike
+cluster: {{ managers: [m1], workers: [w1] }}
+images: {{ app: {{ on_stop: finish, server: {{ takes: 400ms, at_once: 1 }} }} }}
+timeline:
+  - {{ at: 0s, docker: service create -d --name web --replicas 2 -p 80:80 app }}
+  - {{ at: 10s, traffic: {{ name: users, to: 'web:80', through: [m1], rate: 2/s, for: 290s }} }}
+  - {{ at: 60s, traffic: {{ name: spike, to: 'web:80', through: [m1], rate: {rate}/s, for: 240s }} }}
+until: 290s"
+        ))
+    };
+    let scenario = spike(8);
+    let swarm = keeps_up().series(secs(10)).run(&scenario)?;
+    let availability = swarm.impact("web")?.availability().expect("web has users").to_f64();
+    let recording = swarm.recording();
+    let series = recording.series().expect("the harness records them");
+    let web = series.services().iter().find(|service| service.name == "web").expect("it exists");
+    let replicas: Vec<u64> = series.service(web).map(|sample| sample.replicas.serving).collect();
+
+    // Ten requests a second keep four replicas busy, which is 60 % of seven.
+    assert_eq!((replicas[3], replicas[28]), (2, 7), "{replicas:?}");
+    assert!((0.5..1.0).contains(&availability), "{availability}");
+    let failure = keeps_up().run(&spike(60)).expect_err("twenty replicas manage 50 requests a second");
+    assert!(failure.to_string().contains("does not hold at 150s"), "{failure}");
+    Ok(())
 }
 
 #[test]

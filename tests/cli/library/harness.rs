@@ -15,7 +15,7 @@ pub(super) fn parse(text: &str) -> Scenario {
 }
 
 /// Four replicas on two workers, and further entries.
-fn web(entries: &str, until: u64) -> String {
+pub(super) fn web(entries: &str, until: u64) -> String {
     format!(
         "name: web\ncluster: {{ managers: [{{ name: m1, availability: drain }}], workers: [w1, w2] }}\nuntil: {until}s\ntimeline:\n  \
          - {{ at: 0s, docker: service create -d --name web --replicas 4 nginx }}\n{entries}"
@@ -23,12 +23,12 @@ fn web(entries: &str, until: u64) -> String {
 }
 
 /// The first line of the failure.
-fn verdict(harness: &Harness, text: &str) -> String {
+pub(super) fn verdict(harness: &Harness, text: &str) -> String {
     let failure = harness.run(&parse(text)).err().map(|failure| failure.to_string());
     failure.map_or("passed".to_owned(), |text| text.lines().next().unwrap_or_default().to_owned())
 }
 
-fn panic_of(act: impl FnOnce() + std::panic::UnwindSafe) -> String {
+pub(super) fn panic_of(act: impl FnOnce() + std::panic::UnwindSafe) -> String {
     *catch_unwind(act).expect_err("it panics").downcast::<String>().expect("with a text")
 }
 

@@ -3,7 +3,7 @@ use std::fmt;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::{DockerCommand, StackCommand};
 use sim_core::model::setup::{
     HostSetup, ImageProfile, ImageSetup, MemoryUse, Needs, Settings, Setup, Start, SwarmPart,
@@ -203,6 +203,12 @@ impl ClusterBuilder {
     #[must_use]
     pub fn explained(self) -> Self {
         ClusterBuilder { harness: self.harness.explained(), ..self }
+    }
+
+    /// Records time series with this step: see [`Harness::series`].
+    #[must_use]
+    pub fn series(self, step: SimDuration) -> Self {
+        ClusterBuilder { harness: self.harness.series(step), ..self }
     }
 
     /// Starts the cluster. Unless [`ClusterBuilder::without_swarm`] was called, its swarm has run for a while.

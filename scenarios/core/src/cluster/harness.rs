@@ -5,12 +5,14 @@ use std::sync::Arc;
 
 use serde_json::Value;
 use sim_core::Simulation;
+use sim_core::internal::measure::SeriesOptions;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::Setup;
 use sim_core::policy::SharedPolicy;
 use sim_core::record::Keep;
 
 use super::controller::{ARE_VALID, Controller, SentCommands};
+use super::deadline::Deadline;
 use super::invariant::{ClaimKind, Invariant};
 use super::{Claim, Cluster, InvariantFailure, QueryError};
 use crate::scenario::{Judgement, Verdict};
@@ -29,6 +31,7 @@ pub struct Harness {
     begin: SimTime,
     is_checked: bool,
     is_explained: bool,
+    series_step: Option<SimDuration>,
     pub(crate) runs_twice: bool,
 }
 
@@ -103,8 +106,26 @@ impl Harness {
         self
     }
 
+    /// Claims that something recovers and stays recovered: it may only be false `within` this time after a disturbance. Those are
+    /// the start of the run, each command, fault and repair of the scenario, and the start and the end of its traffic, but not
+    /// the commands of controllers. So a crash loop or an oscillating controller fails it.
+    ///
+    /// If the scenario ends less than twice that time after its last disturbance, a copy of the cluster runs on until then.
+    #[must_use]
+    pub fn recovers<C: Claim>(
+        mut self,
+        name: &str,
+        within: SimDuration,
+        claim: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
+    ) -> Self {
+        self.invariants.push(Invariant::new(name, ClaimKind::Within(Deadline::of_recovers(within)), claim));
+        self
+    }
+
     /// Claims that whenever something does not hold, it holds again within a time. Each command, fault or repair of the scenario
     /// starts that time anew; the commands of controllers do not. If the scenario ends before, a copy of the cluster runs on.
+    ///
+    /// Holding for one event is enough, as in a crash loop. [`Harness::recovers`] demands that it stays true.
     #[must_use]
     pub fn eventually<C: Claim>(
         mut self,
@@ -112,7 +133,7 @@ impl Harness {
         within: SimDuration,
         claim: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
     ) -> Self {
-        self.invariants.push(Invariant::new(name, ClaimKind::Eventually(within, None), claim));
+        self.invariants.push(Invariant::new(name, ClaimKind::Within(Deadline::of_eventually(within)), claim));
         self
     }
 
@@ -187,7 +208,18 @@ impl Harness {
         self
     }
 
+    /// Records time series with this step, which `cluster.recording().series()` returns. No hash changes.
+    ///
+    /// # Panics
+    /// When a run starts, if the step is not whole seconds, is longer than the scenario, or gives it more than 100 000 steps.
+    #[must_use]
+    pub fn series(self, step: SimDuration) -> Self {
+        Harness { series_step: Some(step), ..self }
+    }
+
     pub(crate) fn start_setup(&self, setup: Arc<Setup>, seed: u64, keep: Keep) -> Cluster {
+        let until = Some(setup.until).filter(|until| *until < SimTime::FAR_FUTURE);
+        let series = self.series_step.map(|step| SeriesOptions::with_step(step, until, setup.hosts.len()));
         let mut simulation = Simulation::with_policy(setup, seed, self.policy.clone());
         simulation.expect_traffic();
         if self.is_checked {
@@ -197,6 +229,12 @@ impl Harness {
             simulation.explain_all();
         }
         let mut cluster = Cluster::around(simulation, keep);
+        if let Some(options) = series {
+            cluster.record_series(options.unwrap_or_else(|error| panic!("{error}")));
+        }
+        if !self.invariants.is_empty() || !self.controllers.is_empty() {
+            cluster.measure_recent();
+        }
         cluster.is_checked = self.is_checked;
         cluster.invariants.list.clone_from(&self.invariants);
         cluster.invariants.begin = self.begin;

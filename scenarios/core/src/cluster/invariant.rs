@@ -8,12 +8,12 @@ use std::ops::Range;
 use std::sync::{Arc, OnceLock, Weak};
 
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::setup::Stimulus;
 use sim_core::model::{FactId, FactRecord};
 
 use super::Cluster;
 use super::closure::Closure;
 use super::controller::SentCommands;
+use super::deadline::{Deadline, Violation};
 
 /// A failure shows at most this many chains of causes.
 const CHAINS_MAX: usize = 4;
@@ -82,27 +82,8 @@ impl<E: fmt::Display> Claim for Result<(), E> {
 #[derive(Clone)]
 pub(super) enum ClaimKind {
     Always,
-    /// Within this time after it has become false. The second field is set while it is false.
-    Eventually(SimDuration, Option<Unmet>),
+    Within(Deadline),
     Sometimes,
-}
-
-/// A period in which an `eventually` claim does not hold.
-#[derive(Clone)]
-pub(super) struct Unmet {
-    since: SimTime,
-    deadline: SimTime,
-    message: String,
-    /// The facts of the event with which it began. None if it has never held.
-    facts: Option<Range<usize>>,
-}
-
-/// When and how a claim has failed.
-struct Violation {
-    time: SimTime,
-    message: String,
-    /// The indices of the facts of the event that made the claim false. `None` if no event is to blame.
-    facts: Option<Range<usize>>,
 }
 
 /// A named check.
@@ -141,34 +122,22 @@ impl Invariant {
             ClaimKind::Always => return check().map(|message| Violation { time: now, message, facts }),
             ClaimKind::Sometimes if has_held => {}
             ClaimKind::Sometimes => _ = check(),
-            ClaimKind::Eventually(within, unmet) => {
+            ClaimKind::Within(deadline) => {
                 // Nothing has changed between the last event and this one.
-                if let Some(Unmet { since, deadline, message, facts: first }) =
-                    unmet.as_mut().filter(|period| period.deadline < now)
-                {
-                    *deadline = cluster.extended_deadline(*deadline, *within);
-                    if *deadline < now {
-                        let last =
-                            if message.is_empty() { String::new() } else { format!("; at last, {message}") };
-                        let message =
-                            format!("it has been false since {since}, for more than {within}{last}");
-                        return Some(Violation { time: *deadline, message, facts: first.clone() });
-                    }
+                if let Some(violation) = deadline.missed(cluster) {
+                    return Some(violation);
                 }
-                let before = unmet.take();
-                *unmet = check().map(|message| match before {
-                    Some(before) => Unmet { message, ..before },
-                    None => Unmet { since: now, deadline: now + *within, message, facts },
-                });
+                deadline.update(check(), facts, cluster);
+                return deadline.missed(cluster);
             }
         }
         None
     }
 
-    /// The time by which it must hold again, if it has been false ever since `time`.
-    fn deadline(&self, time: SimTime) -> Option<SimTime> {
-        let ClaimKind::Eventually(_, Some(unmet)) = &self.kind else { return None };
-        (unmet.since <= time).then_some(unmet.deadline)
+    /// Until when a run whose scenario ends at `end` has to go on to decide this claim.
+    fn undecided_until(&self, end: SimTime, cluster: &Cluster) -> Option<SimTime> {
+        let ClaimKind::Within(deadline) = &self.kind else { return None };
+        deadline.undecided_until(end, cluster)
     }
 }
 
@@ -213,6 +182,7 @@ impl Cluster {
         check: impl FnMut(&Cluster) -> Result<(), E> + Clone + Send + Sync + 'static,
     ) {
         self.invariants.list.push(Invariant::new(name, ClaimKind::Always, check));
+        self.measure_recent();
         self.run_for(SimDuration::ZERO);
     }
 
@@ -264,23 +234,14 @@ impl Cluster {
         }
     }
 
-    /// The deadline, moved to `within` after each command, fault or repair that precedes it. Controllers do not move it.
-    fn extended_deadline(&self, deadline: SimTime, within: SimDuration) -> SimTime {
-        let outside = self.simulation.view().setup().timeline.iter().filter(|entry| {
-            !matches!(entry.stimulus, Stimulus::Traffic(_)) && !self.controllers.has_sent(&entry.stimulus)
-        });
-        let times: BTreeSet<SimTime> = outside.map(|entry| entry.at).collect();
-        times
-            .into_iter()
-            .fold(deadline, |deadline, at| if at <= deadline { deadline.max(at + within) } else { deadline })
-    }
-
-    /// Goes on until each claim that must hold eventually has done so once more, or has failed.
+    /// Goes on until each claim with a deadline is decided.
     pub(super) fn await_deadlines(&mut self) {
         let end = self.now();
         loop {
-            self.invariants.list.retain(|invariant| invariant.deadline(end).is_some());
-            let next = self.invariants.list.iter().filter_map(|invariant| invariant.deadline(end)).min();
+            let mut list = std::mem::take(&mut self.invariants.list);
+            list.retain(|invariant| invariant.undecided_until(end, self).is_some());
+            let next = list.iter().filter_map(|invariant| invariant.undecided_until(end, self)).min();
+            self.invariants.list = list;
             let Some(deadline) = next.filter(|_| !self.has_failed()) else { return };
             self.next_instant(deadline.max(self.now()) + SimDuration::from_nanos(1));
         }

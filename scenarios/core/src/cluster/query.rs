@@ -20,7 +20,7 @@ pub enum QueryError {
     /// Nothing of this kind has the name.
     #[non_exhaustive]
     UnknownName {
-        /// What was looked for: `host`, `service` or `task`, or `subject` if it could be anything.
+        /// What was looked for: `host`, `service`, `task` or `traffic source`, or `subject` if it could be anything.
         kind: &'static str,
         /// The name.
         name: String,
@@ -34,7 +34,11 @@ pub enum QueryError {
 }
 
 impl QueryError {
-    fn unknown<'a>(kind: &'static str, name: &str, known: impl IntoIterator<Item = &'a str>) -> Self {
+    pub(super) fn unknown<'a>(
+        kind: &'static str,
+        name: &str,
+        known: impl IntoIterator<Item = &'a str>,
+    ) -> Self {
         let help = suggest::help(name, known, &format!("{kind}s"));
         QueryError::UnknownName { kind, name: name.to_owned(), help }
     }
