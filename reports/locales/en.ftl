@@ -492,6 +492,7 @@ failure-refusal-suppressed = { $nodes } had no usable backend, and the ICMP rate
 failure-client-in-overlay = the client's address lies in the subnet of an overlay network, so { $nodes } sent the answers there
 failure-stopped-listening = { $tasks } had exited or stopped listening
 failure-too-many-calls = a request reached the simulator's limit of { $limit } calls; do services call each other in a cycle?
+failure-error-response = { $tasks } answered with an error
 failure-no-route = the proxy { $tasks } had no route for them
 
 ## Faults
@@ -998,6 +999,7 @@ loss-since = { $is_unproven ->
 loss-without-other = without { $other }, which comes before it: { $result }
 loss-setup = because of how the services are set up (faults and later changes only alter the symptom)
 loss-exits = because the program of { $service } exits
+loss-program-errors = because the program of { $service } answers with errors
 loss-program-hangs = because the program of { $service } hangs
 loss-unhealthy = because { $service } fails its health check
 loss-missing-image = because the image of { $service } does not exist
@@ -3294,6 +3296,7 @@ net-port-in-help = Nothing gets from { $other } to port { $port } of { $one }.
 
 net-failure-port-closed = refused: the port is closed
 net-failure-entry-stopped = refused: the engine is not running
+net-failure-error-response = the program answered with an error
 net-failure-no-backend = refused: no backend accepts connections
 net-failure-not-listening = refused: it is not listening yet
 net-failure-wrong-port = refused: it listens on another port

@@ -180,6 +180,7 @@ failure-refusal-suppressed = { $nodes } 노드에 쓸 수 있는 백엔드가 �
 failure-client-in-overlay = 클라이언트 주소가 오버레이 네트워크의 서브넷에 속해서 { $nodes } 노드가 응답을 그쪽으로 보냄
 failure-stopped-listening = { $tasks } 태스크가 이미 종료되었거나 포트를 닫음
 failure-too-many-calls = 요청 하나가 시뮬레이터의 호출 한도 { $limit }회에 도달함. 서비스끼리 순환 호출하는지 확인 필요
+failure-error-response = { $tasks } 태스크가 오류로 응답함
 failure-no-route = { $tasks } 프록시에 해당 라우트가 없음
 
 ## Faults
@@ -524,6 +525,7 @@ loss-since = { $is_unproven ->
 loss-without-other = 그 전의 항목({ $other })이 없으면: { $result }
 loss-setup = 원인: 서비스의 처음 설정(장애와 이후 변경은 증상만 바꿈)
 loss-exits = 원인: { $service } 서비스의 프로그램이 종료됨
+loss-program-errors = 원인: { $service } 서비스의 프로그램이 오류로 응답함
 loss-program-hangs = 원인: { $service } 서비스의 프로그램이 응답하지 않음
 loss-unhealthy = 원인: { $service } 서비스가 헬스 체크에 실패함
 loss-missing-image = 원인: { $service } 서비스의 이미지가 없음
@@ -2514,6 +2516,7 @@ net-port-in-help = { $other }에서 { $one }의 { $port } 포트로는 아무것
 
 net-failure-port-closed = 거부됨: 포트가 닫혀 있음
 net-failure-entry-stopped = 거부됨: 엔진이 실행 중이 아님
+net-failure-error-response = 프로그램이 오류로 응답함
 net-failure-no-backend = 거부됨: 연결을 받는 백엔드가 없음
 net-failure-not-listening = 거부됨: 아직 포트를 열지 않음
 net-failure-wrong-port = 거부됨: 다른 포트에서 수신 중

@@ -57,6 +57,8 @@ pub(crate) struct Blame {
 pub(crate) enum Flaw {
     Exit(ServiceId),
     Hang(ServiceId),
+    /// The program answers with errors.
+    Errors(ServiceId),
     Unhealthy(ServiceId),
     MissingImage(ServiceId),
     /// Another service that this service needs is missing.
@@ -148,6 +150,9 @@ impl Blames {
             && let Some(slow) = Conditions::before(record.id, &recording.census).behind_write(fault)
         {
             return Some(Some(slow.id));
+        }
+        if let Some(fault) = recording.census.silencing_fault(record.id) {
+            return Some(Some(fault.id));
         }
         // These are reactions of other hosts to the silence of one.
         let observer = if let Fact::Leadership { host, active: true }

@@ -19,6 +19,7 @@ pub(crate) fn failure_detail(detail: FailureDetail, nodes: &str, tasks: &str, lo
             say!(locale, "failure-too-many-calls", limit = CALLS_MAX)
         }
         FailureDetail::NoRoute => say!(locale, "failure-no-route", tasks),
+        FailureDetail::ErrorResponse => say!(locale, "failure-error-response", tasks),
         other => other.name().replace('-', " "),
     }
 }

@@ -16,6 +16,7 @@ pub mod keys;
 mod leader_changes;
 mod listed_as_healed;
 mod names;
+mod node_losses;
 mod object_index;
 mod origins;
 mod repetitions;
@@ -36,6 +37,7 @@ mod tests;
 
 use self::availability::AvailabilityTracker;
 pub use self::names::Names;
+use self::node_losses::NodeLosses;
 pub(crate) use self::object_index::proxy_failure;
 pub use self::object_index::{AllocatedNetwork, NodeEntry, ObjectIndex, ServiceEntry, TaskCounts, TaskEntry};
 pub use self::origins::Origins;
@@ -254,6 +256,7 @@ pub struct Metrics {
     /// The metrics that follow the facts, in the order of [`METRICS`].
     metrics: Vec<Box<dyn Metric>>,
     has_leader: bool,
+    node_losses: NodeLosses,
 }
 
 impl Metrics {
@@ -270,6 +273,7 @@ impl Metrics {
             availability: AvailabilityTracker::default(),
             metrics: METRICS.iter().filter_map(make).collect(),
             has_leader: false,
+            node_losses: NodeLosses::default(),
         }
     }
 
@@ -315,9 +319,12 @@ impl Metrics {
         self.availability.advance(before, &self.objects);
     }
 
-    /// Notes whether the swarm has a leader after a fact.
-    pub(crate) fn set_leader(&mut self, has_leader: bool, record: &FactRecord) {
-        if std::mem::replace(&mut self.has_leader, has_leader) && !has_leader {
+    /// Notes the leader of the swarm after a fact.
+    pub(crate) fn set_leader(&mut self, leader: Option<HostId>, record: &FactRecord) {
+        let had_leader = std::mem::replace(&mut self.has_leader, leader.is_some());
+        if let Some(leader) = leader {
+            self.node_losses.set_leader(leader, record.id);
+        } else if had_leader {
             self.objects.leader_lost = Some((record.id, record.time));
         }
     }
@@ -337,6 +344,10 @@ impl Metrics {
         self.advance(record.time);
         self.objects.learn(record, &store);
         self.origins.learn(record);
+        let context = MetricContext { objects: &self.objects, origins: &self.origins };
+        if let Some(fault) = self.node_losses.learn(record, context) {
+            self.objects.silencing_faults.insert(record.id, fault);
+        }
         let context = MetricContext { objects: &self.objects, origins: &self.origins };
         let event = self.objects.faults.event(record);
         self.availability.event(&event, context, store);

@@ -144,7 +144,7 @@ impl Recorder {
     fn look_for_swarm(&mut self, record: &FactRecord, view: View<'_>) {
         let shown = view.log().zip(view.store()).filter(|_| view.leader().is_some());
         self.metrics.advance(record.time);
-        self.metrics.set_leader(shown.is_some(), record);
+        self.metrics.set_leader(shown.and(view.leader()), record);
         let Some((log, store)) = shown else { return };
         if self.objects().log().is_some_and(|before| before != log) {
             self.specs.follow(record.time, store);

@@ -11,6 +11,7 @@
 //!
 //! Deliberately not modelled: bandwidth, packets and their sizes, SCTP, and clients that hang up when their own task
 //! ends. Their requests are counted separately, but the servers finish them.
+mod backoff;
 mod call_trees;
 mod client;
 mod cluster_view;
@@ -21,6 +22,7 @@ mod entries;
 mod flows;
 mod forwarding;
 mod frozen_hosts;
+mod handshake;
 mod icmp;
 mod knowledge;
 mod losses;
@@ -82,6 +84,8 @@ enum Step {
     Deadline(TrafficId),
     /// A dropped packet of a request is sent again.
     Retransmits(RequestId),
+    /// A client has waited long enough before a retry.
+    Retries(RequestId),
     /// A request arrives at its backend.
     Reaches(RequestId),
     /// A program has finished its own part of a request.
@@ -361,6 +365,7 @@ impl TrafficEngine {
             Step::Check(source) => self.check_entries(source, cluster),
             Step::Deadline(source) => self.deadline(source, cluster),
             Step::Retransmits(request) => self.retransmits(request, cluster),
+            Step::Retries(request) => self.end_backoff(request, cluster),
             Step::Reaches(request) => self.reaches(request, cluster),
             Step::Served(request) => self.served(request, cluster),
             Step::Resumes(request) => self.resumes(request, cluster),
@@ -393,6 +398,7 @@ impl TrafficEngine {
             service: program.service.as_str().into(),
             host,
             behaviour: Arc::new(profile.server.clone()),
+            error_rate: self.setup.program(&program.image).error_rate.on_host(host),
             started: now,
             started_by: because,
             listens_from: now + profile.server.listens_after,

@@ -60,6 +60,10 @@ impl TaskLife<'_> {
         match flaw {
             Flaw::Exit(_) => same_image || profile.exit.is_some() && profile.exit == other_profile.exit,
             Flaw::Hang(_) => same_image || profile.server.hangs_after == other_profile.server.hangs_after,
+            Flaw::Errors(_) => {
+                let rate = |image| setup.extensions().error_rate_of(image);
+                rate(&container.image) == rate(&other.image)
+            }
             Flaw::Unhealthy(_) => {
                 let fails_alike =
                     profile.health.unhealthy_after.is_some() && profile.health == other_profile.health;

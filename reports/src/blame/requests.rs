@@ -6,8 +6,8 @@ use sim_core::internal::{Conditions, FaultKind, Faults};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::Origin;
 use sim_core::model::{
-    Fact, FactId, FactRecord, Failure, HostId, ObjectId, ProxyProblem, PublishMode, RequestsFailed,
-    ServiceId, TrafficId,
+    Fact, FactId, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyProblem, PublishMode,
+    RequestsFailed, ServiceId, TrafficId,
 };
 use sim_core::record::Existence;
 
@@ -207,9 +207,12 @@ impl<'a> RequestBlamer<'a, '_> {
         command_behind(recording, last.id).filter(|_| !is_routed(last.time)).map(Blame::on)
     }
 
-    /// The blame for requests whose program hangs, or waits for a call. `depth` counts the calls followed so far.
+    /// The blame for requests whose program fails them, hangs, or waits for a call. `depth` counts the calls followed so far.
     fn blame_for_program(&self, loss @ (_, failed): Loss<'a>, depth: usize) -> Option<Blame> {
         let life = self.tasks.lives.get(&failed.task?)?;
+        if failed.detail() == Some(FailureDetail::ErrorResponse) {
+            return Some(self.tasks.blame_for_flaw(life, Flaw::Errors(life.service)));
+        }
         if failed.failure == Failure::ClientGone {
             // The task is the one that has sent them.
             let service = service_of(failed.traffic, failed.first_sent, self.recording)

@@ -85,6 +85,9 @@ impl<'a> Tasks<'a> {
     /// The blame for the cause of a fact.
     pub(super) fn inherited_blame(&self, record: &FactRecord) -> Blame {
         let objects = &self.recording.census;
+        if let Some(fault) = objects.silencing_fault(record.id) {
+            return Blame::on(fault.id);
+        }
         if let Some(fault) = objects.faults().get(record.cause) {
             return Blame::on(Conditions::before(record.id, objects).blamed(fault).unwrap_or(fault).id);
         }
@@ -453,7 +456,7 @@ impl<'a> Tasks<'a> {
     }
 
     /// Blames a flaw of a task on the command since which all specs of its service have had that flaw.
-    fn blame_for_flaw(&self, life: &TaskLife<'_>, flaw: Flaw) -> Blame {
+    pub(super) fn blame_for_flaw(&self, life: &TaskLife<'_>, flaw: Flaw) -> Blame {
         let has_flaw = |(spec, _): &&Version<'_>| life.shares_flaw(flaw, spec, self.setup);
         let first = self.versions[&life.service][..=life.version].iter().rev().take_while(has_flaw).last();
         Blame { entry: first.and_then(|(_, blame)| blame.entry), flaw: Some(flaw) }

@@ -49,6 +49,7 @@ impl Cause<'_> {
             Flaw::Access | Flaw::Unproven => return Some(say!(locale, "loss-after", entry = entry?)),
             Flaw::Setup => say!(locale, "loss-setup"),
             Flaw::Exit(service) => say!(locale, "loss-exits", service = name(service)),
+            Flaw::Errors(service) => say!(locale, "loss-program-errors", service = name(service)),
             Flaw::Hang(service) => say!(locale, "loss-program-hangs", service = name(service)),
             Flaw::Unhealthy(service) => say!(locale, "loss-unhealthy", service = name(service)),
             Flaw::MissingImage(service) => say!(locale, "loss-missing-image", service = name(service)),

@@ -238,6 +238,9 @@ impl<'a> Trace<'a> {
     /// The fault behind a fact, or the older one that gets its blame. The tests of causes check that rule against runs without the fault.
     pub fn fault_blamed_for(&self, record: &FactRecord) -> Option<&'a AppliedFault> {
         let objects = &self.recording.census;
+        if let Some(fault) = objects.silencing_fault(record.id) {
+            return Some(fault);
+        }
         Conditions::before(record.id, objects).blamed(objects.faults().get(self.fault_behind(record)?.0.id)?)
     }
 

@@ -187,6 +187,10 @@ impl ClusterView for TrafficView<'_> {
         self.net.fault_between(from, to, self.heading(to))
     }
 
+    fn may_lose_packets(&self) -> bool {
+        !self.net.are_smooth()
+    }
+
     fn lossy(&self, from: HostId, to: HostId) -> Option<FactId> {
         self.net.data_loss(from, to)
     }

@@ -30,6 +30,7 @@ static NONE: Extensions = Extensions {
     proxies: BTreeMap::new(),
     urls: BTreeMap::new(),
     on_stop: BTreeMap::new(),
+    error_rates: BTreeMap::new(),
     needs: BTreeMap::new(),
     memory: BTreeMap::new(),
     data: BTreeMap::new(),
@@ -113,17 +114,19 @@ fn action(setup: &Setup, index: usize) -> Action {
 /// One entry for each reference or name that any property is given for.
 pub(crate) fn programs(setup: &Setup) -> BTreeMap<String, ImageBehaviour> {
     let extensions = setup.extensions();
-    let Extensions { needs, memory, data, on_stop, proxies, token_lifetimes, .. } = extensions;
+    let Extensions { needs, memory, data, on_stop, error_rates, proxies, token_lifetimes, .. } = extensions;
     let images = needs.keys().chain(memory.keys()).chain(data.keys()).chain(on_stop.keys());
     let behaviour = |image: &String| ImageBehaviour {
         needs: extensions.needs_of(image).clone(),
         memory: extensions.memory_of(image),
         data: extensions.data_or_variables_of(image).cloned(),
         on_stop: extensions.on_stop_of(image),
+        error_rate: extensions.error_rate_of(image),
         proxy: extensions.proxy_of(image).cloned(),
         token_lifetime: by_image(token_lifetimes, image).copied(),
     };
     images
+        .chain(error_rates.keys())
         .chain(proxies.keys())
         .chain(token_lifetimes.keys())
         .map(|image| (image.clone(), behaviour(image)))

@@ -82,8 +82,8 @@ impl ListedAsHealed {
         if !matches!(record.fact, Event::Core(Fact::TaskState { .. } | Fact::TaskDesired { .. })) {
             return;
         }
-        let Some(fault) = context.fault_behind(record.id).and_then(|fault| context.blamed(fault, record.id))
-        else {
+        let traced = || context.blamed(context.fault_behind(record.id)?, record.id);
+        let Some(fault) = context.objects.silencing_fault(record.cause).or_else(traced) else {
             return;
         };
         let is_of_lost_node = self.losses.contains(&record.cause);

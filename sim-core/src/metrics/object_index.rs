@@ -24,9 +24,9 @@ use crate::kernel::{BitSet, Shared, SimTime, SortedMap, SortedSet};
 use crate::model::details::DetailsByCommand;
 use crate::model::setup::{Images, Setup};
 use crate::model::{
-    ContainerEvent, ExtendedFact, ExtendedRecord, Fact, FactId, FactRecord, FaultLog, HostId, IdMap,
-    ImageBehaviour, NetworkId, NodeId, Place, ProxyFact, ProxyFailure, Service, ServiceId, ServiceMode,
-    Subject, TaskId, TaskState,
+    AppliedFault, ContainerEvent, ExtendedFact, ExtendedRecord, Fact, FactId, FactRecord, FaultLog, HostId,
+    IdMap, ImageBehaviour, NetworkId, NodeId, Place, ProxyFact, ProxyFailure, Service, ServiceId,
+    ServiceMode, Subject, TaskId, TaskState,
 };
 use crate::store::Store;
 use crate::volumes::Volumes;
@@ -60,6 +60,8 @@ pub struct ObjectIndex {
     pub(crate) faults: FaultLog,
     /// The fact with which the swarm has last lost its leader, and its time.
     pub(super) leader_lost: Option<(FactId, SimTime)>,
+    /// See [`ObjectIndex::silencing_fault`].
+    pub(super) silencing_faults: SortedMap<FactId, FactId>,
     /// The details of commands. They are filled in when the recording ends.
     pub(crate) command_details: DetailsByCommand,
     /// The changes of the reachability of managers, likewise.
@@ -111,6 +113,7 @@ impl ObjectIndex {
             allocated_networks: Vec::new(),
             faults: FaultLog::default(),
             leader_lost: None,
+            silencing_faults: SortedMap::new(),
             extended_facts: Vec::new(),
             volumes: Shared::default(),
             repetitions: Repetitions::default(),
@@ -213,6 +216,14 @@ impl ObjectIndex {
 
     pub(super) fn is_in(&self, host: HostId, zone: Place) -> bool {
         self.zones.get(host.0 as usize) == Some(&zone)
+    }
+
+    /// For a fact that marks a node as DOWN: the fault that has kept the node from the leader, if the chain of causes leads to
+    /// another one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn silencing_fault(&self, down: FactId) -> Option<&AppliedFault> {
+        self.faults.get(*self.silencing_faults.get(&down)?)
     }
 
     /// The name of a network.

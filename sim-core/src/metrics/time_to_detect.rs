@@ -33,7 +33,8 @@ impl Metric for TimeToDetect {
             context.objects.node(node).map(|node| node.host).filter(|host| self.failed.contains(host));
         let fault_of_host = || Conditions::before(record.id, context.objects).latest(Some(failed?));
         if let Some(fault) = context.fault_behind(record.id).or_else(fault_of_host)
-            && let Some(fault) = context.blamed(fault, record.id)
+            && let Some(fault) =
+                context.objects.silencing_fault(record.id).or_else(|| context.blamed(fault, record.id))
             && self.detected.insert((fault.time, node))
         {
             self.times.insert((fault.id, node), record.time.since(fault.time));

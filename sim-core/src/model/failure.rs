@@ -3,7 +3,7 @@
 /// Why a request failed, from the point of view of its user. Every failed request has exactly one cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum FailureCause {
-    /// It was refused at once: a closed port, no backend, or a process that does not listen.
+    /// It was refused: a closed port, no backend, a process that does not listen, or an error response.
     Refused,
     /// It went to a backend that is gone or unreachable, and the client's timeout expired without an answer.
     BlackHole,
@@ -109,6 +109,8 @@ pub enum FailureDetail {
     TooManyCalls,
     /// [`Failure::NoBackend`] with a task: it is a proxy, and had no route or no upstream for the request.
     NoRoute,
+    /// [`Failure::NoBackend`] with a task and without an address: its program answered with an error.
+    ErrorResponse,
 }
 
 impl FailureDetail {
@@ -121,6 +123,7 @@ impl FailureDetail {
             FailureDetail::StoppedListening => "stopped-listening",
             FailureDetail::TooManyCalls => "too-many-calls",
             FailureDetail::NoRoute => "no-route",
+            FailureDetail::ErrorResponse => "error-response",
         }
     }
 }
@@ -133,6 +136,7 @@ impl super::RequestsFailed {
             (Failure::Unreachable, None) => Some(FailureDetail::RefusalSuppressed),
             (Failure::NoAddress, Some(_)) => Some(FailureDetail::ClientInOverlay),
             (Failure::PortClosed, Some(_)) => Some(FailureDetail::StoppedListening),
+            (Failure::NoBackend, Some(_)) if self.address.is_none() => Some(FailureDetail::ErrorResponse),
             (Failure::NoBackend, Some(_)) => Some(FailureDetail::NoRoute),
             (Failure::TooSlow, None) => Some(FailureDetail::TooManyCalls),
             _ => None,

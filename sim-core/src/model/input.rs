@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use super::command::ExtendedCommand;
 use super::setup::{
-    ClientCommand, ClientNetwork, DataBehaviour, MemoryUse, Needs, OnStop, ProxySetup, RequestUrl, Setup,
-    SwarmNetworking, by_image,
+    ClientCommand, ClientNetwork, DataBehaviour, ErrorRate, MemoryUse, Needs, OnStop, ProxySetup, RequestUrl,
+    Setup, SwarmNetworking, by_image,
 };
 use super::{CommandId, FaultKind, HostId, TrafficId};
 use crate::compat::faults::ReleasedFault;
@@ -60,6 +60,7 @@ pub struct ImageBehaviour {
     pub memory: MemoryUse,
     pub data: Option<DataBehaviour>,
     pub on_stop: OnStop,
+    pub error_rate: ErrorRate,
     pub proxy: Option<ProxySetup>,
     /// How long the token is valid that `--with-registry-auth` stores for the image. None: for ever.
     pub(crate) token_lifetime: Option<SimDuration>,

@@ -39,8 +39,8 @@ pub(crate) use registry::{PullRefusal, Registries, RegistryAnswer};
 pub use shell::{Exchange, Printed, ScriptSource, SentRequest, ShellSession};
 pub use timeline::{ClientCommand, Stimulus, TimelineEntry};
 pub use traffic::{
-    ClientBehaviour, ClientNetwork, EntryCheck, Load, OnStop, Origin, ServerBehaviour, SlowStart, Spread,
-    SynRetransmission, Traffic,
+    Backoff, ClientBehaviour, ClientNetwork, EntryCheck, ErrorRate, Load, OnStop, Origin, ServerBehaviour,
+    SlowStart, Spread, SynRetransmission, Traffic,
 };
 pub use user_data::UserData;
 

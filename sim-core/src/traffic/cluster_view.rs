@@ -37,6 +37,11 @@ pub(crate) trait ClusterView {
     /// The fault that delays packets between the containers of two machines.
     fn hindrance(&self, from: HostId, to: HostId) -> Option<FactId>;
 
+    /// False if it is certain that no link loses packets.
+    fn may_lose_packets(&self) -> bool {
+        true
+    }
+
     /// The fault that drops packets between the containers of two machines.
     fn lossy(&self, from: HostId, to: HostId) -> Option<FactId>;
 

@@ -5,7 +5,7 @@ use super::tally::LATE_AFTER;
 use super::{Step, TrafficEngine};
 use crate::kernel::SimTime;
 use crate::mesh::Target;
-use crate::model::{Defect, Failure, ObjectId, TrafficId};
+use crate::model::{Defect, Failure, HostId, ObjectId, TrafficId};
 
 impl TrafficEngine {
     /// Delivers the answer to the client.
@@ -49,18 +49,15 @@ impl TrafficEngine {
         let tries_again = gone.is_none()
             && request.retries < source.plan.client.retries
             && request.parent.and(request.tree).is_none_or(|tree| self.requests.admits_call(tree));
-        // A failure breaks a connection, but not the port that a client sends datagrams from. A retry uses a new port
-        // in any case.
-        if source.plan.client.kept_connections > 0 && (tries_again || !source.plan.sends_datagrams()) {
+        // Any failure but an error response breaks a connection. A client of datagrams only takes a new port for a retry.
+        let starts_anew =
+            if source.plan.sends_datagrams() { tries_again } else { !failed_attempt.is_error_response };
+        if source.plan.client.kept_connections > 0 && starts_anew {
             let client = source.client(request.client);
             (client.connection, client.correspondent, client.untranslated) = (None, None, None);
         }
         if tries_again {
-            source.tally.retried();
-            if let Some(meter) = &mut self.meter {
-                meter.retried(&request, now);
-            }
-            return self.attempt(request.again(now), cluster);
+            return self.retry(&request, cluster);
         }
         let failed_attempt = gone.unwrap_or(failed_attempt);
         let is_forgotten =
@@ -97,7 +94,8 @@ impl TrafficEngine {
     /// Ends a connection attempt that has reached its timeout.
     pub(super) fn gives_up(&mut self, id: RequestId, cluster: &mut impl ClusterView) {
         let Some(request) = self.requests.get_mut(id).filter(|request| !request.connected) else { return };
-        if request.overdue_on.is_some() {
+        // Without trouble, a repeated handshake has succeeded.
+        if request.overdue_on.is_some() || request.trouble.is_none() {
             return;
         }
         if request.hop.is_none()
@@ -147,8 +145,10 @@ impl TrafficEngine {
         let (failure, because) = match server.filter(|server| server.hangs(self.now)) {
             Some(server) => (Failure::Hangs, server.started_by),
             None => {
-                let way = entry.zip(target);
-                match way.and_then(|(entry, target)| cluster.hindrance(entry, target.host)) {
+                let hindrance = |(entry, target): (HostId, Target)| {
+                    cluster.hindrance(entry, target.host).or_else(|| cluster.lossy(target.host, entry))
+                };
+                match entry.zip(target).and_then(hindrance) {
                     Some(fault) => (Failure::SlowWay, fault),
                     None => (Failure::TooSlow, self.sources[source.index()].begun),
                 }
@@ -158,7 +158,7 @@ impl TrafficEngine {
     }
 
     /// The failure to record if the task that sent the request has ended.
-    fn client_gone(&mut self, id: RequestId) -> Option<FailedAttempt> {
+    pub(super) fn client_gone(&mut self, id: RequestId) -> Option<FailedAttempt> {
         let request = self.requests.get_mut(id)?;
         let (task, entry) = (request.client.task?, request.entry);
         let end = self.servers.end_of(task)?;
@@ -177,7 +177,7 @@ impl TrafficEngine {
         let TrafficEngine { sources, requests, servers, frozen, .. } = self;
         let request = requests.get_mut(id).expect("a request ends once");
         let (source, phase, target) = (request.source, request.phase, request.target);
-        if request.hop.is_none() {
+        if request.hop.is_none() && phase != Phase::BackingOff {
             let awaited = match request.overdue_on {
                 Some(host) => &mut frozen.get_mut(&host).expect("the machine is frozen").overdue,
                 None => &mut sources[source.index()].deadlines,
@@ -197,7 +197,15 @@ impl TrafficEngine {
                 server.waiting_count -= 1;
                 self.measure_server(self.now, target.task);
             }
-            (Phase::Waiting | Phase::Sent | Phase::Hanging | Phase::Abandoned | Phase::Answered, _) => {}
+            (
+                Phase::Waiting
+                | Phase::Sent
+                | Phase::Hanging
+                | Phase::Abandoned
+                | Phase::Answered
+                | Phase::BackingOff,
+                _,
+            ) => {}
         }
         self.requests.remove(id)
     }
@@ -215,19 +223,6 @@ impl TrafficEngine {
             waiting.work = waiting.work + request.work;
             waiting.upstream = failed_attempt.map(via).map(Box::new);
             self.later(at, Step::Resumes(parent));
-        }
-    }
-}
-
-impl TrafficRequest {
-    /// The next attempt. It remembers the entry node of the last one, to choose another.
-    fn again(self, now: SimTime) -> TrafficRequest {
-        TrafficRequest {
-            first_sent: self.first_sent,
-            retries: self.retries + 1,
-            entry: self.entry,
-            tree: self.tree,
-            ..TrafficRequest::new(self.source, self.client, self.parent, now)
         }
     }
 }

@@ -31,6 +31,8 @@ pub struct Flow {
     pub problem: Option<ProxyProblem>,
     /// The HTTP status of the proxy's error.
     pub status: Option<u16>,
+    /// True if a program has answered with an error of its own.
+    pub is_error_response: bool,
 }
 
 /// The requests that have ended, of the latest seconds.
@@ -96,6 +98,7 @@ impl Flows {
             is_behind_proxy: failed.is_some() && (at_proxy.is_some() || upstream.is_some()),
             problem: at_proxy.and_then(|known| known.problem),
             status: at_proxy.and_then(|known| known.status),
+            is_error_response: failed.is_some_and(|failed| failed.is_error_response),
         };
         *self.counts.entry((request.first_sent.as_nanos() / 1_000_000_000, flow)).or_default() += 1;
         if self.counts.len() > COUNTS_MAX

@@ -12,7 +12,7 @@ use super::server::Server;
 use super::{Step, TrafficEngine};
 use crate::kernel::{SimDuration, SimTime};
 use crate::mesh::Target;
-use crate::model::setup::RequestUrl;
+use crate::model::setup::{ErrorRate, RequestUrl};
 use crate::model::{FactId, Failure, HostId, ObjectId, ProxyFailure, ProxyProblem, TaskId};
 use crate::proxy::{Action, Destination, Forward, Owner, Upstream};
 
@@ -288,6 +288,7 @@ impl TrafficEngine {
             Some(_) | None => failed.because,
         };
         let report = ProxyFailure {
+            status: failed.is_error_response.then_some(ErrorRate::STATUS),
             service: owner.as_ref().map(|owner| owner.id),
             problem,
             network,

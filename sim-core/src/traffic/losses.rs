@@ -15,6 +15,7 @@ struct Key {
     task: Option<TaskId>,
     entry: Option<HostId>,
     at_proxy: Option<ProxyFailure>,
+    is_error_response: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -40,8 +41,16 @@ impl Losses {
     pub(super) fn add(&mut self, request: &TrafficRequest, failed_attempt: FailedAttempt) {
         let (traffic, sent) = (request.source, request.first_sent);
         let at_proxy = request.proxy_failure(failed_attempt);
-        let FailedAttempt { failure, entry, target, via, .. } = failed_attempt;
-        let key = Key { traffic, failure, via, task: target.map(|target| target.task), entry, at_proxy };
+        let FailedAttempt { failure, entry, target, via, is_error_response, .. } = failed_attempt;
+        let key = Key {
+            traffic,
+            failure,
+            via,
+            task: target.map(|target| target.task),
+            entry,
+            at_proxy,
+            is_error_response,
+        };
         let empty = Group { count: 0, first_sent: sent, last_sent: sent, failed_attempt };
         let group = self.0.entry(key).or_insert(empty);
         group.count += 1;
@@ -71,7 +80,8 @@ impl Losses {
                 entry: key.entry,
                 task: key.task,
                 host: target.map(|target| target.host),
-                address: target.map(|target| target.address),
+                // This is how `RequestsFailed::detail` recognizes an error response.
+                address: target.filter(|_| !key.is_error_response).map(|target| target.address),
             };
             (because, failed, key.at_proxy)
         };

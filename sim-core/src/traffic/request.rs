@@ -109,6 +109,11 @@ impl TrafficRequest {
         FailedAttempt::new(failure, because, self.entry, self.target)
     }
 
+    /// The error response of its backend, whose process was started by `because`.
+    pub(super) fn error_response(&self, because: FactId) -> FailedAttempt {
+        FailedAttempt { is_error_response: true, ..self.failure(Failure::NoBackend, because) }
+    }
+
     /// When its client stops trying to connect.
     pub(super) fn connect_deadline(&self, plan: &Plan) -> SimTime {
         self.sent + self.hop.as_ref().map_or(plan.client.connect_timeout, |hop| hop.connect_timeout)
@@ -149,6 +154,8 @@ pub(super) enum Phase {
     Abandoned,
     /// Answered, with the answer on its way.
     Answered,
+    /// A retry that its client has not sent yet. It is in no list.
+    BackingOff,
 }
 
 /// A failed attempt and its cause.
@@ -160,6 +167,8 @@ pub(super) struct FailedAttempt {
     pub(super) target: Option<Target>,
     /// The failed call, if a program could not answer because of one.
     pub(super) via: Option<TrafficId>,
+    /// True if the program of `target` has answered with an error of its own.
+    pub(super) is_error_response: bool,
 }
 
 impl FailedAttempt {
@@ -170,7 +179,7 @@ impl FailedAttempt {
         entry: Option<HostId>,
         target: Option<Target>,
     ) -> Self {
-        FailedAttempt { failure, because, entry, target, via: None }
+        FailedAttempt { failure, because, entry, target, via: None, is_error_response: false }
     }
 }
 

@@ -54,6 +54,8 @@ impl TrafficEngine {
         } else if reaches_balancer && request.connected && !cluster.knows_backend(entry, target.task) {
             let trouble = request.trouble.expect("a packet was dropped");
             self.fail(id, FailedAttempt { failure: Failure::Expired, ..trouble }, cluster);
+        } else if self.handshake_loss(id, cluster).is_some() {
+            self.travel(id, cluster);
         } else {
             self.reaches(id, cluster);
         }

@@ -344,6 +344,7 @@ impl TrafficEngine {
         match cluster.link_to(entry, target) {
             Err(fault) => self.stop(id, cluster_view::no_way(entry, cluster), fault),
             Ok(link) if self.sends_datagrams(source) => self.fly(id, target.host, link, cluster),
+            Ok(_) if cluster.may_lose_packets() && self.loses_handshake(id, cluster) => {}
             Ok(link) => {
                 let delay = cluster_view::delay(link, &mut self.source(source).rng);
                 if delay.is_zero() {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::departures::{BackendPath, Departure, Departures};
 use super::request::List;
-use crate::kernel::{Digest, SimDuration, SimTime, SortedMap, StateDigest, Stream};
+use crate::kernel::{Digest, Ppm, SimDuration, SimTime, SortedMap, StateDigest, Stream};
 use crate::model::setup::{OnStop, ServerBehaviour};
 use crate::model::{EndpointRecord, FactId, HostId, IdMap, NetworkId, TaskId, TransportProtocol};
 
@@ -17,6 +17,8 @@ pub(super) struct Server {
     pub(super) service: Arc<str>,
     pub(super) host: HostId,
     pub(super) behaviour: Arc<ServerBehaviour>,
+    /// The share of requests that it answers with an error.
+    pub(super) error_rate: Ppm,
     pub(super) started: SimTime,
     pub(super) started_by: FactId,
     /// The time from which it accepts connections.

@@ -4,6 +4,7 @@ use super::cluster_view::{self, ClusterView};
 use super::request::{FailedAttempt, Kind, Phase, RequestId, port_at};
 use super::server::End;
 use super::{Step, TrafficEngine};
+use crate::kernel::Ppm;
 use crate::mesh::Target;
 use crate::model::setup::OnStop;
 use crate::model::{Defect, FactId, Failure, ObjectId, TrafficId};
@@ -181,9 +182,12 @@ impl TrafficEngine {
         if server.hangs(self.now) {
             return;
         }
-        let entry = Some(server.host);
+        let (entry, error_rate, started_by) = (Some(server.host), server.error_rate, server.started_by);
         let Some(call) = server.behaviour.calls.get(done).copied().filter(|_| phase == Phase::Serving) else {
             if self.proxies.is_empty() || phase != Phase::Serving || !self.forwards(id, task, cluster) {
+                if error_rate > Ppm(0) {
+                    self.draw_error(id, error_rate, started_by);
+                }
                 self.done(id, cluster);
             }
             return;
@@ -192,10 +196,18 @@ impl TrafficEngine {
         if self.requests.admits_call(tree) {
             return self.send(call, ClientKey { task: Some(task), number: 0 }, Some(id), cluster);
         }
-        let (failure, because) = (Failure::TooSlow, self.source(call).begun);
-        self.requests.open(id).upstream =
-            Some(Box::new(FailedAttempt { failure, because, entry, target: None, via: Some(call) }));
+        let refusal = FailedAttempt::new(Failure::TooSlow, self.source(call).begun, entry, None);
+        self.requests.open(id).upstream = Some(Box::new(FailedAttempt { via: Some(call), ..refusal }));
         self.done(id, cluster);
+    }
+
+    /// Draws whether the program answers a request with an error. `started_by` is the start of its process.
+    #[cold]
+    fn draw_error(&mut self, id: RequestId, rate: Ppm, started_by: FactId) {
+        let request = self.requests.open(id);
+        if self.sources[request.source.index()].rng.chance(rate) {
+            request.upstream = Some(Box::new(request.error_response(started_by)));
+        }
     }
 
     /// Continues a request after a call to another service was answered or has failed.

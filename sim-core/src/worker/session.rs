@@ -28,7 +28,7 @@ use crate::protocol::{
 };
 
 /// Timeout for the first item of a session and for the answer to a heartbeat (spec control-plane 1.3).
-const DISPATCHER_TIMEOUT: SimDuration = SimDuration::from_secs(5);
+pub(crate) const DISPATCHER_TIMEOUT: SimDuration = SimDuration::from_secs(5);
 /// The back-off after the first failure. Each further failure in a row doubles the back-off and adds this value (spec
 /// control-plane 1.3).
 const BACKOFF_FIRST: SimDuration = SimDuration::from_millis(100);

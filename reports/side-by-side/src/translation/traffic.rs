@@ -117,6 +117,11 @@ impl Translator<'_> {
                 has_losses && (clients.address.is_some() || clients.addresses.is_some()),
                 "the addresses and ports of clients",
             ),
+            (clients.backoff.is_some() && source.client.retries > 0, "retries with backoff"),
+            (
+                images().any(|image| self.swarm.program(image).error_rate != setup::ErrorRate::default()),
+                "requests to a program that answers with errors",
+            ),
             (source.sends_datagrams(), "requests over UDP"),
             (images().any(|image| self.swarm.program(image).proxy.is_some()), "requests through a proxy"),
             (servers().any(|server| !server.calls.is_empty()), "requests that cause further calls"),

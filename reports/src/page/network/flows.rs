@@ -2,6 +2,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
+use sim_core::model::FailureDetail;
 use sim_core::traffic::{Flow, Flows};
 
 use crate::Run;
@@ -79,7 +80,7 @@ pub(super) fn flows(run: &Run<'_>, flows: &Flows, indices: &Indices) -> Json {
 fn way(run: &Run<'_>, flow: &Flow, indices: &Indices, outcomes: &mut Distinct<Value>) -> Way {
     let outcome = flow.failure.map_or(NONE, |failure| {
         outcomes.index(json!({
-            "failure": failure.name(),
+            "failure": if flow.is_error_response { FailureDetail::ErrorResponse.name() } else { failure.name() },
             "call": flow.call.map(id),
             "atProxy": flow.is_behind_proxy,
             "problem": flow.problem.map(|problem| problem.name()),

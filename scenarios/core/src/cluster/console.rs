@@ -3,8 +3,8 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
 use sim_core::internal::{FaultKind, end_in, fault_of};
-use sim_core::model::setup::{Extensions, TimelineEntry, Traffic};
-use sim_core::model::{CommandId, Fact, HostId, Service, TrafficId};
+use sim_core::model::setup::{ErrorRate, Extensions, TimelineEntry, Traffic};
+use sim_core::model::{CommandId, Fact, FailureDetail, HostId, Service, TrafficId};
 use sim_core::progress::ServiceProgress;
 
 use super::{Cluster, SimTime};
@@ -79,12 +79,18 @@ impl Cluster {
         Ok(self.traffic(traffic))
     }
 
-    /// The HTTP status with which a proxy has refused a request of a source since a time.
-    pub(crate) fn status_of_proxy(&self, traffic: TrafficId, since: SimTime) -> Option<u16> {
-        let mut facts = self.facts_since(since).iter();
-        let failed = facts.find(
-            |record| matches!(&record.fact, Fact::RequestsFailed(failed) if failed.traffic == traffic),
-        )?;
-        self.recording().proxy_failure(failed.id)?.status
+    /// The HTTP status of the error with which a program or a proxy has answered a request of a source since a time.
+    pub(crate) fn error_status(&self, traffic: TrafficId, since: SimTime, is_proxy: bool) -> Option<u16> {
+        for record in self.facts_since(since) {
+            let Fact::RequestsFailed(failed) = &record.fact else { continue };
+            if failed.traffic != traffic {
+                continue;
+            }
+            if failed.detail() == Some(FailureDetail::ErrorResponse) {
+                return Some(ErrorRate::STATUS);
+            }
+            return if is_proxy { self.recording().proxy_failure(record.id)?.status } else { None };
+        }
+        None
     }
 }

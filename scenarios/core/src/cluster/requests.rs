@@ -1,6 +1,6 @@
 //! Requests to the services of a running cluster.
 use sim_core::kernel::SimDuration;
-use sim_core::model::setup::{ClientBehaviour, Load, Origin, Traffic};
+use sim_core::model::setup::{Backoff, ClientBehaviour, ClientNetwork, Load, Origin, Traffic};
 use sim_core::model::{TrafficId, TransportProtocol};
 
 use super::{Cluster, secs};
@@ -19,6 +19,7 @@ use super::{Cluster, secs};
 pub struct Requests {
     through: Vec<String>,
     traffic: Traffic,
+    network: Option<ClientNetwork>,
 }
 
 impl Requests {
@@ -36,7 +37,7 @@ impl Requests {
             client: ClientBehaviour::default(),
             lasts: SimDuration::from_nanos(u64::MAX),
         };
-        Requests { through: Vec::new(), traffic }
+        Requests { through: Vec::new(), traffic, network: None }
     }
 
     /// Sets the published port or, together with [`Requests::from`], a port of the program.
@@ -67,6 +68,21 @@ impl Requests {
         self
     }
 
+    /// Sets the number of further attempts after a failed one.
+    #[must_use]
+    pub fn retries(mut self, retries: u8) -> Self {
+        self.traffic.client.retries = retries;
+        self
+    }
+
+    /// Lets clients wait before their [retries](Requests::retries): a random time up to `initial`, a limit that doubles with
+    /// each attempt.
+    #[must_use]
+    pub fn backoff(mut self, initial: SimDuration) -> Self {
+        self.network.get_or_insert_default().backoff = Some(Backoff::new(initial));
+        self
+    }
+
     /// Changes anything else, such as the protocol, the name, or how long clients wait.
     #[must_use]
     pub fn with(mut self, change: impl FnOnce(&mut Traffic)) -> Self {
@@ -81,7 +97,7 @@ impl Cluster {
     /// # Panics
     /// If [`Requests::through`] names an unknown host, or was used together with [`Requests::from`].
     pub fn send(&mut self, requests: Requests) -> TrafficId {
-        let Requests { through, mut traffic } = requests;
+        let Requests { through, mut traffic, network } = requests;
         let setup = self.simulation.view().setup();
         if traffic.name.is_empty() {
             traffic.name = format!("requests-{}", setup.traffic.len() + 1);
@@ -98,6 +114,7 @@ impl Cluster {
         }
         let sender =
             if let Origin::Tasks { service } = &traffic.origin { Some(service.clone()) } else { None };
+        self.simulation.describe_traffic(&traffic.name, None, network);
         let id = self.traffic(traffic);
         self.senders.extend(sender.map(|service| (id, service)));
         id

@@ -1,6 +1,9 @@
 //! The key `images` of a scenario file: how containers behave.
 use super::shapes::tables;
-use super::{DurationOrSpread, LogsFile, MemoryFile, NameList, NamedTable, NeedFile, TextOrTable, YamlText};
+use super::{
+    BackoffFile, DurationOrSpread, LogsFile, MemoryFile, NameList, NamedTable, NeedFile, TextOrTable,
+    YamlText,
+};
 use crate::yaml::Spanned;
 
 tables! {
@@ -109,6 +112,8 @@ tables! {
         queue: Option<YamlText>,
         /// The time after which the process accepts connections but never answers.
         hangs_after: Option<YamlText>,
+        /// The share of requests that it answers with an error, such as `20%`. Default: none.
+        errors: Option<YamlText>,
         /// Requests take longer at first.
         slow_start: Option<SlowStartFile>,
         /// Services that the program calls before it answers, such as `["api:80"]`.
@@ -143,5 +148,7 @@ tables! {
         retransmission: Option<YamlText>,
         /// Further attempts after a failed one. Default: 0.
         retries: Option<YamlText>,
+        /// With `retries`: the pause before the first retry, such as `100ms`. It doubles, and has full jitter. Default: none.
+        backoff: Option<TextOrTable<BackoffFile>>,
     }
 }

@@ -1,6 +1,6 @@
 //! The key `timeline` of a scenario file: commands, faults and traffic.
 use super::shapes::tables;
-use super::{DurationOrSpread, NameList, TextOrList, YamlText};
+use super::{DurationOrSpread, NameList, TextOrList, TextOrTable, YamlText};
 use crate::yaml::Spanned;
 
 tables! {
@@ -142,8 +142,20 @@ tables! {
         retransmission: Option<YamlText>,
         /// Further attempts after a failed one. Default: 0.
         retries: Option<YamlText>,
+        /// With `retries`: the pause before the first retry, such as `100ms`. It doubles, and has full jitter. Default: none.
+        backoff: Option<TextOrTable<BackoffFile>>,
         /// How long the source sends.
         lasts as "for": YamlText,
+    }
+
+    /// Exponential backoff between the attempts of a request.
+    struct BackoffFile like "{ initial: 100ms, max: 5s }" {
+        /// The pause before the first retry. It doubles with each further one.
+        initial: YamlText,
+        /// The longest pause. Default: `30s`.
+        max: Option<YamlText>,
+        /// `true` (the default): a client waits for a random part of the pause. `false`: for all of it.
+        jitter: Option<YamlText>,
     }
 
     /// How an external load balancer checks the nodes.

@@ -49,6 +49,7 @@ pub(super) fn resolve(
         });
     }
     add_default_entries(&mut reader.extensions.on_stop, &images);
+    add_default_entries(&mut reader.extensions.error_rates, &images);
     add_default_entries(&mut reader.extensions.needs, &images);
     add_default_entries(&mut reader.extensions.memory, &images);
     add_default_entries(&mut reader.extensions.data, &images);
@@ -77,6 +78,7 @@ fn image(
     apply_keys(reader, &mut profile, file, Some(name), calls);
     super::infrastructure::token_lifetime(reader, name, file, &mut profile);
     let on_stop = server::read_on_stop(reader, name, file, &mut profile);
+    server::read_error_rate(reader, name, file, None);
     reader.within("proxy", |reader| super::proxy::of_image(reader, name, file));
     let mut image = ImageSetup { profile, on: BTreeMap::new() };
     match &file.cached {
@@ -94,6 +96,7 @@ fn image(
         reader.within(format!("on/{}", host.value), |reader| {
             let host = reader.given(host, HERE, names::host(names));
             check_keys_of_host(reader, host_entry);
+            server::read_error_rate(reader, name, &host_entry.value, host);
             let usual = image.profile.clone();
             let mut unused = usual.clone();
             // Hosts with an entry by now are those that `cached` lists.

@@ -1,11 +1,12 @@
 //! `server` and `on_stop`: how the program of an image handles requests.
 use sim_core::model::setup::{ImageProfile, OnStop, ServerBehaviour, SlowStart, Traffic};
-use sim_core::model::{ObjectId, TrafficId, TransportProtocol};
+use sim_core::model::{HostId, ObjectId, TrafficId, TransportProtocol};
 
-use super::reader::{HERE, Reader, number, positive};
+use super::reader::{HERE, Reader, number, positive, unit};
 use super::traffic::{self, TrafficTarget};
 use crate::error::Problem;
 use crate::file::{ImageFile, ServerFile, SlowStartFile, YamlText};
+use crate::units;
 use crate::yaml::Spanned;
 
 /// Maximum number of parallel or queued requests of a program.
@@ -29,8 +30,17 @@ pub(super) fn change(
     image: Option<&str>,
     calls: &mut Calls,
 ) {
-    let ServerFile { ports, listens_after, takes, at_once, queue, hangs_after, slow_start, calls: wanted } =
-        &file.value;
+    let ServerFile {
+        ports,
+        listens_after,
+        takes,
+        at_once,
+        queue,
+        hangs_after,
+        slow_start,
+        calls: wanted,
+        errors: _,
+    } = &file.value;
     if let Some(ports) = ports {
         server.ports = Some(read_ports(reader, ports));
     }
@@ -65,6 +75,17 @@ pub(super) fn change(
             calls.traffic.push(plan);
             calls.targets.push(target);
         }
+    }
+}
+
+/// Reads `server.errors` of an image, or of its entry for one host, into the extensions.
+pub(super) fn read_error_rate(reader: &mut Reader<'_>, image: &str, file: &ImageFile, host: Option<HostId>) {
+    let text = file.server.as_ref().and_then(|server| server.value.errors.as_ref());
+    let Some(share) = reader.given(text, "server/errors", unit(units::percentage)) else { return };
+    let rate = reader.extensions.error_rates.entry(image.to_owned()).or_default();
+    match host {
+        Some(host) => _ = rate.on.insert(host, share),
+        None => rate.usual = share,
     }
 }
 

@@ -2,7 +2,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::{ClientNetwork, DataBehaviour, MemoryUse, Needs, OnStop, ProxySetup, RequestUrl, by_image};
+use super::{
+    ClientNetwork, DataBehaviour, ErrorRate, MemoryUse, Needs, OnStop, ProxySetup, RequestUrl, by_image,
+};
 use crate::model::command::ExtendedCommand;
 use crate::model::{CommandId, HostId};
 
@@ -34,6 +36,8 @@ pub struct Extensions {
     /// What programs do after the stop signal, by full image reference or by image name. How long they live on is
     /// [`ImageProfile::stop`](super::ImageProfile::stop).
     pub on_stop: BTreeMap<String, OnStop>,
+    /// How often programs answer with an error, by full image reference or by image name.
+    pub error_rates: BTreeMap<String, ErrorRate>,
     /// What programs need from other services, by full image reference or by image name.
     pub needs: BTreeMap<String, Needs>,
     /// The memory that programs use, by full image reference or by image name.
@@ -65,6 +69,12 @@ impl Extensions {
     /// The data behaviour of an image, like [`Self::data_of`], but also if only its required variables are known.
     pub(crate) fn data_or_variables_of(&self, reference: &str) -> Option<&DataBehaviour> {
         self.data_of(reference).or(by_image(&self.data, reference).filter(|data| !data.requires.is_empty()))
+    }
+
+    /// How often the program of an image answers with an error.
+    #[must_use]
+    pub fn error_rate_of(&self, reference: &str) -> ErrorRate {
+        by_image(&self.error_rates, reference).cloned().unwrap_or_default()
     }
 
     /// What the program of an image does after the stop signal. An entry for the full reference takes precedence over one

@@ -1,7 +1,8 @@
 //! Sources of requests: their clients, targets and rates; and how programs serve the requests.
+use std::collections::BTreeMap;
 use std::num::{NonZeroU16, NonZeroU32};
 
-use crate::kernel::{SimDuration, Stream};
+use crate::kernel::{Ppm, SimDuration, Stream};
 use crate::model::{HostId, TrafficId, TransportProtocol};
 
 /// A source of requests.
@@ -114,7 +115,7 @@ impl Default for ClientBehaviour {
     }
 }
 
-/// The addresses, ports and kernel of the clients of a source.
+/// The addresses, ports, kernel and backoff of the clients of a source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ClientNetwork {
@@ -129,6 +130,55 @@ pub struct ClientNetwork {
     pub address: Option<std::net::Ipv4Addr>,
     /// When an unanswered SYN is sent again.
     pub retransmission: SynRetransmission,
+    /// How long a client waits before a retry. Default: not at all.
+    pub backoff: Option<Backoff>,
+}
+
+/// Exponential backoff: the pause before a retry doubles with each failed attempt.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Backoff {
+    /// The pause before the first retry.
+    pub initial: SimDuration,
+    /// The longest pause. Default 30 s, or `initial` if that is longer.
+    pub max: SimDuration,
+    /// True for full jitter: the client waits for a uniformly random part of the pause. Default true.
+    pub jitter: bool,
+}
+
+impl Backoff {
+    /// Backoff with full jitter.
+    #[must_use]
+    pub fn new(initial: SimDuration) -> Self {
+        Backoff { initial, max: initial.max(SimDuration::from_secs(30)), jitter: true }
+    }
+
+    /// The pause before the next retry, after `earlier` ones.
+    pub(crate) fn pause(self, earlier: u8, rng: &mut Stream) -> SimDuration {
+        let longest = self.initial.times(2_u64.saturating_pow(earlier.into())).min(self.max);
+        if self.jitter { rng.span(SimDuration::ZERO, longest) } else { longest }
+    }
+}
+
+/// The share of requests that the program of an image answers with an error, after it has worked on them as usual.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ErrorRate {
+    /// The share on all hosts that `on` does not list.
+    pub usual: Ppm,
+    /// The hosts on which it differs.
+    pub on: BTreeMap<HostId, Ppm>,
+}
+
+impl ErrorRate {
+    /// The HTTP status of these errors.
+    pub const STATUS: u16 = 500;
+
+    /// The share on a host.
+    #[must_use]
+    pub fn on_host(&self, host: HostId) -> Ppm {
+        self.on.get(&host).copied().unwrap_or(self.usual)
+    }
 }
 
 /// When the kernel of a client retransmits the first packet of a TCP connection.

@@ -75,7 +75,7 @@ enum Answer {
     /// A container of this host has answered, without the request being traffic of the simulation.
     Direct(HostId, TaskId),
     Failed(FailureCause, SimDuration),
-    /// A proxy answered with this status.
+    /// A proxy or a program answered with this error status.
     Status(u16),
 }
 
@@ -502,8 +502,8 @@ impl Job<'_> {
         // Failures become facts once a second.
         self.pass(SimDuration::from_secs(1))?;
         self.needs_pause = false;
-        let status = self.is_proxy(service).then(|| self.cluster().status_of_proxy(id, sent));
-        Ok(status.flatten().map_or(failed, Answer::Status))
+        let status = self.cluster().error_status(id, sent, self.is_proxy(service));
+        Ok(status.map_or(failed, Answer::Status))
     }
 
     fn is_proxy(&self, name: &str) -> bool {
