@@ -1592,6 +1592,41 @@ why-dead-but-listed = { $count ->
    *[other] { $names } are listed as running, but their containers are gone, { $because }
   }
 why-old-image = { $service } runs an older image than its tag, which was pushed again at { $at }
+why-overloaded = { $caller ->
+    [0] { $name } is overloaded: { $load }
+   *[other] { $caller } depends on { $name }, which is overloaded: { $load }
+  }
+why-queues = { $caller ->
+    [0] requests queue up at { $name }: { $load }
+   *[other] { $caller } depends on { $name }, where requests queue up: { $load }
+  }
+why-load = utilization { $utilization } % and queue length { $length }, on average since { $since }
+why-users-wait = requests from "{ $source }" are slow: { $details }
+why-recently-late = { $late } of the { $answered } answered since { $since } came late
+why-overdue = { $overdue ->
+    [one] { $overdue } request in flight is already late
+   *[other] { $overdue } requests in flight are already late
+  }
+why-latency = latency p50 { $median }, p90 { $high }
+why-answers-late = { $answered ->
+    [one] the only answer came late: { $latency }
+   *[other] { $late } of { $answered } answers came late: { $latency }
+  }
+why-slow-period = p{ $percentile } latency was { $raised } instead of { $usual } from { $start } to { $end }
+why-earlier-slow-periods = (earlier slow periods: { $hidden })
+why-impact = Impact so far
+why-available-time = availability { $share } of the time
+why-available-requests = availability { $share } of requests: { $in_time } of { $total } answered in time
+why-count-late = { $count } late
+why-count-failed = { $count } failed
+why-count-overdue = { $count } overdue
+why-downtime = { $count ->
+    [0] no downtime
+    [one] downtime { $time }
+   *[other] downtime { $time } in { $count } outages
+  }
+why-never-served = it has never served, and has waited { $time } for its first replica
+why-not-started-again = it has waited { $time } for a replica since it wants one again
 why-is-well = nothing is wrong with { $name } now: { $state }
 why-is-untested = no problem with { $name } is known now: { $state }, but no recent requests show that it answers
 why-calls = { $name } calls { $other }, and { $state }
@@ -2274,13 +2309,26 @@ tie-keeps-data = { $service } stays on the node that has its data
 tie-hit = a fault ends a task of { $service }
 tie-not-hit = no fault ends a task of { $service }
 without-entry = Without line { $line }, at { $at }: { $text }
-without-same = no difference in failed requests, downtime, expectations, or the tasks and data at the end
+without-same = no difference in availability, downtime, failed or late requests, expectations, or the tasks and data at the end, and no large one in latency
 without-command-fails = `{ $line }` fails: { $error }
 without-command-succeeds = `{ $line }` succeeds instead of failing
 without-held = { $clause } instead of holding
 without-failed = { $clause } instead of failing
 without-not-reached = { $clause } instead of not being reached
 without-downtime = { $service } is down for { $time } instead of { $first }
+without-availability = the availability of { $service } is { $second } instead of { $first }
+without-share = { $of ->
+    [requests] { $share } of requests
+   *[time] { $share } of the time
+  }
+without-fails-to-start = { $service } fails to start: it has waited { $time } for a first replica when the run ends
+without-no-failed-start = { $service } does not fail to start, instead of waiting { $time } in vain for a first replica
+without-late = { $count ->
+    [one] traffic { $source } has { $count } late request instead of { $first }
+   *[other] traffic { $source } has { $count } late requests instead of { $first }
+  }
+without-latency = the p{ $percentile } latency of traffic { $source } is { $time } instead of { $first }
+without-during = from { $start } to { $end }, { $clause }
 without-lost = { $service } loses { $time } of replica time instead of { $first }
 without-missing = replicas of { $service } are listed as missing for { $time } in all instead of { $first }
 without-data = the data of { $service } is { $second } instead of { $first }

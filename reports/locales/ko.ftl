@@ -1084,6 +1084,34 @@ why-in-force = 아직 복구되지 않음: { $fault }({ $at })
 why-effect-disk = 그곳에서는 컨테이너를 만들 수 없음
 why-dead-but-listed = { $names } 태스크는 실행 중으로 표시되지만 컨테이너가 없음, { $because }
 why-old-image = { $service } 서비스가 태그보다 오래된 이미지를 실행 중임: { $at }에 태그가 다시 푸시됨
+why-overloaded = { $caller ->
+    [0] { $name } 서비스가 과부하 상태임: { $load }
+   *[other] { $caller } 서비스가 의존하는 { $name } 서비스가 과부하 상태임: { $load }
+  }
+why-queues = { $caller ->
+    [0] { $name } 서비스의 대기열에 요청이 쌓임: { $load }
+   *[other] { $caller } 서비스가 의존하는 { $name } 서비스의 대기열에 요청이 쌓임: { $load }
+  }
+why-load = { $since }부터 평균 사용률 { $utilization } %, 평균 대기열 길이 { $length }
+why-users-wait = "{ $source }"의 요청이 느림: { $details }
+why-recently-late = { $since }부터 응답 { $answered }건 중 { $late }건이 지연됨
+why-overdue = 처리 중인 요청 { $overdue }건이 이미 지연됨
+why-latency = 응답 시간 p50 { $median }, p90 { $high }
+why-answers-late = 응답 { $answered }건 중 { $late }건이 지연됨: { $latency }
+why-slow-period = { $start }~{ $end }에 p{ $percentile } 응답 시간이 { $usual }에서 { $raised }로 늘어남
+why-earlier-slow-periods = (이전의 느린 구간 { $hidden }개 생략)
+why-impact = 지금까지의 영향
+why-available-time = 시간 기준 가용성 { $share }
+why-available-requests = 요청 기준 가용성 { $share }: { $total }건 중 제때 응답 { $in_time }건
+why-count-late = 지연 { $count }건
+why-count-failed = 실패 { $count }건
+why-count-overdue = 지연된 채 처리 중 { $count }건
+why-downtime = { $count ->
+    [0] 중단 시간 없음
+   *[other] 중단 시간 { $time }({ $count }회)
+  }
+why-never-served = 한 번도 응답한 적이 없고, 첫 레플리카를 { $time }째 기다리는 중임
+why-not-started-again = 레플리카가 다시 필요해진 뒤 { $time }째 기다리는 중임
 why-is-well = 지금 { $name }에는 문제가 없음: { $state }
 why-is-untested = 지금 알려진 { $name }의 문제는 없음: { $state }. 다만 응답하는지 보여 주는 최근 요청이 없음
 why-calls = { $name } 서비스는 { $other } 서비스를 호출함: { $state }
@@ -1558,13 +1586,23 @@ tie-keeps-data = { $service } 서비스가 데이터가 있는 노드에 남음
 tie-hit = { $service } 서비스가 장애를 겪음
 tie-not-hit = { $service } 서비스가 장애를 겪지 않음
 without-entry = { $line }행({ $at }) 제외: { $text }
-without-same = 실패한 요청, 중단 시간, 종료 시점에 실행 중인 태스크, 데이터, 기대 조건에 차이가 없음
+without-same = 가용성, 중단 시간, 실패하거나 지연된 요청, 종료 시점에 실행 중인 태스크, 데이터, 기대 조건에 차이가 없고 응답 시간에도 큰 차이가 없음
 without-command-fails = `{ $line }` 명령이 실패함: { $error }
 without-command-succeeds = `{ $line }` 명령이 실패하지 않고 성공함
 without-held = { $clause }(전체 실행에서는 충족됨)
 without-failed = { $clause }(전체 실행에서는 충족되지 않음)
 without-not-reached = { $clause }(전체 실행에서는 판정 시점에 이르지 못함)
 without-downtime = { $service } 서비스의 중단 시간이 { $first }가 아니라 { $time }임
+without-availability = { $service } 서비스의 가용성: { $second }(전체 실행에서는 { $first })
+without-share = { $of ->
+    [requests] 요청 기준 { $share }
+   *[time] 시간 기준 { $share }
+  }
+without-fails-to-start = { $service } 서비스가 시작하지 못함: 종료 시점까지 첫 레플리카를 { $time } 동안 기다림
+without-no-failed-start = { $service } 서비스의 시작 실패가 없음(전체 실행에서는 { $time } 동안 기다려도 첫 레플리카가 없음)
+without-late = { $source } 트래픽의 지연된 요청이 { $first }건이 아니라 { $count }건임
+without-latency = { $source } 트래픽의 p{ $percentile } 응답 시간이 { $first }가 아니라 { $time }임
+without-during = { $start }~{ $end }에 { $clause }
 without-lost = { $service } 서비스가 잃은 레플리카 시간이 { $first }가 아니라 { $time }임
 without-missing = { $service } 서비스의 레플리카가 누락으로 표시된 시간의 합이 { $first }가 아니라 { $time }임
 without-data = { $service } 서비스의 데이터: { $second }(전체 실행에서는 { $first })

@@ -20,7 +20,7 @@ use sim_core::model::{
 };
 
 pub use self::data::WritableMount;
-pub(crate) use self::ongoing::{answered, ongoing_losses, overdue};
+pub(crate) use self::ongoing::{answered, ongoing_losses, overdue, sources};
 pub(crate) use self::remedy::remedies_json;
 pub use self::remedy::{LossCounts, Remedy, depends_on_polls, is_advised};
 use crate::backends::{NodeBackend, StaleBackends, stale};

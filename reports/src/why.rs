@@ -9,6 +9,7 @@ mod commands;
 mod conclusions;
 mod hangs;
 mod history;
+mod impact;
 mod joins;
 mod json;
 mod needs;
@@ -21,6 +22,7 @@ mod reasons;
 mod restart_loops;
 mod roots;
 mod slots;
+mod slowness;
 mod state;
 mod subject;
 mod summary;
@@ -41,8 +43,10 @@ use sim_core::model::{
 };
 
 use self::history::{Entry, history, link_faults, unrequested_ends};
+use self::impact::SubjectImpact;
 use self::reasons::{Reason, end_of_client, explains, reasons, updates_of};
 pub use self::subject::UnknownSubject;
+use self::summary::Summary;
 use crate::Run;
 use crate::backends::StaleBackends;
 use crate::blame::is_misconfigured;
@@ -70,8 +74,8 @@ pub struct Answer<'a> {
     run: &'a Run<'a>,
     subject: Subject,
     narrator: Narrator<'a>,
-    /// The conclusions, in sentences.
-    summary: Vec<String>,
+    summary: Summary,
+    impact: Option<SubjectImpact>,
     reasons: Vec<Reason<'a>>,
     /// What the subject is waiting for, in sentences.
     now: Vec<String>,
@@ -123,8 +127,11 @@ pub fn why_in<'a>(run: &'a Run<'a>, name: &str, locale: Locale) -> Result<Answer
         None
     };
     let of_end = reasons.iter().find(|reason| Some(reason.fact.id) == end);
-    let summary = summary::summary(subject, of_end.map(|reason| &reason.sentence), &now, run, &narrator);
-    Ok(Answer { run, subject, narrator, summary, reasons, now, facts, remedies: &[] })
+    let impacts = run.recording.impact();
+    let impact = SubjectImpact::of(subject, &impacts, run.recording);
+    let summary =
+        summary::summary(subject, of_end.map(|reason| &reason.sentence), &now, &impacts, run, &narrator);
+    Ok(Answer { run, subject, narrator, summary, impact, reasons, now, facts, remedies: &[] })
 }
 
 /// The name of the task that [`why`] would explain: `web.2` for the start of its id. None for other subjects.
@@ -194,11 +201,12 @@ impl<'a> Answer<'a> {
         self.subject
     }
 
-    /// The conclusions of the answer, which the text has under "In short".
+    /// The conclusions of the answer, which the text has under "In short". Here the first has the state and its main problem,
+    /// however long that is.
     #[doc(hidden)]
     #[must_use]
     pub fn conclusions(&self) -> &[String] {
-        &self.summary
+        &self.summary.conclusions
     }
 
     /// True if the text lists lost requests.
@@ -226,14 +234,22 @@ impl<'a> Answer<'a> {
         if let Some(forgotten) = forgotten(self.recording(), locale) {
             text.line(Tone::Faint, say!(locale, "why-forgotten", forgotten));
         }
-        paragraph(&say!(locale, "why-in-short"), self.summary.iter().map(String::as_str), &mut text);
+        paragraph(
+            &say!(locale, "why-in-short"),
+            self.summary.sentences.iter().map(String::as_str),
+            &mut text,
+        );
+        let impact = self.impact.as_ref().map(|impact| impact.sentences(locale)).unwrap_or_default();
+        paragraph(&say!(locale, "why-impact"), impact.iter().map(String::as_str), &mut text);
         let hidden = self.reasons.len().saturating_sub(REASONS_MAX);
         let left_out = (hidden > 0).then(|| say!(locale, "why-earlier-reasons", hidden));
         let reasons = self.reasons[hidden..].iter().map(|reason| reason.sentence.as_str());
         paragraph(&say!(locale, "why-why"), left_out.as_deref().into_iter().chain(reasons), &mut text);
         self.explain_hint(&mut text);
-        let not_in_summary =
-            self.now.iter().filter(|sentence| self.now.len() == 1 || !self.summary.contains(sentence));
+        let not_in_summary = self
+            .now
+            .iter()
+            .filter(|sentence| self.now.len() == 1 || !self.summary.conclusions.contains(sentence));
         paragraph(&say!(locale, "why-now"), not_in_summary.map(String::as_str), &mut text);
         if let Subject::Traffic(traffic) = self.subject
             && let Some(lost) = losses_text(self.run, Some(traffic), self.remedies, locale)

@@ -5,7 +5,9 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle, WeakProgressBar};
+use scenarios::Scenario;
 use scenarios::runner::RunObserver;
+use sim_core::internal::measure::SeriesOptions;
 use sim_core::kernel::SimTime;
 
 /// A command that ends sooner shows no progress.
@@ -87,6 +89,23 @@ impl RunObserver for RunBar {
 impl Drop for RunBar {
     fn drop(&mut self) {
         self.0.finish_and_clear();
+    }
+}
+
+/// Adds the time series to the progress and the omissions of another observer, if there are requests whose latency they show.
+pub(crate) struct WithLatency<O>(pub(crate) O);
+
+impl<O: RunObserver> RunObserver for WithLatency<O> {
+    fn reached(&mut self, time: SimTime) {
+        self.0.reached(time);
+    }
+
+    fn omits_repetitions_from(&self) -> Option<usize> {
+        self.0.omits_repetitions_from()
+    }
+
+    fn series(&self, scenario: &Scenario) -> Option<SeriesOptions> {
+        (!scenario.setup.traffic.is_empty()).then(|| scenario.default_series().without_task_table())
     }
 }
 

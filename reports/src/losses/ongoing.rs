@@ -252,7 +252,7 @@ pub(crate) fn overdue(service: ServiceId, run: &Run<'_>, locale: Locale) -> Opti
 }
 
 /// The sources whose requests are meant for a service, directly or through a proxy.
-fn sources<'a>(service: ServiceId, run: &Run<'a>) -> impl Iterator<Item = (TrafficId, &'a Tally)> {
+pub(crate) fn sources<'a>(service: ServiceId, run: &Run<'a>) -> impl Iterator<Item = (TrafficId, &'a Tally)> {
     let recording = run.recording;
     let setup = run.view.setup();
     let name = run.recording.census.service_name(service);

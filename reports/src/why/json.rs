@@ -3,6 +3,7 @@ use serde_json::{Value, json};
 use sim_core::model::FactRecord;
 
 use super::Answer;
+use super::impact::SubjectImpact;
 use crate::trace::trace_object;
 
 impl Answer<'_> {
@@ -29,7 +30,8 @@ impl Answer<'_> {
             "seed": self.run.scenario.seed,
             "at_ns": self.recording().ended.as_nanos(),
             "subject": objects.subject(self.subject),
-            "summary": self.summary,
+            "summary": self.summary.sentences,
+            "impact": self.impact.as_ref().map(SubjectImpact::json),
             "reasons": self.reasons.iter().map(reason).collect::<Vec<_>>(),
             "now": self.now,
             "facts": self.facts.iter().map(|record| object(record)).collect::<Vec<_>>(),

@@ -1,20 +1,33 @@
 //! The sentences with which an answer begins, the most important first.
 use std::collections::BTreeSet;
 
+use sim_core::internal::measure::ServiceImpact;
 use sim_core::model::{ServiceMode, Subject, TaskState, UpdateState};
 
 use super::conclusions::{Conclusions, conclusions, restart_loop, still_holds, whereabouts, without_tasks};
 use super::present::Troubles;
-use super::state::State;
+use super::slowness::{self, Slowness};
+use super::state::{State, service_of};
 use super::untested::is_untested;
-use super::{present, quorum, updates, waits};
+use super::{present, quorum, traffic, updates, waits};
 use crate::losses::answered;
 use crate::remarks::{Remark, latest_warnings};
 use crate::story::Narrator;
+use crate::text::width;
 use crate::{Run, say};
 
 /// Maximum number of the story's warnings among the conclusions.
 const WARNINGS_MAX: usize = 4;
+/// Clauses are joined into the opening sentence up to this many columns, which is about 25 words.
+const OPENING_WIDTH_MAX: usize = 140;
+
+/// The section "In short".
+pub(super) struct Summary {
+    /// The first has all clauses about the state and its main problem.
+    pub(super) conclusions: Vec<String>,
+    /// The same, with a long first conclusion broken up.
+    pub(super) sentences: Vec<String>,
+}
 
 /// The conclusions about a subject: its state, what is wrong now, and then what has happened. `end` is why a task has ended, and
 /// `waits` what the subject waits for.
@@ -22,16 +35,22 @@ pub(super) fn summary(
     subject: Subject,
     end: Option<&String>,
     waits: &[String],
+    impacts: &[ServiceImpact],
     run: &Run<'_>,
     narrator: &Narrator<'_>,
-) -> Vec<String> {
+) -> Summary {
     let locale = narrator.locale;
     let recording = run.recording;
     let Conclusions { present, past } = conclusions(subject, run, narrator);
     let concerns = |remark: &Remark| remark.concerns(subject, recording);
     let past = [past, latest_warnings(WARNINGS_MAX, concerns, recording, locale)].concat();
     if !matches!(subject, Subject::Host(_) | Subject::Node(_) | Subject::Service(_) | Subject::Task(_)) {
-        return distinct([present, past].concat());
+        let delays = if let Subject::Traffic(source) = subject {
+            traffic::delays(source, impacts, run, locale)
+        } else {
+            Vec::new()
+        };
+        return Summary::new(Vec::new(), false, [present, delays, past].concat());
     }
     let Troubles { requests, acute, latent, elsewhere } = present::troubles(subject, run, narrator);
     let mut state = State::of(subject, run, narrator)
@@ -40,7 +59,7 @@ pub(super) fn summary(
     let is_host = matches!(subject, Subject::Host(_) | Subject::Node(_));
 
     // These name their own causes.
-    let explained = if is_host { Vec::new() } else { [&requests[..], &acute].concat() };
+    let mut explained = if is_host { Vec::new() } else { [&requests[..], &acute].concat() };
     let data = whereabouts(subject, recording, locale);
     let given_up = waits::given_up(subject, run, locale).unwrap_or_default();
     let no_repair = quorum.first().filter(|_| state.lacks_tasks).cloned();
@@ -63,6 +82,15 @@ pub(super) fn summary(
     {
         problems.extend(updates::failure_action(service, None, run, narrator));
     }
+    // A fault in force explains waiting users better than their figures do, but not a queue.
+    let Slowness { queues, waits: waiting_users } = slowness_of(subject, &state, impacts, run, narrator);
+    let is_slowness_first =
+        problems.is_empty() && state.healthy_clause.is_some() && (latent.is_empty() || !queues.is_empty());
+    let slowness = [queues, waiting_users].concat();
+    if is_slowness_first {
+        problems.clone_from(&slowness);
+        explained.clone_from(&slowness);
+    }
     // If nothing else explains the state, latent troubles move to the front.
     if problems.is_empty() && state.because.is_none() && !latent.is_empty() {
         if let (Subject::Service(service), Some(_)) = (subject, &state.healthy_clause) {
@@ -73,6 +101,7 @@ pub(super) fn summary(
     let main_problem =
         problems.first().or_else(|| main_wait(subject, waits, run).filter(|_| end.is_none())).cloned();
     let is_explained = main_problem.as_ref().is_some_and(|main_problem| explained.contains(main_problem));
+    let is_state_normal = state.healthy_clause.is_some() && !is_host;
     // The parts of the opening sentence.
     let lead = match &state.healthy_clause {
         Some(state) if problems.is_empty() => {
@@ -93,9 +122,51 @@ pub(super) fn summary(
         }
     };
     let idle = if let Subject::Node(node) = subject { without_tasks(node, run, locale) } else { None };
-    problems.extend([data, latent, elsewhere, past].concat().into_iter().chain(idle));
+    problems.extend([data, slowness, latent, elsewhere, past].concat().into_iter().chain(idle));
     problems.retain(|sentence| !lead.contains(sentence));
-    (!lead.is_empty()).then(|| lead.join("; ")).into_iter().chain(distinct(problems)).collect()
+    Summary::new(lead, is_state_normal, problems)
+}
+
+impl Summary {
+    /// `opening` has the clauses about the state, and then the main problem. If they do not fit one sentence and the state is
+    /// normal, the problem comes first, so that the answer does not begin with an all-clear.
+    fn new(mut opening: Vec<String>, is_state_normal: bool, others: Vec<String>) -> Self {
+        let others = distinct(others);
+        let whole = opening.join("; ");
+        if is_state_normal && width(&whole) > OPENING_WIDTH_MAX {
+            opening.rotate_right(1);
+        }
+        let mut sentences: Vec<String> = Vec::new();
+        for clause in opening {
+            match &mut sentences[..] {
+                [first] if width(first) + width(&clause) + 2 <= OPENING_WIDTH_MAX => {
+                    *first = format!("{first}; {clause}")
+                }
+                _ => sentences.push(clause),
+            }
+        }
+        sentences.extend(others.iter().cloned());
+        Summary {
+            conclusions: (!whole.is_empty()).then_some(whole).into_iter().chain(others).collect(),
+            sentences,
+        }
+    }
+}
+
+/// What is slow about a service. For a task that serves, only the queues of its service.
+fn slowness_of(
+    subject: Subject,
+    state: &State,
+    impacts: &[ServiceImpact],
+    run: &Run<'_>,
+    narrator: &Narrator<'_>,
+) -> Slowness {
+    if let Subject::Service(service) = subject {
+        return Slowness::of(service, impacts, run, narrator.locale);
+    }
+    let service = service_of(subject, run.recording).filter(|_| state.healthy_clause.is_some());
+    let queue = service.and_then(|service| slowness::queue(service, None, run, narrator.locale));
+    Slowness { queues: Vec::from_iter(queue), ..Slowness::default() }
 }
 
 /// The latest warning of the story about a subject that still holds, as a list of at most one sentence.

@@ -1,8 +1,10 @@
 //! The result of a traffic source at the end of the run.
+use sim_core::internal::measure::ServiceImpact;
 use sim_core::model::setup::Origin;
 use sim_core::model::{Fact, FactRecord, ObjectId, TrafficId};
 use sim_core::record::Existence;
 
+use super::{impact, slowness};
 use crate::Run;
 use crate::backends::StaleBackends;
 use crate::locale::Locale;
@@ -45,6 +47,42 @@ pub(super) fn causes(traffic: TrafficId, run: &Run<'_>, narrator: &Narrator<'_>)
     let roots = service.into_iter().flat_map(|service| super::roots::of_target(service, run, narrator));
     let main = say!(locale, "why-main-loss", total, because, most, failure);
     [main].into_iter().chain(evidence).chain(roots).collect()
+}
+
+/// How many requests of a source were late, what made them slow, and the queues in which they wait now.
+pub(super) fn delays(
+    traffic: TrafficId,
+    impacts: &[ServiceImpact],
+    run: &Run<'_>,
+    locale: Locale,
+) -> Vec<String> {
+    let tally = &run.recording.tallies[traffic.index()];
+    let counts = tally.total();
+    let mut sentences = Vec::new();
+    if counts.late() > 0 {
+        let [median, high] =
+            [50, 90].map(|percent| locale.span(tally.latency(percent).unwrap_or_default().as_nanos()));
+        let latency = say!(locale, "why-latency", median, high);
+        sentences.push(say!(
+            locale,
+            "why-answers-late",
+            late = counts.late(),
+            answered = counts.answered,
+            latency
+        ));
+    }
+    let overdue = impact::outcomes(traffic, impacts).map_or(0, |outcomes| outcomes.overdue);
+    if overdue > 0 {
+        sentences.push(say!(locale, "why-overdue", overdue));
+    }
+    let recent = slowness::recent(run.recording);
+    if overdue > 0 || tally.between(recent.start, recent.end).sent > 0 {
+        // Behind a proxy, the service that answers is not the one to which the requests are sent.
+        let answering =
+            tally.answered_by().next_back().and_then(|(task, _)| run.recording.census.task(task)?.service);
+        sentences.extend(answering.into_iter().flat_map(|service| slowness::queues(service, run, locale)));
+    }
+    sentences
 }
 
 fn totals(traffic: TrafficId, run: &Run<'_>, locale: Locale) -> String {

@@ -60,7 +60,7 @@ fn unused_port(service: &str, run: &Run<'_>) -> Option<u16> {
 }
 
 /// The calls that the tasks of a service make to answer requests.
-fn calls<'a>(service: ServiceId, run: &Run<'a>) -> impl Iterator<Item = &'a Traffic> {
+pub(super) fn calls<'a>(service: ServiceId, run: &Run<'a>) -> impl Iterator<Item = &'a Traffic> {
     let spec = run
         .recording
         .specs

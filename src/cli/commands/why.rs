@@ -12,7 +12,7 @@ use sim_core::record::Keep;
 use super::{describe, doctor, end_of_comparison, resolve, simulate, stack_for_both};
 use crate::arguments::{Format, WhyArguments};
 use crate::failure::CliError;
-use crate::progress::{self, RunBar};
+use crate::progress::{self, RunBar, WithLatency};
 use crate::source::{Input, parse_with_engine};
 use crate::{ExitStatus, advice, output, ties};
 
@@ -116,7 +116,9 @@ fn under_swarm(
     let info = describe(scenario, label);
     let run_explaining = |explain| {
         let options = RunOptions { keep: Keep::Facts, explain, ..RunOptions::default() };
-        simulate(scenario, label, || runner::run(scenario, options, &mut RunBar::new(scenario.setup.until)))
+        simulate(scenario, label, || {
+            runner::run(scenario, options, &mut WithLatency(RunBar::new(scenario.setup.until)))
+        })
     };
     // The scheduler records its reasons only on request, and only a run can tell which task an id stands for.
     let request = scenario.explain_request(&arguments.subject).ok();

@@ -4,7 +4,7 @@ use plotters::style::text_anchor::{HPos, Pos, VPos};
 use reports::palette::{self, Colour};
 
 use crate::format::{Unit, percent, printable};
-use crate::metrics::Metric;
+use crate::metrics::{AVAILABILITY, Metric};
 use crate::summary::{Cell, Summary};
 
 const WIDTH: i32 = 660;
@@ -58,7 +58,7 @@ fn chart(
 
 /// The strong and the pale colour for a value of a metric. A time until an event does not count as a loss.
 fn colours(metric: Metric<'_>, value: f64) -> (Colour, Colour) {
-    match value > 0.0 && !metric.is_time_to_event() {
+    match metric.harm(value) > 0.0 && !metric.is_time_to_event() {
         true => (palette::HARM, palette::HARM_PALE),
         false => (palette::RUN, palette::RUN_PALE),
     }
@@ -78,7 +78,10 @@ pub fn distribution(summary: &Summary) -> Option<String> {
         true => format!("{}, the first {CELLS_MAX} of {all} combinations", metric.title()),
         false => metric.title(),
     };
-    let highest = cells.iter().map(|(_, spread)| spread.max).fold(0.0, f64::max) * 1.05;
+    let most_harm =
+        cells.iter().flat_map(|(_, spread)| [spread.min, spread.max]).map(|value| metric.harm(value));
+    let most_harm = Some(most_harm.fold(0.0, f64::max) * 1.05).filter(|harm| *harm > 0.0).unwrap_or(1.0);
+    let axis = if metric.name == AVAILABILITY { (1.0 - most_harm).max(0.0)..1.0 } else { 0.0..most_harm };
     let names = MARGIN + cells.iter().map(|(cell, _)| width(&cell.name())).max()? + 12;
     let top = 88;
     let row = 28;
@@ -92,8 +95,12 @@ pub fn distribution(summary: &Summary) -> Option<String> {
             .margin_right(medians)
             .x_label_area_size(48)
             .margin_bottom(8)
-            .build_cartesian_2d(0.0..if highest > 0.0 { highest } else { 1.0 }, 0..1)?;
-        let unit = if metric.unit() == Unit::Seconds { ", in seconds" } else { ", in one run" };
+            .build_cartesian_2d(axis.clone(), 0..1)?;
+        let (unit, scale) = match metric.unit() {
+            Unit::Seconds => (", in seconds", 1.0),
+            Unit::Ratio => (", in percent", 100.0),
+            Unit::Count | Unit::Flag => (", in one run", 1.0),
+        };
         plot.configure_mesh()
             .disable_y_mesh()
             .x_max_light_lines(0)
@@ -101,7 +108,7 @@ pub fn distribution(summary: &Summary) -> Option<String> {
             .axis_style(rgb(palette::SOFT))
             .x_labels(8)
             .x_label_formatter(&|value| {
-                format!("{value:.6}").trim_end_matches('0').trim_end_matches('.').to_owned()
+                format!("{:.6}", value * scale).trim_end_matches('0').trim_end_matches('.').to_owned()
             })
             .x_desc(printable(&format!("{}{unit}", metric.title())))
             .label_style(font(palette::SOFT, HPos::Left))
@@ -111,8 +118,9 @@ pub fn distribution(summary: &Summary) -> Option<String> {
         for (number, (cell, spread)) in cells.iter().enumerate() {
             let y = top + row * size(number) + row / 2;
             let at = |value: f64| (plot.backend_coord(&(value, 0)).0, y);
-            let line = colours(metric, spread.max).0;
-            let bar = colours(metric, spread.p95).1;
+            let worse = |low: f64, high: f64| if metric.harm(low) > metric.harm(high) { low } else { high };
+            let line = colours(metric, worse(spread.min, spread.max)).0;
+            let bar = colours(metric, worse(spread.p5, spread.p95)).1;
             area.draw(&PathElement::new([at(spread.min), at(spread.max)], rgb(line)))?;
             area.draw(&PathElement::new([at(spread.p5), at(spread.p95)], rgb(bar).stroke_width(12)))?;
             area.draw(&Circle::new(at(spread.median), 5, rgb(colours(metric, spread.median).0).filled()))?;
@@ -145,10 +153,16 @@ pub fn heat_map(summary: &Summary) -> Option<String> {
     let impact = summary.main_metric().filter(|_| is_same);
     let metric = impact.as_deref().map(Metric::from_key);
     let mean = |cell: &Cell| Some(summary.mean(cell, impact.as_ref()?)?.value);
-    let highest = summary.cells.iter().filter_map(mean).fold(f64::MIN_POSITIVE, f64::max);
+    let highest = summary
+        .cells
+        .iter()
+        .filter_map(|cell| Some(metric?.harm(mean(cell)?)))
+        .fold(f64::MIN_POSITIVE, f64::max);
     // The hue of a cell, how bad it is from 0 to 1, and its text.
     let look = |cell: &Cell| match (metric, mean(cell)) {
-        (Some(metric), Some(value)) => (colours(metric, value).0, value / highest, metric.format(value)),
+        (Some(metric), Some(value)) => {
+            (colours(metric, value).0, metric.harm(value) / highest, metric.format(value))
+        }
         (Some(_), None) => (palette::SOFT, 0.0, "-".to_owned()),
         (None, _) => {
             let failed = 1.0 - cell.passed.part;
@@ -159,6 +173,9 @@ pub fn heat_map(summary: &Summary) -> Option<String> {
         None => ("pass rate".to_owned(), "blue: all runs pass; orange: the darker, the more runs fail"),
         Some(metric) if metric.is_time_to_event() => {
             (metric.title() + " on average", "the darker, the longer")
+        }
+        Some(metric) if metric.name == AVAILABILITY => {
+            (metric.title() + " on average", "blue: 100 %; orange: the darker, the lower")
         }
         Some(metric) => (metric.title() + " on average", "blue: none; orange: the darker, the more"),
     };

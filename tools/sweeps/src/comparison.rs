@@ -4,11 +4,16 @@ use std::collections::BTreeSet;
 use reports::phrases::joined;
 use reports::{Table, counted, plural};
 
-use crate::format::{COLUMN_GAP, percent, printable};
-use crate::metrics::{IMPACTS, Metric, REQUESTS_FAILED_THROUGH, TIME_TO_DETECT, TIME_TO_HEAL, UNHEALED};
+use crate::format::{COLUMN_GAP, Unit, percent, printable};
+use crate::headline::{Headline, OUTDATED};
+use crate::metrics::{
+    DOWNTIME, FAILURE_RATE, IMPACTS, JOB_COLUMNS, Metric, REQUESTS_FAILED_THROUGH, TIME_TO_DETECT,
+    TIME_TO_HEAL, UNAVAILABLE, UNHEALED, USER_REQUESTS, UTILIZATION_COLUMNS,
+};
+use crate::ranking::{Advantage, Ranking, Verdict};
 use crate::results::Results;
 use crate::rows::Row;
-use crate::statistics::{MIN_SAMPLES, difference_among, float, share_difference_among};
+use crate::statistics::{MIN_SAMPLES, difference_among, paired_means, share_difference_among};
 use crate::summary::ties::{AT_RANDOM, TieEffect};
 use crate::sweep::TIES_SETTING;
 
@@ -86,34 +91,64 @@ fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> Str
     if runs < MIN_SAMPLES {
         return format!("Too few seeds: a significance test needs at least {MIN_SAMPLES}.\n");
     }
-    let (all, one_sided) = pair_up(rows);
+    let settings = rows.map(|rows| rows.iter().collect::<Vec<_>>());
+    let headline = Headline::new(&settings.concat());
+    let ranking = Ranking::new(&headline, &settings);
+    let verdict = ranking.verdict(0, 1);
+    let decides = |paired: &Paired<'_>| {
+        verdict.advantages().iter().any(|advantage| Some(advantage.metric) == paired.metric)
+    };
+    let (mut all, one_sided) = pair_up(rows);
+    all.retain(|paired| decides(paired) || !paired.is_redundant(&headline, rows));
     let tests = all.iter().filter(|paired| paired.differs()).count();
     let header = ["", &names[0], &names[1], "difference", "95 % confidence interval"];
     let mut table = Table::with_header(header).gap(COLUMN_GAP);
     let mut insignificant = Vec::new();
     for paired in &all {
-        match paired.significant_row(tests) {
+        match paired.significant_row(if decides(paired) { ranking.tests } else { tests }) {
             Some(row) => table.row(row),
             None => insignificant.push(paired),
         }
     }
-    let mut text = match (ties, table.is_empty()) {
+    let answer =
+        if headline.is_outdated { OUTDATED.to_owned() } else { describe_verdict(verdict, &names, rows) };
+    let answer = if table.is_empty() { format!("{answer}\n") } else { format!("{answer}\n\n{table}") };
+    let mut text = match (ties, table.is_empty() && verdict.advantages().is_empty()) {
         (None, true) => "No significant differences.\n".to_owned(),
-        (None, false) => table.to_string(),
+        (None, false) => answer,
         (Some(TieRemark { sentence, has_differences: false }), true) => {
             format!("No significant differences. {sentence}\n")
         }
         (Some(TieRemark { sentence, .. }), true) => {
             format!("{sentence}\nWith ties broken by ID, there are no significant differences.\n")
         }
-        (Some(TieRemark { sentence, .. }), false) => format!("{sentence}\n\n{table}"),
+        (Some(TieRemark { sentence, .. }), false) => format!("{sentence}\n{answer}"),
     };
+    text.extend(names.iter().zip(&settings).filter_map(|(name, rows)| headline.never_served(name, rows)));
     text += &describe_unhealed(&names, rows);
     for (name, only) in names.iter().zip(&one_sided).filter(|(_, only)| !only.is_empty()) {
         text += &format!("Only {name} has: {}.\n", printable(&only.join(", ")));
     }
-    let others = printable(&describe_insignificant(&insignificant, table.is_empty()));
-    text + &format!("\n{runs} runs of each with the same seeds. {others}\n")
+    let others = printable(&describe_insignificant(&insignificant, &headline, table.is_empty()));
+    text + &format!("\n{runs} runs of each with the same seeds. {others}\n{}", headline.legend())
+}
+
+/// Which side does less harm, and in which metric.
+fn describe_verdict(verdict: Verdict<'_>, names: &[String; 2], sides: Sides<'_>) -> String {
+    let describe = |advantage: Advantage<'_>| format!("{}: {}", names[advantage.winner], advantage.phrase());
+    match verdict {
+        Verdict::Better(advantage) => {
+            let passed = sides.map(|rows| rows.iter().filter(|row| row.passed).count());
+            let passes_less = passed[advantage.winner] < passed[1 - advantage.winner];
+            let caveat = if passes_less { ", but it meets the expectations less often" } else { "" };
+            format!("Better: {}{caveat}.", describe(advantage))
+        }
+        Verdict::TradeOff([first, second]) => {
+            format!("Neither is better in every respect.\n  {}\n  {}", describe(first), describe(second))
+        }
+        Verdict::TooFewRuns => "The runs are too few to say which is better. Try more seeds.".to_owned(),
+        Verdict::Similar => "Neither is clearly better in availability, downtime or latency.".to_owned(),
+    }
 }
 
 /// A warning for each side whose runs end before a service has healed, or before a loss is noticed that the other side
@@ -170,6 +205,10 @@ fn pair_up(sides: Sides<'_>) -> (Vec<Paired<'_>>, [Vec<String>; 2]) {
         // That an event never occurs is a result. Other metrics are missing if there is nothing to measure.
         let lacking =
             sides.iter().position(|rows| !rows.iter().any(has_it)).filter(|_| !metric.is_time_to_event());
+        if lacking.is_some() && (metric.is_total() || [USER_REQUESTS, FAILURE_RATE].contains(&metric.name)) {
+            // The service or the traffic that is missing is named.
+            continue;
+        }
         if let Some(lacking) = lacking {
             let missing = describe_missing(metric, sides[lacking]);
             if !one_sided[1 - lacking].contains(&missing) {
@@ -204,12 +243,15 @@ fn describe_missing(metric: Metric<'_>, rows: &[Row]) -> String {
 }
 
 /// Names the most important metrics that do not differ significantly, and counts the others.
-fn describe_insignificant(insignificant: &[&Paired<'_>], is_all: bool) -> String {
-    let important = insignificant
+fn describe_insignificant(insignificant: &[&Paired<'_>], headline: &Headline, is_all: bool) -> String {
+    let (main, rest): (Vec<&Paired<'_>>, Vec<_>) =
+        insignificant.iter().copied().partition(|paired| paired.is_always_shown(headline));
+    let important = rest
         .iter()
         .filter(|paired| paired.metric.and_then(Metric::impact_rank).is_some() && paired.differs());
     let mut parts = Vec::new();
-    for paired in important.take(NAMED_MAX) {
+    for paired in main.iter().take(2 * NAMED_MAX).chain(important.take(NAMED_MAX.saturating_sub(main.len())))
+    {
         let [left, right] = paired.means();
         parts.push(format!("{} {left} and {right}", paired.title));
     }
@@ -239,6 +281,31 @@ impl Paired<'_> {
         Paired { title, metric: None, pairs: pairs(sides, &|row| Some(f64::from(u8::from(holds(row))))) }
     }
 
+    /// True for availability, latency, any downtime, and the figures of utilization and jobs.
+    fn is_always_shown(&self, headline: &Headline) -> bool {
+        let Some(metric) = self.metric else { return false };
+        let key = metric.key();
+        key == headline.availability
+            || key == headline.unavailable && self.pairs.iter().any(|(left, right)| left + right > 0.0)
+            || Some(key) == headline.latency
+            || UTILIZATION_COLUMNS.contains(&metric.name)
+            || JOB_COLUMNS.contains(&metric.name)
+    }
+
+    /// True if other rows or warnings say the same.
+    fn is_redundant(&self, headline: &Headline, sides: Sides<'_>) -> bool {
+        let Some(metric) = self.metric else { return false };
+        if [&headline.availability, &headline.unavailable].contains(&&metric.key()) {
+            return false;
+        }
+        let downtime = Metric { name: DOWNTIME, ..metric }.key();
+        metric.is_total()
+            || metric.unit() == Unit::Flag
+            || [USER_REQUESTS, FAILURE_RATE].contains(&metric.name)
+            || metric.name == UNAVAILABLE
+                && self.pairs == pairs(sides, &|row| row.figures.get(&downtime).copied())
+    }
+
     fn differs(&self) -> bool {
         self.pairs.iter().any(|(left, right)| left != right)
     }
@@ -249,9 +316,7 @@ impl Paired<'_> {
 
     /// The formatted mean of each side.
     fn means(&self) -> [String; 2] {
-        let sums =
-            [self.pairs.iter().map(|pair| pair.0).sum::<f64>(), self.pairs.iter().map(|pair| pair.1).sum()];
-        sums.map(|sum| self.format(sum / float(self.pairs.len().max(1))))
+        paired_means(&self.pairs).map(|mean| self.format(mean))
     }
 
     /// The table row of this difference, if it is significant after the Bonferroni correction for `tests` tests.

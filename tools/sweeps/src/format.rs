@@ -1,4 +1,5 @@
 //! Formats the values of metrics, percentages, and text that users have written.
+use sim_core::internal::measure::Ratio;
 
 /// The spaces between the columns of a table.
 pub(crate) const COLUMN_GAP: usize = 3;
@@ -8,6 +9,10 @@ pub(crate) const COLUMN_GAP: usize = 3;
 pub(crate) enum Unit {
     Count,
     Seconds,
+    /// A share, from 0 to 1.
+    Ratio,
+    /// 1 if something is true of a run, and otherwise 0. Its mean is a proportion of the runs.
+    Flag,
 }
 
 /// A value with its unit, rounded to about three digits.
@@ -18,7 +23,15 @@ pub(crate) fn value(value: f64, unit: Unit) -> String {
         (Unit::Seconds, _) => format!("{value:.0} s"),
         (Unit::Count, size) if size >= 10.0 => format!("{value:.0}"),
         (Unit::Count, _) => round(value, 100.0).to_string(),
+        (Unit::Ratio, _) => ratio(value).percent_text(),
+        (Unit::Flag, _) => percent(value),
     }
+}
+
+/// A stored share as a fraction, so that it prints as in `run`.
+fn ratio(share: f64) -> Ratio {
+    const WHOLE: u64 = 1_000_000_000_000;
+    Ratio::of((share * WHOLE as f64).round() as u64, WHOLE).unwrap_or_default()
 }
 
 /// A proportion as a percentage. Only 0 and 1 become `0 %` and `100 %`.

@@ -2,10 +2,14 @@
 //!
 //! A key is part of the file format: `requests_failed_total{traffic=users}`. Only this module writes and reads it. Labels
 //! and units come from the definition of the metric.
+mod impact;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use scenarios::runner::RunOutcome;
+use sim_core::internal::measure::LatencyRise;
+use sim_core::kernel::SimDuration;
 use sim_core::metrics::{Label, METRICS, MetricKind, TaskEntry, keys};
 use sim_core::model::TaskState;
 
@@ -18,29 +22,86 @@ pub(crate) const REQUESTS_FAILED_THROUGH: &str = "requests_failed_through_total"
 pub(crate) const REPLICA_TIME_LOST: &str = "replica_time_lost_seconds";
 pub(crate) const TIME_TO_DETECT: &str = "time_to_detect_seconds";
 pub(crate) const TIME_TO_HEAL: &str = "time_to_heal_seconds";
-const DOWNTIME: &str = "downtime_seconds";
+pub(crate) const DOWNTIME: &str = "downtime_seconds";
 const TIME_LISTED_AS_MISSING: &str = "replica_time_listed_as_missing_seconds";
 const TIME_UNTIL_LISTED_AS_HEALED: &str = "time_until_listed_as_healed_seconds";
-const TIME_TO_LEAD: &str = "time_to_lead_seconds";
+pub(crate) const TIME_TO_LEAD: &str = "time_to_lead_seconds";
 /// The faults from which a service had not recovered at the end of the run.
 pub(crate) const UNHEALED: &str = "unhealed_total";
 /// The replicas that have not served by the end of the run. They have no time lost, because first starts do not count.
 const NOT_STARTED: &str = "replicas_not_started";
 /// The docker commands that fail without being expected to. Runs without them lack this metric.
 pub(crate) const FAILED_COMMANDS: &str = "commands_failed_total";
+pub(crate) const TASKS_DESIRED: &str = "tasks_desired";
+pub(crate) const AVAILABILITY: &str = "availability_ratio";
+/// Downtime and failed starts together.
+pub(crate) const UNAVAILABLE: &str = "unavailable_seconds";
+pub(crate) const NEVER_SERVED: &str = "never_served";
+/// Whether replicas of a service are lost or not started at the end of the run.
+pub(crate) const SHORT_OF_REPLICAS: &str = "short_of_replicas";
+/// The requests of which the availability of a service is a share. It is missing if that is a share of time.
+pub(crate) const USER_REQUESTS: &str = "user_requests_total";
+/// The share of all users' requests that failed. It is missing if there are none.
+pub(crate) const FAILURE_RATE: &str = "user_requests_failed_ratio";
+/// The requests that are in flight and already late at the end. Only the sources of users have this metric.
+pub(crate) const OVERDUE: &str = "requests_overdue_total";
+pub(crate) const LATENCY_P90: &str = "request_latency_p90_seconds";
+/// The metrics of latency with their percentiles.
+pub(crate) const LATENCIES: [(&str, u8); 3] =
+    [("request_latency_p50_seconds", 50), (LATENCY_P90, 90), ("request_latency_p99_seconds", 99)];
+const NODES_IN_USE: &str = "nodes_in_use";
+const RESERVED_CPU: &str = "reserved_cpu_ratio";
+const RESERVED_MEMORY: &str = "reserved_memory_ratio";
+pub(crate) const UTILIZATION_COLUMNS: [&str; 3] = [NODES_IN_USE, RESERVED_CPU, RESERVED_MEMORY];
+pub(crate) const JOB_UNFINISHED: &str = "job_unfinished";
+pub(crate) const COMPLETIONS_WANTED: &str = "job_completions_wanted";
+pub(crate) const JOB_COMPLETION_TIME: &str = "job_completion_seconds";
+const JOB_WAIT_MEAN: &str = "job_wait_mean_seconds";
+const JOB_WAIT_MAX: &str = "job_wait_max_seconds";
+pub(crate) const JOB_COLUMNS: [&str; 3] = [JOB_COMPLETION_TIME, JOB_WAIT_MEAN, JOB_WAIT_MAX];
 
-/// The metrics of impact on the users of a cluster, the most important first. Less is better.
-pub(crate) const IMPACTS: [&str; 9] = [
+/// The metrics that sweeps derive from a run, with their labels and units.
+const DERIVED: &[(&str, &str, Unit)] = &[
+    (UNHEALED, "unhealed", Unit::Count),
+    (NOT_STARTED, "replicas not started", Unit::Count),
+    (FAILED_COMMANDS, "commands failed", Unit::Count),
+    (AVAILABILITY, "availability", Unit::Ratio),
+    (UNAVAILABLE, "time unavailable", Unit::Seconds),
+    (NEVER_SERVED, "never served", Unit::Flag),
+    (SHORT_OF_REPLICAS, "ends short of replicas", Unit::Flag),
+    (USER_REQUESTS, "users' requests", Unit::Count),
+    (FAILURE_RATE, "failure rate", Unit::Ratio),
+    (OVERDUE, "requests overdue at the end", Unit::Count),
+    (NODES_IN_USE, "nodes in use", Unit::Count),
+    (RESERVED_CPU, "CPU reserved", Unit::Ratio),
+    (RESERVED_MEMORY, "memory reserved", Unit::Ratio),
+    (JOB_UNFINISHED, "unfinished", Unit::Flag),
+    (COMPLETIONS_WANTED, "completions wanted", Unit::Count),
+    (JOB_COMPLETION_TIME, "completion time", Unit::Seconds),
+    (JOB_WAIT_MEAN, "mean waiting time", Unit::Seconds),
+    (JOB_WAIT_MAX, "longest waiting time", Unit::Seconds),
+];
+
+/// The metrics of harm in the order in which they are shown. `ranking` says which of them make a setting better.
+pub(crate) const IMPACTS: [&str; 12] = [
+    AVAILABILITY,
+    DOWNTIME,
+    UNAVAILABLE,
     "requests_failed_total",
+    LATENCY_P90,
     UNHEALED,
     NOT_STARTED,
-    DOWNTIME,
     TIME_TO_HEAL,
     REPLICA_TIME_LOST,
     "task_failures_total",
     TIME_TO_LEAD,
     TIME_TO_DETECT,
 ];
+
+/// Harms differ by a relevant amount from this fraction of the larger one on.
+const RELEVANT_FRACTION: f64 = 0.05;
+/// Shares also do from one percentage point on.
+const RELEVANT_SHARE: f64 = 0.01;
 
 struct Definition {
     label: String,
@@ -54,17 +115,19 @@ static DEFINITIONS: LazyLock<BTreeMap<String, Definition>> = LazyLock::new(|| {
         let label = kind.label.to_owned();
         (stored_name(kind), Definition { label, unit })
     });
-    let derived =
-        [(UNHEALED, "unhealed"), (NOT_STARTED, "replicas not started"), (FAILED_COMMANDS, "commands failed")]
-            .map(|(name, label)| {
-                (name.to_owned(), Definition { label: label.to_owned(), unit: Unit::Count })
-            });
+    let derived = DERIVED
+        .iter()
+        .map(|&(name, label, unit)| (name.to_owned(), Definition { label: label.to_owned(), unit }));
     of_engine.chain(derived).collect()
 });
 
 /// The engine counts nanoseconds, rows have seconds.
 fn stored_name(kind: &MetricKind) -> String {
     kind.name.strip_suffix("_ns").map_or(kind.name.to_owned(), |name| format!("{name}_seconds"))
+}
+
+fn seconds(span: SimDuration) -> f64 {
+    span.as_nanos() as f64 / 1e9
 }
 
 /// A metric of the cluster, of a service or of a traffic source.
@@ -82,7 +145,12 @@ pub(crate) enum Subject<'a> {
     Traffic(&'a str),
 }
 
-impl Subject<'_> {
+impl<'a> Subject<'a> {
+    pub(crate) fn name(self) -> &'a str {
+        let (Subject::Service(name) | Subject::Traffic(name)) = self;
+        name
+    }
+
     /// The subject in a sentence: `service web`, `traffic "users"`.
     pub(crate) fn phrase(self) -> String {
         match self {
@@ -134,6 +202,30 @@ impl<'a> Metric<'a> {
         format::value(value, self.unit())
     }
 
+    /// A value on a scale where less is better, and 0 is best.
+    pub(crate) fn harm(self, value: f64) -> f64 {
+        if self.name == AVAILABILITY { 1.0 - value } else { value }
+    }
+
+    /// True if two values differ enough to prefer one of them. Latencies must differ by a large rise.
+    pub(crate) fn is_relevant_difference(self, first: f64, second: f64) -> bool {
+        let less = self.harm(first).min(self.harm(second));
+        let more = self.harm(first).max(self.harm(second));
+        if let Some((_, percentile)) = LATENCIES.into_iter().find(|(name, _)| *name == self.name) {
+            let [from, to] =
+                [less, more].map(|seconds| SimDuration::from_nanos((seconds * 1e9).round() as u64));
+            return LatencyRise::of(percentile, from, to).is_some();
+        }
+        let is_large = more - less > RELEVANT_FRACTION * more
+            || self.unit() == Unit::Ratio && more - less >= RELEVANT_SHARE;
+        is_large && self.format(first) != self.format(second)
+    }
+
+    /// True if it sums up a metric that each service has too.
+    pub(crate) fn is_total(self) -> bool {
+        self.subject.is_none() && [AVAILABILITY, UNAVAILABLE].contains(&self.name)
+    }
+
     /// The index of the metric in [`IMPACTS`].
     pub(crate) fn impact_rank(self) -> Option<usize> {
         IMPACTS.iter().position(|name| *name == self.name)
@@ -141,7 +233,8 @@ impl<'a> Metric<'a> {
 
     /// True if it is the time until an event. A run lacks it if the event does not occur.
     pub(crate) fn is_time_to_event(self) -> bool {
-        [TIME_TO_DETECT, TIME_TO_HEAL, TIME_UNTIL_LISTED_AS_HEALED, TIME_TO_LEAD].contains(&self.name)
+        [TIME_TO_DETECT, TIME_TO_HEAL, TIME_UNTIL_LISTED_AS_HEALED, TIME_TO_LEAD, JOB_COMPLETION_TIME]
+            .contains(&self.name)
     }
 }
 
@@ -200,7 +293,12 @@ pub(crate) fn measure(outcome: &RunOutcome) -> Metrics {
         let started = count(keys::REPLICAS_SERVING) + count(keys::REPLICAS_LOST) + done;
         let metric = Metric { name: NOT_STARTED, subject: Some(Subject::Service(&service.name)) };
         *metrics.entry(metric.key()).or_default() += service.desired().saturating_sub(started) as f64;
+        if !service.mode.is_job() {
+            let is_short = count(keys::REPLICAS_LOST) > 0 || started < service.desired();
+            metrics.insert(Metric { name: SHORT_OF_REPLICAS, ..metric }.key(), f64::from(is_short));
+        }
     }
+    impact::measure(&outcome.recording, &mut metrics);
     if !outcome.command_errors.is_empty() {
         metrics.insert(FAILED_COMMANDS.to_owned(), outcome.command_errors.len() as f64);
     }
@@ -213,7 +311,8 @@ mod tests {
 
     #[test]
     fn the_metrics_that_sweeps_name_are_defined() {
-        for name in IMPACTS.into_iter().chain([
+        for name in IMPACTS.into_iter().chain(LATENCIES.map(|(name, _)| name)).chain([
+            TASKS_DESIRED,
             REQUESTS_FAILED_THROUGH,
             FAILED_COMMANDS,
             TIME_LISTED_AS_MISSING,

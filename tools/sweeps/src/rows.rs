@@ -67,15 +67,6 @@ pub(crate) enum Column {
 
 /// The columns of all rows, with their names.
 pub(crate) fn columns(rows: &[Row]) -> Vec<(String, Column)> {
-    fn names<'a, T: 'a>(of: impl Iterator<Item = &'a BTreeMap<String, T>>) -> BTreeSet<&'a String> {
-        // Nearly all rows have the same names as the one before.
-        let mut names = BTreeSet::new();
-        let mut last = None::<&BTreeMap<String, T>>;
-        for row in of.filter(|row| last.replace(row).is_none_or(|last| !last.keys().eq(row.keys()))) {
-            names.extend(row.keys());
-        }
-        names
-    }
     let mut columns = vec![(
         "seed".to_owned(),
         Column::Whole(rows.iter().map(|row| i64::try_from(row.seed).ok()).collect()),
@@ -95,6 +86,17 @@ pub(crate) fn columns(rows: &[Row]) -> Vec<(String, Column)> {
     }
     columns.push(("hash".to_owned(), Column::Text(rows.iter().map(|row| Some(row.hash.clone())).collect())));
     columns
+}
+
+/// The keys that any of some rows has.
+pub(crate) fn names<'a, T: 'a>(of: impl Iterator<Item = &'a BTreeMap<String, T>>) -> BTreeSet<&'a String> {
+    // Nearly all rows have the same names as the one before.
+    let mut names = BTreeSet::new();
+    let mut last = None::<&BTreeMap<String, T>>;
+    for row in of.filter(|row| last.replace(row).is_none_or(|last| !last.keys().eq(row.keys()))) {
+        names.extend(row.keys());
+    }
+    names
 }
 
 /// The values of a parameter: numbers if all are written like numbers.

@@ -111,6 +111,12 @@ impl Mean {
     }
 }
 
+/// The mean of each side of some pairs.
+pub(crate) fn paired_means(pairs: &[(f64, f64)]) -> [f64; 2] {
+    let sums = [pairs.iter().map(|pair| pair.0).sum::<f64>(), pairs.iter().map(|pair| pair.1).sum()];
+    sums.map(|sum| sum / float(pairs.len().max(1)))
+}
+
 /// The mean of the paired differences (second minus first), and the bounds of its 95 % confidence interval. None below
 /// [`MIN_SAMPLES`] pairs.
 #[must_use]

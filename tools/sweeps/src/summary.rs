@@ -1,5 +1,7 @@
 //! The statistics of a sweep, for each combination of values.
 mod answer;
+mod columns;
+mod standings;
 pub(crate) mod ties;
 
 use std::cmp::Ordering;
@@ -9,19 +11,20 @@ use reports::phrases::joined;
 use reports::{Table, counted, csv_cell};
 use scenarios::shell::quote_for_terminal;
 
-use self::answer::Answer;
 use self::ties::{RandomTies, TieEffect};
 use crate::assumptions::assumptions;
 use crate::format::{COLUMN_GAP, percent, printable};
+use crate::headline::Headline;
 use crate::metrics::{FAILED_COMMANDS, IMPACTS, Metric, TIME_TO_DETECT};
+use crate::ranking::Ranking;
 use crate::results::Results;
 use crate::rows::Row;
 use crate::statistics::{Mean, Share, Spread};
 use crate::sweep::Sweep;
 use crate::trouble::expects_trouble;
 
-/// The maximum number of metrics in the table.
-const COLUMNS_MAX: usize = 3;
+/// The maximum number of combinations that a sentence or a warning names.
+const LISTED_MAX: usize = 5;
 /// The maximum number of failed expectations, and of commands for the worst runs.
 const LINES_MAX: usize = 20;
 
@@ -61,6 +64,12 @@ pub struct Summary {
     without_effect: Vec<String>,
     /// The mean of each metric, by the values of a combination.
     means: BTreeMap<Vec<(String, String)>, BTreeMap<String, Mean>>,
+    headline: Headline,
+    ranking: Ranking,
+    /// The indices of the best and of the worst combination.
+    extremes: Option<[usize; 2]>,
+    /// A line for each combination in which a service never serves.
+    never_served: Vec<String>,
     /// One for each combination of values.
     pub cells: Vec<Cell>,
 }
@@ -74,14 +83,19 @@ impl Summary {
             groups.entry(&row.parameters).or_default().push(row);
         }
         let mut means = BTreeMap::new();
+        let mut settings = Vec::new();
         let cell = |values: Vec<(String, String)>| {
             let key: BTreeMap<String, String> = values.iter().cloned().collect();
             let rows = groups.get(&key)?;
             let cell_means = by_metric(rows).into_iter().map(|(name, all)| (name.clone(), Mean::new(&all)));
             means.insert(values.clone(), cell_means.collect());
+            settings.push(rows.clone());
             Some(Cell::new(values, rows))
         };
-        let cells = sweep.cells().into_iter().filter_map(cell).collect();
+        let cells: Vec<Cell> = sweep.cells().into_iter().filter_map(cell).collect();
+        let headline = Headline::new(&settings.concat());
+        let never_served =
+            cells.iter().zip(&settings).filter_map(|(cell, rows)| headline.never_served(&cell.name(), rows));
         let scenario = sweep.first_scenario();
         let has_fixed_placement = sweep.seeds().nth(1).is_some()
             && scenario.as_ref().is_some_and(|scenario| sweep.has_fixed_ties(scenario));
@@ -91,7 +105,7 @@ impl Summary {
         let varied = sweep.vary.iter().filter(|varied| varied.values.len() > 1);
         let idle = varied.filter(|varied| has_no_effect(&varied.name, rows));
         let without_effect = idle.map(|varied| varied.name.clone()).collect();
-        Summary {
+        let mut summary = Summary {
             label: sweep.label.clone(),
             is_stack: sweep.is_stack,
             has_fixed_placement,
@@ -100,8 +114,18 @@ impl Summary {
             expects_trouble,
             without_effect,
             means,
+            ranking: Ranking::new(&headline, &settings),
+            extremes: None,
+            never_served: never_served.collect(),
+            headline,
             cells,
+        };
+        summary.extremes = summary.find_extremes();
+        let main_metric = summary.main_metric();
+        for (cell, rows) in summary.cells.iter_mut().zip(&settings) {
+            cell.worst = worst_seed(rows, main_metric.as_deref());
         }
+        summary
     }
 
     /// Sums up the results of a sweep, and compares them with the runs that break ties at random.
@@ -126,11 +150,17 @@ impl Summary {
     /// The answer in one sentence, a table of the cells, and how to repeat the worst runs.
     #[must_use]
     pub fn text(&self) -> String {
-        let Answer { text, counts_others, .. } = self.answer_with_ties();
-        let mut text = text + "\n\n";
+        let mut text = self.answer_with_ties().text + "\n";
+        text.extend(self.never_served.iter().take(LISTED_MAX).map(String::as_str));
+        if self.never_served.len() > LISTED_MAX {
+            let others = counted((self.never_served.len() - LISTED_MAX) as u64, "other combination");
+            text += &format!("A service never served with {others} too.\n");
+        }
+        text += "\n";
+        let workloads = self.workload_columns();
         let columns = self.impact_columns();
         const MEDIANS: &str = "with their median and the middle 90 % of the runs";
-        let legend = match (self.has_pass_rate(), columns.is_empty()) {
+        let legend = match (self.has_pass_rate(), columns.is_empty() && workloads.is_empty()) {
             (true, true) => "`passed` is shown with its 95 % confidence interval.".to_owned(),
             (true, false) => {
                 format!("`passed` is shown with its 95 % confidence interval, the other columns {MEDIANS}.")
@@ -139,12 +169,13 @@ impl Summary {
             (false, false) => format!("The scenario has no expectations. Metrics are shown {MEDIANS}."),
         };
         if self.has_pass_rate() || !columns.is_empty() {
-            text += &format!("{}\n", self.table(&columns));
+            text += &format!("{}\n", self.table(&columns, self.has_pass_rate()));
         }
-        text += &format!("{legend}\n");
-        if counts_others {
-            text += "Combinations that do not differ significantly are counted together.\n";
+        for columns in &workloads {
+            text += &format!("{}\n", self.table(columns, false));
         }
+        text += &format!("{legend}\n{}", self.headline.legend());
+        text += &self.objective_hint().unwrap_or_default();
         let undetected = self.undetected();
         if !undetected.is_empty() {
             text += &format!("With {}, the lost node goes unnoticed.\n", alternatives(&undetected));
@@ -166,25 +197,37 @@ impl Summary {
         text
     }
 
+    /// How to ask which settings suffice, if users send requests and the scenario does not say what they need.
+    fn objective_hint(&self) -> Option<String> {
+        let source = Metric::from_key(self.headline.latency.as_ref()?).subject?.name();
+        let objective = format!("{{ traffic: {}, availability: {{ min: 99% }} }}", serde_json::json!(source));
+        (self.cells.len() > 1 && !self.has_pass_rate() && !self.is_stack).then(|| {
+            format!(
+                "To see which settings suffice, add an objective: `expect: [{}]`.\n",
+                printable(&objective)
+            )
+        })
+    }
+
     /// False without expectations: every run would pass, whatever happens in it.
     fn has_pass_rate(&self) -> bool {
         self.cells.iter().any(|cell| !cell.expectations.is_empty() || cell.passed.part < 1.0)
     }
 
-    /// A row for each cell, with its pass rate and the metrics of these keys.
-    fn table(&self, columns: &[String]) -> Table {
+    /// A row for each cell, with the metrics of these keys.
+    fn table(&self, columns: &[String], has_pass_rate: bool) -> Table {
         let parameters =
             self.cells.iter().take(1).flat_map(|cell| &cell.values).map(|(name, _)| printable(name));
-        let random = self.random_ties.as_ref().filter(|random| random.effect.changes_pass_rate);
-        let rates = [self.has_pass_rate().then_some("passed"), random.map(|_| "passed with random ties")];
+        let random =
+            self.random_ties.as_ref().filter(|random| has_pass_rate && random.effect.changes_pass_rate);
+        let rates = [has_pass_rate.then_some("passed"), random.map(|_| "passed with random ties")];
         let titles = columns.iter().map(|key| printable(&Metric::from_key(key).title()));
         let header = parameters.chain(rates.into_iter().flatten().map(str::to_owned)).chain(titles);
         let mut table = Table::with_header(header).gap(COLUMN_GAP);
         for (index, cell) in self.cells.iter().enumerate() {
             let values = cell.values.iter().map(|(_, value)| printable(value));
             let seeded = random.and_then(|random| random.summary.cells.get(index));
-            let rates =
-                [self.has_pass_rate().then_some(cell), seeded].into_iter().flatten().map(Cell::pass_rate);
+            let rates = [has_pass_rate.then_some(cell), seeded].into_iter().flatten().map(Cell::pass_rate);
             table.row(values.chain(rates).chain(columns.iter().map(|key| cell.distribution(key))));
         }
         table
@@ -207,27 +250,6 @@ impl Summary {
             _ if some == all => "A docker command fails in every run. `run` shows which.\n".to_owned(),
             _ => format!("A docker command fails in {some} of {all} runs. `run` shows which.\n"),
         }
-    }
-
-    /// The keys of the metrics of impact that vary. Those whose means differ between cells come first, then the most
-    /// important ones, and among services the one that differs most.
-    pub(crate) fn impact_columns(&self) -> Vec<String> {
-        let mut ranges: BTreeMap<&String, (f64, f64)> = BTreeMap::new();
-        for (key, spread) in self.cells.iter().flat_map(|cell| &cell.figures) {
-            let (min, max) = ranges.entry(key).or_insert((spread.min, spread.max));
-            (*min, *max) = (min.min(spread.min), max.max(spread.max));
-        }
-        let mut columns = Vec::new();
-        for (key, _) in ranges.into_iter().filter(|(_, (min, max))| min < max) {
-            let Some(rank) = Metric::from_key(key).impact_rank() else { continue };
-            let means = || self.cells.iter().filter_map(|cell| Some(self.mean(cell, key)?.value));
-            let difference = means().fold(f64::MIN, f64::max) - means().fold(f64::MAX, f64::min);
-            columns.push(((difference <= 0.0, rank), difference, key));
-        }
-        columns.sort_by(|(order, difference, _), (other_order, other_difference, _)| {
-            order.cmp(other_order).then(other_difference.total_cmp(difference))
-        });
-        columns.into_iter().take(COLUMNS_MAX).map(|(.., key)| key.clone()).collect()
     }
 
     /// The expectations that do not always hold, with the cells in which they do not, by ascending pass rate.
@@ -322,12 +344,6 @@ impl Summary {
         }
         csv
     }
-
-    /// The key of the metric that charts show: the first column of the table. None if no metric of impact varies.
-    #[must_use]
-    pub fn main_metric(&self) -> Option<String> {
-        self.impact_columns().into_iter().next()
-    }
 }
 
 impl Cell {
@@ -347,19 +363,6 @@ impl Cell {
                 }
             }
         }
-        let failed = |row: &Row| row.expectations.values().filter(|held| **held == Some(false)).count();
-        let total = |row: &Row, impact: &str| {
-            let is_of_impact = |key: &str| key.starts_with(impact) && Metric::from_key(key).name == impact;
-            let values = row.figures.iter().filter(|(key, _)| is_of_impact(key));
-            values.map(|(_, value)| value).sum::<f64>()
-        };
-        let harms = rows.iter().map(|row| (row.seed, failed(row), IMPACTS.map(|impact| total(row, impact))));
-        // The first of equally bad runs.
-        let worst = harms.rev().max_by(|(_, failed, impacts), (_, other_failed, others)| {
-            let by_impact = impacts.iter().zip(others).map(|(impact, other)| impact.total_cmp(other));
-            by_impact.fold(failed.cmp(other_failed), Ordering::then)
-        });
-        let worst = worst.map_or(0, |(seed, ..)| seed);
         let reached = expectations.into_iter().filter(|(_, (_, all))| *all > 0);
         Cell {
             values,
@@ -372,7 +375,8 @@ impl Cell {
                 .into_iter()
                 .filter_map(|(name, all)| Some((name.clone(), Spread::new(all)?)))
                 .collect(),
-            worst,
+            // It depends on the main metric, which is chosen from all cells.
+            worst: 0,
             largest: largest.into_iter().map(|(name, (_, seed))| (name.clone(), seed)).collect(),
         }
     }
@@ -413,6 +417,25 @@ impl Cell {
     }
 }
 
+/// The seed of the first run with the most failed expectations, then with the most harm in the main metric, then in the others.
+fn worst_seed(rows: &[&Row], main_metric: Option<&str>) -> u64 {
+    let harms = |row: &Row| {
+        let failed = row.expectations.values().filter(|held| **held == Some(false)).count();
+        let main = main_metric.and_then(|key| Some(Metric::from_key(key).harm(*row.figures.get(key)?)));
+        let mut others = [0.0; IMPACTS.len()];
+        for (key, value) in &row.figures {
+            let metric = Metric::from_key(key);
+            if let Some(rank) = metric.impact_rank() {
+                others[rank] += metric.harm(*value);
+            }
+        }
+        (failed, main, others)
+    };
+    let runs = rows.iter().rev().map(|row| (row.seed, harms(row)));
+    let worst = runs.max_by(|(_, harms), (_, others)| harms.partial_cmp(others).unwrap_or(Ordering::Equal));
+    worst.map_or(0, |(seed, _)| seed)
+}
+
 /// The values of each metric, in the order of the runs that have it.
 fn by_metric<'a>(rows: &[&'a Row]) -> BTreeMap<&'a String, Vec<f64>> {
     let mut values: BTreeMap<&String, Vec<f64>> = BTreeMap::new();
@@ -433,14 +456,15 @@ fn has_no_effect(name: &str, rows: &[Row]) -> bool {
 
 /// Several combinations in a sentence: `managers=1 or 2`, or `a=1, b=2 and 3 other combinations`.
 fn alternatives(cells: &[&Cell]) -> String {
-    const LISTED_MAX: usize = 5;
     let Some((first, others)) = cells.split_first() else { return String::new() };
     match &first.values[..] {
-        [(name, _)] if cells.len() <= LISTED_MAX => {
+        [(name, _)] if cells.len() <= LINES_MAX => {
             let values: Vec<String> = cells.iter().map(|cell| printable(&cell.values[0].1)).collect();
-            format!("{name}={}", joined(&values, "or"))
+            format!("{}={}", printable(name), joined(&values, "or"))
         }
-        _ if others.is_empty() => first.name(),
+        _ if cells.len() <= LISTED_MAX => {
+            cells.iter().map(|cell| cell.name()).collect::<Vec<_>>().join("; or ")
+        }
         _ => format!("{} and {}", first.name(), counted(others.len() as u64, "other combination")),
     }
 }

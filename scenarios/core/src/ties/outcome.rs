@@ -1,6 +1,8 @@
 //! The outcome of a run, reduced to what users act on, and how another run differs from it.
 //!
 //! Runs with other ties or another timeline have other ids, so everything is matched by name.
+mod impact;
+
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,6 +10,7 @@ use reports::locale::Locale;
 use serde_json::{Value, json};
 use sim_core::Recording;
 use sim_core::internal::Events;
+use sim_core::internal::measure::ServiceImpact;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{TaskEntry, keys};
 use sim_core::model::{ContainerEvent, DataState, Fact, ObjectId, Subject, TaskId, TaskState};
@@ -165,16 +168,20 @@ pub struct Difference {
     /// In the full run, and in the other.
     states: [Value; 2],
     words: Words,
+    /// Further keys of its JSON.
+    details: Vec<(&'static str, Value)>,
 }
 
 impl Difference {
-    /// All differences, however small. Both scenarios have the same expectations, and both runs have kept their facts.
+    /// All differences, however small, but of latency only large ones.
+    /// Both scenarios have the same expectations, and both runs have kept their facts.
     #[must_use]
     pub fn all(full: (&Scenario, &RunOutcome), without: (&Scenario, &RunOutcome)) -> Vec<Difference> {
         let before = States::new(full.0, full.1);
         let after = States::new(without.0, without.1);
         let aspects = aspects_to_compare(&before, &after);
-        aspects.iter().filter_map(|aspect| Difference::in_aspect(aspect, &before, &after)).collect()
+        let differences = aspects.iter().filter_map(|aspect| Difference::in_aspect(aspect, &before, &after));
+        differences.chain(impact::differences([&before, &after])).collect()
     }
 
     /// How the run `after` the omission differs from the full run `before` it. `None` if the aspect is equal in both.
@@ -199,7 +206,8 @@ impl Difference {
             | Aspect::StartsWithoutData(name)
             | Aspect::FaultHit(name) => json!(name),
         };
-        Some(Difference { kind: aspect.kind(), subject, states: [first.json(), second.json()], words })
+        let states = [first.json(), second.json()];
+        Some(Difference { kind: aspect.kind(), subject, states, words, details: Vec::new() })
     }
 
     /// What happens without the entries, as a clause.
@@ -212,7 +220,9 @@ impl Difference {
     #[must_use]
     pub fn json(&self) -> Value {
         let Difference { kind, subject, states: [full, without], .. } = self;
-        json!({ "kind": kind, "subject": subject, "full": full, "without": without, "text": self.say(Locale::ENGLISH) })
+        let mut object = json!({ "kind": kind, "subject": subject, "full": full, "without": without, "text": self.say(Locale::ENGLISH) });
+        self.details.iter().for_each(|(key, value)| object[*key] = value.clone());
+        object
     }
 }
 
@@ -374,6 +384,7 @@ struct States<'a> {
     running: BTreeMap<&'a str, u64>,
     left_data: BTreeSet<&'a str>,
     data: OnceCell<BTreeMap<String, DataState>>,
+    impacts: OnceCell<BTreeMap<String, ServiceImpact>>,
     hit_by_fault: BTreeSet<&'a str>,
 }
 
@@ -395,8 +406,14 @@ impl<'a> States<'a> {
             running,
             left_data: services_that_left_data(recording),
             data: OnceCell::new(),
+            impacts: OnceCell::new(),
             hit_by_fault: services_hit(recording),
         }
+    }
+
+    fn impacts(&self) -> &BTreeMap<String, ServiceImpact> {
+        let by_name = |impact: ServiceImpact| (impact.name.clone(), impact);
+        self.impacts.get_or_init(|| self.run.recording.impact().into_iter().map(by_name).collect())
     }
 
     /// The sum of a metric of time over the services of one name.
@@ -424,7 +441,9 @@ impl<'a> States<'a> {
             Aspect::LostRequests(_, source) => {
                 State::Count(self.lost_requests.get(source.as_str()).copied().unwrap_or(0))
             }
-            Aspect::Downtime(name) => self.total_time(keys::DOWNTIME, name),
+            Aspect::Downtime(name) => State::Millis(
+                self.impacts().get(name).map_or(0, |impact| impact.downtime().as_nanos() / 1_000_000),
+            ),
             Aspect::Lost(name) => self.total_time(keys::REPLICA_TIME_LOST, name),
             Aspect::Missing(name) => self.total_time(keys::REPLICA_TIME_LISTED_AS_MISSING, name),
             Aspect::Running(service) => {

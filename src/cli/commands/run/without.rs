@@ -36,7 +36,9 @@ pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     })?;
     let run = |scenario: &Scenario| {
         let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-        simulate(scenario, label, || runner::run_for_story(scenario, options, &mut WithoutRepetitions))
+        simulate(scenario, label, || {
+            runner::run_for_story(scenario, options, &mut progress::WithLatency(WithoutRepetitions))
+        })
     };
     let (first, second) = progress::during("running it twice", || (run(&full), run(&rest)));
     let differences = Difference::all((&full, &first?), (&rest, &second?));

@@ -1,106 +1,147 @@
 //! The answer of a sweep in a few sentences: whether all is well, and which combinations do best and worst.
-use std::cmp::Ordering;
-
 use reports::counted;
 
-use super::{Cell, Summary};
-use crate::format::{percent, printable};
+use super::standings::End;
+use super::{Cell, Summary, alternatives};
+use crate::format::{Unit, percent, printable};
+use crate::headline::OUTDATED;
 use crate::metrics::Metric;
-use crate::statistics::{MIN_SAMPLES, Mean};
+use crate::ranking::Verdict;
+use crate::statistics::MIN_SAMPLES;
 
-/// If combinations beat each other in a cycle, the search for the best one ends after so many steps.
-const STEPS_MAX: usize = 20;
-
-/// Combinations whose pass rate is lower by more than this are not as good, whatever else was measured.
+/// Pass rates that differ by more than this are not similar, even without significance.
 const PASS_RATE_TOLERANCE: f64 = 0.05;
-
-/// Means that differ by more than this fraction of the larger one are not similar, even without significance.
-const MEAN_TOLERANCE: f64 = 0.2;
 
 /// What a sweep says in a few sentences.
 pub(crate) struct Answer {
     pub(crate) text: String,
-    /// True if it counts combinations without a significant difference.
-    pub(crate) counts_others: bool,
     /// The name of the best combination, if there is one.
     pub(crate) best: Option<String>,
-}
-
-/// Compares combinations, by pass rate and then by the metrics of impact that all their runs have. These count by their
-/// mean: a median would hide an outage that hits less than half of the runs.
-struct Ranking<'a> {
-    summary: &'a Summary,
-    impacts: Vec<String>,
 }
 
 impl Summary {
     /// The answer, whose first line is the verdict that is given.
     pub(crate) fn answer(&self, verdict: String) -> Answer {
-        let plain = |text: String| Answer { text, counts_others: false, best: None };
-        let ranking = Ranking::new(self);
-        let (Some(best), Some(worst)) = (ranking.first(Ordering::Greater), ranking.first(Ordering::Less))
-        else {
-            return plain("There are no runs.".to_owned());
+        let Some([best, worst]) = self.extremes else {
+            return Answer { text: "There are no runs.".to_owned(), best: None };
         };
-        if self.cells.len() == 1 {
-            return plain(verdict);
+        let mut lines = vec![verdict];
+        let availability = self.mean(&self.cells[best], &self.headline.availability);
+        let is_ranked = !self.headline.is_outdated && self.is_nearer(End::Best, best, worst);
+        if is_ranked {
+            // Where a service is never available, the least harmful setting is still no good one.
+            let is_useless = availability.is_some_and(|mean| mean.value <= 0.0);
+            lines.extend(self.extremes_lines(if is_useless { "Least bad:" } else { "Best: " }, best, worst));
+        } else if self.cells.len() > 1 {
+            lines.push(self.why_unranked(best));
         }
-        if self.expects_trouble && !has_similar_pass_rate(best, worst) {
-            return plain(format!(
-                "{verdict}\nThe combinations cannot be ranked: the scenario expects something to go wrong, so those that pass may be the worse ones."
+        let passing: Vec<&Cell> = self.cells.iter().filter(|cell| cell.passed.part >= 1.0).collect();
+        if !passing.is_empty() && passing.len() < self.cells.len() {
+            let ties = self.random_ties.as_ref().filter(|random| random.effect.changes_pass_rate);
+            let ties = if ties.is_some() { ", if ties are broken by ID" } else { "" };
+            let caveat =
+                if self.expects_trouble { " But the scenario expects something to go wrong." } else { "" };
+            lines.push(format!(
+                "Every run meets the expectations with {}{ties}.{caveat}",
+                alternatives(&passing)
             ));
         }
-        let is_tie = best.passed.part.total_cmp(&worst.passed.part).is_eq();
-        if is_tie && !self.undetected().is_empty() {
-            return plain(format!(
-                "{verdict}\nThe combinations cannot be ranked: with some, the loss of a node is not noticed before the end."
-            ));
-        }
-        if ranking.by_significance(best, worst).is_eq() {
-            return plain(
-                match has_similar_pass_rate(best, worst) && ranking.has_similar_impact(best, worst) {
-                    true => format!("{verdict}\nThe combinations do about equally well."),
-                    false => format!(
-                        "{verdict}\nThe combinations cannot be ranked: the runs are too few for significant differences. Try more seeds."
-                    ),
-                },
-            );
-        }
-        let some_pass = self.cells.iter().any(|cell| !cell.expectations.is_empty() && cell.passed.part > 0.0);
-        let ties = [ranking.count_ties(best, Ordering::Less), ranking.count_ties(worst, Ordering::Greater)];
-        let best = ranking.first_of_equals(best, worst);
-        let worst = ranking.first_of_equals(worst, best);
-        let key = ranking.deciding_metric(best, worst);
-        let describe = |cell: &Cell| {
-            let share = format!("{} of the runs meet them", percent(cell.passed.part));
-            let impact = key.map(|name| {
-                let metric = Metric::from_key(name);
-                format!(
-                    "{} {} on average",
-                    printable(&metric.title()),
-                    metric.format(ranking.mean(cell, name).value)
-                )
-            });
-            some_pass.then_some(share).into_iter().chain(impact).collect::<Vec<_>>().join(", ")
+        Answer { text: lines.join("\n"), best: is_ranked.then(|| self.cells[best].name()) }
+    }
+
+    /// The lines about the best and the worst combination, which differ significantly.
+    fn extremes_lines(&self, best_label: &str, best: usize, worst: usize) -> Vec<String> {
+        let deciding = if let Verdict::Better(advantage) = self.ranking.verdict(best, worst) {
+            Some(advantage)
+        } else {
+            None
         };
-        let mut text = format!(
-            "{verdict}\nBest:  {}: {}\nWorst: {}: {}",
-            best.name_with(ties[0]),
-            describe(best),
-            worst.name_with(ties[1]),
-            describe(worst)
-        );
-        if let Some((cell, key)) = ranking.least_harmful(best) {
-            let metric = Metric::from_key(key);
-            let [less, more] = [cell, best].map(|cell| metric.format(ranking.mean(cell, key).value));
-            text += &format!(
-                "\nLeast harm: {}: {} {less} instead of {more} on average, but {} of the runs meet the expectations",
-                cell.name(),
-                printable(&metric.title()),
-                percent(cell.passed.part)
-            );
+        let as_good = self.equals(End::Best, best);
+        let mut as_bad = self.equals(End::Worst, worst);
+        as_bad.retain(|cell| as_good.binary_search(cell).is_err());
+        let line = |label: &str, cell: &Cell, equals: &[usize], side: usize| {
+            let deciding = deciding.map(|advantage| (advantage.metric, advantage.means[side]));
+            format!("{label} {}: {}", cell.name_with(equals.len()), self.describe(cell, deciding))
+        };
+        let mut lines = vec![
+            line(best_label, &self.cells[best], &as_good, 0),
+            line("Worst:", &self.cells[worst], &as_bad, 1),
+        ];
+        if !as_good.is_empty() {
+            let cells: Vec<&Cell> = as_good.iter().map(|cell| &self.cells[*cell]).collect();
+            lines.push(format!("Not significantly worse than the best: {}.", alternatives(&cells)));
         }
-        Answer { text, counts_others: ties != [0, 0], best: Some(best.name()) }
+        if self.cells[best].runs < MIN_SAMPLES {
+            lines
+                .push(format!("This may be chance: a significance test needs at least {MIN_SAMPLES} seeds."));
+        }
+        lines
+    }
+
+    /// The pass rate, availability and latency of a combination, and its mean of the metric that decides.
+    fn describe(&self, cell: &Cell, deciding: Option<(Metric<'_>, f64)>) -> String {
+        let mut parts = Vec::new();
+        if self.cells.iter().any(|cell| !cell.expectations.is_empty() && cell.passed.part > 0.0) {
+            parts.push(format!("{} of the runs meet them", percent(cell.passed.part)));
+        }
+        let keys = [&self.headline.availability].into_iter().chain(&self.headline.latency);
+        let mut means: Vec<_> =
+            keys.filter_map(|key| Some((Metric::from_key(key), self.mean(cell, key)?.value))).collect();
+        let mut flag = None;
+        match deciding {
+            Some((metric, share)) if metric.unit() == Unit::Flag => {
+                let is_telling = share > 0.0 || means.is_empty();
+                flag = is_telling.then(|| format!("{} in {} of the runs", metric.title(), percent(share)));
+            }
+            Some((metric, mean)) if means.iter().all(|(shown, _)| *shown != metric) => {
+                means.push((metric, mean))
+            }
+            Some(_) | None => {}
+        }
+        let means: Vec<String> = means
+            .iter()
+            .map(|(metric, mean)| format!("{} {}", metric.title(), metric.format(*mean)))
+            .collect();
+        if !means.is_empty() {
+            parts.push(format!("{} on average", means.join(", ")));
+        }
+        parts.extend(flag);
+        printable(&parts.join(", "))
+    }
+
+    /// Why no combination is called better than another. `favourite` has the best means.
+    fn why_unranked(&self, favourite: usize) -> String {
+        if self.headline.is_outdated {
+            return OUTDATED.to_owned();
+        }
+        let mut has_doubts = false;
+        let mut has_other_pass_rate = false;
+        for (index, cell) in self.cells.iter().enumerate() {
+            match self.ranking.verdict(favourite, index) {
+                Verdict::TradeOff(advantages) => {
+                    let [first, second] = advantages.map(|advantage| {
+                        format!("{}: {}", self.cells[advantage.winner].name(), advantage.phrase())
+                    });
+                    return format!("No combination is best in every respect.\n  {first}\n  {second}");
+                }
+                Verdict::Better(_) | Verdict::TooFewRuns => has_doubts = true,
+                Verdict::Similar => {}
+            }
+            has_other_pass_rate |=
+                (cell.passed.part - self.cells[favourite].passed.part).abs() > PASS_RATE_TOLERANCE;
+        }
+        let reason = if has_other_pass_rate && self.expects_trouble {
+            "the scenario expects something to go wrong, so those that pass may be the worse ones"
+        } else if has_doubts || has_other_pass_rate {
+            "the runs are too few for significant differences. Try more seeds"
+        } else if !self.undetected().is_empty() {
+            "with some, the loss of a node is not noticed before the end"
+        } else if self.never_served.is_empty() {
+            return "The combinations do about equally well.".to_owned();
+        } else {
+            "they do about equally badly"
+        };
+        format!("The combinations cannot be ranked: {reason}.")
     }
 
     /// How many runs or combinations meet all expectations.
@@ -126,156 +167,15 @@ impl Summary {
     }
 }
 
-impl<'a> Ranking<'a> {
-    fn new(summary: &'a Summary) -> Self {
-        let cells = &summary.cells[..];
-        // What some runs lack would make them look better than they are.
-        let is_everywhere = |name: &String| {
-            cells.iter().all(|cell| cell.figures.get(name).is_some_and(|spread| spread.count == cell.runs))
-        };
-        Ranking { summary, impacts: summary.impact_columns().into_iter().filter(is_everywhere).collect() }
-    }
-
-    /// The first metric that is significantly lower in the best combination than in the worst, or else the first with a
-    /// lower mean.
-    fn deciding_metric(&self, best: &Cell, worst: &Cell) -> Option<&String> {
-        let is_significant = |name: &&String| self.by_interval(name, best, worst).is_gt();
-        let is_lower = |name: &&String| self.by_mean(name, best, worst).is_gt();
-        self.impacts.iter().find(is_significant).or_else(|| self.impacts.iter().find(is_lower))
-    }
-
-    /// The best combination for `Greater`, the worst for `Less`; the first one of several. Significant differences count
-    /// more than small ones in the pass rate.
-    fn first(&self, wins: Ordering) -> Option<&'a Cell> {
-        let among = |cells: &mut dyn Iterator<Item = &'a Cell>| {
-            cells.reduce(|known, cell| if self.by_estimates(cell, known) == wins { cell } else { known })
-        };
-        let mut found = among(&mut self.summary.cells.iter())?;
-        for _ in 0..STEPS_MAX {
-            let better = among(
-                &mut self.summary.cells.iter().filter(|cell| self.by_significance(cell, found) == wins),
-            );
-            let Some(better) = better else { break };
-            found = better;
-        }
-        Some(found)
-    }
-
-    /// The first combination of the sweep that does not differ significantly from the best or the worst one, so that the answer
-    /// does not change with the seeds. It has the same pass rate, and differs as significantly from the opposite one.
-    fn first_of_equals(&self, cell: &'a Cell, opposite: &Cell) -> &'a Cell {
-        let wins = self.by_significance(cell, opposite);
-        let cells = &self.summary.cells;
-        let is_equal = |other: &&Cell| {
-            other.passed == cell.passed
-                && self.has_similar_impact(other, cell)
-                && self.by_significance(other, opposite) == wins
-                && cells.iter().all(|third| self.by_significance(third, other) != wins)
-        };
-        cells.iter().find(is_equal).unwrap_or(cell)
-    }
-
-    /// The combination with the lowest first metric, if that is significantly lower than in the best one, which has the
-    /// higher pass rate. Expectations may describe what happens with one setting, rather than what is wanted.
-    fn least_harmful(&self, best: &Cell) -> Option<(&'a Cell, &String)> {
-        let key = self.impacts.first().filter(|_| self.summary.undetected().is_empty())?;
-        let cells = self.summary.cells.iter().filter(|cell| cell.passed.part < best.passed.part);
-        let cells = cells.filter(|cell| self.by_interval(key, cell, best).is_gt());
-        Some((cells.min_by(|cell, other| self.by_mean(key, other, cell))?, key))
-    }
-
-    /// How many others there are that a combination does not significantly beat, or lose to.
-    fn count_ties(&self, cell: &Cell, beaten: Ordering) -> usize {
-        let others = self.summary.cells.iter().filter(|other| !std::ptr::eq(*other, cell));
-        others.filter(|other| self.by_significance(other, cell) != beaten).count()
-    }
-
-    /// Compares the point estimates.
-    fn by_estimates(&self, cell: &Cell, other: &Cell) -> Ordering {
-        let by_impact = || self.impacts.iter().map(|name| self.by_mean(name, cell, other));
-        cell.passed
-            .part
-            .total_cmp(&other.passed.part)
-            .then_with(|| by_impact().fold(Ordering::Equal, Ordering::then))
-    }
-
-    /// Whether the first is significantly better or worse: their confidence intervals do not overlap. With too few runs
-    /// for intervals, the point estimates decide.
-    fn by_significance(&self, cell: &Cell, other: &Cell) -> Ordering {
-        if cell.runs < MIN_SAMPLES {
-            return self.by_estimates(cell, other);
-        }
-        let [passed, others] = [cell, other].map(|cell| (cell.passed.low, cell.passed.high));
-        let passes = compare_intervals(passed, others);
-        if !has_similar_pass_rate(cell, other) {
-            return passes;
-        }
-        passes.then_with(|| self.by_significant_impact(cell, other))
-    }
-
-    /// The first metric that differs significantly decides, unless a more important one points the other way.
-    fn by_significant_impact(&self, cell: &Cell, other: &Cell) -> Ordering {
-        let mut orders = self.impacts.iter().map(|name| self.by_interval(name, cell, other)).enumerate();
-        let Some((index, order)) = orders.find(|(_, order)| order.is_ne()) else { return Ordering::Equal };
-        let objects = |name: &String| self.by_large_difference(name, cell, other) == order.reverse();
-        if self.impacts[..index].iter().any(objects) { Ordering::Equal } else { order }
-    }
-
-    fn has_similar_impact(&self, cell: &Cell, other: &Cell) -> bool {
-        self.impacts.iter().all(|name| self.by_large_difference(name, cell, other).is_eq())
-    }
-
-    /// `Greater` if the first has a much lower mean, significantly or not.
-    fn by_large_difference(&self, key: &str, cell: &Cell, other: &Cell) -> Ordering {
-        let [mean, others] = [cell, other].map(|cell| self.mean(cell, key).value);
-        let is_large = (mean - others).abs() > MEAN_TOLERANCE * mean.max(others);
-        if is_large { self.by_mean(key, cell, other) } else { Ordering::Equal }
-    }
-
-    /// `Greater` if the first has the lower mean. Differences that round to zero are ignored.
-    fn by_mean(&self, key: &str, cell: &Cell, other: &Cell) -> Ordering {
-        let [mean, others] = [cell, other].map(|cell| self.mean(cell, key).value);
-        let metric = Metric::from_key(key);
-        if metric.format(mean) == metric.format(others) { Ordering::Equal } else { others.total_cmp(&mean) }
-    }
-
-    /// `Greater` if the first cell has the lower mean, but `Equal` unless the difference is significant.
-    fn by_interval(&self, key: &str, cell: &Cell, other: &Cell) -> Ordering {
-        if self.by_mean(key, cell, other).is_eq() {
-            return Ordering::Equal;
-        }
-        let [interval, others] = [cell, other].map(|cell| self.mean(cell, key).interval);
-        interval.zip(others).map_or(Ordering::Equal, |(interval, others)| compare_intervals(others, interval))
-    }
-
-    fn mean(&self, cell: &Cell, key: &str) -> Mean {
-        self.summary.mean(cell, key).expect("only metrics that all runs have are ranked")
-    }
-}
-
-/// Compares intervals, which are equal if they overlap.
-fn compare_intervals(left: (f64, f64), right: (f64, f64)) -> Ordering {
-    if left.0 > right.1 {
-        Ordering::Greater
-    } else if left.1 < right.0 {
-        Ordering::Less
-    } else {
-        Ordering::Equal
-    }
-}
-
-fn has_similar_pass_rate(cell: &Cell, other: &Cell) -> bool {
-    (cell.passed.part - other.passed.part).abs() <= PASS_RATE_TOLERANCE
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::metrics::{AVAILABILITY, UNAVAILABLE};
     use crate::rows::Row;
     use crate::{Sweep, Varied};
     use stacks::Client;
 
-    /// The answer for two values, each with how many of a hundred runs pass and how many requests each run loses.
+    /// The answer for two values, each with how many of a hundred runs pass and how many of 1 000 requests each run loses.
     fn answer(cells: [(u64, f64); 2]) -> String {
         answer_to(2, |seed, x| (seed < cells[x].0, cells[x].1 + f64::from(u8::from(seed.is_multiple_of(2)))))
     }
@@ -294,7 +194,8 @@ mod tests {
                 hash: String::new(),
                 passed,
                 expectations: [("all ready".to_owned(), Some(passed))].into(),
-                figures: [("requests_failed_total".to_owned(), failed)].into(),
+                figures: [(AVAILABILITY.to_owned(), 1.0 - failed / 1_000.0), (UNAVAILABLE.to_owned(), 0.0)]
+                    .into(),
             }
         };
         let rows: Vec<Row> = (0..100)
@@ -305,18 +206,26 @@ mod tests {
     }
 
     #[test]
-    fn less_harm_is_named_even_if_its_runs_fail() {
+    fn less_harm_is_best_even_if_its_runs_fail() {
         let text = answer([(100, 200.0), (0, 0.0)]);
-        let line =
-            "\nLeast harm: x=1: requests failed 0.5 instead of 200 on average, but 0 % of the runs meet";
-        assert!(text.contains("Best:  x=0: ") && text.contains(line), "{text}");
-        assert!(!answer([(100, 0.0), (0, 200.0)]).contains("Least harm"));
+        assert!(
+            text.contains("Best:  x=1: 0 % of the runs meet them, availability 99.95 % on average"),
+            "{text}"
+        );
+        assert!(text.ends_with("Every run meets the expectations with x=0."), "{text}");
+    }
+
+    #[test]
+    fn noise_among_many_combinations_is_no_verdict() {
+        let noise = |seed: u64, x: usize| (seed * 31 + x as u64 + 1_000).pow(3) % 10_007 % 100;
+        let text = answer_to(30, |seed, x| (true, noise(seed, x) as f64));
+        assert!(!text.contains("Best"), "{text}");
     }
 
     #[test]
     fn the_first_of_equally_good_combinations_is_named() {
         let text =
-            answer_to(3, |seed, x| (true, [11.0, 10.0, 200.0][x] + if seed < 50 { 20.0 } else { 0.0 }));
+            answer_to(3, |seed, x| (true, [10.5, 10.0, 200.0][x] + if seed < 50 { 20.0 } else { 0.0 }));
         assert!(text.contains("Best:  x=0, and 1 other: ") && text.contains("Worst: x=2: "), "{text}");
     }
 
@@ -324,11 +233,11 @@ mod tests {
     fn an_outage_counts_even_if_most_runs_are_spared() {
         let text = answer_to(2, |seed, x| (true, [if seed < 40 { 100.0 } else { 0.0 }, 17.0][x]));
         assert!(
-            text.contains("Best:  x=1: 100 % of the runs meet them, requests failed 17 on average"),
+            text.contains("Best:  x=1: 100 % of the runs meet them, availability 98.3 % on average"),
             "{text}"
         );
         assert!(
-            text.contains("Worst: x=0: 100 % of the runs meet them, requests failed 40 on average"),
+            text.contains("Worst: x=0: 100 % of the runs meet them, availability 96 % on average"),
             "{text}"
         );
     }
@@ -337,14 +246,14 @@ mod tests {
     fn clear_harm_counts_more_than_a_chance_difference_in_passes() {
         let text = answer([(97, 200.0), (95, 0.0)]);
         assert!(text.contains("Best:  x=1: 95 %"), "{text}");
-        assert!(answer([(97, 200.0), (60, 0.0)]).contains("Best:  x=0: 97 %"));
+        assert!(answer([(97, 5.0), (60, 5.0)]).contains("Best:  x=0: 97 %"));
         assert!(answer([(97, 5.0), (95, 5.0)]).contains("do about equally well"));
         let text = answer([(0, 200.0), (0, 0.0)]);
         assert!(
-            text.contains("No run meets all expectations.\nBest:  x=1: requests failed 0.5 on average\n"),
+            text.contains("No run meets all expectations.\nBest:  x=1: availability 99.95 % on average\n"),
             "{text}"
         );
-        let text = answer([(90, 5.0), (83, 0.0)]);
+        let text = answer([(90, 5.0), (83, 5.0)]);
         assert!(text.contains("the runs are too few"), "{text}");
     }
 }

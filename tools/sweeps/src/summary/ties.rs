@@ -8,7 +8,7 @@ use super::answer::Answer;
 use crate::format::{percent, printable};
 use crate::metrics::Metric;
 use crate::rows::Row;
-use crate::statistics::{difference_among, float};
+use crate::statistics::{difference_among, float, paired_means};
 
 /// Introduces the figures of the second runs.
 pub(crate) const AT_RANDOM: &str = "With ties broken at random, as in a real swarm";
@@ -52,8 +52,9 @@ impl TieEffect {
             *passes.entry(&by_id.parameters).or_default() +=
                 i64::from(seeded.passed) - i64::from(by_id.passed);
             for (key, value) in &by_id.figures {
-                if let (Some(rank), Some(other)) =
-                    (Metric::from_key(key).impact_rank(), seeded.figures.get(key))
+                let metric = Metric::from_key(key);
+                if let (Some(rank), Some(other)) = (metric.impact_rank(), seeded.figures.get(key))
+                    && !metric.is_total()
                 {
                     samples.entry((rank, key, &by_id.parameters)).or_default().push((*value, *other));
                 }
@@ -79,12 +80,11 @@ impl TieEffect {
 
 /// The means of paired values, if they differ significantly as one of so many tests, or if only random ties ever do harm.
 fn changed_means(metric: Metric<'_>, pairs: &[(f64, f64)], tests: usize) -> Option<(f64, f64)> {
-    let by_id = pairs.iter().map(|pair| pair.0).sum::<f64>() / float(pairs.len());
-    let seeded = pairs.iter().map(|pair| pair.1).sum::<f64>() / float(pairs.len());
+    let [by_id, seeded] = paired_means(pairs);
     let is_significant = difference_among(pairs, tests).is_some_and(|(_, low, high)| low > 0.0 || high < 0.0);
-    let is_large = (seeded - by_id).abs() > MEAN_TOLERANCE * by_id.max(seeded)
-        && metric.format(by_id) != metric.format(seeded);
-    (is_large && (is_significant || by_id <= 0.0)).then_some((by_id, seeded))
+    let is_large = (seeded - by_id).abs() > MEAN_TOLERANCE * metric.harm(by_id).max(metric.harm(seeded))
+        && metric.is_relevant_difference(by_id, seeded);
+    (is_large && (is_significant || metric.harm(by_id) <= 0.0)).then_some((by_id, seeded))
 }
 
 impl Summary {

@@ -1,0 +1,134 @@
+//! Whether a service is overloaded, and whether its users wait, at the end of the run.
+//!
+//! Late answers are known in every run. Latency, queue length and utilization need the time series.
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use sim_core::Recording;
+use sim_core::internal::measure::{RequestOutcomes, ServiceImpact};
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::{ObjectId, ServiceId, TrafficId};
+
+use super::untested::calls;
+use crate::locale::Locale;
+use crate::losses::sources;
+use crate::{Run, say};
+
+/// "Now" is this many seconds before the end of the run, extended to whole seconds or steps.
+const RECENT_SECONDS: u64 = 10;
+/// A service with a queue is overloaded from this utilization on.
+const OVERLOAD_PERCENT: u64 = 90;
+/// Below that, a queue is worth a sentence if requests spend this long in it on average.
+const LONG_WAIT_MILLIS: u64 = 100;
+/// Maximum number of sources that get a sentence.
+const SOURCES_MAX: usize = 3;
+
+/// What is slow about a service now, in sentences.
+#[derive(Default)]
+pub(super) struct Slowness {
+    /// The queues of the service, and of those that it calls.
+    pub(super) queues: Vec<String>,
+    /// The sources whose latest requests are late or much slower than before.
+    pub(super) waits: Vec<String>,
+}
+
+impl Slowness {
+    /// `impacts` are those of the whole run.
+    pub(super) fn of(service: ServiceId, impacts: &[ServiceImpact], run: &Run<'_>, locale: Locale) -> Self {
+        let waits =
+            sources(service, run).filter_map(|(source, _)| waits(source, impacts, run.recording, locale));
+        Slowness { queues: queues(service, run, locale), waits: waits.take(SOURCES_MAX).collect() }
+    }
+}
+
+/// The last seconds of a run.
+pub(super) fn recent(recording: &Recording) -> Range<SimTime> {
+    SimTime::from_secs(recording.ended.since(SimTime::ZERO).as_secs().saturating_sub(RECENT_SECONDS))
+        ..recording.ended
+}
+
+/// A sentence for each long queue on the way of the requests to a service. Called services come first, because they keep
+/// their callers busy.
+pub(super) fn queues(service: ServiceId, run: &Run<'_>, locale: Locale) -> Vec<String> {
+    let mut seen = BTreeSet::from([service]);
+    let mut unvisited = vec![service];
+    let mut sentences = Vec::new();
+    while let Some(next) = unvisited.pop() {
+        let caller = (next != service).then(|| run.recording.census.service_name(service));
+        sentences.extend(queue(next, caller, run, locale));
+        for call in calls(next, run) {
+            let called =
+                run.recording.census.services().filter(|(_, entry)| entry.name == call.service).last();
+            unvisited.extend(called.map(|(id, _)| id).filter(|id| seen.insert(*id)));
+        }
+    }
+    sentences.reverse();
+    sentences
+}
+
+/// A sentence about the queues of a service, if it is overloaded or requests wait long in them.
+pub(super) fn queue(
+    service: ServiceId,
+    caller: Option<String>,
+    run: &Run<'_>,
+    locale: Locale,
+) -> Option<String> {
+    let series = run.recording.series()?;
+    let history = series.services().iter().find(|history| history.ids.contains(&service))?;
+    let recent = recent(run.recording);
+    let sample = series.service_during(history, recent.clone());
+    let utilization = sample.load.utilization?.scaled(100);
+    let length = sample.load.queue_length.scaled(1);
+    // The queue of a program that hangs says nothing about load.
+    if length == 0 || sample.replicas.serving == 0 {
+        return None;
+    }
+    let since = series.periods().find(|step| step.end > recent.start)?.start;
+    let sent: u64 = sources(service, run).map(|(_, tally)| tally.between(since, recent.end).sent).sum();
+    // By Little's law, the queue length times the period is the time that all requests have waited.
+    let waited_millis = sample.load.queue_length.scaled(recent.end.since(since).as_nanos() / 1_000_000);
+    // In a long step, a queue below full utilization may have been gone for minutes.
+    let is_current = series.step() <= SimDuration::from_secs(RECENT_SECONDS);
+    let key = match utilization >= OVERLOAD_PERCENT {
+        true => "why-overloaded",
+        false if is_current && waited_millis >= sent * LONG_WAIT_MILLIS => "why-queues",
+        false => return None,
+    };
+    let load = say!(locale, "why-load", utilization, length, since = locale.time(since));
+    Some(say!(locale, key, name = history.name, caller, load))
+}
+
+/// A sentence about the latest requests of a source, if they are late or much slower than before.
+fn waits(id: TrafficId, impacts: &[ServiceImpact], recording: &Recording, locale: Locale) -> Option<String> {
+    let source = recording.census.names().traffic(id);
+    let recent = recent(recording);
+    let ended = RequestOutcomes::of(&recording.tallies[id.index()].between(recent.start, recent.end));
+    let overdue = super::impact::outcomes(id, impacts).map_or(0, |outcomes| outcomes.overdue);
+    let mut parts = Vec::new();
+    if ended.late > 0 {
+        let answered = ended.in_time + ended.late;
+        parts.push(say!(
+            locale,
+            "why-recently-late",
+            late = ended.late,
+            answered,
+            since = locale.time(recent.start)
+        ));
+    }
+    if overdue > 0 {
+        parts.push(say!(locale, "why-overdue", overdue));
+    }
+    if let Some(series) = recording.series() {
+        let latency = series.traffic_during(id, recent.clone()).latency;
+        let slow = series.slow_periods(id).pop().filter(|slow| slow.period.end > recent.start);
+        if let (true, Some(median), Some(high)) =
+            (ended.late > 0, latency.percentile(50), latency.percentile(90))
+        {
+            let [median, high] = [median, high].map(|latency| locale.span(latency.as_nanos()));
+            parts.push(say!(locale, "why-latency", median, high));
+        } else if let Some(slow) = slow {
+            parts.push(super::impact::slow_period(&slow, locale));
+        }
+    }
+    (!parts.is_empty()).then(|| say!(locale, "why-users-wait", source, details = parts.join("; ")))
+}

@@ -1,0 +1,105 @@
+//! The metrics by which settings are ranked, in the order of their importance.
+use crate::headline::{Headline, has_users};
+use crate::metrics::{
+    AVAILABILITY, COMPLETIONS_WANTED, FAILED_COMMANDS, FAILURE_RATE, JOB_COMPLETION_TIME, JOB_UNFINISHED,
+    LATENCIES, Metric, NEVER_SERVED, OVERDUE, SHORT_OF_REPLICAS, TASKS_DESIRED, TIME_TO_HEAL, TIME_TO_LEAD,
+};
+use crate::rows::Row;
+
+/// What decides if users notice no difference. These only compare runs with equally many replicas.
+const TIE_BREAKERS: [&str; 5] =
+    [JOB_UNFINISHED, SHORT_OF_REPLICAS, JOB_COMPLETION_TIME, TIME_TO_HEAL, TIME_TO_LEAD];
+
+/// One metric in all runs of all settings.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Criterion {
+    pub(super) key: String,
+    /// For each setting. None if a run lacks the metric: the others would look better than the setting is.
+    samples: Vec<Option<Sample>>,
+}
+
+/// One metric in the runs of one setting.
+#[derive(Clone, Debug, PartialEq)]
+struct Sample {
+    /// By seed.
+    values: Vec<f64>,
+    basis: Basis,
+}
+
+/// What two samples must have in common to be compared.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Basis {
+    Any,
+    Requests,
+    Uptime,
+    /// The desired replicas of the service, or the completions of the job.
+    Size(f64),
+}
+
+/// The criteria that vary, in levels of equal importance: a level has one for each service or source.
+pub(super) fn levels(headline: &Headline, settings: &[Vec<&Row>]) -> Vec<Vec<Criterion>> {
+    let keys = |name| headline.metrics(name).map(Metric::key).collect::<Vec<_>>();
+    let mut levels = vec![
+        keys(NEVER_SERVED),
+        vec![headline.availability.clone()],
+        vec![headline.unavailable.clone()],
+        // Failed requests have no latency, so a setting must not win by failing the slow ones.
+        keys(FAILURE_RATE),
+    ];
+    for (name, _) in LATENCIES {
+        levels.push(headline.metrics(OVERDUE).map(|source| Metric { name, ..source }.key()).collect());
+    }
+    levels.extend(TIE_BREAKERS.map(keys));
+    let criterion = |key: String| Criterion {
+        samples: settings.iter().map(|rows| Sample::of(&key, rows)).collect(),
+        key,
+    };
+    levels
+        .into_iter()
+        .map(|keys| keys.into_iter().map(criterion).filter(Criterion::varies).collect())
+        .collect()
+}
+
+impl Criterion {
+    /// The values of two settings, paired by seed. None if they cannot be compared.
+    pub(super) fn pairs(&self, first: usize, second: usize) -> Option<Vec<(f64, f64)>> {
+        let first = self.samples[first].as_ref()?;
+        let second = self.samples[second].as_ref()?;
+        let pairs = first.values.iter().copied().zip(second.values.iter().copied());
+        (first.basis == second.basis).then(|| pairs.collect())
+    }
+
+    fn varies(&self) -> bool {
+        let mut samples = self.samples.iter().flatten();
+        samples.next().is_some_and(|first| samples.any(|other| other.values != first.values))
+    }
+}
+
+impl Sample {
+    fn of(key: &str, rows: &[&Row]) -> Option<Self> {
+        let metric = Metric::from_key(key);
+        let value = |row: &&Row| {
+            // A service that could not even be created has not served either.
+            let is_refused = || metric.name == NEVER_SERVED && row.figures.contains_key(FAILED_COMMANDS);
+            row.figures.get(key).copied().or_else(|| is_refused().then_some(1.0))
+        };
+        Some(Sample {
+            values: rows.iter().map(value).collect::<Option<_>>()?,
+            basis: Basis::of(metric, rows.first()?),
+        })
+    }
+}
+
+impl Basis {
+    fn of(metric: Metric<'_>, row: &Row) -> Self {
+        let figure = |name| row.figures.get(&Metric { name, ..metric }.key()).copied();
+        match metric.name {
+            AVAILABILITY if has_users(row) => Basis::Requests,
+            AVAILABILITY => Basis::Uptime,
+            name if TIE_BREAKERS.contains(&name) => {
+                figure(COMPLETIONS_WANTED).or(figure(TASKS_DESIRED)).map_or(Basis::Any, Basis::Size)
+            }
+            _ => Basis::Any,
+        }
+    }
+}
