@@ -59,5 +59,6 @@ mod test;
 mod ties;
 mod traefik;
 mod unusual_dumps;
+mod verdicts;
 mod why;
 mod without;

@@ -146,7 +146,7 @@ until: 39s
         .expect("the folder is there");
     let ran = run(&folder, &["sweep", "one.yaml", "--vary", "workers=1,2", "--seeds", "0..10"]);
     assert!(ran.stdout.contains("Best:  workers=2"), "{}{}", ran.stdout, ran.stderr);
-    assert!(ran.stdout.contains("Worst: workers=1: unhealed (web) 1 on average"), "{}", ran.stdout);
+    assert!(ran.stdout.contains("Worst: workers=1: availability (web) "), "{}", ran.stdout);
     let ran = run(&folder, &["compare", "one.yaml", "two.yaml", "--seeds", "0..10"]);
     assert!(ran.stdout.contains("With one.yaml, service web never heals in 10 of 10 runs"), "{}", ran.stdout);
     let healed = ran.stdout.lines().find_map(|line| line.strip_prefix("runs with time to heal (web)"));
@@ -172,7 +172,9 @@ fn combinations_that_do_not_differ_have_no_best_one() {
         equal.contains("\nThe combinations do about equally well.\n") && !equal.contains("Best:"),
         "{equal}"
     );
-    assert!(said("order=stop-first,start-first").contains("\nBest:  order=start-first: "));
+    // Stop-first loses replica time, which no user notices.
+    let unnoticed = said("order=stop-first,start-first");
+    assert!(unnoticed.contains("replica time lost") && !unnoticed.contains("Best:"), "{unnoticed}");
 }
 
 #[test]
@@ -400,7 +402,10 @@ fn two_managers_are_never_the_best() {
     assert!(wished.contains("With managers=2, the lost node goes unnoticed.\n"), "{wished}");
     // This one shows what goes wrong with two, and passes only then.
     let feared = answer("how-many-managers");
-    assert!(feared.contains("expects something to go wrong") && !feared.contains("Best"), "{feared}");
+    assert!(
+        feared.contains("expects something to go wrong") && !feared.contains("Best:  managers=2"),
+        "{feared}"
+    );
 }
 
 #[test]
@@ -423,7 +428,7 @@ until: 2m
     assert!(ran.stdout.contains("\nWorst: replicas=1, "), "{}{}", ran.stdout, ran.stderr);
     let map = fs::read_to_string(folder.join("runs/heat-map.svg")).expect("two parameters are varied");
     assert!(
-        map.contains("requests failed (buyers) on average") && !map.lines().any(|line| line == "0"),
+        map.contains("availability (pay) on average") && !map.lines().any(|line| line == "100 %"),
         "{map}"
     );
 }

@@ -64,8 +64,8 @@ fn without_expectations_the_first_line_has_the_harm_with_random_ties() {
     let folder = with_file("sweep-ties-harm", ONE_REPLICA);
     let output = printed(&folder, "sweep s.yaml --seeds 0..10");
     let first = output.lines().next().expect("an answer");
-    assert!(first.starts_with(&format!("10 runs. {AT_RANDOM}: requests failed (users) ")), "{output}");
-    assert!(first.ends_with(" instead of 0 on average."), "{output}");
+    assert!(first.starts_with(&format!("10 runs. {AT_RANDOM}: availability (db) ")), "{output}");
+    assert!(first.ends_with(" instead of 100 % on average."), "{output}");
     // With a replica on each node, there is nothing to choose.
     assert!(
         printed(&folder, "sweep s.yaml --seeds 0..10 --vary replicas=3 --force").starts_with("10 runs.\n")

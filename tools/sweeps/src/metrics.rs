@@ -3,6 +3,7 @@
 //! A key is part of the file format: `requests_failed_total{traffic=users}`. Only this module writes and reads it. Labels
 //! and units come from the definition of the metric.
 mod impact;
+pub(crate) mod workload;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -52,13 +53,15 @@ pub(crate) const LATENCIES: [(&str, u8); 3] =
 const NODES_IN_USE: &str = "nodes_in_use";
 const RESERVED_CPU: &str = "reserved_cpu_ratio";
 const RESERVED_MEMORY: &str = "reserved_memory_ratio";
-pub(crate) const UTILIZATION_COLUMNS: [&str; 3] = [NODES_IN_USE, RESERVED_CPU, RESERVED_MEMORY];
+const TASKS_PENDING: &str = "tasks_pending";
+pub(crate) const UTILIZATION_COLUMNS: [&str; 4] =
+    [NODES_IN_USE, RESERVED_CPU, RESERVED_MEMORY, TASKS_PENDING];
 pub(crate) const JOB_UNFINISHED: &str = "job_unfinished";
 pub(crate) const COMPLETIONS_WANTED: &str = "job_completions_wanted";
 pub(crate) const JOB_COMPLETION_TIME: &str = "job_completion_seconds";
-const JOB_WAIT_MEAN: &str = "job_wait_mean_seconds";
+const JOB_WAIT_P50: &str = "job_wait_p50_seconds";
 const JOB_WAIT_MAX: &str = "job_wait_max_seconds";
-pub(crate) const JOB_COLUMNS: [&str; 3] = [JOB_COMPLETION_TIME, JOB_WAIT_MEAN, JOB_WAIT_MAX];
+pub(crate) const JOB_COLUMNS: [&str; 3] = [JOB_COMPLETION_TIME, JOB_WAIT_P50, JOB_WAIT_MAX];
 
 /// The metrics that sweeps derive from a run, with their labels and units.
 const DERIVED: &[(&str, &str, Unit)] = &[
@@ -75,11 +78,12 @@ const DERIVED: &[(&str, &str, Unit)] = &[
     (NODES_IN_USE, "nodes in use", Unit::Count),
     (RESERVED_CPU, "CPU reserved", Unit::Ratio),
     (RESERVED_MEMORY, "memory reserved", Unit::Ratio),
-    (JOB_UNFINISHED, "unfinished", Unit::Flag),
+    (TASKS_PENDING, "tasks pending", Unit::Count),
+    (JOB_UNFINISHED, "a job is unfinished", Unit::Flag),
     (COMPLETIONS_WANTED, "completions wanted", Unit::Count),
-    (JOB_COMPLETION_TIME, "completion time", Unit::Seconds),
-    (JOB_WAIT_MEAN, "mean waiting time", Unit::Seconds),
-    (JOB_WAIT_MAX, "longest waiting time", Unit::Seconds),
+    (JOB_COMPLETION_TIME, "job completion time", Unit::Seconds),
+    (JOB_WAIT_P50, "job waiting time p50", Unit::Seconds),
+    (JOB_WAIT_MAX, "job waiting time max", Unit::Seconds),
 ];
 
 /// The metrics of harm in the order in which they are shown. `ranking` says which of them make a setting better.
@@ -298,6 +302,7 @@ pub(crate) fn measure(outcome: &RunOutcome) -> Metrics {
             metrics.insert(Metric { name: SHORT_OF_REPLICAS, ..metric }.key(), f64::from(is_short));
         }
     }
+    workload::measure(outcome, &mut metrics);
     impact::measure(&outcome.recording, &mut metrics);
     if !outcome.command_errors.is_empty() {
         metrics.insert(FAILED_COMMANDS.to_owned(), outcome.command_errors.len() as f64);

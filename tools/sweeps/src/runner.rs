@@ -8,6 +8,7 @@ use scenarios::runner::{Alike, families};
 use scenarios::{Scenario, storm};
 use sim_core::model::Sabotage;
 
+use crate::metrics::workload;
 use crate::results::{CheckedResults, Results};
 use crate::rows::Row;
 use crate::sweep::{Sweep, SweepError, seeded_setting};
@@ -150,7 +151,7 @@ fn rows_of_seed(sweep: &Sweep, cells: &[Values], families: &[Alike<'_>], seed: u
     let mut rows: Vec<Option<Row>> = vec![None; cells.len()];
     let mut has_tasks = false;
     for family in families {
-        family.run_without_state_hashes(seed, &mut |index, outcome| {
+        family.run_for_figures(seed, workload::series, &mut |index, outcome| {
             has_tasks |= outcome.recording.census.tasks().next().is_some();
             rows[index] = Some(Row::new(seed, &cells[index], outcome));
         });

@@ -2,6 +2,7 @@
 use std::sync::Arc;
 
 use reports::locale::Locale;
+use sim_core::internal::measure::SeriesOptions;
 use sim_core::model::Setup;
 use sim_core::model::setup::TimelineEntry;
 
@@ -70,7 +71,22 @@ impl Alike<'_> {
     /// Like [`Alike::run`], without [`RunOutcome::state_hashes`], which saves a sixth of a small run.
     #[doc(hidden)]
     pub fn run_without_state_hashes(&self, seed: u64, finished: &mut dyn FnMut(usize, &RunOutcome)) {
-        self.run_from(self.start(seed).without_state_hashes(), finished);
+        self.run_for_figures(seed, |_| None, finished);
+    }
+
+    /// Like [`Alike::run_without_state_hashes`], with time series if `series` asks for them for any of the scenarios.
+    #[doc(hidden)]
+    pub fn run_for_figures(
+        &self,
+        seed: u64,
+        series: fn(&Scenario) -> Option<SeriesOptions>,
+        finished: &mut dyn FnMut(usize, &RunOutcome),
+    ) {
+        let mut state = self.start(seed).without_state_hashes();
+        if let Some(options) = self.scenarios.iter().find_map(|(_, scenario)| series(scenario)) {
+            state.cluster.record_series(options);
+        }
+        self.run_from(state, finished);
     }
 
     fn start(&self, seed: u64) -> RunState<'_> {

@@ -10,8 +10,6 @@ use crate::ranking::Verdict;
 
 /// Metrics that merely vary fill the main table up to this number.
 const COLUMNS_MAX: usize = 3;
-/// The maximum number of jobs that get a table.
-const JOBS_MAX: usize = 3;
 
 impl Summary {
     /// The key of the metric that charts show: the one that sets the best combination apart from the worst, or else the most
@@ -43,17 +41,15 @@ impl Summary {
         columns
     }
 
-    /// The keys of each further table: one of utilization, and one for each of the first jobs.
+    /// The keys of each further table: one of utilization, and one of jobs.
     pub(super) fn workload_columns(&self) -> Vec<Vec<String>> {
-        let utilization = UTILIZATION_COLUMNS.iter().flat_map(|name| self.headline.metrics(name));
-        let mut jobs: BTreeMap<_, Vec<String>> = BTreeMap::new();
-        for metric in JOB_COLUMNS.iter().flat_map(|name| self.headline.metrics(name)) {
-            jobs.entry(metric.subject.map(|job| job.name())).or_default().push(metric.key());
-        }
-        let mut tables: Vec<Vec<String>> = vec![utilization.map(Metric::key).collect()];
-        tables.extend(jobs.into_values().take(JOBS_MAX));
-        tables.retain(|columns| !columns.is_empty());
-        tables
+        let keys = |names: &[&str]| -> Vec<String> {
+            names.iter().flat_map(|name| self.headline.metrics(name)).map(Metric::key).collect()
+        };
+        [keys(&UTILIZATION_COLUMNS), keys(&JOB_COLUMNS)]
+            .into_iter()
+            .filter(|columns| !columns.is_empty())
+            .collect()
     }
 
     /// The key of the metric in which the best combination beats the worst, if it has a distribution to show.
