@@ -1065,6 +1065,77 @@ loss-avoidable = { $added ->
       }
    *[other] partly avoidable with { $with }: { $left } instead of { $without } failed, but { $added } more in other seconds
   }
+loss-traffic = the traffic "{ $source }" that starts at { $at }
+loss-overload = because of overload from { $entry }
+loss-retry-storm = { $because ->
+    [0] because of a retry storm
+   *[other] { $because }, amplified by a retry storm
+  }
+loss-without-traffic = without this traffic: { $result }
+loss-without-retries = { $line ->
+    [0] without retries: { $result }
+   *[other] { $line }; without retries: { $result }
+  }
+loss-less-load = with a tenth of the load: { $result }
+loss-shifts = { $figures }, but in the whole run: { $result }
+loss-result-late = { $without } instead of { $with } failed or were late
+loss-result-slow = { $without } instead of { $with } had no answer within { $limit } ms
+loss-avoidable-but-late = { $added ->
+    [0] partly avoidable with { $with }: { $left } instead of { $without } failed, and { $delayed } more came late
+   *[other] partly avoidable with { $with }: { $left } instead of { $without } failed, but { $added } more in other seconds, and { $delayed } more came late
+  }
+loss-drawback = { $drawback ->
+    [0] { $line }
+   *[other] { $line }, but { $drawback }
+  }
+loss-down-longer = { $service } was down { $time } longer
+loss-ends-incomplete = { $service } ended with { $running } of { $desired } replicas
+report-delays = Slow answers
+delay-late = { $count ->
+    [one] 1 request from { $sources } was late between { $first } and { $last }, { $because }
+   *[other] { $count } requests from { $sources } were late between { $first } and { $last }, { $because }
+  }
+delay-slow = between { $first } and { $last }, { $rise }, { $because }
+delay-rise = { $subject ->
+    [0] p{ $percentile } latency rose from { $from } to { $to }
+   *[other] the p{ $percentile } latency of { $subject } rose from { $from } to { $to }
+  }
+delay-avoidable = { $left ->
+    [0] avoidable with { $with }: { $result }
+   *[other] partly avoidable with { $with }: { $result }
+  }
+incident-sentence = { $advice ->
+    [0] { $cost } { $because }.
+   *[other] { $cost } { $because }; { $advice }.
+  }
+incident-unchecked = { $because ->
+    [0] (cause not checked)
+   *[other] { $because } (cause not checked)
+  }
+incident-not-found = { $because ->
+    [0] (no cause found)
+   *[other] { $because } (not confirmed as the cause)
+  }
+incident-data = data of { $services } went missing or was damaged
+incident-failed = { $count ->
+    [one] 1 request to { $services } failed
+   *[other] { $count } requests to { $services } failed
+  }
+incident-also-late = { $count ->
+    [one] 1 was late
+   *[other] { $count } were late
+  }
+incident-late = { $count ->
+    [one] 1 request to { $services } was late
+   *[other] { $count } requests to { $services } were late
+  }
+incident-down = { $count ->
+    [one] { $services } was down for { $time }
+   *[other] { $services } were down for up to { $time }
+  }
+incident-failed-start = { $services } never began to serve
+incident-advice = with { $with }, { $result }
+incident-all-in-time = all were answered in time
 loss-at-worst = { $line } (with the worst timing of the polls that was tried)
 loss-keeps-data = { $service } keeps data, so running more of its tasks at once is not advised
 loss-can-write = { $service } can write to { $mount }, so running more of its tasks at once is not advised

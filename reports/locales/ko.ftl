@@ -591,6 +591,65 @@ loss-avoidable = { $added ->
       }
    *[other] 일부 막을 수 있음({ $with }): 실패 { $without }건 → { $left }건, 다른 시간에는 { $added }건 더 실패함
   }
+loss-traffic = "{ $source }" 트래픽({ $at }에 시작)
+loss-overload = 원인: { $entry }에 따른 과부하
+loss-retry-storm = { $because ->
+    [0] 원인: 재시도 폭주
+   *[other] { $because }, 재시도 폭주로 악화됨
+  }
+loss-without-traffic = 이 트래픽이 없으면: { $result }
+loss-without-retries = { $line ->
+    [0] 재시도가 없으면: { $result }
+   *[other] { $line }. 재시도가 없으면: { $result }
+  }
+loss-less-load = 부하가 10분의 1이면: { $result }
+loss-shifts = { $figures }. 그러나 실행 전체로는: { $result }
+loss-result-late = 실패 또는 지연 { $with } → { $without }
+loss-result-slow = { $limit } ms 안에 응답받지 못한 요청 { $with } → { $without }
+loss-avoidable-but-late = { $added ->
+    [0] 일부 막을 수 있음({ $with }): 실패 { $without }건 → { $left }건, 지연 { $delayed }건 증가
+   *[other] 일부 막을 수 있음({ $with }): 실패 { $without }건 → { $left }건, 다른 시간에는 { $added }건 더 실패함, 지연 { $delayed }건 증가
+  }
+loss-drawback = { $drawback ->
+    [0] { $line }
+   *[other] { $line }. 단, { $drawback }
+  }
+loss-down-longer = { $service } 서비스가 { $time } 더 중단됨
+loss-ends-incomplete = { $service } 서비스의 레플리카가 끝에 { $desired }개 중 { $running }개만 실행됨
+report-delays = 느린 응답
+delay-late = { $first }부터 { $last }까지 { $sources }의 요청 { $count }건이 지연됨. { $because }
+delay-slow = { $first }부터 { $last }까지 { $rise }. { $because }
+delay-rise = { $subject ->
+    [0] p{ $percentile } 지연 시간 증가({ $from } → { $to })
+   *[other] { $subject }의 p{ $percentile } 지연 시간 증가({ $from } → { $to })
+  }
+delay-avoidable = { $left ->
+    [0] 막을 수 있음({ $with }): { $result }
+   *[other] 일부 막을 수 있음({ $with }): { $result }
+  }
+incident-sentence = { $advice ->
+    [0] { $cost }. { $because }.
+   *[other] { $cost }. { $because }. { $advice }.
+  }
+incident-unchecked = { $because ->
+    [0] 원인을 확인하지 않음
+   *[other] { $because }(원인을 확인하지 않음)
+  }
+incident-not-found = { $because ->
+    [0] 원인을 찾지 못함
+   *[other] { $because }(원인으로 입증되지 않음)
+  }
+incident-data = { $services } 서비스의 데이터 누락 또는 손상
+incident-failed = { $services } 서비스 요청 { $count }건 실패
+incident-also-late = { $count }건 지연
+incident-late = { $services } 서비스 요청 { $count }건 지연
+incident-down = { $count ->
+    [1] { $services } 서비스 { $time } 중단
+   *[other] { $services } 서비스 최대 { $time } 중단
+  }
+incident-failed-start = { $services } 서비스가 끝내 시작되지 않음
+incident-advice = 대책({ $with }): { $result }
+incident-all-in-time = 모든 요청이 제때 응답받음
 loss-at-worst = { $line } (시험한 폴링 시점 중 최악의 경우)
 loss-keeps-data = { $service } 서비스는 데이터를 보관하므로 태스크를 동시에 더 많이 실행하는 것은 권하지 않음
 loss-can-write = { $service } 서비스는 { $mount }에 쓸 수 있으므로 태스크를 동시에 더 많이 실행하는 것은 권하지 않음

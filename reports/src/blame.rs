@@ -9,8 +9,11 @@
 //! 4. Of several faults that suffice the oldest wins, and a repair is never blamed ([`Conditions::blamed`]).
 //!
 //! No rule is right by construction. Runs without the blamed command or fault have the last word (`experiment`).
+//! Only such runs blame load and retries, or anything for late and slow answers (`delays`).
 mod access;
+mod affected;
 mod chains;
+mod delays;
 mod entries;
 mod experiment;
 mod harms;
@@ -28,17 +31,20 @@ use sim_core::internal::{Conditions, Events, Faults};
 use sim_core::model::{Fact, FactId, FactRecord, HostId, ServiceId, TaskState};
 
 pub(crate) use self::access::{has_route, is_client, is_misconfigured, unpublished, without_common_network};
+pub(crate) use self::affected::{AffectedRequests, BySecond, Measure, count_slower, second_of};
 pub(crate) use self::chains::misleads;
+pub use self::delays::series_for_further_runs;
+pub(crate) use self::delays::{Delay, checked_delays, late_requests, slow_answers, step_latencies};
 pub use self::experiment::wanted_experiments;
-pub(crate) use self::experiment::{Effect, Evidence, Experiments, FailedRequests, checked_harms};
+pub(crate) use self::experiment::{Checked, Effect, Evidence, Experiments, checked_harms};
 pub use self::harms::counterfactual;
-pub(crate) use self::harms::{Harm, HarmKind};
+pub(crate) use self::harms::{Harm, HarmKind, Selection};
 pub(crate) use self::ingress::NewIngress;
 pub(crate) use self::life::has_health_check;
 pub(crate) use self::replicas::Serving;
 pub(crate) use self::requests::target;
 use self::tasks::Tasks;
-pub(crate) use self::wording::{Cause, Unit};
+pub(crate) use self::wording::{Cause, Proof, Unit};
 use crate::causes::is_heartbeat_timeout;
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
@@ -47,7 +53,7 @@ use crate::updates::origin_of;
 /// What is to blame. The default is the initial state of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Blame {
-    /// The timeline entry, which is a command or a fault. With a flaw, the command that introduced the flaw.
+    /// The timeline entry, which is a command, a fault or the start of traffic. With a flaw, the command that introduced the flaw.
     pub(crate) entry: Option<FactId>,
     pub(crate) flaw: Option<Flaw>,
 }
@@ -68,6 +74,8 @@ pub(crate) enum Flaw {
     HostMemory(HostId),
     /// The service, or its port, was created anew in a way that its clients cannot use.
     Access,
+    /// Experiments show that the tasks cannot keep up with the load. The entry is the start of a traffic source.
+    Overload,
     /// Experiments show that the set-up has a flaw, but not which one.
     Setup,
     /// No flaw is known: experiments show that neither the blamed entry nor any other makes a difference alone.

@@ -1,8 +1,9 @@
 //! Outages and lost data with their causes, as text and JSON. Only causes that runs have checked are told.
 use serde_json::{Value, json};
 use sim_core::Recording;
+use sim_core::internal::Counterfactual;
 
-use crate::blame::{Cause, Effect, Harm, HarmKind, Unit, checked_harms};
+use crate::blame::{Cause, Effect, Harm, HarmKind, Selection, Unit, checked_harms};
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
 use crate::say;
@@ -34,10 +35,9 @@ pub(crate) fn append_harms(
 /// One JSON object for each outage or loss of data, with its cause.
 pub(crate) fn harms_json(recording: &Recording) -> Vec<Value> {
     render_harms(recording, Locale::ENGLISH, |harm, cause| {
-        let (kind, began, ended) = match &harm.kind {
-            HarmKind::Outages(spans) => ("outage", spans[0][0], spans.last().map(|span| span[1].as_nanos())),
-            HarmKind::Data { since, .. } | HarmKind::Move(since) => ("data", *since, None),
-        };
+        let [began, ended] = harm.period();
+        let (kind, ended) =
+            if harm.spans().is_empty() { ("data", None) } else { ("outage", Some(ended.as_nanos())) };
         Some(json!({
             "service": harm.service, "kind": kind, "began_ns": began.as_nanos(), "ended_ns": ended,
             "because": cause.because(), "experiment": cause.evidence_json(),
@@ -51,16 +51,23 @@ fn render_harms<T>(
     locale: Locale,
     render: impl Fn(&Harm, &Cause<'_>) -> Option<T>,
 ) -> Vec<T> {
-    let harms = checked_harms(recording).0;
+    if Counterfactual::all(recording).is_none() {
+        return Vec::new();
+    }
+    let harms = checked_harms(recording, Selection::Listed).0;
     let faults = if harms.is_empty() { FaultIndex::default() } else { FaultIndex::of(recording, locale) };
     let rendered = harms.iter().filter_map(|(harm, checked)| {
-        let unit = match harm.kind {
-            HarmKind::Outages(_) => Unit::MillisecondsDown,
-            HarmKind::Move(_) => Unit::DataLeft,
-            HarmKind::Data { is_permanent, .. } => Unit::DataLost { is_permanent },
-        };
-        let checked = Some(*checked);
-        render(harm, &Cause { blame: harm.blame, checked, unit, recording, faults: &faults, locale })
+        render(
+            harm,
+            &Cause {
+                blame: harm.blame,
+                checked: *checked,
+                unit: Unit::of(harm),
+                recording,
+                faults: &faults,
+                locale,
+            },
+        )
     });
     rendered.collect()
 }
@@ -70,9 +77,9 @@ fn sentence(harm: &Harm, cause: &Cause<'_>) -> String {
     let service = harm.service.as_str();
     let because = cause.because().unwrap_or_else(|| say!(locale, "loss-no-origin"));
     match &harm.kind {
-        HarmKind::Outages(spans) => {
-            let [first, last] = [spans[0][0], spans[spans.len() - 1][1]].map(|time| locale.time(time));
-            say!(locale, "harm-outage", service, count = spans.len(), first, last, because)
+        HarmKind::Outages(_) | HarmKind::FailedStart(_) => {
+            let [first, last] = harm.period().map(|time| locale.time(time));
+            say!(locale, "harm-outage", service, count = harm.spans().len(), first, last, because)
         }
         HarmKind::Move(since) => say!(locale, "harm-move", service, since = locale.time(*since), because),
         HarmKind::Data { since, is_damaged, .. } => {

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 
 use crate::harms::harms_json;
+use crate::incidents::{Incident, incidents};
 use serde_json::{Map, Value, json};
 use sim_core::Recording;
 use sim_core::internal::Faults;
@@ -59,6 +60,7 @@ pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
         "traffic": traffic_json(run),
         "lost_requests": losses_json(run, remedies, Locale::ENGLISH),
         "harms": harms_json(run.recording),
+        "incidents": incidents(run, remedies, Locale::ENGLISH).iter().map(Incident::json).collect::<Vec<_>>(),
         "avoidable_losses": remedies_json(run, remedies),
         "placement": placement_json(run.placement.as_ref(), run),
         "raft": run.raft.map(|raft| raft.json(run.recording.census.names())),

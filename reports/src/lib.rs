@@ -18,6 +18,7 @@ mod failure_details;
 mod fault_groups;
 mod harms;
 mod impact;
+mod incidents;
 mod json;
 pub mod locale;
 mod losses;
@@ -85,7 +86,7 @@ pub use {
 /// What only the other crates of the workspace need. It is not a part of the stable API.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::blame::{counterfactual, wanted_experiments};
+    pub use crate::blame::{counterfactual, series_for_further_runs, wanted_experiments};
     pub use crate::data::fates_of_data;
     pub use crate::impact::Impact;
     pub use crate::losses::{depends_on_polls, is_advised};

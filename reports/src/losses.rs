@@ -2,13 +2,16 @@
 //!
 //! Facts record failures second by second. Here, all requests of one source that failed in the same way for the same
 //! reason are one entry. The reason is what `blame` says, told as an update if that was under way.
+mod counts;
 mod data;
+mod delays;
 mod description;
 mod heading;
 mod ongoing;
 mod remedy;
 mod scene;
 
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
@@ -19,12 +22,15 @@ use sim_core::model::{
     TrafficId,
 };
 
+pub use self::counts::LossCounts;
 pub use self::data::WritableMount;
+pub(crate) use self::delays::{append_delays, rise_text};
 pub(crate) use self::ongoing::{answered, ongoing_losses, overdue, sources};
+pub(crate) use self::remedy::TestedAdvice;
 pub(crate) use self::remedy::remedies_json;
-pub use self::remedy::{LossCounts, Remedy, depends_on_polls, is_advised};
+pub use self::remedy::{Remedy, depends_on_polls, is_advised};
 use crate::backends::{NodeBackend, StaleBackends, stale};
-use crate::blame::{Blame, Blames, Experiments, FailedRequests, target};
+use crate::blame::{AffectedRequests, Blame, Blames, Cause, Experiments, second_of, target};
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
 use crate::proxy_words::{self, ProxyPart};
@@ -77,7 +83,7 @@ struct Reason {
 /// Requests that were lost in the same way.
 #[derive(Clone, Debug, Default)]
 struct LostRequests {
-    sent: FailedRequests,
+    sent: AffectedRequests,
     /// The service that failed to answer.
     target: Option<ServiceId>,
     first_sent: SimTime,
@@ -91,7 +97,7 @@ struct LostRequests {
 }
 
 /// All losses of a run.
-struct Losses<'a> {
+pub(crate) struct Losses<'a> {
     run: &'a Run<'a>,
     locale: Locale,
     updates: Vec<ServiceUpdate>,
@@ -99,6 +105,16 @@ struct Losses<'a> {
     faults: FaultIndex,
     experiments: Option<Experiments<'a>>,
     by_key: Vec<(LossKey, LostRequests)>,
+    /// What remedies are compared with.
+    counts: OnceCell<LossCounts>,
+}
+
+/// The requests of users that have failed for one reason.
+pub(crate) struct UsersLoss<'a> {
+    pub(crate) cause: Cause<'a>,
+    pub(crate) requests: AffectedRequests,
+    /// The remedies that are advised against it.
+    pub(crate) advised: Vec<&'a Remedy>,
 }
 
 /// For each reason, a table of the lost requests followed by what prevents them. `only_source` selects one source.
@@ -230,10 +246,19 @@ pub(crate) fn main_loss(run: &Run<'_>, traffic: TrafficId, locale: Locale) -> Op
 
 impl<'a> Losses<'a> {
     /// Groups the failed requests of a run, and sorts the groups by their first request.
-    fn collect(run: &'a Run<'a>, locale: Locale) -> Self {
+    pub(crate) fn collect(run: &'a Run<'a>, locale: Locale) -> Self {
         if run.recording.tallies.iter().all(|tally| tally.total().failed() == 0) {
             let (updates, stale, faults, experiments, by_key) = Default::default();
-            return Losses { run, locale, updates, stale, faults, experiments, by_key };
+            return Losses {
+                run,
+                locale,
+                updates,
+                stale,
+                faults,
+                experiments,
+                by_key,
+                counts: OnceCell::new(),
+            };
         }
         let updates = updates(run.recording);
         let faults = FaultIndex::of(run.recording, locale);
@@ -268,7 +293,41 @@ impl<'a> Losses<'a> {
         by_key.sort_by_key(|(key, loss)| (loss.first_sent, *key));
         let stale = StaleBackends::of(run.recording, None);
         let experiments = blames.experiments(run.recording);
-        Losses { run, locale, updates, stale, faults, experiments, by_key }
+        Losses { run, locale, updates, stale, faults, experiments, by_key, counts: OnceCell::new() }
+    }
+
+    /// The failed requests of users, by reason. Those of the last second have no fact yet, and go with the latest loss of
+    /// their source if that was still going on. The others are returned beside the losses.
+    pub(crate) fn of_users<'s>(&'s self, remedies: &'s [Remedy]) -> (Vec<UsersLoss<'s>>, AffectedRequests) {
+        let recording = self.run.recording;
+        let mut by_reason = BTreeMap::<Reason, AffectedRequests>::new();
+        let mut unexplained = AffectedRequests::default();
+        for (index, tally) in recording.tallies.iter().enumerate() {
+            let source = TrafficId::from_index(index);
+            let failing = tally.seconds().filter(|(_, counts)| counts.failed() > 0);
+            let Some((last, _)) = failing.last().filter(|_| !is_call(source, self.run)) else { continue };
+            let losses = || self.by_key.iter().filter(|(key, _)| key.traffic == source);
+            let mut unlisted = tally.total().failed();
+            for (key, loss) in losses() {
+                let requests = by_reason.entry(key.reason).or_default();
+                *requests = std::mem::take(requests).join(&loss.sent);
+                unlisted = unlisted.saturating_sub(loss.sent.count);
+            }
+            if unlisted > 0 {
+                let second = second_of(last);
+                let ongoing = losses()
+                    .filter(|(_, loss)| loss.sent.is_near((source, second)))
+                    .max_by_key(|(_, loss)| loss.last);
+                let requests = ongoing.and_then(|(key, _)| by_reason.get_mut(&key.reason));
+                requests.unwrap_or(&mut unexplained).add_seconds(source, second..second + 1, unlisted);
+            }
+        }
+        let loss = |(reason, requests)| UsersLoss {
+            cause: self.cause(reason),
+            requests,
+            advised: self.advised(reason, remedies),
+        };
+        (by_reason.into_iter().map(loss).collect(), unexplained)
     }
 
     /// What led to the losses, in order of the first lost request.
@@ -315,13 +374,13 @@ impl<'a> Losses<'a> {
 
     /// The requests that a reason has cost `only_source`, or all sources. Calls only count if no request of a user
     /// failed.
-    fn failed_requests(&self, reason: Reason, only_source: Option<TrafficId>) -> FailedRequests {
+    fn failed_requests(&self, reason: Reason, only_source: Option<TrafficId>) -> AffectedRequests {
         let is_selected =
             |key: &LossKey| key.reason == reason && only_source.is_none_or(|source| source == key.traffic);
         let losses = self.by_key.iter().filter(|(key, _)| is_selected(key));
         let (calls, others): (Vec<_>, Vec<_>) = losses.partition(|(key, _)| is_call(key.traffic, self.run));
         let counted = if others.is_empty() { calls } else { others };
-        counted.into_iter().fold(FailedRequests::default(), |all, (_, loss)| all.join(&loss.sent))
+        counted.into_iter().fold(AffectedRequests::default(), |all, (_, loss)| all.join(&loss.sent))
     }
 }
 

@@ -10,7 +10,7 @@ pub use self::metrics::metrics_table;
 use crate::harms::append_harms;
 use crate::json::hash;
 use crate::locale::Locale;
-use crate::losses::{Remedy, losses_text};
+use crate::losses::{Remedy, append_delays, losses_text};
 use crate::placement::placement_text;
 use crate::say;
 
@@ -95,6 +95,7 @@ pub fn report_end(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Loca
         text.section(&say!(locale, "report-losses"));
         text.append(losses);
     }
+    append_delays(&mut text, run, None, remedies, locale);
     if let Some(placement) = &run.placement {
         text.section(&say!(locale, "report-placement", task = placement.task));
         text.append(placement_text(placement, run));

@@ -52,7 +52,7 @@ use crate::backends::StaleBackends;
 use crate::blame::is_misconfigured;
 use crate::harms::append_harms;
 use crate::locale::Locale;
-use crate::losses::{Remedy, losses_text};
+use crate::losses::{Remedy, append_delays, losses_text};
 use crate::say;
 
 use crate::story::Narrator;
@@ -256,6 +256,9 @@ impl<'a> Answer<'a> {
         {
             text.section(&say!(locale, "report-losses"));
             text.append(lost);
+        }
+        if let Subject::Traffic(traffic) = self.subject {
+            append_delays(&mut text, self.run, Some(traffic), self.remedies, locale);
         }
         if let Subject::Service(service) = self.subject {
             let name = self.recording().census.service_name(service);

@@ -12,7 +12,7 @@ pub use crate::kernel::sort::SortIndirect;
 pub use crate::kernel::sorted::set::SetOperations;
 pub use crate::manager::scheduler::failures::MAX_FAILURES;
 pub use crate::metrics::conditions::Conditions;
-pub use crate::metrics::counterfactual::Counterfactual;
+pub use crate::metrics::counterfactual::{Counterfactual, Omitted, StepLatencies};
 pub use crate::model::calendar::timestamp;
 pub use crate::model::command::created::created_services;
 pub use crate::model::csv::{QuoteError, csv_fields};

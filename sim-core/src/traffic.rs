@@ -380,6 +380,11 @@ impl TrafficEngine {
         self.queue.push(at, step);
     }
 
+    /// The plans of all sources, for an experiment that changes them before they begin.
+    pub(crate) fn plans_mut(&mut self) -> impl Iterator<Item = &mut Plan> {
+        self.sources.iter_mut().map(|source| &mut source.plan)
+    }
+
     fn source(&mut self, id: TrafficId) -> &mut RequestSource {
         &mut self.sources[id.index()]
     }

@@ -1,4 +1,4 @@
-//! The further runs about failed requests: without their causes, and with each piece of advice.
+//! The further runs about failed, late and slow requests: without their causes, and with each piece of advice.
 use reports::internal::is_advised;
 use reports::{LossCounts, Remedy, Run, ScenarioInfo};
 use scenarios::Scenario;
@@ -7,20 +7,23 @@ use scenarios::runner::RunOutcome;
 
 use crate::{parallel, progress};
 
-/// The changes that were tried, with the losses that remain. Empty if the run lost no requests.
+/// The changes that were tried, with the losses that remain. Empty if no request was lost, late or slow.
 ///
 /// Behind a proxy, a change takes several runs, of which the worst counts. The first one rules out most changes, so only those
 /// that would be advised get the others.
 pub(crate) fn remedies(scenario: &Scenario, outcome: &RunOutcome) -> Vec<Remedy> {
-    let has_failures = outcome.recording.tallies.iter().any(|tally| tally.total().failed() > 0);
-    if !has_failures || losses(outcome).is_empty() {
+    if outcome.recording.tallies.is_empty() {
+        return Vec::new();
+    }
+    let first = losses(outcome);
+    if first.harm(&first) == 0 {
         return Vec::new();
     }
     // Each remedy, with its trial as long as runs of that are left.
     let mut tried: Vec<(Remedy, Option<Trial>)> = Vec::new();
     advice::search(scenario, outcome, |trials| {
         let measured = measure(trials.iter().map(|trial| (trial, 0)).collect());
-        let lost = measured.iter().map(|losses| losses.as_ref().map(LossCounts::total)).collect();
+        let lost = measured.iter().map(|losses| Some(losses.as_ref()?.harm(&first))).collect();
         let pairs = trials.iter().zip(measured);
         tried.extend(pairs.filter_map(|(trial, losses)| {
             Some((remedy(trial, losses?), (trial.run_count() > 1).then(|| trial.clone())))
@@ -55,7 +58,7 @@ pub(crate) fn remedies(scenario: &Scenario, outcome: &RunOutcome) -> Vec<Remedy>
 fn measure(runs: Vec<(&Trial, usize)>) -> Vec<Option<LossCounts>> {
     run_all(
         runs,
-        "runs that try changes against failed requests",
+        "runs that try changes against failed and late requests",
         |(trial, _)| format!("with {}", trial.with),
         |(trial, number)| Some(losses(&trial.run_number(number)?)),
     )

@@ -2,10 +2,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::measure::is_from_users;
 use sim_core::internal::{Events, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::model::command::{NodeChange, NodeCommand, ServiceCommand, StackCommand, SwarmCommand};
-use sim_core::model::{Availability, CommandId, DockerCommand, Fact, FactId, FactRecord, Subject, TaskState};
+use sim_core::model::{
+    Availability, CommandId, DockerCommand, Fact, FactId, FactRecord, ObjectId, Subject, TaskState, TrafficId,
+};
 use sim_core::record::Existence;
 
 use super::{Blame, Flaw, target};
@@ -24,6 +27,14 @@ pub(super) struct Entry {
 /// The entries of a run, each under the id of its first fact.
 pub(super) type Entries = BTreeMap<FactId, Entry>;
 
+/// The start of a source of users' requests.
+#[derive(Clone, Copy)]
+pub(super) struct TrafficStart {
+    pub(super) fact: FactId,
+    pub(super) time: SimTime,
+    pub(super) source: TrafficId,
+}
+
 /// The objects that each command has created.
 type Creations = BTreeMap<FactId, BTreeSet<Subject>>;
 
@@ -31,7 +42,8 @@ type Creations = BTreeMap<FactId, BTreeSet<Subject>>;
 /// commands that add unrelated services ("neighbours") to a cluster that is in use.
 pub(super) fn entries(recording: &Recording, blames: &[Blame]) -> Entries {
     let (mut changes, creations) = changes_and_creations(recording);
-    let blamed = blames.iter().filter_map(|blame| blame.entry);
+    let blamed =
+        blames.iter().filter(|blame| blame.flaw != Some(Flaw::Overload)).filter_map(|blame| blame.entry);
     changes.extend(blamed.filter(|entry| !creations.contains_key(entry)));
 
     let mut entries = Entries::new();
@@ -59,6 +71,20 @@ pub(super) fn entries(recording: &Recording, blames: &[Blame]) -> Entries {
         }
     }
     entries
+}
+
+/// The starts of users' traffic, in order. Of those at the same time, the one with the most requests is the last.
+pub(super) fn traffic_starts(recording: &Recording) -> Vec<TrafficStart> {
+    let mut starts = Vec::new();
+    for record in &recording.facts {
+        if let Fact::Traffic { traffic } = record.fact
+            && recording.setup().is_some_and(|setup| is_from_users(&setup.traffic[traffic.index()]))
+        {
+            starts.push(TrafficStart { fact: record.id, time: record.time, source: traffic });
+        }
+    }
+    starts.sort_by_key(|start| (start.time, recording.tallies[start.source.index()].total().sent));
+    starts
 }
 
 /// The commands that change objects which they have not created, and what each command has created.

@@ -1,20 +1,23 @@
-//! What runs without some commands and faults show about failed requests, outages and lost data.
+//! What runs without some possible causes show about failed and late requests, outages and lost data.
 //!
 //! A run is compared with the recorded one in what happened at the same times, whatever it is blamed on.
 mod comparison;
+mod load;
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::internal::{Counterfactual, Faults};
+use sim_core::internal::{Counterfactual, Faults, Omitted};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{Fact, FactId, FactRecord, Failure, ObjectId, RequestsFailed, TrafficId};
+use sim_core::model::{Fact, FactId, FactRecord, Failure, TrafficId};
 use sim_core::record::Existence;
 
 use self::comparison::Comparison;
-use super::entries::{Entries, entries};
-use super::harms::{self, Harm};
+use super::affected::{AffectedRequests, is_overload_failure};
+use super::delays::checked_delays;
+use super::entries::{Entries, TrafficStart, entries, traffic_starts};
+use super::harms::{self, Harm, Selection};
 use super::{Blame, Blamed, Blames, Flaw};
 use crate::changes::changes_ports_at;
 use crate::fault_groups::FaultIndex;
@@ -26,8 +29,6 @@ const SIGNIFICANT_SHARE_DIVISOR: u64 = 4;
 /// Losses of fewer requests come and go with the timing of their clients. Their blame only moves to an entry that is
 /// already blamed for a larger loss.
 const REQUESTS_MIN: u64 = 3;
-/// From this many requests on, a second entry is looked for that they depend on.
-const LARGE_LOSS_MIN: u64 = 20;
 /// How far a change can move an incident in time without preventing it.
 pub(super) const SHIFT_MAX: SimDuration = SimDuration::from_secs(15);
 /// How many other entries are tried, the latest first.
@@ -43,93 +44,19 @@ pub(crate) trait Effect {
     fn is_final_state(&self) -> bool {
         false
     }
+    /// The requests, if the effect consists of some that may have waited in a queue.
+    fn possible_overload(&self) -> Option<&AffectedRequests> {
+        None
+    }
     /// When the effect is over. None if it is empty.
     fn end(&self) -> Option<SimTime>;
     /// Measures the effect in `run`, whatever it is blamed on there.
     fn amount_in(&self, run: &Counterfactual) -> Amount;
 }
 
-/// Some failed requests, and the seconds in which each source has sent them.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct FailedRequests {
-    pub(crate) count: u64,
-    seconds: BTreeSet<(TrafficId, u64)>,
-}
-
-impl FailedRequests {
-    pub(crate) fn add(&mut self, failed: &RequestsFailed) {
-        let [first, last] =
-            [failed.first_sent, failed.last_sent].map(|time| time.since(SimTime::ZERO).as_secs());
-        self.count += failed.count;
-        self.seconds.extend((first..=last).map(|second| (failed.traffic, second)));
-    }
-
-    pub(crate) fn join(mut self, other: &FailedRequests) -> Self {
-        self.count += other.count;
-        self.seconds.extend(&other.seconds);
-        self
-    }
-
-    /// True if some of these requests were sent by this source in this second.
-    pub(crate) fn has(&self, second: &(TrafficId, u64)) -> bool {
-        self.seconds.contains(second)
-    }
-
-    /// True if some of these requests could be shifted into a second of their source.
-    pub(crate) fn is_near(&self, (source, second): (TrafficId, u64)) -> bool {
-        let shift = SHIFT_MAX.as_secs();
-        self.seconds.range((source, second.saturating_sub(shift))..=(source, second + shift)).next().is_some()
-    }
-}
-
-impl Effect for FailedRequests {
-    fn size(&self) -> u64 {
-        self.count
-    }
-
-    fn is_large(&self) -> bool {
-        self.count >= LARGE_LOSS_MIN
-    }
-
-    fn end(&self) -> Option<SimTime> {
-        self.seconds.iter().map(|(_, second)| SimTime::from_secs(second + 1)).max()
-    }
-
-    fn amount_in(&self, run: &Counterfactual) -> Amount {
-        let count = |source: TrafficId, first: u64, last: u64| {
-            let [from, to] = [first, last + 1].map(SimTime::from_secs);
-            run.tallies.get(source.index()).map_or(0, |tally| tally.between(from, to).failed())
-        };
-        // A request that still waits at the end of a run is not saved.
-        let unanswered = |(source, second): &(TrafficId, u64)| {
-            let [from, to] = [*second, second + 1].map(SimTime::from_secs);
-            run.tallies
-                .get(source.index())
-                .map(|tally| tally.between(from, to))
-                .map_or(0, |counts| counts.failed() + counts.under_way())
-        };
-        let seconds: Vec<(TrafficId, u64)> = self.seconds.iter().copied().collect();
-        // The failures of each source from its first to its last affected second, widened by `margin` seconds.
-        let within = |margin: u64| {
-            let mut total = 0;
-            for of_source in seconds.chunk_by(|left, right| left.0 == right.0) {
-                let (source, first) = of_source[0];
-                let (_, last) = of_source[of_source.len() - 1];
-                total += count(source, first.saturating_sub(margin), last + margin);
-            }
-            total
-        };
-        Amount {
-            in_span: within(0),
-            around: within(SHIFT_MAX.as_secs()),
-            at_same_times: seconds.iter().map(unanswered).sum(),
-        }
-    }
-}
-
 /// The amount of an effect in one run. A difference between runs must show in both `in_span` and `at_same_times`: the
 /// first can include other incidents, and the second falls if a crash loop merely has another phase.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Amount {
     /// The amount between the beginning and the end that the effect has in the recorded run.
     pub(super) in_span: u64,
@@ -137,10 +64,24 @@ pub(crate) struct Amount {
     pub(super) at_same_times: u64,
     /// The amount in the span of `in_span`, widened by [`SHIFT_MAX`] on both sides.
     pub(super) around: u64,
+    /// The amount in the whole run.
+    pub(super) total: u64,
+    /// The part of `total` that has the same symptom as the effect, such as refused requests.
+    pub(super) total_alike: u64,
 }
 
 impl Amount {
-    /// How much less another run has.
+    /// The amount of an effect that has no duration.
+    pub(super) fn timeless(amount: u64) -> Self {
+        Amount { in_span: amount, at_same_times: amount, around: amount, total: amount, total_alike: amount }
+    }
+
+    /// How much less another run has, without having it at another time instead.
+    fn prevented_in(self, other: Amount) -> u64 {
+        self.saved_in(other).min(self.total.saturating_sub(other.total))
+    }
+
+    /// How much less another run has at the time of the effect.
     fn saved_in(self, other: Amount) -> u64 {
         self.in_span.saturating_sub(other.in_span).min(self.at_same_times.saturating_sub(other.at_same_times))
     }
@@ -154,6 +95,10 @@ pub(crate) enum Evidence {
     Confirmed { without: u64, together_with: Option<(FactId, bool)> },
     /// The entry suffices for the effect, but so does `other`, or all other entries together if that is None.
     Redundant { without: u64, other: Option<FactId>, without_both: u64 },
+    /// Without the entry, the effect comes at another time. The entry is only a cause if it does harm without all others.
+    Shifts { without: u64, total: u64, total_without: u64, is_harmful_alone: bool },
+    /// The entry starts traffic, and a tenth of the load is spared.
+    Overloaded { with_less_load: u64 },
     /// The entry makes no difference. `instead` is an entry that does.
     Refuted { without: u64, instead: Option<FactId> },
     /// The entry creates a service or a port anew. The earlier `removal`, which made that necessary, makes the
@@ -167,6 +112,19 @@ pub(crate) enum Evidence {
     Unchecked,
 }
 
+/// What the runs show about an effect and its blame.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Checked {
+    /// The amount of the effect in the recorded run.
+    pub(crate) amount: u64,
+    pub(crate) evidence: Evidence,
+    /// The amount without retries, if they are a cause too.
+    pub(crate) without_retries: Option<u64>,
+}
+
+/// Runs that are missing, the most important first, each as what it lacks.
+pub(super) type Wanted = Vec<Vec<Omitted>>;
+
 /// The runs that were made for a recording.
 pub(crate) struct Experiments<'a> {
     recording: &'a Recording,
@@ -175,21 +133,29 @@ pub(crate) struct Experiments<'a> {
     /// The harm in the runs that lack some entries.
     runs: &'a [Counterfactual],
     entries: Entries,
+    traffic: Vec<TrafficStart>,
     /// The runs that were looked for and are missing.
-    wanted: RefCell<Vec<Vec<FactId>>>,
+    wanted: RefCell<Wanted>,
 }
 
-/// The runs that are still needed to check the causes of a run, the most important first, each as the facts of
-/// the commands and faults that it lacks. More may be needed once [`Counterfactual::add`] has added them.
-#[must_use]
-pub fn wanted_experiments(recording: &Recording) -> Vec<Vec<FactId>> {
-    [wanted_for_requests(recording), checked_harms(recording).1].concat()
+/// The next runs that are needed to check the causes of a run, as far as `is_granted` allows them, each as what it lacks.
+/// More may be needed once [`Counterfactual::add`] has added them. Failures come before delays.
+pub fn wanted_experiments(
+    recording: &Recording,
+    mut is_granted: impl FnMut(&Vec<Omitted>) -> bool,
+) -> Vec<Vec<Omitted>> {
+    let mut wanted = [wanted_for_requests(recording), checked_harms(recording, Selection::Listed).1].concat();
+    wanted.retain(&mut is_granted);
+    if wanted.is_empty() {
+        wanted = [checked_delays(recording).1, checked_harms(recording, Selection::Unlisted).1].concat();
+        wanted.retain(is_granted);
+    }
+    wanted
 }
 
-/// Outages and lost data, each with its amount and its evidence, and the runs that are missing. Nothing unless the causes of this
-/// run are checked.
-pub(crate) fn checked_harms(recording: &Recording) -> (Vec<CheckedHarm>, Vec<Vec<FactId>>) {
-    let mut harms = Counterfactual::all(recording).map(|_| harms::by_rules(recording)).unwrap_or_default();
+/// Outages and lost data, each with what the runs show, and the runs that are missing.
+pub(crate) fn checked_harms(recording: &Recording, selection: Selection) -> (Vec<CheckedHarm>, Wanted) {
+    let mut harms = harms::by_rules(recording, selection);
     if !harms.is_empty() {
         let faults = FaultIndex::of(recording, Locale::ENGLISH);
         for harm in &mut harms {
@@ -197,7 +163,9 @@ pub(crate) fn checked_harms(recording: &Recording) -> (Vec<CheckedHarm>, Vec<Vec
         }
     }
     let blames: Vec<Blame> = harms.iter().map(|harm| harm.blame).collect();
-    let Some(experiments) = Experiments::of(recording, &blames) else { return Default::default() };
+    let Some(experiments) = Experiments::of(recording, &blames) else {
+        return (harms.into_iter().map(|harm| (harm, None)).collect(), Vec::new());
+    };
     experiments.request_runs_without(blames.iter().filter_map(|blame| blame.entry));
     for harm in &mut harms {
         harm.blame = experiments.corrected(harm.blame, harm).unwrap_or(harm.blame);
@@ -205,19 +173,19 @@ pub(crate) fn checked_harms(recording: &Recording) -> (Vec<CheckedHarm>, Vec<Vec
     harms.dedup_by(|next, harm| harm.absorbs(next));
     let check = |harm: Harm| {
         let checked = experiments.checked(harm.blame, &harm);
-        (harm, checked)
+        (harm, Some(checked))
     };
     let checked = harms.into_iter().map(check).collect();
-    (checked, experiments.wanted.into_inner())
+    (checked, experiments.into_wanted())
 }
 
 /// The runs that are still needed to check the blame for failed requests.
-fn wanted_for_requests(recording: &Recording) -> Vec<Vec<FactId>> {
+fn wanted_for_requests(recording: &Recording) -> Wanted {
     let mut blames = Blames::by_rules(recording);
     let Some(experiments) = blames.experiments(recording) else { return Vec::new() };
     experiments.correct(&mut blames);
     // Reports ask about the requests of one source, and about those of all.
-    let mut headings = BTreeMap::<(Blame, Option<TrafficId>), FailedRequests>::new();
+    let mut headings = BTreeMap::<(Blame, Option<TrafficId>), AffectedRequests>::new();
     for (Row { blame, source, .. }, (sent, _)) in experiments.rows(&blames) {
         for key in [(blame, None), (blame, Some(source))] {
             let joined = headings.remove(&key).unwrap_or_default().join(&sent);
@@ -226,13 +194,13 @@ fn wanted_for_requests(recording: &Recording) -> Vec<Vec<FactId>> {
     }
     for ((blame, _), sent) in &headings {
         // Judging notes the missing runs as wanted.
-        experiments.evidence(*blame, sent);
+        experiments.checked(*blame, sent);
     }
-    experiments.wanted.into_inner()
+    experiments.into_wanted()
 }
 
-/// A harm with its amount in the recorded run, and the evidence for its blame.
-type CheckedHarm = (Harm, (u64, Evidence));
+/// A harm with the evidence for its blame, if the causes of the run are checked.
+type CheckedHarm = (Harm, Option<Checked>);
 
 /// Requests of one source with the same blame and the same failure.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -242,6 +210,8 @@ struct Row {
     failure: Failure,
     /// The call in which the requests have failed, if any.
     via: Option<TrafficId>,
+    /// For an overload, the number of sources that had begun, since each of them can be a new cause.
+    sources_begun: Option<usize>,
 }
 
 impl<'a> Experiments<'a> {
@@ -250,7 +220,18 @@ impl<'a> Experiments<'a> {
         let runs = Counterfactual::all(recording).filter(|_| !blames.is_empty())?;
         let entries = entries(recording, blames);
         let baseline = harms::counterfactual(Vec::new(), recording);
-        Some(Experiments { recording, baseline, runs, entries, wanted: RefCell::default() })
+        Some(Experiments {
+            recording,
+            baseline,
+            runs,
+            entries,
+            traffic: traffic_starts(recording),
+            wanted: RefCell::default(),
+        })
+    }
+
+    pub(super) fn into_wanted(self) -> Wanted {
+        self.wanted.into_inner()
     }
 
     /// Moves the blame for each row of requests whose entry makes no difference.
@@ -286,12 +267,28 @@ impl<'a> Experiments<'a> {
     }
 
     /// The blame that replaces `old`, if the runs show that its entry makes no difference to the effect.
-    fn corrected(&self, old: Blame, effect: &dyn Effect) -> Option<Blame> {
-        match self.evidence(old, effect) {
+    pub(super) fn corrected(&self, old: Blame, effect: &dyn Effect) -> Option<Blame> {
+        let evidence = self.evidence(old, effect);
+        let is_unexplained = matches!(
+            evidence,
+            Evidence::Evident
+                | Evidence::Inherent { .. }
+                | Evidence::Refuted { instead: None, .. }
+                | Evidence::Shifts { is_harmful_alone: false, .. }
+        );
+        if is_unexplained
+            && matches!(old.flaw, None | Some(Flaw::Setup | Flaw::Unproven))
+            && let Some(load) = effect.possible_overload().and_then(|requests| self.blame_for_load(requests))
+        {
+            return Some(load);
+        }
+        match evidence {
             Evidence::Refuted { instead: entry @ Some(_), .. } => {
                 Some(Blame { entry, flaw: old.flaw.filter(|flaw| matches!(flaw, Flaw::HostMemory(_))) })
             }
-            Evidence::Refuted { .. } if old.flaw.is_none() && effect.size() >= REQUESTS_MIN => {
+            Evidence::Refuted { .. } | Evidence::Shifts { is_harmful_alone: false, .. }
+                if old.flaw.is_none() && effect.size() >= REQUESTS_MIN =>
+            {
                 Some(Blame { flaw: Some(Flaw::Unproven), ..old })
             }
             Evidence::Inherent { .. }
@@ -306,6 +303,8 @@ impl<'a> Experiments<'a> {
             }
             Evidence::Confirmed { .. }
             | Evidence::Replaces { .. }
+            | Evidence::Shifts { .. }
+            | Evidence::Overloaded { .. }
             | Evidence::Redundant { .. }
             | Evidence::Refuted { .. }
             | Evidence::Inherent { .. }
@@ -325,12 +324,19 @@ impl<'a> Experiments<'a> {
     }
 
     /// Groups the failed requests, and lists the facts of each group.
-    fn rows(&self, blames: &Blames) -> BTreeMap<Row, (FailedRequests, Vec<FactId>)> {
-        let mut rows = BTreeMap::<Row, (FailedRequests, Vec<FactId>)>::new();
+    fn rows(&self, blames: &Blames) -> BTreeMap<Row, (AffectedRequests, Vec<FactId>)> {
+        let mut rows = BTreeMap::<Row, (AffectedRequests, Vec<FactId>)>::new();
         for (id, Blamed { blame, .. }) in &blames.by_fact {
             if let Some(Fact::RequestsFailed(failed)) = self.recording.fact(*id).map(|record| &record.fact) {
-                let row =
-                    Row { blame: *blame, source: failed.traffic, failure: failed.failure, via: failed.via };
+                let sources_begun = is_overload_failure(failed.failure)
+                    .then(|| self.traffic.partition_point(|start| start.time <= failed.last_sent));
+                let row = Row {
+                    blame: *blame,
+                    source: failed.traffic,
+                    failure: failed.failure,
+                    via: failed.via,
+                    sources_begun,
+                };
                 let (sent, facts) = rows.entry(row).or_default();
                 sent.add(failed);
                 facts.push(*id);
@@ -340,8 +346,16 @@ impl<'a> Experiments<'a> {
     }
 
     /// The amount of an effect in the recorded run, and what the other runs show about the entry that is blamed for it.
-    pub(crate) fn checked(&self, blame: Blame, effect: &dyn Effect) -> (u64, Evidence) {
-        (effect.amount_in(&self.baseline).in_span, self.evidence(blame, effect))
+    pub(crate) fn checked(&self, blame: Blame, effect: &dyn Effect) -> Checked {
+        let mut evidence = self.evidence(blame, effect);
+        let overload = effect.possible_overload().filter(|_| effect.is_large());
+        if let Evidence::Confirmed { together_with: other @ None, .. } = &mut evidence
+            && blame.flaw.is_none()
+        {
+            *other = overload.and_then(|requests| self.joint_load(requests)).map(|start| (start, false));
+        }
+        let without_retries = overload.and_then(|requests| self.amount_without_retries(requests));
+        Checked { amount: effect.amount_in(&self.baseline).in_span, evidence, without_retries }
     }
 
     fn evidence(&self, blame: Blame, effect: &dyn Effect) -> Evidence {
@@ -350,6 +364,9 @@ impl<'a> Experiments<'a> {
 
     /// Compares the runs with and without the blamed entry. None if a run is missing.
     fn judge(&self, blame: Blame, effect: &dyn Effect) -> Option<Evidence> {
+        if blame.flaw == Some(Flaw::Overload) {
+            return self.judge_load(blame.entry?, effect.possible_overload()?);
+        }
         let entry = blame.entry.filter(|entry| self.entries.contains_key(entry));
         let others: Vec<FactId> =
             self.entries.keys().copied().filter(|other| Some(*other) != entry).collect();
@@ -393,7 +410,7 @@ impl<'a> Experiments<'a> {
         }
     }
 
-    /// The run without some entries. If it is missing, it is added to `wanted`.
+    /// The run without some commands and faults.
     fn run(&self, without: &[FactId]) -> Option<&Counterfactual> {
         let entries = without.iter().filter_map(|entry| self.entries.get(entry));
         let mut facts: Vec<FactId> = entries.flat_map(|entry| entry.facts.iter().copied()).collect();
@@ -401,10 +418,15 @@ impl<'a> Experiments<'a> {
         if facts.is_empty() {
             return Some(&self.baseline);
         }
-        let found = self.runs.iter().find(|run| run.without == facts);
+        self.run_without(facts.into_iter().map(Omitted::Entry).collect())
+    }
+
+    /// The run that lacks exactly these parts. If it is missing, it is added to `wanted`.
+    fn run_without(&self, parts: Vec<Omitted>) -> Option<&Counterfactual> {
+        let found = self.runs.iter().find(|run| run.without == parts);
         let mut wanted = self.wanted.borrow_mut();
-        if found.is_none() && !wanted.contains(&facts) {
-            wanted.push(facts);
+        if found.is_none() && !wanted.contains(&parts) {
+            wanted.push(parts);
         }
         found
     }

@@ -2,20 +2,31 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::internal::{Conditions, Counterfactual, Events, Faults};
+use sim_core::internal::measure::ServiceImpact;
+use sim_core::internal::{Conditions, Counterfactual, Events, Faults, Omitted};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::metrics::{Label, keys};
-use sim_core::model::{DataEvent, DataState, Fact, FactId, ServiceId};
+use sim_core::model::{DataEvent, DataState, Fact, ServiceId};
 
 use super::Blame;
+use super::delays::step_latencies;
 use super::experiment::{Amount, Effect, SHIFT_MAX};
+use super::life::TaskLife;
 use super::tasks::Tasks;
 use crate::data::{self, DataTrouble};
 
-/// For how many services each kind of harm is explained.
+/// For how many services each kind of harm is listed.
 const SERVICES_MAX: usize = 12;
 /// How far the same start of a task can be apart in two runs, whose heartbeats and pulls differ.
 const MOVE_SHIFT_MAX: SimDuration = SimDuration::from_secs(15);
+
+/// One of the two parts into which the harms of a run are divided.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Selection {
+    /// Those that reports list one by one.
+    Listed,
+    /// Those that only count in incidents: outages that failed requests tell of, failed starts, and harms of further services.
+    Unlisted,
+}
 
 /// What one cause has done to a service.
 pub(crate) struct Harm {
@@ -27,6 +38,8 @@ pub(crate) struct Harm {
 pub(crate) enum HarmKind {
     /// No replica served in these spans of time. Its amount is in milliseconds.
     Outages(Vec<[SimTime; 2]>),
+    /// The service has waited in vain for its first replica in this span of time. Its amount is in milliseconds.
+    FailedStart([SimTime; 2]),
     /// The service has lacked data since this time. The data may be destroyed or damaged. The amount is 1.
     Data { since: SimTime, is_permanent: bool, is_damaged: bool },
     /// A task has left further data behind at this time. Its amount is 1.
@@ -34,6 +47,24 @@ pub(crate) enum HarmKind {
 }
 
 impl Harm {
+    /// The spans of time in which the service was unavailable. Empty for harm to data.
+    pub(crate) fn spans(&self) -> &[[SimTime; 2]] {
+        match &self.kind {
+            HarmKind::Outages(spans) => spans,
+            HarmKind::FailedStart(span) => std::slice::from_ref(span),
+            HarmKind::Data { .. } | HarmKind::Move(_) => &[],
+        }
+    }
+
+    /// When it began, and when it ended. Both are the same for harm to data.
+    pub(crate) fn period(&self) -> [SimTime; 2] {
+        match &self.kind {
+            HarmKind::Outages(spans) => [spans[0][0], spans[spans.len() - 1][1]],
+            HarmKind::FailedStart(span) => *span,
+            HarmKind::Data { since, .. } | HarmKind::Move(since) => [*since; 2],
+        }
+    }
+
     /// Merges the outages of `other` into this harm if both have the same service and blame. Returns true if it did.
     pub(super) fn absorbs(&mut self, other: &Harm) -> bool {
         let (HarmKind::Outages(spans), HarmKind::Outages(more)) = (&mut self.kind, &other.kind) else {
@@ -55,54 +86,81 @@ impl Harm {
     }
 }
 
-/// The harms of a run, blamed by the rules. Outages are left out if failed requests tell of them.
-pub(super) fn by_rules(recording: &Recording) -> Vec<Harm> {
+/// Some of the harms of a run, blamed by the rules.
+pub(super) fn by_rules(recording: &Recording, selection: Selection) -> Vec<Harm> {
     let Some(setup) = recording.setup() else { return Vec::new() };
-    let has_lost_requests = |service: &ServiceId| {
-        let name = recording.census.service_name(*service);
+    let has_lost_requests = |service: &&ServiceImpact| {
         let mut sources = setup.traffic.iter().zip(&recording.tallies);
-        sources.any(|(source, tally)| source.service == name && tally.total().failed() > 0)
+        sources.any(|(source, tally)| source.service == service.name && tally.total().failed() > 0)
     };
-    let down: Vec<ServiceId> = services_with_downtime(recording)
-        .filter(|service| !has_lost_requests(service))
-        .take(SERVICES_MAX)
-        .collect();
-    let troubles = data::troubles(recording);
-    if down.is_empty() && troubles.is_empty() {
+    let impact = recording.impact();
+    let (told_by_requests, mut down): (Vec<_>, Vec<_>) =
+        impact.iter().filter(|service| !service.outages.is_empty()).partition(has_lost_requests);
+    let mut troubles = data::troubles(recording);
+    let further_down = down.split_off(down.len().min(SERVICES_MAX));
+    let further_troubles = troubles.split_off(troubles.len().min(SERVICES_MAX));
+    let mut unstarted = Vec::new();
+    if selection == Selection::Unlisted {
+        down = [told_by_requests, further_down].concat();
+        troubles = further_troubles;
+        unstarted.extend(impact.iter().filter(|service| !service.failed_start.is_zero()));
+    }
+    if down.is_empty() && troubles.is_empty() && unstarted.is_empty() {
         return Vec::new();
     }
     let tasks = Tasks::of(recording, setup);
+    let mut lives = LivesByService::new();
+    for life in tasks.lives.values() {
+        lives.entry(life.service).or_default().push(life);
+    }
     let mut harms = Vec::new();
-    for service in down {
-        harms.extend(outage_harms(service, &tasks));
-    }
-    for trouble in troubles.iter().take(SERVICES_MAX) {
-        harms.push(data_harm(trouble, &tasks));
-    }
-    for trouble in troubles.iter().take(SERVICES_MAX) {
-        harms.extend(later_data_harm(trouble, &tasks));
-    }
+    harms.extend(down.iter().flat_map(|service| outage_harms(service, &lives, &tasks)));
+    harms.extend(unstarted.iter().filter_map(|service| failed_start_harm(service, &lives, &tasks)));
+    harms.extend(troubles.iter().map(|trouble| data_harm(trouble, &tasks)));
+    harms.extend(troubles.iter().filter_map(|trouble| later_data_harm(trouble, &tasks)));
     harms
 }
 
+/// The tasks of each service that has had any, oldest first.
+type LivesByService<'t, 'a> = BTreeMap<ServiceId, Vec<&'t TaskLife<'a>>>;
+
+/// The failed start of a service, blamed on what keeps its replicas from serving, or else on what has asked for them.
+fn failed_start_harm(
+    service: &ServiceImpact,
+    lives: &LivesByService<'_, '_>,
+    tasks: &Tasks<'_>,
+) -> Option<Harm> {
+    let span = failed_start(service, tasks.recording)?;
+    let id = *service.ids.last()?;
+    let blame =
+        tasks.blame_for_outage(id, None, span[1], 0).or_else(|| Some(lives.get(&id)?.last()?.created.1));
+    Some(Harm {
+        service: service.name.clone(),
+        blame: blame.unwrap_or_default(),
+        kind: HarmKind::FailedStart(span),
+    })
+}
+
 /// The outages of a service as one harm for each blame, the earliest first.
-fn outage_harms(service: ServiceId, tasks: &Tasks<'_>) -> Vec<Harm> {
+fn outage_harms(service: &ServiceImpact, lives: &LivesByService<'_, '_>, tasks: &Tasks<'_>) -> Vec<Harm> {
     // What can prolong an outage: a task that ends by a flaw of its release, or that a fault keeps from getting a node.
     let mut setbacks = BTreeSet::new();
-    for life in tasks.lives.values().filter(|life| life.service == service) {
+    for life in service.ids.iter().filter_map(|id| lives.get(id)).flatten() {
         let bad_release = life.retired.filter(|(_, blame)| blame.flaw.is_some() && blame.entry.is_some());
         setbacks.extend(bad_release.or(life.scheduling_blocked_by));
     }
     let mut by_blame = BTreeMap::<Blame, Vec<[SimTime; 2]>>::new();
-    for outage in outages(service, tasks.recording) {
-        for (blame, span) in phases(service, outage, &setbacks, tasks) {
+    for outage in &service.outages {
+        let had_tasks =
+            |id: &&ServiceId| lives.get(*id).is_some_and(|lives| lives[0].created.0 <= outage.start);
+        let id = *service.ids.iter().rfind(had_tasks).unwrap_or(&service.ids[0]);
+        for (blame, span) in phases(id, [outage.start, outage.end], &setbacks, tasks) {
             by_blame.entry(blame).or_default().push(span);
         }
     }
     let mut by_start: Vec<_> = by_blame.into_iter().collect();
     by_start.sort_by_key(|(_, spans)| spans[0]);
-    let name = tasks.recording.census.service_name(service);
-    let harm = |(blame, spans)| Harm { service: name.clone(), blame, kind: HarmKind::Outages(spans) };
+    let harm = |(blame, spans)| Harm { service: service.name.clone(), blame, kind: HarmKind::Outages(spans) };
     by_start.into_iter().map(harm).collect()
 }
 
@@ -180,53 +238,29 @@ fn blame_for_data(trouble: &DataTrouble<'_>, tasks: &Tasks<'_>) -> Option<Blame>
     }
 }
 
-/// Measures the harm in `run`, which lacks the commands and faults that the facts `without` of the recorded run name.
+/// Measures the harm in `run`, which lacks some parts of the recorded run.
 #[must_use]
-pub fn counterfactual(without: Vec<FactId>, run: &Recording) -> Counterfactual {
+pub fn counterfactual(without: Vec<Omitted>, run: &Recording) -> Counterfactual {
     let mut by_name = BTreeMap::<String, Vec<_>>::new();
-    for service in services_with_downtime(run) {
-        by_name.entry(run.census.service_name(service)).or_default().extend(outages(service, run));
+    for service in run.impact().iter().filter(|service| !service.unavailable_time().is_zero()) {
+        let outages = service.outages.iter().map(|outage| [outage.start, outage.end]);
+        by_name.insert(service.name.clone(), outages.chain(failed_start(service, run)).collect());
     }
     let moves = data::moves(run).map(|(service, note)| (note.time, service.to_owned())).collect();
     Counterfactual {
         without,
         moves,
+        latencies: step_latencies(run),
         tallies: run.tallies.clone(),
         outages: by_name,
         data: data::fates_of_data(run),
     }
 }
 
-fn services_with_downtime(recording: &Recording) -> impl Iterator<Item = ServiceId> {
-    let down = recording
-        .measurements
-        .iter()
-        .filter(|measurement| measurement.value > Some(0) && measurement.kind().name == keys::DOWNTIME);
-    down.filter_map(
-        |measurement| {
-            if let [Label::Service(service)] = measurement.labels[..] { Some(service) } else { None }
-        },
-    )
-}
-
-/// The spans of time that the metric of downtime adds up.
-fn outages(service: ServiceId, recording: &Recording) -> Vec<[SimTime; 2]> {
-    let [serving, lost] = [keys::REPLICAS_SERVING, keys::REPLICAS_LOST]
-        .map(|key| recording.measurement(key, service).map_or(&[][..], |found| &found.history));
-    let has_any = |history: &[(SimTime, u64)], time: SimTime| {
-        history[..history.partition_point(|(at, _)| *at <= time)].last().is_some_and(|(_, count)| *count > 0)
-    };
-    let mut times: Vec<SimTime> = serving.iter().chain(lost).map(|(time, _)| *time).collect();
-    times.sort_unstable();
-    let is_down = |time: &SimTime| !has_any(serving, *time) && has_any(lost, *time);
-    times.dedup_by_key(|time| is_down(time));
-    let ends = times.iter().skip(1).copied().chain([recording.ended]);
-    times
-        .iter()
-        .zip(ends)
-        .filter(|(start, end)| is_down(start) && *start < end)
-        .map(|(start, end)| [*start, end])
-        .collect()
+/// The span of time of a failed start, which ends with the run.
+fn failed_start(service: &ServiceImpact, recording: &Recording) -> Option<[SimTime; 2]> {
+    let start = SimTime::ZERO + recording.ended.since(SimTime::ZERO).saturating_sub(service.failed_start);
+    (start < recording.ended).then_some([start, recording.ended])
 }
 
 /// The milliseconds that two sorted lists of spans have in common.
@@ -244,7 +278,7 @@ fn overlap_millis(spans: &[[SimTime; 2]], others: &[[SimTime; 2]]) -> u64 {
 impl Effect for Harm {
     fn size(&self) -> u64 {
         match &self.kind {
-            HarmKind::Outages(spans) => overlap_millis(spans, spans),
+            HarmKind::Outages(_) | HarmKind::FailedStart(_) => overlap_millis(self.spans(), self.spans()),
             HarmKind::Data { .. } | HarmKind::Move(_) => 1,
         }
     }
@@ -254,12 +288,12 @@ impl Effect for Harm {
     }
 
     fn is_large(&self) -> bool {
-        !matches!(self.kind, HarmKind::Outages(_)) || self.size() >= 1_000
+        self.spans().is_empty() || self.size() >= 1_000
     }
 
     fn end(&self) -> Option<SimTime> {
         match &self.kind {
-            HarmKind::Outages(spans) => spans.last().map(|span| span[1]),
+            HarmKind::Outages(_) | HarmKind::FailedStart(_) => Some(self.period()[1]),
             HarmKind::Data { since, .. } | HarmKind::Move(since) => {
                 Some(SimTime::from_nanos(since.as_nanos() + 1))
             }
@@ -268,27 +302,30 @@ impl Effect for Harm {
 
     fn amount_in(&self, run: &Counterfactual) -> Amount {
         let spans = match &self.kind {
-            HarmKind::Outages(spans) => spans,
+            HarmKind::Outages(_) | HarmKind::FailedStart(_) => self.spans(),
             HarmKind::Move(at) => {
                 let is_near = |time: SimTime| time.max(*at).since(time.min(*at)) <= MOVE_SHIFT_MAX;
                 let moves = u64::from(
                     run.moves.iter().any(|(time, service)| *service == self.service && is_near(*time)),
                 );
-                return Amount { in_span: moves, at_same_times: moves, around: moves };
+                return Amount::timeless(moves);
             }
             HarmKind::Data { is_permanent, .. } => {
                 let is_as_bad = |fate: &DataState| !is_permanent || *fate >= DataState::Destroyed;
                 let lacks = u64::from(run.data.get(&self.service).is_some_and(is_as_bad));
-                return Amount { in_span: lacks, at_same_times: lacks, around: lacks };
+                return Amount::timeless(lacks);
             }
         };
         let others = run.outages.get(&self.service).map_or(&[][..], Vec::as_slice);
-        let whole = [spans[0][0], spans[spans.len() - 1][1]];
+        let whole = self.period();
+        let total = overlap_millis(&[[SimTime::ZERO, SimTime::FAR_FUTURE]], others);
         let around = [
             SimTime::from_nanos(whole[0].as_nanos().saturating_sub(SHIFT_MAX.as_nanos())),
             whole[1] + SHIFT_MAX,
         ];
         Amount {
+            total,
+            total_alike: total,
             around: overlap_millis(&[around], others),
             in_span: overlap_millis(&[whole], others),
             at_same_times: overlap_millis(spans, others),

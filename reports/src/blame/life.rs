@@ -76,9 +76,12 @@ impl TaskLife<'_> {
                     && limits(self.spec) == limits(other_spec)
             }
             Flaw::Need(_) => same_image && self.spec.networks == other_spec.networks,
-            Flaw::MissingImage(_) | Flaw::HostMemory(_) | Flaw::Access | Flaw::Setup | Flaw::Unproven => {
-                same_image
-            }
+            Flaw::MissingImage(_)
+            | Flaw::HostMemory(_)
+            | Flaw::Access
+            | Flaw::Overload
+            | Flaw::Setup
+            | Flaw::Unproven => same_image,
         }
     }
 

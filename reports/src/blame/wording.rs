@@ -5,7 +5,7 @@ use sim_core::internal::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::model::{Fact, FactId, size_text};
 
-use super::{Blame, Evidence, Flaw};
+use super::{Blame, Checked, Evidence, Flaw, Harm, HarmKind, Measure};
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
 use crate::say;
@@ -14,7 +14,7 @@ use crate::words::command_words;
 /// What the figures of an experiment count.
 #[derive(Clone, Copy)]
 pub(crate) enum Unit {
-    FailedRequests,
+    Requests(Measure),
     MillisecondsDown,
     /// 1 if data is missing or damaged, else 0. For data that cannot be recovered, only such data counts.
     DataLost {
@@ -24,11 +24,47 @@ pub(crate) enum Unit {
     DataLeft,
 }
 
+impl Unit {
+    pub(crate) fn of(harm: &Harm) -> Self {
+        match harm.kind {
+            HarmKind::Outages(_) | HarmKind::FailedStart(_) => Unit::MillisecondsDown,
+            HarmKind::Move(_) => Unit::DataLeft,
+            HarmKind::Data { is_permanent, .. } => Unit::DataLost { is_permanent },
+        }
+    }
+}
+
+/// How far a cause is established.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Proof {
+    /// Further runs confirm it, or the scenario has nothing else that could be the cause.
+    Proven,
+    /// The runs that could tell were not made.
+    Unchecked,
+    /// No run has shown a cause.
+    NotFound,
+}
+
+impl Measure {
+    /// Compares the requests of another run with the recorded ones: `615 instead of 672 failed`.
+    pub(crate) fn comparison(self, other: u64, recorded: u64, locale: Locale) -> String {
+        let is_same = other == recorded;
+        let [without, with] = [other, recorded].map(|amount| say!(locale, "loss-amount-requests", amount));
+        match self {
+            Measure::Failed => say!(locale, "loss-result-requests", is_same, without, with),
+            Measure::NotInTime => say!(locale, "loss-result-late", without, with),
+            Measure::SlowerThan(limit) => {
+                say!(locale, "loss-result-slow", without, with, limit = limit.as_millis())
+            }
+        }
+    }
+}
+
 /// The blame for an effect.
 pub(crate) struct Cause<'a> {
     pub(crate) blame: Blame,
     /// The amount of the effect, and what other runs show. None if no run was asked for.
-    pub(crate) checked: Option<(u64, Evidence)>,
+    pub(crate) checked: Option<Checked>,
     pub(crate) unit: Unit,
     pub(crate) recording: &'a Recording,
     pub(crate) faults: &'a FaultIndex,
@@ -36,17 +72,51 @@ pub(crate) struct Cause<'a> {
 }
 
 impl Cause<'_> {
+    pub(crate) fn evidence(&self) -> Option<Evidence> {
+        self.checked.map(|checked| checked.evidence)
+    }
+
+    /// True if a run without retries has shown that they do most of the harm.
+    pub(crate) fn is_retry_storm(&self) -> bool {
+        self.checked.is_some_and(|checked| checked.without_retries.is_some())
+    }
+
+    pub(crate) fn proof(&self) -> Proof {
+        match self.evidence() {
+            None | Some(Evidence::Unchecked) => Proof::Unchecked,
+            Some(Evidence::Refuted { .. } | Evidence::Shifts { is_harmful_alone: false, .. }) => {
+                Proof::NotFound
+            }
+            Some(_) if self.blame == Blame::default() || self.blame.flaw == Some(Flaw::Unproven) => {
+                Proof::NotFound
+            }
+            Some(_) => Proof::Proven,
+        }
+    }
+
     /// `because of the crash of w1 at 30 s`. None for the initial state of the run. An entry that the runs have not
     /// confirmed is only said to come before.
     pub(crate) fn because(&self) -> Option<String> {
+        let because = self.blame_in_words(self.checked.is_some() && self.proof() != Proof::Proven);
+        if self.is_retry_storm() { Some(say!(self.locale, "loss-retry-storm", because)) } else { because }
+    }
+
+    /// Like [`Self::because`], but it also claims nothing if no run was asked for.
+    pub(crate) fn because_if_proven(&self) -> Option<String> {
+        if self.checked.is_some() { self.because() } else { self.blame_in_words(true) }
+    }
+
+    fn blame_in_words(&self, is_unproven: bool) -> Option<String> {
         let locale = self.locale;
         let objects = &self.recording.census;
         let entry = self.entry_name(self.blame.entry);
-        let is_unproven = matches!(self.checked, Some((_, Evidence::Unchecked | Evidence::Refuted { .. })));
         let name = |service| objects.service_name(service);
         let because = match self.blame.flaw.unwrap_or(Flaw::Access) {
             Flaw::Access if !is_unproven => return Some(say!(locale, "loss-because-of", entry = entry?)),
-            Flaw::Access | Flaw::Unproven => return Some(say!(locale, "loss-after", entry = entry?)),
+            Flaw::Overload if !is_unproven => return Some(say!(locale, "loss-overload", entry = entry?)),
+            Flaw::Access | Flaw::Overload | Flaw::Unproven => {
+                return Some(say!(locale, "loss-after", entry = entry?));
+            }
             Flaw::Setup => say!(locale, "loss-setup"),
             Flaw::Exit(service) => say!(locale, "loss-exits", service = name(service)),
             Flaw::Errors(service) => say!(locale, "loss-program-errors", service = name(service)),
@@ -76,6 +146,8 @@ impl Cause<'_> {
         Some(if let Fact::Command { command, line, .. } = &record.fact {
             let command = command_words(line, *command, self.recording.census.names());
             say!(locale, "loss-command", command, at)
+        } else if let Fact::Traffic { traffic } = record.fact {
+            say!(locale, "loss-traffic", source = self.recording.census.names().traffic(traffic), at)
         } else {
             say!(locale, "loss-fault", fault = self.faults.find(record.id)?.noun, at)
         })
@@ -83,11 +155,20 @@ impl Cause<'_> {
 
     /// What the experiments show, in words: `without this fault: 615 instead of 672 failed`.
     pub(crate) fn evidence_line(&self) -> Option<String> {
+        let checked = self.checked?;
+        let line = self.evidence_for_entry();
+        let Some(without) = checked.without_retries else { return line };
+        Some(say!(self.locale, "loss-without-retries", line, result = self.result(without, checked.amount)))
+    }
+
+    fn evidence_for_entry(&self) -> Option<String> {
         let locale = self.locale;
-        let (with, evidence) = self.checked?;
+        let Checked { amount: with, evidence, .. } = self.checked?;
         let is_fault =
             self.blame.entry.is_some_and(|entry| self.recording.census.faults().get(entry).is_some());
-        let figures = |without| say!(locale, "loss-without", is_fault, result = self.result(without, with));
+        let key =
+            if self.blame.flaw == Some(Flaw::Overload) { "loss-without-traffic" } else { "loss-without" };
+        let figures = |without| say!(locale, key, is_fault, result = self.result(without, with));
         Some(match evidence {
             Evidence::Confirmed { without, together_with: None } => figures(without),
             Evidence::Confirmed { without, together_with: Some((other, only)) } => {
@@ -103,6 +184,17 @@ impl Cause<'_> {
                 let other = self.entry_name(other);
                 let without_both = self.amount(without_both);
                 say!(locale, "loss-redundant", figures = figures(without), other, without_both)
+            }
+            Evidence::Shifts { without, total, total_without, .. } => {
+                say!(
+                    locale,
+                    "loss-shifts",
+                    figures = figures(without),
+                    result = self.result(total_without, total)
+                )
+            }
+            Evidence::Overloaded { with_less_load } => {
+                say!(locale, "loss-less-load", result = self.result(with_less_load, with))
             }
             Evidence::Refuted { without, instead } if without != with || instead.is_some() => {
                 self.blame.entry.map(|_| figures(without))?
@@ -126,7 +218,7 @@ impl Cause<'_> {
     /// that they include other incidents.
     pub(crate) fn evidence_below(&self, size: u64) -> Option<String> {
         let line = self.evidence_line()?;
-        let (with, evidence) = self.checked?;
+        let Checked { amount: with, evidence, .. } = self.checked?;
         let has_others =
             with > size + size / 10 && !matches!(evidence, Evidence::Unchecked | Evidence::Refuted { .. });
         Some(if has_others { say!(self.locale, "loss-with-others", line) } else { line })
@@ -136,18 +228,22 @@ impl Cause<'_> {
     fn result(&self, without: u64, with: u64) -> String {
         let locale = self.locale;
         let is_same = without == with;
-        let without = self.amount(without);
-        let with = self.amount(with);
         match self.unit {
-            Unit::FailedRequests => say!(locale, "loss-result-requests", is_same, without, with),
-            Unit::MillisecondsDown => say!(locale, "loss-result-outage", is_same, without, with),
-            Unit::DataLost { .. } | Unit::DataLeft => without,
+            Unit::Requests(measure) => measure.comparison(without, with, locale),
+            Unit::MillisecondsDown => say!(
+                locale,
+                "loss-result-outage",
+                is_same,
+                without = self.amount(without),
+                with = self.amount(with)
+            ),
+            Unit::DataLost { .. } | Unit::DataLeft => self.amount(without),
         }
     }
 
     fn amount(&self, amount: u64) -> String {
         match self.unit {
-            Unit::FailedRequests => say!(self.locale, "loss-amount-requests", amount),
+            Unit::Requests(_) => say!(self.locale, "loss-amount-requests", amount),
             Unit::MillisecondsDown => self.locale.time(SimTime::from_millis(amount)),
             Unit::DataLeft => say!(self.locale, "loss-amount-moves", amount),
             Unit::DataLost { is_permanent: false } => say!(self.locale, "loss-amount-data", amount),
@@ -157,7 +253,7 @@ impl Cause<'_> {
 
     /// The evidence as JSON.
     pub(crate) fn evidence_json(&self) -> Option<Value> {
-        let (with, evidence) = self.checked?;
+        let Checked { amount: with, evidence, .. } = self.checked?;
         let (verdict, without, other, without_both) = match evidence {
             Evidence::Confirmed { without, together_with } => {
                 ("confirmed", Some(without), together_with.map(|(other, _)| other), None)
@@ -166,24 +262,36 @@ impl Cause<'_> {
                 ("redundant", Some(without), other, Some(without_both))
             }
             Evidence::Replaces { without, removal } => ("indirect", Some(without), Some(removal), None),
-            Evidence::Refuted { without, .. } => ("refuted", Some(without), None, None),
+            Evidence::Overloaded { with_less_load } => ("overload", Some(with_less_load), None, None),
+            Evidence::Shifts { without, is_harmful_alone: true, .. } => {
+                ("redundant", Some(without), None, None)
+            }
+            Evidence::Shifts { without, .. } | Evidence::Refuted { without, .. } => {
+                ("refuted", Some(without), None, None)
+            }
             Evidence::Inherent { without_any } => ("inherent", Some(without_any), None, None),
             Evidence::Unchecked => ("unchecked", None, None, None),
             Evidence::Evident => return None,
         };
         let time = |entry: Option<FactId>| Some(self.recording.fact(entry?)?.time.as_nanos());
         let name = match self.unit {
-            Unit::FailedRequests => "failed",
+            Unit::Requests(Measure::Failed) => "failed",
+            Unit::Requests(Measure::NotInTime) => "not_in_time",
+            Unit::Requests(Measure::SlowerThan(_)) => "slow",
             Unit::MillisecondsDown => "down_ms",
             Unit::DataLost { .. } | Unit::DataLeft => "lost",
         };
-        Some(json!({
+        let mut object = json!({
             "verdict": verdict,
             "entry_ns": time(self.blame.entry),
             name: with,
             format!("{name}_without"): without,
             "other_entry_ns": time(other),
             format!("{name}_without_both"): without_both,
-        }))
+        });
+        if let Some(amount) = self.checked?.without_retries {
+            object[format!("{name}_without_retries")] = amount.into();
+        }
+        Some(object)
     }
 }

@@ -1,6 +1,6 @@
 //! The line above a table of lost requests.
 use super::{Losses, Reason};
-use crate::blame::{Cause, Experiments, Unit};
+use crate::blame::{Cause, Experiments, Measure, Unit};
 use crate::say;
 use crate::updates::ServiceUpdate;
 
@@ -35,7 +35,7 @@ impl Losses<'_> {
         Cause {
             blame: reason.blame,
             checked: self.experiments.as_ref().map(check),
-            unit: Unit::FailedRequests,
+            unit: Unit::Requests(Measure::Failed),
             recording: self.run.recording,
             faults: &self.faults,
             locale: self.locale,

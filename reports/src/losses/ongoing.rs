@@ -140,7 +140,7 @@ impl Losses<'_> {
             say!(locale, "why-requests-fail", requests, because, failure, at = locale.time(loss.last_sent));
 
         let cause = self.cause(key.reason);
-        let has_second_cause = matches!(cause.checked, Some((_, Evidence::Redundant { .. })));
+        let has_second_cause = matches!(cause.evidence(), Some(Evidence::Redundant { .. }));
         match cause.evidence_line() {
             Some(evidence) if has_second_cause => format!("{sentence}; {evidence}"),
             _ => sentence,
@@ -149,7 +149,7 @@ impl Losses<'_> {
 
     /// True if two reasons are equal, or both come from the set-up, whichever entries alter the symptom.
     fn is_same_incident(&self, left: Reason, right: Reason) -> bool {
-        let is_inherent = |reason| matches!(self.cause(reason).checked, Some((_, Evidence::Inherent { .. })));
+        let is_inherent = |reason| matches!(self.cause(reason).evidence(), Some(Evidence::Inherent { .. }));
         let blames_setup = [left.blame.flaw, right.blame.flaw].contains(&Some(Flaw::Setup));
         left == right || blames_setup && is_inherent(left) && is_inherent(right)
     }

@@ -1,26 +1,22 @@
-//! What would have prevented lost requests, measured in further runs of the scenario.
-use std::collections::{BTreeMap, BTreeSet};
+//! What would have prevented lost and late requests, measured in further runs of the scenario.
+use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::internal::{AppliedFault, FaultKind, Faults};
-use sim_core::kernel::SimTime;
-use sim_core::model::setup::Origin;
-use sim_core::model::{
-    ContainerEvent, Fact, Failure, FailureCause, ObjectId, PublishMode, TaskState, TrafficId,
-};
+use sim_core::internal::{AppliedFault, Faults};
+use sim_core::model::{Failure, FailureCause, ObjectId, PublishMode, TrafficId};
 
-use super::{LossKey, Losses, Reason, WritableMount, is_call};
+use super::counts::{LossCounts, Saving, closes_port};
+use super::{LossKey, Losses, Reason, WritableMount};
 use crate::Run;
-use crate::blame::{Blames, FailedRequests};
-use crate::causes::ends_container;
+use crate::blame::{AffectedRequests, Blame, Measure, checked_delays};
 use crate::impact::Impact;
 use crate::locale::Locale;
 use crate::say;
 use crate::text::{Text, Tone};
 
 /// Maximum number of remedies for the same losses. JSON has all.
-const SHOWN_MAX: usize = 2;
+pub(super) const SHOWN_MAX: usize = 2;
 /// How many requests a change can save from a fault by chance.
 const CHANCE_MAX: u64 = 1;
 
@@ -49,249 +45,71 @@ struct Advice<'r> {
     saving: Saving,
 }
 
-/// Numbers of lost requests by their source and the second in which they were sent. They can be compared between runs of one scenario.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LossCounts {
-    counts: BTreeMap<(TrafficId, u64), u64>,
-    /// The part of `counts` that is blamed on each command or fault, by the time of that entry.
-    blamed: BTreeMap<SimTime, BTreeMap<(TrafficId, u64), u64>>,
-    /// The number of faults that close a port.
-    closed_ports: usize,
-    /// The number of sources whose load balancer checks the nodes.
-    health_checked_sources: usize,
-    /// The times of faults of hosts, each with the services that had a container there.
-    struck: BTreeSet<(SimTime, String)>,
-    /// Runs of the same change with the polls of proxies at other times.
-    others: Vec<LossCounts>,
+/// The best remedy for an incident, and what a run with it has shown.
+#[derive(Clone, Debug)]
+pub(crate) struct TestedAdvice {
+    /// The changes in words.
+    pub(crate) with: String,
+    /// Which requests the two numbers count.
+    pub(crate) measure: Measure,
+    /// The requests in the seconds of the incident without the changes.
+    pub(crate) before: u64,
+    /// Those with the changes, and those that the changes add at other times.
+    pub(crate) after: u64,
+    /// What gets worse with the changes, in words.
+    pub(crate) drawback: Option<String>,
 }
 
-fn closes_port(fault: &AppliedFault) -> bool {
-    matches!(*fault.kind, FaultKind::Block { .. } | FaultKind::BlockPackets(_))
-}
-
-/// The services that faults have hit, each with the time: a host with one of its containers failed, or a task was
-/// killed.
-fn struck_services(recording: &Recording) -> BTreeSet<(SimTime, String)> {
-    let objects = &recording.census;
-    let mut containers = BTreeMap::new();
-    let mut struck = BTreeSet::new();
-    let mut stopping = BTreeSet::new();
-    let mut killed_at = None;
-    for record in &recording.facts {
-        if let Fact::TaskDesired { task, to: TaskState::Shutdown | TaskState::Remove, .. } = record.fact {
-            stopping.insert(task);
-        } else if let Fact::Container { task, host, event } = record.fact {
-            if event == ContainerEvent::Started {
-                containers.insert(task, host);
-            } else if ends_container(&record.fact) {
-                containers.remove(&task);
-                // The name of a task can also stand for an old one that is stopping anyway.
-                let is_victim = killed_at == Some(record.time) && !stopping.contains(&task);
-                let service = objects.task(task).and_then(|task| task.service).filter(|_| is_victim);
-                struck.extend(service.map(|service| (record.time, objects.service_name(service))));
-            }
-        } else if let Some(fault) = objects.fault(record) {
-            if matches!(fault, FaultKind::KillTask { .. }) {
-                killed_at = Some(record.time);
-            }
-            let tasks = containers.iter().filter(|(_, host)| fault.hosts().contains(*host));
-            let services = tasks.filter_map(|(task, _)| objects.task(*task)?.service);
-            struck.extend(services.map(|service| (record.time, objects.service_name(service))));
-        }
-    }
-    struck
-}
-
-/// The failures among the requests that were sent in the seconds of one reason, whatever they are blamed on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Saving {
-    /// The number of failed requests without the change.
-    without: u64,
-    /// The number of failed requests with the change.
-    with: u64,
-    /// How many more requests fail with the change in the other seconds.
-    added: u64,
-    /// The number that is blamed on the reason.
-    blamed: u64,
-    /// The number that is blamed on its entry with the change. Saving the requests of another reason does not lower it.
-    still_blamed: u64,
-}
-
-impl Saving {
-    /// How many of the blamed requests are still lost with the change, including the losses that it adds elsewhere.
-    fn remaining(self) -> u64 {
-        (self.blamed + self.with + self.added).saturating_sub(self.without).max(self.still_blamed)
-    }
-
-    /// The impact with the change, and without it.
-    fn impacts(self) -> (Impact, Impact) {
-        (Impact::of_requests(self.remaining()), Impact::of_requests(self.blamed))
-    }
-}
-
-impl LossCounts {
-    /// The losses of a run, which must have kept its facts. Requests that programs send to answer others are left out:
-    /// only those that failed because of them count.
-    #[must_use]
-    pub fn of(run: &Run<'_>) -> Self {
-        let mut counts = BTreeMap::new();
-        for (index, tally) in run.recording.tallies.iter().enumerate() {
-            let source = TrafficId::from_index(index);
-            let seconds = tally.seconds().filter(|(_, counts)| counts.failed() > 0 && !is_call(source, run));
-            counts
-                .extend(seconds.map(|(at, in_second)| {
-                    ((source, at.since(SimTime::ZERO).as_secs()), in_second.failed())
-                }));
-        }
-        let closed_ports =
-            run.recording.census.faults().all().iter().filter(|fault| closes_port(fault)).count();
-        let blames = Blames::of(run.recording);
-        let mut blamed = BTreeMap::<_, BTreeMap<_, u64>>::new();
-        for record in &run.recording.facts {
-            if let Fact::RequestsFailed(failed) = &record.fact
-                && let Some(entry) = blames.of_requests(record.id).entry.and_then(|id| run.recording.fact(id))
-            {
-                let second = (failed.traffic, failed.first_sent.since(SimTime::ZERO).as_secs());
-                let by_second = blamed.entry(entry.time).or_default();
-                *by_second.entry(second).or_default() += failed.count;
-                by_second
-                    .entry((failed.traffic, failed.last_sent.since(SimTime::ZERO).as_secs()))
-                    .or_default();
-            }
-        }
-        let health_checked_sources = run
-            .view
-            .setup()
-            .traffic
-            .iter()
-            .filter(|source| matches!(source.origin, Origin::Outside { check: Some(_), .. }))
-            .count();
-        LossCounts {
-            counts,
-            blamed,
-            closed_ports,
-            health_checked_sources,
-            struck: struck_services(run.recording),
-            others: Vec::new(),
-        }
-    }
-
-    /// Adds another run of the same change. For each loss, advice promises no more than the worst of them saves.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn or_else(mut self, other: LossCounts) -> Self {
-        self.others.push(other);
-        self
-    }
-
-    /// A copy of these losses in which neighbouring incidents have the counts of the `usual` run. A neighbour is an
-    /// incident that lies outside the seconds of `sent` in that run. A poll at another time can move it into those
-    /// seconds, with or without the change.
-    fn with_neighbours_of(&self, usual: &LossCounts, sent: &FailedRequests) -> LossCounts {
-        let mut counts = self.counts.clone();
-        let neighbours = usual.blamed.iter().filter(|(_, lost)| !lost.keys().any(|second| sent.has(second)));
-        for second in neighbours.filter_map(|(entry, _)| self.blamed.get(entry)).flat_map(BTreeMap::keys) {
-            counts.insert(*second, usual.counts.get(second).copied().unwrap_or(0));
-        }
-        LossCounts { counts, blamed: self.blamed.clone(), ..LossCounts::default() }
-    }
-
-    /// True if nothing was lost.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.counts.is_empty()
-    }
-
-    /// The number of all lost requests.
-    #[must_use]
-    pub fn total(&self) -> u64 {
-        self.counts.values().sum()
-    }
-
-    /// True if a change avoids the losses of a fault only because its tasks happen to be elsewhere: it leaves closed ports
-    /// closed, or the hosts that fail no longer have a task of the service.
-    fn is_accidental(&self, remedy: &Remedy, fault: &AppliedFault) -> bool {
-        let struck = (fault.time, remedy.service.clone());
-        match closes_port(fault) {
-            true => remedy.losses.closed_ports == self.closed_ports,
-            false => self.struck.contains(&struck) && !remedy.losses.struck.contains(&struck),
-        }
-    }
-
-    /// The smallest saving among the runs of a remedy, which differ in the times at which proxies poll.
-    fn worst_saving(
-        &self,
-        remedy: &Remedy,
-        entry: Option<SimTime>,
-        sent: &FailedRequests,
-        only_source: Option<TrafficId>,
-    ) -> Saving {
-        let mut worst = self.saving(&remedy.losses, entry, sent, only_source);
-        for other_run in &remedy.losses.others {
-            let losses = other_run.with_neighbours_of(&remedy.losses, sent);
-            let saving = self.saving(&losses, entry, sent, only_source);
-            if (saving.with, saving.remaining()) > (worst.with, worst.remaining()) {
-                worst = saving;
-            }
-        }
-        worst
-    }
-
-    /// Compares these losses with those of the `changed` run: what it saves of the requests `sent`, which are blamed
-    /// on the command or fault at the time `entry`, and what it costs `only_source`, or all sources, at other times.
-    fn saving(
-        &self,
-        changed: &LossCounts,
-        entry: Option<SimTime>,
-        sent: &FailedRequests,
-        only_source: Option<TrafficId>,
-    ) -> Saving {
-        let (without, elsewhere_without) = self.during_and_outside(sent, only_source);
-        let (with, elsewhere_with) = changed.during_and_outside(sent, only_source);
-        // What the change saves of other incidents does not make up for this one, if that has merely moved.
-        let mut moved = 0;
-        for (second, count) in &changed.counts {
-            if !sent.has(second) && sent.is_near(*second) {
-                moved += count.saturating_sub(self.counts.get(second).copied().unwrap_or(0));
-            }
-        }
-        Saving {
-            without,
-            with,
-            added: elsewhere_with.saturating_sub(elsewhere_without).max(moved),
-            blamed: sent.count.min(without),
-            still_blamed: entry.map_or(0, |entry| self.still_blamed(changed, entry, sent)),
-        }
-    }
-
-    /// How many requests of `only_source`, or of all sources, were lost in the seconds of `sent`, and in all others.
-    fn during_and_outside(&self, sent: &FailedRequests, only_source: Option<TrafficId>) -> (u64, u64) {
-        let mut during = 0;
-        let mut outside = 0;
-        for (second @ (source, _), count) in &self.counts {
-            if only_source.is_none_or(|selected| selected == *source) {
-                let total = if sent.has(second) { &mut during } else { &mut outside };
-                *total += count;
-            }
-        }
-        (during, outside)
-    }
-
-    /// How many requests in or near the seconds of `sent` the `changed` run still blames on the entry at a time.
-    fn still_blamed(&self, changed: &LossCounts, entry: SimTime, sent: &FailedRequests) -> u64 {
-        let mut total = 0;
-        for (second, count) in changed.blamed.get(&entry).into_iter().flatten() {
-            let was_blamed = self.blamed.get(&entry).is_some_and(|seconds| seconds.contains_key(second));
-            // They can also move into the seconds of another incident, in which all requests fail anyway.
-            if sent.has(second) || sent.is_near(*second) && !was_blamed {
-                total += count;
-            }
-        }
-        total
+impl TestedAdvice {
+    /// `7 instead of 329 failed or were late, but web ends with 2 of 3 replicas`
+    pub(crate) fn result(&self, locale: Locale) -> String {
+        let line = self.measure.comparison(self.after, self.before, locale);
+        say!(locale, "loss-drawback", line, drawback = self.drawback)
     }
 }
 
 impl Losses<'_> {
+    fn counts(&self) -> &LossCounts {
+        self.counts.get_or_init(|| LossCounts::of(self.run))
+    }
+
+    /// The remedies that are advised against the losses of one reason.
+    pub(super) fn advised<'r>(&self, reason: Reason, remedies: &'r [Remedy]) -> Vec<&'r Remedy> {
+        self.advice(reason, None, remedies).iter().map(|advice| advice.remedy).collect()
+    }
+
+    /// The worthwhile remedies for some requests by their own measure, the best first.
+    pub(crate) fn tested_advice<'r>(
+        &self,
+        blame: Blame,
+        requests: &AffectedRequests,
+        remedies: impl IntoIterator<Item = &'r Remedy>,
+    ) -> Vec<(&'r Remedy, TestedAdvice)> {
+        let objects = &self.run.recording.census;
+        let fault = blame.entry.and_then(|entry| objects.faults().get(entry));
+        let tried: Vec<(&Remedy, Saving)> = remedies
+            .into_iter()
+            .filter(|remedy| !fault.is_some_and(|fault| self.counts().is_accidental(remedy, fault)))
+            .filter(|remedy| remedy.losses.can_count(requests.measure))
+            .map(|remedy| (remedy, self.counts().worst_saving(remedy, None, requests, None)))
+            .collect();
+        let spans = requests.spans();
+        let mut advice = Vec::new();
+        for (remedy, saving) in worthwhile_remedies(&tried, fault) {
+            let is_service_obvious =
+                spans.keys().all(|source| objects.names().traffic_service(*source) == remedy.service);
+            let tested = TestedAdvice {
+                with: if is_service_obvious { &remedy.with } else { &remedy.with_service }.clone(),
+                measure: requests.measure,
+                before: saving.without,
+                after: saving.with + saving.added,
+                drawback: self.counts().drawback(remedy, self.locale),
+            };
+            advice.push((remedy, tested));
+        }
+        advice
+    }
+
     /// What prevents the losses of one reason: for all sources together, or else for each of them.
     fn advice<'r>(
         &self,
@@ -302,8 +120,7 @@ impl Losses<'_> {
         if remedies.is_empty() {
             return Vec::new();
         }
-        let counts = LossCounts::of(self.run);
-        let for_all = self.advice_for(reason, only_source, remedies, &counts);
+        let for_all = self.advice_for(reason, only_source, remedies);
         let sources = self.sources_of(reason);
         if only_source.is_some()
             || sources.len() < 2
@@ -311,8 +128,7 @@ impl Losses<'_> {
         {
             return for_all;
         }
-        let for_each =
-            sources.into_iter().flat_map(|source| self.advice_for(reason, Some(source), remedies, &counts));
+        let for_each = sources.into_iter().flat_map(|source| self.advice_for(reason, Some(source), remedies));
         for_each.collect()
     }
 
@@ -329,8 +145,8 @@ impl Losses<'_> {
         reason: Reason,
         source: Option<TrafficId>,
         remedies: &'r [Remedy],
-        counts: &LossCounts,
     ) -> Vec<Advice<'r>> {
+        let counts = self.counts();
         let fault = reason.blame.entry.and_then(|entry| self.run.recording.census.faults().get(entry));
         let sent = self.failed_requests(reason, source);
         let entry =
@@ -346,7 +162,14 @@ impl Losses<'_> {
             .collect();
         let mut advice = Vec::new();
         let mut listed = BTreeSet::new();
-        for (remedy, saving) in worthwhile_remedies(&tried, fault) {
+        let mut worthwhile = worthwhile_remedies(&tried, fault);
+        // More capacity only raises the load at which a retry storm begins, so fewer retries are named beside it.
+        let fewer_retries: Vec<_> =
+            tried.iter().copied().filter(|(remedy, _)| remedy.losses.retries < counts.retries).collect();
+        if let Some(best) = worthwhile_remedies(&fewer_retries, fault).first() {
+            worthwhile.insert(worthwhile.len().min(1), *best);
+        }
+        for (remedy, saving) in worthwhile {
             let is_service_obvious = self.are_all_sent_to(&remedy.service, reason, source);
             let with = if is_service_obvious { &remedy.with } else { &remedy.with_service };
             // The same change to the nodes may have been tried for several services.
@@ -394,14 +217,17 @@ impl Losses<'_> {
     ) {
         let advice = self.advice(reason, only_source, remedies);
         for of_source in advice.chunk_by(|left, right| left.source == right.source) {
-            for Advice { source, with, saving: Saving { without, with: left, added, .. }, .. } in
+            for Advice { source, with, saving: Saving { without, with: left, added, delayed, .. }, remedy } in
                 of_source.iter().take(SHOWN_MAX)
             {
                 let name = source
                     .filter(|_| only_source.is_none())
                     .map(|id| self.run.recording.census.names().traffic(id));
                 let name = name.map_or_else(String::new, |name| format!("\"{name}\": "));
-                let mut line = say!(self.locale, "loss-avoidable", with, left, without, added);
+                let key = if *delayed > 0 { "loss-avoidable-but-late" } else { "loss-avoidable" };
+                let line = say!(self.locale, key, with, left, without, added, delayed);
+                let drawback = self.counts().drawback(remedy, self.locale);
+                let mut line = say!(self.locale, "loss-drawback", line, drawback);
                 if left + added > 0 && depends_on_polls(self.run.recording) {
                     line = say!(self.locale, "loss-at-worst", line);
                 }
@@ -464,7 +290,7 @@ fn worthwhile_remedies<'r>(
             worthwhile.push((remedy, saving));
         }
     }
-    worthwhile.sort_by_key(|(_, saving)| saving.with + saving.added);
+    worthwhile.sort_by_key(|(_, saving)| saving.with + saving.added + saving.delayed);
     if let Some(&(best, _)) = worthwhile.first().filter(|(_, saving)| saving.remaining() == 0) {
         // What saves only a part is still worth a line if it is simpler.
         worthwhile.retain(|(remedy, saving)| saving.remaining() == 0 || remedy.changes < best.changes);
@@ -486,14 +312,17 @@ pub fn depends_on_polls(recording: &Recording) -> bool {
 #[must_use]
 pub fn is_advised(run: &Run<'_>, remedies: &[Remedy]) -> Vec<bool> {
     let losses = Losses::collect(run, Locale::ENGLISH);
-    let counts = LossCounts::of(run);
     let keys = losses.by_key.iter().map(|(key, _)| key);
     let cases: BTreeSet<_> =
         keys.flat_map(|key| [(key.reason, None), (key.reason, Some(key.traffic))]).collect();
-    let advice =
-        cases.into_iter().flat_map(|(reason, source)| losses.advice_for(reason, source, remedies, &counts));
-    let advice: Vec<Advice<'_>> = advice.collect();
-    remedies.iter().map(|remedy| advice.iter().any(|advice| std::ptr::eq(advice.remedy, remedy))).collect()
+    let advice = cases.into_iter().flat_map(|(reason, source)| losses.advice_for(reason, source, remedies));
+    let mut advised: Vec<&Remedy> = advice.map(|advice| advice.remedy).collect();
+    for delay in checked_delays(run.recording).0 {
+        advised.extend(
+            losses.tested_advice(delay.blame, &delay.requests, remedies).iter().map(|(remedy, _)| *remedy),
+        );
+    }
+    remedies.iter().map(|remedy| advised.iter().any(|other| std::ptr::eq(*other, remedy))).collect()
 }
 
 /// JSON: one object for each reason and each remedy that is worthwhile.
@@ -508,6 +337,7 @@ pub(crate) fn remedies_json(run: &Run<'_>, remedies: &[Remedy]) -> Vec<Value> {
             "lost": advice.saving.with,
             "instead_of": advice.saving.without,
             "added": advice.saving.added,
+            "added_late": advice.saving.delayed,
         })
     };
     let mut found = Vec::new();

@@ -1,7 +1,7 @@
-//! Checks the causes of failed requests, outages and lost data by runs without them.
+//! Checks the causes of failed and late requests, outages and lost data by runs without them.
 use std::collections::BTreeSet;
 
-use reports::internal::{counterfactual, wanted_experiments};
+use reports::internal::{counterfactual, series_for_further_runs, wanted_experiments};
 use scenarios_core::Scenario;
 use scenarios_core::internal::{Fork, Purpose, work};
 use scenarios_core::runner::RunOutcome;
@@ -16,17 +16,22 @@ pub fn check_causes(
     mut run: impl FnMut(Vec<Fork>, fn(Fork) -> Option<Counterfactual>) -> Vec<Counterfactual>,
 ) {
     let budget = Purpose::Causes.runs(work(&outcome.simulation));
+    let series = series_for_further_runs(&outcome.recording);
     let mut tried = BTreeSet::new();
     let mut new_runs = Vec::new();
     // The results of some runs can make further ones necessary.
     loop {
         Counterfactual::add(new_runs, &mut outcome.recording);
-        let mut wanted = wanted_experiments(&outcome.recording);
-        wanted.retain(|without| tried.len() < budget && tried.insert(without.clone()));
+        if tried.len() == budget {
+            return;
+        }
+        let wanted = wanted_experiments(&outcome.recording, |without| {
+            tried.len() < budget && tried.insert(without.clone())
+        });
         if wanted.is_empty() {
             return;
         }
         let finish = |fork: Fork| fork.run().map(|(without, run)| counterfactual(without, &run));
-        new_runs = run(Fork::all(wanted, scenario, outcome), finish);
+        new_runs = run(Fork::all(wanted, scenario, outcome, series), finish);
     }
 }

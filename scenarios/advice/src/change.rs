@@ -37,6 +37,8 @@ pub enum ServiceOption {
     TraefikSwarmVirtualIp,
     /// The label `traefik.docker.lbswarm`.
     TraefikDockerVirtualIp,
+    /// The most tasks that run on one node.
+    MaxReplicasPerNode,
 }
 
 impl ServiceOption {
@@ -67,6 +69,9 @@ impl ServiceOption {
             ServiceOption::RollbackOrder => ("--rollback-order", "deploy.rollback_config.order"),
             ServiceOption::ReserveMemory => ("--reserve-memory", "deploy.resources.reservations.memory"),
             ServiceOption::Replicas => ("--replicas", "deploy.replicas"),
+            ServiceOption::MaxReplicasPerNode => {
+                ("--replicas-max-per-node", "deploy.placement.max_replicas_per_node")
+            }
             ServiceOption::HealthStartPeriod => ("--health-start-period", "healthcheck.start_period"),
             ServiceOption::UpdateFailureAction => {
                 ("--update-failure-action", "deploy.update_config.failure_action")
@@ -168,11 +173,16 @@ pub enum Change {
         /// The words after `clients`.
         after: &'static str,
     },
+    /// A setting for each of several services, by their names.
+    SettingOfEach(Vec<(String, Setting)>),
 }
 
 impl Change {
     /// The service whose settings it names, if that is not implied.
     pub(super) fn named_service(&self) -> Option<&str> {
+        if let Change::SettingOfEach(settings) = self {
+            return settings.first().map(|(service, _)| service.as_str());
+        }
         if let Change::SettingOf { service, .. } = self { Some(service) } else { None }
     }
 
@@ -189,6 +199,12 @@ impl Change {
                 settings.join(if syntax == Syntax::Flags { " " } else { ", " })
             }
             Change::SettingOf { service, setting } => format!("{} for {service}", setting.text(syntax)),
+            Change::SettingOfEach(settings) => {
+                let texts = settings
+                    .iter()
+                    .map(|(service, setting)| format!("{} for {service}", setting.text(syntax)));
+                reports::phrases::joined(&texts.collect::<Vec<_>>(), "and")
+            }
             Change::GracefulShutdown(grace_period) => {
                 let within =
                     grace_period.as_ref().map(|setting| format!(", within {}", setting.text(syntax)));

@@ -1,4 +1,5 @@
 //! A copy of a scenario or a planned deployment, which rules edit as its author would edit the files.
+use std::collections::BTreeMap;
 use std::mem::discriminant;
 use std::sync::Arc;
 
@@ -33,6 +34,19 @@ pub struct Draft {
     pub(super) has_harmed_data: bool,
     /// True if a change had to overrule what a later command sets.
     pub(super) overrules_commands: bool,
+    /// True if a rule has set the number of replicas, or relies on it.
+    pub(super) has_final_replicas: bool,
+    /// Where the tasks of the service were in a run.
+    pub(super) placement: Placement,
+}
+
+/// What a run has shown about the nodes of a service.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Placement {
+    /// The number of nodes that have had one of its tasks.
+    pub(super) nodes: u64,
+    /// The services on those of these nodes that ran out of memory, itself included, each with all its specs.
+    pub(super) short_of_memory: BTreeMap<String, Vec<ServiceSpec>>,
 }
 
 impl Draft {
@@ -48,6 +62,8 @@ impl Draft {
             proxy_image: None,
             has_harmed_data: false,
             overrules_commands: false,
+            has_final_replicas: false,
+            placement: Placement::default(),
         }
     }
 
@@ -259,6 +275,22 @@ impl Draft {
         });
         self.overrules_commands |= overrules;
         has_changed || overrules
+    }
+
+    /// Like [`Self::set_flag`], for any service.
+    pub(super) fn set_flag_of(&mut self, service: &str, flag: &SpecChange) -> bool {
+        let own = std::mem::replace(&mut self.service, service.to_owned());
+        let has_changed = self.set_flag(flag);
+        self.service = own;
+        has_changed
+    }
+
+    /// The most replicas that the service has at any time. None if it is not replicated.
+    pub(super) fn replicas_max(&self) -> Option<u64> {
+        let replicas = |spec: &ServiceSpec| {
+            if let ServiceMode::Replicated { replicas } = spec.mode { Some(replicas) } else { None }
+        };
+        self.specs().chain(&self.history).filter_map(replicas).max()
     }
 
     /// Gives the service at least this number of replicas whenever it has any.

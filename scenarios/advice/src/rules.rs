@@ -4,6 +4,7 @@
 //! checks the precondition, edits the [`Draft`] and describes the edit. `docs/internals/advice.md` lists all rules.
 mod clients;
 mod network;
+mod placement;
 mod programs;
 mod proxies;
 mod replicas;
@@ -40,7 +41,10 @@ pub static RULES: &[Rule] = &[
     updates::UPDATE_DELAY,
     replicas::SECOND_REPLICA,
     replicas::TWICE_THE_REPLICAS,
+    replicas::FOUR_TIMES_THE_REPLICAS,
     replicas::SMALLER_RESERVATION,
+    placement::SPREAD,
+    placement::RESERVE_MEMORY,
     network::PUBLISHED_PORT,
     network::INGRESS_MODE,
     network::COMMON_NETWORK,
@@ -50,6 +54,8 @@ pub static RULES: &[Rule] = &[
     clients::RETRY,
     clients::QUICK_RETRY,
     clients::LONGER_TIMEOUT,
+    clients::SINGLE_RETRY,
+    clients::NO_RETRIES,
 ];
 
 /// A piece of advice. It is only given after a simulation has shown that it helps.
@@ -68,6 +74,8 @@ pub struct Rule {
     pub prevents: &'static [Failure],
     /// `plan` tries it against this symptom.
     pub symptom: Option<Symptom>,
+    /// True if `run` also tries it against late and slow answers.
+    pub(super) prevents_delays: bool,
     /// True if it changes the clients, which an operator often cannot. It is then never combined with others.
     pub(super) is_for_clients: bool,
     /// True if it depends on the port or name that a source uses, so that each source needs a trial of its own.
@@ -93,6 +101,8 @@ pub enum DataRisk {
     Downgrade,
     /// A task takes longer to count as started, or to stop. With `start-first`, two then have the data open for longer.
     Overlap,
+    /// Tasks may run on other nodes, away from their data, or wait for a node.
+    Relocation,
 }
 
 /// What goes wrong in a planned deployment.
@@ -138,6 +148,7 @@ impl Rule {
             data_risk,
             prevents: &[],
             symptom: None,
+            prevents_delays: false,
             is_for_clients: false,
             is_per_source: false,
             weight: 1,
@@ -152,7 +163,7 @@ impl Rule {
             DataRisk::Overlap => draft.writes_data() && draft.starts_first(),
             DataRisk::Colocation => draft.has_concurrent_writers(),
             DataRisk::Concurrency => draft.writes_data() || draft.must_run_once(),
-            DataRisk::Downgrade => draft.writes_data(),
+            DataRisk::Downgrade | DataRisk::Relocation => draft.writes_data(),
         };
         if can_harm_data { None } else { (self.edit)(draft) }
     }

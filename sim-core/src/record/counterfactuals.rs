@@ -1,45 +1,71 @@
-//! Runs that lack some commands or faults of a recorded one, and show what these have caused.
+//! Runs that lack some commands, faults, load or retries of a recorded one, and show what these have caused.
 use std::sync::Arc;
 
 use super::Recording;
 use crate::kernel::SimTime;
-use crate::metrics::counterfactual::Counterfactual;
-use crate::model::{Action, CommandId, Fact, FactId};
+use crate::metrics::counterfactual::{Counterfactual, Omitted};
+use crate::model::setup::Load;
+use crate::model::{Action, CommandId, Fact, TrafficId};
 use crate::run::Simulation;
 
-/// Commands and faults that are left out of a timeline.
+/// By how much [`Omitted::MostLoad`] divides the load.
+const LOAD_DIVISOR: u32 = 10;
+
+/// What is left out of a timeline.
 #[derive(Clone, Debug, Default)]
 pub struct Omission {
-    /// The commands.
-    pub commands: Vec<CommandId>,
+    commands: Vec<CommandId>,
     /// The indices of the faults in the timeline. Their repairs after a duration go with them.
-    pub faults: Vec<usize>,
+    faults: Vec<usize>,
+    sources: Vec<TrafficId>,
+    omits_retries: bool,
+    omits_most_load: bool,
 }
 
 impl Omission {
-    /// The omission of the commands and faults that `facts` have recorded.
+    /// The omission of some parts of a recorded run.
     #[must_use]
-    pub fn of(facts: &[FactId], recording: &Recording) -> Self {
-        let command = |id: &FactId| {
-            if let Fact::Command { command, .. } = recording.fact(*id)?.fact { Some(command) } else { None }
-        };
-        let fault = |id: &FactId| recording.census.faults.get(*id)?.entry;
-        Omission {
-            commands: facts.iter().filter_map(command).collect(),
-            faults: facts.iter().filter_map(fault).collect(),
+    pub fn of(parts: &[Omitted], recording: &Recording) -> Self {
+        let mut omission = Omission::default();
+        for part in parts {
+            match *part {
+                Omitted::Retries => omission.omits_retries = true,
+                Omitted::MostLoad => omission.omits_most_load = true,
+                Omitted::Entry(id) => match recording.fact(id).map(|record| &record.fact) {
+                    Some(Fact::Command { command, .. }) => omission.commands.push(*command),
+                    Some(Fact::Traffic { traffic }) => omission.sources.push(*traffic),
+                    _ => {
+                        omission.faults.extend(recording.census.faults.get(id).and_then(|fault| fault.entry))
+                    }
+                },
+            }
         }
+        omission
     }
 
     /// The time of the first entry that it changes. Until then, the runs with and without it are the same.
     #[must_use]
     pub fn begins(&self, simulation: &Simulation) -> Option<SimTime> {
         let mut timeline = simulation.cluster.setup.timeline.iter().enumerate();
-        timeline.find(|(index, (_, action))| self.changes(*index, action)).map(|(_, (time, _))| *time)
+        let changes_clients = self.omits_retries || self.omits_most_load;
+        timeline
+            .find(|(index, (_, action))| {
+                self.changes(*index, action) || changes_clients && matches!(action, Action::Traffic(_))
+            })
+            .map(|(_, (time, _))| *time)
     }
 
     /// Changes the timeline of a run that has not got that far.
     pub fn apply(&self, simulation: &mut Simulation) {
         let cluster = &mut simulation.cluster;
+        for source in cluster.traffic.plans_mut() {
+            if self.omits_retries {
+                source.client.retries = 0;
+            }
+            if self.omits_most_load {
+                reduce(&mut source.load);
+            }
+        }
         for (index, (time, action)) in Arc::make_mut(&mut cluster.setup).timeline.iter_mut().enumerate() {
             if !self.changes(index, action) {
                 continue;
@@ -61,8 +87,17 @@ impl Omission {
                 commands.iter().any(|command| self.commands.contains(&command.id))
             }
             Action::Fault { ends, .. } => self.faults.contains(&ends.unwrap_or(index)),
-            Action::Traffic(_) | Action::Note(_) | Action::Omitted => false,
+            Action::Traffic(source) => self.sources.contains(source),
+            Action::Note(_) | Action::Omitted => false,
         }
+    }
+}
+
+fn reduce(load: &mut Load) {
+    match load {
+        Load::Constant(interval) | Load::Poisson(interval) => *interval = interval.times(LOAD_DIVISOR.into()),
+        Load::Users { users, .. } => *users = users.div_ceil(LOAD_DIVISOR),
+        Load::OnDemand => {}
     }
 }
 

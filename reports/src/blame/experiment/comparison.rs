@@ -53,11 +53,47 @@ impl Comparison<'_> {
         if self.baseline.saved_in(without_entry) < self.significant {
             return self.judge_unconfirmed(entry, without_entry);
         }
+        let fewer_alike = self.baseline.total_alike.saturating_sub(without_entry.total_alike);
+        if self.baseline.prevented_in(without_entry).min(fewer_alike) < self.significant {
+            return self.judge_shift(entry, without_entry);
+        }
+        Some(self.confirmed(entry, without_entry))
+    }
+
+    /// Judges an entry without which the same symptom shows at another time. It may only have delayed what another one does.
+    fn judge_shift(&self, entry: FactId, without_entry: Amount) -> Option<Evidence> {
+        let without = without_entry.in_span;
+        let (entry_alone, without_any) = self.alone_and_without_any(entry)?;
+        let is_harmful_alone = entry_alone.prevented_in(without_any) >= self.significant;
+        if !is_harmful_alone {
+            let instead = self.best_candidate(&all_present(self.without_each_candidate(None))?);
+            if instead.is_some() {
+                return Some(Evidence::Refuted { without, instead });
+            }
+        }
+        if self.baseline.prevented_in(without_entry) >= self.significant {
+            return Some(self.confirmed(entry, without_entry));
+        }
+        Some(Evidence::Shifts {
+            without,
+            total: self.baseline.total,
+            total_without: without_entry.total,
+            is_harmful_alone,
+        })
+    }
+
+    /// The amounts in the run with only this entry, and in that without any.
+    fn alone_and_without_any(&self, entry: FactId) -> Option<(Amount, Amount)> {
+        let entry_alone = self.amount_without(&self.others);
+        entry_alone.zip(self.amount_without(&[&self.others[..], &[entry]].concat()))
+    }
+
+    fn confirmed(&self, entry: FactId, without_entry: Amount) -> Evidence {
         let without = without_entry.in_span;
         let joint_cause = self.joint_cause(entry, without_entry);
         let together_with =
             joint_cause.map(|(without_other, other)| (other, without + without_other.in_span == 0));
-        Some(Evidence::Confirmed { without, together_with })
+        Evidence::Confirmed { without, together_with }
     }
 
     /// A second entry on which the same two thirds of a large effect depend.
@@ -98,9 +134,7 @@ impl Comparison<'_> {
             return Some(Evidence::Redundant { without, other: Some(other), without_both: pair.in_span });
         }
 
-        let entry_alone = self.amount_without(&self.others);
-        let without_any = self.amount_without(&[&self.others[..], &[entry]].concat());
-        let (entry_alone, without_any) = entry_alone.zip(without_any)?;
+        let (entry_alone, without_any) = self.alone_and_without_any(entry)?;
         if entry_alone.saved_in(without_any) >= harm_min {
             return Some(Evidence::Redundant { without, other: None, without_both: without_any.in_span });
         }
@@ -127,7 +161,7 @@ impl Comparison<'_> {
     fn best_candidate(&self, singles: &[WithoutCandidate]) -> Option<FactId> {
         singles
             .iter()
-            .filter(|(amount, _)| self.baseline.saved_in(*amount) >= self.significant)
+            .filter(|(amount, _)| self.baseline.prevented_in(*amount) >= self.significant)
             .min_by_key(|(amount, _)| *amount)
             .map(|(_, candidate)| *candidate)
     }
@@ -135,7 +169,7 @@ impl Comparison<'_> {
     /// True if a run with this amount has saved two thirds of the effect, and has not merely shifted it.
     fn is_mostly_prevented(&self, amount: Amount) -> bool {
         let saved_around = self.baseline.around.saturating_sub(amount.around);
-        self.reaches_two_thirds(self.baseline.saved_in(amount).min(saved_around))
+        self.reaches_two_thirds(self.baseline.prevented_in(amount).min(saved_around))
     }
 
     fn reaches_two_thirds(&self, saved: u64) -> bool {

@@ -58,15 +58,16 @@ fn retry(draft: &mut Draft) -> Option<Change> {
 
 pub(super) const QUICK_RETRY: Rule = Rule {
     name: "quick retries",
-    explanation: "Clients that wait for an unreachable task give up connecting after 1 s, and retry twice.",
+    explanation: "Clients that wait for an unreachable task give up connecting after 250 ms, and retry twice, so that the answer is still in time.",
     prevents: &[Failure::Gone, Failure::NoAddress, Failure::Unreachable, Failure::EntrySilent],
     is_for_clients: true,
     weight: 2,
+    prevents_delays: true,
     ..Rule::new(DataRisk::None, quick_retry)
 };
 
 fn quick_retry(draft: &mut Draft) -> Option<Change> {
-    let timeout = SimDuration::from_secs(1);
+    let timeout = SimDuration::from_millis(250);
     let has_changed = draft.edit_traffic(|source| {
         let applies = source.client.connect_timeout > timeout && !source.sends_datagrams();
         if applies {
@@ -75,7 +76,7 @@ fn quick_retry(draft: &mut Draft) -> Option<Change> {
         }
         applies
     });
-    has_changed.then(|| clients("a connect timeout of 1 s and two retries by the "))
+    has_changed.then(|| clients("a connect timeout of 250 ms and two retries by the "))
 }
 
 pub(super) const LONGER_TIMEOUT: Rule = Rule {
@@ -93,6 +94,31 @@ fn longer_timeout(draft: &mut Draft) -> Option<Change> {
         true
     });
     Some(clients(&format!("a timeout of {} s for the ", whole_seconds(timeout))))
+}
+
+pub(super) const SINGLE_RETRY: Rule = Rule {
+    name: "fewer retries",
+    explanation: "Clients retry only once, so that they add less load to tasks that are already too slow.",
+    prevents: &[Failure::TooSlow, Failure::QueueFull],
+    prevents_delays: true,
+    is_for_clients: true,
+    ..Rule::new(DataRisk::None, |draft| limit_retries(draft, 1).then(|| clients("only one retry by the ")))
+};
+
+pub(super) const NO_RETRIES: Rule = Rule {
+    name: "no retries",
+    explanation: "Clients do not retry, so that an overload ends with what has begun it.",
+    edit: |draft| limit_retries(draft, 0).then(|| clients("no retries by the ")),
+    ..SINGLE_RETRY
+};
+
+/// Returns true if a source had more retries than `limit`.
+fn limit_retries(draft: &mut Draft, limit: u8) -> bool {
+    draft.edit_traffic(|source| {
+        let has_more = source.client.retries > limit;
+        source.client.retries = source.client.retries.min(limit);
+        has_more
+    })
 }
 
 fn clients(before: &str) -> Change {

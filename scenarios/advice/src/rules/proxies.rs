@@ -16,7 +16,7 @@ const OUTDATED: &[Failure] = &[Failure::Gone, Failure::PortClosed, Failure::Unre
 const SHORT_POLL: SimDuration = SimDuration::from_secs(2);
 /// What a program adds to the time between two polls, for a poll that is slow.
 const MARGIN_SECONDS: u64 = 5;
-const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(1);
+const CONNECT_TIMEOUT: SimDuration = SimDuration::from_millis(250);
 const RETRIES: u8 = 3;
 
 /// The proxy through which the failed requests came.
@@ -202,7 +202,7 @@ fn shorter_poll(draft: &mut Draft, settings: Vec<Setting>) -> Option<Change> {
 
 pub(super) const PROXY_RETRIES: Rule = Rule {
     name: "proxy retries",
-    explanation: "A proxy that waits only 1 s for a connection and then tries again reaches the remaining tasks.",
+    explanation: "A proxy that waits only 250 ms for a connection and then tries again reaches the remaining tasks.",
     prevents: OUTDATED,
     ..Rule::new(DataRisk::None, proxy_retries)
 };
@@ -212,9 +212,9 @@ fn proxy_retries(draft: &mut Draft) -> Option<Change> {
     proxy.setup.retries = Some(RETRIES);
     proxy.setup.connect_timeout = Some(CONNECT_TIMEOUT);
     let what = match proxy.setup.kind {
-        ProxyKind::Traefik => "a retry middleware with 4 attempts and a dialTimeout of 1s",
-        ProxyKind::Caddy => "lb_retries 3 and dial_timeout 1s",
-        ProxyKind::Nginx | ProxyKind::HaProxy | _ => "3 retries and 1 s to connect",
+        ProxyKind::Traefik => "a retry middleware with 4 attempts and a dialTimeout of 250ms",
+        ProxyKind::Caddy => "lb_retries 3 and dial_timeout 250ms",
+        ProxyKind::Nginx | ProxyKind::HaProxy | _ => "3 retries and 250 ms to connect",
     };
     Some(proxy.edit(draft, Vec::new(), what))
 }

@@ -14,6 +14,7 @@ pub(super) const SECOND_REPLICA: Rule = Rule {
     explanation: "A second replica answers while the only task is replaced.",
     options: &[ServiceOption::Replicas],
     prevents: NO_TASK,
+    prevents_delays: true,
     symptom: Some(Symptom::Outage),
     ..Rule::new(DataRisk::Concurrency, second_replica)
 };
@@ -27,12 +28,25 @@ pub(super) const TWICE_THE_REPLICAS: Rule = Rule {
     explanation: "Twice as many replicas share the load of overloaded tasks.",
     options: &[ServiceOption::Replicas],
     prevents: &[Failure::TooSlow, Failure::QueueFull],
+    prevents_delays: true,
     ..Rule::new(DataRisk::Concurrency, twice_the_replicas)
 };
 
 fn twice_the_replicas(draft: &mut Draft) -> Option<Change> {
     let replicas = draft.replicas()?;
-    (replicas > 1).then(|| scale(draft, replicas * 2))
+    (replicas > 1 && !draft.has_final_replicas).then(|| scale(draft, replicas * 2))
+}
+
+pub(super) const FOUR_TIMES_THE_REPLICAS: Rule = Rule {
+    explanation: "Four times as many replicas share a load that is too much for twice as many.",
+    weight: 2,
+    edit: four_times_the_replicas,
+    ..TWICE_THE_REPLICAS
+};
+
+fn four_times_the_replicas(draft: &mut Draft) -> Option<Change> {
+    let replicas = draft.replicas()?;
+    (replicas > 0 && !draft.has_final_replicas).then(|| scale(draft, replicas * 4))
 }
 
 pub(super) const SMALLER_RESERVATION: Rule = Rule {
@@ -56,5 +70,6 @@ fn smaller_reservation(draft: &mut Draft) -> Option<Change> {
 
 fn scale(draft: &mut Draft, replicas: u64) -> Change {
     draft.raise_replicas(replicas);
+    draft.has_final_replicas = true;
     Change::Settings(vec![ServiceOption::Replicas.set_to(replicas)])
 }

@@ -48,9 +48,8 @@ impl Purpose {
     fn work_max(self, first_work: u64) -> u64 {
         match self {
             Purpose::Ties => TIES_WORK_MAX,
-            // Much more can happen in a small swarm that keeps its quorum, say.
-            Purpose::Causes => (first_work * WORK_GROWTH).max(WORK_MAX / RUNS_MAX),
-            Purpose::Advice => first_work.max(1) * WORK_GROWTH,
+            // Much more can happen in a small swarm that keeps its quorum, say, or whose users wait less.
+            Purpose::Causes | Purpose::Advice => (first_work * WORK_GROWTH).max(WORK_MAX / RUNS_MAX),
         }
     }
 
@@ -62,7 +61,11 @@ impl Purpose {
         first_work: u64,
         observer: &mut impl RunObserver,
     ) -> Option<RunOutcome> {
-        self.finish(start(variant, keep), first_work, observer)
+        let mut state = start(variant, keep);
+        if let Some(options) = observer.series(variant) {
+            state.cluster.record_series(options);
+        }
+        self.finish(state, first_work, observer)
     }
 
     /// Runs a variant that has already begun to its end. `None` if that takes too much work.

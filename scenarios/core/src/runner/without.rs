@@ -1,8 +1,8 @@
-//! Runs of a scenario without some of its commands and faults. Each is forked from just before the first of them.
+//! Runs of a scenario without some possible causes of its harm. Each is forked from just before the first of them.
 use sim_core::Recording;
-use sim_core::internal::Omission;
+use sim_core::internal::measure::SeriesOptions;
+use sim_core::internal::{Omission, Omitted};
 use sim_core::kernel::SimTime;
-use sim_core::model::FactId;
 use sim_core::record::Keep;
 
 use super::further::{Purpose, start};
@@ -12,19 +12,26 @@ use crate::Scenario;
 
 /// A run without some entries of the timeline, paused just before the first omitted entry.
 pub struct Fork {
-    without: Vec<FactId>,
+    without: Vec<Omitted>,
     state: RunState<'static>,
     first_work: u64,
 }
 
 impl Fork {
-    /// A fork for each set of commands and faults, which are given by their facts in a run of the scenario. Their common past
-    /// is simulated once.
+    /// A fork for each set of parts of the `first` run of the scenario. Their common past is simulated once.
     #[must_use]
-    pub fn all(sets: Vec<Vec<FactId>>, scenario: &Scenario, first: &RunOutcome) -> Vec<Fork> {
+    pub fn all(
+        sets: Vec<Vec<Omitted>>,
+        scenario: &Scenario,
+        first: &RunOutcome,
+        series: Option<SeriesOptions>,
+    ) -> Vec<Fork> {
         let scenario = Scenario { expectations: Vec::new(), ..scenario.clone() };
         let mut shared_run = start(&scenario, Keep::Nothing);
-        let plan = |without: Vec<FactId>| {
+        if let Some(options) = series {
+            shared_run.cluster.record_series(options);
+        }
+        let plan = |without: Vec<Omitted>| {
             let omission = Omission::of(&without, &first.recording);
             Some((omission.begins(shared_run.cluster.simulation())?, omission, without))
         };
@@ -39,10 +46,10 @@ impl Fork {
         plans.into_iter().map(fork).collect()
     }
 
-    /// Runs to the end. Returns the omitted commands and faults, and a recording without facts. `None` if that takes much
+    /// Runs to the end. Returns what was omitted, and a recording without facts. `None` if that takes much
     /// more work than the first run.
     #[must_use]
-    pub fn run(self) -> Option<(Vec<FactId>, Recording)> {
+    pub fn run(self) -> Option<(Vec<Omitted>, Recording)> {
         let outcome = Purpose::Causes.finish(self.state, self.first_work, &mut NoRunObserver)?;
         Some((self.without, outcome.recording))
     }

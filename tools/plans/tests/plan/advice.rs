@@ -62,7 +62,7 @@ fn row(rule: &Rule) -> String {
         DataRisk::None => "yes",
         DataRisk::Overlap => "not with `start-first`",
         DataRisk::Colocation => "if only one task runs at a time",
-        DataRisk::Concurrency | DataRisk::Downgrade => "no",
+        DataRisk::Concurrency | DataRisk::Downgrade | DataRisk::Relocation => "no",
         _ => panic!("the docs need words for {:?}", rule.data_risk),
     };
     format!(

@@ -1,0 +1,180 @@
+//! Requests that have failed, or were answered late or slowly, as an effect that can be measured in other runs.
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use sim_core::internal::Counterfactual;
+use sim_core::internal::measure::LatencyHistogram;
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::{Failure, FailureCause, ObjectId, RequestsFailed, TrafficId};
+use sim_core::traffic::Counts;
+
+use super::experiment::{Amount, Effect, SHIFT_MAX};
+
+/// From this many requests on, a second cause is looked for that they depend on.
+const LARGE_LOSS_MIN: u64 = 20;
+
+/// Numbers of requests by their source and the second in which they were sent.
+pub(crate) type BySecond = BTreeMap<(TrafficId, u64), u64>;
+
+/// Which requests count. Failed ones always do, so that no run does better by not answering.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Measure {
+    #[default]
+    Failed,
+    NotInTime,
+    SlowerThan(SimDuration),
+}
+
+/// Some requests, and the seconds in which each source has sent them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct AffectedRequests {
+    pub(crate) count: u64,
+    pub(crate) measure: Measure,
+    seconds: BTreeSet<(TrafficId, u64)>,
+    /// The ways in which they have failed.
+    causes: BTreeSet<FailureCause>,
+    has_overload_failure: bool,
+}
+
+/// True for the failures that a queue at a program can bring about.
+pub(super) fn is_overload_failure(failure: Failure) -> bool {
+    matches!(failure, Failure::TooSlow | Failure::QueueFull)
+}
+
+pub(crate) fn second_of(time: SimTime) -> u64 {
+    time.since(SimTime::ZERO).as_secs()
+}
+
+/// The number of answers that took longer than `limit`.
+pub(crate) fn count_slower(latencies: &LatencyHistogram, limit: SimDuration) -> u64 {
+    latencies.count() - latencies.count_within(limit)
+}
+
+impl AffectedRequests {
+    pub(crate) fn new(measure: Measure) -> Self {
+        AffectedRequests { measure, ..AffectedRequests::default() }
+    }
+
+    pub(crate) fn add(&mut self, failed: &RequestsFailed) {
+        self.add_seconds(
+            failed.traffic,
+            second_of(failed.first_sent)..second_of(failed.last_sent) + 1,
+            failed.count,
+        );
+        self.causes.insert(failed.failure.cause());
+        self.has_overload_failure |= is_overload_failure(failed.failure);
+    }
+
+    /// Adds `count` requests that a source has sent in some seconds.
+    pub(crate) fn add_seconds(&mut self, source: TrafficId, seconds: Range<u64>, count: u64) {
+        self.count += count;
+        self.seconds.extend(seconds.map(|second| (source, second)));
+    }
+
+    /// Adds other requests, and keeps the measure.
+    pub(crate) fn join(mut self, other: &AffectedRequests) -> Self {
+        self.count += other.count;
+        self.seconds.extend(&other.seconds);
+        self.causes.extend(&other.causes);
+        self.has_overload_failure |= other.has_overload_failure;
+        self
+    }
+
+    /// True if some of these requests were sent by this source in this second.
+    pub(crate) fn has(&self, second: &(TrafficId, u64)) -> bool {
+        self.seconds.contains(second)
+    }
+
+    /// True if some of these requests could be shifted into a second of their source.
+    pub(crate) fn is_near(&self, (source, second): (TrafficId, u64)) -> bool {
+        let shift = SHIFT_MAX.as_secs();
+        self.seconds.range((source, second.saturating_sub(shift))..=(source, second + shift)).next().is_some()
+    }
+
+    /// For each source, the seconds from its first to its last affected one.
+    pub(crate) fn spans(&self) -> BTreeMap<TrafficId, Range<u64>> {
+        let mut spans = BTreeMap::new();
+        for &(source, second) in &self.seconds {
+            spans.entry(source).or_insert(second..second).end = second + 1;
+        }
+        spans
+    }
+
+    /// From the start of the first affected second to the end of the last.
+    pub(crate) fn period(&self) -> Range<SimTime> {
+        let first = self.seconds.iter().map(|(_, second)| SimTime::from_secs(*second)).min();
+        first.unwrap_or_default()..self.end().unwrap_or_default()
+    }
+}
+
+/// The requests that a source has sent in some seconds of a run.
+pub(super) fn sent_in(run: &Counterfactual, source: TrafficId, seconds: &Range<u64>) -> Counts {
+    let [from, to] = [seconds.start, seconds.end].map(SimTime::from_secs);
+    run.tallies.get(source.index()).map(|tally| tally.between(from, to)).unwrap_or_default()
+}
+
+impl Measure {
+    /// How many of the requests count that a source has sent in some seconds of a run.
+    pub(super) fn count(self, run: &Counterfactual, source: TrafficId, seconds: &Range<u64>) -> u64 {
+        self.count_among(&sent_in(run, source, seconds), run, source, seconds)
+    }
+
+    fn count_among(
+        self,
+        sent: &Counts,
+        run: &Counterfactual,
+        source: TrafficId,
+        seconds: &Range<u64>,
+    ) -> u64 {
+        match self {
+            Measure::Failed => sent.failed(),
+            Measure::NotInTime => sent.failed() + sent.late() + sent.under_way(),
+            Measure::SlowerThan(limit) => {
+                let steps = run.latencies.range((source, seconds.start)..(source, seconds.end));
+                sent.failed() + steps.map(|(_, latencies)| count_slower(latencies, limit)).sum::<u64>()
+            }
+        }
+    }
+}
+
+impl Effect for AffectedRequests {
+    fn size(&self) -> u64 {
+        self.count
+    }
+
+    fn is_large(&self) -> bool {
+        self.count >= LARGE_LOSS_MIN
+    }
+
+    fn possible_overload(&self) -> Option<&AffectedRequests> {
+        (self.has_overload_failure || self.measure != Measure::Failed).then_some(self)
+    }
+
+    fn end(&self) -> Option<SimTime> {
+        self.seconds.iter().map(|(_, second)| SimTime::from_secs(second + 1)).max()
+    }
+
+    fn amount_in(&self, run: &Counterfactual) -> Amount {
+        let mut amount = Amount::default();
+        for (source, span) in self.spans() {
+            let Some(tally) = run.tallies.get(source.index()) else { continue };
+            let widened = span.start.saturating_sub(SHIFT_MAX.as_secs())..span.end + SHIFT_MAX.as_secs();
+            amount.in_span += self.measure.count(run, source, &span);
+            amount.around += self.measure.count(run, source, &widened);
+            amount.total += self.measure.count_among(tally.total(), run, source, &(0..u64::MAX));
+            amount.total_alike +=
+                self.causes.iter().map(|cause| tally.total().failed_by(*cause)).sum::<u64>();
+        }
+        if self.causes.is_empty() {
+            amount.total_alike = amount.total;
+        }
+        for &(source, second) in &self.seconds {
+            let second = second..second + 1;
+            let sent = sent_in(run, source, &second);
+            // A request that still waits at the end of a run is not saved.
+            let waiting = if self.measure == Measure::NotInTime { 0 } else { sent.under_way() };
+            amount.at_same_times += self.measure.count_among(&sent, run, source, &second) + waiting;
+        }
+        amount
+    }
+}

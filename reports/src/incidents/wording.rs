@@ -1,0 +1,118 @@
+//! An incident as a sentence, and as JSON.
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+use sim_core::kernel::{SimDuration, SimTime};
+
+use super::{Incident, Proof};
+use crate::blame::{Cause, Measure};
+use crate::locale::Locale;
+use crate::losses::{TestedAdvice, rise_text};
+use crate::say;
+use crate::text::on_one_line;
+
+/// The cause in words, with a remark if it is not proven.
+pub(super) fn because(cause: &Cause<'_>) -> String {
+    let because = cause.because_if_proven();
+    match cause.proof() {
+        Proof::Proven => because.unwrap_or_default(),
+        Proof::Unchecked => say!(cause.locale, "incident-unchecked", because),
+        Proof::NotFound => say!(cause.locale, "incident-not-found", because),
+    }
+}
+
+impl Incident {
+    /// The cost, the cause and the advice in one sentence. `locale` must be that in which the incident was made.
+    pub(crate) fn sentence(&self, locale: Locale) -> String {
+        let cost = locale.conjoin(&self.costs(locale));
+        let advice = self.advice.as_ref().map(|advice| advice_text(advice, locale));
+        on_one_line(&say!(locale, "incident-sentence", cost, because = self.because, advice))
+    }
+
+    /// A clause for each kind of cost. A rise in latency goes without saying beside failed requests.
+    fn costs(&self, locale: Locale) -> Vec<String> {
+        let cost = &self.cost;
+        let mut clauses = Vec::new();
+        if !cost.lost_data.is_empty() {
+            clauses.push(say!(
+                locale,
+                "incident-data",
+                services = locale.enumerate(cost.lost_data.iter().cloned()).text
+            ));
+        }
+        let services = locale.enumerate(self.requested.iter().cloned()).text;
+        let late = cost.requests.late + cost.requests.overdue;
+        if cost.requests.failed > 0 {
+            clauses.push(say!(locale, "incident-failed", count = cost.requests.failed, services));
+            clauses.extend((late > 0).then(|| say!(locale, "incident-also-late", count = late)));
+        } else {
+            clauses.extend((late > 0).then(|| say!(locale, "incident-late", count = late, services)));
+            let subject = (late == 0).then_some(services.as_str());
+            clauses.extend(cost.latency.map(|rise| rise_text(rise, subject, locale)));
+        }
+        for (key, times) in
+            [("incident-down", &cost.downtime), ("incident-failed-start", &cost.failed_starts)]
+        {
+            if let Some(longest) = times.values().max() {
+                let services = locale.enumerate(times.keys().cloned()).text;
+                clauses.push(say!(
+                    locale,
+                    key,
+                    services,
+                    count = times.len(),
+                    time = locale.time(SimTime::ZERO + *longest)
+                ));
+            }
+        }
+        clauses
+    }
+
+    /// The incident as JSON. It must have been made in English.
+    pub(crate) fn json(&self) -> Value {
+        let cost = &self.cost;
+        let nanoseconds = |times: &BTreeMap<String, SimDuration>| -> Value {
+            times.iter().map(|(service, time)| (service.clone(), time.as_nanos())).collect()
+        };
+        let proof = match self.proof {
+            Proof::Proven => "proven",
+            Proof::Unchecked => "unchecked",
+            Proof::NotFound => "not_found",
+        };
+        json!({
+            "summary": self.sentence(Locale::ENGLISH),
+            "began_ns": self.period.start.as_nanos(),
+            "ended_ns": self.period.end.as_nanos(),
+            "services": self.services,
+            "failed": cost.requests.failed,
+            "late": cost.requests.late,
+            "overdue": cost.requests.overdue,
+            "downtime_ns": nanoseconds(&cost.downtime),
+            "failed_start_ns": nanoseconds(&cost.failed_starts),
+            "latency": cost.latency.map(|rise| json!({
+                "percentile": rise.percentile, "from_ns": rise.from.as_nanos(), "to_ns": rise.to.as_nanos(),
+            })),
+            "lost_data": cost.lost_data,
+            "because": self.because,
+            "proof": proof,
+            "experiment": self.experiment,
+            "advice": self.advice.as_ref().map(advice_json),
+        })
+    }
+}
+
+fn advice_text(advice: &TestedAdvice, locale: Locale) -> String {
+    let result = if advice.after == 0 && advice.measure == Measure::NotInTime {
+        say!(locale, "loss-drawback", line = say!(locale, "incident-all-in-time"), drawback = advice.drawback)
+    } else {
+        advice.result(locale)
+    };
+    say!(locale, "incident-advice", with = advice.with, result)
+}
+
+fn advice_json(advice: &TestedAdvice) -> Value {
+    let limit = if let Measure::SlowerThan(limit) = advice.measure { Some(limit.as_nanos()) } else { None };
+    json!({
+        "with": advice.with, "requests": advice.after, "instead_of": advice.before,
+        "slower_than_ns": limit, "drawback": advice.drawback,
+    })
+}

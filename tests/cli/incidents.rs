@@ -1,0 +1,101 @@
+//! Incidents: load, retries and delays as causes, and advice by the share of requests answered in time.
+use std::fs;
+
+use serde_json::Value;
+
+use crate::common::{folder, run};
+
+fn case(name: &str) -> String {
+    fs::read_to_string(format!("tests/testdata/incidents/{name}.yaml")).expect("the case exists")
+}
+
+/// The JSON of a run, whose incidents must add up to its requests and its downtime.
+fn result(name: &str, scenario: &str, flags: &[&str]) -> Value {
+    let folder = folder(&format!("incidents-{name}"));
+    fs::write(folder.join("a.yaml"), scenario).expect("written");
+    let ran = run(&folder, &[&["run", "a.yaml", "--format", "json", "--no-tie-check"], flags].concat());
+    let result: Value = serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}", ran.stderr));
+    for key in ["failed", "late"] {
+        assert_eq!(sum(&result["incidents"], &format!("/{key}")), total(&result, key), "{name}: {key}");
+    }
+    let mut metrics = result["metrics"].as_array().expect("a list").iter();
+    let downtime = metrics.find(|metric| metric["name"] == "downtime_ns").and_then(|metric| metric["value"].as_u64());
+    assert_eq!(sum(&result["incidents"], "/downtime_ns/web"), downtime.unwrap_or(0), "{name}");
+    result
+}
+
+fn sum(list: &Value, pointer: &str) -> u64 {
+    list.as_array().expect("a list").iter().filter_map(|item| item.pointer(pointer)?.as_u64()).sum()
+}
+
+fn total(result: &Value, key: &str) -> u64 {
+    sum(&result["traffic"], &format!("/total/{key}"))
+}
+
+fn causes(result: &Value) -> Vec<&str> {
+    result["incidents"].as_array().expect("a list").iter().filter_map(|incident| incident["because"].as_str()).collect()
+}
+
+fn with_entry(scenario: &str, entry: &str) -> String {
+    scenario.replace("until:", &format!("  - {entry}\nuntil:"))
+}
+
+#[test]
+fn a_burst_and_retries_cause_a_storm_also_beside_a_harmless_crash() {
+    let storm = case("retry-storm");
+    let crash = with_entry(&storm.replace("[w1]", "[w1, w2]"), "{ at: 40s, fault: { crash: w2 } }");
+    for scenario in [storm, crash] {
+        let stormy = result("storm", &scenario, &[]);
+        let calm = result("storm", &scenario, &["--set", "retries=0", "--no-advice"]);
+        let burst = "because of overload from the traffic \"burst\" that starts at 40 s";
+        assert_eq!(causes(&stormy), [format!("{burst}, amplified by a retry storm")]);
+        assert_eq!(causes(&calm), [burst]);
+        assert_eq!(stormy["incidents"][0]["experiment"]["failed_without_retries"], total(&calm, "failed"));
+        assert!(stormy["avoidable_losses"].to_string().contains("no retries by the clients"));
+    }
+}
+
+#[test]
+fn load_is_blamed_for_a_queue_but_not_for_a_slow_program() {
+    let scenario = case("slow-but-answered").replace("users: 90, think: { exponential: 1s }, retries: 2", "rate: 30/s, timeout: 1s");
+    let overloaded = result("load", &scenario, &["--no-advice"]);
+    assert!(causes(&overloaded)[0].contains("overload from the traffic \"users\""), "{:?}", causes(&overloaded));
+    let slow = result("load", &scenario.replace("100ms, at_once: 1", "2s"), &["--no-advice"]);
+    assert!(total(&slow, "failed") > 0 && !causes(&slow).concat().contains("overload"));
+}
+
+#[test]
+fn a_fault_that_only_shifts_losses_is_no_cause() {
+    let shifted = result("shift", &case("update-new-leader"), &["--no-advice"]);
+    assert!(matches!(causes(&shifted)[..], [cause] if cause.starts_with("because of `service update")));
+}
+
+#[test]
+fn slowness_has_a_proven_cause_although_nothing_fails() {
+    let slow = result("slow", &case("slow-link"), &[]);
+    let incident = &slow["incidents"][0];
+    assert_eq!(incident["proof"], "proven");
+    // Ten requests a second from the fault at 20 s to 70 s.
+    assert_eq!([&incident["experiment"]["slow"], &incident["experiment"]["slow_without"]], [500, 0]);
+
+    let busy = result("slow", &case("busy-survivors"), &[]);
+    assert_eq!(causes(&busy)[0], "because of the crash of w2 at 30 s");
+    assert!(busy["incidents"][0]["advice"]["with"].to_string().contains("--replicas"));
+}
+
+#[test]
+fn placement_is_advised_unless_it_could_move_data() {
+    for (name, flag, service) in [("gathered", "--replicas-max-per-node 1", "web"), ("neighbour", "--reserve-memory 2000m", "batch")] {
+        let advice = result("placement", &case(name), &[])["incidents"][0]["advice"].to_string();
+        assert!(advice.contains(flag), "{advice}");
+        let option = format!("--name {service}");
+        let with_data = case(name).replace(&option, &format!("{option} --mount source=data,target=/data"));
+        assert!(!result("placement", &with_data, &[]).to_string().contains(flag), "{name}");
+    }
+}
+
+#[test]
+fn a_retry_that_only_makes_failures_late_is_not_advised() {
+    let advice = result("late-retry", &case("gathered"), &[])["avoidable_losses"].to_string();
+    assert!(!advice.contains("one retry") && advice.contains("a connect timeout of 250 ms"), "{advice}");
+}
