@@ -19,7 +19,8 @@ fn result(name: &str, scenario: &str, flags: &[&str]) -> Value {
         assert_eq!(sum(&result["incidents"], &format!("/{key}")), total(&result, key), "{name}: {key}");
     }
     let mut metrics = result["metrics"].as_array().expect("a list").iter();
-    let downtime = metrics.find(|metric| metric["name"] == "downtime_ns").and_then(|metric| metric["value"].as_u64());
+    let downtime =
+        metrics.find(|metric| metric["name"] == "downtime_ns").and_then(|metric| metric["value"].as_u64());
     assert_eq!(sum(&result["incidents"], "/downtime_ns/web"), downtime.unwrap_or(0), "{name}");
     result
 }
@@ -33,7 +34,12 @@ fn total(result: &Value, key: &str) -> u64 {
 }
 
 fn causes(result: &Value) -> Vec<&str> {
-    result["incidents"].as_array().expect("a list").iter().filter_map(|incident| incident["because"].as_str()).collect()
+    result["incidents"]
+        .as_array()
+        .expect("a list")
+        .iter()
+        .filter_map(|incident| incident["because"].as_str())
+        .collect()
 }
 
 fn with_entry(scenario: &str, entry: &str) -> String {
@@ -57,9 +63,14 @@ fn a_burst_and_retries_cause_a_storm_also_beside_a_harmless_crash() {
 
 #[test]
 fn load_is_blamed_for_a_queue_but_not_for_a_slow_program() {
-    let scenario = case("slow-but-answered").replace("users: 90, think: { exponential: 1s }, retries: 2", "rate: 30/s, timeout: 1s");
+    let scenario = case("slow-but-answered")
+        .replace("users: 90, think: { exponential: 1s }, retries: 2", "rate: 30/s, timeout: 1s");
     let overloaded = result("load", &scenario, &["--no-advice"]);
-    assert!(causes(&overloaded)[0].contains("overload from the traffic \"users\""), "{:?}", causes(&overloaded));
+    assert!(
+        causes(&overloaded)[0].contains("overload from the traffic \"users\""),
+        "{:?}",
+        causes(&overloaded)
+    );
     let slow = result("load", &scenario.replace("100ms, at_once: 1", "2s"), &["--no-advice"]);
     assert!(total(&slow, "failed") > 0 && !causes(&slow).concat().contains("overload"));
 }
@@ -85,7 +96,9 @@ fn slowness_has_a_proven_cause_although_nothing_fails() {
 
 #[test]
 fn placement_is_advised_unless_it_could_move_data() {
-    for (name, flag, service) in [("gathered", "--replicas-max-per-node 1", "web"), ("neighbour", "--reserve-memory 2000m", "batch")] {
+    for (name, flag, service) in
+        [("gathered", "--replicas-max-per-node 1", "web"), ("neighbour", "--reserve-memory 2000m", "batch")]
+    {
         let advice = result("placement", &case(name), &[])["incidents"][0]["advice"].to_string();
         assert!(advice.contains(flag), "{advice}");
         let option = format!("--name {service}");

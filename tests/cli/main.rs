@@ -20,6 +20,7 @@ mod fix;
 mod generated;
 mod headlines;
 mod help;
+mod incidents;
 mod known_images;
 mod kubernetes_differences;
 mod lab;

@@ -56,6 +56,7 @@ pub static RULES: &[Rule] = &[
     clients::LONGER_TIMEOUT,
     clients::SINGLE_RETRY,
     clients::NO_RETRIES,
+    clients::BACKOFF,
 ];
 
 /// A piece of advice. It is only given after a simulation has shown that it helps.

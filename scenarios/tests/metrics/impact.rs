@@ -52,7 +52,8 @@ until: 100s";
         job: none, down 0 s, failed start 0 s, 0 of 0 requests harmed
         hangs: 45.5 %, down 49 s, failed start 0 s, 49 of 90 requests harmed
         thorough: 100 %, down 0 s, failed start 0 s, 0 of 86 requests harmed
-    "#]].assert_eq(&recording.impact().iter().map(line).collect::<String>());
+    "#]]
+    .assert_eq(&recording.impact().iter().map(line).collect::<String>());
     let window = recording.impact_during(SimTime::from_secs(43)..SimTime::from_secs(53));
     assert_eq!(line(&window[0]), "frozen: 80 %, down 2 s, failed start 0 s, 0 of 0 requests harmed\n");
 }

@@ -1,6 +1,7 @@
 //! Advice on the clients of a service.
 use sim_core::kernel::SimDuration;
 use sim_core::model::Failure;
+use sim_core::model::setup::Backoff;
 
 use super::{DataRisk, Rule};
 use crate::change::Change;
@@ -119,6 +120,32 @@ fn limit_retries(draft: &mut Draft, limit: u8) -> bool {
         source.client.retries = source.client.retries.min(limit);
         has_more
     })
+}
+
+pub(super) const BACKOFF: Rule = Rule {
+    name: "backoff",
+    explanation: "Clients that retry at once use exponential backoff with jitter instead, so that their retries outlast a brief gap.",
+    prevents: &[
+        Failure::TooSlow,
+        Failure::QueueFull,
+        Failure::PortClosed,
+        Failure::NoBackend,
+        Failure::NotListening,
+    ],
+    is_for_clients: true,
+    ..Rule::new(DataRisk::None, backoff)
+};
+
+fn backoff(draft: &mut Draft) -> Option<Change> {
+    let retrying = draft.traffic().filter(|source| source.client.retries > 0);
+    let names: Vec<String> = retrying.map(|source| source.name.clone()).collect();
+    let mut has_changed = false;
+    for name in names {
+        let backoff = &mut draft.setup.extensions_mut().clients.entry(name).or_default().backoff;
+        has_changed |= backoff.is_none();
+        backoff.get_or_insert(Backoff::new(SimDuration::from_millis(200)));
+    }
+    has_changed.then(|| clients("a backoff of 200 ms with jitter for the "))
 }
 
 fn clients(before: &str) -> Change {

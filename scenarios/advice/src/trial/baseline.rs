@@ -195,7 +195,7 @@ fn nodes_by_service(recording: &Recording) -> BTreeMap<&str, BTreeSet<NodeId>> {
 fn nodes_out_of_memory(recording: &Recording) -> BTreeSet<NodeId> {
     let mut nodes = BTreeSet::new();
     for record in recording.further_events() {
-        if let Event::OutOfMemory(kill) = record.event
+        if let Event::OutOfMemory(kill) = record.fact
             && kill.scope == OomScope::Host
         {
             nodes.extend(recording.census.task(kill.task).and_then(|task| task.node));
