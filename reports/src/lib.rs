@@ -41,6 +41,7 @@ pub mod shell;
 mod story;
 mod summary;
 mod table;
+mod tables;
 mod text;
 mod time;
 mod trace;
@@ -90,7 +91,12 @@ pub mod internal {
     pub use crate::data::fates_of_data;
     pub use crate::impact::Impact;
     pub use crate::losses::{depends_on_polls, is_advised};
+    pub use crate::open_metrics::{needed_lookback, write_open_metrics_from};
     pub use crate::page::{Json, Table, page_data};
     pub use crate::summary::{report_beginning, report_end};
+    pub use crate::tables::{
+        DataTable, TABLES_JSON_HEADER, data_tables, impact_rows_json, series_width, write_tables_json,
+    };
     pub use crate::text::wrapped;
+    pub use crate::traffic::traffic_json;
 }

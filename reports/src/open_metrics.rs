@@ -1,14 +1,22 @@
 //! All metrics in the text format of OpenMetrics, with virtual times: Prometheus can import them.
 //!
-//! Durations are in seconds, as is usual there. A sampled metric has a sample for every change.
+//! `columns` writes the tables of the time series, and `measurements` the other metrics of the engine. Without time series,
+//! a sampled metric has a sample for every change, and any other metric one at the end.
+mod columns;
+mod measurements;
+mod writer;
+
 use std::io::{self, Write};
 
 use sim_core::Recording;
-use sim_core::internal::decimal;
-use sim_core::kernel::SimTime;
-use sim_core::metrics::{Label, METRICS, Measurement};
+use sim_core::kernel::SimDuration;
 
+use self::writer::{LOOKBACK, Writer};
+use crate::tables::steps;
 use crate::text::written;
+
+/// How often the gauges of all objects together may be repeated to bridge long steps.
+const REPEATED_ROWS_MAX: u64 = 150_000;
 
 /// All metrics in the text format of OpenMetrics. Times count from the beginning of the run.
 #[must_use]
@@ -21,53 +29,38 @@ pub fn open_metrics(recording: &Recording) -> String {
 /// # Errors
 /// If writing to `out` fails.
 pub fn write_open_metrics(recording: &Recording, out: &mut dyn Write) -> io::Result<()> {
-    for (index, kind) in METRICS.iter().enumerate() {
-        let measurements = recording.measurements.iter().filter(|measurement| measurement.metric == index);
-        let measurements: Vec<&Measurement> = measurements.collect();
-        if measurements.is_empty() {
-            continue;
-        }
-        let counter_name = kind.name.strip_suffix("_total");
-        let family = match (counter_name, kind.name.strip_suffix("_ns")) {
-            (Some(name), _) => format!("swarm_sim_{name}"),
-            (None, Some(name)) => format!("swarm_sim_{name}_seconds"),
-            (None, None) => format!("swarm_sim_{}", kind.name),
-        };
-        let (kind_name, suffix) = if counter_name.is_some() { ("counter", "_total") } else { ("gauge", "") };
-        writeln!(out, "# TYPE {family} {kind_name}")?;
-        if kind.is_time() {
-            writeln!(out, "# UNIT {family} seconds")?;
-        }
-        writeln!(out, "# HELP {family} {}", kind.meaning)?;
-        for measurement in measurements {
-            let labels = labels(measurement, recording);
-            let mut sample = |time: SimTime, value: u64| {
-                let value = if kind.is_time() { decimal(value, 9) } else { value.to_string() };
-                writeln!(out, "{family}{suffix}{labels} {value} {}", decimal(time.as_nanos(), 9))
-            };
-            measurement.history.iter().try_for_each(|(time, value)| sample(*time, *value))?;
-            if let Some(value) = measurement.value.filter(|_| measurement.history.is_empty()) {
-                sample(recording.ended, value)?;
-            }
-        }
+    write_open_metrics_from(recording, 0, out)
+}
+
+/// Like [`write_open_metrics`], for a run that begins at a Unix time.
+///
+/// # Errors
+/// If writing to `out` fails.
+pub fn write_open_metrics_from(
+    recording: &Recording,
+    start_seconds: u64,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let repeats_gauges = recording.series().is_some() && needed_lookback(recording).is_none();
+    let mut writer = Writer::new(out, start_seconds, repeats_gauges);
+    if recording.series().is_some() {
+        columns::write_table(&steps::traffic(), recording, &mut writer)?;
+        columns::write_histogram(recording, &mut writer)?;
+        columns::write_table(&steps::services(), recording, &mut writer)?;
+        columns::write_table(&steps::nodes(), recording, &mut writer)?;
+        columns::write_table(&steps::cluster(), recording, &mut writer)?;
     }
+    measurements::write_remaining(recording, &mut writer)?;
     writeln!(out, "# EOF")
 }
 
-fn labels(measurement: &Measurement, recording: &Recording) -> String {
-    let names = recording.census.names();
-    let label = |label: &Label| {
-        let (key, value) = match label {
-            Label::Service(id) => ("service", recording.census.unique_service_name(*id)),
-            Label::Node(id) => ("node", recording.census.node_name(*id)),
-            Label::Host(id) => ("host", names.host(*id).to_owned()),
-            Label::Fault(id) => ("fact", id.0.to_string()),
-            Label::Traffic(id) => ("traffic", names.traffic(*id).to_owned()),
-            Label::Cause(cause) => ("cause", cause.name().to_owned()),
-        };
-        let value = value.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n");
-        format!("{key}=\"{value}\"")
-    };
-    let labels: Vec<String> = measurement.labels.iter().map(label).collect();
-    if labels.is_empty() { String::new() } else { format!("{{{}}}", labels.join(",")) }
+/// The lookback that Prometheus needs to draw gauges without gaps, if its default is too short. That is so if steps are
+/// longer than the default, and repeating the gauges between them would make the file too large.
+#[must_use]
+pub fn needed_lookback(recording: &Recording) -> Option<SimDuration> {
+    let series = recording.series()?;
+    let objects =
+        recording.census.names().hosts().count() + series.services().len() + recording.tallies.len();
+    let rows = recording.ended.as_nanos() / LOOKBACK.as_nanos() * objects as u64;
+    (series.step() > LOOKBACK && rows > REPEATED_ROWS_MAX).then(|| series.step())
 }

@@ -60,7 +60,8 @@ pub(crate) fn latency(span: SimDuration) -> String {
 }
 
 /// One object per source, with its seconds.
-pub(crate) fn traffic_json(run: &Run<'_>) -> Vec<Value> {
+#[must_use]
+pub fn traffic_json(run: &Run<'_>) -> Vec<Value> {
     let plans = run.view.setup().traffic.iter();
     let objects = plans.zip(&run.recording.tallies).map(|(plan, tally)| {
         let objects = &run.recording.census;

@@ -5,6 +5,7 @@ mod cluster;
 mod dump;
 mod learn;
 mod many_runs;
+mod series;
 mod serving;
 mod setup;
 mod shell;
@@ -28,6 +29,7 @@ pub(crate) use self::cluster::ClusterArguments;
 pub(crate) use self::dump::{DoctorArguments, DoctorFormat, DumpArguments, EngineArguments};
 pub(crate) use self::learn::LearnArguments;
 pub(crate) use self::many_runs::{CompareArguments, SizeArguments, SurviveArguments, SweepArguments};
+pub(crate) use self::series::{SeriesArguments, StartTime};
 pub(crate) use self::serving::{ControlArguments, ServeArguments, TlsArguments};
 pub(crate) use self::setup::{CompletionsArguments, ManArguments};
 pub(crate) use self::shell::ShellArguments;
@@ -170,9 +172,11 @@ pub(crate) struct RunArguments {
     /// Write the run to this file for trace viewers such as ui.perfetto.dev; - for standard output
     #[arg(long, value_name = "FILE")]
     pub(crate) perfetto: Option<PathBuf>,
-    /// Write an HTML page of the run, metrics and charts to this folder
+    /// Write an HTML page of the run, metrics, tables and charts to this folder
     #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR")]
     pub(crate) report: Option<PathBuf>,
+    #[command(flatten)]
+    pub(crate) series: SeriesArguments,
     /// Explain the placement of a task, such as web.2, or agent.w1 for a global service
     #[arg(long, value_name = "TASK")]
     pub(crate) explain: Option<String>,

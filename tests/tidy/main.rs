@@ -58,7 +58,7 @@ const MODULES: &[(&str, Layers)] = &[
             &["clock", "http"],
             &["container", "filters"],
             &["session", "stubs"],
-            &["routes", "control", "clients"],
+            &["routes", "control", "clients", "measures"],
             &["server"],
         ],
     ),

@@ -105,7 +105,7 @@ impl Scenario {
 
     /// The services that exist from the start, also as they were before their last update, and those that the timeline
     /// creates.
-    fn creations(&self) -> impl Iterator<Item = &ServiceCreate> {
+    pub(crate) fn creations(&self) -> impl Iterator<Item = &ServiceCreate> {
         let existing = self.setup.initial.existing.services.iter();
         let existing = existing.flat_map(|service| std::iter::once(&service.create).chain(&service.previous));
         existing.chain(commands_of(&self.setup.timeline).flat_map(created_services))

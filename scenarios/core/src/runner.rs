@@ -15,6 +15,7 @@ mod text;
 mod tracker;
 pub(crate) mod without;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use reports::locale::Locale;
@@ -98,7 +99,16 @@ impl Scenario {
     #[doc(hidden)]
     #[must_use]
     pub fn default_series(&self) -> SeriesOptions {
-        SeriesOptions::automatic(self.setup.until, self.setup.hosts.len())
+        SeriesOptions::automatic(self.setup.until, self.series_width())
+    }
+
+    /// The size of one step of its time series, which limits the number of steps.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn series_width(&self) -> usize {
+        let created: BTreeSet<_> = self.creations().map(|create| &create.spec.annotations.name).collect();
+        let services = created.len() + self.setup.initial.services.len();
+        reports::internal::series_width(self.setup.hosts.len(), services, self.setup.traffic.len())
     }
 }
 

@@ -1,5 +1,6 @@
 //! `swarm-sim run`: runs one scenario and prints its story or JSON.
 mod report;
+mod tables;
 mod without;
 
 use std::path::PathBuf;
@@ -48,6 +49,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     }
     let explain = arguments.explain.as_deref().map(|task| scenario.explain_request(task)).transpose();
     let explain = explain.map_err(|NoSuchTask { problem, help }| CliError::refused(problem, help))?;
+    let series = series_options(arguments, &scenario)?;
     let info = describe(&scenario, &source.label);
     let trace = arguments.trace.as_deref().map(NewFile::create).transpose()?;
     let raft = arguments.raft.then(RaftView::default);
@@ -56,7 +58,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let reads_each_task =
         check || explain.is_some() || arguments.perfetto.is_some() || arguments.also.has_kubernetes();
     let bar = RunBar::new(scenario.setup.until);
-    let mut observer = ProgressAndTrace { trace, raft, page, bar, reads_each_task };
+    let mut observer = ProgressAndTrace { trace, raft, page, bar, series, reads_each_task };
     observer.write_line(|| trace_header(&info));
     let shows_all = check || arguments.report.is_some() || arguments.perfetto.is_some();
 
@@ -119,9 +121,24 @@ fn check_outputs(arguments: &RunArguments) -> Result<(), CliError> {
         check_output_file(path, &arguments.selection.file, arguments.force)?;
     }
     if let Some(folder) = &arguments.report {
-        check_report(folder, &report::names(), arguments.force)?;
+        check_report(folder, &report::names(folder), arguments.force)?;
     }
     Ok(())
+}
+
+/// How the time series are recorded. Only a report has the table of tasks.
+fn series_options(arguments: &RunArguments, scenario: &Scenario) -> Result<SeriesOptions, CliError> {
+    let options = match arguments.series.step {
+        None => scenario.default_series(),
+        Some(step) => SeriesOptions::with_step(step, Some(scenario.setup.until), scenario.series_width())
+            .map_err(|error| {
+                CliError::refused(
+                    format!("--step {step}: {error}"),
+                    "leave out --step to get one that fits the run",
+                )
+            })?,
+    };
+    Ok(if arguments.report.is_some() { options } else { options.without_task_table() })
 }
 
 /// Runs the scenario under Kubernetes. For a stack file, also returns the longer scenario that both systems get.
@@ -163,7 +180,7 @@ fn outputs(arguments: &RunArguments) -> Vec<(&'static str, PathBuf)> {
     let mut outputs: Vec<_> =
         flags.into_iter().filter_map(|(flag, path)| Some((flag, path.clone()?))).collect();
     if let Some(folder) = report {
-        outputs.extend(report::names().into_iter().map(|name| ("--report", folder.join(name))));
+        outputs.extend(report::names(folder).into_iter().map(|name| ("--report", folder.join(name))));
     }
     outputs
 }
@@ -208,7 +225,9 @@ fn publish(
     };
     if let (Some(folder), Some(page)) = (&arguments.report, page) {
         let data = report::page_data(scenario, &run, page, findings, arguments.lang)?;
-        progress::during("writing the report", || report::write_files(&mut files, folder, &run, &data))?;
+        progress::during("writing the report", || {
+            report::write_files(&mut files, folder, &run, &data, arguments.series.start_time)
+        })?;
     }
     if let Some(path) = &arguments.perfetto {
         files.write(path, &perfetto_json(run.recording))?;
@@ -267,6 +286,7 @@ struct ProgressAndTrace {
     raft: Option<RaftView>,
     page: Option<PageView>,
     bar: RunBar,
+    series: SeriesOptions,
     /// True if the facts about every task of a crash loop are needed afterwards.
     reads_each_task: bool,
 }
@@ -311,9 +331,8 @@ impl RunObserver for ProgressAndTrace {
         self.page.is_some()
     }
 
-    fn series(&self, scenario: &Scenario) -> Option<SeriesOptions> {
-        let options = scenario.default_series();
-        Some(if self.page.is_some() { options } else { options.without_task_table() })
+    fn series(&self, _scenario: &Scenario) -> Option<SeriesOptions> {
+        Some(self.series)
     }
 
     fn omits_repetitions_from(&self) -> Option<usize> {

@@ -82,7 +82,7 @@ pub(crate) fn check_folder(folder: &Path, contents: &str) -> Result<(), CliError
 }
 
 /// Rejects a folder with files that are not part of a report, unless `force` is set. `names` are the files of a report.
-pub(crate) fn check_report(folder: &Path, names: &[&str], force: bool) -> Result<(), CliError> {
+pub(crate) fn check_report(folder: &Path, names: &[String], force: bool) -> Result<(), CliError> {
     check_folder(folder, "the report")?;
     if !folder.exists() {
         return check_parent(folder);
@@ -106,18 +106,16 @@ pub(crate) fn is_report(folder: &Path) -> bool {
 }
 
 /// True if a folder has nothing but an earlier report, and what a killed run has left of one.
-fn has_only_report(folder: &Path, names: &[&str]) -> io::Result<bool> {
+fn has_only_report(folder: &Path, names: &[String]) -> io::Result<bool> {
     let is_report = is_report(folder);
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
         let name = entry.file_name().to_string_lossy().into_owned();
         let is_ours = match name.strip_suffix(TEMPORARY_SUFFIX) {
             // Version 0.1.0 named a temporary file after its target.
-            Some(target) => is_temporary(&name) || names.contains(&target),
+            Some(target) => is_temporary(&name) || names.iter().any(|name| name == target),
             None => {
-                is_report
-                    && names.contains(&name.as_str())
-                    && (!name.ends_with(".svg") || is_chart(&entry.path()))
+                is_report && names.contains(&name) && (!name.ends_with(".svg") || is_chart(&entry.path()))
             }
         };
         if !is_ours {

@@ -6,19 +6,20 @@
 //! A module uses only those to its left, which a test checks:
 //!
 //! ```text
-//! {clock, http} > {container, filters} > {session, stubs} > {routes, control, clients} > server
+//! {clock, http} > {container, filters} > {session, stubs} > {routes, control, clients, measures} > server
 //! ```
 //!
 //! - `session` has the cluster and the commands so far, and can go back in time.
 //! - `stubs` has what clients expect of an engine but the simulation does not know: exec instances and fixed answers.
 //! - `routes` answers requests from both, and `control` runs the commands of `swarm-sim ctl` and of the lab shell.
-//! - `clients` puts requests into words for the terminal of the page.
+//! - `clients` puts requests into words for the terminal of the page, and `measures` answers with metrics and time series.
 mod clients;
 mod clock;
 mod container;
 mod control;
 mod filters;
 mod http;
+mod measures;
 mod routes;
 mod server;
 mod session;

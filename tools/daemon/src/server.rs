@@ -9,6 +9,7 @@ use stacks::Client;
 use crate::clients::{Caller, Clients, Outcome};
 use crate::control::{self, ControlAnswer};
 use crate::http::{Request, Response};
+use crate::measures;
 use crate::routes::{self, Events, Logs, Pending, ReadCache, Reply};
 use crate::session::{SessionError, SessionState};
 use crate::stubs::Stubs;
@@ -165,6 +166,16 @@ impl Session {
     /// If the simulator has panicked.
     pub fn enter(&mut self, text: &str) -> Result<Vec<Exchange>, SessionError> {
         self.state.enter(text)
+    }
+
+    /// Reads metrics, impact, traffic or time series. `target` is a path with its query, such as `/series?step=10s`.
+    #[must_use]
+    pub fn measure(&self, target: &str) -> Response {
+        if let Some(response) = self.failure_response() {
+            return response;
+        }
+        let request = Request::new("GET", target, String::new());
+        request.and_then(|request| measures::answer(&self.state, &request)).unwrap_or_else(|refusal| refusal)
     }
 
     /// The run so far as JSON for the page.

@@ -2,6 +2,7 @@
 //!
 //! An earlier moment is a checkpoint on which the script is replayed. Everything that a fork must keep is in one [`Branch`].
 mod checkpoints;
+mod recordings;
 mod script;
 mod settle;
 mod shell;

@@ -12,6 +12,7 @@ from swarm_sim._answer import Answer, Checkup, Finding, Plan, Size, Survival, do
 from swarm_sim._cluster import Cluster
 from swarm_sim._program import Problem, SwarmSimError
 from swarm_sim._run import Options, Run, run
+from swarm_sim._series import Series
 from swarm_sim._sweep import Sweep, sweep
 
 __all__ = [
@@ -23,6 +24,7 @@ __all__ = [
     "Plan",
     "Problem",
     "Run",
+    "Series",
     "Size",
     "Survival",
     "SwarmSimError",

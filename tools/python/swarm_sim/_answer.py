@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Literal, cast
 
-from swarm_sim._program import call, seed_range, source
+from swarm_sim._program import Source, call, seed_range, source
 
 
 @dataclass(frozen=True)
@@ -75,14 +75,14 @@ class Checkup(Answer):
     diagnoses: list[Finding]
 
 
-def size(stack: str | Path, **flags: object) -> Size:
+def size(stack: Source, **flags: object) -> Size:
     """Finds how many workers a stack needs. Keywords are flags of `swarm-sim size`: `cpus=8, memory="32g"`."""
     passed, data = _ask("size", [stack], flags)
     availability = {attempt["workers"]: attempt["availability"] for attempt in data["attempts"]}
     return Size(passed, data, data["workers"], availability, data["assumptions"])
 
 
-def survive(scenario: str | Path, **flags: object) -> Survival:
+def survive(scenario: Source, **flags: object) -> Survival:
     """Finds how many hosts a service can lose. Keywords are flags of `swarm-sim survive`: `managers=5, workers=3`."""
     passed, data = _ask("survive", [scenario], flags)
     services = {service["service"]: service["at_once"]["survives"] for service in data["services"]}
@@ -115,7 +115,7 @@ def _values(value: object) -> Sequence[object]:
     return value if isinstance(value, list | tuple) else [value]
 
 
-def _ask(command: str, files: Sequence[str | Path], flags: dict[str, object]) -> tuple[bool, dict[str, Any]]:
+def _ask(command: str, files: Sequence[Source], flags: dict[str, object]) -> tuple[bool, dict[str, Any]]:
     sources = [source(file) for file in files]
     words = ["--format", "json", "--", *(name for name, _ in sources)]
     if flags.get("seeds") is not None:

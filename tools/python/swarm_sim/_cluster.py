@@ -15,8 +15,10 @@ import weakref
 from pathlib import Path
 from types import TracebackType
 from typing import Any, cast
+from urllib.parse import urlencode
 
-from swarm_sim._program import SwarmSimError, call, find_program, source
+from swarm_sim._program import Source, SwarmSimError, call, find_program, source
+from swarm_sim._series import Series
 
 _STACK_FILE = re.compile(
     r"""(?P<before>.*?\bstack\s+)(?:deploy|up|config)\b.*?\s(?:-c|--compose-file)[\s=]*"""
@@ -49,7 +51,7 @@ class Cluster:
     """
 
     def __init__(
-        self, managers: int = 3, workers: int = 5, *, scenario: str | Path | None = None, seed: int | None = None
+        self, managers: int = 3, workers: int = 5, *, scenario: Source | None = None, seed: int | None = None
     ) -> None:
         """A new cluster, or that of a scenario or a stack file."""
         if scenario and seed is not None:
@@ -123,6 +125,46 @@ class Cluster:
         """Injects any fault of a scenario file: `fault("cut: [worker-1, all], for: 30s")`."""
         self._control(f"fault {fault}")
 
+    def traffic(self, to: str, *, name: str = "users", **keys: object) -> None:
+        """Starts a source of requests, which sends while time passes: `traffic("web:80", rate="50/s", for_="5m")`.
+
+        Keywords are the keys of `traffic` in a scenario, with `for_` and `from_`. By default, it sends ten requests a
+        second for a minute, through all nodes.
+        """
+        entry = {"to": to, "name": name, **{key.removesuffix("_"): value for key, value in keys.items()}}
+        self._control(f"traffic {shlex.quote(json.dumps(entry, ensure_ascii=False)[1:-1])}")
+
+    def requests(self, name: str) -> dict[str, Any]:
+        """All requests of a source so far, like an entry of `Run.data["traffic"]`: `requests("users")["total"]`."""
+        return dict(self.get(_measures("requests", name=name)))
+
+    def recent_requests(self, name: str, span: str) -> dict[str, Any]:
+        """The requests of a source that ended in the last 1 s to 10 minutes: `recent_requests("users", "10s")`.
+
+        The keys are `answered`, `late`, `failed`, `retried`, and `latency_p50_ns`, likewise for p90, p95, p99 and max.
+        Without answers, latencies are None.
+        """
+        return dict(self.get(_measures("recent-requests", name=name, span=span)))
+
+    def recent_load(self, name: str, span: str) -> dict[str, Any]:
+        """The mean `queue_length` and `utilization` of a service in the last 1 s to 10 minutes.
+
+        Utilization is from 0 to 1. It is None if no task ran, or the cluster has had no traffic.
+        """
+        return dict(self.get(_measures("recent-load", name=name, span=span)))
+
+    def metrics(self) -> list[dict[str, Any]]:
+        """All metrics so far, each with `name`, `labels`, `value` and `history`."""
+        return list(self.get(_measures("metrics"))["metrics"])
+
+    def impact(self) -> dict[str, dict[str, Any]]:
+        """For each service, its row of the table `impact`: `impact()["web"]["availability"]`."""
+        return {row["service"]: row for row in self.get(_measures("impact"))}
+
+    def series(self, step: str | None = None) -> Series:
+        """The time series, tasks and jobs so far. It replays the session, so use `recent_load` in a loop."""
+        return Series(self._request("GET", _measures("series", step="" if step is None else step)))
+
     def why(self, name: str) -> str:
         """Explains a task, service, node or host."""
         return self._control(f"why {name}")
@@ -171,6 +213,11 @@ class Cluster:
             is_json = response.headers.get_content_type() == "application/json"
             raise SwarmSimError(cast(str, json.loads(text)["message"]) if is_json else text.strip())
         return text
+
+
+def _measures(route: str, **query: str) -> str:
+    """The path of a measurement."""
+    return f"/simulator/measures/{route}?{urlencode(query)}"
 
 
 def _stop(process: subprocess.Popen[str], folder: tempfile.TemporaryDirectory[str]) -> None:

@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+import json
 import os
 import shutil
 import subprocess
 import sysconfig
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
+from typing import Any
+
+Source = str | Path | Mapping[str, Any]
+"""A scenario or a stack: a path, a name in the library, text with a line break, or a dictionary."""
 
 _NOT_CONSECUTIVE = "seeds must be consecutive, such as [1, 2, 3] or range(1, 4); for others, call `run` with each seed"
 
@@ -43,10 +48,24 @@ def set_flags(parameters: dict[str, object]) -> list[str]:
     return [word for name, value in parameters.items() for word in ("--set", f"{name}={value}")]
 
 
-def source(file: str | Path) -> tuple[str, str | None]:
-    """The argument and the standard input for a path, a name in the library, or text with a line break."""
+def source(file: Source) -> tuple[str, str | None]:
+    """The argument and the standard input for a scenario or a stack."""
+    if isinstance(file, Mapping):
+        # JSON is YAML. With one value on each line, errors can point to it.
+        return "-", json.dumps(file, indent=2, ensure_ascii=False, default=_plain_value) + "\n"
     is_text = isinstance(file, str) and "\n" in file and not os.path.exists(file)
     return ("-", os.fspath(file)) if is_text else (os.fspath(file), None)
+
+
+def _plain_value(value: object) -> object:
+    """Converts mappings, paths and the values of NumPy, which `json` does not know."""
+    if isinstance(value, Mapping):
+        return dict(value)
+    if isinstance(value, Path):
+        return str(value)
+    if hasattr(value, "tolist"):
+        return value.tolist()
+    raise TypeError(f"a scenario cannot contain {value!r}: use text, numbers, lists and dictionaries")
 
 
 def seed_range(seeds: Iterable[int] | int | str) -> str:

@@ -9,7 +9,8 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any, Literal
 
-from swarm_sim._program import SwarmSimError, call, set_flags, source
+from swarm_sim._program import Source, SwarmSimError, call, set_flags, source
+from swarm_sim._series import Series
 
 
 @dataclass(frozen=True)
@@ -24,6 +25,8 @@ class Run:
     """Everything as `swarm-sim run --format json` prints it."""
     page: str = field(repr=False)
     """The page as HTML."""
+    series: Series = field(default_factory=Series, repr=False)
+    """The time series, tasks and jobs as tables: `series["traffic"]`, or `series.data_frame("traffic")`."""
 
     def _repr_html_(self) -> str:
         return f'<iframe srcdoc="{html.escape(self.page)}" width="100%" height="640" style="border:0"></iframe>'
@@ -37,10 +40,12 @@ class Options:
     """The time at which the run ends, such as `"90s"`."""
     also: Literal["kubernetes"] | None = None
     """A system that also runs the workload."""
+    step: str | None = None
+    """The step of the time series, such as `"10s"`. By default 1 s, and longer for long or large runs."""
 
 
-def run(scenario: str | Path, *options: Options, seed: int | None = None, **parameters: object) -> Run:
-    """Runs a scenario: a file, a name in the library, or YAML text with a line break.
+def run(scenario: Source, *options: Options, seed: int | None = None, **parameters: object) -> Run:
+    """Runs a scenario: a file, a name in the library, YAML text with a line break, or a dictionary.
 
     Keywords other than `seed` set its parameters: `run("enough-managers", Options(until="90s"), managers=5)`.
     """
@@ -55,8 +60,9 @@ def run(scenario: str | Path, *options: Options, seed: int | None = None, **para
         except SwarmSimError as error:
             if parameters.keys().isdisjoint(asdict(Options())):
                 raise
-            hint = "keywords set parameters; pass options as `run(scenario, Options(until=..., also=...))`"
+            hint = "keywords set parameters; pass options as `run(scenario, Options(until=..., also=..., step=...))`"
             raise SwarmSimError(f"{error}\nhelp: {hint}") from None
         data = json.loads(result.read_text(encoding="utf-8"))
         page = (report / "report.html").read_text(encoding="utf-8")
-    return Run(passed=data["passed"], story=story, data=data, page=page)
+        series = Series((report / "series.json").read_text(encoding="utf-8"))
+    return Run(passed=data["passed"], story=story, data=data, page=page, series=series)

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 import pyarrow as pa
 import pyarrow.ipc
 
-from swarm_sim._program import call, seed_range, source
+from swarm_sim._program import Source, call, seed_range, source
 
 if TYPE_CHECKING:
     import pandas
@@ -40,7 +40,7 @@ class Sweep:
 
 
 def sweep(
-    scenario: str | Path,
+    scenario: Source,
     seeds: Iterable[int] | int = 100,
     *,
     jobs: int | None = None,

@@ -1,16 +1,19 @@
 //! The files of `--report`.
 use std::path::Path;
 
+use reports::internal::{needed_lookback, write_open_metrics_from};
 use reports::locale::Locale;
-use reports::{CHARTS, PageView, Run, write_metrics_csv, write_metrics_json, write_open_metrics};
+use reports::{CHARTS, PageView, Run, write_metrics_csv, write_metrics_json};
 use scenarios::Scenario;
 use scenarios::runner::{self, RunOptions, RunOutcome};
 use sim_core::kernel::SimTime;
 use sim_core::record::Keep;
 
-use super::{Findings, ProgressAndTrace, simulate};
+use super::{Findings, ProgressAndTrace, simulate, tables};
+use crate::arguments::StartTime;
 use crate::failure::CliError;
 use crate::files::{self, Transaction};
+use crate::output;
 use crate::progress::{self, RunBar};
 
 const METRICS_JSON: &str = "metrics.json";
@@ -18,10 +21,13 @@ const METRICS_CSV: &str = "metrics.csv";
 const OPEN_METRICS: &str = "metrics.txt";
 pub(super) const PAGE: &str = "report.html";
 
-pub(super) fn names() -> Vec<&'static str> {
+/// The files that a report may write in this folder.
+pub(super) fn names(folder: &Path) -> Vec<String> {
     [PAGE, METRICS_JSON, METRICS_CSV, OPEN_METRICS]
         .into_iter()
         .chain(CHARTS.iter().map(|chart| chart.file))
+        .map(str::to_owned)
+        .chain(tables::names(folder))
         .collect()
 }
 
@@ -30,6 +36,7 @@ pub(super) fn write_files(
     folder: &Path,
     run: &Run<'_>,
     page: &str,
+    start_time: Option<StartTime>,
 ) -> Result<(), CliError> {
     transaction.create_folder(folder)?;
     let had_report = files::is_report(folder);
@@ -39,7 +46,14 @@ pub(super) fn write_files(
     transaction.write_with(&folder.join(METRICS_JSON), |out| write_metrics_json(run, out))?;
     transaction.write(&folder.join(PAGE), &viewer::report(page))?;
     transaction.write_with(&folder.join(METRICS_CSV), |out| write_metrics_csv(run.recording, out))?;
-    transaction.write_with(&folder.join(OPEN_METRICS), |out| write_open_metrics(run.recording, out))?;
+    let start = start_time.map_or(0, |start| start.unix_seconds(run.recording.ended));
+    transaction
+        .write_with(&folder.join(OPEN_METRICS), |out| write_open_metrics_from(run.recording, start, out))?;
+    if let Some(lookback) = needed_lookback(run.recording) {
+        let flag = format!("--query.lookback-delta={}s", lookback.as_secs());
+        output::print_remark(&format!("{OPEN_METRICS} has long steps: start Prometheus with {flag}"));
+    }
+    tables::write_files(transaction, folder, run.recording)?;
     for chart in CHARTS {
         let file = folder.join(chart.file);
         match chart.draw(run.recording, run.scenario) {
@@ -92,8 +106,15 @@ fn continued(scenario: &Scenario, end: SimTime, locale: Locale) -> (RunOutcome, 
     longer.setup.until = end;
     longer.expectations.clear();
     let page = Some(PageView::default());
-    let mut observer =
-        ProgressAndTrace { trace: None, raft: None, page, bar: RunBar::new(end), reads_each_task: false };
+    let series = longer.default_series().without_task_table();
+    let mut observer = ProgressAndTrace {
+        trace: None,
+        raft: None,
+        page,
+        bar: RunBar::new(end),
+        series,
+        reads_each_task: false,
+    };
     let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
     let outcome = runner::run_in(&longer, options, &mut observer, locale);
     (outcome, observer.page.unwrap_or_default())

@@ -113,7 +113,7 @@ async fn answer(State(address): State<Address>, mut request: axum::extract::Requ
 const SWARM: header::HeaderName = header::HeaderName::from_static("swarm");
 
 /// A response with the headers that clients look for.
-fn to_http(response: &daemon::Response, is_head: bool) -> Response {
+pub(super) fn to_http(response: &daemon::Response, is_head: bool) -> Response {
     let daemon::Response { status, body, kind, in_chunks } = response;
     let server = format!("Docker/{ENGINE_VERSION} (linux)");
     let headers = [

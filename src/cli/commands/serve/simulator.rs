@@ -1,4 +1,4 @@
-//! The routes under `/simulator`: the commands of `ctl`, the time, and the page with its data and its terminal.
+//! The routes under `/simulator`: the commands of `ctl`, the time, measurements, and the page with its data and its terminal.
 use std::sync::Arc;
 
 use axum::http::request::Parts;
@@ -11,10 +11,11 @@ use serde_json::{Value, json};
 use tokio::task::spawn_blocking;
 use viewer::session_page;
 
-use super::routes::INTERNAL_ERROR;
+use super::routes::{INTERNAL_ERROR, to_http};
 use super::{Served, pacing};
 
 const JSON: &str = "application/json";
+const MEASURES: &str = "/measures";
 
 /// Answers a request. `target` is what follows `/simulator`.
 pub(super) async fn answer(served: &Arc<Served>, target: &str, request: &Parts, body: String) -> Response {
@@ -35,6 +36,10 @@ pub(super) async fn answer(served: &Arc<Served>, target: &str, request: &Parts, 
         "/run" => served.ask(move |session| session.page_in(locale)).await.map(as_json),
         // No question reads files here, so the two routes of the page are the same.
         "/ask" | "/ask-without-files" if request.method == Method::POST => ask(served, &body).await,
+        _ if path.starts_with(MEASURES) => {
+            let target = target[MEASURES.len()..].to_owned();
+            served.ask(move |session| to_http(&session.measure(&target), false)).await
+        }
         _ => Some(StatusCode::NOT_FOUND.into_response()),
     };
     response.unwrap_or_else(|| (StatusCode::INTERNAL_SERVER_ERROR, INTERNAL_ERROR).into_response())

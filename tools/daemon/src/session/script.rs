@@ -82,11 +82,17 @@ impl Origin {
         }
     }
 
-    /// The first moment of the session.
-    pub(super) fn start(&self, expects_traffic: bool) -> Moment {
+    /// The cluster before anything has happened.
+    pub(super) fn cluster(&self, expects_traffic: bool, keep: Keep) -> Cluster {
         // A session has no end. The engine leaves out what is due after the end, such as the renewal of certificates.
         let setup = Setup { until: SimTime::FAR_FUTURE, expects_traffic, ..self.setup.clone() };
-        let mut cluster = Cluster::new(setup.into(), self.seed, Keep::Facts);
+        Cluster::new(setup.into(), self.seed, keep)
+    }
+
+    /// The first moment of the session.
+    pub(super) fn start(&self, expects_traffic: bool) -> Moment {
+        let mut cluster = self.cluster(expects_traffic, Keep::Facts);
+        cluster.measure_recent();
         cluster.keep_engine_events();
         cluster.start_capture();
         let mut start = Moment::of(cluster);

@@ -1,0 +1,89 @@
+//! The measurements of a session as JSON: metrics, impact, time series, and the recent traffic that an autoscaler reads.
+//!
+//! Reading them changes nothing, and lets no time pass.
+use docker_commands::suggest;
+use reports::internal::{impact_rows_json, traffic_json, write_tables_json};
+use scenarios::cluster::{Cluster, SimDuration};
+use scenarios::units;
+use serde_json::{Value, json};
+use sim_core::internal::measure::{RECENT_MAX, Ratio};
+use sim_core::model::{ObjectId, TrafficId};
+
+use crate::http::{Request, Response};
+use crate::session::SessionState;
+use crate::stubs::Stubs;
+
+/// Answers a request whose path is what follows `/simulator/measures`.
+pub(crate) fn answer(state: &SessionState<Stubs>, request: &Request) -> Result<Response, Response> {
+    let body = match request.path.as_str() {
+        "/metrics" => state.read_run(reports::metrics_json),
+        "/impact" => state.read_run(|run| impact_rows_json(run.recording)).to_string(),
+        "/requests" => {
+            let source = source(state.cluster(), request)?;
+            state.read_run(traffic_json)[source.index()].to_string()
+        }
+        "/series" => series(state, request)?,
+        "/recent-requests" => recent_requests(state.cluster(), request)?.to_string(),
+        "/recent-load" => recent_load(state.cluster(), request)?.to_string(),
+        _ => return Err(Response::no_such_route()),
+    };
+    Ok(Response::json_text(200, body))
+}
+
+fn series(state: &SessionState<Stubs>, request: &Request) -> Result<String, Response> {
+    let recording = state.recording_with_series(duration(request, "step")?);
+    let recording = recording.map_err(|error| Response::error(400, &error.to_string()))?;
+    let mut json = Vec::new();
+    write_tables_json(&recording, &mut json).expect("writing to memory does not fail");
+    Ok(String::from_utf8(json).expect("JSON is text"))
+}
+
+fn recent_requests(cluster: &Cluster, request: &Request) -> Result<Value, Response> {
+    let stats = cluster.simulation().recent_requests(source(cluster, request)?, span(request)?);
+    let stats = stats.expect("a session measures its recent traffic");
+    let latency = |percent| stats.latency.percentile(percent).map(SimDuration::as_nanos);
+    Ok(json!({
+        "answered": stats.latency.count(),
+        "late": stats.late,
+        "failed": stats.failed,
+        "retried": stats.retries,
+        "latency_p50_ns": latency(50),
+        "latency_p90_ns": latency(90),
+        "latency_p95_ns": latency(95),
+        "latency_p99_ns": latency(99),
+        "latency_max_ns": latency(100),
+    }))
+}
+
+fn recent_load(cluster: &Cluster, request: &Request) -> Result<Value, Response> {
+    let name = request.parameter("name").unwrap_or_default();
+    cluster.try_service(name).map_err(|error| Response::error(404, &error.to_string()))?;
+    let load = cluster.simulation().recent_load(name, span(request)?).unwrap_or_default();
+    Ok(
+        json!({ "queue_length": load.queue_length.to_f64(), "utilization": load.utilization.map(Ratio::to_f64) }),
+    )
+}
+
+/// The traffic source in the parameter `name`.
+fn source(cluster: &Cluster, request: &Request) -> Result<TrafficId, Response> {
+    let name = request.parameter("name").unwrap_or_default();
+    let names = cluster.simulation().view().setup().traffic.iter().map(|source| source.name.as_str());
+    names.clone().position(|known| known == name).map(TrafficId::from_index).ok_or_else(|| {
+        let help = suggest::help(name, names, "sources");
+        Response::error(404, &format!("unknown traffic source `{name}`: {help}"))
+    })
+}
+
+/// How far a request looks back.
+fn span(request: &Request) -> Result<SimDuration, Response> {
+    let allowed = SimDuration::from_secs(1)..=RECENT_MAX;
+    let span = duration(request, "span")?.filter(|span| allowed.contains(span));
+    span.ok_or_else(|| {
+        Response::error(400, &format!("the span must be from 1s to {}s", RECENT_MAX.as_secs()))
+    })
+}
+
+fn duration(request: &Request, parameter: &str) -> Result<Option<SimDuration>, Response> {
+    let parsed = request.parameter(parameter).map(units::duration).transpose();
+    parsed.map_err(|error| Response::error(400, &format!("invalid {parameter}: {error}")))
+}
