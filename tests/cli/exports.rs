@@ -1,4 +1,6 @@
 //! Runs for other viewers.
+mod tables;
+
 use std::fs;
 
 use crate::common::{folder, run};

@@ -171,7 +171,11 @@ fn a_report_of_ours_may_be_written_again() {
             (ran.code, ran.stderr.as_str()),
             (0, "report written: open report/report.html in a browser\n")
         );
-        files(&folder.join("report"))
+        let mut names = files(&folder.join("report"));
+        let is_table =
+            |name: &mut String| name == "series.json" || name.ends_with(".csv") && name != "metrics.csv";
+        assert_eq!(names.extract_if(.., is_table).count(), 9, "every report has all tables");
+        names
     };
     let with_requests =
         ["metrics.csv", "metrics.json", "metrics.txt", "report.html", "requests.svg", "tasks.svg"];

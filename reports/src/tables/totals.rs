@@ -5,7 +5,7 @@ use std::iter;
 use sim_core::Recording;
 use sim_core::internal::measure::{JobRun, ServiceImpact, TaskTimes};
 use sim_core::kernel::SimDuration;
-use sim_core::model::{TaskId, TaskState};
+use sim_core::model::{ServiceMode, TaskId, TaskState};
 
 use super::schema::{Rows, Schema};
 
@@ -93,7 +93,9 @@ fn task_rows(recording: &Recording) -> Rows<'_, TaskRow> {
             id: times.task.text(objects.names().seed()),
             name: objects.task_name(times.task),
             service: service.map(|service| service.name.clone()),
-            slot: service.is_some_and(|service| !service.mode.is_per_node()).then_some(task.slot.0.into()),
+            slot: service
+                .is_some_and(|service| !matches!(service.mode, ServiceMode::Global | ServiceMode::GlobalJob))
+                .then_some(task.slot.0.into()),
             node: node.map(|node| objects.names().host(node.host).to_owned()),
             state: task.state,
             times: *times,

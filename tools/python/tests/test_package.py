@@ -230,7 +230,7 @@ def test_the_guide_shows_real_results(monkeypatch: pytest.MonkeyPatch) -> None:
     root = Path(__file__).parents[3]
     monkeypatch.chdir(root)
     failed, attempted = doctest.testfile(str(root / "docs/guides/python.md"), module_relative=False)
-    assert (failed, attempted) == (0, 6)
+    assert (failed, attempted) == (0, 11)
 
 
 def test_a_cluster_leaves_nothing_in_a_temporary_folder_with_a_space(monkeypatch: pytest.MonkeyPatch) -> None:
