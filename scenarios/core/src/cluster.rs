@@ -372,12 +372,6 @@ impl Cluster {
         recorder.record_series(simulation, options);
     }
 
-    /// From now on, keeps the recent requests and load: see [`Simulation::measure_recent`]. The run does not change.
-    #[doc(hidden)]
-    pub fn measure_recent(&mut self) {
-        self.simulation.measure_recent();
-    }
-
     /// The simulation behind the cluster, with its hashes and its read-only view.
     #[must_use]
     pub fn simulation(&self) -> &Simulation {

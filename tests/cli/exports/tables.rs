@@ -111,7 +111,7 @@ fn tasks_and_failures_are_those_of_the_trace() {
         };
         assert!(tasks.iter().any(is_its_row), "{fact}");
     }
-    let failed: u64 = of_kind("requests-failed").filter_map(|fact| fact["count"].as_u64()).sum();
+    let failed: u64 = of_kind("request-failed").filter_map(|fact| fact["count"].as_u64()).sum();
     assert_eq!(failed, sum(&table(&folder, "traffic"), "failed"));
 
     let starts = samples(&folder, "task_starts_total{service=\"batch\"}");

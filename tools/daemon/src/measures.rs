@@ -1,7 +1,6 @@
 //! The measurements of a session as JSON: metrics, impact, time series, and the recent traffic that an autoscaler reads.
 //!
 //! Reading them changes nothing, and lets no time pass.
-use docker_commands::suggest;
 use reports::internal::{impact_rows_json, traffic_json, write_tables_json};
 use scenarios::cluster::{Cluster, SimDuration};
 use scenarios::units;
@@ -58,7 +57,7 @@ fn recent_requests(cluster: &Cluster, request: &Request) -> Result<Value, Respon
 fn recent_load(cluster: &Cluster, request: &Request) -> Result<Value, Response> {
     let name = request.parameter("name").unwrap_or_default();
     cluster.try_service(name).map_err(|error| Response::error(404, &error.to_string()))?;
-    let load = cluster.simulation().recent_load(name, span(request)?).unwrap_or_default();
+    let load = cluster.recent_load(name, span(request)?);
     Ok(
         json!({ "queue_length": load.queue_length.to_f64(), "utilization": load.utilization.map(Ratio::to_f64) }),
     )
@@ -67,11 +66,7 @@ fn recent_load(cluster: &Cluster, request: &Request) -> Result<Value, Response> 
 /// The traffic source in the parameter `name`.
 fn source(cluster: &Cluster, request: &Request) -> Result<TrafficId, Response> {
     let name = request.parameter("name").unwrap_or_default();
-    let names = cluster.simulation().view().setup().traffic.iter().map(|source| source.name.as_str());
-    names.clone().position(|known| known == name).map(TrafficId::from_index).ok_or_else(|| {
-        let help = suggest::help(name, names, "sources");
-        Response::error(404, &format!("unknown traffic source `{name}`: {help}"))
-    })
+    cluster.traffic_source(name).map_err(|error| Response::error(404, &error.to_string()))
 }
 
 /// How far a request looks back.
