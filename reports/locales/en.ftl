@@ -1079,7 +1079,7 @@ loss-without-retries = { $line ->
 loss-less-load = with a tenth of the load: { $result }
 loss-shifts = { $figures }, but in the whole run: { $result }
 loss-result-late = { $without } instead of { $with } failed or were late
-loss-result-slow = { $without } instead of { $with } had no answer within { $limit } ms
+loss-result-slow = { $without } instead of { $with } failed or took over { $limit } ms
 loss-avoidable-but-late = { $added ->
     [0] partly avoidable with { $with }: { $left } instead of { $without } failed, and { $delayed } more came late
    *[other] partly avoidable with { $with }: { $left } instead of { $without } failed, but { $added } more in other seconds, and { $delayed } more came late
@@ -1088,6 +1088,7 @@ loss-drawback = { $drawback ->
     [0] { $line }
    *[other] { $line }, but { $drawback }
   }
+loss-more-sent = { $line } (of { $after } instead of { $before } sent)
 loss-down-longer = { $service } was down { $time } longer
 loss-ends-incomplete = { $service } ended with { $running } of { $desired } replicas
 report-delays = Slow answers
@@ -1108,6 +1109,11 @@ incident-sentence = { $advice ->
     [0] { $cost } { $because }.
    *[other] { $cost } { $because }; { $advice }.
   }
+incident-proven = { $result ->
+    [0] { $because }
+   *[other] { $because } (without retries, { $result })
+  }
+incident-symptom = ({ $symptom }), which no command or fault explains
 incident-unchecked = { $because ->
     [0] (cause not checked)
    *[other] { $because } (cause not checked)

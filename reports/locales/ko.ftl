@@ -614,6 +614,7 @@ loss-drawback = { $drawback ->
     [0] { $line }
    *[other] { $line }. 단, { $drawback }
   }
+loss-more-sent = { $line }(보낸 요청 { $before }건 → { $after }건)
 loss-down-longer = { $service } 서비스가 { $time } 더 중단됨
 loss-ends-incomplete = { $service } 서비스의 레플리카가 끝에 { $desired }개 중 { $running }개만 실행됨
 report-delays = 느린 응답
@@ -631,6 +632,11 @@ incident-sentence = { $advice ->
     [0] { $cost }. { $because }.
    *[other] { $cost }. { $because }. { $advice }.
   }
+incident-proven = { $result ->
+    [0] { $because }
+   *[other] { $because }(재시도가 없으면 { $result })
+  }
+incident-symptom = 명령이나 장애로 설명되지 않음({ $symptom })
 incident-unchecked = { $because ->
     [0] 원인을 확인하지 않음
    *[other] { $because }(원인을 확인하지 않음)

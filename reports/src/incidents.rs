@@ -20,7 +20,7 @@ use crate::blame::{
 };
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
-use crate::losses::{Losses, Remedy, TestedAdvice};
+use crate::losses::{Losses, Remedy, TestedAdvice, UsersLoss};
 
 /// All the harm that has one cause.
 #[derive(Clone, Debug)]
@@ -65,6 +65,8 @@ struct Part<'a> {
     cost: Cost,
     period: Range<SimTime>,
     requests: AffectedRequests,
+    /// How most of its requests have failed.
+    symptom: Option<String>,
     advised: Vec<&'a Remedy>,
 }
 
@@ -76,11 +78,15 @@ pub(crate) fn incidents(run: &Run<'_>, remedies: &[Remedy], locale: Locale) -> V
     let cause = |blame, checked, unit| Cause { blame, checked, unit, recording, faults: &faults, locale };
 
     let (failed, unexplained) = losses.of_users(remedies);
-    let mut parts: Vec<Part<'_>> =
-        failed.into_iter().map(|loss| Part::of_failures(loss.cause, loss.requests, loss.advised)).collect();
+    let mut parts: Vec<Part<'_>> = failed.into_iter().map(Part::of_failures).collect();
     if unexplained.count > 0 {
         let unknown = cause(Blame::default(), None, Unit::Requests(Measure::Failed));
-        parts.push(Part::of_failures(unknown, unexplained, Vec::new()));
+        parts.push(Part::of_failures(UsersLoss {
+            cause: unknown,
+            requests: unexplained,
+            symptom: None,
+            advised: Vec::new(),
+        }));
     }
     for delay in checked_delays(recording).0 {
         let advice = losses.tested_advice(delay.blame, &delay.requests, remedies);
@@ -89,6 +95,7 @@ pub(crate) fn incidents(run: &Run<'_>, remedies: &[Remedy], locale: Locale) -> V
             cost: Cost { requests: delay.outcomes, latency: delay.rise, ..Cost::default() },
             period: delay.requests.period(),
             requests: delay.requests,
+            symptom: None,
             advised: advice.into_iter().map(|(remedy, _)| remedy).collect(),
         });
     }
@@ -124,10 +131,10 @@ fn by_cause(mut parts: Vec<Part<'_>>) -> Vec<Vec<Part<'_>>> {
 }
 
 impl<'a> Part<'a> {
-    fn of_failures(cause: Cause<'a>, requests: AffectedRequests, advised: Vec<&'a Remedy>) -> Self {
+    fn of_failures(UsersLoss { cause, requests, symptom, advised }: UsersLoss<'a>) -> Self {
         let mut cost = Cost::default();
         cost.requests.failed = requests.count;
-        Part { cause, cost, period: requests.period(), requests, advised }
+        Part { cause, cost, period: requests.period(), requests, symptom, advised }
     }
 
     fn of_harm(cause: Cause<'a>, harm: &Harm) -> Self {
@@ -141,7 +148,14 @@ impl<'a> Part<'a> {
             }
         };
         let [start, end] = harm.period();
-        Part { cause, cost, period: start..end, requests: AffectedRequests::default(), advised: Vec::new() }
+        Part {
+            cause,
+            cost,
+            period: start..end,
+            requests: AffectedRequests::default(),
+            symptom: None,
+            advised: Vec::new(),
+        }
     }
 }
 
@@ -172,7 +186,7 @@ impl Incident {
             cost,
             entry: cause.blame.entry,
             proof: cause.proof(),
-            because: wording::because(cause),
+            because: wording::because(cause, parts[0].symptom.as_deref()),
             evidence: cause.evidence_line(),
             requested,
             experiment: cause.evidence_json(),

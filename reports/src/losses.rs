@@ -113,6 +113,8 @@ pub(crate) struct Losses<'a> {
 pub(crate) struct UsersLoss<'a> {
     pub(crate) cause: Cause<'a>,
     pub(crate) requests: AffectedRequests,
+    /// The most common failure in words.
+    pub(crate) symptom: Option<String>,
     /// The remedies that are advised against it.
     pub(crate) advised: Vec<&'a Remedy>,
 }
@@ -322,9 +324,14 @@ impl<'a> Losses<'a> {
                 requests.unwrap_or(&mut unexplained).add_seconds(source, second..second + 1, unlisted);
             }
         }
+        let symptom = |reason| {
+            let rows = self.by_key.iter().filter(|(key, _)| key.reason == reason);
+            rows.max_by_key(|(_, loss)| loss.sent.count).map(|(key, loss)| self.description(key, loss))
+        };
         let loss = |(reason, requests)| UsersLoss {
             cause: self.cause(reason),
             requests,
+            symptom: symptom(reason),
             advised: self.advised(reason, remedies),
         };
         (by_reason.into_iter().map(loss).collect(), unexplained)

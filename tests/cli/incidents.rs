@@ -54,7 +54,11 @@ fn a_burst_and_retries_cause_a_storm_also_beside_a_harmless_crash() {
         let stormy = result("storm", &scenario, &[]);
         let calm = result("storm", &scenario, &["--set", "retries=0", "--no-advice"]);
         let burst = "because of overload from the traffic \"burst\" that starts at 40 s";
-        assert_eq!(causes(&stormy), [format!("{burst}, amplified by a retry storm")]);
+        let figures = format!("{} instead of {} failed", total(&calm, "failed"), total(&stormy, "failed"));
+        assert_eq!(
+            causes(&stormy),
+            [format!("{burst}, amplified by a retry storm (without retries, {figures})")]
+        );
         assert_eq!(causes(&calm), [burst]);
         assert_eq!(stormy["incidents"][0]["experiment"]["failed_without_retries"], total(&calm, "failed"));
         assert!(stormy["avoidable_losses"].to_string().contains("no retries by the clients"));
@@ -91,7 +95,14 @@ fn slowness_has_a_proven_cause_although_nothing_fails() {
 
     let busy = result("slow", &case("busy-survivors"), &[]);
     assert_eq!(causes(&busy)[0], "because of the crash of w2 at 30 s");
-    assert!(busy["incidents"][0]["advice"]["with"].to_string().contains("--replicas"));
+}
+
+#[test]
+fn advice_against_late_answers_keeps_its_promise() {
+    let advice = &result("promise", &case("slow-but-answered"), &[])["incidents"][0]["advice"];
+    assert_eq!(advice["with"], "--replicas 8");
+    let applied = result("promise", &case("slow-but-answered"), &["--set", "replicas=8", "--no-advice"]);
+    assert_eq!(advice["requests"], total(&applied, "late") + total(&applied, "failed"));
 }
 
 #[test]
@@ -110,5 +121,5 @@ fn placement_is_advised_unless_it_could_move_data() {
 #[test]
 fn a_retry_that_only_makes_failures_late_is_not_advised() {
     let advice = result("late-retry", &case("gathered"), &[])["avoidable_losses"].to_string();
-    assert!(!advice.contains("one retry") && advice.contains("a connect timeout of 250 ms"), "{advice}");
+    assert!(!advice.contains("one retry") && advice.contains("added_late"), "{advice}");
 }

@@ -95,8 +95,9 @@ pub(crate) enum Evidence {
     Confirmed { without: u64, together_with: Option<(FactId, bool)> },
     /// The entry suffices for the effect, but so does `other`, or all other entries together if that is None.
     Redundant { without: u64, other: Option<FactId>, without_both: u64 },
-    /// Without the entry, the effect comes at another time. The entry is only a cause if it does harm without all others.
-    Shifts { without: u64, total: u64, total_without: u64, is_harmful_alone: bool },
+    /// Without the entry, the effect comes at another time. The entry is only a cause if it does harm without all others,
+    /// or is a command that prevents more than it does.
+    Shifts { without: u64, total: u64, total_without: u64, is_cause: bool },
     /// The entry starts traffic, and a tenth of the load is spared.
     Overloaded { with_less_load: u64 },
     /// The entry makes no difference. `instead` is an entry that does.
@@ -274,7 +275,7 @@ impl<'a> Experiments<'a> {
             Evidence::Evident
                 | Evidence::Inherent { .. }
                 | Evidence::Refuted { instead: None, .. }
-                | Evidence::Shifts { is_harmful_alone: false, .. }
+                | Evidence::Shifts { is_cause: false, .. }
         );
         if is_unexplained
             && matches!(old.flaw, None | Some(Flaw::Setup | Flaw::Unproven))
@@ -286,9 +287,7 @@ impl<'a> Experiments<'a> {
             Evidence::Refuted { instead: entry @ Some(_), .. } => {
                 Some(Blame { entry, flaw: old.flaw.filter(|flaw| matches!(flaw, Flaw::HostMemory(_))) })
             }
-            Evidence::Refuted { .. } | Evidence::Shifts { is_harmful_alone: false, .. }
-                if old.flaw.is_none() && effect.size() >= REQUESTS_MIN =>
-            {
+            Evidence::Refuted { .. } if old.flaw.is_none() && effect.size() >= REQUESTS_MIN => {
                 Some(Blame { flaw: Some(Flaw::Unproven), ..old })
             }
             Evidence::Inherent { .. }

@@ -77,16 +77,14 @@ impl Cause<'_> {
     }
 
     /// True if a run without retries has shown that they do most of the harm.
-    pub(crate) fn is_retry_storm(&self) -> bool {
+    fn is_retry_storm(&self) -> bool {
         self.checked.is_some_and(|checked| checked.without_retries.is_some())
     }
 
     pub(crate) fn proof(&self) -> Proof {
         match self.evidence() {
             None | Some(Evidence::Unchecked) => Proof::Unchecked,
-            Some(Evidence::Refuted { .. } | Evidence::Shifts { is_harmful_alone: false, .. }) => {
-                Proof::NotFound
-            }
+            Some(Evidence::Refuted { .. } | Evidence::Shifts { is_cause: false, .. }) => Proof::NotFound,
             Some(_) if self.blame == Blame::default() || self.blame.flaw == Some(Flaw::Unproven) => {
                 Proof::NotFound
             }
@@ -155,10 +153,15 @@ impl Cause<'_> {
 
     /// What the experiments show, in words: `without this fault: 615 instead of 672 failed`.
     pub(crate) fn evidence_line(&self) -> Option<String> {
-        let checked = self.checked?;
         let line = self.evidence_for_entry();
-        let Some(without) = checked.without_retries else { return line };
-        Some(say!(self.locale, "loss-without-retries", line, result = self.result(without, checked.amount)))
+        let Some(result) = self.result_without_retries() else { return line };
+        Some(say!(self.locale, "loss-without-retries", line, result))
+    }
+
+    /// For a retry storm, what a run without retries shows: `355 instead of 3205 failed`.
+    pub(crate) fn result_without_retries(&self) -> Option<String> {
+        let checked = self.checked?;
+        Some(self.result(checked.without_retries?, checked.amount))
     }
 
     fn evidence_for_entry(&self) -> Option<String> {
@@ -263,9 +266,7 @@ impl Cause<'_> {
             }
             Evidence::Replaces { without, removal } => ("indirect", Some(without), Some(removal), None),
             Evidence::Overloaded { with_less_load } => ("overload", Some(with_less_load), None, None),
-            Evidence::Shifts { without, is_harmful_alone: true, .. } => {
-                ("redundant", Some(without), None, None)
-            }
+            Evidence::Shifts { without, is_cause: true, .. } => ("offset", Some(without), None, None),
             Evidence::Shifts { without, .. } | Evidence::Refuted { without, .. } => {
                 ("refuted", Some(without), None, None)
             }

@@ -11,11 +11,16 @@ use crate::losses::{TestedAdvice, rise_text};
 use crate::say;
 use crate::text::on_one_line;
 
-/// The cause in words, with a remark if it is not proven.
-pub(super) fn because(cause: &Cause<'_>) -> String {
+/// The cause in words, with a remark if it is not proven. If nothing is blamed, the `symptom` says most.
+pub(super) fn because(cause: &Cause<'_>, symptom: Option<&str>) -> String {
     let because = cause.because_if_proven();
     match cause.proof() {
-        Proof::Proven => because.unwrap_or_default(),
+        Proof::Proven => {
+            say!(cause.locale, "incident-proven", because, result = cause.result_without_retries())
+        }
+        Proof::NotFound if because.is_none() && symptom.is_some() => {
+            say!(cause.locale, "incident-symptom", symptom)
+        }
         Proof::Unchecked => say!(cause.locale, "incident-unchecked", because),
         Proof::NotFound => say!(cause.locale, "incident-not-found", because),
     }

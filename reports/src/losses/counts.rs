@@ -5,12 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::Recording;
 use sim_core::internal::{AppliedFault, FaultKind, Faults, StepLatencies};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::setup::Origin;
+use sim_core::model::setup::{Load, Origin};
 use sim_core::model::{ContainerEvent, Fact, ObjectId, TaskState, TrafficId};
 
 use super::{Remedy, is_call};
 use crate::blame::{
-    AffectedRequests, Blames, BySecond, Measure, count_slower, late_requests, slow_answers, step_latencies,
+    AffectedRequests, Blames, BySecond, Measure, count_slower, late_requests, second_of, slow_answers,
+    step_latencies,
 };
 use crate::causes::ends_container;
 use crate::impact::Impact;
@@ -26,6 +27,8 @@ pub struct LossCounts {
     counts: BySecond,
     /// The failed, the late and the overdue requests.
     not_in_time: BySecond,
+    /// All requests. Empty unless some users wait for each answer, and so send more if answers come sooner.
+    sent: BySecond,
     latencies: StepLatencies,
     /// The slow answers of each slow period.
     slow: Vec<AffectedRequests>,
@@ -49,6 +52,17 @@ pub struct LossCounts {
 
 pub(super) fn closes_port(fault: &AppliedFault) -> bool {
     matches!(*fault.kind, FaultKind::Block { .. } | FaultKind::BlockPackets(_))
+}
+
+/// All requests of a run, if their number depends on the answers.
+fn sent_in_closed_loop(run: &Run<'_>) -> BySecond {
+    let mut sent = BySecond::new();
+    if run.view.setup().traffic.iter().any(|source| matches!(source.load, Load::Users { .. })) {
+        for (source, tally) in run.view.tallies() {
+            sent.extend(tally.seconds().map(|(start, counts)| ((source, second_of(start)), counts.sent)));
+        }
+    }
+    sent
 }
 
 /// The services that faults have hit, each with the time: a host with one of its containers failed, or a task was
@@ -128,6 +142,11 @@ impl Saving {
             + self.delayed
     }
 
+    /// The saving if as many requests had been sent after the change as before.
+    pub(super) fn at_equal_throughput(self, [before, after]: [u64; 2]) -> Self {
+        Saving { with: (self.with * before).div_ceil(after), ..self }
+    }
+
     /// The impact with the change, and without it.
     pub(super) fn impacts(self) -> (Impact, Impact) {
         (Impact::of_requests(self.remaining()), Impact::of_requests(self.blamed))
@@ -182,6 +201,7 @@ impl LossCounts {
         LossCounts {
             counts,
             not_in_time,
+            sent: sent_in_closed_loop(run),
             latencies: step_latencies(run.recording),
             slow: slow_answers(run.recording).into_iter().map(|(requests, _)| requests).collect(),
             unavailable: run
@@ -247,6 +267,24 @@ impl LossCounts {
             harm += slow.saturating_sub(counted);
         }
         harm
+    }
+
+    /// How many requests were sent in the seconds of `requests` without and with a remedy, if that lets users send over a
+    /// quarter more.
+    pub(super) fn rise_in_throughput(
+        &self,
+        remedy: &Remedy,
+        requests: &AffectedRequests,
+    ) -> Option<[u64; 2]> {
+        let [before, after] =
+            [self, &remedy.losses].map(|run| during_and_outside(&run.sent, requests, None).0);
+        (before > 0 && after > before + before / 4).then_some([before, after])
+    }
+
+    /// True if a remedy makes over a hundredth of some requests fail that were at least answered.
+    pub(super) fn gets_more_failures(&self, remedy: &Remedy, requests: &AffectedRequests) -> bool {
+        let failures = Saving::between(&self.counts, &remedy.losses.counts, requests, None);
+        failures.with + failures.added > failures.without + requests.count / 100
     }
 
     /// False if a measure needs latencies that this run has not recorded.

@@ -1,6 +1,7 @@
 //! The section on late answers and slow periods: their causes, and what prevents them.
 use sim_core::internal::Counterfactual;
 use sim_core::internal::measure::LatencyRise;
+use sim_core::kernel::SimTime;
 use sim_core::model::TrafficId;
 
 use super::remedy::SHOWN_MAX;
@@ -85,6 +86,7 @@ fn sentence(delay: &Delay, cause: &Cause<'_>) -> String {
 
 /// `the p90 latency of web rose from 1.4 ms to 401 ms`
 pub(crate) fn rise_text(rise: LatencyRise, subject: Option<&str>, locale: Locale) -> String {
-    let [from, to] = [rise.from, rise.to].map(latency);
+    let [from, to] = [rise.from, rise.to]
+        .map(|span| if span.as_secs() > 0 { locale.time(SimTime::ZERO + span) } else { latency(span) });
     say!(locale, "delay-rise", percentile = rise.percentile, subject, from, to)
 }

@@ -56,6 +56,8 @@ pub(crate) struct TestedAdvice {
     pub(crate) before: u64,
     /// Those with the changes, and those that the changes add at other times.
     pub(crate) after: u64,
+    /// All requests of those seconds without and with the changes, if many more are sent with them.
+    sent: Option<[u64; 2]>,
     /// What gets worse with the changes, in words.
     pub(crate) drawback: Option<String>,
 }
@@ -64,6 +66,10 @@ impl TestedAdvice {
     /// `7 instead of 329 failed or were late, but web ends with 2 of 3 replicas`
     pub(crate) fn result(&self, locale: Locale) -> String {
         let line = self.measure.comparison(self.after, self.before, locale);
+        let line = match self.sent {
+            Some([before, after]) => say!(locale, "loss-more-sent", line, before, after),
+            None => line,
+        };
         say!(locale, "loss-drawback", line, drawback = self.drawback)
     }
 }
@@ -87,21 +93,28 @@ impl Losses<'_> {
     ) -> Vec<(&'r Remedy, TestedAdvice)> {
         let objects = &self.run.recording.census;
         let fault = blame.entry.and_then(|entry| objects.faults().get(entry));
+        let saving_of = |remedy: &Remedy| self.counts().worst_saving(remedy, None, requests, None);
+        let sent_with = |remedy: &Remedy| self.counts().rise_in_throughput(remedy, requests);
         let tried: Vec<(&Remedy, Saving)> = remedies
             .into_iter()
             .filter(|remedy| !fault.is_some_and(|fault| self.counts().is_accidental(remedy, fault)))
             .filter(|remedy| remedy.losses.can_count(requests.measure))
-            .map(|remedy| (remedy, self.counts().worst_saving(remedy, None, requests, None)))
+            .filter(|remedy| !self.counts().gets_more_failures(remedy, requests))
+            .map(|remedy| {
+                (remedy, saving_of(remedy).at_equal_throughput(sent_with(remedy).unwrap_or([1, 1])))
+            })
             .collect();
         let spans = requests.spans();
         let mut advice = Vec::new();
-        for (remedy, saving) in worthwhile_remedies(&tried, fault) {
+        for (remedy, _) in worthwhile_remedies(&tried, fault) {
+            let saving = saving_of(remedy);
             let is_service_obvious =
                 spans.keys().all(|source| objects.names().traffic_service(*source) == remedy.service);
             let tested = TestedAdvice {
                 with: if is_service_obvious { &remedy.with } else { &remedy.with_service }.clone(),
                 measure: requests.measure,
                 before: saving.without,
+                sent: sent_with(remedy),
                 after: saving.with + saving.added,
                 drawback: self.counts().drawback(remedy, self.locale),
             };

@@ -397,6 +397,11 @@ pub(super) fn explains(fact: &Fact) -> bool {
 
 /// A fact as a reason: `because w1 went Down at 43 s`.
 pub(super) fn because(record: &FactRecord, narrator: &Narrator<'_>) -> String {
+    if let Fact::Traffic { traffic } = record.fact {
+        let (locale, source) = (narrator.locale, narrator.recording.census.names().traffic(traffic));
+        let entry = say!(locale, "loss-traffic", source, at = locale.time(record.time));
+        return say!(locale, "loss-because-of", entry);
+    }
     if matches!(record.fact, Fact::Command { .. }) || is_fault_cause(&record.fact) {
         return reason_of_fault(&narrator.fact(record), record.time, narrator.locale);
     }

@@ -2,6 +2,7 @@
 //!
 //! Looking for a missing run notes it as wanted. So each step looks for all of its runs before it returns None for a
 //! missing one, and the order of the look-ups is the order in which the runs are requested.
+use sim_core::internal::Faults;
 use sim_core::model::FactId;
 
 use super::{Amount, Effect, Evidence, Experiments};
@@ -65,7 +66,11 @@ impl Comparison<'_> {
         let without = without_entry.in_span;
         let (entry_alone, without_any) = self.alone_and_without_any(entry)?;
         let is_harmful_alone = entry_alone.prevented_in(without_any) >= self.significant;
-        if !is_harmful_alone {
+        // A command that ends a worse harm, such as a rollback, still causes its own.
+        let is_command = self.experiments.recording.census.faults().get(entry).is_none();
+        let is_cause =
+            is_harmful_alone || is_command && without_entry.total >= self.baseline.total + self.significant;
+        if !is_cause {
             let instead = self.best_candidate(&all_present(self.without_each_candidate(None))?);
             if instead.is_some() {
                 return Some(Evidence::Refuted { without, instead });
@@ -78,7 +83,7 @@ impl Comparison<'_> {
             without,
             total: self.baseline.total,
             total_without: without_entry.total,
-            is_harmful_alone,
+            is_cause,
         })
     }
 
@@ -157,12 +162,18 @@ impl Comparison<'_> {
         Some(Evidence::Replaces { without: self.amount_without(&[removal])?.in_span, removal })
     }
 
-    /// Among the candidates that make a difference, the one without which the least of the effect remains.
+    /// Among the candidates that make a difference, the one without which the least of the effect remains. A fault
+    /// or a change that most of it depends on comes before the creation of a service.
     fn best_candidate(&self, singles: &[WithoutCandidate]) -> Option<FactId> {
         singles
             .iter()
             .filter(|(amount, _)| self.baseline.prevented_in(*amount) >= self.significant)
-            .min_by_key(|(amount, _)| *amount)
+            .min_by_key(|(amount, candidate)| {
+                (
+                    self.experiments.entries[candidate].is_creation || !self.is_mostly_prevented(*amount),
+                    *amount,
+                )
+            })
             .map(|(_, candidate)| *candidate)
     }
 

@@ -59,7 +59,7 @@ fn retry(draft: &mut Draft) -> Option<Change> {
 
 pub(super) const QUICK_RETRY: Rule = Rule {
     name: "quick retries",
-    explanation: "Clients that wait for an unreachable task give up connecting after 250 ms, and retry twice, so that the answer is still in time.",
+    explanation: "Clients that wait for an unreachable task give up connecting after 250 ms, and retry three times, so that the answer is still in time.",
     prevents: &[Failure::Gone, Failure::NoAddress, Failure::Unreachable, Failure::EntrySilent],
     is_for_clients: true,
     weight: 2,
@@ -73,11 +73,11 @@ fn quick_retry(draft: &mut Draft) -> Option<Change> {
         let applies = source.client.connect_timeout > timeout && !source.sends_datagrams();
         if applies {
             source.client.connect_timeout = timeout;
-            source.client.retries = source.client.retries.max(2);
+            source.client.retries = source.client.retries.max(3);
         }
         applies
     });
-    has_changed.then(|| clients("a connect timeout of 250 ms and two retries by the "))
+    has_changed.then(|| clients("a connect timeout of 250 ms and three retries by the "))
 }
 
 pub(super) const LONGER_TIMEOUT: Rule = Rule {
