@@ -83,6 +83,10 @@ fn load_is_blamed_for_a_queue_but_not_for_a_slow_program() {
 fn a_fault_that_only_shifts_losses_is_no_cause() {
     let shifted = result("shift", &case("update-new-leader"), &["--no-advice"]);
     assert!(matches!(causes(&shifted)[..], [cause] if cause.starts_with("because of `service update")));
+
+    // The crash also takes an entry node away, and is blamed for that alone.
+    let both = result("shift", &case("update-new-leader").replace("[m3]", "[m1, m3]"), &["--no-advice"]);
+    assert_eq!(both["incidents"][1]["failed"], both["traffic"][0]["total"]["causes"]["refused"]);
 }
 
 #[test]

@@ -81,6 +81,11 @@ impl Amount {
         self.saved_in(other).min(self.total.saturating_sub(other.total))
     }
 
+    /// Like [`Self::prevented_in`], but saving requests with another symptom does not count.
+    fn alike_prevented_in(self, other: Amount) -> u64 {
+        self.prevented_in(other).min(self.total_alike.saturating_sub(other.total_alike))
+    }
+
     /// How much less another run has at the time of the effect.
     fn saved_in(self, other: Amount) -> u64 {
         self.in_span.saturating_sub(other.in_span).min(self.at_same_times.saturating_sub(other.at_same_times))

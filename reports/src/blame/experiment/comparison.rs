@@ -54,8 +54,7 @@ impl Comparison<'_> {
         if self.baseline.saved_in(without_entry) < self.significant {
             return self.judge_unconfirmed(entry, without_entry);
         }
-        let fewer_alike = self.baseline.total_alike.saturating_sub(without_entry.total_alike);
-        if self.baseline.prevented_in(without_entry).min(fewer_alike) < self.significant {
+        if self.baseline.alike_prevented_in(without_entry) < self.significant {
             return self.judge_shift(entry, without_entry);
         }
         Some(self.confirmed(entry, without_entry))
@@ -65,7 +64,7 @@ impl Comparison<'_> {
     fn judge_shift(&self, entry: FactId, without_entry: Amount) -> Option<Evidence> {
         let without = without_entry.in_span;
         let (entry_alone, without_any) = self.alone_and_without_any(entry)?;
-        let is_harmful_alone = entry_alone.prevented_in(without_any) >= self.significant;
+        let is_harmful_alone = entry_alone.alike_prevented_in(without_any) >= self.significant;
         // A command that ends a worse harm, such as a rollback, still causes its own.
         let is_command = self.experiments.recording.census.faults().get(entry).is_none();
         let is_cause =
