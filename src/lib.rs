@@ -128,9 +128,9 @@ pub mod scenario {
     pub use scenarios::units::{Quantity, UnitError, UnitFault};
     pub use scenarios::{
         Bounds, ClusterCondition, CommandOutcome, CommandProblem, DataCondition, Expectation,
-        ExpectationSubject, ExtendedCondition, Location, NameKind, NoSuchTask, NodeCondition, Problem,
-        Replica, RequestCount, ScenarioError, ServiceCondition, TaskCondition, TaskName, TrafficCondition,
-        When, library,
+        ExpectationSubject, ExtendedCondition, Location, NameKind, NoSuchTask, NodeCondition, Objective,
+        Problem, Replica, RequestCount, ScenarioError, ServiceCondition, TaskCondition, TaskName,
+        TrafficCondition, When, library,
     };
     /// The files and environment variables that `docker stack deploy` sees, for [`Scenario::parse_beside`](crate::Scenario::parse_beside).
     pub use stacks::Client;

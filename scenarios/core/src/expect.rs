@@ -2,12 +2,16 @@
 //!
 //! Names are already resolved; the runner checks the conditions. A condition is checked at one instant, and the time
 //! form determines which instants count.
+pub(crate) mod objective;
+
 use std::fmt;
 
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{
     Availability, CommandId, FailureCause, HostId, NodeState, TaskState, TrafficId, UpdateState,
 };
+
+pub use self::objective::Objective;
 
 /// A condition that the released enums, such as [`ServiceCondition`], have no variant for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,6 +23,8 @@ pub enum ExtendedCondition {
     Late(Bounds),
     /// For a service: what has become of its data.
     Data(DataCondition),
+    /// For a service or a traffic source: a service level objective.
+    Objective(Objective),
 }
 
 /// The key of an extended condition in scenario files.
@@ -27,6 +33,7 @@ pub fn extended_key(condition: &ExtendedCondition) -> &'static str {
         ExtendedCondition::Alive(_) => "alive",
         ExtendedCondition::Late(_) => "late",
         ExtendedCondition::Data(_) => "data",
+        ExtendedCondition::Objective(objective) => objective.key(),
     }
 }
 
@@ -77,7 +84,7 @@ pub enum When {
     Never(SimTime, SimTime),
     /// At some instant.
     Sometimes(SimTime, SimTime),
-    /// For the requests sent from the first time until just before the second one, evaluated at the end of the run.
+    /// For the requests and the downtime from the first time until just before the second one, evaluated at the end of the run.
     Over(SimTime, SimTime),
     /// At the end of the run.
     AtEnd,
@@ -274,12 +281,7 @@ impl RequestCount {
 
 /// The key of a latency in scenario files.
 pub(crate) fn latency_key(percent: u8) -> &'static str {
-    match percent {
-        50 => "p50",
-        90 => "p90",
-        99 => "p99",
-        _ => "max",
-    }
+    objective::percentile_key(u16::from(percent) * 10)
 }
 
 /// The result of a command.

@@ -51,8 +51,8 @@ pub use docker_commands::{api, deploy_of_objects, shell, stack_deploy, suggest, 
 pub use error::{CommandProblem, Location, NameKind, Problem, ScenarioError, ScenarioErrors};
 pub use expect::{
     Bounds, ClusterCondition, CommandOutcome, DataCondition, ExpectationSubject, ExtendedCondition,
-    ManagerCondition, NodeCondition, Replica, RequestCount, ServiceCondition, TaskCondition, TaskName,
-    TrafficCondition, When,
+    ManagerCondition, NodeCondition, Objective, Replica, RequestCount, ServiceCondition, TaskCondition,
+    TaskName, TrafficCondition, When,
 };
 pub use explain::NoSuchTask;
 #[doc(hidden)]

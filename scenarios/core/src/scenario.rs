@@ -7,7 +7,7 @@ use sim_core::model::setup::{Stimulus, TimelineEntry};
 use sim_core::model::{CommandId, DockerCommand, Setup};
 
 use crate::error::Location;
-use crate::expect::{ExpectationSubject, ExtendedCondition, When};
+use crate::expect::{ExpectationSubject, ExtendedCondition, Objective, When};
 
 /// A scenario. All names are resolved and all units are integers, so it cannot be invalid any more.
 #[derive(Clone, Debug)]
@@ -63,6 +63,14 @@ impl Expectation {
     #[must_use]
     pub fn extended_conditions(&self) -> &[ExtendedCondition] {
         &self.at.conditions
+    }
+
+    /// The service level objectives among its [extended conditions](Self::extended_conditions).
+    pub fn objectives(&self) -> impl Iterator<Item = &Objective> {
+        self.extended_conditions().iter().filter_map(|condition| match condition {
+            ExtendedCondition::Objective(objective) => Some(objective),
+            ExtendedCondition::Alive(_) | ExtendedCondition::Late(_) | ExtendedCondition::Data(_) => None,
+        })
     }
 }
 

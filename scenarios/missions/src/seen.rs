@@ -34,6 +34,9 @@ pub(super) fn of_expectation(
     let at = unmet.map_or_else(|| expectation.when.last().unwrap_or(scenario.setup.until), |unmet| unmet.at);
     let as_written =
         || (at, say!(locale, "mission-seen-other", expected = judgement.expected, seen = judgement.seen));
+    if expectation.objectives().next().is_some() {
+        return as_written();
+    }
     let condition = unmet.and_then(|unmet| unmet.condition.as_ref());
     let host = |host| host_name(scenario, host);
     let (subject, name, mut properties): (_, _, Vec<_>) = match &expectation.subject {

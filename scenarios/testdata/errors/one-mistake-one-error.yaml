@@ -11,4 +11,4 @@ expect:
   - { at: 5s, service: web, running: 6 }
   - { at: 5s, service: wbe, running: 6 }
   - { command: "a b", succeeds: true }
-  - { traffic: users, failed: 0 }
+  - { at: 5s, by: 6s, traffic: users, failed: 0 }

@@ -16,6 +16,6 @@ timeline:
 expect:
   - { at: 6s, traffic: x, failed: 0 }
   - { over: [6s, 6.5s], traffic: h, failed: 0 }
-  - { over: [6s, 7s], traffic: h, p99: 10ms }
+  - { over: [6s, 7s], traffic: h, retried: 1 }
   - { over: [6s, 7s], service: web, running: 3 }
   - { at: 6s, traffic: h, running: 3 }

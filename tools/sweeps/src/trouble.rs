@@ -1,6 +1,7 @@
 //! Tells scenarios that show a problem from those that ask whether all goes well.
 use scenarios::{
-    ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, RequestCount, TrafficCondition, When,
+    ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, Objective, RequestCount,
+    TrafficCondition, When,
 };
 
 /// True if the expected outcome is a failed command, failed requests or a swarm without a leader.
@@ -18,5 +19,6 @@ pub(crate) fn expects_trouble(expectation: &Expectation) -> bool {
         | ExpectationSubject::Task { .. }
         | ExpectationSubject::Node { .. } => false,
     };
+    let is_trouble = is_trouble || expectation.objectives().any(Objective::requires_harm);
     is_trouble && !matches!(expectation.when, When::Never(..))
 }

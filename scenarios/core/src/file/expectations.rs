@@ -18,7 +18,7 @@ tables! {
         never: Option<Spanned<Vec<YamlText>>>,
         /// The conditions are true at least once between these two times.
         sometimes: Option<Spanned<Vec<YamlText>>>,
-        /// For traffic: only the requests sent between these two times count.
+        /// Only the requests sent between these two times count, and only the downtime between them.
         over: Option<Spanned<Vec<YamlText>>>,
         /// Subject: a service.
         service: Option<YamlText>,
@@ -48,8 +48,11 @@ tables! {
         data: Option<YamlText>,
         /// Node: `Ready`, `Down`, `Unknown`, `Disconnected` or `none`.
         status: Option<YamlText>,
-        /// Node: `active`, `pause` or `drain`.
-        availability: Option<YamlText>,
+        /// Node: `active`, `pause` or `drain`. Service or traffic: the share of requests that were answered in time, or of
+        /// uptime for a service without requests; `99.9%` means at least 99.9 %.
+        availability: Option<NumberOrBounds>,
+        /// Service: the time without a serving replica; `5s` means at most 5 s.
+        downtime: Option<NumberOrBounds>,
         /// Node: `Leader`, `Reachable`, `Unreachable` or `none`.
         manager: Option<YamlText>,
         /// Task: its observed state, such as `Running`.
@@ -70,11 +73,11 @@ tables! {
         traffic: Option<YamlText>,
         /// Traffic: the number of requests.
         sent: Option<NumberOrBounds>,
-        /// Traffic: the number of answered requests.
+        /// Traffic: the number of answered requests, or their share, such as `{ min: 99% }`.
         ok: Option<NumberOrBounds>,
-        /// Traffic: the number of requests that were answered late. They count as `ok` too.
+        /// Traffic: the number or share of requests that were answered late. They count as `ok` too.
         late: Option<NumberOrBounds>,
-        /// Traffic: the number of failed requests.
+        /// Traffic: the number of failed requests, or their share, such as `{ max: 0.1% }`.
         failed: Option<NumberOrBounds>,
         /// Traffic: requests that were refused.
         refused: Option<NumberOrBounds>,
@@ -94,8 +97,12 @@ tables! {
         p50: Option<NumberOrBounds>,
         /// Traffic: the 90th percentile of the latency.
         p90: Option<NumberOrBounds>,
+        /// Traffic: the 95th percentile of the latency.
+        p95: Option<NumberOrBounds>,
         /// Traffic: the 99th percentile of the latency.
         p99: Option<NumberOrBounds>,
+        /// Traffic: the 99.9th percentile of the latency.
+        p99_9 as "p99.9": Option<NumberOrBounds>,
         /// Traffic: the highest latency.
         max: Option<NumberOrBounds>,
         /// A remark that is printed with the result.

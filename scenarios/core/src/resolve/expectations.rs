@@ -2,20 +2,23 @@
 //!
 //! Names must exist in the cluster or the timeline. Whether a condition can ever hold is not checked here.
 mod conditions;
+mod objectives;
 mod subjects;
 mod traffic;
 mod when;
 mod words;
 
+use std::ops::RangeInclusive;
+
 pub(super) use words::task_name;
 
 use super::cluster::ResolvedCluster;
 use super::names::PlaceNames;
-use super::reader::{HERE, Reader, number, word};
+use super::reader::{HERE, Read, Reader, number, word};
 use super::timeline::ResolvedTimeline;
 use crate::Expectation;
 use crate::error::{Location, Problem};
-use crate::expect::{Bounds, DataCondition, ExpectationSubject, ExtendedCondition, When};
+use crate::expect::{Bounds, DataCondition, ExpectationSubject, ExtendedCondition, Objective, When};
 use crate::file::{self, ExpectationFile, NumberOrBounds, TextOrTable};
 use crate::yaml::Spanned;
 
@@ -28,7 +31,8 @@ pub(super) fn resolve(
     let read = |(index, file): (usize, &Spanned<ExpectationFile>)| {
         reader.within(format!("expect/{index}"), |reader| {
             let at = reader.place(file.at, HERE);
-            ExpectationReader { reader, file: &file.value, names: &cluster.names, timeline, at }.resolve()
+            let (file, names) = (&file.value, &cluster.names);
+            ExpectationReader { reader, file, names, timeline, at, objectives: Vec::new() }.resolve()
         })
     };
     files.iter().enumerate().filter_map(read).collect()
@@ -41,6 +45,8 @@ struct ExpectationReader<'a, 's> {
     names: &'a PlaceNames,
     timeline: &'a ResolvedTimeline,
     at: Location,
+    /// The objectives that were read so far.
+    objectives: Vec<Objective>,
 }
 
 impl ExpectationReader<'_, '_> {
@@ -49,17 +55,16 @@ impl ExpectationReader<'_, '_> {
         let when = self.when();
         let subject = self.subject(when);
         let alive = self.bounds("alive", &self.file.alive).map(ExtendedCondition::Alive);
-        let late = self.bounds("late", &self.file.late).map(ExtendedCondition::Late);
+        let late = self.late().map(ExtendedCondition::Late);
+        let objectives = self.take_objectives(when);
         let conditions = DataCondition::ALL.map(|condition| (condition.word(), condition));
         let data = self.reader.given(&self.file.data, "data", word("state of data", &conditions));
         let because = self.reader.given(&self.file.because, "because", Reader::text);
         if self.reader.errors.len() > errors {
             return None;
         }
-        let at = Location {
-            conditions: alive.into_iter().chain(late).chain(data.map(ExtendedCondition::Data)).collect(),
-            ..self.at.clone()
-        };
+        let others = [alive, late, data.map(ExtendedCondition::Data)].into_iter().flatten();
+        let at = Location { conditions: others.chain(objectives).collect(), ..self.at.clone() };
         Some(Expectation { when: when?, subject: subject?, because, at })
     }
 
@@ -93,18 +98,31 @@ impl ExpectationReader<'_, '_> {
 
     /// Reads a number, or a table with `min` and `max`. `None` if the key is missing or invalid.
     fn bounds(&mut self, key: &str, value: &Option<NumberOrBounds>) -> Option<Bounds> {
-        let read = &number("number", 1_000_000_000);
+        let range =
+            self.range(key, value, &number("number", 1_000_000_000), 0..=u64::MAX, |exact| exact..=exact)?;
+        Some(Bounds { min: *range.start(), max: *range.end() })
+    }
+
+    /// Reads a table with `min` and `max`, whose defaults are the ends of `widest`, or a value that `single` turns into a range.
+    fn range<T: Copy + Ord>(
+        &mut self,
+        key: &str,
+        value: &Option<NumberOrBounds>,
+        read: &impl Read<T>,
+        widest: RangeInclusive<T>,
+        single: fn(T) -> RangeInclusive<T>,
+    ) -> Option<RangeInclusive<T>> {
         let table = match value.as_ref()? {
-            TextOrTable::Text(text) => return self.reader.given(text, key, read).map(Bounds::exactly),
+            TextOrTable::Text(text) => return self.reader.given(text, key, read).map(single),
             TextOrTable::Table(table) => table,
         };
         let file::BoundsFile { min, max } = &table.value;
-        let min_value = self.reader.given(min, key, read).unwrap_or(0);
-        let max_value = self.reader.given(max, key, read).unwrap_or(u64::MAX);
+        let min_value = self.reader.given(min, key, read).unwrap_or(*widest.start());
+        let max_value = self.reader.given(max, key, read).unwrap_or(*widest.end());
         let problem = match (min, max) {
             (None, None) => "these bounds are empty",
             _ if min_value > max_value => "`min` is larger than `max`",
-            _ => return Some(Bounds { min: min_value, max: max_value }),
+            _ => return Some(min_value..=max_value),
         };
         let at = self.reader.place(table.at, key);
         self.reader.reject(&at, Problem::Contradiction(problem), "set `min`, `max` or both")

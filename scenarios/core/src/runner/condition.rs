@@ -1,13 +1,17 @@
 //! Checks conditions at one instant.
+pub(super) mod objectives;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use reports::locale::Locale;
 use sim_core::View;
 use sim_core::client::pretty;
+use sim_core::kernel::SimTime;
 use sim_core::metrics::{NodeEntry, ObjectIndex, ServiceEntry};
-use sim_core::model::{CommandId, HostId, NodeId, ServiceId, Task, TaskState};
+use sim_core::model::{CommandId, HostId, NodeId, ServiceId, Task, TaskState, TrafficId};
 use sim_core::progress::{ClientState, Clients};
+use sim_core::record::Recorder;
 use sim_core::traffic::{Counts, Tally};
 
 use super::judge::Answered;
@@ -34,6 +38,17 @@ pub(super) struct ConditionContext<'a> {
     pub(super) begun: &'a BTreeSet<CommandId>,
     /// The waiting clients, if there is an expectation about a command.
     pub(super) clients: Option<&'a Clients>,
+    pub(super) now: SimTime,
+    pub(super) recorder: &'a Recorder,
+    pub(super) impacts: objectives::Impacts,
+}
+
+impl ConditionContext<'_> {
+    fn tally(&self, source: TrafficId) -> &Tally {
+        let (_, tally) =
+            self.view.tallies().find(|(id, _)| *id == source).expect("traffic has a tally from the start");
+        tally
+    }
 }
 
 /// The observation at one instant.
@@ -188,6 +203,7 @@ pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>)
             }
             ExtendedCondition::Alive(bounds) => Check::count(*bounds, LIVE_TASKS, count),
             ExtendedCondition::Late(bounds) => Check::count(*bounds, "count-late", count),
+            ExtendedCondition::Objective(objective) => objectives::check(objective, expectation, context),
         })
     };
     match &expectation.subject {
@@ -218,11 +234,7 @@ pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>)
         }
         ExpectationSubject::Command { commands, outcome, .. } => observe_commands(commands, outcome, context),
         ExpectationSubject::Traffic { traffic, over, conditions, .. } => {
-            let (_, tally) = context
-                .view
-                .tallies()
-                .find(|(id, _)| id == traffic)
-                .expect("traffic has a tally from the start");
+            let tally = context.tally(*traffic);
             let counts = over.map_or(*tally.total(), |(from, to)| tally.between(from, to));
             let checks = conditions.iter().map(|condition| check_traffic(condition, &counts, tally));
             combine(checks.chain(check_extended(counts.late())))

@@ -9,12 +9,13 @@ use sim_core::model::details::ErrorKind;
 use sim_core::model::{CommandId, Fact, FactRecord};
 use sim_core::record::Recorder;
 
+use super::condition::objectives::Impacts;
 use super::condition::{Changes, ConditionContext};
 use super::progress::{Unmet, named_times};
 use super::text;
-use super::tracker::Tracker;
+use super::tracker::{Tracker, is_checked_once};
 use crate::scenario::Judgement;
-use crate::{ExpectationSubject, Scenario, When};
+use crate::{ExpectationSubject, Scenario};
 
 /// The answer of a command.
 #[derive(Clone, Debug)]
@@ -28,7 +29,7 @@ pub(super) struct Answered {
 #[derive(Clone)]
 pub(super) struct Judge {
     trackers: Vec<Tracker>,
-    /// Indices of the undecided trackers that depend on when something changed. The others are checked once, at the end:
+    /// Indices of the undecided trackers that depend on when something changed. The others are checked once:
     /// checking each expectation about a command after every answer would take quadratic time.
     watching: Vec<usize>,
     /// For each time that expectations name, the indices of their trackers.
@@ -46,7 +47,7 @@ impl Judge {
         let mut watching = Vec::new();
         let mut by_time: BTreeMap<SimTime, Vec<usize>> = BTreeMap::new();
         for (index, expectation) in scenario.expectations.iter().enumerate() {
-            if !matches!(expectation.when, When::AtEnd | When::Over(..)) {
+            if !is_checked_once(expectation) {
                 watching.push(index);
             }
             let mut times = named_times(expectation.when);
@@ -96,7 +97,7 @@ impl Judge {
     pub(super) fn instant_over(&mut self, time: SimTime, recorder: &Recorder, view: View<'_>) {
         let changes = std::mem::take(&mut self.changes);
         let objects = recorder.objects();
-        let context = condition_context(&self.answers, &self.begun, recorder, view);
+        let context = condition_context(&self.answers, &self.begun, time, recorder, view);
         self.watching.retain(|index| self.trackers[*index].is_open());
         for index in &self.watching {
             let tracker = &mut self.trackers[*index];
@@ -118,7 +119,7 @@ impl Judge {
 
     /// Checks the open expectations that name `time`, and decides those that are due.
     pub(super) fn pause(&mut self, time: SimTime, recorder: &Recorder, view: View<'_>) {
-        let context = condition_context(&self.answers, &self.begun, recorder, view);
+        let context = condition_context(&self.answers, &self.begun, time, recorder, view);
         for index in self.by_time.get(&time).into_iter().flatten() {
             let tracker = &mut self.trackers[*index];
             if tracker.is_open() {
@@ -155,7 +156,7 @@ impl Judge {
         locale: Locale,
     ) -> Vec<Judgement> {
         let objects = recorder.objects();
-        let context = condition_context(&self.answers, &self.begun, recorder, view);
+        let context = condition_context(&self.answers, &self.begun, scenario.setup.until, recorder, view);
         let judgement = |mut tracker: Tracker| {
             tracker.run_over(scenario.setup.until, scenario.is_cut_short, &context);
             let expectation = tracker.expectation();
@@ -181,8 +182,18 @@ impl Judge {
 fn condition_context<'a>(
     answers: &'a BTreeMap<CommandId, Answered>,
     begun: &'a BTreeSet<CommandId>,
+    now: SimTime,
     recorder: &'a Recorder,
     view: View<'a>,
 ) -> ConditionContext<'a> {
-    ConditionContext { objects: recorder.objects(), view, answers, begun, clients: recorder.clients() }
+    ConditionContext {
+        objects: recorder.objects(),
+        view,
+        answers,
+        begun,
+        clients: recorder.clients(),
+        now,
+        recorder,
+        impacts: Impacts::default(),
+    }
 }

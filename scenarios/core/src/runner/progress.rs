@@ -9,6 +9,7 @@ use sim_core::model::{ExtendedRecord, FactRecord, Setup};
 use sim_core::record::Recorder;
 use sim_core::{Simulation, View};
 
+use super::condition::objectives;
 use super::judge::Judge;
 use super::{ALL_FACTS_MAX, Judgement, NoRunObserver, RunObserver, RunOptions, RunOutcome};
 use crate::cluster::{Cluster, Watcher};
@@ -169,6 +170,9 @@ impl<'a> RunState<'a> {
         }
         if let Some(request) = options.explain {
             simulation.explain(request);
+        }
+        for expectation in &scenario.expectations {
+            objectives::prepare(expectation, simulation);
         }
         let judge = Judge::new(scenario);
         if judge.asks_for_clients() {

@@ -8,10 +8,12 @@ use sim_core::metrics::Names;
 use sim_core::model::{FailureCause, HostId, NodeState, UpdateState};
 
 use crate::expect::latency_key;
+use crate::expect::objective::ANY_SHARE;
 use crate::words::{Words, words};
 use crate::{
     Bounds, ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ExtendedCondition,
-    ManagerCondition, NodeCondition, Replica, ServiceCondition, TaskCondition, TrafficCondition, When,
+    ManagerCondition, NodeCondition, Objective, Replica, ServiceCondition, TaskCondition, TrafficCondition,
+    When,
 };
 
 /// `at 29s, service web: running 6`
@@ -21,6 +23,7 @@ pub(super) fn expectation(expectation: &Expectation, names: &Names) -> Words {
         ExtendedCondition::Alive(bounds) => keyed("alive", range(*bounds)),
         ExtendedCondition::Late(bounds) => keyed("late", range(*bounds)),
         ExtendedCondition::Data(condition) => keyed("data", condition.word()),
+        ExtendedCondition::Objective(objective) => keyed(objective.key(), objective_range(objective)),
     }));
     words!(
         "expect-text",
@@ -146,6 +149,27 @@ fn traffic_condition(condition: &TrafficCondition) -> Words {
         TrafficCondition::Latency { percent, min, max } => {
             keyed(latency_key(*percent), duration_range(*min, *max))
         }
+    }
+}
+
+/// The values that an objective allows: `at least 99.9%`.
+pub(super) fn objective_range(objective: &Objective) -> Words {
+    let (min, max) = match objective {
+        Objective::Latency(_, allowed) | Objective::Downtime(allowed) => {
+            return duration_range(*allowed.start(), *allowed.end());
+        }
+        Objective::Share(_, allowed) | Objective::LateShare(allowed) | Objective::Availability(allowed) => {
+            (allowed.start(), allowed.end())
+        }
+    };
+    if min == max {
+        min.to_string().into()
+    } else if min == ANY_SHARE.start() {
+        words!("expect-at-most", max = max.to_string())
+    } else if max == ANY_SHARE.end() {
+        words!("expect-at-least", min = min.to_string())
+    } else {
+        words!("list-range", first = min.to_string(), last = max.to_string())
     }
 }
 

@@ -9,6 +9,15 @@ use crate::scenario::Verdict;
 use crate::words::{Words, words};
 use crate::{Expectation, ExpectationSubject, When};
 
+/// True if the result of an expectation says what was measured, and not since when its conditions hold.
+pub(super) fn is_checked_once(expectation: &Expectation) -> bool {
+    match expectation.when {
+        When::AtEnd | When::Over(..) => true,
+        When::At(_) | When::By(_) => expectation.objectives().next().is_some(),
+        When::Between(..) | When::Always(..) | When::Never(..) | When::Sometimes(..) => false,
+    }
+}
+
 /// An expectation and its state so far.
 #[derive(Clone)]
 pub(super) struct Tracker {
@@ -121,6 +130,9 @@ impl Tracker {
         if !self.is_open() {
             return;
         }
+        if is_checked_once(&self.expectation) {
+            return if holds { self.pass(self.seen()) } else { self.fail(self.mismatch()) };
+        }
         match self.expectation.when {
             When::At(_) | When::By(_) if holds => self.pass(words!("seen-since", at = since)),
             When::At(_) | When::By(_) => {
@@ -145,14 +157,18 @@ impl Tracker {
     }
 
     /// Decides the expectation at the end of the run. If it is still open and not about the end, it is "not reached". So is
-    /// an expectation about an unfinished command, if the run was cut short.
+    /// an expectation about an unfinished command or about the whole run, if the run was cut short.
     pub(super) fn run_over(&mut self, until: SimTime, is_cut_short: bool, context: &ConditionContext<'_>) {
         if !self.is_open() {
             return;
         }
         let observation = observe(&self.expectation, context);
         let mismatch = observation.mismatch();
+        let is_command = matches!(self.subject(), ExpectationSubject::Command { .. });
         match (self.expectation.when, observation) {
+            (When::AtEnd, _) if is_cut_short && !is_command => {
+                self.decided = Some((Verdict::NotReached, words!("seen-ended", at = until)));
+            }
             (When::AtEnd, Observation { undecided: true, seen, .. }) if is_cut_short => {
                 self.decided = Some((Verdict::NotReached, seen));
             }

@@ -22,6 +22,13 @@ impl ExpectationReader<'_, '_> {
                 self.reader.forbid(key, position, "it does not apply to this subject", &help);
                 return None;
             }
+            if self.file.over.is_some()
+                && self.has_service_objective()
+                && !["availability", "downtime"].contains(&key)
+            {
+                let help = "give it an expectation of its own, with `at` or `always`";
+                self.reader.forbid(key, position, "it describes an instant, and `over` a period", help);
+            }
         }
         if count == 0 {
             return self.fail(Problem::Contradiction("this expectation has no condition"), &help);
@@ -31,7 +38,7 @@ impl ExpectationReader<'_, '_> {
 }
 
 /// All conditions.
-fn keys(file: &ExpectationFile) -> [Key; 36] {
+fn keys(file: &ExpectationFile) -> [Key; 39] {
     let number = |number: &Option<NumberOrBounds>| number.as_ref().map(TextOrTable::at);
     let text = |text: &Option<YamlText>| text.as_ref().map(|text| text.at);
     let state = file.cluster.as_ref().map(|cluster| &cluster.value);
@@ -45,7 +52,8 @@ fn keys(file: &ExpectationFile) -> [Key; 36] {
         ("update", text(&file.update), &["service"]),
         ("data", text(&file.data), &["service"]),
         ("status", text(&file.status), &["node"]),
-        ("availability", text(&file.availability), &["node"]),
+        ("availability", number(&file.availability), &["service", "node", "traffic"]),
+        ("downtime", number(&file.downtime), &["service"]),
         ("manager", text(&file.manager), &["node"]),
         ("state", text(&file.state), &["task"]),
         ("desired", text(&file.desired), &["task"]),
@@ -70,7 +78,9 @@ fn keys(file: &ExpectationFile) -> [Key; 36] {
         ("retried", number(&file.retried), &["traffic"]),
         ("p50", number(&file.p50), &["traffic"]),
         ("p90", number(&file.p90), &["traffic"]),
+        ("p95", number(&file.p95), &["traffic"]),
         ("p99", number(&file.p99), &["traffic"]),
+        ("p99.9", number(&file.p99_9), &["traffic"]),
         ("max", number(&file.max), &["traffic"]),
     ]
 }

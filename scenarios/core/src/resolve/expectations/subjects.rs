@@ -8,7 +8,7 @@ use crate::error::{NameKind, Problem};
 use crate::expect::{
     ClusterCondition, CommandOutcome, ExpectationSubject, NodeCondition, ServiceCondition, TaskCondition,
 };
-use crate::file::{ClusterStateFile, NameList, TextOrList};
+use crate::file::{ClusterStateFile, NameList, TextOrList, TextOrTable};
 
 impl ExpectationReader<'_, '_> {
     pub(super) fn service(&mut self) -> Option<ExpectationSubject> {
@@ -25,6 +25,7 @@ impl ExpectationReader<'_, '_> {
             self.reader.given(&self.file.replicas, "replicas", replicas),
             self.reader.given(&self.file.update, "update", update_state()).map(ServiceCondition::Update),
         ];
+        self.impact_objectives();
         Some(ExpectationSubject::Service { name, conditions: conditions.into_iter().flatten().collect() })
     }
 
@@ -46,7 +47,15 @@ impl ExpectationReader<'_, '_> {
         let mut conditions = Vec::new();
         conditions
             .extend(self.reader.given(&self.file.status, "status", node_state()).map(NodeCondition::Status));
-        let availability = self.reader.given(&self.file.availability, "availability", read_availability);
+        let availability = match &self.file.availability {
+            None => None,
+            Some(TextOrTable::Text(text)) => self.reader.given(text, "availability", read_availability),
+            Some(TextOrTable::Table(table)) => {
+                let problem = Problem::WrongShape { expected: "`active`, `pause` or `drain`".to_owned() };
+                let help = "only a service or a traffic source has an availability in percent";
+                self.reader.reject(&self.reader.place(table.at, "availability"), problem, help)
+            }
+        };
         conditions.extend(availability.map(NodeCondition::Availability));
         conditions.extend(
             self.reader.given(&self.file.manager, "manager", manager_status()).map(NodeCondition::Manager),

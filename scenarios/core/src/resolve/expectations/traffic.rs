@@ -1,12 +1,13 @@
-//! Expectations about requests: numbers, for all requests or an interval, and latencies.
-use sim_core::kernel::SimDuration;
+//! Expectations about requests: numbers, shares and latencies, for all requests or an interval.
 use sim_core::model::{FailureCause, ObjectId, TrafficId};
 
 use super::super::reader::Reader;
 use super::ExpectationReader;
+use super::objectives::{at_least, at_most};
 use crate::error::{NameKind, Problem};
-use crate::expect::{ExpectationSubject, RequestCount, TrafficCondition, When, latency_key};
-use crate::file::{self, NumberOrBounds, TextOrTable};
+use crate::expect::objective::percentile_key;
+use crate::expect::{Bounds, ExpectationSubject, Objective, RequestCount, TrafficCondition, When};
+use crate::file::NumberOrBounds;
 
 impl ExpectationReader<'_, '_> {
     pub(super) fn traffic(&mut self, when: Option<When>) -> Option<ExpectationSubject> {
@@ -32,12 +33,20 @@ impl ExpectationReader<'_, '_> {
             (RequestCount::Tasks, &file.tasks),
         ];
         for (count, number) in counts {
-            let bounds = self.bounds(count.key(), number);
-            conditions.extend(bounds.map(|bounds| TrafficCondition::Count(count, bounds)));
+            conditions.extend(self.count(count, number));
         }
-        for (percent, number) in [(50, &file.p50), (90, &file.p90), (99, &file.p99), (100, &file.max)] {
-            conditions.extend(self.latency(percent, number.as_ref()));
+        let percentiles = [
+            (500, &file.p50),
+            (900, &file.p90),
+            (950, &file.p95),
+            (990, &file.p99),
+            (999, &file.p99_9),
+            (1_000, &file.max),
+        ];
+        for (permille, value) in percentiles {
+            conditions.extend(self.latency(permille, value, when));
         }
+        self.impact_objectives();
         let over = if let Some(When::Over(first, last)) = when {
             self.check_usable_with_over(&conditions)?;
             Some((first, last))
@@ -47,32 +56,58 @@ impl ExpectationReader<'_, '_> {
         Some(ExpectationSubject::Traffic { traffic: TrafficId::from_index(index), name, over, conditions })
     }
 
-    /// Rejects conditions on latencies, retries and tasks, which are only known for all requests together, not per second.
+    /// Rejects conditions on retries and tasks, which are only known for all requests together, not per second.
     fn check_usable_with_over(&mut self, conditions: &[TrafficCondition]) -> Option<()> {
-        let needs_all_requests = |condition: &TrafficCondition| match condition {
-            TrafficCondition::Count(RequestCount::Retries | RequestCount::Tasks, _)
-            | TrafficCondition::Latency { .. } => true,
-            TrafficCondition::Count(..) => false,
+        let needs_all_requests = |condition: &TrafficCondition| {
+            matches!(condition, TrafficCondition::Count(RequestCount::Retries | RequestCount::Tasks, _))
         };
         if !conditions.iter().any(needs_all_requests) {
             return Some(());
         }
-        let problem = Problem::Contradiction("latencies, retries and tasks cannot be checked with `over`");
+        let problem = Problem::Contradiction("retries and tasks cannot be checked with `over`");
         self.fail(problem, "use `at` or `by`, which cover all requests up to that time")
     }
 
-    /// The maximum of a latency, or its bounds.
-    fn latency(&mut self, percent: u8, number: Option<&NumberOrBounds>) -> Option<TrafficCondition> {
-        let key = latency_key(percent);
-        let (min, max) = match number? {
-            TextOrTable::Text(text) => (SimDuration::ZERO, self.reader.given(text, key, Reader::duration)?),
-            TextOrTable::Table(table) => {
-                let file::BoundsFile { min, max } = &table.value;
-                let min = self.reader.given(min, key, Reader::duration).unwrap_or_default();
-                let longest = SimDuration::from_nanos(u64::MAX);
-                (min, self.reader.given(max, key, Reader::duration).unwrap_or(longest))
-            }
-        };
-        Some(TrafficCondition::Latency { percent, min, max })
+    /// Reads a number of requests. A percentage is added to the objectives instead.
+    fn count(&mut self, count: RequestCount, value: &Option<NumberOrBounds>) -> Option<TrafficCondition> {
+        let key = count.key();
+        let is_outcome =
+            matches!(count, RequestCount::Answered | RequestCount::Failed | RequestCount::FailedBy(_));
+        if !is_outcome || !self.is_share(key, value) {
+            return Some(TrafficCondition::Count(count, self.bounds(key, value)?));
+        }
+        let allowed =
+            self.share_bounds(key, value, if count == RequestCount::Answered { at_least } else { at_most })?;
+        self.objectives.push(Objective::Share(count, allowed));
+        None
+    }
+
+    /// Reads the number of late requests. A percentage is added to the objectives instead.
+    pub(super) fn late(&mut self) -> Option<Bounds> {
+        if !self.is_share("late", &self.file.late) {
+            return self.bounds("late", &self.file.late);
+        }
+        let allowed = self.share_bounds("late", &self.file.late, at_most)?;
+        self.objectives.push(Objective::LateShare(allowed));
+        None
+    }
+
+    /// Reads a percentile of the latency. One that [`TrafficCondition`] cannot express is added to the objectives instead.
+    fn latency(
+        &mut self,
+        permille: u16,
+        value: &Option<NumberOrBounds>,
+        when: Option<When>,
+    ) -> Option<TrafficCondition> {
+        let allowed = self.duration_bounds(percentile_key(permille), value)?;
+        if matches!(when, Some(When::Over(..) | When::AtEnd)) || matches!(permille, 950 | 999) {
+            self.objectives.push(Objective::Latency(permille, allowed));
+            return None;
+        }
+        Some(TrafficCondition::Latency {
+            percent: (permille / 10) as u8,
+            min: *allowed.start(),
+            max: *allowed.end(),
+        })
     }
 }

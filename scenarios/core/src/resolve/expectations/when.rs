@@ -21,7 +21,8 @@ impl ExpectationReader<'_, '_> {
         ];
         let is_given = points.map(|(key, time)| (key, time.is_some())).into_iter();
         let is_given: Vec<_> = is_given.chain(spans.map(|(key, span)| (key, span.is_some()))).collect();
-        if file.command.is_some() && is_given.iter().all(|(_, is_given)| !is_given) {
+        let needs_no_time = file.command.is_some() || file.traffic.is_some() || self.has_service_objective();
+        if needs_no_time && is_given.iter().all(|(_, is_given)| !is_given) {
             return Some(When::AtEnd);
         }
         self.reader.exactly_one(&is_given, &self.at, "an expectation needs exactly one time")?;
@@ -42,13 +43,20 @@ impl ExpectationReader<'_, '_> {
         })
     }
 
-    /// The time form `over`. It requires traffic and whole seconds, because requests are counted per second.
+    /// The time form `over`. It requires whole seconds, because requests are counted per second.
     fn over(&mut self, first: SimTime, last: SimTime, span: &Spanned<Vec<YamlText>>) -> Option<When> {
         let at = self.reader.place(span.at, "over");
         let is_whole = |time: SimTime| time.as_nanos().is_multiple_of(1_000_000_000);
-        if self.file.traffic.is_none() {
-            self.reader.forbid("over", Some(span.at), "it requires `traffic`", "");
-        } else if !is_whole(first) || !is_whole(last) || first == last {
+        if self.file.traffic.is_none() && !self.has_service_objective() {
+            let reason = "it requires `traffic`, or the `downtime` or `availability` of a service";
+            self.reader.forbid("over", Some(span.at), reason, "use `always` for a state that must last");
+        } else if first == last {
+            self.reader.fail(
+                at,
+                Problem::EmptyInterval,
+                "write two different whole seconds, such as `[30s, 40s]`",
+            );
+        } else if !is_whole(first) || !is_whole(last) {
             let problem = Problem::Contradiction("requests are counted in whole seconds");
             self.reader.fail(at, problem, "write two different whole seconds, such as `[30s, 40s]`");
         } else {
