@@ -1,5 +1,6 @@
-//! The special cases of failed requests in words.
-use sim_core::model::FailureDetail;
+//! The special cases of failed requests.
+use sim_core::kernel::SimDuration;
+use sim_core::model::{Fact, Failure, FailureDetail};
 use sim_core::traffic::CALLS_MAX;
 
 use crate::locale::Locale;
@@ -22,4 +23,12 @@ pub(crate) fn failure_detail(detail: FailureDetail, nodes: &str, tasks: &str, lo
         FailureDetail::ErrorResponse => say!(locale, "failure-error-response", tasks),
         other => other.name().replace('-', " "),
     }
+}
+
+/// For requests that fail by chance, the pause between two failures that does not mean that their cause is over. Otherwise zero.
+pub(crate) fn usual_gap(fact: &Fact) -> SimDuration {
+    let Fact::RequestsFailed(failed) = fact else { return SimDuration::ZERO };
+    let is_random =
+        failed.failure == Failure::SlowWay || failed.detail() == Some(FailureDetail::ErrorResponse);
+    if is_random { SimDuration::from_secs(30) } else { SimDuration::ZERO }
 }

@@ -58,8 +58,8 @@ fn objectives_measure_their_window_and_their_error_budget() {
         ("service: web, availability: 99.9%", "failed", "10000 % of the error budget"),
         ("over: [20s, 40s], traffic: users, availability: 50%", "passed", "100 of 200"),
         ("at: 29s, service: web, running: 1, availability: 100%", "passed", "0 of 190"),
-        ("service: idle, downtime: 16s", "passed", "8 s (50 % of the error budget)"),
-        ("over: [65s, 95s], service: idle, downtime: 2s", "failed", "saw 3 s"),
+        ("service: idle, downtime: 16s", "passed", "8.000 s (50 % of the error budget)"),
+        ("over: [65s, 95s], service: idle, downtime: 2s", "failed", "saw 3.000 s"),
         ("over: [65s, 95s], service: idle, availability: 90%", "passed", "90 % (of the time"),
     ];
     check("values", &[], &cases);
@@ -79,7 +79,7 @@ fn an_objective_with_nothing_to_measure_does_not_pass() {
     check(
         "cut-short",
         &["--until", "20s"],
-        &[("service: idle, downtime: 0s", "not_reached", "ended at 20 s")],
+        &[("service: idle, downtime: 0s", "not reached", "ended at 20.000 s")],
     );
 }
 

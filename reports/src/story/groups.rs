@@ -15,6 +15,7 @@ use sim_core::model::{
 use super::loops::{CrashLoops, is_end, latest_end};
 use super::narrator::Narrator;
 use crate::blame::misleads;
+use crate::failure_details::usual_gap;
 use crate::words::{Age, FactKind, Weight, Wording, is_mere_step};
 
 /// How long a task can be NEW before the story mentions it: usually it takes some milliseconds.
@@ -165,7 +166,7 @@ impl StoryGroups {
         } else if !merged.is_empty() && loss(record).is_some_and(|loss| merged.contains(&loss)) {
             self.add(record, reason, narrator, whole_run)
         } else {
-            self.add(record, reason, narrator, window)
+            self.add(record, reason, narrator, window.max(usual_gap(&record.fact)))
         };
         let Some(group) = group else { return explanation };
 
@@ -340,7 +341,7 @@ fn lost_in_loop(record: &FactRecord, loops: &CrashLoops, recording: &Recording) 
         return None;
     }
     let mut lost = lost.clone();
-    lost.address = lost.address.filter(|_| !is_repeated);
+    lost.address = lost.address.filter(|address| !is_repeated || address.is_unspecified());
     Some(FactRecord { fact: Fact::RequestsFailed(lost), ..record.clone() })
 }
 

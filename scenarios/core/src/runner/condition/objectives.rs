@@ -235,7 +235,7 @@ fn used_budget(used: u64, budget: u64) -> Option<Words> {
     Some(words!("seen-budget", percent = percent.to_string()))
 }
 
-/// `5.432 s`, as in the metrics.
+/// `5.432 s`, like the times in other results.
 fn duration_text(duration: SimDuration) -> Words {
     (SimTime::ZERO + duration).into()
 }
