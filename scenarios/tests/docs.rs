@@ -19,10 +19,13 @@ fn the_examples_of_the_reference_are_good_scenarios() {
     let text = reference();
     let examples: Vec<&str> =
         text.split("```yaml\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
-    let [whole, entries] = examples[..] else { panic!("{} examples", examples.len()) };
+    let [whole, entries, objectives] = examples[..] else { panic!("{} examples", examples.len()) };
     let parse = |text: &str| Scenario::parse(text, "scenario-format.md", &ScenarioOptions::default());
     let around = "name: a\ncluster: { managers: 1 }\nuntil: 1m\ntimeline:\n";
     parse(&format!("{around}{entries}")).unwrap_or_else(|errors| panic!("{errors}"));
+    let subjects = "- { at: 0s, docker: service create --name web -p 80:80 nginx }
+- { at: 9s, traffic: { name: users, to: 'web:80', through: all, rate: 1/s, for: 9s } }\n";
+    parse(&format!("{around}{subjects}{objectives}")).unwrap_or_else(|errors| panic!("{errors}"));
     let scenario = parse(whole);
     let scenario = scenario.unwrap_or_else(|errors| panic!("{errors}"));
     assert_eq!((scenario.expectations.len(), scenario.setup.hosts.len()), (5, 6));
@@ -48,6 +51,7 @@ fn every_key_is_in_the_reference() {
         &format!("{start}images: {{ x: {{ server: {{ slow_start: {{ zzz: 1 }} }} }} }}\n"),
         &format!("{start}images: {{ x: {{ server: {{ calls: [{{ zzz: 1 }}] }} }} }}\n"),
         &format!("{start}timeline: [{{ traffic: {{ check: {{ zzz: 1 }} }} }}]\n"),
+        &format!("{start}timeline: [{{ traffic: {{ backoff: {{ zzz: 1 }} }} }}]\n"),
         &format!("{start}timeline: [{{ zzz: 1 }}]\n"),
         &format!("{start}timeline: [{{ fault: {{ zzz: 1 }} }}]\n"),
         &format!("{start}timeline: [{{ traffic: {{ zzz: 1 }} }}]\n"),

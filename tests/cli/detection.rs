@@ -12,7 +12,7 @@ fn detected_from(node: &str, faults: &[(u64, &str)]) -> Option<u64> {
     }
     let folder = folder("detection");
     std::fs::write(folder.join("a.yaml"), text).expect("the file can be written");
-    let ran = run(&folder, &["run", "a.yaml", "--details", "--no-advice", "--no-tie-check"]);
+    let ran = run(&folder, &["run", "a.yaml", "--no-advice", "--no-tie-check"]);
     assert_eq!(ran.code, 0, "{ran:?}");
     let has_row = |second: &u64| {
         ran.stdout

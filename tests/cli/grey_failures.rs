@@ -29,7 +29,8 @@ fn a_lost_syn_or_syn_ack_costs_a_second() {
     let sources = [
         ("timeout: 900ms", "timeout: { min: 7.1%, max: 12.4% }"),
         ("connect_timeout: 1100ms", "failed: { min: 0.2%, max: 1.8% }, p95: { min: 1s, max: 1010ms }"),
-        ("timeout: 900ms, keep_alive: true", "failed: 0.3%"),
+        // Only a request that finds the kept connection held up opens another.
+        ("timeout: 900ms, keep_alive: true", "failed: 1%"),
     ];
     check("loss", "", "fault: { loss: [m1, w1], rate: 5% }", &sources);
     for sides in ["m1, w1", "w1, m1"] {

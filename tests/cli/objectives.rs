@@ -13,7 +13,7 @@ timeline:
   - { at: 0s, docker: 'service create -d --name idle --constraint node.hostname==w2 app' }
   - { at: 0s, docker: 'service create -d --name stuck --constraint node.hostname==w3 -p 81:80 app' }
   - { at: 10050ms, traffic: { name: users, to: 'web:80', through: [m1], rate: 10/s, for: 100s } }
-  - { at: 10s, traffic: { name: lost, to: 'stuck:81', through: [m1], rate: 1/s, for: 10s } }
+  - { at: 11s, traffic: { name: lost, to: 'stuck:81', through: [m1], rate: 1/s, for: 10s } }
   - { at: 30s, fault: { slow: [m1, w1], one_way: true, by: 1s, for: 10s } }
   - { at: 60s, fault: { freeze: w2, for: 8s } }
 until: 120s
@@ -46,11 +46,11 @@ fn check(name: &str, flags: &[&str], cases: &[(&str, &str, &str)]) {
 #[test]
 fn objectives_measure_their_window_and_their_error_budget() {
     let cases = [
-        ("over: [10s, 30s], traffic: users, p99.9: 21ms, max: 21ms", "passed", "p99.9 20.4ms"),
-        ("over: [10s, 31s], traffic: users, p95: 21ms", "passed", "p95 20.4ms"),
+        ("over: [10s, 30s], traffic: users, p99.9: 21ms, max: 21ms", "passed", "p99.9 0.0204s"),
+        ("over: [10s, 31s], traffic: users, p95: 21ms", "passed", "p95 0.0204s"),
         ("over: [10s, 31s], traffic: users, p99: 21ms", "failed", "saw 1.0204s"),
         ("always: [11s, 50s], traffic: users, p95: 21ms", "failed", "saw 1.0204s"),
-        ("traffic: users, late: 10%", "passed", "10 % (100 of 1000 requests, 100 % of the error budget)"),
+        ("traffic: users, late: 10%", "passed", "10 %, 100 of 1000 requests, 100 % of the error budget"),
         ("traffic: users, late: { max: 9.9999% }", "failed", "101 % of the error budget"),
         ("traffic: users, ok: 99%, failed: 0%", "passed", "1000 of 1000"),
         ("traffic: users, failed: 100%", "failed", "0 of 1000"),
@@ -58,9 +58,9 @@ fn objectives_measure_their_window_and_their_error_budget() {
         ("service: web, availability: 99.9%", "failed", "10000 % of the error budget"),
         ("over: [20s, 40s], traffic: users, availability: 50%", "passed", "100 of 200"),
         ("at: 29s, service: web, running: 1, availability: 100%", "passed", "0 of 190"),
-        ("service: idle, downtime: 16s", "passed", "8.000 s (50 % of the error budget)"),
+        ("service: idle, downtime: 16s", "passed", "8.000 s, 50 % of the error budget"),
         ("over: [65s, 95s], service: idle, downtime: 2s", "failed", "saw 3.000 s"),
-        ("over: [65s, 95s], service: idle, availability: 90%", "passed", "90 % (of the time"),
+        ("over: [65s, 95s], service: idle, availability: 90%", "passed", "90 %, measured by uptime"),
     ];
     check("values", &[], &cases);
     check("step", &["--step", "7s"], &cases);

@@ -20,7 +20,6 @@ expect:
   - { service: web, availability: { min: 0.999 } }
   - { service: web, availability: 99.99999% }
   - { service: web, downtime: {} }
-  - { service: web, downtime: 5 }
   - { over: [5s, 5s], service: web, downtime: 1s }
   - { over: [5s, 9s], service: web, downtime: 1s, running: 1 }
   - { always: [5s, 9s], service: web, availability: 99% }

@@ -119,12 +119,12 @@ impl ExpectationReader<'_, '_> {
         let file::BoundsFile { min, max } = &table.value;
         let min_value = self.reader.given(min, key, read).unwrap_or(*widest.start());
         let max_value = self.reader.given(max, key, read).unwrap_or(*widest.end());
-        let problem = match (min, max) {
-            (None, None) => "these bounds are empty",
-            _ if min_value > max_value => "`min` is larger than `max`",
+        let (problem, help) = match (min, max) {
+            (None, None) => ("these bounds are empty", "set `min`, `max` or both"),
+            _ if min_value > max_value => ("`min` is larger than `max`", "swap them, or remove one"),
             _ => return Some(min_value..=max_value),
         };
         let at = self.reader.place(table.at, key);
-        self.reader.reject(&at, Problem::Contradiction(problem), "set `min`, `max` or both")
+        self.reader.reject(&at, Problem::Contradiction(problem), help)
     }
 }

@@ -189,6 +189,17 @@ fn touched_service(name: &str, objects: &ObjectIndex) -> bool {
 
 /// Checks all conditions of an expectation.
 pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>) -> Observation {
+    let mut observation = observe_subject(expectation, context);
+    // What an objective has seen contains commas.
+    if let Words::Joined(separator, _) = &mut observation.seen
+        && expectation.objectives().next().is_some()
+    {
+        *separator = "; ";
+    }
+    observation
+}
+
+fn observe_subject(expectation: &Expectation, context: &ConditionContext<'_>) -> Observation {
     let objects = context.objects;
     let extended = expectation.extended_conditions();
     // A subject has at most one count for its extended conditions.

@@ -53,7 +53,7 @@ impl ExpectationReader<'_, '_> {
         } else if first == last {
             self.reader.fail(
                 at,
-                Problem::EmptyInterval,
+                Problem::Contradiction("this window is empty"),
                 "write two different whole seconds, such as `[30s, 40s]`",
             );
         } else if !is_whole(first) || !is_whole(last) {

@@ -50,10 +50,7 @@ pub(super) fn check(
     };
     match measured {
         Ok(Measured { holds, value, details }) => {
-            let seen = match details.is_empty() {
-                true => value,
-                false => words!("seen-with-details", value, details = Words::Joined(", ", details)),
-            };
+            let seen = Words::Joined(", ", [value].into_iter().chain(details).collect());
             Check::property(holds, objective.key().into(), || text::objective_range(objective), seen)
         }
         Err(reason) => Check::missing(reason),
