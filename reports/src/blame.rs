@@ -133,11 +133,13 @@ impl Blames {
         let tasks = Tasks::of(recording, setup);
         let faults = FaultIndex::of(recording, Locale::ENGLISH);
         let blamed = |(record, blame): (&FactRecord, Blame)| {
-            // The chain of causes names an end that a program brings about itself, but no hang and no error response.
-            let names_flaw = blame == tasks.inherited_blame(record)
-                && !matches!(blame.flaw, Some(Flaw::Hang(_) | Flaw::Errors(_)));
+            // The chain of causes names an end that a program brings about itself, but no hang.
+            let names_flaw =
+                blame == tasks.inherited_blame(record) && !matches!(blame.flaw, Some(Flaw::Hang(_)));
             let follows_chain =
                 blame.entry == origin_of(recording, record.id) || names_flaw && blame.flaw.is_some();
+            // The chain of an error response only tells how its task came to start.
+            let follows_chain = follows_chain && !matches!(blame.flaw, Some(Flaw::Errors(_)));
             (record.id, Blamed { blame: blame.grouped(&faults), follows_chain })
         };
         let all = requests::blames(&tasks).into_iter().chain(tasks.failed_pulls.iter().copied());

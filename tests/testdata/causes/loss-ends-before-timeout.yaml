@@ -1,6 +1,7 @@
 # The packet loss is over when the client gives up.
 name: loss-ends-before-timeout
 cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3]}
+seed: 2
 until: 185s
 timeline:
 - {at: "0s", docker: ["network create -d overlay n", "service create -d --name web --network n --replicas 3 -p 80:80 --constraint node.role==worker  web:1"]}
