@@ -68,7 +68,12 @@ impl ScenarioFile {
     pub(crate) fn read(path: &Path) -> Result<Self, ReadError> {
         let label = path.to_string_lossy().into_owned();
         if let Some(text) = library::text(&label).filter(|_| !path.exists()) {
-            return ScenarioFile::new(text.as_bytes(), format!("{label}.yaml"), None, None);
+            return ScenarioFile::new(
+                text.as_bytes(),
+                format!("{}.yaml", library::full_name(&label)),
+                None,
+                None,
+            );
         }
         let unreadable = |error: std::io::Error| {
             let similar = suggest::closest(&label, &library::names().collect::<Vec<_>>());

@@ -1195,6 +1195,72 @@ report-not-before-end = not before the end
 report-other-outage = longest outage not begun by any fault, { $service }
 report-drain = drain of { $node }
 report-fault-at = { $fault } at { $at }
+report-more-services = { $count ->
+    [one] --details lists the tasks of 1 more service.
+   *[other] --details lists the tasks of { $count } more services.
+  }
+report-summary = Summary
+overview-of-requests = { $share } of requests
+overview-of-time = { $share } of time
+overview-never-created = never created
+overview-never-served = never served
+overview-failed-start = { $downtime }, then a failed start
+overview-not-healed = not healed
+overview-more-services = and { $count ->
+    [one] 1 more service
+   *[other] { $count } more services
+  }, { $affected ->
+    [0] not affected
+   *[other] { $affected } affected
+  } (--details)
+overview-more-incidents = { $count ->
+    [one] and 1 more incident (--details)
+   *[other] and { $count } more incidents (--details)
+  }
+overview-state-serving = up
+overview-state-degraded = fewer replicas
+overview-state-not-started = not up yet
+overview-state-slow = slow
+overview-state-failing = requests fail
+overview-state-down = down
+overview-leader = Time without a leader: { $parts }.
+overview-leaderless = { $count ->
+    [1] { $total }
+   *[other] { $total } in { $count } periods, the longest { $longest }
+  }
+overview-no-leader = the run ends without one
+overview-no-leader-after = the run ends without one, after the { $fault } at { $at }
+overview-job = Job { $name }: { $parts }.
+overview-jobs = Jobs ({ $complete } of { $count } runs complete): { $parts }.
+overview-makespan = { $count ->
+    [one] 1 task completed in { $time }
+   *[other] { $count } tasks completed in { $time } (makespan)
+  }
+overview-incomplete = only { $count } of { $wanted } tasks completed
+overview-waiting = median waiting time { $median }, longest { $longest }
+overview-not-started = { $count ->
+    [one] 1 task did not start
+   *[other] { $count } tasks did not start
+  }
+overview-reservations = Reserved at the end: { $cpu } of CPU, { $memory } of memory; { $used } of { $count } available nodes in use; largest free room on a node: { $cores } CPU, { $bytes }; { $pending ->
+    [0] no task pending
+    [one] 1 task pending
+   *[other] { $pending } tasks pending
+  }.
+overview-connections = Keep-alive connections of "{ $source }": { $parts }.
+overview-closed = { $count } closed by stopping tasks
+overview-even = at the end the { $count } tasks of { $service } hold { $most } each
+overview-skew = at the end the { $count } tasks of { $service } hold { $fewest } to { $most } each, the busiest { $skew } times the mean
+overview-more-sources = { $count ->
+    [one] --details has 1 more source.
+   *[other] --details has { $count } more sources.
+  }
+column-service = service
+column-availability = availability
+column-downtime = downtime
+column-time-to-heal = time to heal
+column-startup = time to start
+column-serving = at the end
 column-sent = sent
 column-ok = ok
 column-max = max

@@ -697,6 +697,50 @@ report-not-before-end = 끝날 때까지 없음
 report-other-outage = 장애가 원인이 아닌 최장 중단, { $service }
 report-drain = { $node } 드레인
 report-fault-at = { $fault }({ $at })
+report-more-services = 나머지 서비스 { $count }개의 태스크는 --details 옵션으로 볼 수 있습니다.
+report-summary = 요약
+overview-of-requests = 요청의 { $share }
+overview-of-time = 시간의 { $share }
+overview-never-created = 생성되지 않음
+overview-never-served = 가동된 적 없음
+overview-failed-start = { $downtime }, 이후 시작 실패
+overview-not-healed = 복구 안 됨
+overview-more-services = 그 외 서비스 { $count }개, { $affected ->
+    [0] 영향 없음
+   *[other] 그중 { $affected }개가 영향을 받음
+  } (--details)
+overview-more-incidents = 그 외 사고 { $count }건 (--details)
+overview-state-serving = 정상
+overview-state-degraded = 레플리카 부족
+overview-state-not-started = 가동 전
+overview-state-slow = 느림
+overview-state-failing = 요청 실패
+overview-state-down = 중단
+overview-leader = 리더가 없던 시간: { $parts }.
+overview-leaderless = { $count ->
+    [1] { $total }
+   *[other] { $count }회에 걸쳐 { $total }, 최장 { $longest }
+  }
+overview-no-leader = 종료 시점에 리더 없음
+overview-no-leader-after = { $fault }({ $at }) 이후 리더 없이 종료
+overview-job = { $name } 작업: { $parts }.
+overview-jobs = 작업(실행 { $count }회 중 { $complete }회 완료): { $parts }.
+overview-makespan = 태스크 { $count }개 완료까지 총 { $time }
+overview-incomplete = 태스크 { $wanted }개 중 { $count }개 완료
+overview-waiting = 대기 시간 중앙값 { $median }, 최장 { $longest }
+overview-not-started = 시작하지 못한 태스크 { $count }개
+overview-reservations = 종료 시점의 예약: CPU { $cpu }, 메모리 { $memory }; 가용 노드 { $count }대 중 { $used }대 사용; 한 노드의 최대 여유: CPU { $cores }개, { $bytes }; 대기 중인 태스크 { $pending }개.
+overview-connections = "{ $source }" 트래픽의 keep-alive 연결: { $parts }.
+overview-closed = 태스크가 멈추면서 닫은 연결 { $count }개
+overview-even = 종료 시점에 { $service } 태스크 { $count }개가 { $most }개씩 유지
+overview-skew = 종료 시점에 { $service } 태스크 { $count }개가 { $fewest }~{ $most }개씩 유지, 최대는 평균의 { $skew }배
+overview-more-sources = 그 외 트래픽 { $count }개 (--details)
+column-service = 서비스
+column-availability = 가용성
+column-downtime = 중단 시간
+column-time-to-heal = 복구까지의 시간
+column-startup = 가동까지의 시간
+column-serving = 종료 시점
 column-sent = 보냄
 column-ok = 성공
 column-max = 최대

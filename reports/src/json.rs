@@ -15,6 +15,7 @@ use sim_core::progress::{ProgressEnd, ServiceProgress};
 
 use crate::locale::Locale;
 use crate::losses::{Remedy, losses_json, remedies_json};
+use crate::overview::overview_json;
 use crate::placement::placement_json;
 use crate::traffic::traffic_json;
 use crate::words::typed;
@@ -40,6 +41,7 @@ pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
         run.state_hashes.iter().map(|(time, state)| json!([time.as_nanos(), hash(*state)])).collect();
     let metrics: Vec<Value> =
         run.recording.measurements.iter().map(|measurement| metric(measurement, run.recording)).collect();
+    let incidents = incidents(run, remedies, Locale::ENGLISH);
     let mut object = json!({
         "schema": "swarm-sim/run/1",
         "scenario": {
@@ -60,7 +62,8 @@ pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
         "traffic": traffic_json(run),
         "lost_requests": losses_json(run, remedies, Locale::ENGLISH),
         "harms": harms_json(run.recording),
-        "incidents": incidents(run, remedies, Locale::ENGLISH).iter().map(Incident::json).collect::<Vec<_>>(),
+        "summary": overview_json(run, &incidents),
+        "incidents": incidents.iter().map(Incident::json).collect::<Vec<_>>(),
         "avoidable_losses": remedies_json(run, remedies),
         "placement": placement_json(run.placement.as_ref(), run),
         "raft": run.raft.map(|raft| raft.json(run.recording.census.names())),

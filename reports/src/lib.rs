@@ -24,6 +24,7 @@ pub mod locale;
 mod losses;
 mod metrics_json;
 mod open_metrics;
+mod overview;
 mod page;
 #[doc(hidden)]
 pub mod palette;
@@ -35,6 +36,7 @@ mod plural;
 mod proxy_words;
 mod raft;
 mod remarks;
+mod repeated_calls;
 mod run;
 #[doc(hidden)]
 pub mod shell;
@@ -97,6 +99,6 @@ pub mod internal {
     pub use crate::tables::{
         DataTable, TABLES_JSON_HEADER, data_tables, impact_rows_json, series_width, write_tables_json,
     };
-    pub use crate::text::wrapped;
+    pub use crate::text::{ReportStyle, Screen, wrapped};
     pub use crate::traffic::traffic_json;
 }

@@ -94,6 +94,8 @@ struct LostRequests {
     stale: BTreeMap<NodeBackend, SimTime>,
     /// The last fact about these requests.
     last: FactId,
+    /// All facts about them.
+    facts: Vec<FactId>,
 }
 
 /// All losses of a run.
@@ -127,14 +129,30 @@ pub(crate) fn losses_text(
     remedies: &[Remedy],
     locale: Locale,
 ) -> Option<Text> {
+    abridged_losses_text(run, only_source, remedies, &BTreeSet::new(), locale)
+}
+
+/// Like [`losses_text`], without the rows whose facts are all `omitted`, unless a table would have no others.
+pub(crate) fn abridged_losses_text(
+    run: &Run<'_>,
+    only_source: Option<TrafficId>,
+    remedies: &[Remedy],
+    omitted: &BTreeSet<FactId>,
+    locale: Locale,
+) -> Option<Text> {
+    let is_told =
+        |(_, loss): &&(LossKey, LostRequests)| loss.facts.iter().any(|fact| !omitted.contains(fact));
     let mut losses = Losses::collect(run, locale);
     losses.by_key.retain(|(key, _)| only_source.is_none_or(|traffic| key.traffic == traffic));
     let mut text = Text::new();
     for reason in losses.reasons() {
         let words = losses.heading(reason).unwrap_or_else(|| say!(locale, "loss-no-origin"));
         text.line(Tone::Faint, format!("  {words}"));
-        let lost: Vec<&(LossKey, LostRequests)> =
+        let mut lost: Vec<&(LossKey, LostRequests)> =
             losses.by_key.iter().filter(|(key, _)| key.reason == reason).collect();
+        if lost.iter().any(is_told) {
+            lost.retain(is_told);
+        }
         text.append(losses.table(&lost).to_text());
         let count = losses.failed_requests(reason, only_source).count;
         if let Some(line) = losses.cause(reason).evidence_below(count) {
@@ -404,6 +422,7 @@ impl LostRequests {
 
     fn add(&mut self, record: &FactRecord, failed: &RequestsFailed) {
         self.last = record.id;
+        self.facts.push(record.id);
         self.sent.add(failed);
         self.first_sent = self.first_sent.min(failed.first_sent);
         self.last_sent = self.last_sent.max(failed.last_sent);

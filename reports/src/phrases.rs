@@ -3,6 +3,7 @@ use sim_core::Recording;
 use sim_core::kernel::SimTime;
 
 use crate::locale::Locale;
+use crate::text::is_unit;
 pub use crate::words::typed;
 use crate::{ExpectationStatus, Run, Text, expectation_lines, summary};
 
@@ -53,12 +54,10 @@ pub fn ending(run: &Run<'_>, caveat: Text) -> Text {
 /// Wraps a text. A longer word has a line of its own, and a number keeps its unit.
 #[must_use]
 pub fn wrap(text: &str, width: usize) -> Vec<String> {
-    const UNITS: [&str; 3] = ["s", "min", "%"];
     let mut words: Vec<String> = Vec::new();
     for word in text.split_whitespace() {
-        let unit = word.trim_end_matches(|c: char| c.is_ascii_punctuation() && c != '%');
         match words.last_mut() {
-            Some(last) if UNITS.contains(&unit) && last.ends_with(|c: char| c.is_ascii_digit()) => {
+            Some(last) if is_unit(word) && last.ends_with(|c: char| c.is_ascii_digit()) => {
                 last.push(' ');
                 last.push_str(word);
             }

@@ -7,12 +7,12 @@ use sim_core::model::explanation::{NodeExplanation, PlacementOutcome, WonBy};
 use sim_core::model::{Explanation, Subject, TaskId, TaskState};
 
 use crate::locale::Locale;
-use crate::text::{Text, Tone};
+use crate::text::{ReportStyle, Text, Tone};
 use crate::why::waits;
 use crate::words::TaskNames;
 use crate::{PlacementExplanation, Run, time};
 
-/// Maximum number of nodes in a table. JSON has all.
+/// Maximum number of nodes in a table. `--details` and JSON have all.
 const TABLE_LINES_MAX: usize = 60;
 /// Maximum number of replicas that are listed if the requested one never existed.
 const NAMES_MAX: usize = 12;
@@ -54,7 +54,12 @@ impl<'a> PlacementExplanation<'a> {
 }
 
 /// The section of a report that explains the placement of a task.
-pub(crate) fn placement_text(placement: &PlacementExplanation<'_>, run: &Run<'_>) -> Text {
+pub(crate) fn placement_text(
+    placement: &PlacementExplanation<'_>,
+    run: &Run<'_>,
+    style: ReportStyle,
+) -> Text {
+    let lines_max = style.limit(TABLE_LINES_MAX);
     let mut text = Text::new();
     let objects = &run.recording.census;
     let decisions = placement.decisions(objects);
@@ -65,7 +70,7 @@ pub(crate) fn placement_text(placement: &PlacementExplanation<'_>, run: &Run<'_>
     for (decision, again) in decisions {
         text.push(Tone::Faint, format!("  {}", time::seconds(decision.time)));
         text.plain(format!("  {}", names.name(decision.task)));
-        text.append(block(decision, objects));
+        text.append(block(decision, objects, lines_max));
         if !again.is_empty() {
             text.line(Tone::Faint, format!("    same decision at {}", again.join(", ")));
         }
@@ -78,13 +83,13 @@ pub(crate) fn placement_text(placement: &PlacementExplanation<'_>, run: &Run<'_>
     if let Some(now) = placement.now(run) {
         text.push(Tone::Faint, format!("  {}", time::seconds(now.time)));
         text.plain(format!("  If placed at the end of the run, {}", names.name(now.task)));
-        text.append(block(&now, objects));
+        text.append(block(&now, objects, lines_max));
     }
     text
 }
 
 /// A decision and its table.
-fn block(decision: &Explanation, objects: &ObjectIndex) -> Text {
+fn block(decision: &Explanation, objects: &ObjectIndex, lines_max: usize) -> Text {
     let mut text = Text::new();
     let name_of = |node| objects.node_name(node);
     let tone = match decision.outcome {
@@ -93,10 +98,8 @@ fn block(decision: &Explanation, objects: &ObjectIndex) -> Text {
     };
     text.line(tone, format!(" {}", decision.decision(name_of)));
     let table = decision.table(name_of);
-    for line in table.lines().take(TABLE_LINES_MAX) {
-        text.line(Tone::Plain, format!("    {line}"));
-    }
-    let hidden = table.lines().count().saturating_sub(TABLE_LINES_MAX);
+    text.output("    ", Tone::Plain, table.lines().take(lines_max));
+    let hidden = table.lines().count().saturating_sub(lines_max);
     if hidden > 0 {
         text.line(Tone::Faint, format!("    ... and {hidden} more nodes"));
     }

@@ -3,9 +3,10 @@ use serde_json::{Value, json};
 use sim_core::model::setup::{Exchange, Printed};
 
 use crate::locale::Locale;
+use crate::text::ReportStyle;
 use crate::{Run, Text, Tone};
 
-/// The report shows this many lines of a script's output at most; its JSON and the page have all.
+/// The report shows this many lines of a script's output at most; `--details`, its JSON and the page have all.
 const LINES_MAX: usize = 300;
 
 /// The sentence of a remark of the lab.
@@ -51,42 +52,27 @@ fn exchanges<'a>(run: &Run<'a>) -> impl Iterator<Item = &'a Exchange> {
 }
 
 /// The lines of a run's scripts, each with its time, its prompt and its output.
-pub(crate) fn transcript(run: &Run<'_>, locale: Locale) -> Text {
-    let mut lines = Vec::new();
+pub(crate) fn transcript(run: &Run<'_>, style: ReportStyle) -> Text {
+    let (mut text, mut lines, lines_max) = (Text::new(), 0, style.limit(LINES_MAX));
+    let margin = " ".repeat(13);
     for exchange in exchanges(run) {
         let prompt = sim_core::internal::prompt(
             run.recording.census.names().host(exchange.host),
             exchange.container.as_deref(),
         );
-        for (index, line) in exchange.line.lines().enumerate() {
-            let (time, prompt) =
-                if index == 0 { (exchange.at.in_seconds(), prompt.as_str()) } else { (String::new(), "> ") };
-            lines.push((time, Tone::Command, format!("{prompt}{line}")));
+        let typed: Vec<&str> = exchange.line.lines().take(lines_max.saturating_sub(lines)).collect();
+        if !typed.is_empty() {
+            text.push(Tone::Faint, format!("{:>11}  ", exchange.at.in_seconds()));
+            text.command(&prompt, &typed.join(&format!("\n{margin}> ")));
         }
-        lines.extend(
-            output(exchange, locale)
-                .to_string()
-                .lines()
-                .map(|line| (String::new(), Tone::Plain, line.to_owned())),
-        );
+        lines += exchange.line.lines().count();
+        let printed = output(exchange, style.locale).to_string();
+        text.output(&margin, Tone::Plain, printed.lines().take(lines_max.saturating_sub(lines)));
+        lines += printed.lines().count();
     }
-    let mut text = Text::new();
-    for (time, tone, line) in lines.iter().take(LINES_MAX) {
-        if !line.is_empty() {
-            text.push(Tone::Faint, format!("{time:>11}  "));
-            text.push(*tone, line);
-        }
-        text.end_line();
-    }
-    if lines.len() > LINES_MAX {
-        text.push(
-            Tone::Faint,
-            format!(
-                "{:13}{}\n",
-                "",
-                crate::say!(locale, "shell-more-lines", count = lines.len() - LINES_MAX)
-            ),
-        );
+    if lines > lines_max {
+        let more = crate::say!(style.locale, "shell-more-lines", count = lines - lines_max);
+        text.line(Tone::Faint, format!("{margin}{more}"));
     }
     text
 }

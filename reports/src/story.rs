@@ -16,17 +16,22 @@ use sim_core::Recording;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::FactId;
 
-use self::groups::StoryGroups;
+use self::groups::{Abridgement, StoryGroups};
 pub(crate) use self::groups::{Group, merge_window, span};
 use self::loops::CrashLoops;
 pub(crate) use self::narrator::Narrator;
+use crate::Run;
 use crate::locale::Locale;
 use crate::remarks::remarks;
-use crate::text::Text;
+use crate::repeated_calls::repeated_calls;
+use crate::text::{ReportStyle, Text};
 use crate::words::{FactKind, Weight, typed};
 
 /// Target for the length of a story. Wider groups are tried until it is met.
 const LINES_MAX: usize = 150;
+
+/// Maximum number of lines of a command's output without `--details`.
+const OUTPUT_LINES_MAX: usize = 40;
 
 /// Maximum distance within a group, in milliseconds. The first value that makes the story short enough is used.
 const WINDOWS_MS: [u64; 7] = [1_000, 3_000, 10_000, 30_000, 120_000, 600_000, u64::MAX / 1_000_000];
@@ -41,7 +46,17 @@ pub fn story(recording: &Recording) -> Text {
 #[must_use]
 pub fn story_in(recording: &Recording, locale: Locale) -> Text {
     let narrator = Narrator::new(recording, locale);
-    lines::print(&groups(&narrator), &narrator, None)
+    lines::print(&groups(&narrator, &Abridgement::default()), &narrator, None, OUTPUT_LINES_MAX)
+}
+
+/// The story as a report tells it: abridged, unless details are wanted.
+pub(crate) fn story_of_report(run: &Run<'_>, style: ReportStyle) -> Text {
+    let narrator = Narrator::new(run.recording, style.locale);
+    let abridgement = match style.details {
+        true => Abridgement::default(),
+        false => Abridgement { omitted: repeated_calls(run), joins_services: true },
+    };
+    lines::print(&groups(&narrator, &abridgement), &narrator, None, style.limit(OUTPUT_LINES_MAX))
 }
 
 /// The lines of the story that start at or after `from` and before `to`, without the output of commands.
@@ -54,7 +69,7 @@ pub fn story_between(recording: &Recording, from: SimTime, to: SimTime) -> Text 
 #[must_use]
 pub fn story_between_in(recording: &Recording, from: SimTime, to: SimTime, locale: Locale) -> Text {
     let narrator = Narrator::new(recording, locale);
-    lines::print(&groups(&narrator), &narrator, Some(from..to))
+    lines::print(&groups(&narrator, &Abridgement::default()), &narrator, Some(from..to), 0)
 }
 
 /// A line of the story as data.
@@ -91,16 +106,17 @@ pub(crate) fn events(narrator: &Narrator<'_>) -> Vec<Event> {
         is_headline: remark.is_warning,
         facts: Vec::new(),
     });
-    let mut events: Vec<Event> = groups(narrator).iter().map(event).chain(remarks).collect();
+    let mut events: Vec<Event> =
+        groups(narrator, &Abridgement::default()).iter().map(event).chain(remarks).collect();
     events.sort_by_key(|event| event.first);
     events
 }
 
 /// The groups of a run, few enough to read.
-fn groups(narrator: &Narrator<'_>) -> Vec<Group> {
+fn groups(narrator: &Narrator<'_>, abridgement: &Abridgement) -> Vec<Group> {
     let loops = CrashLoops::of(narrator.recording);
     let collect = |window_ms, groups_max| {
-        StoryGroups::collect(narrator, &loops, SimDuration::from_millis(window_ms), groups_max)
+        StoryGroups::collect(narrator, &loops, abridgement, SimDuration::from_millis(window_ms), groups_max)
     };
     let [narrowest, between @ .., widest] = WINDOWS_MS;
     if let Some(groups) = collect(narrowest, LINES_MAX) {

@@ -1,5 +1,8 @@
-//! The report of a run as text: its story, final tables, metrics, expectations and hashes.
+//! The report of a run as text: its story, final tables, metrics, expectations, summary and hashes.
 mod metrics;
+mod tables;
+
+use std::collections::BTreeSet;
 
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
@@ -7,22 +10,21 @@ use sim_core::model::FactRecord;
 use sim_core::model::setup::{Setup, SwarmPart};
 
 pub use self::metrics::metrics_table;
+use self::tables::{TABLE_LINES_MAX, final_tables};
 use crate::harms::append_harms;
 use crate::json::hash;
 use crate::locale::Locale;
-use crate::losses::{Remedy, append_delays, losses_text};
+use crate::losses::{Remedy, abridged_losses_text, append_delays};
+use crate::overview::overview_text;
 use crate::placement::placement_text;
+use crate::repeated_calls::repeated_calls;
 use crate::say;
 
-use crate::story::Narrator;
-use crate::text::{Text, Tone, on_one_line};
+use crate::story::{Narrator, story_of_report};
+use crate::text::{ReportStyle, Text, Tone, on_one_line};
 use crate::traffic::traffic_table;
-use crate::{ExpectationResult, ExpectationStatus, Run, data, story_in};
+use crate::{ExpectationResult, ExpectationStatus, Run, data};
 
-/// Maximum number of lines per table. JSON has all.
-const TABLE_LINES_MAX: usize = 60;
-/// Maximum number of services whose tasks are listed.
-const TASK_TABLES_MAX: usize = 12;
 /// Number of facts that are shown before a violated invariant.
 const LAST_FACTS: usize = 8;
 
@@ -47,34 +49,37 @@ pub fn report_with_caveat(run: &Run<'_>, remedies: &[Remedy], caveat: Text) -> T
 /// Like [`report_with_caveat`], in a language.
 #[must_use]
 pub fn report_in(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Locale) -> Text {
-    let mut text = report_beginning(run, locale);
-    text.append(report_end(run, remedies, caveat, locale));
+    let style = ReportStyle { locale, ..ReportStyle::default() };
+    let mut text = report_beginning(run, style);
+    text.append(report_end(run, remedies, caveat, style));
     text
 }
 
 /// The part of the report that needs neither advice nor the check of ties: the story, the tables and the metrics.
 #[must_use]
-pub fn report_beginning(run: &Run<'_>, locale: Locale) -> Text {
+pub fn report_beginning(run: &Run<'_>, style: ReportStyle) -> Text {
+    let locale = style.locale;
     let mut text = Text::new();
     heading(run, &mut text, locale);
-    let transcript = crate::shell::transcript(run, locale);
+    let transcript = crate::shell::transcript(run, style);
     if !transcript.is_empty() {
         text.section(&say!(locale, "shell-section"));
         text.append(transcript);
     }
 
     text.section(&say!(locale, "report-story"));
-    text.append(story_in(run.recording, locale));
-    tables(run, &mut text, locale);
+    text.append(story_of_report(run, style));
+    text.section(&say!(locale, "report-end"));
+    text.append(final_tables(run, style));
     text.line(Tone::Heading, say!(locale, "report-metrics"));
-    text.append(metrics::metrics_table_in(run.recording, locale));
+    text.append(metrics::metrics_text(run.recording, style));
     let troubles = data::troubles(run.recording);
     if !troubles.is_empty() {
         text.section(&say!(locale, "report-data"));
         for line in troubles
             .iter()
             .flat_map(|trouble| trouble.whereabouts(run.recording, locale))
-            .take(TABLE_LINES_MAX)
+            .take(style.limit(TABLE_LINES_MAX))
         {
             text.line(Tone::Plain, format!("  {line}"));
         }
@@ -84,21 +89,23 @@ pub fn report_beginning(run: &Run<'_>, locale: Locale) -> Text {
         text.section(&say!(locale, "report-traffic"));
         text.append(traffic_table(run.recording, locale));
     }
-    text
+    style.fit(text)
 }
 
 /// The part of the report after [`report_beginning`], from the lost requests to the verdict.
 #[must_use]
-pub fn report_end(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Locale) -> Text {
+pub fn report_end(run: &Run<'_>, remedies: &[Remedy], caveat: Text, style: ReportStyle) -> Text {
+    let locale = style.locale;
     let mut text = Text::new();
-    if let Some(losses) = losses_text(run, None, remedies, locale) {
+    let omitted = if style.details { BTreeSet::new() } else { repeated_calls(run) };
+    if let Some(losses) = abridged_losses_text(run, None, remedies, &omitted, locale) {
         text.section(&say!(locale, "report-losses"));
         text.append(losses);
     }
     append_delays(&mut text, run, None, remedies, locale);
     if let Some(placement) = &run.placement {
         text.section(&say!(locale, "report-placement", task = placement.task));
-        text.append(placement_text(placement, run));
+        text.append(placement_text(placement, run, style));
     }
     if let Some(raft) = run.raft {
         text.append(raft.text(run.recording.census.names()));
@@ -111,10 +118,13 @@ pub fn report_end(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Loca
         text.section(&say!(locale, "report-invariants"));
         violations(run, &mut text);
     }
-    text.end_line();
-    text.append(caveat);
-    verdict(run, &mut text, locale);
-    text
+    let mut ending = Text::new();
+    ending.end_line();
+    ending.append(caveat);
+    verdict(run, &mut ending, locale);
+    text.append(overview_text(run, remedies, &ending, style));
+    text.append(ending);
+    style.fit(text)
 }
 
 /// Appends the first lines of a report: the scenario, its hosts, its seed and its parameters.
@@ -145,58 +155,6 @@ fn host_counts(setup: &Setup, locale: Locale) -> String {
     present.map(|(count, key)| say!(locale, key, count)).collect::<Vec<_>>().join(", ")
 }
 
-/// The output of docker's client at the end of the run.
-fn tables(run: &Run<'_>, text: &mut Text, locale: Locale) {
-    text.section(&say!(locale, "report-end"));
-    let view = run.view;
-    let now = run.recording.ended;
-    let Some(manager) = view.asked_manager() else {
-        text.line(Tone::Plain, format!("  {}", say!(locale, "report-no-manager")));
-        return text.end_line();
-    };
-    let name = run.recording.census.names().host(manager);
-    let title = |command: &str| match view.leader() {
-        Some(_) => format!("{name}$ docker {command}"),
-        None => format!("docker {command}"),
-    };
-    if view.leader().is_none() {
-        text.line(Tone::Plain, format!("  {}", say!(locale, "report-no-leader", name)));
-        text.end_line();
-    }
-    table(&title("node ls"), &view.node_table(now), 0, text, locale);
-    table(&title("service ls"), &view.service_table(now), 0, text, locale);
-    let is_there = |service| view.store().is_some_and(|store| store.service(service).is_some());
-    let services = run.recording.census.services().filter(|(id, _)| is_there(*id));
-    for (_, service) in services.take(TASK_TABLES_MAX) {
-        let (tasks, others) = view.first_tasks(&service.name, TABLE_LINES_MAX - 1, now);
-        // Readers paste the title, and a damaged dump can have any name.
-        let is_plain = service.name.chars().all(|c| c.is_alphanumeric() || "-_.".contains(c));
-        let operand = if is_plain { &service.name } else { "SERVICE" };
-        table(&title(&format!("service ps {operand}")), &tasks, others, text, locale);
-    }
-    for managers in view.managers_of_other_swarms() {
-        let names: Vec<&str> = managers.iter().map(|host| run.recording.census.names().host(*host)).collect();
-        text.line(
-            Tone::Plain,
-            format!("  {}", say!(locale, "report-other-swarm", names = names.join(", "), first = names[0])),
-        );
-        text.end_line();
-    }
-}
-
-/// The output of a command, of which `left_out` lines are missing at the end.
-fn table(command: &str, output: &str, left_out: usize, text: &mut Text, locale: Locale) {
-    text.line(Tone::Command, format!("  {command}"));
-    for line in output.lines().take(TABLE_LINES_MAX) {
-        text.line(Tone::Plain, format!("  {}", line.trim_end()));
-    }
-    let hidden = output.lines().count().saturating_sub(TABLE_LINES_MAX) + left_out;
-    if hidden > 0 {
-        text.line(Tone::Faint, format!("  {}", say!(locale, "report-more-lines", hidden)));
-    }
-    text.end_line();
-}
-
 /// Each expectation with its result, the observed state, and the explanation of its author.
 #[must_use]
 pub fn expectation_lines(expectations: &[ExpectationResult]) -> Text {
@@ -215,7 +173,9 @@ pub fn expectation_lines_in(expectations: &[ExpectationResult], locale: Locale) 
         };
         text.plain("  ");
         text.push(tone, word);
-        text.plain(format!("  {expected}"));
+        text.plain("  ");
+        text.begin_sentence();
+        text.plain(expected);
         if *verdict == ExpectationStatus::Failed {
             text.end_line();
             text.push(Tone::Bad, format!("        {seen}"));
@@ -260,6 +220,7 @@ pub(crate) fn verdict(run: &Run<'_>, text: &mut Text, locale: Locale) {
     let count = |verdict| run.expectations.iter().filter(|result| result.verdict == verdict).count();
     let passed = count(ExpectationStatus::Passed);
     let skipped = count(ExpectationStatus::NotReached);
+    text.keep_line();
     match (run.passed(), run.expectations.is_empty()) {
         (true, true) => text.push(Tone::Good, say!(locale, "report-done")),
         (true, false) => text.push(Tone::Good, say!(locale, "report-passed")),
@@ -281,6 +242,7 @@ pub(crate) fn verdict(run: &Run<'_>, text: &mut Text, locale: Locale) {
         text.push(Tone::Bad, verdicts);
     }
     text.end_line();
+    text.keep_line();
     text.line(Tone::Faint, format!("trace {}  state {}", hash(run.trace_hash), hash(run.state_hash())));
 }
 

@@ -2,7 +2,7 @@
 use std::fmt;
 use std::ops::Range;
 
-use crate::text::{Text, Tone, width};
+use crate::text::{Grid, Row, Text, Tone};
 
 /// A table whose columns are as wide as their widest cell, counted in columns of a terminal. No line ends with a space.
 ///
@@ -11,27 +11,8 @@ use crate::text::{Text, Tone, width};
 /// table.row(["web", "3"]);
 /// assert_eq!(table.to_string(), "service  tasks\nweb          3\n");
 /// ```
-#[derive(Clone, Debug)]
-pub struct Table {
-    lines: Vec<Line>,
-    has_header: bool,
-    indent: usize,
-    gap: usize,
-    right_aligned: Range<usize>,
-}
-
-#[derive(Clone, Debug)]
-enum Line {
-    Cells(Vec<(Tone, String)>),
-    /// Printed as it is, without affecting the widths.
-    Free(String),
-}
-
-impl Default for Table {
-    fn default() -> Self {
-        Table { lines: Vec::new(), has_header: false, indent: 0, gap: 2, right_aligned: 0..0 }
-    }
-}
+#[derive(Clone, Debug, Default)]
+pub struct Table(Grid);
 
 impl Table {
     /// A table without a header.
@@ -43,7 +24,7 @@ impl Table {
     /// A table whose first line names its columns.
     #[must_use]
     pub fn with_header<S: Into<String>>(header: impl IntoIterator<Item = S>) -> Self {
-        let mut table = Table { has_header: true, ..Table::default() };
+        let mut table = Table(Grid { has_header: true, ..Grid::default() });
         table.row(header);
         table
     }
@@ -51,19 +32,19 @@ impl Table {
     /// Sets the number of spaces before each line. Default 0.
     #[must_use]
     pub fn indent(self, indent: usize) -> Self {
-        Table { indent, ..self }
+        Table(Grid { prefix: " ".repeat(indent), ..self.0 })
     }
 
     /// Sets the number of spaces between columns. Default 2.
     #[must_use]
     pub fn gap(self, gap: usize) -> Self {
-        Table { gap, ..self }
+        Table(Grid { gap, ..self.0 })
     }
 
     /// Aligns these columns, counted from 0, to the right. By default all are aligned to the left.
     #[must_use]
     pub fn align_right(self, columns: Range<usize>) -> Self {
-        Table { right_aligned: columns, ..self }
+        Table(Grid { right_aligned: columns, ..self.0 })
     }
 
     /// Adds a row. It may have fewer cells than others.
@@ -73,61 +54,26 @@ impl Table {
 
     /// Adds a row with a tone for each cell.
     pub fn toned_row(&mut self, cells: Vec<(Tone, String)>) {
-        self.lines.push(Line::Cells(cells));
+        self.0.rows.push(Row::Cells(cells));
     }
 
     /// Adds an indented line that is not divided into columns, such as `and 3 more`.
     pub fn line(&mut self, line: String) {
-        self.lines.push(Line::Free(line));
+        self.0.rows.push(Row::Free(line));
     }
 
     /// True if nothing follows the header.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.lines.len() == usize::from(self.has_header)
+        self.0.rows.len() == usize::from(self.0.has_header)
     }
 
     /// The table with the tones of its cells. Each line ends with a line break.
     #[must_use]
     pub fn to_text(&self) -> Text {
-        let widths = self.widths();
         let mut text = Text::new();
-        for line in &self.lines {
-            match line {
-                Line::Cells(cells) => self.write_cells(cells, &widths, &mut text),
-                Line::Free(line) => text.plain(" ".repeat(self.indent) + line),
-            }
-            text.end_line();
-        }
+        text.table(&self.0);
         text
-    }
-
-    fn widths(&self) -> Vec<usize> {
-        let mut widths = Vec::new();
-        for line in &self.lines {
-            let Line::Cells(cells) = line else { continue };
-            widths.resize(widths.len().max(cells.len()), 0);
-            for (widest, (_, cell)) in widths.iter_mut().zip(cells) {
-                *widest = width(cell).max(*widest);
-            }
-        }
-        widths
-    }
-
-    fn write_cells(&self, cells: &[(Tone, String)], widths: &[usize], text: &mut Text) {
-        // Spaces are only written when a cell follows them.
-        let mut pending = self.indent;
-        for (column, ((tone, cell), widest)) in cells.iter().zip(widths).enumerate() {
-            let padding = widest - width(cell);
-            let (before, after) =
-                if self.right_aligned.contains(&column) { (padding, 0) } else { (0, padding) };
-            pending += before;
-            if !cell.is_empty() {
-                text.plain(" ".repeat(std::mem::take(&mut pending)));
-                text.push(*tone, cell);
-            }
-            pending += after + self.gap;
-        }
     }
 }
 

@@ -1,5 +1,14 @@
 //! Text with a tone for each part, so that a terminal can show colours.
+mod grid;
+mod layout;
+mod wrap;
+
 use std::fmt;
+
+pub(crate) use self::grid::{Grid, Row};
+use self::layout::Mark;
+pub use self::layout::{ReportStyle, Screen};
+pub(crate) use self::wrap::is_unit;
 
 /// The meaning of a part of a text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -84,6 +93,8 @@ pub fn wrapped(text: &str, columns: usize, indent: usize) -> Vec<String> {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Text {
     spans: Vec<(Tone, String)>,
+    /// How to wrap it, by the index of a span, in order.
+    marks: Vec<(usize, Mark)>,
 }
 
 impl Text {
@@ -122,6 +133,8 @@ impl Text {
 
     /// Adds all parts of another text.
     pub fn append(&mut self, other: Text) {
+        let offset = self.spans.len();
+        self.marks.extend(other.marks.into_iter().map(|(index, mark)| (offset + index, mark)));
         self.spans.extend(other.spans);
     }
 

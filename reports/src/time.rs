@@ -36,6 +36,11 @@ impl Locale {
         self.with_unit(&SimDuration::from_nanos(nanoseconds).in_seconds())
     }
 
+    /// A span without needless decimals: `0 s`, `43.91 s`.
+    pub(crate) fn short_span(self, span: SimDuration) -> String {
+        self.time(SimTime::ZERO + span)
+    }
+
     fn with_unit(self, seconds: &str) -> String {
         say!(self, "time-seconds", number = seconds.trim_end_matches(" s"))
     }

@@ -152,6 +152,7 @@ const NOT_WITH_WITHOUT: [&str; 11] =
     ["stack", "images", "also", "json", "trace", "perfetto", "report", "explain", "raft", "check", "force"];
 
 #[derive(Args, Debug)]
+#[command(mut_arg("details", also::details_of_run))]
 pub(crate) struct RunArguments {
     #[command(flatten)]
     pub(crate) selection: Selection,

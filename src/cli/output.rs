@@ -3,12 +3,13 @@
 //! `anstream` removes colours in pipes and files, and if `NO_COLOR` is set. If the reader of a pipe has gone, nothing more
 //! is printed, but the command goes on: it still writes its files, and its exit code is still its verdict.
 use std::borrow::Cow;
-use std::io::{BufWriter, Write};
+use std::io::{BufWriter, IsTerminal, Write};
 use std::path::Path;
 
 use anstream::stream::{AsLockedWrite, RawStream};
 use anstream::{AutoStream, ColorChoice};
 use anstyle::{AnsiColor, Style};
+use reports::internal::Screen;
 use reports::{Text, Tone};
 use scenarios::limits::Exceeded;
 
@@ -23,6 +24,13 @@ pub(crate) fn width() -> usize {
     let terminal =
         || terminal_size::terminal_size_of(std::io::stdout()).map(|(width, _)| usize::from(width.0));
     variable.filter(|columns| *columns > 0).or_else(terminal).unwrap_or(WIDTH_DEFAULT)
+}
+
+/// The size of the terminal. `None` if standard output goes to a pipe or a file.
+pub(crate) fn screen() -> Option<Screen> {
+    let rows =
+        terminal_size::terminal_size_of(std::io::stdout()).map_or(0, |(_, height)| usize::from(height.0));
+    std::io::stdout().is_terminal().then(|| Screen::new(width(), rows))
 }
 
 /// A path as an argument of a command that the user can paste into a shell.

@@ -9,7 +9,7 @@ mod stack;
 use std::path::{Path, PathBuf};
 
 pub(crate) use plans::internal::STATED_NODES;
-use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, lab, library, suggest};
+use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, lab, library};
 use sim_core::model::setup::Ties;
 use stacks::Client;
 pub(crate) use stacks::internal::environment_variables as variables;
@@ -121,11 +121,11 @@ impl ScenarioSource {
     }
 }
 
-/// A hint at the scenario of the library whose name is similar, if there is one.
+/// A hint at the closest scenarios of the library, if any are close.
 pub(crate) fn similar_scenario(name: &str) -> Option<String> {
-    let names: Vec<&str> = library::names().collect();
-    let similar = suggest::closest(name, &names)?;
-    Some(format!("did you mean `{similar}`? `swarm-sim list` shows the library"))
+    let names: Vec<String> = library::closest(name).iter().map(|name| format!("`{name}`")).collect();
+    let choices = reports::phrases::joined(&names, "or");
+    (!names.is_empty()).then(|| format!("did you mean {choices}? `swarm-sim list` shows the library"))
 }
 
 /// The error of a command that was called without its scenario.

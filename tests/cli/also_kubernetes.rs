@@ -124,7 +124,7 @@ fn details_have_the_whole_story_and_all_assumptions() {
     let folder = folder("also-details");
     let ran = run(&folder, &[&["run", "worker-failure", "--details"], &ALSO[..]].concat());
     expect_file!["../testdata/kubernetes/details.txt"].assert_eq(&ran.stdout);
-    assert_eq!(run(&folder, &["run", "worker-failure", "--details"]).code, 2);
+    assert_eq!(run(&folder, &["why", "worker-failure", "web", "--details"]).code, 2);
 }
 
 #[test]

@@ -56,6 +56,7 @@ mod stack_files;
 mod storm;
 mod storm_file;
 mod story;
+mod summary;
 mod sweep;
 #[cfg(unix)]
 mod terminal;

@@ -95,6 +95,15 @@ struct GroupKey {
     reason: Option<usize>,
 }
 
+/// How a story is shortened beyond its usual groups.
+#[derive(Debug, Default)]
+pub(super) struct Abridgement {
+    /// Facts that get no line.
+    pub(super) omitted: BTreeSet<FactId>,
+    /// True if tasks of several services share a line when they start for the same reason.
+    pub(super) joins_services: bool,
+}
+
 /// All groups of a run, in the order of their first facts.
 #[derive(Debug, Default)]
 pub(super) struct StoryGroups {
@@ -107,6 +116,7 @@ pub(super) struct StoryGroups {
     commands: BTreeMap<CommandId, usize>,
     /// The group with the end of the first task of each loop.
     loops: BTreeMap<TaskId, usize>,
+    joins_services: bool,
 }
 
 impl StoryGroups {
@@ -115,11 +125,13 @@ impl StoryGroups {
     pub(super) fn collect(
         narrator: &Narrator<'_>,
         loops: &CrashLoops,
+        abridgement: &Abridgement,
         window: SimDuration,
         groups_max: usize,
     ) -> Option<Vec<Group>> {
         let recording = narrator.recording;
-        let mut story_groups = StoryGroups::default();
+        let mut story_groups =
+            StoryGroups { joins_services: abridgement.joins_services, ..StoryGroups::default() };
         let merged = merged_losses(recording);
         story_groups.explanations.reserve_exact(recording.facts.len());
         let exits = exits_for_missing_need(recording);
@@ -127,7 +139,7 @@ impl StoryGroups {
             if story_groups.groups.len() > groups_max {
                 return None;
             }
-            let explanation = if is_omitted(record, &exits) {
+            let explanation = if is_omitted(record, &exits) || abridgement.omitted.contains(&record.id) {
                 story_groups.explanation_of(record, recording)
             } else {
                 story_groups.place(record, narrator, loops, &merged, window)
@@ -294,7 +306,12 @@ impl StoryGroups {
         // Each member has its own link or node; the line lists them.
         let detail = if link.is_some() || kind == FactKind::TaskAssigned { String::new() } else { detail };
         let task = if let Subject::Task(task) = subject { objects.task(task) } else { None };
-        let service = task.and_then(|task| task.service);
+        let is_start = matches!(
+            kind,
+            FactKind::TaskCreated | FactKind::TaskReplaced | FactKind::TaskAssigned | FactKind::TaskRuns
+        );
+        let is_shared = self.joins_services && is_start && explanation.is_some();
+        let service = task.and_then(|task| task.service).filter(|_| !is_shared);
         let key = GroupKey { kind, age, detail, link, service, reason: explanation.map(|found| found.group) };
         let merge_window = merge_window(kind, window);
         let open = self.open.get(&key).copied();

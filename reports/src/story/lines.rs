@@ -20,8 +20,6 @@ use crate::text::{Text, Tone};
 use crate::time;
 use crate::words::{FactKind, Weight, reason_of_command, reason_of_fault, typed};
 
-/// Maximum number of lines of a command's output.
-const OUTPUT_LINES_MAX: usize = 40;
 /// Answers that take at least this long are mentioned.
 const LONG_ANSWER: SimDuration = SimDuration::from_millis(100);
 /// A reason that happened less than this before its effect stands just above it.
@@ -30,7 +28,12 @@ const JUST_NOW: SimDuration = SimDuration::from_secs(1);
 const TIME_WIDTH: usize = 11;
 
 /// The whole story, or an excerpt: the lines that start in an interval, without the output of commands.
-pub(super) fn print(groups: &[Group], narrator: &Narrator<'_>, excerpt: Option<Range<SimTime>>) -> Text {
+pub(super) fn print(
+    groups: &[Group],
+    narrator: &Narrator<'_>,
+    excerpt: Option<Range<SimTime>>,
+    output_lines_max: usize,
+) -> Text {
     let recording = narrator.recording;
     let locale = narrator.locale;
     let mut printer = Printer {
@@ -40,6 +43,7 @@ pub(super) fn print(groups: &[Group], narrator: &Narrator<'_>, excerpt: Option<R
         locale,
         narrator,
         is_excerpt: excerpt.is_some(),
+        output_lines_max,
         text: Text::new(),
         known_reason: None,
         last_lines: BTreeMap::new(),
@@ -72,6 +76,7 @@ struct Printer<'a> {
     locale: Locale,
     narrator: &'a Narrator<'a>,
     is_excerpt: bool,
+    output_lines_max: usize,
     text: Text,
     /// The last group that was printed, or named as a reason.
     known_reason: Option<usize>,
@@ -92,13 +97,10 @@ impl Printer<'_> {
     /// Prints a line that stands for no fact.
     fn print_remark(&mut self, Remark { at, sentence, is_warning, .. }: Remark) {
         self.text.push(Tone::Faint, format!("{:>TIME_WIDTH$}", time::seconds(at)));
-        if is_warning {
-            self.text.plain("  ");
-            self.text.push(Tone::Bad, sentence);
-        } else {
-            self.text.plain(format!("    {sentence}"));
-        }
-        self.text.end_line();
+        let (indent, tone) = if is_warning { ("  ", Tone::Bad) } else { ("    ", Tone::Plain) };
+        self.text.plain(indent);
+        self.text.begin_sentence();
+        self.text.line(tone, sentence);
     }
 
     fn print_group(&mut self, index: usize) {
@@ -117,6 +119,7 @@ impl Printer<'_> {
 
     fn print_event(&mut self, index: usize, group: &Group) {
         let (sentence, extent) = self.narrator.line(group);
+        self.text.begin_sentence();
         self.text.push(group.kind.phrase().tone, sentence);
         self.text.push(Tone::Faint, extent);
         if !group.kind.is_fault() {
@@ -197,8 +200,8 @@ impl Printer<'_> {
 
     /// Prints a command and, unless this is an excerpt, its output and how it ended.
     fn print_command(&mut self, command: &CommandLine, at: SimTime) {
-        self.text.plain(format!("{}$ ", self.objects.names().host(command.host)));
-        self.text.line(Tone::Command, typed(&command.line));
+        let prompt = format!("{}$ ", self.objects.names().host(command.host));
+        self.text.command(&prompt, &typed(&command.line));
         if self.is_excerpt {
             return;
         }
@@ -256,10 +259,9 @@ impl Printer<'_> {
     }
 
     fn print_output(&mut self, tone: Tone, output: &str) {
-        for line in output.lines().take(OUTPUT_LINES_MAX) {
-            self.print_indented(tone, &format!("| {line}"));
-        }
-        let hidden = output.lines().count().saturating_sub(OUTPUT_LINES_MAX);
+        let prefix = format!("{:TIME_WIDTH$}    | ", "");
+        self.text.output(&prefix, tone, output.lines().take(self.output_lines_max));
+        let hidden = output.lines().count().saturating_sub(self.output_lines_max);
         if hidden > 0 {
             self.print_indented(Tone::Faint, &say!(self.locale, "story-more-lines", hidden));
         }

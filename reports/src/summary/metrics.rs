@@ -3,12 +3,13 @@ use std::collections::BTreeMap;
 
 use sim_core::Recording;
 use sim_core::metrics::{Label, METRICS, Measurement, keys};
+use sim_core::model::ServiceId;
 
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
 use crate::say;
 use crate::table::Table;
-use crate::text::Text;
+use crate::text::{ReportStyle, Text, on_one_line};
 
 use crate::words::cause_name;
 
@@ -31,18 +32,70 @@ type Values<'a> = BTreeMap<(&'a str, &'a [Label]), Option<u64>>;
 /// One line per value: name, labels, value. Values that add nothing to another line are left out.
 #[must_use]
 pub fn metrics_table(recording: &Recording) -> Text {
-    metrics_table_in(recording, Locale::ENGLISH)
+    list(&shown_values(recording), recording, Locale::ENGLISH)
 }
 
-pub(super) fn metrics_table_in(recording: &Recording, locale: Locale) -> Text {
-    let faults = FaultIndex::of(recording, locale);
+/// Like [`metrics_table`]. Without details, several services get one row each, below the other values.
+pub(super) fn metrics_text(recording: &Recording, style: ReportStyle) -> Text {
+    let shown = shown_values(recording);
+    if style.details || recording.census.services().count() < 2 {
+        return list(&shown, recording, style.locale);
+    }
+    let (of_services, others): (Vec<_>, Vec<_>) =
+        shown.into_iter().partition(|value| service_of(value).is_some());
+    let mut text = list(&others, recording, style.locale);
+    text.append(rows_of_services(&of_services, recording, style.locale));
+    text
+}
+
+/// One row per service, and one column for each metric among `shown`. Of several times to heal, a row has the longest.
+fn rows_of_services(shown: &[&Measurement], recording: &Recording, locale: Locale) -> Text {
+    let mut columns = shown.to_vec();
+    columns.dedup_by_key(|measurement| measurement.metric);
+    let mut rows = BTreeMap::<ServiceId, BTreeMap<usize, &Measurement>>::new();
+    for measurement in &recording.measurements {
+        let Some(service) = service_of(measurement) else { continue };
+        let known = rows.entry(service).or_default().entry(measurement.metric).or_insert(measurement);
+        if is_longer(measurement, known) {
+            *known = measurement;
+        }
+    }
+    let mut header = vec![say!(locale, "column-service")];
+    header.extend(columns.iter().map(|column| metric_name(column, locale)));
+    let mut table = Table::with_header(header).indent(2).align_right(1..columns.len() + 1);
+    for (service, values) in rows {
+        let mut cells = vec![on_one_line(&recording.census.unique_service_name(service))];
+        for column in &columns {
+            cells.push(values.get(&column.metric).map_or("-".to_owned(), |value| value_text(value, locale)));
+        }
+        table.row(cells);
+    }
+    table.to_text()
+}
+
+fn service_of(measurement: &Measurement) -> Option<ServiceId> {
+    measurement.labels.iter().find_map(|label| if let Label::Service(id) = label { Some(*id) } else { None })
+}
+
+/// Compares two times. One that has not ended is the longest.
+fn is_longer(measurement: &Measurement, other: &Measurement) -> bool {
+    measurement.value.unwrap_or(u64::MAX) > other.value.unwrap_or(u64::MAX)
+}
+
+/// The values that are worth a line, in order.
+fn shown_values(recording: &Recording) -> Vec<&Measurement> {
     let all = recording.measurements.iter();
     let values: Values<'_> =
         all.clone().map(|found| ((found.kind().name, found.labels.as_slice()), found.value)).collect();
     let mut shown: Vec<&Measurement> = all.filter(|measurement| is_shown(measurement, &values)).collect();
     shown.sort_by_cached_key(|measurement| position(measurement));
+    shown
+}
+
+fn list(shown: &[&Measurement], recording: &Recording, locale: Locale) -> Text {
+    let faults = FaultIndex::of(recording, locale);
     let mut rows: Vec<(&Measurement, String)> = Vec::new();
-    for measurement in shown {
+    for &measurement in shown {
         let labels =
             measurement.labels.iter().map(|part| label(*part, measurement, &faults, recording, locale));
         let labels = labels.collect::<Vec<_>>().join(", ");
@@ -51,26 +104,30 @@ pub(super) fn metrics_table_in(recording: &Recording, locale: Locale) -> Text {
         let mut same_metric =
             rows.iter_mut().rev().take_while(|(known, _)| is_of_fault && known.metric == measurement.metric);
         match same_metric.find(|(_, known)| *known == labels) {
-            Some((known, _)) if known.value.unwrap_or(u64::MAX) < measurement.value.unwrap_or(u64::MAX) => {
-                *known = measurement
-            }
+            Some((known, _)) if is_longer(measurement, known) => *known = measurement,
             Some(_) => {}
             None => rows.push((measurement, labels)),
         }
     }
     let mut table = Table::new().indent(2);
     for (measurement, labels) in rows {
-        let value = match measurement.value {
-            None => say!(locale, "report-not-before-end"),
-            Some(value) if measurement.kind().is_time() => locale.span(value),
-            Some(value) => value.to_string(),
-        };
-        // The English labels belong to the metrics.
-        let kind = measurement.kind();
-        let name = locale.find(&format!("metric-{}", kind.name)).unwrap_or_else(|| kind.label.to_owned());
-        table.row([name, labels, value]);
+        table.row([metric_name(measurement, locale), labels, value_text(measurement, locale)]);
     }
     table.to_text()
+}
+
+fn metric_name(measurement: &Measurement, locale: Locale) -> String {
+    // The English labels belong to the metrics.
+    let kind = measurement.kind();
+    locale.find(&format!("metric-{}", kind.name)).unwrap_or_else(|| kind.label.to_owned())
+}
+
+fn value_text(measurement: &Measurement, locale: Locale) -> String {
+    match measurement.value {
+        None => say!(locale, "report-not-before-end"),
+        Some(value) if measurement.kind().is_time() => locale.span(value),
+        Some(value) => value.to_string(),
+    }
 }
 
 /// False for a value that adds nothing: it repeats another metric, is a zero of a rare event, or belongs to traffic.

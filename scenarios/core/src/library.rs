@@ -1,20 +1,33 @@
 //! The scenarios that come with the program.
+mod search;
 mod topics;
 
+#[doc(hidden)]
+pub use self::search::closest;
 pub use self::topics::{TOPICS, Topic};
 
 /// Name and text of every scenario of the library, in order of names.
 const LIBRARY: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/library.rs"));
+
+/// Other names that are accepted, each with the scenario that it stands for.
+const ALIASES: [(&str, &str); 2] = [("drain", "drain-for-maintenance"), ("leader-loss", "leader-failover")];
 
 /// The names of all scenarios.
 pub fn names() -> impl Iterator<Item = &'static str> {
     LIBRARY.iter().map(|(name, _)| *name)
 }
 
-/// The text of a scenario.
+/// The scenario that an alias stands for. Any other name is returned as it is.
+#[doc(hidden)]
+#[must_use]
+pub fn full_name(name: &str) -> &str {
+    ALIASES.iter().find(|(alias, _)| *alias == name).map_or(name, |(_, full)| full)
+}
+
+/// The text of a scenario. `drain` and `leader-loss` stand for `drain-for-maintenance` and `leader-failover`.
 #[must_use]
 pub fn text(name: &str) -> Option<&'static str> {
-    LIBRARY.iter().find(|(known, _)| *known == name).map(|(_, text)| *text)
+    LIBRARY.iter().find(|(known, _)| *known == full_name(name)).map(|(_, text)| *text)
 }
 
 /// The sentence that describes a scenario: its key `about`.

@@ -180,6 +180,15 @@ impl TrafficEngine {
         }
     }
 
+    /// The task at the end of each open connection of a source. A connection ends with the process at either of its ends.
+    pub(crate) fn connected_tasks(&self, source: TrafficId) -> Vec<TaskId> {
+        let is_running = |task| self.servers.end_of(task).is_none();
+        let is_open = |task| self.servers.get(task).is_some_and(|server| !server.has_closed_connections());
+        let connections = self.sources[source.index()].connections();
+        let open = connections.filter(|(client, server)| client.is_none_or(is_running) && is_open(*server));
+        open.map(|(_, server)| server).collect()
+    }
+
     /// The users' requests in flight that can no longer be answered in time: their sources, and when they were first sent.
     pub(crate) fn overdue(&self, now: SimTime) -> Vec<(TrafficId, SimTime)> {
         let awaited = || self.requests.iter().filter(|(_, request)| request.phase != Phase::Abandoned);

@@ -103,6 +103,11 @@ impl RequestSource {
         connections.filter(|connection| connection.target.task == task).count() as u64
     }
 
+    /// The last connection of each client: the task that the client runs in, if any, and the task that it is connected to.
+    pub(super) fn connections(&self) -> impl Iterator<Item = (Option<TaskId>, TaskId)> {
+        self.clients.iter().filter_map(|(key, client)| Some((key.task, client.connection?.target.task)))
+    }
+
     /// Forgets the flows that a machine without power no longer remembers.
     pub(super) fn forget_flows(&mut self, host: HostId) {
         self.sockets.forget(host);

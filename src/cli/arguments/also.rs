@@ -1,5 +1,6 @@
 //! The flag `--also`, which runs a scenario under a second orchestrator.
-use clap::{Args, ValueEnum};
+use clap::builder::Resettable;
+use clap::{Arg, Args, ValueEnum};
 
 #[derive(Args, Clone, Copy, Debug, Default)]
 pub(crate) struct AlsoArgument {
@@ -16,6 +17,14 @@ enum System {
     /// Kubernetes 1.34 with its default settings
     #[value(alias = "k8s")]
     Kubernetes,
+}
+
+/// `--details` as `run` has it, where it also works without `--also`.
+pub(super) fn details_of_run(flag: Arg) -> Arg {
+    flag.requires(Resettable::Reset).conflicts_with("without").help(
+        "Print everything: all metrics, tasks, services, incidents and failed calls between services. \
+         With --also: all assumptions, all metrics that differ and the whole story",
+    )
 }
 
 impl AlsoArgument {

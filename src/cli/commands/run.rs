@@ -5,11 +5,11 @@ mod without;
 
 use std::path::PathBuf;
 
-use reports::internal::{report_beginning, report_end};
+use reports::internal::{ReportStyle, report_beginning, report_end};
 use reports::locale::Locale;
 use reports::{
     PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo, extended_trace_line,
-    perfetto_json, phrases, report_in, run_json_value, trace_header, trace_line,
+    perfetto_json, phrases, run_json_value, trace_header, trace_line,
 };
 use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::finished_run;
@@ -89,7 +89,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
                 let expectations = expectations(&outcome);
                 let run = finished_run(&info, &outcome, &expectations);
                 output::print(&progress::during("writing the story", || {
-                    report_beginning(&run, arguments.lang)
+                    report_beginning(&run, style(arguments))
                 }))?;
             }
             let is_advised = is_read && !arguments.no_advice;
@@ -262,15 +262,21 @@ fn story_text(
 ) -> reports::Text {
     let Findings { remedies, ties, comparison, extended, .. } = findings;
     let caveat = ties.line_in("", arguments.lang);
+    let style = style(arguments);
     if tells_story_first(arguments) {
-        return report_end(run, remedies, caveat, arguments.lang);
+        return report_end(run, remedies, caveat, style);
     }
+    let whole_report = |caveat| {
+        let mut text = report_beginning(run, style);
+        text.append(report_end(run, remedies, caveat, style));
+        text
+    };
     let Some(comparison) = comparison else {
-        return report_in(run, remedies, caveat, arguments.lang);
+        return whole_report(caveat);
     };
     let (mut text, ending) = match shows_whole_report(arguments, outcome) {
-        true => (report_in(run, remedies, caveat, arguments.lang), reports::Text::new()),
-        false => (phrases::heading(run), phrases::ending(run, caveat)),
+        true => (whole_report(caveat), reports::Text::new()),
+        false => (style.fit(phrases::heading(run)), style.fit(phrases::ending(run, caveat))),
     };
     if extended.is_some() {
         text.plain("Both systems then update every service, and lose a node. Expectations cover only the deployment.\n");
@@ -278,6 +284,10 @@ fn story_text(
     text.append(comparison.text(output::width()));
     text.append(ending);
     text
+}
+
+fn style(arguments: &RunArguments) -> ReportStyle {
+    ReportStyle { locale: arguments.lang, details: arguments.also.details, screen: output::screen() }
 }
 
 /// Writes the trace during the run, and shows its progress.

@@ -4,7 +4,7 @@ use std::ops::Range;
 use super::View;
 use crate::cluster::Power;
 use crate::kernel::SimTime;
-use crate::model::{HostId, TrafficId};
+use crate::model::{HostId, TaskId, TrafficId};
 use crate::traffic::{LatencyHistogram, TrafficSteps};
 
 impl<'a> View<'a> {
@@ -14,6 +14,13 @@ impl<'a> View<'a> {
     #[must_use]
     pub fn window_latency(&self, source: TrafficId, period: &Range<SimTime>) -> Option<&'a LatencyHistogram> {
         self.cluster.traffic.meter()?.window(source, period)
+    }
+
+    /// The task at the end of each connection that the clients of a source keep open.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn connected_tasks(&self, source: TrafficId) -> Vec<TaskId> {
+        self.cluster.traffic.connected_tasks(source)
     }
 
     pub(crate) fn traffic_steps(&self) -> Option<&'a TrafficSteps> {

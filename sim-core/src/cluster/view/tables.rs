@@ -7,7 +7,7 @@ use crate::kernel::SimTime;
 use crate::manager::Manager;
 use crate::manager::api::{list_service_tasks, service_status};
 use crate::model::command::Listing;
-use crate::model::{HostId, Node, NodeId, ServiceId};
+use crate::model::{HostId, Node, NodeId, ServiceId, Task, TaskState};
 use crate::protocol::{Filters, ManagerStatus, NodeListing, ServiceListing};
 
 /// Only a template can fail.
@@ -85,10 +85,27 @@ impl View<'_> {
     /// The first tasks of that output, and the number of the others. Columns are as wide as the first tasks need.
     #[must_use]
     pub fn first_tasks(&self, service: &str, max: usize, now: SimTime) -> (String, usize) {
+        self.first_tasks_where(&[service.to_owned()], max, now, |_| true)
+    }
+
+    /// Like [`Self::first_tasks`], for several services and with `--filter desired-state=running`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn first_current_tasks(&self, services: &[String], max: usize, now: SimTime) -> (String, usize) {
+        self.first_tasks_where(services, max, now, |task| task.desired_state == TaskState::Running)
+    }
+
+    fn first_tasks_where(
+        &self,
+        services: &[String],
+        max: usize,
+        now: SimTime,
+        is_listed: fn(&Task) -> bool,
+    ) -> (String, usize) {
         let Some(manager) = self.asked() else { return (String::new(), 0) };
-        let services = [service.to_owned()];
-        let tasks = list_service_tasks(manager.store(), &services, &Filters::default(), self.seed());
-        let tasks = tasks.expect("a list without filters is valid");
+        let tasks = list_service_tasks(manager.store(), services, &Filters::default(), self.seed());
+        let mut tasks = tasks.expect("a list without filters is valid");
+        tasks.tasks.retain(|task| is_listed(task));
         let table = client::first_tasks(&tasks, max, &Listing::default(), self.viewpoint(now));
         (table.expect(ALWAYS_PRINTED), tasks.tasks.len().saturating_sub(max))
     }
