@@ -72,9 +72,9 @@ impl ServiceRow {
         rows
     }
 
-    /// False for a job without users, which has a line of its own.
+    /// Without requests, this is false for a job, which has a line of its own, and for a service that never existed.
     pub(super) fn is_worth_a_row(&self) -> bool {
-        !self.impact.is_job || self.has_users()
+        self.has_users() || !self.impact.is_job && !self.impact.ids.is_empty()
     }
 
     /// True if it had an incident, started late, or has lacked replicas.

@@ -139,7 +139,8 @@ impl Grid {
             }
             for column in columns.iter_mut() {
                 let title = self.title(column.index);
-                let least = title.split(' ').map(width).fold(self.body_width(column.index), usize::max);
+                let words = break_prose(title, 0, 0).into_iter().map(|word| width(&title[word]));
+                let least = words.fold(self.body_width(column.index), usize::max);
                 let fits = |candidate: &usize| break_prose(title, *candidate, *candidate).len() <= height;
                 column.width = (least..column.width).find(fits).unwrap_or(column.width);
             }
