@@ -117,7 +117,7 @@ fn a_cut_that_keeps_an_old_task_alive_has_no_time_to_heal() {
   - { at: 40s, docker: service update -d --image web:2 web }\nuntil: 150s\n";
     fs::write(folder.join("a.yaml"), scenario).expect("written");
     let report = run(&folder, &["run", "a.yaml", "--no-tie-check"]).stdout;
-    let rows: Vec<&str> = report.lines().filter(|line| line.contains("time to heal")).collect();
+    let rows: Vec<&str> = report.lines().filter(|line| line.starts_with("  time to heal")).collect();
     assert!(matches!(rows[..], [row] if row.contains("not begun by any fault")), "{report}");
 }
 

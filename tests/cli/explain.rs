@@ -10,7 +10,10 @@ fn placement(arguments: &[&str]) -> String {
     let ran = run(&folder(&format!("explain-{}", arguments[arguments.len() - 1])), arguments);
     assert_eq!((ran.code, ran.stderr.as_str()), (0, ""));
     let lines = ran.stdout.lines().skip_while(|line| !line.starts_with("Placement of "));
-    lines.take_while(|line| *line != "Expectations").map(|line| format!("{line}\n")).collect()
+    lines
+        .take_while(|line| !["Expectations", "Summary"].contains(line))
+        .map(|line| format!("{line}\n"))
+        .collect()
 }
 
 #[test]
