@@ -11,7 +11,7 @@ use std::ops::Range;
 use serde_json::Value;
 use sim_core::internal::measure::{LatencyRise, RequestOutcomes};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{FactId, TrafficId};
+use sim_core::model::TrafficId;
 
 use crate::Run;
 pub(crate) use crate::blame::Proof;
@@ -32,17 +32,13 @@ pub(crate) struct Incident {
     /// The harmed sources of users' requests, sorted.
     pub(crate) sources: Vec<TrafficId>,
     pub(crate) cost: Cost,
-    /// The blamed command, fault or start of traffic.
-    pub(crate) entry: Option<FactId>,
     pub(crate) proof: Proof,
     /// `because of the crash of w2 at 30 s`, or `after the crash of w2 at 30 s (cause not checked)`.
     pub(crate) because: String,
-    /// What further runs show about its worst harm: `without this fault: 0 instead of 29 failed`.
-    pub(crate) evidence: Option<String>,
     pub(crate) advice: Option<TestedAdvice>,
     /// The services of `sources`.
     requested: BTreeSet<String>,
-    /// The evidence as JSON.
+    /// What further runs show about its worst harm, as JSON.
     experiment: Option<Value>,
 }
 
@@ -184,10 +180,8 @@ impl Incident {
             sources: sources.into_iter().collect(),
             advice: best_advice(parts, &cost, losses),
             cost,
-            entry: cause.blame.entry,
             proof: cause.proof(),
             because: wording::because(cause, parts[0].symptom.as_deref()),
-            evidence: cause.evidence_line(),
             requested,
             experiment: cause.evidence_json(),
         }

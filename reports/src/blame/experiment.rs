@@ -101,7 +101,7 @@ pub(crate) enum Evidence {
     /// The entry suffices for the effect, but so does `other`, or all other entries together if that is None.
     Redundant { without: u64, other: Option<FactId>, without_both: u64 },
     /// Without the entry, the effect comes at another time. The entry is only a cause if it does harm without all others,
-    /// or is a command that prevents more than it does.
+    /// or begins an update.
     Shifts { without: u64, total: u64, total_without: u64, is_cause: bool },
     /// The entry starts traffic, and a tenth of the load is spared.
     Overloaded { with_less_load: u64 },

@@ -51,7 +51,12 @@ pub(crate) fn ongoing_losses(
     ongoing.retain(|(key, _)| {
         is_call(key.traffic, run) == only_calls && listed.insert((key.traffic, key.reason))
     });
-    ongoing.into_iter().map(|(key, loss)| (losses.ongoing_sentence(key, loss), loss.target)).collect()
+    let mut sentences = Vec::new();
+    for (key, loss) in ongoing {
+        sentences.push((losses.ongoing_sentence(key, loss), loss.target));
+        sentences.extend(losses.second_cause(key.reason).map(|evidence| (evidence, None)));
+    }
+    sentences
 }
 
 /// Decides which losses concern a subject.
@@ -136,15 +141,13 @@ impl Losses<'_> {
         let requests = say!(locale, "why-failing", source, count, since = locale.time(first_sent), until);
         let because = self.heading(key.reason);
         let failure = self.description(key, &at_latest_places(loss, run));
-        let sentence =
-            say!(locale, "why-requests-fail", requests, because, failure, at = locale.time(loss.last_sent));
+        say!(locale, "why-requests-fail", requests, because, failure, at = locale.time(loss.last_sent))
+    }
 
-        let cause = self.cause(key.reason);
-        let has_second_cause = matches!(cause.evidence(), Some(Evidence::Redundant { .. }));
-        match cause.evidence_line() {
-            Some(evidence) if has_second_cause => format!("{sentence}; {evidence}"),
-            _ => sentence,
-        }
+    /// The evidence for a reason, if it shows that another entry suffices too.
+    fn second_cause(&self, reason: Reason) -> Option<String> {
+        let cause = self.cause(reason);
+        cause.evidence_line().filter(|_| matches!(cause.evidence(), Some(Evidence::Redundant { .. })))
     }
 
     /// True if two reasons are equal, or both come from the set-up, whichever entries alter the symptom.

@@ -2,11 +2,11 @@
 //!
 //! Looking for a missing run notes it as wanted. So each step looks for all of its runs before it returns None for a
 //! missing one, and the order of the look-ups is the order in which the runs are requested.
-use sim_core::internal::Faults;
 use sim_core::model::FactId;
 
 use super::{Amount, Effect, Evidence, Experiments};
 use crate::blame::{Blame, Flaw};
+use crate::updates::updates;
 
 /// An effect, its blame, and the entries that could be to blame instead.
 pub(super) struct Comparison<'a> {
@@ -65,10 +65,10 @@ impl Comparison<'_> {
         let without = without_entry.in_span;
         let (entry_alone, without_any) = self.alone_and_without_any(entry)?;
         let is_harmful_alone = entry_alone.alike_prevented_in(without_any) >= self.significant;
-        // A command that ends a worse harm, such as a rollback, still causes its own.
-        let is_command = self.experiments.recording.census.faults().get(entry).is_none();
-        let is_cause =
-            is_harmful_alone || is_command && without_entry.total >= self.baseline.total + self.significant;
+        // An update replaces tasks itself. It causes what that costs, even if it also ends another harm, as a rollback does.
+        let is_update =
+            updates(self.experiments.recording).iter().any(|update| update.command == Some(entry));
+        let is_cause = is_harmful_alone || is_update;
         if !is_cause {
             let instead = self.best_candidate(&all_present(self.without_each_candidate(None))?);
             if instead.is_some() {
