@@ -107,7 +107,8 @@ impl Incident {
 
 fn advice_text(advice: &TestedAdvice, locale: Locale) -> String {
     let result = if advice.after == 0 && advice.measure == Measure::NotInTime {
-        say!(locale, "loss-drawback", line = say!(locale, "incident-all-in-time"), drawback = advice.drawback)
+        let line = say!(locale, "incident-all-in-time");
+        say!(locale, "loss-drawback", line, drawback = advice.drawback)
     } else {
         advice.result(locale)
     };
