@@ -1740,12 +1740,12 @@ why-overloaded = { $caller ->
    *[other] { $caller } depends on { $name }, which is overloaded: { $load }
   }
 why-queues = { $caller ->
-    [0] requests queue up at { $name }: { $load }
-   *[other] { $caller } depends on { $name }, where requests queue up: { $load }
+    [0] requests have queued up at { $name }: { $load }
+   *[other] { $caller } depends on { $name }, where requests have queued up: { $load }
   }
 why-load = utilization { $utilization } % and queue length { $length }, on average since { $since }
 why-users-wait = requests from "{ $source }" are slow: { $details }
-why-recently-late = { $late } of the { $answered } answered since { $since } came late
+why-recently-late = { $late } of the { $sent } sent from { $start } to { $end } got a late answer
 why-overdue = { $overdue ->
     [one] { $overdue } request in flight is already late
    *[other] { $overdue } requests in flight are already late
@@ -1769,7 +1769,7 @@ why-downtime = { $count ->
    *[other] downtime { $time } in { $count } outages
   }
 why-never-served = it has never served, and has waited { $time } for its first replica
-why-not-started-again = it has waited { $time } for a replica since it wants one again
+why-not-started-again = it has not served since it was started again { $time } ago
 why-is-well = nothing is wrong with { $name } now: { $state }
 why-is-untested = no problem with { $name } is known now: { $state }, but no recent requests show that it answers
 why-calls = { $name } calls { $other }, and { $state }

@@ -1203,7 +1203,7 @@ why-queues = { $caller ->
   }
 why-load = { $since }부터 평균 사용률 { $utilization } %, 평균 대기열 길이 { $length }
 why-users-wait = "{ $source }"의 요청이 느림: { $details }
-why-recently-late = { $since }부터 응답 { $answered }건 중 { $late }건이 지연됨
+why-recently-late = { $start }~{ $end }에 보낸 { $sent }건 중 { $late }건의 응답이 지연됨
 why-overdue = 처리 중인 요청 { $overdue }건이 이미 지연됨
 why-latency = 응답 시간 p50 { $median }, p90 { $high }
 why-answers-late = 응답 { $answered }건 중 { $late }건이 지연됨: { $latency }

@@ -63,7 +63,7 @@ fn all_commands_give_the_same_availability_and_downtime() {
     let whole = json(&folder, "run s.yaml --seed 3 --no-advice --no-tie-check");
     let differences = &json(&folder, "run s.yaml --seed 3 --without 20s")["differences"];
     for service in ["web", "db"] {
-        let of_run = item(&whole["summary"]["services"], &[("service", service)]);
+        let of_run = item(&whole["summary"]["services"], &[("name", service)]);
         let of_why = &json(&folder, &format!("why s.yaml {service} --seed 3 --no-tie-check"))["impact"];
         // `--without` has whole milliseconds, and `compare` prints one decimal of percent or of seconds.
         for (name, key, column, scale, tolerance, printed_scale) in [
@@ -97,6 +97,14 @@ fn overloaded_survivors_are_worst_and_the_settings_that_suffice_are_named() {
     );
     let compared = printed(&folder, "compare s.yaml n=3 n=6 --seeds 0..6 --ties by-id");
     assert_says(&compared, &["Better: n=6: availability (web) ", "latency p90"]);
+}
+
+#[test]
+fn a_lead_that_comes_from_a_lucky_placement_is_called_so() {
+    // By ID, the node that crashes has one of four replicas. In a real swarm it may have two.
+    let swept =
+        printed(&with_scenario("lucky", "busy-survivors", &[]), "sweep s.yaml --vary n=4,6 --seeds 0..8");
+    assert_says(&swept, &["Best:  n=4", "lucky placement. With random ties, the best is n=6"]);
 }
 
 #[test]

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::internal::measure::{RequestOutcomes, ServiceImpact};
+use sim_core::internal::measure::ServiceImpact;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{ObjectId, ServiceId, TrafficId};
 
 use super::untested::calls;
 use crate::locale::Locale;
-use crate::losses::sources;
+use crate::losses::{overdue, sources};
 use crate::{Run, say};
 
 /// "Now" is this many seconds before the end of the run, extended to whole seconds or steps.
@@ -35,16 +35,21 @@ pub(super) struct Slowness {
 impl Slowness {
     /// `impacts` are those of the whole run.
     pub(super) fn of(service: ServiceId, impacts: &[ServiceImpact], run: &Run<'_>, locale: Locale) -> Self {
-        let waits =
-            sources(service, run).filter_map(|(source, _)| waits(source, impacts, run.recording, locale));
+        // Requests that have waited very long have a sentence among the latent troubles.
+        let is_overdue_told = overdue(service, run, locale).is_some();
+        let waits = sources(service, run)
+            .filter_map(|(source, _)| waits(source, impacts, is_overdue_told, run.recording, locale));
         Slowness { queues: queues(service, run, locale), waits: waits.take(SOURCES_MAX).collect() }
     }
 }
 
 /// The last seconds of a run.
 pub(super) fn recent(recording: &Recording) -> Range<SimTime> {
-    SimTime::from_secs(recording.ended.since(SimTime::ZERO).as_secs().saturating_sub(RECENT_SECONDS))
-        ..recording.ended
+    seconds_before(recording.ended)
+}
+
+fn seconds_before(end: SimTime) -> Range<SimTime> {
+    SimTime::from_secs(end.since(SimTime::ZERO).as_secs().saturating_sub(RECENT_SECONDS))..end
 }
 
 /// A sentence for each long queue on the way of the requests to a service. Called services come first, because they keep
@@ -99,36 +104,48 @@ pub(super) fn queue(
 }
 
 /// A sentence about the latest requests of a source, if they are late or much slower than before.
-fn waits(id: TrafficId, impacts: &[ServiceImpact], recording: &Recording, locale: Locale) -> Option<String> {
-    let source = recording.census.names().traffic(id);
-    let recent = recent(recording);
-    let ended = RequestOutcomes::of(&recording.tallies[id.index()].between(recent.start, recent.end));
+fn waits(
+    id: TrafficId,
+    impacts: &[ServiceImpact],
+    is_overdue_told: bool,
+    recording: &Recording,
+    locale: Locale,
+) -> Option<String> {
     let overdue = super::impact::outcomes(id, impacts).map_or(0, |outcomes| outcomes.overdue);
-    let mut parts = Vec::new();
-    if ended.late > 0 {
-        let answered = ended.in_time + ended.late;
-        parts.push(say!(
-            locale,
-            "why-recently-late",
-            late = ended.late,
-            answered,
-            since = locale.time(recent.start)
-        ));
-    }
-    if overdue > 0 {
-        parts.push(say!(locale, "why-overdue", overdue));
-    }
-    if let Some(series) = recording.series() {
-        let latency = series.traffic_during(id, recent.clone()).latency;
-        let slow = series.slow_periods(id).pop().filter(|slow| slow.period.end > recent.start);
-        if let (true, Some(median), Some(high)) =
-            (ended.late > 0, latency.percentile(50), latency.percentile(90))
-        {
-            let [median, high] = [median, high].map(|latency| locale.span(latency.as_nanos()));
-            parts.push(say!(locale, "why-latency", median, high));
-        } else if let Some(slow) = slow {
-            parts.push(super::impact::slow_period(&slow, locale));
-        }
-    }
-    (!parts.is_empty()).then(|| say!(locale, "why-users-wait", source, details = parts.join("; ")))
+    let recent = recent(recording);
+    // Of the latest requests only the quick ones have been answered, so those before the oldest in flight say more.
+    let oldest =
+        recording.tallies[id.index()].seconds().find(|(_, counts)| overdue > 0 && counts.under_way() > 0);
+    let complete = oldest.and_then(|(second, _)| late_answers(id, seconds_before(second), recording, locale));
+    let slow_period = || {
+        let slow =
+            recording.series()?.slow_periods(id).pop().filter(|slow| slow.period.end > recent.start)?;
+        Some(super::impact::slow_period(&slow, locale))
+    };
+    let details = complete
+        .or_else(|| late_answers(id, recent.clone(), recording, locale))
+        .or_else(slow_period)
+        .or_else(|| (overdue > 0 && !is_overdue_told).then(|| say!(locale, "why-overdue", overdue)))?;
+    Some(say!(locale, "why-users-wait", source = recording.census.names().traffic(id), details))
+}
+
+/// How many of the requests that were sent in a period were answered late, if any, and the latency of all its answers.
+fn late_answers(
+    id: TrafficId,
+    period: Range<SimTime>,
+    recording: &Recording,
+    locale: Locale,
+) -> Option<String> {
+    let counts = recording.tallies[id.index()].between(period.start, period.end);
+    // A longer step is mostly about other requests.
+    let series = recording.series().filter(|series| series.step().as_secs() <= RECENT_SECONDS);
+    let latency = series.and_then(|series| {
+        let latency = series.traffic_during(id, period.clone()).latency;
+        let [median, high] =
+            [latency.percentile(50)?, latency.percentile(90)?].map(|time| locale.span(time.as_nanos()));
+        Some(say!(locale, "why-latency", median, high))
+    });
+    let [start, end] = [period.start, period.end].map(|time| locale.time(time));
+    let late = say!(locale, "why-recently-late", late = counts.late(), sent = counts.sent, start, end);
+    (counts.late() > 0).then(|| [late].into_iter().chain(latency).collect::<Vec<_>>().join("; "))
 }

@@ -20,6 +20,8 @@ use crate::{Run, say};
 const WARNINGS_MAX: usize = 4;
 /// Clauses are joined into the opening sentence up to this many columns, which is about 25 words.
 const OPENING_WIDTH_MAX: usize = 140;
+/// A state says little without its reason, so the first two clauses may be longer.
+const TWO_CLAUSES_WIDTH_MAX: usize = 180;
 
 /// The section "In short".
 pub(super) struct Summary {
@@ -133,17 +135,17 @@ impl Summary {
     fn new(mut opening: Vec<String>, is_state_normal: bool, others: Vec<String>) -> Self {
         let others = distinct(others);
         let whole = opening.join("; ");
-        if is_state_normal && width(&whole) > OPENING_WIDTH_MAX {
+        let fits = |clauses: &[String]| {
+            let width_max = if clauses.len() == 2 { TWO_CLAUSES_WIDTH_MAX } else { OPENING_WIDTH_MAX };
+            clauses.len() == 1 || width(&clauses.join("; ")) <= width_max
+        };
+        if is_state_normal && !fits(&opening) {
             opening.rotate_right(1);
         }
-        let mut sentences: Vec<String> = Vec::new();
-        for clause in opening {
-            match &mut sentences[..] {
-                [first] if width(first) + width(&clause) + 2 <= OPENING_WIDTH_MAX => {
-                    *first = format!("{first}; {clause}")
-                }
-                _ => sentences.push(clause),
-            }
+        let mut sentences = Vec::new();
+        if let Some(count) = (1..=opening.len()).rfind(|count| fits(&opening[..*count])) {
+            sentences.push(opening[..count].join("; "));
+            sentences.extend(opening.drain(count..));
         }
         sentences.extend(others.iter().cloned());
         Summary {

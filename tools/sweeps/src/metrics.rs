@@ -192,6 +192,7 @@ impl<'a> Metric<'a> {
     /// `label`, followed by the metric's subject if it has one.
     pub(crate) fn title_with(self, label: &str) -> String {
         match self.subject {
+            None if self.name == UNAVAILABLE => format!("{label} (sum)"),
             None => label.to_owned(),
             Some(Subject::Service(name) | Subject::Traffic(name)) => format!("{label} ({name})"),
         }

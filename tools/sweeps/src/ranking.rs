@@ -73,12 +73,9 @@ impl Ranking {
         if unproven.is_empty() { Verdict::Similar } else { Verdict::TooFewRuns }
     }
 
-    /// The setting with the better means, whether the difference is significant or not.
-    pub(crate) fn favourite(&self, first: usize, second: usize) -> Option<usize> {
-        self.levels
-            .iter()
-            .flatten()
-            .find_map(|criterion| Some(self.advantage(criterion, first, second)?.winner))
+    /// The most important difference between two settings, whether it is significant or not.
+    pub(crate) fn favourite(&self, first: usize, second: usize) -> Option<Advantage<'_>> {
+        self.levels.iter().flatten().find_map(|criterion| self.advantage(criterion, first, second))
     }
 
     /// None unless the means differ by a relevant amount.

@@ -1,4 +1,6 @@
 //! The answer of a sweep in a few sentences: whether all is well, and which combinations do best and worst.
+use std::collections::BTreeSet;
+
 use reports::counted;
 
 use super::standings::End;
@@ -35,18 +37,37 @@ impl Summary {
         } else if self.cells.len() > 1 {
             lines.push(self.why_unranked(best));
         }
-        let passing: Vec<&Cell> = self.cells.iter().filter(|cell| cell.passed.part >= 1.0).collect();
-        if !passing.is_empty() && passing.len() < self.cells.len() {
-            let ties = self.random_ties.as_ref().filter(|random| random.effect.changes_pass_rate);
-            let ties = if ties.is_some() { ", if ties are broken by ID" } else { "" };
-            let caveat =
-                if self.expects_trouble { " But the scenario expects something to go wrong." } else { "" };
-            lines.push(format!(
-                "Every run meets the expectations with {}{ties}.{caveat}",
-                alternatives(&passing)
-            ));
-        }
+        lines.extend(self.passing_line());
         Answer { text: lines.join("\n"), best: is_ranked.then(|| self.cells[best].name()) }
+    }
+
+    /// The combinations whose runs all meet the expectations.
+    fn passing(&self) -> Vec<&Cell> {
+        self.cells.iter().filter(|cell| cell.passed.part >= 1.0).collect()
+    }
+
+    /// Names the combinations that meet the expectations, unless all or none do.
+    fn passing_line(&self) -> Option<String> {
+        let passing = self.passing();
+        let mut robust = passing.clone();
+        if let Some(random) = &self.random_ties {
+            let with_random_ties: BTreeSet<_> =
+                random.summary.passing().into_iter().map(|cell| &cell.values).collect();
+            robust.retain(|cell| with_random_ties.contains(&cell.values));
+        }
+        if self.cells.len() == 1 || passing.is_empty() || robust.len() == self.cells.len() {
+            return None;
+        }
+        let ties = match robust.len() {
+            0 => ", but not with random ties".to_owned(),
+            count if count < passing.len() => {
+                format!(". With random ties, only with {}", alternatives(&robust))
+            }
+            _ => String::new(),
+        };
+        let caveat =
+            if self.expects_trouble { " But the scenario expects something to go wrong." } else { "" };
+        Some(format!("Every run meets the expectations with {}{ties}.{caveat}", alternatives(&passing)))
     }
 
     /// The lines about the best and the worst combination, which differ significantly.
@@ -59,9 +80,15 @@ impl Summary {
         let as_good = self.equals(End::Best, best);
         let mut as_bad = self.equals(End::Worst, worst);
         as_bad.retain(|cell| as_good.binary_search(cell).is_err());
+        let latency = self.headline.latency.as_ref().filter(|key| {
+            let means = self.mean(&self.cells[best], key).zip(self.mean(&self.cells[worst], key));
+            means.is_some_and(|(best, worst)| {
+                Metric::from_key(key).is_relevant_difference(best.value, worst.value)
+            })
+        });
         let line = |label: &str, cell: &Cell, equals: &[usize], side: usize| {
             let deciding = deciding.map(|advantage| (advantage.metric, advantage.means[side]));
-            format!("{label} {}: {}", cell.name_with(equals.len()), self.describe(cell, deciding))
+            format!("{label} {}: {}", cell.name_with(equals.len()), self.describe(cell, latency, deciding))
         };
         let mut lines = vec![
             line(best_label, &self.cells[best], &as_good, 0),
@@ -78,13 +105,13 @@ impl Summary {
         lines
     }
 
-    /// The pass rate, availability and latency of a combination, and its mean of the metric that decides.
-    fn describe(&self, cell: &Cell, deciding: Option<(Metric<'_>, f64)>) -> String {
+    /// The pass rate and availability of a combination, its latency if a key is given, and its mean of the metric that decides.
+    fn describe(&self, cell: &Cell, latency: Option<&String>, deciding: Option<(Metric<'_>, f64)>) -> String {
         let mut parts = Vec::new();
         if self.cells.iter().any(|cell| !cell.expectations.is_empty() && cell.passed.part > 0.0) {
             parts.push(format!("{} of the runs meet them", percent(cell.passed.part)));
         }
-        let keys = [&self.headline.availability].into_iter().chain(&self.headline.latency);
+        let keys = [&self.headline.availability].into_iter().chain(latency);
         let mut means: Vec<_> =
             keys.filter_map(|key| Some((Metric::from_key(key), self.mean(cell, key)?.value))).collect();
         let mut flag = None;

@@ -27,7 +27,11 @@ impl Summary {
         let (better, worse) = if end == End::Best { (cell, other) } else { (other, cell) };
         match self.ranking.verdict(better, worse) {
             Verdict::Better(advantage) => advantage.winner == better,
-            Verdict::TooFewRuns if self.ranking.favourite(better, worse) == Some(worse) => false,
+            Verdict::TooFewRuns
+                if self.ranking.favourite(better, worse).is_some_and(|lead| lead.winner == worse) =>
+            {
+                false
+            }
             Verdict::TradeOff(_) | Verdict::TooFewRuns | Verdict::Similar => {
                 self.passes_more_often(better, worse)
             }
@@ -51,7 +55,7 @@ impl Summary {
     /// Starts from the combination with the most extreme means, and moves on while another differs significantly.
     fn extreme(&self, end: End) -> Option<usize> {
         let by_means = |known: usize, cell: usize| match self.ranking.favourite(known, cell) {
-            Some(winner) if (winner == cell) == (end == End::Best) => cell,
+            Some(lead) if (lead.winner == cell) == (end == End::Best) => cell,
             Some(_) | None => known,
         };
         let mut found = (0..self.cells.len()).reduce(by_means)?;

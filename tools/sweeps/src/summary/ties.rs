@@ -7,6 +7,7 @@ use super::Summary;
 use super::answer::Answer;
 use crate::format::{percent, printable};
 use crate::metrics::Metric;
+use crate::ranking::Verdict;
 use crate::rows::Row;
 use crate::statistics::{difference_among, float, paired_means};
 
@@ -94,7 +95,11 @@ impl Summary {
         let mut answer = self.answer(random.first_line(self));
         let best = random.summary.answer(String::new()).best;
         let has_effect = random.effect.changes_pass_rate || random.effect.metric.is_some();
-        if has_effect && best != answer.best {
+        let lucky =
+            self.extremes.filter(|_| answer.best.is_some()).and_then(|[best, _]| random.luck_of(best));
+        if let Some(warning) = lucky {
+            answer.text += &format!("\n{warning}");
+        } else if has_effect && best != answer.best {
             answer.text += &match best {
                 Some(best) => format!("\nWith random ties, the best is {best}."),
                 None => "\nWith random ties, no combination is clearly the best.".to_owned(),
@@ -112,6 +117,22 @@ impl Summary {
 }
 
 impl RandomTies {
+    /// A warning if the combination that is best with ties broken by ID does much worse than another with random ones.
+    fn luck_of(&self, best_by_id: usize) -> Option<String> {
+        let Summary { cells, ranking, extremes, .. } = &self.summary;
+        let [best, _] = (*extremes)?;
+        let lucky = cells.get(best_by_id)?.name();
+        let (advantage, certainty) = match ranking.verdict(best, best_by_id) {
+            Verdict::Better(advantage) => (advantage, "owes"),
+            Verdict::TooFewRuns => (ranking.favourite(best, best_by_id)?, "may owe"),
+            Verdict::TradeOff(_) | Verdict::Similar => return None,
+        };
+        (advantage.winner == best).then(|| {
+            let (best, phrase) = (cells[best].name(), advantage.phrase());
+            format!("But {lucky} {certainty} its lead to a lucky placement. With random ties, the best is {best}: {phrase}.")
+        })
+    }
+
     fn first_line(&self, by_id: &Summary) -> String {
         if self.effect.changes_pass_rate {
             let (runs, rate) = self.summary.total();
