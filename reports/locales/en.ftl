@@ -1755,6 +1755,7 @@ why-answers-late = { $answered ->
     [one] the only answer came late: { $latency }
    *[other] { $late } of { $answered } answers came late: { $latency }
   }
+why-slow-because = answers were slow between { $start } and { $end } { $because }
 why-slow-period = p{ $percentile } latency was { $raised } instead of { $usual } from { $start } to { $end }
 why-earlier-slow-periods = (earlier slow periods: { $hidden })
 why-impact = Impact so far

@@ -1207,6 +1207,7 @@ why-recently-late = { $start }~{ $end }에 보낸 { $sent }건 중 { $late }건�
 why-overdue = 처리 중인 요청 { $overdue }건이 이미 지연됨
 why-latency = 응답 시간 p50 { $median }, p90 { $high }
 why-answers-late = 응답 { $answered }건 중 { $late }건이 지연됨: { $latency }
+why-slow-because = { $start }~{ $end }에 응답이 느렸음. { $because }
 why-slow-period = { $start }~{ $end }에 p{ $percentile } 응답 시간이 { $usual }에서 { $raised }로 늘어남
 why-earlier-slow-periods = (이전의 느린 구간 { $hidden }개 생략)
 why-impact = 지금까지의 영향

@@ -10,6 +10,7 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{ObjectId, ServiceId, TrafficId};
 
 use super::untested::calls;
+use crate::incidents::incidents;
 use crate::locale::Locale;
 use crate::losses::{overdue, sources};
 use crate::{Run, say};
@@ -20,7 +21,7 @@ const RECENT_SECONDS: u64 = 10;
 const OVERLOAD_PERCENT: u64 = 90;
 /// Below that, a queue is worth a sentence if requests spend this long in it on average.
 const LONG_WAIT_MILLIS: u64 = 100;
-/// Maximum number of sources that get a sentence.
+/// Maximum number of sources, and of causes, that get a sentence.
 const SOURCES_MAX: usize = 3;
 
 /// What is slow about a service now, in sentences.
@@ -28,7 +29,7 @@ const SOURCES_MAX: usize = 3;
 pub(super) struct Slowness {
     /// The queues of the service, and of those that it calls.
     pub(super) queues: Vec<String>,
-    /// The sources whose latest requests are late or much slower than before.
+    /// The sources whose latest requests are late or much slower than before, and why.
     pub(super) waits: Vec<String>,
 }
 
@@ -37,10 +38,34 @@ impl Slowness {
     pub(super) fn of(service: ServiceId, impacts: &[ServiceImpact], run: &Run<'_>, locale: Locale) -> Self {
         // Requests that have waited very long have a sentence among the latent troubles.
         let is_overdue_told = overdue(service, run, locale).is_some();
-        let waits = sources(service, run)
-            .filter_map(|(source, _)| waits(source, impacts, is_overdue_told, run.recording, locale));
-        Slowness { queues: queues(service, run, locale), waits: waits.take(SOURCES_MAX).collect() }
+        let slow = sources(service, run).filter_map(|(source, _)| {
+            Some((source, waits(source, impacts, is_overdue_told, run.recording, locale)?))
+        });
+        let (slow_sources, mut waits): (Vec<_>, Vec<_>) = slow.take(SOURCES_MAX).unzip();
+        waits.extend(causes(&slow_sources, recent(run.recording).start, run, locale));
+        Slowness { queues: queues(service, run, locale), waits }
     }
+}
+
+/// A sentence for each of the worst incidents that have slowed answers to some sources, and have lasted beyond a time.
+pub(super) fn causes(sources: &[TrafficId], after: SimTime, run: &Run<'_>, locale: Locale) -> Vec<String> {
+    if sources.is_empty() {
+        return Vec::new();
+    }
+    let mut sentences = Vec::new();
+    for incident in incidents(run, &[], locale) {
+        let cost = &incident.cost;
+        // Failed requests have sentences of their own, with the same cause.
+        let is_mostly_slow =
+            cost.requests.late > cost.requests.failed || cost.latency.is_some() && cost.requests.failed == 0;
+        let is_meant =
+            incident.period.end > after && sources.iter().any(|source| incident.sources.contains(source));
+        if is_mostly_slow && is_meant && sentences.len() < SOURCES_MAX {
+            let [start, end] = [incident.period.start, incident.period.end].map(|time| locale.time(time));
+            sentences.push(say!(locale, "why-slow-because", start, end, because = incident.because));
+        }
+    }
+    sentences
 }
 
 /// The last seconds of a run.

@@ -1,5 +1,6 @@
 //! The result of a traffic source at the end of the run.
 use sim_core::internal::measure::ServiceImpact;
+use sim_core::kernel::SimTime;
 use sim_core::model::setup::Origin;
 use sim_core::model::{Fact, FactRecord, ObjectId, TrafficId};
 use sim_core::record::Existence;
@@ -71,6 +72,7 @@ pub(super) fn delays(
             latency
         ));
     }
+    sentences.extend(slowness::causes(&[traffic], SimTime::ZERO, run, locale));
     let overdue = impact::outcomes(traffic, impacts).map_or(0, |outcomes| outcomes.overdue);
     if overdue > 0 {
         sentences.push(say!(locale, "why-overdue", overdue));
