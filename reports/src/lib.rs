@@ -94,6 +94,7 @@ pub mod internal {
     pub use crate::impact::Impact;
     pub use crate::losses::{depends_on_polls, is_advised};
     pub use crate::open_metrics::{needed_lookback, write_open_metrics_from};
+    pub use crate::overview::workload::{JobTimes, Utilization};
     pub use crate::page::{Json, Table, page_data};
     pub use crate::summary::{report_beginning, report_end};
     pub use crate::tables::{

@@ -7,6 +7,7 @@ mod leader;
 mod reservations;
 mod services;
 mod timeline;
+pub(crate) mod workload;
 
 use serde_json::{Value, json};
 

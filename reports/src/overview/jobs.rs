@@ -10,19 +10,19 @@ use crate::text::ReportStyle;
 
 /// All executions of jobs.
 pub(super) struct Jobs {
-    together: Progress,
+    pub(super) together: Progress,
     /// Each execution with the name of its job.
     each: Vec<(String, Progress)>,
 }
 
 /// How far one or more executions have come.
-struct Progress {
+pub(super) struct Progress {
     completions: u64,
-    completions_wanted: u64,
+    pub(super) completions_wanted: u64,
     /// From the first task to the last completion. `None` unless all are complete.
-    makespan: Option<SimDuration>,
+    pub(super) makespan: Option<SimDuration>,
     /// The median and the longest time from the creation of a task to the start of its container.
-    waiting: Option<[SimDuration; 2]>,
+    pub(super) waiting: Option<[SimDuration; 2]>,
     /// The tasks whose containers have not started, which have no waiting time.
     not_started: usize,
 }

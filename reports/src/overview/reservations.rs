@@ -10,16 +10,16 @@ use crate::{Run, say};
 /// The reservations on the nodes that are Ready and not drained.
 #[derive(Default)]
 pub(super) struct Reservations {
-    nano_cpus: Resource,
-    memory_bytes: Resource,
+    pub(super) nano_cpus: Resource,
+    pub(super) memory_bytes: Resource,
     nodes: u64,
-    nodes_in_use: u64,
-    pending_tasks: u64,
+    pub(super) nodes_in_use: u64,
+    pub(super) pending_tasks: u64,
 }
 
 /// CPU or memory, over all nodes.
 #[derive(Default)]
-struct Resource {
+pub(super) struct Resource {
     capacity: u64,
     reserved: u64,
     /// The most that is free on one node that takes new tasks.
@@ -83,7 +83,7 @@ impl Resource {
         }
     }
 
-    fn share(&self) -> Ratio {
+    pub(super) fn share(&self) -> Ratio {
         Ratio::of(self.reserved, self.capacity).unwrap_or_default()
     }
 

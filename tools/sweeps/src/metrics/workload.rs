@@ -1,4 +1,6 @@
 //! The figures of utilization and of jobs, as in the summary of `run`. Only scenarios that can have them record time series.
+use reports::internal::{JobTimes, Utilization};
+use reports::{Run, ScenarioInfo};
 use scenarios::Scenario;
 use scenarios::runner::RunOutcome;
 use sim_core::internal::measure::SeriesOptions;
@@ -14,7 +16,24 @@ use super::{
 
 /// Adds the figures that a run has.
 pub(super) fn measure(outcome: &RunOutcome, metrics: &mut Metrics) {
-    //BODY
+    let info = ScenarioInfo::default();
+    let run = Run::new(&info, &outcome.recording, &outcome.simulation);
+    let mut figures = Vec::new();
+    if let Some(utilization) = Utilization::of(&run) {
+        figures.push((NODES_IN_USE, utilization.nodes_in_use as f64));
+        figures.push((RESERVED_CPU, utilization.cpu.to_f64()));
+        figures.push((RESERVED_MEMORY, utilization.memory.to_f64()));
+        figures.push((TASKS_PENDING, utilization.pending_tasks as f64));
+    }
+    if let Some(jobs) = JobTimes::of(&run) {
+        figures.push((COMPLETIONS_WANTED, jobs.completions_wanted as f64));
+        figures.push((JOB_UNFINISHED, f64::from(jobs.makespan.is_none())));
+        figures.extend(jobs.makespan.map(|time| (JOB_COMPLETION_TIME, seconds(time))));
+        if let Some([median, longest]) = jobs.waiting {
+            figures.extend([(JOB_WAIT_P50, seconds(median)), (JOB_WAIT_MAX, seconds(longest))]);
+        }
+    }
+    metrics.extend(figures.into_iter().map(|(name, value)| (name.to_owned(), value)));
 }
 
 /// The time series that the figures need, if a scenario has reservations or jobs. They are about its end, so one step is enough.
