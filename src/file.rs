@@ -67,7 +67,7 @@ impl fmt::Debug for ScenarioFile {
 impl ScenarioFile {
     pub(crate) fn read(path: &Path) -> Result<Self, ReadError> {
         let label = path.to_string_lossy().into_owned();
-        if let Some(text) = library::text(&label).filter(|_| !path.exists()) {
+        if let Some(text) = library::text(&label).filter(|_| !path.exists() || path.is_dir()) {
             return ScenarioFile::new(
                 text.as_bytes(),
                 format!("{}.yaml", library::full_name(&label)),

@@ -31,7 +31,9 @@ impl Input {
         let path = Path::new(name);
         let (label, file, bytes) = match library::text(name) {
             _ if name == STANDARD => (STANDARD_LABEL.to_owned(), None, read(name, must_be_stack)?),
-            Some(text) if !path.exists() => (format!("{}.yaml", library::full_name(name)), None, text.into()),
+            Some(text) if !path.exists() || path.is_dir() => {
+                (format!("{}.yaml", library::full_name(name)), None, text.into())
+            }
             _ => {
                 if !must_be_stack && !path.exists() {
                     check_library_name(name)?;
