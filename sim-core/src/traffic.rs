@@ -285,8 +285,9 @@ impl TrafficEngine {
             NetworkOrder::Disable { task } => self.servers.lose_backend(*task, because),
             NetworkOrder::Signal { task, on_stop } => {
                 self.measure_closing(now, *task);
-                if let Some(lists) = self.servers.close_port(*task, *on_stop, because) {
-                    self.measure_server(now, *task);
+                if let Some(lists) =
+                    self.change_server(now, *task, |servers| servers.close_port(*task, *on_stop, because))
+                {
                     self.break_requests(now, lists, End::Ended(because));
                 }
             }
@@ -401,6 +402,7 @@ impl TrafficEngine {
         let profile = self.setup.images.profile(&program.image, host);
         let server = Server {
             service: program.service.as_str().into(),
+            service_number: self.servers.service_number(&program.service),
             host,
             behaviour: Arc::new(profile.server.clone()),
             error_rate: self.setup.program(&program.image).error_rate.on_host(host),
@@ -418,15 +420,13 @@ impl TrafficEngine {
             waiting: Default::default(),
             waiting_count: 0,
         };
-        self.servers.start(task, server);
-        self.measure_server(now, task);
+        self.change_server(now, task, |servers| servers.start(task, server));
     }
 
     /// Ends a process. Its clients receive a reset, unless the process vanished together with its machine.
     fn end_server(&mut self, now: SimTime, task: TaskId, end: End) {
         self.proxies.remove(&task);
-        if let Some(lists) = self.servers.end(now, task, end) {
-            self.measure_server(now, task);
+        if let Some(lists) = self.change_server(now, task, |servers| servers.end(now, task, end)) {
             self.break_requests(now, lists, end);
         }
     }

@@ -54,7 +54,7 @@ fn check(scenario: &Scenario, step: u64) {
         check_request_totals(recording, series, source);
         check_failures_against_trace(recording, series, source);
     }
-    check_downtime(recording, series);
+    check_services(recording, series);
     check_tasks_against_trace(recording, series);
     check_gauges_against_paused_run(scenario, series);
 }
@@ -100,10 +100,12 @@ fn check_failures_against_trace(recording: &Recording, series: TimeSeries<'_>, s
     }
 }
 
-fn check_downtime(recording: &Recording, series: TimeSeries<'_>) {
+fn check_services(recording: &Recording, series: TimeSeries<'_>) {
     for (service, impact) in series.services().iter().zip(recording.impact()) {
         let of_steps: u64 = series.service(service).map(|sample| sample.downtime.as_nanos()).sum();
         assert_eq!(of_steps, impact.downtime().as_nanos(), "{}", service.name);
+        let mut utilizations = series.service(service).filter_map(|sample| sample.load.utilization);
+        assert!(utilizations.all(|busy| busy.to_f64() <= 1.0), "{}", service.name);
         if let [id] = service.ids[..] {
             assert_eq!(
                 recording.measurement(keys::DOWNTIME, id).and_then(|metric| metric.value),

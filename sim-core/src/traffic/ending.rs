@@ -195,7 +195,9 @@ impl TrafficEngine {
                 let server = servers.get_mut(target.task).expect("the request waits at a server");
                 requests.unlink(&mut server.waiting, Kind::Server, id);
                 server.waiting_count -= 1;
-                self.measure_server(self.now, target.task);
+                if let Some(meter) = &mut self.meter {
+                    meter.queue_changes(self.now, server, -1);
+                }
             }
             (
                 Phase::Waiting

@@ -9,15 +9,16 @@ mod steps;
 use std::ops::Range;
 
 pub use self::histogram::LatencyHistogram;
-use self::load::Level;
+use self::load::Quantity;
 pub use self::load::ServiceLoad;
 pub use self::steps::RequestStats;
 pub(crate) use self::steps::TrafficSteps;
 use super::TrafficEngine;
 use super::request::{Phase, TrafficRequest};
-use super::server::Server;
+use super::server::{Server, Servers};
 use super::tally::LATE_AFTER;
 use crate::kernel::{SimDuration, SimTime, SortedMap};
+use crate::model::setup::Load;
 use crate::model::{ObjectId, TaskId, TrafficId};
 
 /// How far controllers and claims can look back.
@@ -54,10 +55,22 @@ impl Meter {
     #[inline]
     fn count(&mut self, source: TrafficId, sent: SimTime, now: SimTime, add: impl Fn(&mut RequestStats)) {
         if let Some(steps) = &mut self.steps {
-            add(steps.step_mut(source, sent));
+            add(&mut steps.step_mut(source, sent).stats);
         }
+        self.count_for_checks(source, sent, now, add);
+    }
+
+    /// The part of [`Self::count`] that controllers, claims and objectives read.
+    #[inline]
+    fn count_for_checks(
+        &mut self,
+        source: TrafficId,
+        sent: SimTime,
+        now: SimTime,
+        add: impl Fn(&mut RequestStats),
+    ) {
         if let Some(recent) = &mut self.recent {
-            add(recent.seconds.step_mut(source, now));
+            add(&mut recent.seconds.step_mut(source, now).stats);
         }
         for window in &mut self.windows {
             if window.source == source && window.period.contains(&sent) {
@@ -68,8 +81,14 @@ impl Meter {
 
     #[inline(never)]
     pub(super) fn answered(&mut self, request: &TrafficRequest, at: SimTime, is_late: bool) {
-        self.count(request.source, request.first_sent, at, |stats| {
-            stats.latency.record(at.since(request.first_sent));
+        let latency = at.since(request.first_sent);
+        if let Some(steps) = &mut self.steps {
+            let step = steps.step_mut(request.source, request.first_sent);
+            step.defer_latency(latency);
+            step.stats.late += u64::from(is_late);
+        }
+        self.count_for_checks(request.source, request.first_sent, at, |stats| {
+            stats.latency.record(latency);
             stats.late += u64::from(is_late);
         });
     }
@@ -82,17 +101,27 @@ impl Meter {
         self.count(request.source, request.first_sent, now, |stats| stats.retries += 1);
     }
 
-    #[inline(never)]
-    fn server_changed(&mut self, now: SimTime, task: TaskId, server: &Server) {
-        let capacity = if server.end.is_some() { 0 } else { server.behaviour.at_once.unwrap_or(1) };
-        let busy = server.working_count.min(capacity);
-        let level =
-            Level { queued: server.waiting_count.into(), busy: busy.into(), capacity: capacity.into() };
+    /// A request joins the queue of a process (1), or leaves it (-1).
+    #[inline]
+    pub(super) fn queue_changes(&mut self, now: SimTime, server: &Server, change: i64) {
+        self.for_each_load(|steps| steps.add_load(now, server, Quantity::Queued, change));
+    }
+
+    /// A process is about to begin a request (1), or has finished one (-1). Its count must not include that request.
+    #[inline]
+    pub(super) fn work_changes(&mut self, now: SimTime, server: &Server, change: i64) {
+        if server.working_count < server.behaviour.at_once.unwrap_or(1) {
+            self.for_each_load(|steps| steps.add_load(now, server, Quantity::Busy, change));
+        }
+    }
+
+    #[inline(always)]
+    fn for_each_load(&mut self, change: impl Fn(&mut TrafficSteps)) {
         if let Some(steps) = &mut self.steps {
-            steps.set_level(now, task, &server.service, level);
+            change(steps);
         }
         if let Some(recent) = &mut self.recent {
-            recent.seconds.set_level(now, task, &server.service, level);
+            change(&mut recent.seconds);
         }
     }
 
@@ -129,15 +158,13 @@ impl TrafficEngine {
 
     /// Measures traffic in steps, from now on.
     pub(crate) fn measure_steps(&mut self, now: SimTime, step: SimDuration) {
-        self.meter.get_or_insert_default().steps = Some(TrafficSteps::new(step));
-        self.measure_all_servers(now);
+        self.meter.get_or_insert_default().steps = Some(self.new_steps(now, step));
     }
 
     /// Keeps the recent seconds from now on, unless it does so already.
     pub(crate) fn measure_recent(&mut self, now: SimTime) {
-        let recent = Recent { seconds: TrafficSteps::new(SECOND), since: now.rounded_down(SECOND) };
+        let recent = Recent { seconds: self.new_steps(now, SECOND), since: now.rounded_down(SECOND) };
         self.meter.get_or_insert_default().recent.get_or_insert(recent);
-        self.measure_all_servers(now);
     }
 
     /// Measures the latencies of the requests that a source sends in a period.
@@ -148,20 +175,32 @@ impl TrafficEngine {
         }
     }
 
-    /// Call this whenever a process has started or ended, or the number of its requests has changed.
-    #[inline]
-    pub(super) fn measure_server(&mut self, now: SimTime, task: TaskId) {
+    /// Starts or ends the process of a task, or takes its requests, and measures how that changes the load.
+    pub(super) fn change_server<T>(
+        &mut self,
+        now: SimTime,
+        task: TaskId,
+        change: impl FnOnce(&mut Servers) -> T,
+    ) -> T {
+        self.measure_server(now, task, -1);
+        let result = change(&mut self.servers);
+        self.measure_server(now, task, 1);
+        result
+    }
+
+    fn measure_server(&mut self, now: SimTime, task: TaskId, sign: i64) {
         if let Some(meter) = &mut self.meter
-            && let Some(server) = self.servers.get(task)
+            && let Some(server) = self.servers.get(task).filter(|server| server.end.is_none())
         {
-            meter.server_changed(now, task, server);
+            meter.for_each_load(|steps| steps.add_server(now, server, sign));
         }
     }
 
-    fn measure_all_servers(&mut self, now: SimTime) {
-        for task in self.servers.all_running() {
-            self.measure_server(now, task);
-        }
+    /// Steps that begin with the load of the running processes.
+    fn new_steps(&self, now: SimTime, step: SimDuration) -> TrafficSteps {
+        let mut steps = TrafficSteps::new(step);
+        self.servers.all_running().for_each(|server| steps.add_server(now, server, 1));
+        steps
     }
 
     /// Counts the keep-alive connections of a process that is about to close them.
@@ -170,8 +209,16 @@ impl TrafficEngine {
         if self.servers.get(task).is_none_or(|server| server.closed.is_some() || server.end.is_some()) {
             return;
         }
-        for (index, source) in self.sources.iter().enumerate().filter(|(_, source)| now < source.ends) {
-            let closed = source.connections_to(task);
+        for (index, source) in self.sources.iter().enumerate() {
+            let is_active = now < source.ends || source.plan.load == Load::OnDemand;
+            if !is_active || source.plan.client.kept_connections == 0 || source.plan.sends_datagrams() {
+                continue;
+            }
+            let is_running = |client| self.servers.end_of(client).is_none();
+            let open = source
+                .connections()
+                .filter(|(client, server)| *server == task && client.is_none_or(is_running));
+            let closed = open.count() as u64;
             if closed > 0 {
                 meter.count(TrafficId::from_index(index), now, now, |stats| {
                     stats.closed_connections += closed

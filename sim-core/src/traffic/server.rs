@@ -15,6 +15,8 @@ const ADDRESS_LINGERS: SimDuration = SimDuration::from_millis(100);
 #[derive(Clone, Debug)]
 pub(super) struct Server {
     pub(super) service: Arc<str>,
+    /// See [`Servers::service_number`].
+    pub(super) service_number: usize,
     pub(super) host: HostId,
     pub(super) behaviour: Arc<ServerBehaviour>,
     /// The share of requests that it answers with an error.
@@ -170,9 +172,15 @@ impl Servers {
         self.running.get(service).map_or(&[], Vec::as_slice)
     }
 
-    /// The running tasks of all services.
-    pub(super) fn all_running(&self) -> Vec<TaskId> {
-        self.running.values().flatten().copied().collect()
+    /// The running processes of all services.
+    pub(super) fn all_running(&self) -> impl Iterator<Item = &Server> {
+        self.running.values().flatten().filter_map(|task| self.get(*task))
+    }
+
+    /// The number of a service. Services are numbered in the order in which their first processes start.
+    pub(super) fn service_number(&self, service: &str) -> usize {
+        let latest = self.latest.get(service).and_then(|task| self.get(*task));
+        latest.map_or(self.latest.len(), |server| server.service_number)
     }
 
     /// Why a node has no backend on a path: the loss of the last one that it had, or that any node had. `None` if

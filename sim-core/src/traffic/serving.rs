@@ -133,13 +133,15 @@ impl TrafficEngine {
         if !has_time {
             request.phase = Phase::Waiting;
             server.waiting_count += 1;
+            if let Some(meter) = &mut self.meter {
+                meter.queue_changes(self.now, server, 1);
+            }
             requests.push(&mut server.waiting, Kind::Server, id);
         }
         self.keep_connection(id);
         if has_time {
             self.serve(id);
         }
-        self.measure_server(now, target.task);
     }
 
     /// Keeps the connection open, if the client does that.
@@ -165,6 +167,9 @@ impl TrafficEngine {
         request.phase = Phase::Serving;
         let takes = server.service_time(now, &mut sources[request.source.index()].rng);
         request.work = takes;
+        if let Some(meter) = &mut self.meter {
+            meter.work_changes(self.now, server, 1);
+        }
         server.working_count += 1;
         requests.push(&mut server.working, Kind::Server, id);
         self.later(now + takes, Step::Served(id));
@@ -229,11 +234,16 @@ impl TrafficEngine {
         let server = servers.get_mut(task).expect("the target has a server");
         requests.unlink(&mut server.working, Kind::Server, id);
         server.working_count -= 1;
+        if let Some(meter) = &mut self.meter {
+            meter.work_changes(self.now, server, -1);
+        }
         if let Some(next) = requests.pop(&mut server.waiting, Kind::Server) {
             server.waiting_count -= 1;
+            if let Some(meter) = &mut self.meter {
+                meter.queue_changes(self.now, server, -1);
+            }
             self.serve(next);
         }
-        self.measure_server(self.now, task);
         if phase == Phase::Abandoned {
             self.requests.remove(id);
         } else {

@@ -94,15 +94,6 @@ impl RequestSource {
         self.clients.entry(key).or_default()
     }
 
-    /// The number of TCP connections that its clients keep open to a task.
-    pub(super) fn connections_to(&self, task: TaskId) -> u64 {
-        if self.plan.client.kept_connections == 0 || self.plan.sends_datagrams() {
-            return 0;
-        }
-        let connections = self.clients.values().filter_map(|client| client.connection);
-        connections.filter(|connection| connection.target.task == task).count() as u64
-    }
-
     /// The last connection of each client: the task that the client runs in, if any, and the task that it is connected to.
     pub(super) fn connections(&self) -> impl Iterator<Item = (Option<TaskId>, TaskId)> {
         self.clients.iter().filter_map(|(key, client)| Some((key.task, client.connection?.target.task)))

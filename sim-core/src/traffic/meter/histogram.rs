@@ -4,12 +4,15 @@
 //! exact answer, which objectives and the buckets of OpenMetrics need, and which binary buckets cannot give.
 use crate::kernel::SimDuration;
 
+/// The buckets in each power of ten: those from 101 to 1 000.
+const DECADE: usize = 900;
+
 /// The latencies of answered requests. Each is rounded up to three significant digits, which adds less than 1 %.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct LatencyHistogram {
-    /// The upper bound in microseconds and the count of each bucket that is not empty, in ascending order.
-    buckets: Vec<(u64, u64)>,
+    /// The number and the count of each bucket that is not empty, in ascending order.
+    buckets: Vec<(usize, u64)>,
     sum_nanos: u128,
     max: SimDuration,
 }
@@ -20,16 +23,43 @@ impl LatencyHistogram {
     pub fn record(&mut self, latency: SimDuration) {
         self.sum_nanos += u128::from(latency.as_nanos());
         self.max = self.max.max(latency);
-        self.add_to_bucket(upper_bound(latency), 1);
+        let bucket = bucket_of(latency);
+        match self.buckets.binary_search_by_key(&bucket, |(bucket, _)| *bucket) {
+            Ok(index) => self.buckets[index].1 += 1,
+            Err(index) => self.buckets.insert(index, (bucket, 1)),
+        }
+    }
+
+    /// Adds many latencies with a counting sort, which is several times faster than one by one.
+    pub(super) fn record_all(&mut self, latencies: &[SimDuration]) {
+        let (Some(min), Some(max)) = (latencies.iter().min(), latencies.iter().max()) else { return };
+        let first = bucket_of(*min);
+        let mut counts = vec![0_u32; bucket_of(*max) + 1 - first];
+        let mut sum_nanos = 0;
+        for latency in latencies {
+            counts[bucket_of(*latency) - first] += 1;
+            sum_nanos += u128::from(latency.as_nanos());
+        }
+        let buckets =
+            (first..).zip(counts.into_iter().map(u64::from)).filter(|(_, count)| *count > 0).collect();
+        self.merge(&LatencyHistogram { buckets, sum_nanos, max: *max });
     }
 
     /// Adds all latencies of another histogram.
     pub fn merge(&mut self, other: &LatencyHistogram) {
         self.sum_nanos += other.sum_nanos;
         self.max = self.max.max(other.max);
-        for (bound, count) in &other.buckets {
-            self.add_to_bucket(*bound, *count);
+        let mut merged = Vec::with_capacity(self.buckets.len().max(other.buckets.len()));
+        let mut known = self.buckets.iter().copied().peekable();
+        for &(bucket, count) in &other.buckets {
+            while let Some(lower) = known.next_if(|(lower, _)| *lower < bucket) {
+                merged.push(lower);
+            }
+            let before = known.next_if(|(same, _)| *same == bucket).map_or(0, |(_, count)| count);
+            merged.push((bucket, before + count));
         }
+        merged.extend(known);
+        self.buckets = merged;
     }
 
     /// The number of latencies.
@@ -41,7 +71,7 @@ impl LatencyHistogram {
     /// The number of latencies of at most `limit`. It is exact if the limit has at most three significant digits.
     #[must_use]
     pub fn count_within(&self, limit: SimDuration) -> u64 {
-        let within = self.buckets.iter().take_while(|(bound, _)| SimDuration::from_micros(*bound) <= limit);
+        let within = self.buckets.iter().take_while(|(bucket, _)| upper_bound(*bucket) <= limit);
         within.map(|(_, count)| count).sum()
     }
 
@@ -62,33 +92,31 @@ impl LatencyHistogram {
     pub fn permille(&self, permille: u16) -> Option<SimDuration> {
         let rank = (self.count() * u64::from(permille.min(1_000))).div_ceil(1_000);
         let mut seen = 0;
-        for (bound, count) in &self.buckets {
+        for (bucket, count) in &self.buckets {
             seen += count;
             if seen >= rank {
-                return Some(SimDuration::from_micros(*bound).min(self.max));
+                return Some(upper_bound(*bucket).min(self.max));
             }
         }
         None
     }
-
-    #[inline]
-    fn add_to_bucket(&mut self, bound: u64, count: u64) {
-        match self.buckets.binary_search_by_key(&bound, |(bound, _)| *bound) {
-            Ok(index) => self.buckets[index].1 += count,
-            Err(index) => self.buckets.insert(index, (bound, count)),
-        }
-    }
 }
 
-/// A latency in microseconds, rounded up to three significant digits.
+/// The number of the bucket for a latency. Up to a millisecond, each microsecond has one.
 #[inline]
-fn upper_bound(latency: SimDuration) -> u64 {
-    let (mut digits, mut unit) = (latency.as_nanos().div_ceil(1_000), 1);
-    while digits > 1_000 {
-        digits = digits.div_ceil(10);
-        unit *= 10;
+fn bucket_of(latency: SimDuration) -> usize {
+    let (mut digits, mut decades) = (latency.as_nanos().saturating_sub(1) / 1_000, 0);
+    while digits >= 1_000 {
+        digits /= 10;
+        decades += 1;
     }
-    digits * unit
+    decades * DECADE + digits as usize
+}
+
+/// The longest latency in a bucket.
+fn upper_bound(bucket: usize) -> SimDuration {
+    let decades = bucket.saturating_sub(100) / DECADE;
+    SimDuration::from_micros((bucket - decades * DECADE + 1) as u64).times(10_u64.pow(decades as u32))
 }
 
 #[cfg(test)]
@@ -118,7 +146,7 @@ mod tests {
         ) {
             let (first, second) = nanos.split_at(nanos.len() / 2);
             let mut merged = histogram(first);
-            merged.merge(&histogram(second));
+            merged.record_all(&second.iter().copied().map(SimDuration::from_nanos).collect::<Vec<_>>());
             prop_assert_eq!(&merged, &histogram(&nanos));
             nanos.sort_unstable();
             let exact = nanos[(nanos.len() * usize::from(percent)).div_ceil(100) - 1];

@@ -1,15 +1,15 @@
 //! How many requests the tasks of a service work on and keep waiting, integrated over time.
 use crate::kernel::{Ratio, SimDuration, SimTime};
 
-/// The load of one task or of a whole service at one moment.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Level {
+/// A number that is added up over the tasks of a service.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Quantity {
     /// Requests in queues.
-    pub(super) queued: u64,
+    Queued,
     /// The part of the capacity that is in use.
-    pub(super) busy: u64,
+    Busy,
     /// Requests that the running programs can work on at once. A program without a limit counts as one.
-    pub(super) capacity: u64,
+    Capacity,
 }
 
 /// The load of a service during a period, as averages over time.
@@ -23,75 +23,75 @@ pub struct ServiceLoad {
     pub utilization: Option<Ratio>,
 }
 
-/// A level, and the integrals of the levels before it in nanoseconds.
+/// All changes of a number up to some time. Its integral from zero to any later time `t` is `level * t - weighted_times`, so
+/// a change only takes two additions.
 #[derive(Clone, Copy, Debug, Default)]
-struct Checkpoint {
-    time: SimTime,
-    level: Level,
-    queued: u128,
-    busy: u128,
-    capacity: u128,
-}
-
-impl Checkpoint {
-    #[inline]
-    fn advance(&mut self, time: SimTime) {
-        let span = u128::from(time.since(self.time).as_nanos());
-        self.queued += span * u128::from(self.level.queued);
-        self.busy += span * u128::from(self.level.busy);
-        self.capacity += span * u128::from(self.level.capacity);
-        self.time = time;
-    }
-}
-
-/// The load of a service over time. Steps without a change take no memory.
-#[derive(Clone, Debug, Default)]
-pub(super) struct LoadHistory {
-    /// The last change of each earlier step that had one.
-    earlier: Vec<Checkpoint>,
-    latest: Checkpoint,
-    /// The end of the step with the latest change.
+struct Sums {
+    level: i64,
+    /// The sum of each change multiplied by its time in nanoseconds.
+    weighted_times: i128,
+    /// The end of the step with the last change.
     step_end: SimTime,
 }
 
+/// A number over time. Steps without a change take no memory.
+#[derive(Clone, Debug, Default)]
+struct Integral {
+    /// The sums after each earlier step that had a change.
+    earlier: Vec<Sums>,
+    latest: Sums,
+}
+
+impl Integral {
+    #[cold]
+    fn begin_step(&mut self, now: SimTime, step: SimDuration) {
+        self.earlier.push(self.latest);
+        self.latest.step_end = now.rounded_down(step) + step;
+    }
+
+    /// The integral in nanoseconds up to the boundary of a step, or to a time that is not before the latest change.
+    fn until(&self, time: SimTime, step: SimDuration) -> u128 {
+        let has_begun = |sums: &Sums| sums.step_end < time + step;
+        let sums = if has_begun(&self.latest) {
+            self.latest
+        } else {
+            self.earlier[self.earlier.partition_point(has_begun).saturating_sub(1)]
+        };
+        (i128::from(sums.level) * i128::from(time.as_nanos()) - sums.weighted_times).unsigned_abs()
+    }
+}
+
+/// Each [`Quantity`] of a service over time.
+#[derive(Clone, Debug, Default)]
+pub(super) struct LoadHistory([Integral; 3]);
+
 impl LoadHistory {
-    /// Replaces the level of one task from `now` on.
-    #[inline]
-    pub(super) fn change(&mut self, now: SimTime, step: SimDuration, before: Level, after: Level) {
-        if now >= self.step_end {
-            self.earlier.push(self.latest);
-            self.step_end = now.rounded_down(step) + step;
+    /// Changes a quantity from `now` on.
+    #[inline(always)]
+    pub(super) fn add(&mut self, now: SimTime, step: SimDuration, quantity: Quantity, change: i64) {
+        let integral = &mut self.0[quantity as usize];
+        if now >= integral.latest.step_end {
+            integral.begin_step(now, step);
         }
-        self.latest.advance(now);
-        let level = &mut self.latest.level;
-        level.queued = level.queued + after.queued - before.queued;
-        level.busy = level.busy + after.busy - before.busy;
-        level.capacity = level.capacity + after.capacity - before.capacity;
+        integral.latest.level += change;
+        integral.latest.weighted_times += i128::from(change).wrapping_mul(now.as_nanos().into());
     }
 
     /// The load between two times. Each must be the boundary of a step, or not before the latest change.
-    pub(super) fn between(&self, from: SimTime, to: SimTime) -> ServiceLoad {
-        let (first, last) = (self.at(from), self.at(to));
+    pub(super) fn between(&self, from: SimTime, to: SimTime, step: SimDuration) -> ServiceLoad {
+        let [queued, busy, capacity] =
+            self.0.each_ref().map(|integral| integral.until(to, step) - integral.until(from, step));
         ServiceLoad {
-            queue_length: Ratio::of_wide(last.queued - first.queued, to.since(from).as_nanos().into())
-                .unwrap_or_default(),
-            utilization: Ratio::of_wide(last.busy - first.busy, last.capacity - first.capacity),
+            queue_length: Ratio::of_wide(queued, to.since(from).as_nanos().into()).unwrap_or_default(),
+            utilization: Ratio::of_wide(busy, capacity),
         }
     }
 
     /// Frees what only periods before `time` need.
     pub(super) fn forget_before(&mut self, time: SimTime) {
-        let older = self.earlier.partition_point(|checkpoint| checkpoint.time <= time);
-        self.earlier.drain(..older.saturating_sub(1));
-    }
-
-    fn at(&self, time: SimTime) -> Checkpoint {
-        let mut checkpoint = self.latest;
-        if time < checkpoint.time {
-            let older = self.earlier.partition_point(|checkpoint| checkpoint.time <= time);
-            checkpoint = self.earlier[older.saturating_sub(1)];
+        for Integral { earlier, .. } in &mut self.0 {
+            let older = earlier.partition_point(|sums| sums.step_end <= time);
+            earlier.drain(..older.saturating_sub(1));
         }
-        checkpoint.advance(time);
-        checkpoint
     }
 }

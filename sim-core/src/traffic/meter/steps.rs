@@ -2,9 +2,13 @@
 use std::sync::Arc;
 
 use super::histogram::LatencyHistogram;
-use super::load::{Level, LoadHistory, ServiceLoad};
+use super::load::{LoadHistory, Quantity, ServiceLoad};
 use crate::kernel::{SimDuration, SimTime, SortedMap};
-use crate::model::{IdMap, TaskId, TrafficId};
+use crate::model::{IdMap, TrafficId};
+use crate::traffic::server::Server;
+
+/// How many latencies a step collects before it sorts them into its histogram.
+const BATCH: usize = 4_096;
 
 /// What has become of the requests of one source in a period.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -32,56 +36,74 @@ impl RequestStats {
     }
 }
 
+/// The requests of one source in one step.
+#[derive(Clone, Debug)]
+pub(super) struct Step {
+    start: SimTime,
+    pub(super) stats: RequestStats,
+    /// Latencies that `stats` does not have yet.
+    batch: Vec<SimDuration>,
+}
+
+impl Step {
+    /// Adds a latency, and leaves most of the work until the step is read.
+    #[inline]
+    pub(super) fn defer_latency(&mut self, latency: SimDuration) {
+        self.batch.push(latency);
+        if self.batch.len() == BATCH {
+            self.stats.latency.record_all(&self.batch);
+            self.batch.clear();
+        }
+    }
+}
+
 /// Traffic by step. Steps in which nothing happened take no memory.
 #[derive(Clone, Debug)]
 pub(crate) struct TrafficSteps {
     step: SimDuration,
-    /// For each source, its steps in order, each with its start.
-    sources: IdMap<TrafficId, Vec<(SimTime, RequestStats)>>,
+    /// For each source, its steps in order.
+    sources: IdMap<TrafficId, Vec<Step>>,
+    /// By the number that servers have for their service.
     loads: Vec<LoadHistory>,
-    /// The index in `loads` for each name of a service.
+    /// That number for each name of a service.
     services: SortedMap<Arc<str>, usize>,
-    /// The index of each task's service in `loads`, and the task's part of that load.
-    tasks: IdMap<TaskId, (usize, Level)>,
 }
 
 impl TrafficSteps {
     pub(super) fn new(step: SimDuration) -> Self {
-        TrafficSteps {
-            step,
-            sources: IdMap::new(),
-            loads: Vec::new(),
-            services: SortedMap::new(),
-            tasks: IdMap::new(),
-        }
+        TrafficSteps { step, sources: IdMap::new(), loads: Vec::new(), services: SortedMap::new() }
     }
 
     /// The step of a source that contains `time`. It is added if it is new.
     #[inline]
-    pub(super) fn step_mut(&mut self, source: TrafficId, time: SimTime) -> &mut RequestStats {
+    pub(super) fn step_mut(&mut self, source: TrafficId, time: SimTime) -> &mut Step {
         let steps = self.sources.get_or_insert_with(source, Vec::new);
-        let is_last = steps.last().is_some_and(|(start, _)| *start <= time && time < *start + self.step);
+        let is_last = steps.last().is_some_and(|last| last.start <= time && time < last.start + self.step);
         let index =
             if is_last { steps.len() - 1 } else { find_or_insert(steps, time.rounded_down(self.step)) };
-        &mut steps[index].1
+        &mut steps[index]
     }
 
-    #[inline]
-    pub(super) fn set_level(&mut self, now: SimTime, task: TaskId, service: &Arc<str>, level: Level) {
-        let (index, known) = self.tasks.get_or_insert_with(task, || {
-            let index = *self.services.entry(Arc::clone(service)).or_insert(self.loads.len());
-            self.loads.resize_with(self.services.len(), LoadHistory::default);
-            (index, Level::default())
-        });
-        if *known != level {
-            self.loads[*index].change(now, self.step, std::mem::replace(known, level), level);
-        }
+    /// Adds the whole load of a running process if `sign` is 1, and removes it if it is -1.
+    pub(super) fn add_server(&mut self, now: SimTime, server: &Server, sign: i64) {
+        self.services.insert(Arc::clone(&server.service), server.service_number);
+        self.loads.resize_with(self.loads.len().max(server.service_number + 1), LoadHistory::default);
+        let capacity = server.behaviour.at_once.unwrap_or(1);
+        self.add_load(now, server, Quantity::Queued, sign * i64::from(server.waiting_count));
+        self.add_load(now, server, Quantity::Busy, sign * i64::from(server.working_count.min(capacity)));
+        self.add_load(now, server, Quantity::Capacity, sign * i64::from(capacity));
+    }
+
+    /// Changes the load of a process that has been added.
+    #[inline(always)]
+    pub(super) fn add_load(&mut self, now: SimTime, server: &Server, quantity: Quantity, change: i64) {
+        self.loads[server.service_number].add(now, self.step, quantity, change);
     }
 
     /// Frees the steps that begin before `time`.
     pub(super) fn forget_before(&mut self, time: SimTime) {
         for steps in self.sources.values_mut() {
-            steps.retain(|(start, _)| *start >= time);
+            steps.retain(|step| step.start >= time);
         }
         for load in &mut self.loads {
             load.forget_before(time);
@@ -91,23 +113,29 @@ impl TrafficSteps {
     /// The sum of the steps of a source that begin from `from` up to, but not including, `to`.
     pub(crate) fn requests(&self, source: TrafficId, from: SimTime, to: SimTime) -> RequestStats {
         let steps = self.sources.get(source).map_or(&[][..], Vec::as_slice);
-        let first = steps.partition_point(|(start, _)| *start < from);
-        let mut within = steps[first..].iter().take_while(|(start, _)| *start < to);
-        let mut sum = within.next().map(|(_, stats)| stats.clone()).unwrap_or_default();
-        within.for_each(|(_, stats)| sum.merge(stats));
+        let first = steps.partition_point(|step| step.start < from);
+        let mut sum = RequestStats::default();
+        for step in steps[first..].iter().take_while(|step| step.start < to) {
+            sum.merge(&step.stats);
+            sum.latency.record_all(&step.batch);
+        }
         sum
     }
 
     /// The load of a service between two boundaries of steps. `to` may also be the end of the run.
     pub(crate) fn load(&self, service: &str, from: SimTime, to: SimTime) -> ServiceLoad {
-        self.services.get(service).map(|index| self.loads[*index].between(from, to)).unwrap_or_default()
+        self.services
+            .get(service)
+            .map(|number| self.loads[*number].between(from, to, self.step))
+            .unwrap_or_default()
     }
 }
 
 #[inline(never)]
-fn find_or_insert(steps: &mut Vec<(SimTime, RequestStats)>, start: SimTime) -> usize {
-    steps.binary_search_by_key(&start, |(start, _)| *start).unwrap_or_else(|index| {
-        steps.insert(index, (start, RequestStats::default()));
+fn find_or_insert(steps: &mut Vec<Step>, start: SimTime) -> usize {
+    steps.binary_search_by_key(&start, |step| step.start).unwrap_or_else(|index| {
+        let batch = Vec::with_capacity(steps.last().map_or(0, |last| last.batch.len() * 5 / 4));
+        steps.insert(index, Step { start, stats: RequestStats::default(), batch });
         index
     })
 }
