@@ -1753,7 +1753,7 @@ why-overdue = { $overdue ->
 why-latency = latency p50 { $median }, p90 { $high }
 why-answers-late = { $answered ->
     [one] the only answer came late: { $latency }
-   *[other] { $late } of { $answered } answers came late: { $latency }
+   *[other] { $late } of { $answered } answers came late; over all answers, { $latency }
   }
 why-slow-because = answers were slow between { $start } and { $end } { $because }
 why-slow-period = p{ $percentile } latency was { $raised } instead of { $usual } from { $start } to { $end }

@@ -21,7 +21,8 @@ const UNTESTED_FACTOR: f64 = 2.0;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Ranking {
     levels: Vec<Vec<Criterion>>,
-    /// The number of tests for the Bonferroni correction: each criterion in each pair of settings.
+    /// The number of tests for the Bonferroni correction: the pairs of settings, or the criteria if they are more. Criteria
+    /// mostly move together, so the product of both would hide real differences.
     pub(crate) tests: usize,
 }
 
@@ -51,7 +52,7 @@ impl Ranking {
     pub(crate) fn new(headline: &Headline, settings: &[Vec<&Row>]) -> Self {
         let levels = if headline.is_outdated { Vec::new() } else { criteria::levels(headline, settings) };
         let pairs = settings.len() * settings.len().saturating_sub(1) / 2;
-        Ranking { tests: pairs.saturating_mul(levels.iter().flatten().count().max(1)), levels }
+        Ranking { tests: pairs.max(levels.iter().flatten().count()), levels }
     }
 
     /// Compares two settings. A difference does not decide if a more important metric is likely to point the other way.
