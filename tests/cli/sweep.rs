@@ -427,10 +427,7 @@ until: 2m
     );
     assert!(ran.stdout.contains("\nWorst: replicas=1, "), "{}{}", ran.stdout, ran.stderr);
     let map = fs::read_to_string(folder.join("runs/heat-map.svg")).expect("two parameters are varied");
-    assert!(
-        map.contains("availability (pay) on average") && !map.lines().any(|line| line == "100 %"),
-        "{map}"
-    );
+    assert!(map.contains("downtime (pay) on average") && map.lines().any(|line| line == "2.0 s"), "{map}");
 }
 
 #[test]
