@@ -774,7 +774,9 @@ summary-more = { $count ->
     [one] { $count } more service was short of replicas for a while.
    *[other] { $count } more services were short of replicas for a while.
   }
-summary-requests = { $lost } of { $sent } requests failed.
+summary-still-waiting = { $name } still had no serving replica after { $waited }.
+summary-requests = { $share } of { $sent } requests were answered in time ({ $lost } failed, { $late } late).
+summary-latency-rose = The p{ $percentile } latency of { $name } rose from { $from } to { $to }.
 
 ## The page: the headline
 
@@ -2563,6 +2565,7 @@ page-key-theme = dark or light theme
 page-topic-first-steps = First steps
 page-topic-scheduling-and-placement = Scheduling and placement
 page-topic-failures-of-containers-and-images = Failures of containers and images
+page-topic-load-and-latency = Load and latency
 page-topic-dependencies-and-memory = Dependencies and memory
 page-topic-failures-of-hosts-and-zones = Failures of hosts and zones
 page-topic-managers-raft-and-quorum = Managers, Raft and quorum
@@ -2771,6 +2774,9 @@ page-reign = { $name }, term { $term }
 page-running-of = { $running } of { $wanted } running
 page-alive = { $alive } alive, { $listed } listed
 page-alive-note = orange: desired and listed as running
+page-latency = { $name } latency
+page-latency-note = p50 { $p50 }, p90 { $p90 }; log scale
+page-latency-none = no answers
 page-requests-to = requests to { $to }
 page-rate = { $failed ->
         [0] { $sent }/s

@@ -5,18 +5,23 @@
 mod canvas;
 mod costs;
 mod frame;
+mod latency;
 mod markers;
+mod nodes;
+mod panel;
 mod requests;
+mod scale;
 mod steps;
 mod tasks;
 
 use sim_core::Recording;
 
 pub use self::costs::{CostChart, CostCurve, CostPanel};
+use self::frame::Chart;
 use crate::ScenarioInfo;
 
 /// All charts, in the order in which reports write them.
-pub const CHARTS: &[ChartKind] = &[tasks::KIND, requests::KIND];
+pub const CHARTS: &[ChartKind] = &[tasks::KIND, requests::KIND, latency::KIND, nodes::KIND];
 
 /// A chart.
 #[derive(Debug)]
@@ -25,15 +30,14 @@ pub struct ChartKind {
     pub file: &'static str,
     /// Its description, in one sentence.
     pub meaning: &'static str,
-    /// True if there is something to draw.
-    applies: fn(&Recording) -> bool,
-    draw: fn(&Recording, &ScenarioInfo) -> String,
+    /// Its content, if there is something to draw.
+    build: fn(&Recording) -> Option<Chart>,
 }
 
 impl ChartKind {
-    /// The chart of a run as SVG; none if it would be empty.
+    /// The chart of a run as SVG; none if it would be empty. Those of latency and nodes need [`Recording::series`].
     #[must_use]
     pub fn draw(&self, recording: &Recording, scenario: &ScenarioInfo) -> Option<String> {
-        (self.applies)(recording).then(|| (self.draw)(recording, scenario))
+        Some((self.build)(recording)?.draw(recording, scenario))
     }
 }

@@ -20,6 +20,7 @@ mod harms;
 mod impact;
 mod incidents;
 mod json;
+mod latency_sources;
 pub mod locale;
 mod losses;
 mod metrics_json;
@@ -92,6 +93,7 @@ pub mod internal {
     pub use crate::blame::{counterfactual, series_for_further_runs, wanted_experiments};
     pub use crate::data::fates_of_data;
     pub use crate::impact::Impact;
+    pub use crate::latency_sources::has_latency_history;
     pub use crate::losses::{depends_on_polls, is_advised};
     pub use crate::open_metrics::{needed_lookback, write_open_metrics_from};
     pub use crate::overview::workload::{JobTimes, Utilization};

@@ -8,6 +8,7 @@ mod facts;
 mod headline;
 mod hosts;
 mod json;
+mod latency;
 mod loops;
 mod network;
 mod omitted;
@@ -36,6 +37,7 @@ use sim_core::model::{BackendEvent, Fact, FactRecord, FailureCause, HostId, Obje
 use self::facts::FactTable;
 use self::json::object;
 pub use self::json::{Json, Table};
+use self::latency::SourceLatency;
 use self::omitted::{omitted_loops, shown_tasks, with_omitted};
 use self::replay::Replay;
 use self::tasks::phase_words;
@@ -78,6 +80,7 @@ pub fn page_data(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Lo
     let replay = Replay::of(run, view, locale);
     let indices = Indices::of(run);
     let facts = FactTable::of(run, &indices, locale);
+    let latencies = SourceLatency::all(run);
     let scenario = run.scenario;
     let about = json!({
         "name": scenario.name, "about": scenario.about, "file": scenario.file, "seed": scenario.seed,
@@ -98,7 +101,7 @@ pub fn page_data(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Lo
         "services": replay.services(),
         "tasks": replay.tasks(&indices),
         "outline": outline::outline(run, &indices),
-        "summary": replay.summary(),
+        "summary": replay.summary(&latencies),
         "headlines": replay.headlines(),
         "facts": facts.facts,
         "phrases": facts.phrases,
@@ -112,7 +115,7 @@ pub fn page_data(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Lo
         "backends": backends(run, &indices),
         "network": network::network(run, &indices),
         "raft": raft::raft(run),
-        "traffic": traffic(run, locale),
+        "traffic": traffic(run, &latencies, locale),
         "losses": json!(losses_json(run, remedies, locale)),
     }
 }
@@ -201,10 +204,10 @@ fn symptom(cause: FailureCause, locale: Locale) -> String {
 }
 
 /// The requests of each source by the second in which they were sent: second, requests, and those lost by cause.
-fn traffic(run: &Run<'_>, locale: Locale) -> Json {
+fn traffic(run: &Run<'_>, latencies: &[SourceLatency<'_>], locale: Locale) -> Json {
     let plans = run.view.setup().traffic.iter();
     let loops = omitted_loops(run);
-    let sources = plans.zip(&run.recording.tallies).map(|(plan, tally)| {
+    let sources = plans.zip(&run.recording.tallies).enumerate().map(|(index, (plan, tally))| {
         let causes: Vec<FailureCause> =
             FailureCause::ALL.into_iter().filter(|cause| tally.total().failed_by(*cause) > 0).collect();
         let omitted = if tally.seconds().nth(SECONDS_MAX).is_some() { &loops[..] } else { &[] };
@@ -218,12 +221,14 @@ fn traffic(run: &Run<'_>, locale: Locale) -> Json {
             let numbers = [start.as_nanos() / 1_000_000_000, counts.sent];
             numbers.into_iter().chain(lost).collect::<Vec<u64>>()
         });
+        let latency = latencies.iter().find(|latency| latency.source.index() == index);
         let source = object! {
             "name": plan.name.as_str(),
             "to": plan.service.as_str(),
             "is_call": plan.load == Load::OnDemand,
             "causes": causes.iter().map(|cause| symptom(*cause, locale)).collect::<Vec<_>>(),
             "seconds": seconds.collect::<Table>(),
+            "latency": latency.map_or(Value::Null.into(), SourceLatency::json),
         };
         with_omitted(source, omitted.iter().cloned())
     });

@@ -41,6 +41,15 @@ impl Locale {
         self.time(SimTime::ZERO + span)
     }
 
+    /// A latency in a sentence, rounded down: `0.4 ms`, `74 ms`, `2.3 s`.
+    pub(crate) fn latency(self, latency: SimDuration) -> String {
+        match latency.as_millis() {
+            0..10 => decimal(latency.as_nanos() / 100_000, 1) + " ms",
+            millis @ 10..1_000 => format!("{millis} ms"),
+            millis => self.with_unit(&decimal(millis / 100, 1)),
+        }
+    }
+
     fn with_unit(self, seconds: &str) -> String {
         say!(self, "time-seconds", number = seconds.trim_end_matches(" s"))
     }

@@ -6,6 +6,7 @@ use plotters::style::text_anchor::{HPos, Pos, VPos};
 
 use super::markers::MarkerKind;
 use crate::palette;
+use crate::text::on_one_line;
 
 /// A drawing area of a chart.
 pub(super) type Area<'a> = DrawingArea<SVGBackend<'a>, Shift>;
@@ -88,6 +89,8 @@ pub(super) enum Swatch {
     Area(RGBColor),
     /// An area with a line along its top.
     Level(RGBColor, RGBColor),
+    /// A line with its width.
+    Line(RGBColor, u32),
     Dashes(RGBColor),
     /// A triangle that points upwards.
     Up(RGBColor),
@@ -113,6 +116,9 @@ impl Swatch {
         drawn(match self {
             Swatch::Area(colour) => block(colour),
             Swatch::Level(below, top) => block(below).and(line(-10, 10, y - 6, top)),
+            Swatch::Line(colour, width) => {
+                area.draw(&PathElement::new([(x - 10, y), (x + 10, y)], colour.stroke_width(width)))
+            }
             Swatch::Dashes(colour) => line(-10, -2, y, colour).and(line(2, 10, y, colour)),
             Swatch::Up(colour) => triangle(-Self::TRIANGLE, colour),
             Swatch::Down(colour) => triangle(Self::TRIANGLE, colour),
@@ -132,6 +138,21 @@ pub(super) fn draw_legend(area: &Area<'_>, (start, y): (i32, i32), entries: &[(S
         swatch.draw(area, (x + 10, y));
         drawn(area.draw_text(words, &left(16, INK), (x + 26, y)));
     }
+}
+
+/// A number without trailing zeros.
+pub(super) fn number(value: f64) -> String {
+    let text = format!("{value:.6}");
+    text.trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
+/// A text on one line of at most `max` letters. A longer one loses its middle, since names often differ only at their end.
+pub(super) fn elided(text: &str, max: usize) -> String {
+    let mut letters: Vec<char> = on_one_line(text).chars().collect();
+    if letters.len() > max {
+        letters.splice((max - 1) / 2..letters.len() - max / 2, ['…']);
+    }
+    letters.into_iter().collect()
 }
 
 /// Unwraps a drawing result: drawing to a string cannot fail.

@@ -2,124 +2,126 @@
 //!
 //! Faults, new leaders and drained nodes are vertical lines through all panels. Their numbers stand above the panels
 //! and are explained below them, so that no text covers a curve.
+//! If there are too many for that, each kind is a row of ticks above the panels.
+use std::ops::Range;
+
 use plotters::backend::SVGBackend;
-use plotters::chart::ChartContext;
-use plotters::coord::types::{RangedCoordf64, RangedCoordu64};
 use plotters::prelude::*;
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
 
 use super::canvas::{
-    Area, HEADER, INK, KEY_LINE, LINE, SIGN_RADIUS, SOFT, Swatch, WIDTH, bold, centred, colour, draw_legend,
-    draw_sign, drawn, left, right,
+    Area, HEADER, INK, KEY_LINE, SIGN_RADIUS, SOFT, Swatch, WIDTH, bold, centred, colour, draw_legend,
+    draw_sign, drawn, elided, left, number, right,
 };
-use super::markers::{Marker, NUMBERED_MAX, markers, rows};
+use super::markers::{Marker, MarkerKind, NUMBERED_MAX, markers, rows};
+use super::panel::{LEFT, Panel, RIGHT, column};
 use super::steps::seconds;
+use crate::plural::counted;
 use crate::{ScenarioInfo, time};
 
-/// Left end of the time axis.
-pub(super) const LEFT: i32 = 76;
-pub(super) const RIGHT: i32 = 24;
-/// Columns of the time axis.
-pub(super) const COLUMNS: u64 = (WIDTH - LEFT - RIGHT) as u64;
-/// The space before the name of a vertical axis.
-const EDGE: i32 = 12;
-const PANEL: i32 = 180;
+/// Height of the time axis.
 const AXIS: i32 = 50;
-/// Height of the name above a panel.
-const NAME: i32 = 40;
 /// How many letters of the key fit into one of two columns.
-const COLUMN_LETTERS: usize = 62;
+const COLUMN_LETTERS: usize = 58;
+/// How many letters of the scenario's name are shown.
+const NAME_LETTERS: usize = 64;
 /// Height of a row of symbols.
 const ROW: i32 = 2 * SIGN_RADIUS + 8;
 
-/// The axes of a panel: seconds, and a number of things.
-pub(super) type Axes<'a, 'b> = ChartContext<'a, SVGBackend<'b>, Cartesian2d<RangedCoordf64, RangedCoordu64>>;
-
-/// The parts that all panels of a chart share.
-pub(super) struct Frame<'a> {
-    scenario: &'a ScenarioInfo,
-    panels: usize,
-    markers: Vec<Marker>,
-    /// The row of each numbered marker's symbol.
-    rows: Vec<usize>,
-    /// The end of the time axis.
-    pub(super) end: SimTime,
+/// The content of a chart.
+#[derive(Default)]
+pub(super) struct Chart {
+    /// What the subtitle says after the parameters and the seed.
+    pub(super) notes: Vec<String>,
+    pub(super) legend: Vec<(Swatch, String)>,
+    pub(super) panels: Vec<Panel>,
 }
 
-impl<'a> Frame<'a> {
-    /// Space for this number of panels, at least one.
-    pub(super) fn new(recording: &Recording, scenario: &'a ScenarioInfo, panels: usize) -> Self {
-        let markers = markers(recording);
-        let end = recording.ended.max(SimTime::from_millis(1));
-        let mut frame = Frame { scenario, panels: panels.max(1), markers, rows: Vec::new(), end };
-        let places: Vec<i32> = frame.numbered().iter().map(|marker| frame.x(marker.time)).collect();
-        frame.rows = rows(&places, ROW);
-        frame
+impl Chart {
+    /// An empty chart that names the length of its periods.
+    pub(super) fn in_steps(periods: &[Range<SimTime>]) -> Self {
+        let step = periods.first().map(|first| format!("steps of {}", time::short(first.end)));
+        Chart { notes: step.into_iter().collect(), ..Chart::default() }
     }
 
-    /// Draws the chart: `panel` draws the panel with a given number. The subtitle counts the `things` without one.
-    pub(super) fn draw(
-        &self,
-        (hidden, things): (usize, &str),
-        legend: &[(Swatch, String)],
-        panel: impl Fn(&Area<'_>, usize),
-    ) -> String {
+    /// The chart as SVG, with the faults and leader changes of a run.
+    pub(super) fn draw(&self, recording: &Recording, scenario: &ScenarioInfo) -> String {
+        let frame = Frame::new(recording, if self.legend.is_empty() { HEADER } else { HEADER + KEY_LINE });
+        let mut top = frame.top + frame.strip_height();
+        let bottom = self.panels.iter().fold(top, |top, panel| panel.plot_rows(top).end);
+        let size = (WIDTH as u32, (bottom + AXIS + frame.key_height()) as u32);
         let mut svg = String::new();
-        let root =
-            SVGBackend::with_string(&mut svg, (WIDTH as u32, self.height() as u32)).into_drawing_area();
+        let root = SVGBackend::with_string(&mut svg, size).into_drawing_area();
         drawn(root.fill(&WHITE));
-        drawn(root.draw_text(&self.scenario.name, &bold(24, INK), (LEFT, 24)));
-        let more = if hidden > 0 { format!("; {hidden} more {things} are not shown") } else { String::new() };
-        let subtitle = format!("seed {}{more}", self.scenario.seed);
-        drawn(root.draw_text(&subtitle, &right(16, SOFT), (WIDTH - RIGHT, 24)));
-        draw_legend(&root, (LEFT, 56), legend);
-        let mut top = HEADER + self.strip();
-        for number in 0..self.panels {
-            let height = if self.is_last(number) { PANEL + AXIS } else { PANEL };
-            panel(&root.clone().shrink((0, top), (WIDTH as u32, height as u32)), number);
-            top += height;
+        self.draw_header(&root, scenario);
+        frame.draw_strip(&root);
+        for panel in &self.panels {
+            panel.draw(&root, top, frame.end);
+            frame.draw_marker_lines(&root, panel.plot_rows(top));
+            top = panel.plot_rows(top).end;
         }
-        self.draw_time_axis(&root, top - AXIS);
-        self.draw_markers(&root);
-        self.draw_key(&root, top);
+        frame.draw_time_axis(&root, bottom);
+        frame.draw_key(&root, bottom + AXIS);
         drop(root);
         svg
     }
 
-    /// The axes of a panel with its name above, from 0 to `top` of a unit.
-    pub(super) fn axes<'b, 'c>(
-        &self,
-        area: &'b Area<'c>,
-        number: usize,
-        (name, unit): (&str, &str),
-        top: u64,
-    ) -> Axes<'b, 'c> {
-        let is_last = self.is_last(number);
-        drawn(area.draw_text(name, &bold(17, INK), (LEFT, 24)));
-        let mut axes = drawn(
-            ChartBuilder::on(area)
-                .margin_top(NAME)
-                .margin_left(EDGE)
-                .margin_right(RIGHT)
-                .set_label_area_size(LabelAreaPosition::Left, LEFT - EDGE)
-                .margin_bottom(if is_last { AXIS } else { 0 })
-                .build_cartesian_2d(0f64..seconds(self.end), 0..top),
-        );
-        drawn(
-            axes.configure_mesh()
-                .disable_x_mesh()
-                .disable_x_axis()
-                .light_line_style(TRANSPARENT)
-                .bold_line_style(LINE)
-                .axis_style(TRANSPARENT)
-                .y_labels(6)
-                .y_desc(unit)
-                .label_style(left(15, SOFT))
-                .axis_desc_style(left(15, SOFT))
-                .draw(),
-        );
-        axes
+    fn draw_header(&self, root: &Area<'_>, scenario: &ScenarioInfo) {
+        drawn(root.draw_text(&elided(&scenario.name, NAME_LETTERS), &bold(24, INK), (LEFT, 24)));
+        let mut parts: Vec<_> =
+            scenario.params.iter().map(|(name, value)| format!("{name}={value}")).collect();
+        parts.push(format!("seed {}", scenario.seed));
+        parts.extend_from_slice(&self.notes);
+        drawn(root.draw_text(&elided(&parts.join(", "), 2 * COLUMN_LETTERS), &left(16, SOFT), (LEFT, 50)));
+        draw_legend(root, (LEFT, HEADER), &self.legend);
+    }
+}
+
+/// If there are more than `max` items, keeps those with the lowest keys, and returns a note that counts the others.
+pub(super) fn keep_first<T, K: Ord>(
+    items: &mut Vec<T>,
+    max: usize,
+    noun: &str,
+    key: impl FnMut(&T) -> K,
+) -> Option<String> {
+    let hidden = items.len().checked_sub(max).filter(|hidden| *hidden > 0)?;
+    items.sort_by_cached_key(key);
+    items.truncate(max);
+    Some(format!("{} not shown", counted(hidden as u64, noun)))
+}
+
+/// The time axis and the markers, which all panels of a chart share.
+struct Frame {
+    /// The markers with a number and a line: all, or none if there are too many.
+    numbered: Vec<Marker>,
+    /// The row of each numbered marker's symbol.
+    rows: Vec<usize>,
+    /// Otherwise the columns at which each kind occurs.
+    ticks: Vec<(MarkerKind, Vec<i32>)>,
+    /// Where the strip of symbols or ticks begins.
+    top: i32,
+    /// The end of the time axis.
+    end: SimTime,
+}
+
+impl Frame {
+    fn new(recording: &Recording, top: i32) -> Self {
+        let markers = markers(recording);
+        let end = recording.ended.max(SimTime::from_millis(1));
+        let mut frame = Frame { numbered: Vec::new(), rows: Vec::new(), ticks: Vec::new(), top, end };
+        if markers.len() <= NUMBERED_MAX {
+            frame.rows = rows(&markers.iter().map(|marker| frame.x(marker)).collect::<Vec<_>>(), ROW);
+            frame.numbered = markers;
+            return frame;
+        }
+        for kind in MarkerKind::ALL {
+            let of_kind = markers.iter().filter(|marker| marker.kind == kind);
+            let mut columns: Vec<i32> = of_kind.map(|marker| frame.x(marker)).collect();
+            columns.dedup();
+            frame.ticks.extend((!columns.is_empty()).then_some((kind, columns)));
+        }
+        frame
     }
 
     /// The axis below the last panel, with round numbers of its unit.
@@ -133,63 +135,61 @@ impl<'a> Frame<'a> {
         for at in (0..=12).map(|number| f64::from(number) * step).filter(|at| *at <= units) {
             let x = LEFT + (f64::from(WIDTH - LEFT - RIGHT) * at / units).round() as i32;
             drawn(root.draw(&PathElement::new([(x, y), (x, y + 4)], SOFT)));
-            drawn(root.draw_text(&label(at), &centred(15, SOFT), (x, y + 15)));
+            drawn(root.draw_text(&number(at), &centred(15, SOFT), (x, y + 15)));
         }
         let middle = ((LEFT + WIDTH - RIGHT) / 2, y + 36);
         drawn(root.draw_text(&format!("time ({unit})"), &centred(15, SOFT), middle));
     }
 
-    fn is_last(&self, number: usize) -> bool {
-        number + 1 == self.panels
+    fn x(&self, marker: &Marker) -> i32 {
+        column(seconds(marker.time), self.end)
     }
 
-    fn numbered(&self) -> &[Marker] {
-        &self.markers[..self.markers.len().min(NUMBERED_MAX)]
+    fn strip_height(&self) -> i32 {
+        let rows = self.rows.iter().map(|row| row + 1).max().unwrap_or(self.ticks.len());
+        // The space above the first title is part of it.
+        rows as i32 * ROW - 14
     }
 
-    /// Height of the strip of symbols above the panels.
-    fn strip(&self) -> i32 {
-        let rows = self.rows.iter().map(|row| row + 1).max().unwrap_or(0);
-        rows as i32 * ROW
-    }
-
-    fn height(&self) -> i32 {
-        let key_lines = self.numbered().len().div_ceil(self.key_columns()) as i32;
-        HEADER + self.strip() + self.panels as i32 * PANEL + AXIS + key_lines * KEY_LINE + KEY_LINE + 12
-    }
-
-    /// The column of a point in time.
-    pub(super) fn x(&self, time: SimTime) -> i32 {
-        LEFT + (f64::from(WIDTH - LEFT - RIGHT) * seconds(time) / seconds(self.end)).round() as i32
-    }
-
-    /// Symbols above, and dashed lines through all panels except their names.
-    fn draw_markers(&self, root: &Area<'_>) {
-        let panels_top = HEADER + self.strip();
-        for (index, marker) in self.markers.iter().enumerate() {
-            let x = self.x(marker.time);
-            for number in 0..self.panels as i32 {
-                let top = panels_top + number * PANEL;
-                for y in (top + NAME..top + PANEL).step_by(8) {
-                    let segment = [(x, y), (x, (y + 4).min(top + PANEL))];
-                    drawn(root.draw(&PathElement::new(segment, colour(marker.kind))));
-                }
-            }
-            if let Some(row) = self.rows.get(index) {
-                let y = HEADER + *row as i32 * ROW + SIGN_RADIUS;
-                draw_sign(root, (x, y), marker.kind, index + 1);
+    /// The symbols or ticks above the panels.
+    fn draw_strip(&self, root: &Area<'_>) {
+        let middle = |row: usize| self.top + row as i32 * ROW + SIGN_RADIUS;
+        for (index, (marker, row)) in self.numbered.iter().zip(&self.rows).enumerate() {
+            draw_sign(root, (self.x(marker), middle(*row)), marker.kind, index + 1);
+        }
+        for (row, (kind, columns)) in self.ticks.iter().enumerate() {
+            let y = middle(row);
+            drawn(root.draw_text(kind.row_label(), &right(15, SOFT), (LEFT - 8, y)));
+            for &x in columns {
+                drawn(
+                    root.draw(&PathElement::new([(x, y - SIGN_RADIUS), (x, y + SIGN_RADIUS)], colour(*kind))),
+                );
             }
         }
+    }
+
+    /// Dashed lines through the rows of a plot.
+    fn draw_marker_lines(&self, root: &Area<'_>, rows: Range<i32>) {
+        for marker in &self.numbered {
+            let x = self.x(marker);
+            for y in rows.clone().step_by(8) {
+                drawn(root.draw(&PathElement::new([(x, y), (x, rows.end.min(y + 4))], colour(marker.kind))));
+            }
+        }
+    }
+
+    fn key_height(&self) -> i32 {
+        (self.numbered.len().div_ceil(self.key_columns()) as i32 + 1) * KEY_LINE
     }
 
     /// The number of columns of the key: two if all its lines are short enough, or else one.
     fn key_columns(&self) -> usize {
         let is_long = |marker: &Marker| key_text(marker).chars().count() > COLUMN_LETTERS;
-        if self.numbered().iter().any(is_long) { 1 } else { 2 }
+        if self.numbered.iter().any(is_long) { 1 } else { 2 }
     }
 
     fn draw_key(&self, root: &Area<'_>, top: i32) {
-        let numbered = self.numbered();
+        let numbered = &self.numbered;
         let columns = self.key_columns();
         let lines = numbered.len().div_ceil(columns);
         let letters = if columns == 1 { 2 * COLUMN_LETTERS } else { COLUMN_LETTERS };
@@ -197,17 +197,8 @@ impl<'a> Frame<'a> {
             let column = LEFT + (index / lines) as i32 * (WIDTH - LEFT - RIGHT) / 2;
             let y = top + (index % lines) as i32 * KEY_LINE + SIGN_RADIUS + 12;
             draw_sign(root, (column + SIGN_RADIUS, y), marker.kind, index + 1);
-            let mut text = key_text(marker);
-            if let Some((end, _)) = text.char_indices().nth(letters) {
-                text.replace_range(end.., "…");
-            }
+            let text = elided(&key_text(marker), letters);
             drawn(root.draw_text(&text, &left(16, INK), (column + 3 * SIGN_RADIUS, y)));
-        }
-        let hidden = self.markers.len() - numbered.len();
-        if hidden > 0 {
-            let y = top + lines as i32 * KEY_LINE + 18;
-            let text = format!("{hidden} more events are shown as lines without a number.");
-            drawn(root.draw_text(&text, &left(16, SOFT), (LEFT, y)));
         }
     }
 }
@@ -224,10 +215,4 @@ fn axis_unit(end: SimTime) -> (&'static str, f64) {
         1_200..36_000 => ("min", 60.0),
         _ => ("h", 3_600.0),
     }
-}
-
-/// A number without trailing zeros.
-fn label(value: f64) -> String {
-    let text = format!("{value:.4}");
-    text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }

@@ -7,8 +7,8 @@ use crate::fault_groups::fault_groups;
 use crate::locale::Locale;
 use crate::words::availability;
 
-/// Maximum number of markers with a number and a line in the key. Further markers are lines without a number.
-pub(super) const NUMBERED_MAX: usize = 16;
+/// A chart with more markers than this shows them as ticks, without numbers and a key.
+pub(super) const NUMBERED_MAX: usize = 24;
 
 /// The kind of event that a marker shows. Each has its own symbol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,6 +21,20 @@ pub(super) enum MarkerKind {
     Leader,
     /// A node was drained, paused or made active again.
     Planned,
+}
+
+impl MarkerKind {
+    pub(super) const ALL: [Self; 4] = [Self::Fault, Self::Repair, Self::Leader, Self::Planned];
+
+    /// The name of a row of such markers.
+    pub(super) fn row_label(self) -> &'static str {
+        match self {
+            MarkerKind::Fault => "faults",
+            MarkerKind::Repair => "repairs",
+            MarkerKind::Leader => "new leaders",
+            MarkerKind::Planned => "maintenance",
+        }
+    }
 }
 
 /// A marked point in time.

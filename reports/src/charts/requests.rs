@@ -1,245 +1,213 @@
-//! Requests of each source over time, failures by cause, and the starts and ends of the tasks that serve them.
+//! Requests of each source over time, failures by cause, and the starts and ends of the containers that serve them.
 //!
 //! Each source has a panel with all requests and below it one with the failures, which has its own scale: three
-//! failures out of two hundred requests would be invisible in the first panel. Symbols for tasks stand at the top of
-//! the first panel.
+//! failures out of two hundred requests would be invisible in the first panel.
+use std::cmp::Reverse;
+use std::ops::Range;
+
 use plotters::prelude::*;
 use sim_core::Recording;
+use sim_core::internal::measure::{RequestOutcomes, ServiceHistory};
 use sim_core::kernel::SimTime;
-use sim_core::metrics::keys;
-use sim_core::model::{Fact, FailureCause, ObjectId, ServiceId, TaskState, TrafficId};
-use sim_core::traffic::{Counts, Tally};
+use sim_core::model::{FailureCause, ObjectId, TrafficId};
+use sim_core::traffic::Counts;
 
 use super::ChartKind;
-use super::canvas::{
-    Area, HARM, HARM_PALE, INK, LINE, RUN, RUN_PALE, SOFT, Swatch, WIDTH, draw_legend, drawn, left,
-    legend_width,
-};
-use super::frame::{Axes, COLUMNS, Frame, LEFT, RIGHT};
-use super::steps::seconds;
-use crate::ScenarioInfo;
+use super::canvas::{HARM, HARM_PALE, INK, LINE, RUN, RUN_PALE, SOFT, Swatch};
+use super::frame::{Chart, keep_first};
+use super::panel::{COLUMNS, LOW, Layer, Panel, TALL, peak};
+use super::scale::Scale;
+use super::steps::{periods, seconds};
 use crate::locale::Locale;
 use crate::updates::{ServiceUpdate, updates};
 use crate::words::cause_name;
 
 pub(super) const KIND: ChartKind = ChartKind {
     file: "requests.svg",
-    meaning: "Requests of each source, failures by cause, and tasks that start or end.",
-    applies: |recording| recording.tallies.iter().any(|tally| tally.total().sent > 0),
-    draw,
+    meaning: "Requests of each source, late answers, retries, failures by cause, and containers that start or end.",
+    build,
 };
 
-/// Maximum number of sources with panels. The first ones are shown.
+/// The most sources that have panels.
 const SOURCES_MAX: usize = 8;
-/// The fills of the causes of failure, which get them in the order in which they occur in [`FailureCause::ALL`].
-const FILLS: [RGBColor; FailureCause::ALL.len()] =
-    [HARM, HARM_PALE, INK, SOFT, RGBColor(0x6b, 0x25, 0x04), LINE];
-/// The part of a panel above which the symbols stand.
-const SIGNS_Y: i32 = 46;
+const LATE: RGBColor = RGBColor(0xe6, 0xa8, 0x17);
+const ATTEMPTS: Swatch = Swatch::Line(INK, 1);
+const STARTS: Swatch = Swatch::Up(RUN);
+const ENDS: Swatch = Swatch::Down(SOFT);
+/// Stretches the scale, so that the symbols of containers stand above the requests.
+const HEADROOM: f64 = 1.1;
 
-/// A cause of failure with its colour.
-type Fill = (FailureCause, RGBColor);
-
-/// The content of a panel.
-#[derive(Clone, Copy)]
-enum Part {
-    All,
-    Failed,
+/// The colour of a cause, which is the same in every run.
+fn fill(cause: FailureCause) -> RGBColor {
+    match cause {
+        FailureCause::Refused => HARM,
+        FailureCause::BlackHole => INK,
+        FailureCause::Reset => HARM_PALE,
+        FailureCause::Timeout => RGBColor(0x6b, 0x4b, 0xb0),
+        FailureCause::EntryDown => RGBColor(0x8a, 0x94, 0x9c),
+        FailureCause::Unresolved => RGBColor(0x58, 0xc4, 0xb6),
+    }
 }
 
 /// A source that has sent requests.
 struct Source<'a> {
-    recording: &'a Recording,
-    id: TrafficId,
-    tally: &'a Tally,
-    /// The service that it sends to.
-    service: Option<ServiceId>,
+    name: &'a str,
+    service: &'a str,
+    total: &'a Counts,
+    buckets: Vec<Bucket>,
+    events: ServiceEvents,
 }
 
-/// Requests in an interval, per second.
+/// What happened to the service that a source sends to.
+#[derive(Default)]
+struct ServiceEvents {
+    updates: Vec<Range<SimTime>>,
+    /// When containers really started and ended, whatever the managers knew.
+    starts: Vec<SimTime>,
+    ends: Vec<SimTime>,
+}
+
+/// The requests that were first sent in a period.
 struct Bucket {
-    from: f64,
-    to: f64,
+    period: Range<SimTime>,
     counts: Counts,
-    length: u64,
+    /// Zero in a recording without time series.
+    retries: u64,
 }
 
-fn draw(recording: &Recording, scenario: &ScenarioInfo) -> String {
-    let all: Vec<Source<'_>> = sources(recording);
-    let shown = &all[..all.len().min(SOURCES_MAX)];
-    let panels: Vec<(&Source<'_>, Part)> = shown
-        .iter()
-        .flat_map(|source| {
-            let failed = (source.tally.total().failed() > 0).then_some((source, Part::Failed));
-            std::iter::once((source, Part::All)).chain(failed)
-        })
-        .collect();
-    let frame = Frame::new(recording, scenario, panels.len());
-    let hidden = all.len() - shown.len();
-    let occurs = |cause: &FailureCause| shown.iter().any(|source| source.tally.total().failed_by(*cause) > 0);
-    let fills: Vec<Fill> = FailureCause::ALL.into_iter().filter(occurs).zip(FILLS).collect();
-    frame.draw((hidden, "sources"), &legend(&frame, shown), |area, number| match panels.get(number) {
-        Some((source, Part::All)) => draw_all(&frame, area, number, source),
-        Some((source, Part::Failed)) => draw_failed(&frame, area, number, source, &fills),
-        None => drawn(area.draw_text("No requests were sent.", &left(18, SOFT), (LEFT, 85))),
-    })
-}
+fn build(recording: &Recording) -> Option<Chart> {
+    let total = |id: &TrafficId| recording.tallies[id.index()].total();
+    let ids = (0..recording.tallies.len()).map(TrafficId::from_index);
+    let mut ids: Vec<_> = ids.filter(|id| total(id).sent > 0).collect();
+    if ids.is_empty() {
+        return None;
+    }
+    let periods = periods(recording, COLUMNS);
+    let mut chart = Chart::in_steps(&periods);
+    let worst_first = |id: &TrafficId| Reverse((RequestOutcomes::of(total(id)).harmed(), total(id).sent));
+    chart.notes.extend(keep_first(&mut ids, SOURCES_MAX, "source", worst_first));
 
-fn sources(recording: &Recording) -> Vec<Source<'_>> {
-    let names = recording.census.names();
-    let shown = recording.tallies.iter().enumerate().map(|(place, tally)| {
-        let id = TrafficId::from_index(place);
-        let services =
-            recording.census.services().filter(|(_, service)| service.name == names.traffic_service(id));
-        Source { recording, id, tally, service: services.map(|(service, _)| service).last() }
-    });
-    shown.filter(|source| source.tally.total().sent > 0).collect()
+    let (names, histories, updates) =
+        (recording.census.names(), recording.service_histories(), updates(recording));
+    let mut sources = Vec::new();
+    for id in ids {
+        let service = names.traffic_service(id);
+        let history = histories.iter().find(|history| history.name == service);
+        let events =
+            history.map(|history| ServiceEvents::of(history, &updates, recording.ended)).unwrap_or_default();
+        let buckets = periods.iter().map(|period| Bucket::of(recording, id, period.clone())).collect();
+        sources.push(Source { name: names.traffic(id), service, total: total(&id), buckets, events });
+    }
+    chart.legend = legend(&sources);
+    for source in &sources {
+        chart.panels.push(source.requests_panel(&periods));
+        if source.total.failed() > 0 {
+            chart.panels.push(source.failures_panel());
+        }
+    }
+    Some(chart)
 }
 
 /// The entries for what the panels show.
-fn legend(frame: &Frame<'_>, shown: &[Source<'_>]) -> Vec<(Swatch, String)> {
-    let any = |has: &dyn Fn(&Source<'_>) -> bool| shown.iter().any(has);
+fn legend(sources: &[Source<'_>]) -> Vec<(Swatch, String)> {
+    let any = |has: fn(&Source<'_>) -> bool| sources.iter().any(has);
     let entries = [
-        (Swatch::Area(RUN_PALE), "sent", !shown.is_empty()),
-        (Swatch::Area(HARM), "failed", any(&|source| source.tally.total().failed() > 0)),
-        (Swatch::Area(LINE), "update", any(&|source| !update_bands(frame, source, 0).is_empty())),
-        (Swatch::Up(RUN), "task runs", any(&|source| !task_signs(frame, source).0.is_empty())),
-        (Swatch::Down(SOFT), "task ends", any(&|source| !task_signs(frame, source).1.is_empty())),
+        (Swatch::Area(RUN_PALE), "sent", true),
+        (Swatch::Area(LATE), "late", any(|source| source.total.late() > 0)),
+        (Swatch::Area(HARM), "failed", any(|source| source.total.failed() > 0)),
+        (ATTEMPTS, "with their retries", sources.iter().any(Source::has_retries)),
+        (Swatch::Area(LINE), "update", any(|source| !source.events.updates.is_empty())),
+        (STARTS, "container starts", any(|source| !source.events.starts.is_empty())),
+        (ENDS, "container ends", any(|source| !source.events.ends.is_empty())),
     ];
-    entries
-        .into_iter()
-        .filter(|(.., occurs)| *occurs)
-        .map(|(swatch, words, _)| (swatch, words.to_owned()))
-        .collect()
+    let shown = entries.into_iter().filter(|(.., occurs)| *occurs);
+    shown.map(|(swatch, words, _)| (swatch, words.to_owned())).collect()
 }
 
-fn draw_all(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Source<'_>) {
-    let names = source.recording.census.names();
-    let name = names.traffic(source.id);
-    let service = names.traffic_service(source.id);
-    let buckets = buckets(source.tally, frame);
-    let most = buckets.iter().map(|bucket| bucket.rate(bucket.counts.sent)).max().unwrap_or(0);
-    let title = format!("\"{name}\": requests per second to {service}");
-    let top = most + (most / 4).max(1);
-    let mut axes = frame.axes(area, number, (&title, "requests/s"), top);
-    drawn(axes.draw_series(update_bands(frame, source, top)));
-    for bucket in &buckets {
-        bucket.draw(&axes, [0, bucket.counts.sent], RUN_PALE);
+impl Source<'_> {
+    fn requests_panel(&self, periods: &[Range<SimTime>]) -> Panel {
+        let attempts = self.rates(|bucket| bucket.counts.sent + bucket.retries);
+        let title = format!("\"{}\": requests per second to {}", self.name, self.service);
+        let mut panel = self.empty_panel(title, peak(&attempts) * HEADROOM, TALL);
+        self.add_bars(&mut panel, RUN_PALE, |counts| 0..counts.sent);
+        self.add_bars(&mut panel, LATE, |counts| counts.failed()..counts.failed() + counts.late());
+        self.add_bars(&mut panel, HARM, |counts| 0..counts.failed());
+        if self.has_retries() {
+            panel.add_series(periods, &attempts, ATTEMPTS);
+        }
+        panel.layers.push(Layer::Symbols(self.events.starts.clone(), Swatch::TRIANGLE + 2, STARTS));
+        panel.layers.push(Layer::Symbols(self.events.ends.clone(), 3 * Swatch::TRIANGLE + 4, ENDS));
+        panel
     }
-    for bucket in buckets.iter().filter(|bucket| bucket.counts.failed() > 0) {
-        bucket.draw(&axes, [0, bucket.counts.failed()], HARM);
+
+    /// Failures stacked by cause, in the order of its legend.
+    fn failures_panel(&self) -> Panel {
+        let title = format!("\"{}\": failed per second", self.name);
+        let mut panel = self.empty_panel(title, peak(&self.rates(|bucket| bucket.counts.failed())), LOW);
+        let causes: Vec<_> =
+            FailureCause::ALL.into_iter().filter(|cause| self.total.failed_by(*cause) > 0).collect();
+        for (index, &cause) in causes.iter().enumerate() {
+            self.add_bars(&mut panel, fill(cause), |counts| {
+                let below: u64 = causes[..index].iter().map(|lower| counts.failed_by(*lower)).sum();
+                below..below + counts.failed_by(cause)
+            });
+            let words = format!("{} {}", cause_name(cause, Locale::ENGLISH), self.total.failed_by(cause));
+            panel.legend.push((Swatch::Area(fill(cause)), words));
+        }
+        panel
     }
-    let (starts, ends) = task_signs(frame, source);
-    starts.into_iter().for_each(|x| Swatch::Up(RUN).draw(area, (x, SIGNS_Y)));
-    ends.into_iter().for_each(|x| Swatch::Down(SOFT).draw(area, (x, SIGNS_Y + 2 * Swatch::TRIANGLE + 2)));
-}
 
-fn draw_failed(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Source<'_>, fills: &[Fill]) {
-    let name = source.recording.census.names().traffic(source.id);
-    let buckets = buckets(source.tally, frame);
-    let most = buckets.iter().map(|bucket| bucket.rate(bucket.counts.failed())).max().unwrap_or(0);
-    let title = format!("\"{name}\": failed per second");
-    let top = most + (most / 8).max(1);
-    let mut axes = frame.axes(area, number, (&title, "requests/s"), top);
-    drawn(axes.draw_series(update_bands(frame, source, top)));
-    let total = source.tally.total();
-    let causes: Vec<_> = fills.iter().copied().filter(|(cause, _)| total.failed_by(*cause) > 0).collect();
-    draw_stack(&axes, &buckets, &causes);
-    let entry = |(cause, fill)| {
-        (Swatch::Area(fill), format!("{} {}", cause_name(cause, Locale::ENGLISH), total.failed_by(cause)))
-    };
-    let legend: Vec<(Swatch, String)> = causes.into_iter().map(entry).collect();
-    draw_legend(area, (WIDTH - RIGHT - legend_width(&legend), 24), &legend);
-}
+    /// A panel for rates up to `max`, in which the updates of the service are shaded.
+    fn empty_panel(&self, title: String, max: f64, height: i32) -> Panel {
+        let mut panel = Panel::new(title, Scale::linear(max, ""), height);
+        self.events.updates.iter().for_each(|update| panel.add_band(update, LINE.mix(0.8)));
+        panel
+    }
 
-/// The intervals in which the service of a source is updated.
-fn update_bands(frame: &Frame<'_>, source: &Source<'_>, top: u64) -> Vec<Rectangle<(f64, u64)>> {
-    let band = |update: ServiceUpdate| {
-        let until = update.ended.unwrap_or(frame.end);
-        Rectangle::new([(seconds(update.began), 0), (seconds(until), top)], LINE.mix(0.8).filled())
-    };
-    let updates = updates(source.recording).into_iter();
-    updates.filter(|update| Some(update.service) == source.service).map(band).collect()
-}
-
-/// Failures stacked by cause, in the order of the legend above the panel.
-fn draw_stack(axes: &Axes<'_, '_>, buckets: &[Bucket], causes: &[Fill]) {
-    for (place, (cause, fill)) in causes.iter().enumerate() {
-        for bucket in buckets.iter().filter(|bucket| bucket.counts.failed_by(*cause) > 0) {
-            let below: u64 = causes[..place].iter().map(|(lower, _)| bucket.counts.failed_by(*lower)).sum();
-            bucket.draw(axes, [below, below + bucket.counts.failed_by(*cause)], *fill);
+    /// Adds a bar for each bucket, from one number of requests up to another.
+    fn add_bars(&self, panel: &mut Panel, fill: RGBColor, extent: impl Fn(&Counts) -> Range<u64>) {
+        for bucket in &self.buckets {
+            let Range { start, end } = extent(&bucket.counts);
+            panel.add_bar(&bucket.period, bucket.rate(start)..bucket.rate(end), fill);
         }
     }
+
+    fn rates(&self, count: fn(&Bucket) -> u64) -> Vec<Option<f64>> {
+        self.buckets.iter().map(|bucket| Some(bucket.rate(count(bucket)))).collect()
+    }
+
+    fn has_retries(&self) -> bool {
+        self.buckets.iter().any(|bucket| bucket.retries > 0)
+    }
 }
 
-/// The columns at which tasks of the service start, and those at which they end. Symbols that would overlap are left out.
-fn task_signs(frame: &Frame<'_>, source: &Source<'_>) -> (Vec<i32>, Vec<i32>) {
-    let recording = source.recording;
-    let mut starts = Vec::new();
-    let mut ends = Vec::new();
-    let mut add = |time: SimTime, is_start: bool| {
-        let (x, columns): (i32, &mut Vec<i32>) =
-            (frame.x(time), if is_start { &mut starts } else { &mut ends });
-        if columns.last().is_none_or(|last| x > last + Swatch::TRIANGLE) {
-            columns.push(x);
+impl ServiceEvents {
+    fn of(history: &ServiceHistory, updates: &[ServiceUpdate], end: SimTime) -> Self {
+        let mut events = ServiceEvents::default();
+        for update in updates.iter().filter(|update| history.ids.contains(&update.service)) {
+            events.updates.push(update.began..update.ended.unwrap_or(end));
         }
-    };
-    if let Some(service) = source.service
-        && recording.repetitions().spans(service).next().is_some()
-    {
-        // Facts are missing, but the metric is whole.
-        let listed = recording.measurement(keys::TASKS_LISTED_AS_RUNNING, service);
-        let changes = listed.into_iter().flat_map(|listed| listed.history.windows(2));
-        changes.for_each(|pair| add(pair[1].0, pair[1].1 > pair[0].1));
-        return (starts, ends);
+        for pair in history.changes.windows(2) {
+            let ((_, before), (time, after)) = (pair[0], pair[1]);
+            events.starts.extend((after.alive > before.alive).then_some(time));
+            events.ends.extend((after.alive < before.alive).then_some(time));
+        }
+        events
     }
-    for record in &recording.facts {
-        let Fact::TaskState { task, from, to, .. } = record.fact else { continue };
-        let Some(entry) = recording.census.task(task) else { continue };
-        if entry.service.is_none() || entry.service != source.service || !entry.has_run {
-            continue;
-        }
-        if to == TaskState::Running || to > TaskState::Running && from <= TaskState::Running {
-            add(record.time, to == TaskState::Running);
-        }
-    }
-    (starts, ends)
-}
-
-/// The seconds of a source, merged where a second is narrower than a column.
-fn buckets(tally: &Tally, frame: &Frame<'_>) -> Vec<Bucket> {
-    let length = (frame.end.as_nanos() / 1_000_000_000).div_ceil(COLUMNS).max(1);
-    let mut buckets: Vec<Bucket> = Vec::new();
-    for (start, counts) in tally.seconds() {
-        let start = start.as_nanos() / 1_000_000_000 / length * length;
-        match buckets.last_mut().filter(|bucket| bucket.from == start as f64) {
-            Some(bucket) => bucket.counts.add(counts),
-            None => {
-                let from = SimTime::from_secs(start);
-                let to = SimTime::from_secs(start + length).min(frame.end);
-                buckets.push(Bucket { from: seconds(from), to: seconds(to), counts: *counts, length });
-            }
-        }
-    }
-    buckets
 }
 
 impl Bucket {
-    /// Draws a bar from one number of requests to another, as rates. The axis has only whole numbers, so it counts in pixels.
-    fn draw(&self, axes: &Axes<'_, '_>, [low, high]: [u64; 2], fill: RGBColor) {
-        let area = axes.plotting_area().strip_coord_spec();
-        let (left, top) = area.get_base_pixel();
-        let corner = |time: f64, count: u64| {
-            let [(x, below), (_, above)] =
-                [count / self.length, self.rate(count)].map(|rate| axes.backend_coord(&(time, rate)));
-            let rise = (u64::from(below.abs_diff(above)) * (count % self.length)).div_ceil(self.length);
-            (x - left, below - rise as i32 - top)
+    fn of(recording: &Recording, source: TrafficId, period: Range<SimTime>) -> Self {
+        let Some(series) = recording.series() else {
+            let counts = recording.tallies[source.index()].between(period.start, period.end);
+            return Bucket { period, counts, retries: 0 };
         };
-        drawn(area.draw(&Rectangle::new([corner(self.from, low), corner(self.to, high)], fill.filled())));
+        let sample = series.traffic_during(source, period.clone());
+        Bucket { period, counts: sample.counts, retries: sample.retries }
     }
 
-    /// Requests per second, rounded up.
-    fn rate(&self, count: u64) -> u64 {
-        count.div_ceil(self.length)
+    /// Requests per second. A last bucket of a few milliseconds counts as a second, or one request would set the scale.
+    fn rate(&self, count: u64) -> f64 {
+        count as f64 / (seconds(self.period.end) - seconds(self.period.start)).max(1.0)
     }
 }

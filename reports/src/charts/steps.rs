@@ -1,14 +1,27 @@
-//! Histories of a number that is constant between its changes.
-use sim_core::kernel::SimTime;
+//! Reduces time series, and histories of a number that is constant between its changes, to what a chart can show.
+use std::ops::Range;
+
+use sim_core::Recording;
+use sim_core::kernel::{SimDuration, SimTime};
+
+/// Divides a run into at most `max` periods. Each has whole steps of its time series, or whole seconds if it has none.
+pub(super) fn periods(recording: &Recording, max: u64) -> Vec<Range<SimTime>> {
+    let step = recording.series().map_or(SimDuration::from_secs(1), |series| series.step());
+    let steps = recording.ended.as_nanos().div_ceil(step.as_nanos()).max(1);
+    let merged = steps.div_ceil(max);
+    let boundary = |index: u64| recording.ended.min(SimTime::ZERO + step.times(index * merged));
+    (0..steps.div_ceil(merged)).map(|index| boundary(index)..boundary(index + 1)).collect()
+}
 
 /// The corners of a step line, as (seconds, value), from the first change to the end of the run.
 ///
 /// Of all changes within one column of the chart, only the first, the last, the smallest and the largest are kept: more
 /// would not be visible.
-pub(super) fn corners(history: &[(SimTime, u64)], end: SimTime, columns: u64) -> Vec<(f64, u64)> {
+pub(super) fn corners(history: &[(SimTime, u64)], end: SimTime, columns: u64) -> Vec<(f64, f64)> {
     let mut corners = Vec::new();
     let mut level = None;
     for (time, value) in thin(history, end, columns) {
+        let value = value as f64;
         if let Some(before) = level {
             corners.push((seconds(time), before));
         }
@@ -63,7 +76,7 @@ mod tests {
     #[test]
     fn a_stair_has_two_corners_a_step() {
         let corners = corners(&history(&[(1, 0), (2, 3)]), SimTime::from_secs(4), 100);
-        assert_eq!(corners, [(1.0, 0), (2.0, 0), (2.0, 3), (4.0, 3)]);
+        assert_eq!(corners, [(1.0, 0.0), (2.0, 0.0), (2.0, 3.0), (4.0, 3.0)]);
     }
 
     #[test]

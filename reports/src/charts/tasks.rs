@@ -4,40 +4,56 @@ use std::collections::BTreeMap;
 
 use plotters::prelude::*;
 use sim_core::Recording;
+use sim_core::internal::measure::{ReplicaCounts, ServiceHistory};
 use sim_core::kernel::SimTime;
-use sim_core::metrics::keys;
-use sim_core::model::ServiceId;
 
 use super::ChartKind;
-use super::canvas::{Area, HARM, INK, LINE, RUN, RUN_PALE, SOFT, Swatch, drawn, left};
-use super::frame::{COLUMNS, Frame, LEFT};
-use super::steps::{corners, seconds, value_at};
-use crate::ScenarioInfo;
+use super::canvas::{HARM, INK, LINE, RUN, RUN_PALE, SOFT, Swatch};
+use super::frame::{Chart, keep_first};
+use super::panel::{COLUMNS, LOW, Layer, Panel, TALL};
+use super::scale::Scale;
+use super::steps::{corners, value_at};
 
 pub(super) const KIND: ChartKind = ChartKind {
     file: "tasks.svg",
     meaning: "Tasks of each service that are desired, alive and listed as running, with faults and leader changes.",
-    applies: |_| true,
-    draw,
+    build: |recording| Some(build(recording)),
 };
 
-/// Maximum number of services with a panel. The first ones are shown.
+/// Maximum number of services with a panel.
 const PANELS_MAX: usize = 12;
 /// Width of a band for which brief outages are summed up, and about how many rows it has for a large service.
 const BAND_COLUMNS: u64 = 16;
 const BAND_ROWS: u64 = 20;
 
-/// The content of a panel.
-struct Panel<'a> {
+/// The changes of each number of replicas of a service.
+struct Service {
     name: String,
-    desired: &'a [(SimTime, u64)],
-    alive: &'a [(SimTime, u64)],
-    listed: &'a [(SimTime, u64)],
-    serving: &'a [(SimTime, u64)],
-    lost: &'a [(SimTime, u64)],
+    desired: Vec<(SimTime, u64)>,
+    alive: Vec<(SimTime, u64)>,
+    listed: Vec<(SimTime, u64)>,
+    serving: Vec<(SimTime, u64)>,
+    lost: Vec<(SimTime, u64)>,
 }
 
-impl Panel<'_> {
+impl Service {
+    fn of(history: &ServiceHistory) -> Self {
+        let changes = |count: fn(&ReplicaCounts) -> u64| {
+            let mut changes: Vec<_> =
+                history.changes.iter().map(|(time, counts)| (*time, count(counts))).collect();
+            changes.dedup_by_key(|(_, count)| *count);
+            changes
+        };
+        Service {
+            name: history.name.clone(),
+            desired: changes(|counts| counts.desired),
+            alive: changes(|counts| counts.alive),
+            listed: changes(|counts| counts.listed),
+            serving: changes(|counts| counts.serving),
+            lost: changes(|counts| counts.lost),
+        }
+    }
+
     /// True if the lines go up and down so often that they would cover the areas, as in a long crash loop.
     fn is_crowded(&self) -> bool {
         let is_peak = |steps: &&[(SimTime, u64)]| steps[1].1 > steps[0].1.max(steps[2].1);
@@ -45,22 +61,26 @@ impl Panel<'_> {
     }
 }
 
-fn draw(recording: &Recording, scenario: &ScenarioInfo) -> String {
-    let services = || recording.census.services().map(|(service, _)| service);
-    let panels: Vec<Panel<'_>> = services().take(PANELS_MAX).map(|id| panel(id, recording)).collect();
-    let hidden = services().count() - panels.len();
-    let frame = Frame::new(recording, scenario, panels.len());
-    frame.draw((hidden, "services"), &legend(&frame, &panels), |area, number| match panels.get(number) {
-        Some(panel) => draw_panel(&frame, area, number, panel),
-        None => drawn(area.draw_text("No service was created.", &left(18, SOFT), (LEFT, 85))),
-    })
+fn build(recording: &Recording) -> Chart {
+    let mut chart = Chart::default();
+    let mut histories = recording.service_histories();
+    let is_unharmed = |history: &ServiceHistory| history.changes.iter().all(|(_, counts)| counts.lost == 0);
+    chart.notes.extend(keep_first(&mut histories, PANELS_MAX, "service", is_unharmed));
+    let services: Vec<Service> = histories.iter().map(Service::of).collect();
+    if services.is_empty() {
+        chart.panels.push(Panel::new("No service was created.".to_owned(), Scale::count(0.0), LOW));
+    } else {
+        chart.legend = legend(&services, recording.ended);
+        chart.panels.extend(services.iter().map(|service| panel(service, recording.ended)));
+    }
+    chart
 }
 
 /// The entries for what the panels show.
-fn legend(frame: &Frame<'_>, panels: &[Panel<'_>]) -> Vec<(Swatch, String)> {
-    let has_losses = panels.iter().any(|panel| !outages(panel, frame.end).is_empty());
-    let crowded = panels.iter().filter(|panel| panel.is_crowded()).count();
-    let has_lines = crowded < panels.len();
+fn legend(services: &[Service], end: SimTime) -> Vec<(Swatch, String)> {
+    let has_losses = services.iter().any(|service| !outages(service, end).is_empty());
+    let crowded = services.iter().filter(|service| service.is_crowded()).count();
+    let has_lines = crowded < services.len();
     let lost = if crowded > 0 { "lost (pale: at times)" } else { "lost" };
     let entries = [
         Some((Swatch::Level(RUN_PALE, RUN), "alive: what really runs")),
@@ -68,39 +88,27 @@ fn legend(frame: &Frame<'_>, panels: &[Panel<'_>]) -> Vec<(Swatch, String)> {
         Some((Swatch::Level(LINE, SOFT), "desired")),
     ];
     let entries = entries.into_iter().flatten().chain(has_losses.then_some((Swatch::Area(HARM), lost)));
-    entries.filter(|_| !panels.is_empty()).map(|(swatch, words)| (swatch, words.to_owned())).collect()
+    entries.map(|(swatch, words)| (swatch, words.to_owned())).collect()
 }
 
-fn draw_panel(frame: &Frame<'_>, area: &Area<'_>, number: usize, panel: &Panel<'_>) {
-    let lines = [panel.alive, panel.listed, panel.desired];
-    let outages = outages(panel, frame.end);
+fn panel(service: &Service, end: SimTime) -> Panel {
+    let lines = [&service.alive, &service.listed, &service.desired];
+    let outages = outages(service, end);
     let counts = lines.iter().copied().flatten().map(|(_, count)| *count);
     let most = counts.chain(outages.iter().map(|outage| outage.heights.1)).max().unwrap_or(0);
-    let mut axes = frame.axes(area, number, (&panel.name, "tasks"), most + (most / 8).max(1));
-    let [alive, listed, desired] = lines.map(|history| corners(history, frame.end, COLUMNS));
-    drawn(axes.draw_series(AreaSeries::new(desired.iter().copied(), 0, LINE.mix(0.6))));
-    drawn(axes.draw_series(AreaSeries::new(alive.iter().copied(), 0, RUN_PALE.mix(0.6))));
-    let gap = |Outage { from, to, heights: (low, high), share }| {
-        Rectangle::new([(seconds(from), low), (seconds(to), high)], HARM.mix(share).filled())
-    };
-    drawn(axes.draw_series(outages.into_iter().map(gap)));
-    drawn(axes.draw_series(LineSeries::new(desired, SOFT)));
-    if !panel.is_crowded() {
-        drawn(axes.draw_series(LineSeries::new(alive, RUN.stroke_width(2))));
-        drawn(axes.draw_series(DashedLineSeries::new(listed, 8, 5, INK.stroke_width(3))));
+    let mut panel = Panel::new(format!("{}: tasks", service.name), Scale::count(most as f64), TALL);
+    let [alive, listed, desired] = lines.map(|history| corners(history, end, COLUMNS));
+    panel.layers.push(Layer::Area(desired.clone(), LINE.mix(0.6)));
+    panel.layers.push(Layer::Area(alive.clone(), RUN_PALE.mix(0.6)));
+    for Outage { from, to, heights: (low, high), share } in outages {
+        panel.add_bar(&(from..to), low as f64..high as f64, HARM.mix(share));
     }
-}
-
-fn panel(service: ServiceId, recording: &Recording) -> Panel<'_> {
-    let history = |metric| recording.measurement(metric, service).map_or(&[][..], |series| &series.history);
-    Panel {
-        name: recording.census.unique_service_name(service),
-        desired: history(keys::TASKS_DESIRED),
-        alive: history(keys::TASKS_ALIVE),
-        listed: history(keys::TASKS_LISTED_AS_RUNNING),
-        serving: history(keys::REPLICAS_SERVING),
-        lost: history(keys::REPLICAS_LOST),
+    panel.layers.push(Layer::Line(desired, SOFT.into()));
+    if !service.is_crowded() {
+        panel.layers.push(Layer::Line(alive, RUN.stroke_width(2)));
+        panel.layers.push(Layer::Dashes(listed, INK.stroke_width(3)));
     }
+    panel
 }
 
 /// A rectangle whose area is replica time lost.
@@ -114,22 +122,23 @@ struct Outage {
 }
 
 /// The outages that are wide enough to be seen. In a crowded panel, the others are summed up for every few columns.
-fn outages(panel: &Panel<'_>, end: SimTime) -> Vec<Outage> {
-    let mut changes: Vec<SimTime> = panel.serving.iter().chain(panel.lost).map(|(time, _)| *time).collect();
+fn outages(service: &Service, end: SimTime) -> Vec<Outage> {
+    let mut changes: Vec<SimTime> =
+        service.serving.iter().chain(&service.lost).map(|(time, _)| *time).collect();
     changes.sort_unstable();
     changes.dedup();
     changes.push(end);
     let column = (end.as_nanos() / COLUMNS).max(1);
-    let is_crowded = panel.is_crowded();
+    let is_crowded = service.is_crowded();
     let mut outages = Vec::new();
     let band = column * BAND_COLUMNS;
-    let row = panel.desired.iter().map(|(_, count)| count / BAND_ROWS).max().unwrap_or(0).max(1);
+    let row = service.desired.iter().map(|(_, count)| count / BAND_ROWS).max().unwrap_or(0).max(1);
     // The time for which the replica at each height was lost, by band.
     let mut brief = BTreeMap::<(u64, u64), u64>::new();
     for pair in changes.windows(2) {
         let (from, to) = (pair[0], pair[1]);
-        let serving = value_at(panel.serving, from);
-        let lost = value_at(panel.lost, from);
+        let serving = value_at(&service.serving, from);
+        let lost = value_at(&service.lost, from);
         let nanos = to.since(from).as_nanos();
         if lost > 0 && nanos * 4 >= column * if is_crowded { BAND_COLUMNS } else { 1 } {
             outages.push(Outage { from, to, heights: (serving, serving + lost), share: 1.0 });

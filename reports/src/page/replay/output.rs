@@ -4,30 +4,24 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 use sim_core::metrics::keys;
 use sim_core::model::setup::SwarmPart;
-use sim_core::model::{Fact, FactRecord, HostId, ObjectId, Place, RaftRole, TrafficId};
+use sim_core::model::{Fact, FactRecord, HostId, ObjectId, Place, RaftRole};
 
 use super::Replay;
-use crate::losses::is_call;
 use crate::page::json::{Json, Table, object};
+use crate::page::latency::SourceLatency;
 use crate::page::omitted::{shown_history, shown_tasks, with_omitted};
 use crate::page::rows::{NONE, id, number, time};
-use crate::page::summary::{SERVICES_MAX, shortage, summary};
+use crate::page::summary::{SERVICES_MAX, summary};
 use crate::page::tasks::PHASES;
 use crate::page::{Indices, micros};
 use crate::words::{forgotten, omitted};
 
 impl Replay<'_> {
     /// What the run cost the users of its services.
-    pub(in crate::page) fn summary(&self) -> Vec<String> {
-        let services = self.services.iter().filter(|(_, service)| service.job.is_none());
-        let shortages = services.map(|(id, service)| (service.name, shortage(*id, self.run.recording)));
-        let sources = self.run.recording.tallies.iter().enumerate();
-        let users = sources.filter(|(source, _)| !is_call(TrafficId::from_index(*source), self.run));
-        let totals = users.map(|(_, tally)| (tally.total().sent, tally.total().failed()));
-        let requests = totals.fold((0, 0), |(sent, failed), source| (sent + source.0, failed + source.1));
+    pub(in crate::page) fn summary(&self, latencies: &[SourceLatency<'_>]) -> Vec<String> {
         let data = self.data_troubles.iter().take(SERVICES_MAX).map(|(_, sentence)| sentence.clone());
         let lacks = forgotten(self.run.recording, self.locale).into_iter();
-        let summary = summary(shortages.collect(), requests, self.locale);
+        let summary = summary(self.run.recording, latencies, self.locale);
         lacks.chain(data).chain(summary).chain(omitted(self.run.recording, self.locale)).collect()
     }
 

@@ -39,6 +39,7 @@ pub const TOPICS: &[Topic] = &[
             "classic-spread",
             "classic-strategies",
             "classic-random",
+            "spread-or-binpack",
         ],
     },
     Topic {
@@ -122,6 +123,7 @@ pub const TOPICS: &[Topic] = &[
             "subnet-overlaps-hosts",
         ],
     },
+    Topic { title: "Load and latency", scenarios: &["overload-after-node-loss", "retry-storm"] },
     Topic {
         title: "Proxies",
         scenarios: &["traefik-update", "traefik-labels", "proxies-without-a-leader", "nginx-resolves-once"],

@@ -2,9 +2,14 @@
 //!
 //! It keeps two clusters. The cluster of the player answers the lines of scripts. The *follower* replays the player's actions
 //! with the expectations and an observer attached, and waits after the last action. A copy of it runs on to the end.
+//!
+//! The step of the time series grows with the session, as it does in the saved scenario. The follower then starts over, which
+//! happens about once each time that the session doubles in length. A session without steady traffic records no series.
 use std::sync::Arc;
 
+use reports::internal::has_latency_history;
 use reports::locale::Locale;
+use sim_core::internal::measure::SeriesOptions;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::{Exchange, ShellSession};
 use sim_core::model::{HostId, Setup};
@@ -12,6 +17,7 @@ use stacks::Client;
 
 use super::progress::RunState;
 use super::{RunObserver, RunOptions, RunOutcome};
+use crate::cluster::Cluster;
 use crate::lab::{AppliedAction, Player, Wording};
 use crate::{Scenario, edit, known_images};
 
@@ -22,6 +28,11 @@ pub struct LiveRun<O> {
     player: Player,
     /// The observed run that replays the player's actions. `None` before the first run, and after its trace has diverged.
     follower: Option<(RunState<'static>, O)>,
+    /// The time series that the follower records.
+    series: Option<SeriesOptions>,
+    /// The player's cluster at time zero and all its actions since, for a follower that starts over.
+    start: Option<Cluster>,
+    actions: Vec<AppliedAction>,
     /// If the scenario has known images: the number of service specs to which they were fitted.
     fitted_to: Option<usize>,
 }
@@ -43,7 +54,15 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
         let file = edit::value(text).unwrap_or_default();
         let mut images = file["images"].as_object().into_iter().flat_map(|images| images.values());
         let fitted_to = images.any(|image| !image["like"].is_null()).then(|| service_spec_count(&player));
-        LiveRun { read: scenario, player, follower: None, fitted_to }
+        LiveRun {
+            read: scenario,
+            player,
+            follower: None,
+            series: None,
+            start: None,
+            actions: Vec::new(),
+            fitted_to,
+        }
     }
 
     /// Plays one more script, and returns its lines. `None` if the scenario has to be read again with it, because it is
@@ -102,7 +121,7 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
 
     /// The run of [`LiveRun::scenario`] with its facts, and its observer. `until` lies after all lines and expectations.
     pub fn run(&mut self, until: SimTime, locale: Locale) -> (RunOutcome, O) {
-        self.follow();
+        self.follow(self.series_until(until));
         // Failed requests are recorded each second and at the end, which the follower does not know.
         let is_whole_second = until.as_nanos().is_multiple_of(SimDuration::from_secs(1).as_nanos());
         let Some((mut state, mut observer)) = self.follower.clone().filter(|_| is_whole_second) else {
@@ -118,22 +137,39 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
         (state.finish(locale), observer)
     }
 
-    /// Replays the actions that the follower lacks. If the player has started over, so does the follower.
-    fn follow(&mut self) {
+    /// The time series that a run with this end needs.
+    fn series_until(&self, until: SimTime) -> Option<SeriesOptions> {
+        let sources = &self.player.cluster().simulation().view().setup().traffic;
+        if sources.iter().any(has_latency_history) {
+            O::default().series(&self.scenario(until))
+        } else {
+            None
+        }
+    }
+
+    /// Replays the actions that the follower lacks. It starts over if the player has, or if it needs other time series.
+    fn follow(&mut self, series: Option<SeriesOptions>) {
         let (start, actions) = self.player.take_actions();
-        if let Some(mut cluster) = start {
+        let starts_over = start.is_some() || series != self.series;
+        if start.is_some() {
+            (self.start, self.actions) = (start, Vec::new());
+        }
+        let replayed = if starts_over { 0 } else { self.actions.len() };
+        self.actions.extend(actions);
+        self.series = series;
+        if starts_over && let Some(mut cluster) = self.start.clone() {
             let observer = O::default();
             if observer.needs_capture() {
                 cluster.start_capture();
             }
-            if let Some(options) = observer.series(&self.read) {
+            if let Some(options) = series {
                 cluster.record_series(options);
             }
             self.follower =
                 Some((RunState::on(cluster, &self.read, RunOptions::default()).into_owned(), observer));
         }
         let replay_all = |(state, observer): &mut (RunState<'_>, O)| {
-            actions.iter().all(|done| replay(done, state, observer))
+            self.actions[replayed..].iter().all(|done| replay(done, state, observer))
         };
         self.follower.take_if(|follower| !replay_all(follower));
     }

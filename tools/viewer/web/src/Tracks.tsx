@@ -6,6 +6,7 @@ import { Chart, type Series } from './Chart';
 import { hueOf, LOOKS } from './Cluster';
 import { Phase, type Steps } from './data';
 import { kubernetesRows } from './kubernetes/tracks';
+import { Latency } from './Latency';
 import { roaming } from './roam';
 import { byName, type Run, stepAt } from './run';
 import { now, other, percent, picked, range, shownCauses, veil } from './state';
@@ -263,7 +264,17 @@ function rowsOf(run: Run, isRoomy: boolean): Row[] {
   const always = { from: 0, to: Infinity };
   const since = (sources: number[]): number => (veil.value.future ? Math.min(...sources.map((source) => (traffic[source]?.seconds[0]?.[0] ?? Infinity) * 1e6)) : 0);
   const sources = run.sources();
-  const rows = sources.map((source): Row => ({ ...always, from: since([source]), name: `r ${traffic[source]?.name ?? ''}`, draw: () => <Requests run={run} source={source} /> }));
+  const rows: Row[] = [];
+  // Where room is short, a latency without a rise comes last.
+  const last: Row[] = [];
+  for (const source of sources) {
+    const { name = '', latency } = traffic[source] ?? {};
+    const life = { ...always, from: since([source]) };
+    rows.push({ ...life, name: `r ${name}`, draw: () => <Requests run={run} source={source} /> });
+    // The model of Kubernetes has no latency to put beside it.
+    if (!latency || run.data.kubernetes) continue;
+    (isRoomy || latency.slow.length ? rows : last).push({ ...life, name: `latency ${name}`, draw: () => <Latency run={run} name={name} data={latency} /> });
+  }
   if (traffic.length > sources.length) rows.push({ ...always, name: 'curl', draw: () => <Curls run={run} /> });
   // What deviates comes first.
   const trouble = (service: number): number => (!veil.value.future && services[service]?.steps.some((step) => (step[7] ?? 0) + (step[8] ?? 0) > 0) ? 0 : 1);
@@ -279,7 +290,7 @@ function rowsOf(run: Run, isRoomy: boolean): Row[] {
   if (hosts.filter((host) => host.manager).length > 1) {
     rows.splice(leaders(run).length === 1 ? rows.length : 0, 0, { ...always, name: 'leader', draw: () => <Leader run={run} /> });
   }
-  return rows;
+  return [...rows, ...last];
 }
 
 export function Tracks({ run }: { run: Run }) {

@@ -62,8 +62,15 @@ export interface RunData {
   backends: [number, number, boolean, number[] | null][] | null;
   loops: LoopData;
   placements: PlacementData | null;
-  traffic: { name: string; to: string; is_call?: boolean; causes: string[]; seconds: number[][]; omitted?: Omitted }[];
+  traffic: { name: string; to: string; is_call?: boolean; causes: string[]; seconds: number[][]; latency?: LatencyData | null; omitted?: Omitted }[];
   losses: { source: string; first_sent_ns: number; last_sent_ns: number; because: string | null; saved_by: string | null }[];
+}
+
+export interface LatencyData {
+  /** p50, p90 and p99 of the requests sent from then on; nothing if none was answered. */
+  steps: Steps<number[]>;
+  /** The start and end of each period in which answers were much slower than before. */
+  slow: [number, number][];
 }
 
 export type Role = 'manager' | 'worker' | 'none';

@@ -1,0 +1,222 @@
+//! One panel of a chart: a title, a vertical axis, and layers of lines and bars over time.
+use std::ops::Range;
+
+use plotters::element::DashedPathElement;
+use plotters::prelude::*;
+use sim_core::kernel::SimTime;
+
+use super::canvas::{
+    Area, INK, KEY_LINE, LINE, SOFT, Swatch, WIDTH, bold, centred, draw_legend, drawn, elided, left,
+    legend_width, right,
+};
+use super::scale::Scale;
+use super::steps::seconds;
+
+/// The left end of the time axis, and the space after its right end.
+pub(super) const LEFT: i32 = 104;
+pub(super) const RIGHT: i32 = 24;
+/// The width of the time axis.
+pub(super) const COLUMNS: u64 = (WIDTH - LEFT - RIGHT) as u64;
+/// The height of a plot, and of one that only supports another.
+pub(super) const TALL: i32 = 150;
+pub(super) const LOW: i32 = 84;
+/// The height of a title, and about the width of its letters.
+const TITLE: i32 = 46;
+const TITLE_LETTER: i32 = 9;
+/// The most letters of a label of the vertical axis.
+const LABEL_LETTERS: usize = 13;
+
+/// The column of a time in seconds, on an axis that ends at `end`.
+pub(super) fn column(time: f64, end: SimTime) -> i32 {
+    LEFT + (COLUMNS as f64 * time / seconds(end)).round() as i32
+}
+
+/// A time in seconds, and a value.
+pub(super) type Point = (f64, f64);
+
+/// Something that a panel shows.
+pub(super) enum Layer {
+    Line(Vec<Point>, ShapeStyle),
+    Dashes(Vec<Point>, ShapeStyle),
+    /// The area between a line and zero.
+    Area(Vec<Point>, RGBAColor),
+    /// A rectangle between two values. It is never too small to be seen.
+    Bar(Range<SimTime>, Range<f64>, RGBAColor),
+    /// A text in the middle of a period, at the height of a value. It is left out if it does not fit.
+    Label(Range<SimTime>, f64, String, RGBColor),
+    /// Symbols at ascending times, so many pixels below the top. Those that would overlap are left out.
+    Symbols(Vec<SimTime>, i32, Swatch),
+}
+
+/// A panel.
+pub(super) struct Panel {
+    title: String,
+    scale: Scale,
+    plot_height: i32,
+    /// A line below the title.
+    pub(super) note: Option<String>,
+    /// What the legend of the chart does not explain.
+    pub(super) legend: Vec<(Swatch, String)>,
+    /// Later ones cover earlier ones.
+    pub(super) layers: Vec<Layer>,
+}
+
+impl Panel {
+    pub(super) fn new(title: String, scale: Scale, plot_height: i32) -> Self {
+        Panel { title, scale, plot_height, note: None, legend: Vec::new(), layers: Vec::new() }
+    }
+
+    /// Adds a step line with a value for each period. It has gaps where there is none.
+    pub(super) fn add_series(&mut self, periods: &[Range<SimTime>], values: &[Option<f64>], look: Swatch) {
+        for line in step_lines(periods, values) {
+            match look {
+                Swatch::Area(fill) => self.layers.push(Layer::Area(line, fill.into())),
+                Swatch::Level(fill, edge) => {
+                    self.layers.push(Layer::Area(line.clone(), fill.mix(0.6)));
+                    self.layers.push(Layer::Line(line, edge.stroke_width(2)));
+                }
+                Swatch::Line(colour, width) => {
+                    self.layers.push(Layer::Line(line, colour.stroke_width(width)))
+                }
+                Swatch::Dashes(colour) => self.layers.push(Layer::Dashes(line, colour.stroke_width(2))),
+                Swatch::Up(_) | Swatch::Down(_) => unreachable!("symbols mark times, not values"),
+            }
+        }
+    }
+
+    /// Adds a bar, unless it has no height. One that continues the last bar is merged with it.
+    pub(super) fn add_bar(&mut self, period: &Range<SimTime>, values: Range<f64>, fill: impl Color) {
+        if let Some(Layer::Bar(last_period, last_values, last_fill)) = self.layers.last_mut()
+            && (last_period.end, &*last_values, *last_fill) == (period.start, &values, fill.to_rgba())
+        {
+            last_period.end = period.end;
+        } else if !values.is_empty() {
+            self.layers.push(Layer::Bar(period.clone(), values, fill.to_rgba()));
+        }
+    }
+
+    /// Shades the whole height of a period.
+    pub(super) fn add_band(&mut self, period: &Range<SimTime>, fill: RGBAColor) {
+        self.add_bar(period, 0.0..f64::INFINITY, fill);
+    }
+
+    /// The rows of its plot, if the panel begins at `top`. The panel ends with its plot.
+    pub(super) fn plot_rows(&self, top: i32) -> Range<i32> {
+        let extra_lines = i32::from(self.note.is_some()) + i32::from(self.legend_needs_a_line());
+        let start = top + TITLE + extra_lines * KEY_LINE;
+        start..start + self.plot_height
+    }
+
+    /// Draws it from the row `top` down, with a time axis that ends at `end`.
+    pub(super) fn draw(&self, root: &Area<'_>, top: i32, end: SimTime) {
+        self.draw_heading(root, top);
+        let plot = Plot { root, rows: self.plot_rows(top), scale: &self.scale, end };
+        for (value, label) in &self.scale.ticks {
+            let y = plot.y(*value);
+            drawn(root.draw(&PathElement::new([(LEFT, y), (WIDTH - RIGHT, y)], LINE)));
+            drawn(root.draw_text(&elided(label, LABEL_LETTERS), &right(15, SOFT), (LEFT - 8, y)));
+        }
+        self.layers.iter().for_each(|layer| plot.draw(layer));
+    }
+
+    fn legend_needs_a_line(&self) -> bool {
+        let title = TITLE_LETTER * self.title.chars().count() as i32;
+        !self.legend.is_empty() && title + legend_width(&self.legend) > COLUMNS as i32
+    }
+
+    fn draw_heading(&self, root: &Area<'_>, top: i32) {
+        let mut y = top + TITLE - 16;
+        let title = elided(&self.title, COLUMNS as usize / TITLE_LETTER as usize);
+        drawn(root.draw_text(&title, &bold(17, INK), (LEFT, y)));
+        if self.legend_needs_a_line() {
+            y += KEY_LINE;
+            draw_legend(root, (LEFT, y), &self.legend);
+        } else {
+            draw_legend(root, (WIDTH - RIGHT - legend_width(&self.legend), y), &self.legend);
+        }
+        if let Some(note) = &self.note {
+            drawn(root.draw_text(note, &left(16, SOFT), (LEFT, y + KEY_LINE - 2)));
+        }
+    }
+}
+
+/// The largest of some values, or zero.
+pub(super) fn peak(values: &[Option<f64>]) -> f64 {
+    values.iter().flatten().copied().fold(0.0, f64::max)
+}
+
+/// The corners of a step line for each run of periods that have a value.
+fn step_lines(periods: &[Range<SimTime>], values: &[Option<f64>]) -> Vec<Vec<Point>> {
+    let (mut lines, mut line) = (Vec::new(), Vec::<Point>::new());
+    for (period, value) in periods.iter().zip(values) {
+        match (*value, line.last_mut()) {
+            (None, _) => lines.push(std::mem::take(&mut line)),
+            (Some(value), Some(last)) if last.1 == value => last.0 = seconds(period.end),
+            (Some(value), _) => line.extend([(seconds(period.start), value), (seconds(period.end), value)]),
+        }
+    }
+    lines.push(line);
+    lines.retain(|line| !line.is_empty());
+    lines
+}
+
+/// The place of a panel's layers in the picture.
+struct Plot<'a, 'b> {
+    root: &'a Area<'b>,
+    rows: Range<i32>,
+    scale: &'a Scale,
+    end: SimTime,
+}
+
+impl Plot<'_, '_> {
+    fn x(&self, time: SimTime) -> i32 {
+        column(seconds(time), self.end)
+    }
+
+    fn y(&self, value: f64) -> i32 {
+        self.rows.end - (self.rows.len() as f64 * self.scale.position(value)).round() as i32
+    }
+
+    fn pixels(&self, line: &[Point]) -> Vec<(i32, i32)> {
+        let mut pixels: Vec<_> =
+            line.iter().map(|(time, value)| (column(*time, self.end), self.y(*value))).collect();
+        pixels.dedup();
+        pixels
+    }
+
+    fn draw(&self, layer: &Layer) {
+        match layer {
+            Layer::Line(line, style) => drawn(self.root.draw(&PathElement::new(self.pixels(line), *style))),
+            Layer::Dashes(line, style) => {
+                drawn(self.root.draw(&DashedPathElement::new(self.pixels(line), 8, 5, *style)));
+            }
+            Layer::Area(line, fill) => {
+                let mut outline = self.pixels(line);
+                let Some((&(first, _), &(last, _))) = outline.first().zip(outline.last()) else { return };
+                outline.extend([(last, self.rows.end), (first, self.rows.end)]);
+                drawn(self.root.draw(&Polygon::new(outline, fill.filled())));
+            }
+            Layer::Bar(period, values, fill) => {
+                let (from, to) = (self.x(period.start), self.x(period.end));
+                let (base, tip) = (self.y(values.start), self.y(values.end));
+                let corners = [(from, base), (to.max(from + 1), tip - i32::from(tip == base))];
+                drawn(self.root.draw(&Rectangle::new(corners, fill.filled())));
+            }
+            Layer::Label(period, value, text, colour) => {
+                let (from, to) = (self.x(period.start), self.x(period.end));
+                if to - from >= 8 * (text.len() as i32 + 1) {
+                    drawn(self.root.draw_text(
+                        text,
+                        &centred(15, *colour),
+                        ((from + to) / 2, self.y(*value)),
+                    ));
+                }
+            }
+            Layer::Symbols(times, depth, symbol) => {
+                let mut columns: Vec<i32> = times.iter().map(|time| self.x(*time)).collect();
+                columns.dedup_by(|next, kept| *next <= *kept + Swatch::TRIANGLE);
+                columns.into_iter().for_each(|x| symbol.draw(self.root, (x, self.rows.start + depth)));
+            }
+        }
+    }
+}
