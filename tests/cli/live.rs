@@ -177,6 +177,20 @@ fn lines_amid_a_timeline_meet_its_expectations_and_known_images() {
 }
 
 #[test]
+fn the_latency_of_a_long_session_has_the_longer_step_of_the_saved_scenario() {
+    let mut page = Page::of(json!({ "name": "playground" }));
+    page.enter(0, SWARM);
+    // The first request is sent at 101 s, which lies in the step that begins at `first`.
+    for (second, line, first) in
+        [(101, "traffic to: web:8080, rate: 2/s, for: 20s", 101), (1_600, "docker node ls", 100)]
+    {
+        page.enter(second, line);
+        page.assert_equals_saved();
+        assert_eq!(page.shown["run"]["traffic"][0]["latency"]["steps"][0][0], first * 1_000_000);
+    }
+}
+
+#[test]
 fn earlier_lines_are_neither_played_nor_sent_again() {
     let reads = Cell::new(0);
     let files = |path: &str| {

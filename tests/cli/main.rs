@@ -4,6 +4,7 @@ mod action;
 mod also_kubernetes;
 mod audit;
 mod causes;
+mod charts;
 mod common;
 mod crash_loops;
 mod data;

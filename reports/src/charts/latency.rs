@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use plotters::prelude::*;
 use sim_core::Recording;
-use sim_core::internal::measure::{ServiceHistory, TimeSeries};
+use sim_core::internal::measure::{Ratio, ServiceHistory, TimeSeries};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{ObjectId, TrafficId};
 
@@ -36,7 +36,7 @@ const PERCENTILES: [(u8, Swatch); 3] = [
     (50, Swatch::Line(RUN, 3)),
 ];
 /// A service that is never busier than this many percent explains no latency.
-const UTILIZATION_MIN: f64 = 1.0;
+const UTILIZATION_MIN: f64 = 10.0;
 
 /// The load of a service in each period.
 struct Load<'a> {
@@ -116,12 +116,18 @@ fn slow_period_note(series: TimeSeries<'_>, source: TrafficId) -> Option<String>
         periods.iter().enumerate().max_by_key(|(_, period)| period.end.since(period.start))?;
     let usual_since = periods[..index].last().map_or(SimTime::ZERO, |previous| previous.end);
     let before = series.traffic_during(source, usual_since..longest.start).latency;
-    let during = series.traffic_during(source, longest.clone()).latency;
+    let during = series.traffic_during(source, longest.clone());
     let mut changes = Vec::new();
     for (percent, _) in PERCENTILES.into_iter().rev() {
         let from = Locale::ENGLISH.latency(before.percentile(percent)?);
-        let to = Locale::ENGLISH.latency(during.percentile(percent)?);
+        let to = Locale::ENGLISH.latency(during.latency.percentile(percent)?);
         changes.push(format!("p{percent} {from} → {to}"));
+    }
+    if during.counts.failed() > 0 {
+        changes.push(format!(
+            "{} failed",
+            Ratio::of(during.counts.failed(), during.counts.sent)?.percent_text()
+        ));
     }
     let times = if periods.len() > 1 { format!(" {} times, longest", periods.len()) } else { String::new() };
     let (start, end) = (time::short(longest.start), time::short(longest.end));
@@ -140,7 +146,9 @@ impl<'a> Load<'a> {
     }
 
     fn utilization_panel(&self, periods: &[Range<SimTime>]) -> Panel {
-        let title = format!("{}: how busy its running tasks are", self.service);
+        // A program without a limit is busy with a single request, which must not look like overload.
+        let remark = if peak(&self.queue_length) > 0.0 { "" } else { " (no request had to queue)" };
+        let title = format!("{}: how busy its running tasks are{remark}", self.service);
         let mut panel = Panel::new(title, Scale::percent(0.0), LOW);
         panel.add_series(periods, &self.utilization, Swatch::Level(RUN_PALE, RUN));
         panel

@@ -37,20 +37,16 @@ impl Scale {
         Scale::linear(max.max(100.0), " %")
     }
 
-    /// A logarithmic axis of milliseconds, between the powers of ten around `min` and `max`.
+    /// A logarithmic axis of milliseconds around `min` and `max`. It spans at least a factor of ten.
     pub(super) fn milliseconds(min: f64, max: f64) -> Self {
-        let mut decade = 0.01;
-        while decade * 12.0 <= min {
-            decade *= 10.0;
-        }
-        let (low, mut values) = (decade, vec![decade]);
-        while decade < max || decade == low {
-            decade *= 10.0;
-            values.push(decade);
-        }
+        let low = min.max(0.01) / 2.0;
+        let high = (max * 1.3).max(low * 10.0);
+        let multiples: &[f64] = if high / low < 1e3 { &[1.0, 3.0] } else { &[1.0] };
+        let values =
+            (-2..10).flat_map(|power| multiples.iter().map(move |multiple| multiple * 10_f64.powi(power)));
         let label = |value| if value < 1e3 { number(value) + " ms" } else { number(value / 1e3) + " s" };
-        let ticks = values.into_iter().map(|value| (value, label(value))).collect();
-        Scale { low, high: decade, is_logarithmic: true, ticks }
+        let ticks = values.filter(|value| (low..=high).contains(value)).map(|value| (value, label(value)));
+        Scale { low, high, is_logarithmic: true, ticks: ticks.collect() }
     }
 
     /// A row for each name, from the top down. The first one spans the values from 0 to 1.

@@ -106,7 +106,7 @@ fn panel(service: &Service, end: SimTime) -> Panel {
     panel.layers.push(Layer::Line(desired, SOFT.into()));
     if !service.is_crowded() {
         panel.layers.push(Layer::Line(alive, RUN.stroke_width(2)));
-        panel.layers.push(Layer::Dashes(listed, INK.stroke_width(3)));
+        panel.layers.push(Layer::Dashes(listed, INK.stroke_width(2)));
     }
     panel
 }

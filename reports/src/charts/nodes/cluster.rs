@@ -2,7 +2,7 @@
 use sim_core::internal::measure::NodeSample;
 
 use super::samples::{Quantity, Samples};
-use crate::charts::canvas::{HARM, INK, LINE, RUN, RUN_PALE, SOFT, Swatch, number};
+use crate::charts::canvas::{HARM, LINE, RUN, RUN_PALE, SOFT, Swatch, number};
 use crate::charts::panel::{LOW, Panel, peak};
 use crate::charts::scale::Scale;
 
@@ -35,8 +35,8 @@ pub(super) fn utilization(samples: &Samples, quantities: &[Quantity]) -> Panel {
             (capacity > 0.0).then(|| 100.0 * amount / capacity)
         });
         let look = match quantity {
-            Quantity::ReservedCpu => Swatch::Line(INK, 1),
-            Quantity::ReservedMemory => Swatch::Line(RUN, 3),
+            Quantity::ReservedCpu => Swatch::Level(LINE, SOFT),
+            Quantity::ReservedMemory => Swatch::Line(RUN, 2),
             Quantity::UsedMemory | Quantity::Tasks => Swatch::Dashes(HARM),
         };
         panel.add_series(&samples.periods, &percentages, look);
@@ -49,7 +49,7 @@ pub(super) fn utilization(samples: &Samples, quantities: &[Quantity]) -> Panel {
     panel
 }
 
-/// What is not reserved, in all and on the node with the most. The gap is fragmentation: a task must fit on one node.
+/// The largest reservation that still fits on a node. In a fragmented cluster it is small, although much is free in all.
 pub(super) fn free_capacity(samples: &Samples, resource: &Resource) -> Panel {
     let Resource { name, reserved, unit, unit_amount } = resource;
     let free = |node: &&NodeSample| {
@@ -57,18 +57,13 @@ pub(super) fn free_capacity(samples: &Samples, resource: &Resource) -> Panel {
     };
     let total = samples.of_available(|nodes| Some(nodes.iter().map(free).sum()));
     let largest = samples.of_available(|nodes| Some(nodes.iter().map(free).fold(0.0, f64::max)));
-    let mut panel =
-        Panel::new(format!("Fragmentation: unreserved {name}"), Scale::linear(peak(&total), unit), LOW);
-    for (values, look, words) in [
-        (&total, Swatch::Level(LINE, SOFT), "on all available nodes"),
-        (&largest, Swatch::Level(RUN_PALE, RUN), "the most on one node"),
-    ] {
-        panel.add_series(&samples.periods, values, look);
-        panel.legend.push((look, words.to_owned()));
-    }
+    let title = format!("Fragmentation: the most unreserved {name} on any one node");
+    let mut panel = Panel::new(title, Scale::linear(peak(&largest), unit), LOW);
+    panel.add_series(&samples.periods, &largest, Swatch::Level(RUN_PALE, RUN));
     if let (Some(Some(total)), Some(Some(largest))) = (total.last(), largest.last()) {
         let (total, largest) = (rounded(*total), rounded(*largest));
-        panel.note = Some(format!("At the end: {total}{unit} in all, at most {largest}{unit} on one node"));
+        panel.note =
+            Some(format!("At the end: {total}{unit} unreserved in all, at most {largest}{unit} on one node"));
     }
     panel
 }

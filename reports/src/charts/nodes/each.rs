@@ -66,7 +66,7 @@ pub(super) fn heat_map(samples: &Samples, quantity: Quantity) -> Panel {
     } else {
         (100.0, " %")
     };
-    let title = format!("{} on each node", quantity.name());
+    let title = format!("Each node: {}", quantity.name());
     let mut panel = Panel::new(title, Scale::rows(&samples.hosts), ROW * rows.len() as i32);
     panel.legend =
         vec![(Swatch::Area(EMPTY), format!("0{unit}")), (Swatch::Area(RUN), format!("{full}{unit}"))];
@@ -112,7 +112,7 @@ pub(super) fn distribution(samples: &Samples, quantity: Quantity) -> Panel {
     });
     let scale =
         if quantity == Quantity::Tasks { Scale::count(peak(&max)) } else { Scale::percent(peak(&max)) };
-    let mut panel = Panel::new(format!("{} per available node", quantity.name()), scale, TALL);
+    let mut panel = Panel::new(format!("Per available node: {}", quantity.name()), scale, TALL);
     for (lows, highs, fill, words) in
         [(min, max, LINE, "min to max"), (lower, upper, RUN_PALE, "middle half")]
     {

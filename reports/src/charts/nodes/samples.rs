@@ -85,10 +85,10 @@ pub(super) enum Quantity {
 impl Quantity {
     pub(super) fn name(self) -> &'static str {
         match self {
-            Quantity::ReservedCpu => "Reserved CPU",
-            Quantity::ReservedMemory => "Reserved memory",
-            Quantity::UsedMemory => "Used memory",
-            Quantity::Tasks => "Tasks alive",
+            Quantity::ReservedCpu => "reserved CPU",
+            Quantity::ReservedMemory => "reserved memory",
+            Quantity::UsedMemory => "used memory",
+            Quantity::Tasks => "tasks alive",
         }
     }
 
