@@ -15,3 +15,10 @@ timeline:
   - { at: 5s, traffic: { name: users, to: "web:80", through: [ m1 ], rate: 21/s, connect_timeout: 200ms, retries: 3, for: 140s } }
   - { at: 30s, fault: { crash: worker-1, for: 70s } }
 until: 150s
+# These hold for three replicas or more, so that a sweep ranks by availability. This objective needs four:
+#   - { over: [ 45s, 100s ], traffic: users, p99: 300ms }
+expect:
+  - { over: [ 5s, 29s ], traffic: users, availability: { min: 100% }, p99: 300ms, because: "At 70 % load, requests hardly wait." }
+  - { service: web, downtime: { max: 0s }, because: "The other replicas serve throughout." }
+  - { over: [ 45s, 100s ], traffic: users, failed: { max: 0.1% }, because: "Neither downtime nor failures show an overload. Latency does." }
+  - { over: [ 130s, 145s ], traffic: users, p99: 300ms, because: "The node is back, and the queues have drained." }
