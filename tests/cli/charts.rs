@@ -46,7 +46,7 @@ fn labelled<'a>(svg: &'a str, words: &str) -> (&'a str, &'a str) {
 fn the_latency_of_a_full_queue_is_drawn_and_stated() {
     let svg = chart("latency.svg", OVERLOAD);
     let note = svg.lines().find(|line| line.starts_with("Slow from")).expect("the answers are slow");
-    assert!(note.contains("p90 100 ms → 2 s"), "{note}");
+    assert!(note.contains("p90 2 s (before: 100 ms)"), "{note}");
     assert!(svg.contains("25 s: crash of w2") && svg.contains("web: requests waiting in its queues"));
 
     let row = |label| attribute(labelled(&svg, label).0, "y").parse::<i32>().expect("it is a number");

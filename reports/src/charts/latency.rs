@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use plotters::prelude::*;
 use sim_core::Recording;
-use sim_core::internal::measure::{Ratio, ServiceHistory, TimeSeries};
+use sim_core::internal::measure::{Ratio, ServiceHistory, SlowPeriod, TimeSeries};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{ObjectId, TrafficId};
 
@@ -109,29 +109,30 @@ fn latency_panel(
     panel
 }
 
-/// The percentiles before and in the longest slow period: `Slow from 30 s to 70 s: p50 20 ms → 1.2 s, ...`.
+/// The percentiles in the longest slow period: `Slow from 30 s to 70 s: p50 1.2 s, p90 2.3 s (before: 74 ms), p99 3 s`.
 fn slow_period_note(series: TimeSeries<'_>, source: TrafficId) -> Option<String> {
-    let periods: Vec<_> = series.slow_periods(source).into_iter().map(|slow| slow.period).collect();
-    let (index, longest) =
-        periods.iter().enumerate().max_by_key(|(_, period)| period.end.since(period.start))?;
-    let usual_since = periods[..index].last().map_or(SimTime::ZERO, |previous| previous.end);
-    let before = series.traffic_during(source, usual_since..longest.start).latency;
+    let periods = series.slow_periods(source);
+    let SlowPeriod { period: longest, rise, .. } =
+        periods.iter().max_by_key(|slow| slow.period.end.since(slow.period.start))?;
     let during = series.traffic_during(source, longest.clone());
-    let mut changes = Vec::new();
+    let mut figures = Vec::new();
     for (percent, _) in PERCENTILES.into_iter().rev() {
-        let from = Locale::ENGLISH.latency(before.percentile(percent)?);
-        let to = Locale::ENGLISH.latency(during.latency.percentile(percent)?);
-        changes.push(format!("p{percent} {from} → {to}"));
+        let mut figure =
+            format!("p{percent} {}", Locale::ENGLISH.latency(during.latency.percentile(percent)?));
+        if percent == rise.percentile {
+            figure += &format!(" (before: {})", Locale::ENGLISH.latency(rise.from));
+        }
+        figures.push(figure);
     }
     if during.counts.failed() > 0 {
-        changes.push(format!(
+        figures.push(format!(
             "{} failed",
             Ratio::of(during.counts.failed(), during.counts.sent)?.percent_text()
         ));
     }
     let times = if periods.len() > 1 { format!(" {} times, longest", periods.len()) } else { String::new() };
     let (start, end) = (time::short(longest.start), time::short(longest.end));
-    Some(format!("Slow{times} from {start} to {end}: {}", changes.join(", ")))
+    Some(format!("Slow{times} from {start} to {end}: {}", figures.join(", ")))
 }
 
 impl<'a> Load<'a> {
