@@ -177,13 +177,21 @@ fn a_report_of_ours_may_be_written_again() {
         assert_eq!(names.extract_if(.., is_table).count(), 9, "every report has all tables");
         names
     };
-    let with_requests =
-        ["metrics.csv", "metrics.json", "metrics.txt", "report.html", "requests.svg", "tasks.svg"];
+    let with_requests = [
+        "latency.svg",
+        "metrics.csv",
+        "metrics.json",
+        "metrics.txt",
+        "nodes.svg",
+        "report.html",
+        "requests.svg",
+        "tasks.svg",
+    ];
     assert_eq!(report("zero-downtime-recipe"), with_requests);
     assert_eq!(report("zero-downtime-recipe"), with_requests);
     assert_eq!(
         report("worker-failure"),
-        ["metrics.csv", "metrics.json", "metrics.txt", "report.html", "tasks.svg"],
+        ["metrics.csv", "metrics.json", "metrics.txt", "nodes.svg", "report.html", "tasks.svg"],
         "no requests were sent"
     );
 }
