@@ -12,7 +12,7 @@ images:
   app: { server: { takes: { uniform: [ 50ms, 150ms ] }, at_once: 1, queue: 500 } }
 timeline:
   - { at: 0s, docker: "service create --detach --name web --replicas ${replicas} --replicas-max-per-node 1 --publish 80:80 app" }
-  - { at: 5s, traffic: { name: users, to: "web:80", through: [ m1 ], rate: 21/s, connect_timeout: 200ms, retries: 3, for: 140s } }
+  - { at: 5s, traffic: { name: users, to: "web:80", through: [ m1 ], rate: 21/s, connect_timeout: 100ms, retries: 5, backoff: 100ms, for: 140s } }
   - { at: 30s, fault: { crash: worker-1, for: 70s } }
 until: 150s
 # These hold for three replicas or more, so that a sweep ranks by availability. This objective needs four:

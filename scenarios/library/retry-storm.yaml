@@ -1,7 +1,7 @@
 name: retry-storm
 about: A burst of five seconds fills the queues. Clients time out and retry, and their retries keep the service overloaded for good.
 # The replicas answer 20 requests a second, and users send 12. With three retries each, that becomes 48, and the programs
-# answer too late for all of them: a metastable failure. A short backoff does not help. One that is longer
+# answer too late for nearly all: a metastable failure. A short backoff does not help. One that is longer
 # than the burst does, and so do fewer retries:
 #   swarm-sim sweep retry-storm --vary retries=0,3 --vary backoff=100ms,10s --seeds 0..8
 params: { retries: 3, backoff: 100ms }

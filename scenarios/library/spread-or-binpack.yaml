@@ -1,5 +1,6 @@
 name: spread-or-binpack
 about: Small tasks reserve half of the cluster. Spread leaves no node with room for a large task; binpack keeps whole nodes free.
+seed: 2
 # `--report DIR` shows utilization and fragmentation in nodes.svg. Try `--set strategy=binpack`, or all three:
 #   swarm-sim sweep spread-or-binpack --vary strategy=spread,binpack,random --seeds 0..8
 # These are the strategies of standalone Swarm (classic-strategies.yaml). Swarm mode always spreads.
