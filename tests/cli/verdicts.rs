@@ -212,3 +212,47 @@ fn a_long_first_sentence_is_broken_up() {
     assert!(first.contains("runs out of memory") && first.split(' ').count() <= 25, "{first}");
     assert_says(&answer["summary"].to_string(), &["the kernel kills web.1"]);
 }
+
+#[test]
+fn harm_to_data_outranks_availability() {
+    let folder = with_scenario("data", "database", &[]);
+    assert_says(&printed(&folder, "run s.yaml --set n=3"), &["db has damaged data"]);
+    let damage = "With n=3, data of db is damaged or destroyed in";
+    let sweep = printed(&folder, "sweep s.yaml --vary n=1,3 --seeds 0..4");
+    assert_says(&sweep, &["Least bad: n=1", "With n=1, data of db goes missing in 4 of 4 runs", damage]);
+    assert_says(&printed(&folder, "compare s.yaml n=3 --seeds 0..6"), &["Less bad: s.yaml", damage]);
+}
+
+#[test]
+fn advice_names_the_image_keys_that_repeat_its_trial() {
+    let health = "--health-cmd check --health-interval 2s --health-timeout 2s -p";
+    for (name, keys, flags, before) in [
+        ("hang", &["health: {until: 40s, hangs: true}"][..], health, 786),
+        ("kept-connections", &["stop: 2s", "on_stop: finish"][..], "-p", 9),
+    ] {
+        let image = format!("{}, server:", keys.join(", "));
+        let followed =
+            with_scenario(&format!("{name}-followed"), name, &[("server:", &image), ("-p", flags)]);
+        printed(&followed, "sweep s.yaml --seeds 0..1");
+        let failed = number(&figures(&followed)[0]["requests_failed_total{traffic=users}"]);
+        let promise = format!("(image keys `{}`): {failed} instead of {before} failed", keys.join("`, `"));
+        assert_says(&printed(&with_scenario(name, name, &[]), "run s.yaml"), &[&promise]);
+    }
+}
+
+#[test]
+fn failures_that_vary_by_chance_do_not_hide_advice_against_overload() {
+    let folder = with_scenario("one-too-few", "one-too-few", &[]);
+    for seed in [0, 3] {
+        assert_says(&printed(&folder, &format!("run s.yaml --seed {seed}")), &["30 s; with --replicas 6, "]);
+    }
+}
+
+#[test]
+fn a_random_scheduler_does_not_place_tasks_alike() {
+    for (strategy, is_alike) in [("binpack", true), ("random", false)] {
+        let line = format!("sweep spread-or-binpack --vary strategy=spread,{strategy} --seeds 0..2");
+        let text = printed(&folder(&format!("verdicts-{strategy}")), &line);
+        assert_eq!(text.contains("place tasks alike"), is_alike, "{text}");
+    }
+}

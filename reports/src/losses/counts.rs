@@ -283,8 +283,13 @@ impl LossCounts {
 
     /// True if a remedy makes over a hundredth of some requests fail that were at least answered.
     pub(super) fn gets_more_failures(&self, remedy: &Remedy, requests: &AffectedRequests) -> bool {
-        let failures = Saving::between(&self.counts, &remedy.losses.counts, requests, None);
-        failures.with + failures.added > failures.without + requests.count / 100
+        let nearby = |run: &LossCounts| -> u64 {
+            run.counts.iter().filter(|(second, _)| requests.is_near(**second)).map(|(_, count)| count).sum()
+        };
+        let before = nearby(self);
+        // Which requests meet a fault differs with every change: allow two standard deviations of the difference.
+        let tolerance = requests.count / 100 + 2 * (2 * before).isqrt();
+        nearby(&remedy.losses) > before + tolerance || remedy.losses.total() > self.total() + tolerance
     }
 
     /// False if a measure needs latencies that this run has not recorded.

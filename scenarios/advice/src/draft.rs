@@ -342,7 +342,7 @@ impl Draft {
     }
 
     /// The images that the definitions and updates of the service give it.
-    fn image_references(&self) -> Vec<String> {
+    pub(super) fn image_references(&self) -> Vec<String> {
         let defined = self.specs().map(|spec| spec.task.container.image.clone());
         let updated = self.updates().flatten().filter_map(|change| {
             let SpecChange::Image(image) = change else { return None };

@@ -1,5 +1,6 @@
 //! The trials of `run`: each is the scenario with rules that may prevent its failed, late and slow requests.
 mod baseline;
+mod image_keys;
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -217,9 +218,10 @@ impl Trial {
         }
         let later =
             if draft.overrules_commands { ", also where later commands set another value" } else { "" };
+        let details = image_keys::describe(&scenario.setup, &draft) + later;
         Some(Trial {
-            with: describe(&changes, &service, false) + later,
-            with_service: describe(&changes, &service, true) + later,
+            with: describe(&changes, &service, false) + &details,
+            with_service: describe(&changes, &service, true) + &details,
             service,
             changes: steps.iter().map(|step| RULES[step.rule].weight).sum(),
             scenario: Scenario { setup: draft.setup, expectations: Vec::new(), ..scenario.clone() },

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use reports::phrases::joined;
 use reports::{Table, counted, plural};
 
+use crate::data_harm;
 use crate::format::{COLUMN_GAP, Unit, percent, printable};
 use crate::headline::{Headline, OUTDATED};
 use crate::metrics::{
@@ -52,7 +53,8 @@ pub fn compare_results(names: [&str; 2], results: [&Results; 2]) -> String {
     let mut first_rows = results.iter().filter_map(|side| side.rows.first());
     let is_about_ties = first_rows.any(|row| row.parameters.contains_key(TIES_SETTING));
     let remark = TieRemark::new(seeded, &effects).filter(|_| !is_about_ties);
-    comparison(names, results.map(|side| &side.rows[..]), remark)
+    let rows = results.map(|side| data_harm::with_random_ties(&side.rows, &side.seeded_ties));
+    comparison(names, [&rows[0][..], &rows[1][..]], remark)
 }
 
 /// The figures that differ if ties are broken at random.
@@ -88,10 +90,12 @@ impl TieRemark {
 fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> String {
     let names = names.map(printable);
     let runs = rows[0].len();
-    if runs < MIN_SAMPLES {
-        return format!("Too few seeds: a significance test needs at least {MIN_SAMPLES}.\n");
-    }
     let settings = rows.map(|rows| rows.iter().collect::<Vec<_>>());
+    let data_harms: String =
+        names.iter().zip(&settings).filter_map(|(name, rows)| data_harm::warning(name, rows)).collect();
+    if runs < MIN_SAMPLES {
+        return format!("Too few seeds: a significance test needs at least {MIN_SAMPLES}.\n{data_harms}");
+    }
     let headline = Headline::new(&settings.concat());
     let ranking = Ranking::new(&headline, &settings);
     let verdict = ranking.verdict(0, 1);
@@ -112,8 +116,13 @@ fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> Str
     }
     let answer =
         if headline.is_outdated { OUTDATED.to_owned() } else { describe_verdict(verdict, &names, rows) };
-    let answer = if table.is_empty() { format!("{answer}\n") } else { format!("{answer}\n\n{table}") };
-    let mut text = match (ties, table.is_empty() && verdict.advantages().is_empty()) {
+    let answer = if table.is_empty() {
+        format!("{answer}\n{data_harms}")
+    } else {
+        format!("{answer}\n{data_harms}\n{table}")
+    };
+    let mut text = match (ties, table.is_empty() && verdict.advantages().is_empty() && data_harms.is_empty())
+    {
         (None, true) => "No significant differences.\n".to_owned(),
         (None, false) => answer,
         (Some(TieRemark { sentence, has_differences: false }), true) => {
@@ -141,7 +150,9 @@ fn describe_verdict(verdict: Verdict<'_>, names: &[String; 2], sides: Sides<'_>)
             let passed = sides.map(|rows| rows.iter().filter(|row| row.passed).count());
             let passes_less = passed[advantage.winner] < passed[1 - advantage.winner];
             let caveat = if passes_less { ", but it meets the expectations less often" } else { "" };
-            format!("Better: {}{caveat}.", describe(advantage))
+            let label =
+                if sides[advantage.winner].iter().any(data_harm::is_in) { "Less bad" } else { "Better" };
+            format!("{label}: {}{caveat}.", describe(advantage))
         }
         Verdict::TradeOff([first, second]) => {
             format!("Neither is better in every respect.\n  {}\n  {}", describe(first), describe(second))
@@ -188,7 +199,8 @@ fn describe_unhealed(names: &[String; 2], sides: Sides<'_>) -> String {
 fn pair_up(sides: Sides<'_>) -> (Vec<Paired<'_>>, [Vec<String>; 2]) {
     let all_rows = || sides.into_iter().flatten();
     let keys: BTreeSet<&String> = all_rows().flat_map(|row| row.figures.keys()).collect();
-    let mut keys: Vec<&String> = keys.into_iter().collect();
+    let mut keys: Vec<&String> =
+        keys.into_iter().filter(|key| !Metric::from_key(key).is_data_harm()).collect();
     keys.sort_by_key(|key| Metric::from_key(key).impact_rank().unwrap_or(IMPACTS.len()));
     let mut all = vec![Paired::proportion(PASSED.to_owned(), sides, &|row| row.passed)];
     let mut one_sided = [Vec::new(), Vec::new()];

@@ -9,6 +9,7 @@ mod chart;
 mod columns;
 mod comparison;
 mod compat;
+mod data_harm;
 mod end_state;
 mod format;
 mod headline;

@@ -38,6 +38,15 @@ pub(crate) const AVAILABILITY: &str = "availability_ratio";
 /// Downtime and failed starts together.
 pub(crate) const UNAVAILABLE: &str = "unavailable_seconds";
 pub(crate) const NEVER_SERVED: &str = "never_served";
+/// Data of a service is damaged or destroyed at the end.
+pub(crate) const DATA_DAMAGED: &str = "data_damaged";
+/// Data of a service is damaged, destroyed or left behind at the end.
+pub(crate) const DATA_HARMED: &str = "data_harmed";
+pub(crate) const DATA_DAMAGED_AT_RANDOM: &str = "data_damaged_with_seeded_ties";
+pub(crate) const DATA_HARMED_AT_RANDOM: &str = "data_harmed_with_seeded_ties";
+/// The flags of harm to data, the worst first. Runs without that harm lack them.
+pub(crate) const DATA_HARMS: [&str; 4] =
+    [DATA_DAMAGED, DATA_DAMAGED_AT_RANDOM, DATA_HARMED, DATA_HARMED_AT_RANDOM];
 /// Whether replicas of a service are lost or not started at the end of the run.
 pub(crate) const SHORT_OF_REPLICAS: &str = "short_of_replicas";
 /// The requests of which the availability of a service is a share. It is missing if that is a share of time.
@@ -71,6 +80,10 @@ const DERIVED: &[(&str, &str, Unit)] = &[
     (AVAILABILITY, "availability", Unit::Ratio),
     (UNAVAILABLE, "time unavailable", Unit::Seconds),
     (NEVER_SERVED, "never served", Unit::Flag),
+    (DATA_DAMAGED, "data damaged or destroyed", Unit::Flag),
+    (DATA_HARMED, "data harmed", Unit::Flag),
+    (DATA_DAMAGED_AT_RANDOM, "data damaged or destroyed with random ties", Unit::Flag),
+    (DATA_HARMED_AT_RANDOM, "data harmed with random ties", Unit::Flag),
     (SHORT_OF_REPLICAS, "ends short of replicas", Unit::Flag),
     (USER_REQUESTS, "users' requests", Unit::Count),
     (FAILURE_RATE, "failure rate", Unit::Ratio),
@@ -216,6 +229,9 @@ impl<'a> Metric<'a> {
     pub(crate) fn is_relevant_difference(self, first: f64, second: f64) -> bool {
         let less = self.harm(first).min(self.harm(second));
         let more = self.harm(first).max(self.harm(second));
+        if self.is_data_harm() {
+            return less < more;
+        }
         if let Some((_, percentile)) = LATENCIES.into_iter().find(|(name, _)| *name == self.name) {
             let [from, to] =
                 [less, more].map(|seconds| SimDuration::from_nanos((seconds * 1e9).round() as u64));
@@ -224,6 +240,10 @@ impl<'a> Metric<'a> {
         let is_large = more - less > RELEVANT_FRACTION * more
             || self.unit() == Unit::Ratio && more - less >= RELEVANT_SHARE;
         is_large && self.format(first) != self.format(second)
+    }
+
+    pub(crate) fn is_data_harm(self) -> bool {
+        DATA_HARMS.contains(&self.name)
     }
 
     /// True if it sums up a metric that each service has too.

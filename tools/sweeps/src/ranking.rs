@@ -88,6 +88,8 @@ impl Ranking {
             return None;
         }
         let is_significant = match difference_among(&pairs, self.tests) {
+            // One run proves that a setting can harm data.
+            _ if metric.is_data_harm() && left.min(right) <= 0.0 => true,
             Some((_, low, high)) => low > 0.0 || high < 0.0,
             None => are_far_apart(metric, &pairs),
         };
@@ -134,7 +136,7 @@ impl Advantage<'_> {
 
     fn is_large(&self) -> bool {
         let [less, more] = self.means.map(|mean| self.metric.harm(mean));
-        more - less > SIMILAR_WITHIN * more
+        self.metric.is_data_harm() || more - less > SIMILAR_WITHIN * more
     }
 
     fn is_negligible(&self) -> bool {

@@ -10,9 +10,11 @@ use std::collections::BTreeMap;
 use reports::phrases::joined;
 use reports::{Table, counted, csv_cell};
 use scenarios::shell::quote_for_terminal;
+use sim_core::model::setup::PlacementStrategy;
 
 use self::ties::{RandomTies, TieEffect};
 use crate::assumptions::assumptions;
+use crate::data_harm;
 use crate::format::{COLUMN_GAP, percent, printable};
 use crate::headline::Headline;
 use crate::metrics::{FAILED_COMMANDS, IMPACTS, Metric, TIME_TO_DETECT};
@@ -41,7 +43,7 @@ pub struct Cell {
     pub expectations: BTreeMap<String, Share>,
     /// The distribution of each metric, by key.
     pub figures: BTreeMap<String, Spread>,
-    /// The seed of the worst run: with the most failed expectations, then with the largest impact.
+    /// The seed of the worst run: with the worst harm to data, then the most failed expectations, then with the largest impact.
     pub worst: u64,
     /// The seed with the largest value of each metric.
     pub largest: BTreeMap<String, u64>,
@@ -70,6 +72,8 @@ pub struct Summary {
     extremes: Option<[usize; 2]>,
     /// A line for each combination in which a service never serves.
     never_served: Vec<String>,
+    /// A line for each combination that harms data, by its index.
+    data_harms: BTreeMap<usize, String>,
     /// One for each combination of values.
     pub cells: Vec<Cell>,
 }
@@ -96,9 +100,14 @@ impl Summary {
         let headline = Headline::new(&settings.concat());
         let never_served =
             cells.iter().zip(&settings).filter_map(|(cell, rows)| headline.never_served(&cell.name(), rows));
+        let data_harms = cells
+            .iter()
+            .enumerate()
+            .filter_map(|(index, cell)| Some((index, data_harm::warning(&cell.name(), &settings[index])?)));
         let scenario = sweep.first_scenario();
         let has_fixed_placement = sweep.seeds().nth(1).is_some()
-            && scenario.as_ref().is_some_and(|scenario| sweep.has_fixed_ties(scenario));
+            && scenario.as_ref().is_some_and(|scenario| sweep.has_fixed_ties(scenario))
+            && !places_at_random(sweep);
         let assumption = scenario.as_ref().filter(|_| sweep.is_stack).and_then(assumptions);
         let expects_trouble =
             scenario.is_some_and(|scenario| scenario.expectations.iter().any(expects_trouble));
@@ -117,6 +126,7 @@ impl Summary {
             ranking: Ranking::new(&headline, &settings),
             extremes: None,
             never_served: never_served.collect(),
+            data_harms: data_harms.collect(),
             headline,
             cells,
         };
@@ -139,7 +149,8 @@ impl Summary {
             effect: TieEffect::new(&results.rows, seeded),
             is_sample: seeded.len() < results.rows.len(),
         });
-        Summary { random_ties: random_ties.map(Box::new), ..Summary::new(sweep, &results.rows) }
+        let rows = data_harm::with_random_ties(&results.rows, seeded);
+        Summary { random_ties: random_ties.map(Box::new), ..Summary::new(sweep, &rows) }
     }
 
     /// The mean of a metric in a combination. None if no run has the metric.
@@ -292,8 +303,12 @@ impl Summary {
         let more = if self.cells.len() > LINES_MAX { "  and so on: summary.csv has them all\n" } else { "" };
         let expects = self.cells.iter().any(|cell| !cell.expectations.is_empty());
         let expects = expects.then(|| "failed expectations".to_owned());
-        let order: Vec<String> =
-            expects.into_iter().chain(self.main_metric().map(|key| Metric::from_key(&key).title())).collect();
+        let data = (!self.data_harms.is_empty()).then(|| "harm to data".to_owned());
+        let order: Vec<String> = data
+            .into_iter()
+            .chain(expects)
+            .chain(self.main_metric().map(|key| Metric::from_key(&key).title()))
+            .collect();
         let order =
             if order.is_empty() { String::new() } else { format!(", by {}", order.join(", then by ")) };
         let pipe = if is_piped {
@@ -417,7 +432,14 @@ impl Cell {
     }
 }
 
-/// The seed of the first run with the most failed expectations, then with the most harm in the main metric, then in the others.
+/// True if the scheduler of some combination draws nodes at random, however ties are broken.
+fn places_at_random(sweep: &Sweep) -> bool {
+    let mut scenarios = sweep.scenarios().into_iter().flatten();
+    scenarios.any(|scenario| scenario.setup.settings.scheduler == PlacementStrategy::ClassicRandom)
+}
+
+/// The seed of the first run with the worst harm to data, then with the most failed expectations, then with the most harm in
+/// the main metric, then in the others.
 fn worst_seed(rows: &[&Row], main_metric: Option<&str>) -> u64 {
     let harms = |row: &Row| {
         let failed = row.expectations.values().filter(|held| **held == Some(false)).count();
@@ -429,7 +451,7 @@ fn worst_seed(rows: &[&Row], main_metric: Option<&str>) -> u64 {
                 others[rank] += metric.harm(*value);
             }
         }
-        (failed, main, others)
+        (data_harm::severity(row), failed, main, others)
     };
     let runs = rows.iter().rev().map(|row| (row.seed, harms(row)));
     let worst = runs.max_by(|(_, harms), (_, others)| harms.partial_cmp(others).unwrap_or(Ordering::Equal));

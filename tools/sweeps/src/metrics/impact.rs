@@ -1,12 +1,13 @@
 //! The impact of a run as metrics: for each service, and without a subject for the whole run.
+use reports::internal::fates_of_data;
 use sim_core::Recording;
 use sim_core::internal::measure::{RequestOutcomes, ServiceImpact};
 use sim_core::kernel::SimDuration;
-use sim_core::model::TaskState;
+use sim_core::model::{DataState, TaskState};
 
 use super::{
-    AVAILABILITY, FAILURE_RATE, Metric, Metrics, NEVER_SERVED, OVERDUE, Subject, UNAVAILABLE, USER_REQUESTS,
-    seconds,
+    AVAILABILITY, DATA_DAMAGED, DATA_HARMED, FAILURE_RATE, Metric, Metrics, NEVER_SERVED, OVERDUE, Subject,
+    UNAVAILABLE, USER_REQUESTS, seconds,
 };
 
 /// Adds the metrics of impact. The availability of a run is that of all users' requests or, without any, the lowest of any
@@ -32,6 +33,13 @@ pub(super) fn measure(recording: &Recording, metrics: &mut Metrics) {
             set(NEVER_SERVED, service, Some(f64::from(has_never_served(impact, recording))));
             unavailable = unavailable + impact.unavailable_time();
         }
+    }
+    let fates = fates_of_data(recording);
+    for (_, service) in recording.census.services().filter(|(_, service)| !service.removed) {
+        let Some(fate) = fates.get(&service.name) else { continue };
+        let service = Some(Subject::Service(&service.name));
+        set(DATA_HARMED, service, Some(1.0));
+        set(DATA_DAMAGED, service, (*fate >= DataState::Destroyed).then_some(1.0));
     }
     let lowest = impacts.iter().filter_map(ServiceImpact::availability).min();
     set(AVAILABILITY, None, requests.availability().or(lowest).map(|ratio| ratio.to_f64()));

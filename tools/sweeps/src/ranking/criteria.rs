@@ -1,8 +1,9 @@
 //! The metrics by which settings are ranked, in the order of their importance.
 use crate::headline::{Headline, has_users};
 use crate::metrics::{
-    AVAILABILITY, COMPLETIONS_WANTED, FAILED_COMMANDS, FAILURE_RATE, JOB_COMPLETION_TIME, JOB_UNFINISHED,
-    LATENCIES, Metric, NEVER_SERVED, OVERDUE, SHORT_OF_REPLICAS, TASKS_DESIRED, TIME_TO_HEAL, TIME_TO_LEAD,
+    AVAILABILITY, COMPLETIONS_WANTED, DATA_HARMS, FAILED_COMMANDS, FAILURE_RATE, JOB_COMPLETION_TIME,
+    JOB_UNFINISHED, LATENCIES, Metric, NEVER_SERVED, OVERDUE, SHORT_OF_REPLICAS, TASKS_DESIRED, TIME_TO_HEAL,
+    TIME_TO_LEAD,
 };
 use crate::rows::Row;
 
@@ -39,13 +40,14 @@ enum Basis {
 /// The criteria that vary, in levels of equal importance: a level has one for each service or source.
 pub(super) fn levels(headline: &Headline, settings: &[Vec<&Row>]) -> Vec<Vec<Criterion>> {
     let keys = |name| headline.metrics(name).map(Metric::key).collect::<Vec<_>>();
-    let mut levels = vec![
+    let mut levels = Vec::from(DATA_HARMS.map(keys));
+    levels.extend([
         keys(NEVER_SERVED),
         vec![headline.availability.clone()],
         vec![headline.unavailable.clone()],
         // Failed requests have no latency, so a setting must not win by failing the slow ones.
         keys(FAILURE_RATE),
-    ];
+    ]);
     for (name, _) in LATENCIES {
         levels.push(headline.metrics(OVERDUE).map(|source| Metric { name, ..source }.key()).collect());
     }
@@ -81,7 +83,11 @@ impl Sample {
         let value = |row: &&Row| {
             // A service that could not even be created has not served either.
             let is_refused = || metric.name == NEVER_SERVED && row.figures.contains_key(FAILED_COMMANDS);
-            row.figures.get(key).copied().or_else(|| is_refused().then_some(1.0))
+            row.figures
+                .get(key)
+                .copied()
+                .or_else(|| is_refused().then_some(1.0))
+                .or(metric.is_data_harm().then_some(0.0))
         };
         Some(Sample {
             values: rows.iter().map(value).collect::<Option<_>>()?,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use reports::counted;
 
 use super::standings::End;
-use super::{Cell, Summary, alternatives};
+use super::{Cell, LISTED_MAX, Summary, alternatives};
 use crate::format::{Unit, percent, printable};
 use crate::headline::OUTDATED;
 use crate::metrics::Metric;
@@ -31,14 +31,29 @@ impl Summary {
         let availability = self.mean(&self.cells[best], &self.headline.availability);
         let is_ranked = !self.headline.is_outdated && self.is_nearer(End::Best, best, worst);
         if is_ranked {
-            // Where a service is never available, the least harmful setting is still no good one.
-            let is_useless = availability.is_some_and(|mean| mean.value <= 0.0);
+            // Where a service is never available or data is harmed, the least harmful setting is still no good one.
+            let is_useless =
+                availability.is_some_and(|mean| mean.value <= 0.0) || self.data_harms.contains_key(&best);
             lines.extend(self.extremes_lines(if is_useless { "Least bad:" } else { "Best: " }, best, worst));
         } else if self.cells.len() > 1 {
             lines.push(self.why_unranked(best));
         }
         lines.extend(self.passing_line());
+        lines.extend(self.data_lines(best));
         Answer { text: lines.join("\n"), best: is_ranked.then(|| self.cells[best].name()) }
+    }
+
+    /// Names the combinations that harm data. The best one comes first, so that it is never left out.
+    fn data_lines(&self, best: usize) -> Vec<String> {
+        let mut harms: Vec<_> = self.data_harms.iter().collect();
+        harms.sort_by_key(|(cell, _)| **cell != best);
+        let mut lines: Vec<String> =
+            harms.iter().take(LISTED_MAX).map(|(_, line)| line.trim_end().to_owned()).collect();
+        let others: Vec<&Cell> = harms.iter().skip(LISTED_MAX).map(|(cell, _)| &self.cells[**cell]).collect();
+        if !others.is_empty() {
+            lines.push(format!("Data is also harmed with {}.", alternatives(&others)));
+        }
+        lines
     }
 
     /// The combinations whose runs all meet the expectations.
@@ -98,7 +113,7 @@ impl Summary {
             let cells: Vec<&Cell> = as_good.iter().map(|cell| &self.cells[*cell]).collect();
             lines.push(format!("Not significantly worse than the best: {}.", alternatives(&cells)));
         }
-        if self.cells[best].runs < MIN_SAMPLES {
+        if self.cells[best].runs < MIN_SAMPLES && !deciding.is_some_and(|lead| lead.metric.is_data_harm()) {
             lines
                 .push(format!("This may be chance: a significance test needs at least {MIN_SAMPLES} seeds."));
         }
@@ -163,7 +178,7 @@ impl Summary {
             "the runs are too few for significant differences. Try more seeds"
         } else if !self.undetected().is_empty() {
             "with some, the loss of a node is not noticed before the end"
-        } else if self.never_served.is_empty() {
+        } else if self.never_served.is_empty() && self.data_harms.is_empty() {
             return "The combinations do about equally well.".to_owned();
         } else {
             "they do about equally badly"

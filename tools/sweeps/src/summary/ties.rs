@@ -93,6 +93,10 @@ impl Summary {
     pub(crate) fn answer_with_ties(&self) -> Answer {
         let Some(random) = &self.random_ties else { return self.answer(self.verdict()) };
         let mut answer = self.answer(random.first_line(self));
+        if random.summary.extremes.is_some_and(|[best, _]| self.data_harms.contains_key(&best)) {
+            // What harms data is not recommended, however well it does with random ties.
+            return answer;
+        }
         let best = random.summary.answer(String::new()).best;
         let has_effect = random.effect.changes_pass_rate || random.effect.metric.is_some();
         let lucky =
