@@ -1047,6 +1047,7 @@ loss-redundant = { $other ->
   }
 loss-refuted = none of the commands and faults that were tried makes a difference alone
 loss-inherent = without any fault or later change: { $result }
+loss-recurs = without any fault or later change, it happens at another time; in the whole run: { $result }
 loss-unchecked = not checked, because further runs would take too long
 loss-with-others = { $line } (counting all causes in that time)
 loss-need = because { $service } lacks what it needs
@@ -1114,6 +1115,16 @@ incident-sentence = { $advice ->
 incident-proven = { $result ->
     [0] { $because }
    *[other] { $because } (without retries, { $result })
+  }
+incident-caveat = { $is_partial ->
+    [0] { $because } ({ $caveat })
+   *[other] partly { $because } ({ $caveat })
+  }
+incident-no-node = because no node was suitable
+incident-still-starting = because the first tasks were still starting
+incident-setup = { $symptom ->
+    [0] because of how the services are set up
+   *[other] because of how the services are set up ({ $symptom })
   }
 incident-symptom = ({ $symptom }), which no command or fault explains
 incident-unchecked = { $because ->

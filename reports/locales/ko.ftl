@@ -573,6 +573,7 @@ loss-redundant = { $other ->
   }
 loss-refuted = 시험한 명령이나 장애를 하나만 빼서는 달라지지 않음
 loss-inherent = 장애와 이후 변경이 모두 없으면: { $result }
+loss-recurs = 장애와 이후 변경이 모두 없어도 다른 시간에 일어남. 전체 실행: { $result }
 loss-unchecked = 추가 실행이 너무 오래 걸려 확인하지 않음
 loss-with-others = { $line }(그 시간의 모든 원인 포함)
 loss-need = 원인: { $service } 서비스에 필요한 것이 없음
@@ -637,6 +638,16 @@ incident-sentence = { $advice ->
 incident-proven = { $result ->
     [0] { $because }
    *[other] { $because }(재시도가 없으면 { $result })
+  }
+incident-caveat = { $is_partial ->
+    [0] { $because }({ $caveat })
+   *[other] 일부 { $because }({ $caveat })
+  }
+incident-no-node = 원인: 적합한 노드가 없음
+incident-still-starting = 원인: 첫 태스크가 아직 시작 중이었음
+incident-setup = { $symptom ->
+    [0] 원인: 서비스의 처음 설정
+   *[other] 원인: 서비스의 처음 설정({ $symptom })
   }
 incident-symptom = 명령이나 장애로 설명되지 않음({ $symptom })
 incident-unchecked = { $because ->

@@ -21,6 +21,7 @@ mod ingress;
 mod life;
 mod replicas;
 mod requests;
+mod start;
 mod tasks;
 mod wording;
 
@@ -43,6 +44,7 @@ pub(crate) use self::ingress::NewIngress;
 pub(crate) use self::life::has_health_check;
 pub(crate) use self::replicas::Serving;
 pub(crate) use self::requests::target;
+pub(crate) use self::start::{StartObstacle, Starts};
 use self::tasks::Tasks;
 pub(crate) use self::wording::{Cause, Proof, Unit};
 use crate::causes::is_heartbeat_timeout;
@@ -144,6 +146,10 @@ impl Blames {
         };
         let all = requests::blames(&tasks).into_iter().chain(tasks.failed_pulls.iter().copied());
         Blames { by_fact: all.map(blamed).collect() }
+    }
+
+    fn reassign(&mut self, facts: &[FactId], blame: Blame) {
+        self.by_fact.extend(facts.iter().map(|fact| (*fact, Blamed { blame, follows_chain: false })));
     }
 
     /// The blame for a fact about failed requests. Of faults that happened together, it names the first.

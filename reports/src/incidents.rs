@@ -16,7 +16,8 @@ use sim_core::model::TrafficId;
 use crate::Run;
 pub(crate) use crate::blame::Proof;
 use crate::blame::{
-    AffectedRequests, Blame, Cause, Harm, HarmKind, Measure, Selection, Unit, checked_delays, checked_harms,
+    AffectedRequests, Blame, Cause, Harm, HarmKind, Measure, Selection, StartObstacle, Starts, Unit,
+    checked_delays, checked_harms,
 };
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
@@ -101,8 +102,9 @@ pub(crate) fn incidents(run: &Run<'_>, remedies: &[Remedy], locale: Locale) -> V
         }
     }
 
+    let starts = Starts::of(recording);
     let mut incidents: Vec<Incident> =
-        by_cause(parts).iter().map(|parts| Incident::of(parts, &losses)).collect();
+        by_cause(parts).iter().map(|parts| Incident::of(parts, &losses, &starts)).collect();
     incidents.sort_by_key(|incident| (Reverse(incident.cost.severity()), incident.period.start));
     incidents
 }
@@ -157,7 +159,7 @@ impl<'a> Part<'a> {
 
 impl Incident {
     /// Adds up the parts of one cause. The first one gives it its words.
-    fn of(parts: &[Part<'_>], losses: &Losses<'_>) -> Self {
+    fn of(parts: &[Part<'_>], losses: &Losses<'_>, starts: &Starts<'_>) -> Self {
         let cause = &parts[0].cause;
         let mut period = parts[0].period.clone();
         let mut cost = Cost::default();
@@ -174,6 +176,7 @@ impl Incident {
         let mut services = requested.clone();
         services
             .extend(cost.downtime.keys().chain(cost.failed_starts.keys()).chain(&cost.lost_data).cloned());
+        let obstacle = common_obstacle(cause, &services, &period, starts);
         Incident {
             period,
             services: services.into_iter().collect(),
@@ -181,11 +184,26 @@ impl Incident {
             advice: best_advice(parts, &cost, losses),
             cost,
             proof: cause.proof(),
-            because: wording::because(cause, parts[0].symptom.as_deref()),
+            because: wording::because(parts, obstacle),
             requested,
             experiment: cause.evidence_json(),
         }
     }
+}
+
+/// What has kept all these services from starting, if they have that in common and the cause names no flaw.
+fn common_obstacle(
+    cause: &Cause<'_>,
+    services: &BTreeSet<String>,
+    period: &Range<SimTime>,
+    starts: &Starts<'_>,
+) -> Option<StartObstacle> {
+    if cause.blame.flaw.is_some() || cause.proof() != Proof::Proven {
+        return None;
+    }
+    let mut obstacles = services.iter().map(|service| starts.obstacle(service, cause.blame, period));
+    let first = obstacles.next()?;
+    first.filter(|_| obstacles.all(|other| other == first))
 }
 
 /// Of the remedies that are advised against some part, the best one for all requests that were not answered in time. If there

@@ -127,3 +127,42 @@ fn a_retry_that_only_makes_failures_late_is_not_advised() {
     let advice = result("late-retry", &case("gathered"), &[])["avoidable_losses"].to_string();
     assert!(!advice.contains("one retry") && advice.contains("added_late"), "{advice}");
 }
+
+#[test]
+fn a_later_failure_of_the_replacement_is_an_incident_of_its_own() {
+    let leak = case("later-failure");
+    let exit = leak.replace("memory: {start: 100M, grows: 10M/s}", "exit: {code: 1, after: 40s}");
+    let crash = leak.replace("kill_task: web.1", "crash: w1");
+    for (scenario, flaw) in [(leak, "memory limit"), (exit, "web exits"), (crash, "memory limit")] {
+        let result = result("later", &scenario, &["--no-advice"]);
+        let (own, faults): (Vec<_>, Vec<_>) =
+            causes(&result).into_iter().partition(|cause| cause.contains(flaw));
+        assert!(
+            own.len() == 1 && matches!(faults[..], [fault] if fault.ends_with("at 20 s")),
+            "{own:?} {faults:?}"
+        );
+    }
+}
+
+#[test]
+fn a_cause_says_what_is_known_and_no_more() {
+    for (name, words) in [
+        ("slow-anyway", "partly because of the crash of w1 at 30 s (without this fault: 69 instead of 104"),
+        ("either-fault", "the crash of w1 at 32 s suffices too"),
+        ("joint-faults", "also depends on the crash of m1 at 22 s"),
+        ("slow-pull", "because the first tasks were still starting"),
+        ("no-room", "because no node was suitable"),
+    ] {
+        let causes = causes(&result("claims", &case(name), &["--no-advice"])).join("\n");
+        assert!(causes.contains(words), "{name}: {causes}");
+    }
+}
+
+#[test]
+fn a_call_shares_the_blame_for_an_overload() {
+    let folder = folder("incidents-call");
+    fs::write(folder.join("a.yaml"), case("overloaded-call")).expect("written");
+    let text = run(&folder, &["run", "a.yaml", "--no-advice", "--no-tie-check"]).stdout;
+    let headings: Vec<&str> = text.lines().filter(|line| line.starts_with("  because")).collect();
+    assert_eq!(headings, ["  because of overload from the traffic \"users\" that starts at 10 s"]);
+}

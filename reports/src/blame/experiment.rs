@@ -54,6 +54,11 @@ pub(crate) trait Effect {
     fn amount_in(&self, run: &Counterfactual) -> Amount;
 }
 
+/// The smallest amount of an effect that counts as a difference.
+fn significant_part(effect: &dyn Effect) -> u64 {
+    effect.size().div_ceil(SIGNIFICANT_SHARE_DIVISOR)
+}
+
 /// The amount of an effect in one run. A difference between runs must show in both `in_span` and `at_same_times`: the
 /// first can include other incidents, and the second falls if a crash loop merely has another phase.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -112,6 +117,8 @@ pub(crate) enum Evidence {
     Replaces { without: u64, removal: FactId },
     /// The effect comes from the set-up, also without any change or fault.
     Inherent { without_any: u64 },
+    /// The effect comes from a flaw of the set-up. Without any change or fault, it comes at another time.
+    Recurs { total: u64, total_without_any: u64 },
     /// The entry sets the cluster up, and nothing else happens: no run could tell more.
     Evident,
     /// A run that is needed is missing.
@@ -124,6 +131,8 @@ pub(crate) struct Checked {
     /// The amount of the effect in the recorded run.
     pub(crate) amount: u64,
     pub(crate) evidence: Evidence,
+    /// True if the entry makes a difference, but a significant part of the effect remains without it.
+    pub(crate) is_partial: bool,
     /// The amount without retries, if they are a cause too.
     pub(crate) without_retries: Option<u64>,
 }
@@ -220,6 +229,13 @@ struct Row {
     sources_begun: Option<usize>,
 }
 
+impl Row {
+    /// The row of the same failures at the call in which they have happened.
+    fn origin(self, call: TrafficId) -> Row {
+        Row { source: call, via: None, ..self }
+    }
+}
+
 impl<'a> Experiments<'a> {
     /// The runs that test `blames`. None if nothing is blamed, or the causes of this run are not checked.
     pub(super) fn of(recording: &'a Recording, blames: &[Blame]) -> Option<Self> {
@@ -247,10 +263,12 @@ impl<'a> Experiments<'a> {
         // The blamed entries are tried before any other.
         self.request_runs_without(rows.iter().filter_map(|(row, _)| row.blame.entry));
         let mut entries_with_large_loss = BTreeSet::new();
-        for (Row { blame: old, failure, .. }, (sent, facts)) in rows {
+        let mut overloaded_calls = BTreeMap::new();
+        for (row, (sent, facts)) in &rows {
+            let Row { blame: old, failure, .. } = *row;
             let is_large = sent.count >= REQUESTS_MIN;
             let blame = self
-                .corrected(old, &sent)
+                .corrected(old, sent)
                 .filter(|new| is_large || entries_with_large_loss.contains(&new.entry));
             entries_with_large_loss.extend(is_large.then_some(blame.unwrap_or(old).entry));
             let Some(mut blame) = blame else { continue };
@@ -266,9 +284,17 @@ impl<'a> Experiments<'a> {
             if failure == Failure::WrongPort && is_earlier_command && publishes() {
                 blame = Blame { flaw: Some(Flaw::Access), ..old };
             }
-            blames
-                .by_fact
-                .extend(facts.into_iter().map(|fact| (fact, Blamed { blame, follows_chain: false })));
+            if let Some(call) = row.via.filter(|_| blame.flaw == Some(Flaw::Overload)) {
+                overloaded_calls.entry(row.origin(call)).or_insert(blame);
+            }
+            blames.reassign(facts, blame);
+        }
+        // Calls have no load of their own. They share the blame of the requests that have failed in them.
+        for (row, (_, facts)) in &rows {
+            let is_call = self.traffic.iter().all(|start| start.source != row.source);
+            if is_call && let Some(blame) = overloaded_calls.get(&row.origin(row.via.unwrap_or(row.source))) {
+                blames.reassign(facts, *blame);
+            }
         }
     }
 
@@ -307,6 +333,7 @@ impl<'a> Experiments<'a> {
             }
             Evidence::Confirmed { .. }
             | Evidence::Replaces { .. }
+            | Evidence::Recurs { .. }
             | Evidence::Shifts { .. }
             | Evidence::Overloaded { .. }
             | Evidence::Redundant { .. }
@@ -359,7 +386,10 @@ impl<'a> Experiments<'a> {
             *other = overload.and_then(|requests| self.joint_load(requests)).map(|start| (start, false));
         }
         let without_retries = overload.and_then(|requests| self.amount_without_retries(requests));
-        Checked { amount: effect.amount_in(&self.baseline).in_span, evidence, without_retries }
+        let amount = effect.amount_in(&self.baseline).in_span;
+        let is_partial = matches!(evidence, Evidence::Confirmed { without, .. } | Evidence::Shifts { without, .. }
+            if without.saturating_sub(amount.saturating_sub(effect.size())) >= significant_part(effect));
+        Checked { amount, evidence, is_partial, without_retries }
     }
 
     fn evidence(&self, blame: Blame, effect: &dyn Effect) -> Evidence {
@@ -379,7 +409,7 @@ impl<'a> Experiments<'a> {
             effect,
             blame,
             baseline: effect.amount_in(&self.baseline),
-            significant: effect.size().div_ceil(SIGNIFICANT_SHARE_DIVISOR),
+            significant: significant_part(effect),
             candidates: self.candidates(&others, effect)?,
             others,
         };

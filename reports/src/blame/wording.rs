@@ -164,6 +164,26 @@ impl Cause<'_> {
         Some(self.result(checked.without_retries?, checked.amount))
     }
 
+    /// True if a significant part of the effect remains without the blamed entry.
+    pub(crate) fn is_partial(&self) -> bool {
+        self.checked.is_some_and(|checked| checked.is_partial)
+    }
+
+    /// What the experiments show, if it is that the blamed entry is not the whole cause.
+    pub(crate) fn caveat(&self) -> Option<String> {
+        let is_shared = matches!(
+            self.evidence()?,
+            Evidence::Confirmed { together_with: Some(_), .. } | Evidence::Redundant { .. }
+        );
+        if is_shared || self.is_partial() { self.evidence_for_entry() } else { None }
+    }
+
+    /// True if the experiments only show that the effect comes from the set-up, and no flaw of that is known.
+    pub(crate) fn is_only_setup(&self) -> bool {
+        self.blame.flaw.is_none()
+            && matches!(self.evidence(), Some(Evidence::Evident | Evidence::Inherent { .. }))
+    }
+
     fn evidence_for_entry(&self) -> Option<String> {
         let locale = self.locale;
         let Checked { amount: with, evidence, .. } = self.checked?;
@@ -212,6 +232,9 @@ impl Cause<'_> {
             Evidence::Inherent { without_any } => {
                 say!(locale, "loss-inherent", result = self.result(without_any, with))
             }
+            Evidence::Recurs { total, total_without_any } => {
+                say!(locale, "loss-recurs", result = self.result(total_without_any, total))
+            }
             Evidence::Unchecked => say!(locale, "loss-unchecked"),
             Evidence::Evident => return None,
         })
@@ -222,8 +245,8 @@ impl Cause<'_> {
     pub(crate) fn evidence_below(&self, size: u64) -> Option<String> {
         let line = self.evidence_line()?;
         let Checked { amount: with, evidence, .. } = self.checked?;
-        let has_others =
-            with > size + size / 10 && !matches!(evidence, Evidence::Unchecked | Evidence::Refuted { .. });
+        let has_others = with > size + size / 10
+            && !matches!(evidence, Evidence::Unchecked | Evidence::Recurs { .. } | Evidence::Refuted { .. });
         Some(if has_others { say!(self.locale, "loss-with-others", line) } else { line })
     }
 
@@ -271,6 +294,7 @@ impl Cause<'_> {
                 ("refuted", Some(without), None, None)
             }
             Evidence::Inherent { without_any } => ("inherent", Some(without_any), None, None),
+            Evidence::Recurs { total_without_any, .. } => ("inherent", Some(total_without_any), None, None),
             Evidence::Unchecked => ("unchecked", None, None, None),
             Evidence::Evident => return None,
         };

@@ -4,25 +4,47 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SimTime};
 
-use super::{Incident, Proof};
-use crate::blame::{Cause, Measure};
+use super::{Incident, Part, Proof};
+use crate::blame::{Measure, StartObstacle};
 use crate::locale::Locale;
 use crate::losses::{TestedAdvice, rise_text};
 use crate::say;
 use crate::text::on_one_line;
 
-/// The cause in words, with a remark if it is not proven. If nothing is blamed, the `symptom` says most.
-pub(super) fn because(cause: &Cause<'_>, symptom: Option<&str>) -> String {
+/// The cause of some parts in words, with a remark if it is not proven or not the whole cause. If nothing is blamed, or only
+/// the set-up, the symptom says most.
+pub(super) fn because(parts: &[Part<'_>], obstacle: Option<StartObstacle>) -> String {
+    let cause = &parts[0].cause;
+    let locale = cause.locale;
+    let symptom = parts[0].symptom.as_deref();
     let because = cause.because_if_proven();
     match cause.proof() {
         Proof::Proven => {
-            say!(cause.locale, "incident-proven", because, result = cause.result_without_retries())
+            let result = cause.result_without_retries();
+            let because = match obstacle {
+                Some(StartObstacle::NoNode) => Some(say!(locale, "incident-no-node")),
+                Some(StartObstacle::StillStarting) => Some(say!(locale, "incident-still-starting")),
+                None if cause.is_only_setup() => Some(say!(locale, "incident-setup", symptom)),
+                None => because,
+            };
+            let because = say!(locale, "incident-proven", because, result);
+            // The sentence has no rise in latency beside failed requests.
+            let has_failures = parts.iter().any(|part| part.cost.requests.failed > 0);
+            let mut told = parts.iter().filter(|part| {
+                !has_failures || part.cost.latency.is_none() || part.cost.requests.harmed() > 0
+            });
+            match told.find_map(|part| part.cause.caveat()) {
+                Some(caveat) => {
+                    say!(locale, "incident-caveat", because, caveat, is_partial = cause.is_partial())
+                }
+                None => because,
+            }
         }
         Proof::NotFound if because.is_none() && symptom.is_some() => {
-            say!(cause.locale, "incident-symptom", symptom)
+            say!(locale, "incident-symptom", symptom)
         }
-        Proof::Unchecked => say!(cause.locale, "incident-unchecked", because),
-        Proof::NotFound => say!(cause.locale, "incident-not-found", because),
+        Proof::Unchecked => say!(locale, "incident-unchecked", because),
+        Proof::NotFound => say!(locale, "incident-not-found", because),
     }
 }
 

@@ -40,12 +40,27 @@ impl Comparison<'_> {
         if remains && (has_flaw || self.baseline.saved_in(without_any) <= 2 * self.significant) {
             return Some(inherent);
         }
+        if self.recurs_in(without_any) {
+            return Some(Evidence::Recurs {
+                total: self.baseline.total,
+                total_without_any: without_any.total,
+            });
+        }
         let singles = all_present(self.without_each_candidate(None))?;
         match self.best_candidate(&singles) {
             Some(removal) if has_flaw && Some(removal) < self.blame.entry => self.replaces(removal),
             None if remains => Some(inherent),
             instead => Some(Evidence::Refuted { without: self.baseline.in_span, instead }),
         }
+    }
+
+    /// True if the blamed flaw strikes some time after each start of a task, and a run with this amount has most of the
+    /// effect at whatever time. An entry that restarts the task only moves such an effect.
+    fn recurs_in(&self, amount: Amount) -> bool {
+        matches!(
+            self.blame.flaw,
+            Some(Flaw::Exit(_) | Flaw::Hang(_) | Flaw::Unhealthy(_) | Flaw::MemoryLimit(..))
+        ) && self.reaches_two_thirds(amount.total_alike)
     }
 
     /// Judges a blame on an entry that a run can leave out.
@@ -64,7 +79,13 @@ impl Comparison<'_> {
     fn judge_shift(&self, entry: FactId, without_entry: Amount) -> Option<Evidence> {
         let without = without_entry.in_span;
         let (entry_alone, without_any) = self.alone_and_without_any(entry)?;
-        let is_harmful_alone = entry_alone.alike_prevented_in(without_any) >= self.significant;
+        // If the set-up does such harm at other times, the totals depend on how often that fits into the run.
+        let harm_alone = if self.blame.flaw.is_none() && without_any.total_alike >= self.significant {
+            entry_alone.saved_in(without_any)
+        } else {
+            entry_alone.alike_prevented_in(without_any)
+        };
+        let is_harmful_alone = harm_alone >= self.significant;
         // An update replaces tasks itself. It causes what that costs, even if it also ends another harm, as a rollback does.
         let is_update =
             updates(self.experiments.recording).iter().any(|update| update.command == Some(entry));
@@ -106,7 +127,10 @@ impl Comparison<'_> {
             return None;
         }
         for (without_other, other) in self.without_each_candidate(None).into_iter().flatten() {
-            if !self.is_mostly_prevented(without_other) || self.experiments.entries[&other].is_creation {
+            if !self.is_mostly_prevented(without_other)
+                || self.recurs_in(without_other)
+                || self.experiments.entries[&other].is_creation
+            {
                 continue;
             }
             let Some(without_both) = self.amount_without(&[entry, other]) else { continue };
