@@ -234,11 +234,7 @@ impl<'a> Answer<'a> {
         if let Some(forgotten) = forgotten(self.recording(), locale) {
             text.line(Tone::Faint, say!(locale, "why-forgotten", forgotten));
         }
-        paragraph(
-            &say!(locale, "why-in-short"),
-            self.summary.sentences.iter().map(String::as_str),
-            &mut text,
-        );
+        paragraph(&say!(locale, "why-in-short"), self.summary.lines.iter().map(String::as_str), &mut text);
         let impact = self.impact.as_ref().map(|impact| impact.sentences(locale)).unwrap_or_default();
         paragraph(&say!(locale, "why-impact"), impact.iter().map(String::as_str), &mut text);
         let hidden = self.reasons.len().saturating_sub(REASONS_MAX);

@@ -103,7 +103,8 @@ fn a_name_stands_for_the_latest_node_or_task() {
         ("w1#1", "has joined again as w1#2"),
     ] {
         let ran = run(&folder, &["why", "a.yaml", subject]);
-        let first = ran.stdout.lines().skip_while(|line| *line != "In short").nth(1);
+        let unfolded = ran.stdout.replace("\n    ", "; ");
+        let first = unfolded.lines().skip_while(|line| *line != "In short").nth(1);
         assert!(first.is_some_and(|first| first.contains(part)), "{}{}", ran.stdout, ran.stderr);
     }
 }

@@ -20,7 +20,9 @@ fn answers(name: &str, image: &str, policy: &str) -> String {
     let says = |line: &str, words: &[&str]| {
         let ran = run(&folder, &line.split(' ').collect::<Vec<_>>());
         assert!(ran.code < 2, "{line}: {}", ran.stderr);
-        let found = ran.stdout.lines().find(|line| words.iter().any(|word| line.contains(word)));
+        // `why` continues a long sentence on indented lines.
+        let output = if line.starts_with("why") { ran.stdout.replace("\n    ", "; ") } else { ran.stdout };
+        let found = output.lines().find(|line| words.iter().any(|word| line.contains(word)));
         format!("{}: {}\n", &line[..line.find(' ').unwrap_or(0)], found.map_or("-", str::trim))
     };
     let cluster = "--images images.yml --managers 1 --workers 0";

@@ -176,10 +176,7 @@ fn a_slow_link_costs_a_round_trip_even_if_it_is_short() {
 fn why_tells_of_overload_while_it_lasts() {
     let folder = with_scenario("overload", "slow-but-answered", &[]);
     let why = |question| printed(&folder, &format!("why s.yaml {question} --no-tie-check --no-advice"));
-    assert_says(
-        &why("web --at 80s"),
-        &["In short\n  web is overloaded: utilization ", "queue length ", "latency p50 "],
-    );
+    assert_says(&why("web --at 80s"), &["web is overloaded: utilization ", "queue length ", "latency p50 "]);
     assert_says(&why("web --at 110s"), &["nothing is wrong with web now", " late", "no downtime"]);
     assert_says(
         &why("web --at 25s --set replicas=40"),
@@ -207,10 +204,10 @@ fn why_names_the_cause_of_a_slow_period() {
 
 #[test]
 fn a_long_first_sentence_is_broken_up() {
-    let answer = json(&with_scenario("long", "neighbour", &[]), "why s.yaml web --at 100s --no-tie-check");
-    let first = answer["summary"][0].as_str().expect("a sentence");
+    let answer = printed(&with_scenario("long", "neighbour", &[]), "why s.yaml web --at 100s --no-tie-check");
+    let first = answer.lines().skip_while(|line| *line != "In short").nth(1).expect("a sentence");
     assert!(first.contains("runs out of memory") && first.split(' ').count() <= 25, "{first}");
-    assert_says(&answer["summary"].to_string(), &["the kernel kills web.1"]);
+    assert_says(&answer, &["the kernel kills web.1"]);
 }
 
 #[test]

@@ -30,7 +30,7 @@ impl Answer<'_> {
             "seed": self.run.scenario.seed,
             "at_ns": self.recording().ended.as_nanos(),
             "subject": objects.subject(self.subject),
-            "summary": self.summary.sentences,
+            "summary": self.summary.conclusions,
             "impact": self.impact.as_ref().map(SubjectImpact::json),
             "reasons": self.reasons.iter().map(reason).collect::<Vec<_>>(),
             "now": self.now,

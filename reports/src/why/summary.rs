@@ -18,17 +18,15 @@ use crate::{Run, say};
 
 /// Maximum number of the story's warnings among the conclusions.
 const WARNINGS_MAX: usize = 4;
-/// Clauses are joined into the opening sentence up to this many columns, which is about 25 words.
+/// An opening sentence with more columns than this, which is about 25 words, is printed clause by clause.
 const OPENING_WIDTH_MAX: usize = 140;
-/// A state says little without its reason, so the first two clauses may be longer.
-const TWO_CLAUSES_WIDTH_MAX: usize = 180;
 
 /// The section "In short".
 pub(super) struct Summary {
     /// The first has all clauses about the state and its main problem.
     pub(super) conclusions: Vec<String>,
-    /// The same, with a long first conclusion broken up.
-    pub(super) sentences: Vec<String>,
+    /// The same as it is printed: a long first conclusion continues on indented lines.
+    pub(super) lines: Vec<String>,
 }
 
 /// The conclusions about a subject: its state, what is wrong now, and then what has happened. `end` is why a task has ended, and
@@ -52,7 +50,7 @@ pub(super) fn summary(
         } else {
             Vec::new()
         };
-        return Summary::new(Vec::new(), false, [present, delays, past].concat());
+        return Summary::new(&[], [present, delays, past].concat());
     }
     let Troubles { requests, acute, latent, elsewhere } = present::troubles(subject, run, narrator);
     let mut state = State::of(subject, run, narrator)
@@ -103,7 +101,6 @@ pub(super) fn summary(
     let main_problem =
         problems.first().or_else(|| main_wait(subject, waits, run).filter(|_| end.is_none())).cloned();
     let is_explained = main_problem.as_ref().is_some_and(|main_problem| explained.contains(main_problem));
-    let is_state_normal = state.healthy_clause.is_some() && !is_host;
     // The parts of the opening sentence.
     let lead = match &state.healthy_clause {
         Some(state) if problems.is_empty() => {
@@ -126,32 +123,24 @@ pub(super) fn summary(
     let idle = if let Subject::Node(node) = subject { without_tasks(node, run, locale) } else { None };
     problems.extend([data, slowness, latent, elsewhere, past].concat().into_iter().chain(idle));
     problems.retain(|sentence| !lead.contains(sentence));
-    Summary::new(lead, is_state_normal, problems)
+    Summary::new(&lead, problems)
 }
 
 impl Summary {
-    /// `opening` has the clauses about the state, and then the main problem. If they do not fit one sentence and the state is
-    /// normal, the problem comes first, so that the answer does not begin with an all-clear.
-    fn new(mut opening: Vec<String>, is_state_normal: bool, others: Vec<String>) -> Self {
+    /// `opening` has the clauses about the state, and then the main problem.
+    fn new(opening: &[String], others: Vec<String>) -> Self {
         let others = distinct(others);
-        let whole = opening.join("; ");
-        let fits = |clauses: &[String]| {
-            let width_max = if clauses.len() == 2 { TWO_CLAUSES_WIDTH_MAX } else { OPENING_WIDTH_MAX };
-            clauses.len() == 1 || width(&clauses.join("; ")) <= width_max
+        let Some((first, further)) = opening.split_first() else {
+            return Summary { conclusions: others.clone(), lines: others };
         };
-        if is_state_normal && !fits(&opening) {
-            opening.rotate_right(1);
+        let whole = opening.join("; ");
+        let mut lines = vec![whole.clone()];
+        if width(&whole) > OPENING_WIDTH_MAX {
+            lines = vec![first.clone()];
+            lines.extend(further.iter().map(|clause| format!("  {clause}")));
         }
-        let mut sentences = Vec::new();
-        if let Some(count) = (1..=opening.len()).rfind(|count| fits(&opening[..*count])) {
-            sentences.push(opening[..count].join("; "));
-            sentences.extend(opening.drain(count..));
-        }
-        sentences.extend(others.iter().cloned());
-        Summary {
-            conclusions: (!whole.is_empty()).then_some(whole).into_iter().chain(others).collect(),
-            sentences,
-        }
+        lines.extend_from_slice(&others);
+        Summary { conclusions: [vec![whole], others].concat(), lines }
     }
 }
 
