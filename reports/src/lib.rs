@@ -3,6 +3,7 @@
 //! Nothing here accesses files or terminals or knows scenario files: the caller runs the simulation and passes a
 //! [`Run`]. Equal runs give equal bytes. `words` has the wording of the story, `story` selects and groups the facts
 //! worth showing.
+mod available_nodes;
 mod backends;
 mod blame;
 mod causes;

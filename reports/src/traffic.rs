@@ -54,7 +54,7 @@ fn worst_second(tally: &Tally, locale: Locale) -> String {
 }
 
 /// `1.2 ms`: milliseconds with one decimal place, rounded down.
-pub(crate) fn latency(span: SimDuration) -> String {
+fn latency(span: SimDuration) -> String {
     let tenths = span.as_nanos() / 100_000;
     format!("{}.{} ms", tenths / 10, tenths % 10)
 }

@@ -73,7 +73,8 @@ pub(crate) fn omitted(recording: &sim_core::Recording, locale: Locale) -> Option
     recording.repetitions().services().next().map(|_| say!(locale, "page-repetitions-omitted"))
 }
 
-/// The sentence that says what a recording lacks, if anything.
+/// The sentence that says that a recording has forgotten the tasks and services that were removed before its horizon.
+/// `None` if it has forgotten nothing.
 pub(crate) fn forgotten(recording: &sim_core::Recording, locale: Locale) -> Option<String> {
     let horizon = locale.time(recording.horizon()?);
     Some(say!(locale, "story-forgotten", horizon))

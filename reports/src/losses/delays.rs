@@ -1,7 +1,6 @@
 //! The section on late answers and slow periods: their causes, and what prevents them.
 use sim_core::internal::Counterfactual;
 use sim_core::internal::measure::LatencyRise;
-use sim_core::kernel::SimTime;
 use sim_core::model::TrafficId;
 
 use super::remedy::SHOWN_MAX;
@@ -10,7 +9,6 @@ use crate::blame::{Cause, Delay, Unit, checked_delays};
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
 use crate::text::{Text, Tone, on_one_line};
-use crate::traffic::latency;
 use crate::{Run, say};
 
 /// How many delays are listed. The incidents count all.
@@ -86,7 +84,6 @@ fn sentence(delay: &Delay, cause: &Cause<'_>) -> String {
 
 /// `the p90 latency of web rose from 1.4 ms to 401 ms`
 pub(crate) fn rise_text(rise: LatencyRise, subject: Option<&str>, locale: Locale) -> String {
-    let [from, to] = [rise.from, rise.to]
-        .map(|span| if span.as_secs() > 0 { locale.time(SimTime::ZERO + span) } else { latency(span) });
+    let [from, to] = [rise.from, rise.to].map(|span| locale.latency(span));
     say!(locale, "delay-rise", percentile = rise.percentile, subject, from, to)
 }

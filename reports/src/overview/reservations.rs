@@ -2,12 +2,13 @@
 use serde_json::{Value, json};
 use sim_core::internal::decimal;
 use sim_core::internal::measure::{NodeSample, Ratio};
-use sim_core::model::{Availability, NodeState, Task, TaskState, size_text};
+use sim_core::model::{Task, TaskState, size_text};
 
+use crate::available_nodes::obstacle;
 use crate::locale::Locale;
 use crate::{Run, say};
 
-/// The reservations on the nodes that are Ready and not drained.
+/// The reservations on the nodes that can take tasks.
 #[derive(Default)]
 pub(super) struct Reservations {
     pub(super) nano_cpus: Resource,
@@ -22,7 +23,7 @@ pub(super) struct Reservations {
 pub(super) struct Resource {
     capacity: u64,
     reserved: u64,
-    /// The most that is free on one node that takes new tasks.
+    /// The most that is free on one node.
     largest_free: u64,
 }
 
@@ -36,7 +37,7 @@ impl Reservations {
         let pending_tasks = run.recording.census.services().map(|(_, service)| service.counts.pending).sum();
         let mut sum = Reservations { pending_tasks, ..Reservations::default() };
         for node in run.view.setup().hosts.ids().filter_map(|host| series.node(host).last()) {
-            if node.status == Some(NodeState::Ready) && node.availability != Some(Availability::Drain) {
+            if obstacle(&node).is_none() {
                 sum.add(&node);
             }
         }
@@ -44,9 +45,8 @@ impl Reservations {
     }
 
     fn add(&mut self, node: &NodeSample) {
-        let takes_tasks = node.availability == Some(Availability::Active);
-        self.nano_cpus.add(node.nano_cpus, node.reserved_nano_cpus, takes_tasks);
-        self.memory_bytes.add(node.memory_bytes, node.reserved_memory_bytes, takes_tasks);
+        self.nano_cpus.add(node.nano_cpus, node.reserved_nano_cpus);
+        self.memory_bytes.add(node.memory_bytes, node.reserved_memory_bytes);
         self.nodes += 1;
         self.nodes_in_use +=
             u64::from(node.tasks_listed > 0 || node.reserved_nano_cpus > 0 || node.reserved_memory_bytes > 0);
@@ -75,12 +75,10 @@ impl Reservations {
 }
 
 impl Resource {
-    fn add(&mut self, capacity: u64, reserved: u64, takes_tasks: bool) {
+    fn add(&mut self, capacity: u64, reserved: u64) {
         self.capacity = self.capacity.saturating_add(capacity);
         self.reserved = self.reserved.saturating_add(reserved);
-        if takes_tasks {
-            self.largest_free = self.largest_free.max(capacity.saturating_sub(reserved));
-        }
+        self.largest_free = self.largest_free.max(capacity.saturating_sub(reserved));
     }
 
     pub(super) fn share(&self) -> Ratio {

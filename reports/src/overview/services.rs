@@ -13,7 +13,6 @@ use crate::incidents::Incident;
 use crate::locale::Locale;
 use crate::table::Table;
 use crate::text::{Tone, on_one_line};
-use crate::traffic::latency;
 use crate::{Run, say};
 
 /// The wait for a first replica is no downtime, so the table shows it from this length on.
@@ -176,7 +175,7 @@ pub(super) fn table(rows: &[ServiceRow], locale: Locale) -> Table {
             let ReplicaCounts { serving, desired, .. } = row.final_replicas();
             cells.push((Tone::Plain, format!("{serving}/{desired}")));
         }
-        cells.extend(row.latency.into_iter().flatten().map(|time| (Tone::Plain, latency(time))));
+        cells.extend(row.latency.into_iter().flatten().map(|time| (Tone::Plain, locale.latency(time))));
         cells.resize(columns, no_value());
         table.toned_row(cells);
     }

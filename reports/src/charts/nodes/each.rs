@@ -5,7 +5,8 @@ use plotters::prelude::*;
 use sim_core::internal::measure::NodeSample;
 use sim_core::kernel::SimTime;
 
-use super::samples::{Quantity, Samples, obstacle};
+use super::samples::{Quantity, Samples};
+use crate::available_nodes::obstacle;
 use crate::charts::canvas::{HARM_PALE, INK, LINE, RUN, RUN_PALE, Swatch};
 use crate::charts::panel::{Layer, Panel, TALL, peak};
 use crate::charts::scale::Scale;

@@ -5,7 +5,8 @@ use sim_core::Recording;
 use sim_core::internal::Events;
 use sim_core::internal::measure::NodeSample;
 use sim_core::kernel::SimTime;
-use sim_core::model::{Availability, NodeState};
+
+use crate::available_nodes::obstacle;
 
 use crate::charts::panel::COLUMNS;
 use crate::charts::steps::periods;
@@ -58,18 +59,6 @@ impl Samples {
     pub(super) fn of_available(&self, value: impl Fn(&[&NodeSample]) -> Option<f64>) -> Vec<Option<f64>> {
         let available = self.nodes.iter().map(|nodes| nodes.iter().filter(|node| obstacle(node).is_none()));
         available.map(|nodes| value(&nodes.collect::<Vec<_>>())).collect()
-    }
-}
-
-/// Why a host cannot take tasks, in a few words. `None` if it is available.
-pub(super) fn obstacle(node: &NodeSample) -> Option<&'static str> {
-    match (node.status, node.availability) {
-        _ if !node.is_up => Some("down"),
-        (None, _) => Some("not in the swarm"),
-        (_, Some(Availability::Drain)) => Some("drained"),
-        (_, Some(Availability::Pause)) => Some("paused"),
-        (Some(NodeState::Ready), _) => None,
-        _ => Some("not Ready"),
     }
 }
 

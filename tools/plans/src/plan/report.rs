@@ -137,6 +137,7 @@ impl PlanReport {
         all.iter().filter(|service| service.action != Action::None).collect()
     }
 
+    /// True if docker refuses the deployment in at least one run. It may have changed a part of the stack by then.
     pub(crate) fn is_refused(&self) -> bool {
         self.findings.iter().any(|finding| finding.topic() == Some(Topic::Refusal))
     }

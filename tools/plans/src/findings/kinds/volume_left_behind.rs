@@ -270,7 +270,8 @@ fn several_copies_warning(service: &DeployedService<'_>, origin: &Origin<'_>) ->
     ))
 }
 
-/// The nodes that have the data of `origin` if a dump shows them, or else how to find them.
+/// The nodes that may have the data of `origin`: those of its tasks in a dump or, if none has run, all that meet its
+/// constraints. If they are unknown or were removed, says how to find the data instead.
 fn data_location(origin: &Origin<'_>) -> String {
     match &origin.nodes {
         _ if origin.is_stopped() => HOW_TO_FIND_VOLUME.to_owned(),
