@@ -19,7 +19,7 @@ fn the_examples_of_the_reference_are_good_scenarios() {
     let text = reference();
     let examples: Vec<&str> =
         text.split("```yaml\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
-    let [whole, entries, objectives] = examples[..] else { panic!("{} examples", examples.len()) };
+    let [whole, objectives, entries] = examples[..] else { panic!("{} examples", examples.len()) };
     let parse = |text: &str| Scenario::parse(text, "scenario-format.md", &ScenarioOptions::default());
     let around = "name: a\ncluster: { managers: 1 }\nuntil: 1m\ntimeline:\n";
     parse(&format!("{around}{entries}")).unwrap_or_else(|errors| panic!("{errors}"));

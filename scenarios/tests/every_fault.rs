@@ -254,6 +254,7 @@ fn a_leader_works_on_beside_full_disks() {
     expect![[r#"
         65.036 s m3 takes over as leader, because of the cleanup of the disks of m1 and m2 at 50 s
         time without a leader full disks of m1 and m2 at 20 s, m3 35.035 s
+        Time without a leader: 35.035 s.
     "#]]
     .assert_eq(&leaderless(&format!(
         "{{ at: 20s, fault: {{ disk_full: [m1, m2], for: 30s }} }}, {{ at: 30s, {write} }}"
@@ -261,6 +262,7 @@ fn a_leader_works_on_beside_full_disks() {
     expect![[r#"
         131.873 s m2 takes over as leader, because of the cleanup of the disks of m2 and m3 at 120 s
         time without a leader full disks of m2 and m3 at 20 s, m2 111.873 s
+        Time without a leader: 111.873 s.
     "#]]
     .assert_eq(&leaderless(&format!(
         "{{ at: 20s, fault: {{ disk_full: [m2, m3], for: 100s }} }}, {{ at: 100s, {write} }}"
@@ -268,6 +270,7 @@ fn a_leader_works_on_beside_full_disks() {
     expect![[r#"
         175.036 s m3 takes over as leader, because of the cleanup of the disk of m2 at 150 s
         time without a leader crash of m1 at 60 s, m3 115.036 s
+        Time without a leader: 115.036 s.
     "#]]
     .assert_eq(&leaderless(
         "{ at: 20s, fault: { disk_full: m2, for: 130s } }, { at: 60s, fault: { crash: m1 } }",

@@ -34,7 +34,7 @@ fn with_prefix<'a>(short: &str, known: &[&'a str]) -> Option<&'a str> {
 #[doc(hidden)]
 #[must_use]
 pub fn listed(names: &[&str]) -> String {
-    const SHOWN: usize = 48;
+    const SHOWN: usize = 56;
     let mut text = names.iter().take(SHOWN).copied().collect::<Vec<_>>().join(", ");
     if names.len() > SHOWN {
         text.push_str(&format!(" and {} more", names.len() - SHOWN));
