@@ -279,7 +279,7 @@ impl Trial {
             && !baseline.has_new_data_harm(trial)
             && !baseline.postpones_failures(trial)
             && !baseline.harms_others(trial, &self.service)
-            && !(changes_clients && baseline.holds_users_back(trial));
+            && (!changes_clients || !baseline.holds_users_back(trial));
         counts.then_some(outcome)
     }
 }
