@@ -87,6 +87,7 @@ fn a_fault_that_only_shifts_losses_is_no_cause() {
     // The crash also takes an entry node away, and is blamed for that alone.
     let both = result("shift", &case("update-new-leader").replace("[m3]", "[m1, m3]"), &["--no-advice"]);
     assert_eq!(both["incidents"][1]["failed"], both["traffic"][0]["total"]["causes"]["refused"]);
+    assert_eq!(causes(&both)[1], "because of `service update web` at 30 s");
 }
 
 #[test]

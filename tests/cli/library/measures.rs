@@ -24,7 +24,13 @@ fn a_crash_loop_heals_eventually_but_does_not_recover() {
         verdict(&recovers(30), &web(crash, 51)),
         verdict(&recovers(10), &web(crash, 51)),
     ];
-    expect![[""]].assert_eq(&lines.join("\n"));
+    expect![[r#"
+        passed
+        invariant `web heals` does not hold at 30s (seed 0): it has been false since 24.88455199s, and had to recover within 30s from 0s
+        invariant `web heals` does not hold at 100.653265219s (seed 0): it is false, although nothing has disturbed the cluster since 0s
+        invariant `web heals` does not hold at 45.653265219s (seed 0): it is false, although nothing has disturbed the cluster since 0s
+        passed
+        invariant `web heals` does not hold at 60s (seed 0): it has been false since 50s, for more than 10s"#]].assert_eq(&lines.join("\n"));
 }
 
 #[test]
@@ -81,7 +87,12 @@ fn mistakes_in_reading_metrics_say_what_to_do() {
         panic_of(|| _ = Cluster::builder().series(millis(100)).start()),
         verdict(&misspelt, &web("", 10)),
     ];
-    expect![[""]].assert_eq(&lines.join("\n"));
+    expect![[r#"
+        unknown traffic source `user`: did you mean `users`? traffic sources: users
+        recent traffic covers from 1s to 600s, not 3600s
+        this cluster does not measure recent traffic: call `measure_recent` before time passes
+        the step must be a whole number of seconds, at least 1s
+        the test asks for a service that never existed: unknown service `wbe`: did you mean `web`? services: web"#]].assert_eq(&lines.join("\n"));
 }
 
 #[test]

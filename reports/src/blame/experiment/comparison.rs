@@ -127,7 +127,9 @@ impl Comparison<'_> {
             return None;
         }
         for (without_other, other) in self.without_each_candidate(None).into_iter().flatten() {
+            // Its own harm, which has another symptom, must not hide that it only shifts this effect.
             if !self.is_mostly_prevented(without_other)
+                || !self.reaches_two_thirds(self.baseline.alike_prevented_in(without_other))
                 || self.recurs_in(without_other)
                 || self.experiments.entries[&other].is_creation
             {
