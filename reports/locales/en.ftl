@@ -1154,7 +1154,7 @@ incident-down = { $count ->
   }
 incident-failed-start = { $services } never began to serve
 incident-advice = with { $with }, { $result }
-incident-all-in-time = all were answered in time
+incident-all-in-time = these were answered in time
 loss-at-worst = { $line } (with the worst timing of the polls that was tried)
 loss-keeps-data = { $service } keeps data, so running more of its tasks at once is not advised
 loss-can-write = { $service } can write to { $mount }, so running more of its tasks at once is not advised

@@ -668,7 +668,7 @@ incident-down = { $count ->
   }
 incident-failed-start = { $services } 서비스가 끝내 시작되지 않음
 incident-advice = 대책({ $with }): { $result }
-incident-all-in-time = 모든 요청이 제때 응답받음
+incident-all-in-time = 이 요청들은 제때 응답받음
 loss-at-worst = { $line } (시험한 폴링 시점 중 최악의 경우)
 loss-keeps-data = { $service } 서비스는 데이터를 보관하므로 태스크를 동시에 더 많이 실행하는 것은 권하지 않음
 loss-can-write = { $service } 서비스는 { $mount }에 쓸 수 있으므로 태스크를 동시에 더 많이 실행하는 것은 권하지 않음

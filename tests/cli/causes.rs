@@ -281,3 +281,16 @@ fn a_stated_cause_holds_in_a_run_of_the_file_without_it() {
     }
     assert!(confirmed >= effort::share(120), "only {confirmed} causes were confirmed");
 }
+
+#[test]
+fn a_crash_during_an_update_has_a_time_to_heal() {
+    let folder = folder("heal-in-update");
+    let text = "name: heal\ncluster: { managers: 3, workers: 3 }\ntimeline:\n  \
+                - { at: 0s, docker: \"service create --name web --replicas 6 nginx:1\" }\n  \
+                - { at: 29s, fault: { crash: worker-2 } }\n  \
+                - { at: 30s, docker: \"service update --image nginx:2 --update-parallelism 6 web\" }\nuntil: 90s\n";
+    fs::write(folder.join("heal.yaml"), text).expect("the file can be written");
+    let ran = run(&folder, &["run", "heal.yaml"]);
+    let line = ran.stdout.lines().find(|line| line.trim_start().starts_with("time to heal"));
+    assert_eq!(line, Some("  time to heal                    crash of worker-2 at 29 s, web       18.699 s"));
+}

@@ -518,16 +518,3 @@ fn requests_under_way_at_the_end_are_counted_as_such() {
     let seconds = json["traffic"][0]["seconds"].as_array().expect("a list");
     assert_eq!((&seconds[0]["under_way"], &seconds[9]["under_way"]), (&Value::Null, &10.into()));
 }
-
-#[test]
-fn a_crash_during_an_update_has_a_time_to_heal() {
-    let folder = folder("heal-in-update");
-    let text = "name: heal\ncluster: { managers: 3, workers: 3 }\ntimeline:\n  \
-                - { at: 0s, docker: \"service create --name web --replicas 6 nginx:1\" }\n  \
-                - { at: 29s, fault: { crash: worker-2 } }\n  \
-                - { at: 30s, docker: \"service update --image nginx:2 --update-parallelism 6 web\" }\nuntil: 90s\n";
-    fs::write(folder.join("heal.yaml"), text).expect("the file can be written");
-    let ran = run(&folder, &["run", "heal.yaml"]);
-    let line = ran.stdout.lines().find(|line| line.trim_start().starts_with("time to heal"));
-    assert_eq!(line, Some("  time to heal                    crash of worker-2 at 29 s, web       18.699 s"));
-}

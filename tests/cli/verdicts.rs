@@ -253,3 +253,19 @@ fn a_random_scheduler_does_not_place_tasks_alike() {
         assert_eq!(text.contains("place tasks alike"), is_alike, "{text}");
     }
 }
+
+#[test]
+fn a_slowdown_is_told_although_availability_is_perfect() {
+    let folder = with_scenario("told", "slow-link", &[]);
+    assert_says(
+        &printed(&folder, "why s.yaml web --no-tie-check"),
+        &["p90 latency was ", " from 20 s to 70 s"],
+    );
+    let slow = fs::read_to_string(folder.join("s.yaml")).expect("it is there");
+    let fast = slow.replace("slow: [m1, w1], by: 200ms", "kill_task: web.1");
+    fs::write(folder.join("fast.yaml"), fast).expect("written");
+    assert_says(
+        &printed(&folder, "compare s.yaml fast.yaml --seeds 0..6"),
+        &["Better: s.yaml", "But much faster: fast.yaml"],
+    );
+}

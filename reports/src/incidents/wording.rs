@@ -33,8 +33,14 @@ pub(super) fn because(parts: &[Part<'_>], obstacle: Option<StartObstacle>) -> St
             let mut told = parts.iter().filter(|part| {
                 !has_failures || part.cost.latency.is_none() || part.cost.requests.harmed() > 0
             });
-            match told.find_map(|part| part.cause.caveat()) {
-                Some(caveat) => {
+            match told.find_map(|part| Some((part, part.cause.caveat()?))) {
+                Some((part, mut caveat)) => {
+                    // What holds for the requests need not hold for the downtime.
+                    let is_outage = |part: &&Part<'_>| !part.cost.downtime.is_empty();
+                    let outage = parts.iter().find(is_outage).filter(|_| !is_outage(&part));
+                    if let Some(evidence) = outage.and_then(|outage| outage.cause.evidence_line()) {
+                        caveat = format!("{caveat}; {evidence}");
+                    }
                     say!(locale, "incident-caveat", because, caveat, is_partial = cause.is_partial())
                 }
                 None => because,

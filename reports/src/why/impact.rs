@@ -12,27 +12,31 @@ const PERIODS_MAX: usize = 5;
 
 /// The impact on a subject that can have one.
 pub(super) enum SubjectImpact {
-    Service(ServiceImpact),
+    Service { impact: ServiceImpact, slow_periods: Vec<SlowPeriod> },
     Source { requests: RequestOutcomes, slow_periods: Vec<SlowPeriod> },
 }
 
 impl SubjectImpact {
     /// None for jobs, for calls between services, and for other kinds of subjects.
     pub(super) fn of(subject: Subject, impacts: &[ServiceImpact], recording: &Recording) -> Option<Self> {
+        let periods_of =
+            |source| recording.series().map(|series| series.slow_periods(source)).unwrap_or_default();
         if let Subject::Traffic(source) = subject {
-            let slow_periods =
-                recording.series().map(|series| series.slow_periods(source)).unwrap_or_default();
+            let slow_periods = periods_of(source);
             return Some(SubjectImpact::Source { requests: outcomes(source, impacts)?, slow_periods });
         }
         let Subject::Service(service) = subject else { return None };
         let impact = impacts.iter().find(|impact| impact.ids.contains(&service) && !impact.is_job)?;
-        Some(SubjectImpact::Service(impact.clone()))
+        let mut slow_periods: Vec<_> =
+            impact.sources.iter().flat_map(|(source, _)| periods_of(*source)).collect();
+        slow_periods.sort_by_key(|slow| slow.period.start);
+        Some(SubjectImpact::Service { impact: impact.clone(), slow_periods })
     }
 
-    /// The availability, and the downtime of a service or the slow periods of a source.
+    /// The availability, the downtime of a service, and the slow periods.
     pub(super) fn sentences(&self, locale: Locale) -> Vec<String> {
         match self {
-            SubjectImpact::Service(impact) => {
+            SubjectImpact::Service { impact, slow_periods } => {
                 let of_time = || {
                     Some(say!(locale, "why-available-time", share = impact.availability()?.percent_text()))
                 };
@@ -46,13 +50,12 @@ impl SubjectImpact {
                         if impact.uptime.is_zero() { "why-never-served" } else { "why-not-started-again" };
                     sentences.push(say!(locale, key, time = locale.span(impact.failed_start.as_nanos())));
                 }
+                sentences.extend(last_slow_periods(slow_periods, locale));
                 sentences
             }
             SubjectImpact::Source { requests, slow_periods } => {
-                let hidden = slow_periods.len().saturating_sub(PERIODS_MAX);
                 let mut sentences = Vec::from_iter(of_requests(requests, locale));
-                sentences.extend((hidden > 0).then(|| say!(locale, "why-earlier-slow-periods", hidden)));
-                sentences.extend(slow_periods[hidden..].iter().map(|slow| slow_period(slow, locale)));
+                sentences.extend(last_slow_periods(slow_periods, locale));
                 sentences
             }
         }
@@ -68,10 +71,11 @@ impl SubjectImpact {
             })
         };
         match self {
-            SubjectImpact::Service(impact) => {
+            SubjectImpact::Service { impact, slow_periods } => {
                 let mut object = common(impact.availability(), impact.requests());
                 object["downtime_ns"] = impact.downtime().as_nanos().into();
                 object["failed_start_ns"] = impact.failed_start.as_nanos().into();
+                object["slow_periods"] = slow_periods.iter().map(slow_period_json).collect();
                 object
             }
             SubjectImpact::Source { requests, slow_periods } => {
@@ -110,6 +114,14 @@ fn of_requests(requests: &RequestOutcomes, locale: Locale) -> Option<String> {
         others.into_iter().filter(|(_, count)| *count > 0).map(|(key, count)| say!(locale, key, count)),
     );
     Some(parts.join(", "))
+}
+
+fn last_slow_periods(periods: &[SlowPeriod], locale: Locale) -> Vec<String> {
+    let hidden = periods.len().saturating_sub(PERIODS_MAX);
+    let mut sentences =
+        Vec::from_iter((hidden > 0).then(|| say!(locale, "why-earlier-slow-periods", hidden)));
+    sentences.extend(periods[hidden..].iter().map(|slow| slow_period(slow, locale)));
+    sentences
 }
 
 /// `p90 latency was 0.402 s instead of 0.002 s from 20 s to 70 s`

@@ -114,8 +114,11 @@ fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> Str
             None => insignificant.push(paired),
         }
     }
-    let answer =
-        if headline.is_outdated { OUTDATED.to_owned() } else { describe_verdict(verdict, &names, rows) };
+    let answer = if headline.is_outdated {
+        OUTDATED.to_owned()
+    } else {
+        describe_verdict(&ranking, verdict, &names, rows)
+    };
     let answer = if table.is_empty() {
         format!("{answer}\n{data_harms}")
     } else {
@@ -143,7 +146,12 @@ fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> Str
 }
 
 /// Which side does less harm, and in which metric.
-fn describe_verdict(verdict: Verdict<'_>, names: &[String; 2], sides: Sides<'_>) -> String {
+fn describe_verdict(
+    ranking: &Ranking,
+    verdict: Verdict<'_>,
+    names: &[String; 2],
+    sides: Sides<'_>,
+) -> String {
     let describe = |advantage: Advantage<'_>| format!("{}: {}", names[advantage.winner], advantage.phrase());
     match verdict {
         Verdict::Better(advantage) => {
@@ -152,7 +160,10 @@ fn describe_verdict(verdict: Verdict<'_>, names: &[String; 2], sides: Sides<'_>)
             let caveat = if passes_less { ", but it meets the expectations less often" } else { "" };
             let label =
                 if sides[advantage.winner].iter().any(data_harm::is_in) { "Less bad" } else { "Better" };
-            format!("{label}: {}{caveat}.", describe(advantage))
+            let faster = ranking.latency_drawback(advantage.winner, 1 - advantage.winner);
+            let faster =
+                faster.map(|faster| format!("\nBut much faster: {}.", describe(faster))).unwrap_or_default();
+            format!("{label}: {}{caveat}.{faster}", describe(advantage))
         }
         Verdict::TradeOff([first, second]) => {
             format!("Neither is better in every respect.\n  {}\n  {}", describe(first), describe(second))

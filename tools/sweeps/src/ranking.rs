@@ -6,7 +6,7 @@ mod criteria;
 use self::criteria::Criterion;
 use crate::format::{Unit, percent, printable};
 use crate::headline::Headline;
-use crate::metrics::Metric;
+use crate::metrics::{LATENCIES, Metric};
 use crate::rows::Row;
 use crate::statistics::{difference_among, paired_means};
 
@@ -77,6 +77,17 @@ impl Ranking {
     /// The most important difference between two settings, whether it is significant or not.
     pub(crate) fn favourite(&self, first: usize, second: usize) -> Option<Advantage<'_>> {
         self.levels.iter().flatten().find_map(|criterion| self.advantage(criterion, first, second))
+    }
+
+    /// A large and significant advantage in latency of the setting that has lost the verdict.
+    pub(crate) fn latency_drawback(&self, winner: usize, loser: usize) -> Option<Advantage<'_>> {
+        let mut advantages =
+            self.levels.iter().flatten().filter_map(|criterion| self.advantage(criterion, winner, loser));
+        advantages.find(|advantage| {
+            advantage.winner == loser
+                && advantage.is_significant
+                && LATENCIES.iter().any(|(name, _)| *name == advantage.metric.name)
+        })
     }
 
     /// None unless the means differ by a relevant amount.
