@@ -6,6 +6,7 @@ mod options;
 mod rows;
 
 use std::ops::Range;
+use std::sync::OnceLock;
 
 pub use self::options::{NODE_ROWS_MAX, STEPS_MAX, SeriesOptions, StepError};
 pub use self::rows::{ClusterSample, JobRun, NodeSample, ServiceSample, TaskTimes, TrafficSample};
@@ -54,6 +55,8 @@ pub(crate) struct SeriesData {
     pub(crate) services: Vec<ServiceHistory>,
     pub(crate) tasks: IdMap<TaskId, TaskTimes>,
     pub(crate) jobs: Vec<JobRun>,
+    /// For each source. They are found on first use, because that reads all latencies and reports ask many times.
+    pub(crate) slow_periods: Vec<OnceLock<Vec<SlowPeriod>>>,
 }
 
 /// The time series of a [`Recording`](crate::Recording). Each of its series has one sample for each of [`Self::periods`].
@@ -107,7 +110,8 @@ impl<'a> TimeSeries<'a> {
     #[must_use]
     pub fn slow_periods(self, source: TrafficId) -> Vec<SlowPeriod> {
         let latencies = self.traffic(source).map(|sample| sample.latency);
-        SlowPeriod::find(&self.periods().zip(latencies).collect::<Vec<_>>())
+        let find = || SlowPeriod::find(&self.periods().zip(latencies).collect::<Vec<_>>());
+        self.data.slow_periods[source.index()].get_or_init(find).clone()
     }
 
     /// All services in the order of their creation, each with every change of its replicas.

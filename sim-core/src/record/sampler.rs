@@ -1,6 +1,8 @@
 //! Records the time series: samples nodes and managers at the end of each step, and follows tasks through their facts.
 mod tasks;
 
+use std::sync::OnceLock;
+
 use self::tasks::TaskLog;
 use crate::cluster::View;
 use crate::kernel::{SimDuration, SimTime, SortedSet};
@@ -87,6 +89,7 @@ impl Sampler {
             services: ServiceHistory::all(objects, measurements),
             tasks,
             jobs,
+            slow_periods: view.tallies().map(|_| OnceLock::new()).collect(),
         }
     }
 

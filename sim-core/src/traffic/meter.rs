@@ -107,7 +107,8 @@ impl Meter {
         self.for_each_load(|steps| steps.add_load(now, server, Quantity::Queued, change));
     }
 
-    /// A process is about to begin a request (1), or has finished one (-1). Its count must not include that request.
+    /// A process is about to begin a request that did not wait (1), or has finished one and finds its queue empty (-1).
+    /// Its count must not include that request.
     #[inline]
     pub(super) fn work_changes(&mut self, now: SimTime, server: &Server, change: i64) {
         if server.working_count < server.behaviour.at_once.unwrap_or(1) {

@@ -137,6 +137,8 @@ impl TrafficEngine {
                 meter.queue_changes(self.now, server, 1);
             }
             requests.push(&mut server.waiting, Kind::Server, id);
+        } else if let Some(meter) = &mut self.meter {
+            meter.work_changes(now, server, 1);
         }
         self.keep_connection(id);
         if has_time {
@@ -167,9 +169,6 @@ impl TrafficEngine {
         request.phase = Phase::Serving;
         let takes = server.service_time(now, &mut sources[request.source.index()].rng);
         request.work = takes;
-        if let Some(meter) = &mut self.meter {
-            meter.work_changes(self.now, server, 1);
-        }
         server.working_count += 1;
         requests.push(&mut server.working, Kind::Server, id);
         self.later(now + takes, Step::Served(id));
@@ -234,15 +233,14 @@ impl TrafficEngine {
         let server = servers.get_mut(task).expect("the target has a server");
         requests.unlink(&mut server.working, Kind::Server, id);
         server.working_count -= 1;
-        if let Some(meter) = &mut self.meter {
-            meter.work_changes(self.now, server, -1);
-        }
         if let Some(next) = requests.pop(&mut server.waiting, Kind::Server) {
             server.waiting_count -= 1;
             if let Some(meter) = &mut self.meter {
                 meter.queue_changes(self.now, server, -1);
             }
             self.serve(next);
+        } else if let Some(meter) = &mut self.meter {
+            meter.work_changes(self.now, server, -1);
         }
         if phase == Phase::Abandoned {
             self.requests.remove(id);

@@ -30,23 +30,16 @@ impl LatencyHistogram {
         }
     }
 
-    /// Adds many latencies with a counting sort, which is several times faster than one by one.
-    pub(super) fn record_all(&mut self, latencies: &[SimDuration]) {
-        let (Some(min), Some(max)) = (latencies.iter().min(), latencies.iter().max()) else { return };
-        let first = bucket_of(*min);
-        let mut counts = vec![0_u32; bucket_of(*max) + 1 - first];
-        let mut sum_nanos = 0;
-        for latency in latencies {
-            counts[bucket_of(*latency) - first] += 1;
-            sum_nanos += u128::from(latency.as_nanos());
-        }
-        let buckets =
-            (first..).zip(counts.into_iter().map(u64::from)).filter(|(_, count)| *count > 0).collect();
-        self.merge(&LatencyHistogram { buckets, sum_nanos, max: *max });
+    /// Adds the latencies of a batch.
+    pub(super) fn add_batch(&mut self, batch: &Batch) {
+        self.merge(&LatencyHistogram { buckets: batch.counts(), sum_nanos: batch.sum_nanos, max: batch.max });
     }
 
     /// Adds all latencies of another histogram.
     pub fn merge(&mut self, other: &LatencyHistogram) {
+        if other.buckets.is_empty() {
+            return;
+        }
         self.sum_nanos += other.sum_nanos;
         self.max = self.max.max(other.max);
         let mut merged = Vec::with_capacity(self.buckets.len().max(other.buckets.len()));
@@ -102,15 +95,56 @@ impl LatencyHistogram {
     }
 }
 
+/// Latencies that are not sorted yet. Sorting many at once is several times faster than adding each to a histogram.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Batch {
+    /// The bucket of each latency. The longest possible one has a number below 14 000.
+    buckets: Vec<u16>,
+    sum_nanos: u128,
+    max: SimDuration,
+}
+
+impl Batch {
+    pub(super) fn with_capacity(capacity: usize) -> Self {
+        Batch { buckets: Vec::with_capacity(capacity), ..Batch::default() }
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.buckets.len()
+    }
+
+    #[inline]
+    pub(super) fn push(&mut self, latency: SimDuration) {
+        self.buckets.push(bucket_of(latency) as u16);
+        self.sum_nanos += u128::from(latency.as_nanos());
+        self.max = self.max.max(latency);
+    }
+
+    /// The buckets that are not empty with their counts, by a counting sort.
+    fn counts(&self) -> Vec<(usize, u64)> {
+        let Some(&first) = self.buckets.iter().min() else { return Vec::new() };
+        let mut counts = vec![0_u32; bucket_of(self.max) + 1 - usize::from(first)];
+        for bucket in &self.buckets {
+            counts[usize::from(bucket - first)] += 1;
+        }
+        (usize::from(first)..)
+            .zip(counts.into_iter().map(u64::from))
+            .filter(|(_, count)| *count > 0)
+            .collect()
+    }
+}
+
 /// The number of the bucket for a latency. Up to a millisecond, each microsecond has one.
 #[inline]
 fn bucket_of(latency: SimDuration) -> usize {
-    let (mut digits, mut decades) = (latency.as_nanos().saturating_sub(1) / 1_000, 0);
-    while digits >= 1_000 {
+    let (mut digits, mut skipped) = (latency.as_nanos().saturating_sub(1) / 1_000, 0);
+    while digits >= 1_000_000 {
         digits /= 10;
-        decades += 1;
+        skipped += DECADE;
     }
-    decades * DECADE + digits as usize
+    // The right decade gives the lowest number. Random latencies would make a branch for each one hard to predict.
+    let digits = digits as usize;
+    skipped + digits.min(digits / 10 + DECADE).min(digits / 100 + 2 * DECADE).min(digits / 1_000 + 3 * DECADE)
 }
 
 /// The longest latency in a bucket.
@@ -138,6 +172,14 @@ mod tests {
         assert_eq!(LatencyHistogram::default().percentile(50), None);
     }
 
+    #[test]
+    fn buckets_follow_each_other_without_a_gap() {
+        for bucket in 0..10_000 {
+            let bound = upper_bound(bucket);
+            assert_eq!([bound, bound + SimDuration::from_nanos(1)].map(bucket_of), [bucket, bucket + 1]);
+        }
+    }
+
     proptest! {
         #[test]
         fn percentiles_exceed_those_of_a_sorted_list_by_at_most_one_percent(
@@ -146,7 +188,9 @@ mod tests {
         ) {
             let (first, second) = nanos.split_at(nanos.len() / 2);
             let mut merged = histogram(first);
-            merged.record_all(&second.iter().copied().map(SimDuration::from_nanos).collect::<Vec<_>>());
+            let mut batch = Batch::default();
+            second.iter().for_each(|nanos| batch.push(SimDuration::from_nanos(*nanos)));
+            merged.add_batch(&batch);
             prop_assert_eq!(&merged, &histogram(&nanos));
             nanos.sort_unstable();
             let exact = nanos[(nanos.len() * usize::from(percent)).div_ceil(100) - 1];

@@ -1,14 +1,14 @@
 //! The requests of each source and the load of each service, in steps of equal length.
 use std::sync::Arc;
 
-use super::histogram::LatencyHistogram;
+use super::histogram::{Batch, LatencyHistogram};
 use super::load::{LoadHistory, Quantity, ServiceLoad};
 use crate::kernel::{SimDuration, SimTime, SortedMap};
 use crate::model::{IdMap, TrafficId};
 use crate::traffic::server::Server;
 
 /// How many latencies a step collects before it sorts them into its histogram.
-const BATCH: usize = 4_096;
+const BATCH: usize = 16_384;
 
 /// What has become of the requests of one source in a period.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -42,7 +42,7 @@ pub(super) struct Step {
     start: SimTime,
     pub(super) stats: RequestStats,
     /// Latencies that `stats` does not have yet.
-    batch: Vec<SimDuration>,
+    batch: Batch,
 }
 
 impl Step {
@@ -51,8 +51,8 @@ impl Step {
     pub(super) fn defer_latency(&mut self, latency: SimDuration) {
         self.batch.push(latency);
         if self.batch.len() == BATCH {
-            self.stats.latency.record_all(&self.batch);
-            self.batch.clear();
+            self.stats.latency.add_batch(&self.batch);
+            self.batch = Batch::with_capacity(BATCH);
         }
     }
 }
@@ -117,7 +117,7 @@ impl TrafficSteps {
         let mut sum = RequestStats::default();
         for step in steps[first..].iter().take_while(|step| step.start < to) {
             sum.merge(&step.stats);
-            sum.latency.record_all(&step.batch);
+            sum.latency.add_batch(&step.batch);
         }
         sum
     }
@@ -134,7 +134,7 @@ impl TrafficSteps {
 #[inline(never)]
 fn find_or_insert(steps: &mut Vec<Step>, start: SimTime) -> usize {
     steps.binary_search_by_key(&start, |step| step.start).unwrap_or_else(|index| {
-        let batch = Vec::with_capacity(steps.last().map_or(0, |last| last.batch.len() * 5 / 4));
+        let batch = Batch::with_capacity(steps.last().map_or(0, |last| last.batch.len() * 5 / 4));
         steps.insert(index, Step { start, stats: RequestStats::default(), batch });
         index
     })
