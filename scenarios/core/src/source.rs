@@ -40,7 +40,9 @@ impl<'a> SourceText<'a> {
     /// A place reported by the YAML parser.
     pub fn location(&self, position: YamlPosition, pointer: &str) -> Location {
         let YamlPosition { line, column, bytes: (start, end), .. } = position;
-        if start < end && self.text.get(start..end).is_some() {
+        // A block mapping has a start, but no length. Counting the lines up to each one would be quadratic.
+        let has_start = start < end || (1..self.text.len()).contains(&start);
+        if has_start && self.text.get(start..end).is_some() {
             self.mark(line, column, start, end, pointer)
         } else {
             self.line_and_column(line, column, pointer)
