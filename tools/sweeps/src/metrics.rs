@@ -10,6 +10,7 @@ use std::sync::LazyLock;
 
 use scenarios::runner::RunOutcome;
 use sim_core::internal::measure::LatencyRise;
+use sim_core::internal::measure::Ratio;
 use sim_core::kernel::SimDuration;
 use sim_core::metrics::{Label, METRICS, MetricKind, TaskEntry, keys};
 use sim_core::model::TaskState;
@@ -145,6 +146,11 @@ fn stored_name(kind: &MetricKind) -> String {
 
 fn seconds(span: SimDuration) -> f64 {
     span.as_nanos() as f64 / 1e9
+}
+
+/// A ratio with 15 decimal places. `serde_json` may change the last digit of a longer number when it reads a shard.
+fn stored_ratio(ratio: Ratio) -> f64 {
+    ratio.scaled(10_u64.pow(15)) as f64 / 1e15
 }
 
 /// A metric of the cluster, of a service or of a traffic source.

@@ -1,7 +1,7 @@
 //! The impact of a run as metrics: for each service, and without a subject for the whole run.
 use reports::internal::fates_of_data;
 use sim_core::Recording;
-use sim_core::internal::measure::{RequestOutcomes, ServiceImpact};
+use sim_core::internal::measure::{Ratio, RequestOutcomes, ServiceImpact};
 use sim_core::kernel::SimDuration;
 use sim_core::model::{DataState, TaskState};
 
@@ -21,7 +21,7 @@ pub(super) fn measure(recording: &Recording, metrics: &mut Metrics) {
     let mut unavailable = SimDuration::ZERO;
     for impact in &impacts {
         let service = Some(Subject::Service(&impact.name));
-        set(AVAILABILITY, service, impact.availability().map(|ratio| ratio.to_f64()));
+        set(AVAILABILITY, service, impact.availability().map(super::stored_ratio));
         set(USER_REQUESTS, service, count(&impact.requests()));
         for (source, outcomes) in &impact.sources {
             let source = Subject::Traffic(recording.census.names().traffic(*source));
@@ -42,9 +42,9 @@ pub(super) fn measure(recording: &Recording, metrics: &mut Metrics) {
         set(DATA_DAMAGED, service, (*fate >= DataState::Destroyed).then_some(1.0));
     }
     let lowest = impacts.iter().filter_map(ServiceImpact::availability).min();
-    set(AVAILABILITY, None, requests.availability().or(lowest).map(|ratio| ratio.to_f64()));
+    set(AVAILABILITY, None, requests.availability().or(lowest).map(super::stored_ratio));
     set(UNAVAILABLE, None, Some(seconds(unavailable)));
-    set(FAILURE_RATE, None, count(&requests).map(|total| requests.failed as f64 / total));
+    set(FAILURE_RATE, None, Ratio::of(requests.failed, requests.total()).map(super::stored_ratio));
 }
 
 /// The number of requests, unless there are none.

@@ -21,8 +21,8 @@ pub(super) fn measure(outcome: &RunOutcome, metrics: &mut Metrics) {
     let mut figures = Vec::new();
     if let Some(utilization) = Utilization::of(&run) {
         figures.push((NODES_IN_USE, utilization.nodes_in_use as f64));
-        figures.push((RESERVED_CPU, utilization.cpu.to_f64()));
-        figures.push((RESERVED_MEMORY, utilization.memory.to_f64()));
+        figures.push((RESERVED_CPU, super::stored_ratio(utilization.cpu)));
+        figures.push((RESERVED_MEMORY, super::stored_ratio(utilization.memory)));
         figures.push((TASKS_PENDING, utilization.pending_tasks as f64));
     }
     if let Some(jobs) = JobTimes::of(&run) {
