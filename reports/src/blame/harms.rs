@@ -22,9 +22,9 @@ const MOVE_SHIFT_MAX: SimDuration = SimDuration::from_secs(15);
 /// One of the two parts into which the harms of a run are divided.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Selection {
-    /// Those that reports list one by one.
+    /// The harms that reports list one by one.
     Listed,
-    /// Those that only count in incidents: outages that failed requests tell of, failed starts, and harms of further services.
+    /// The harms that only count in incidents: outages that failed requests tell of, failed starts, and harms of further services.
     Unlisted,
 }
 

@@ -52,9 +52,9 @@ pub(crate) struct TestedAdvice {
     pub(crate) with: String,
     /// Which requests the two numbers count.
     pub(crate) measure: Measure,
-    /// The requests in the seconds of the incident without the changes.
+    /// The harmed requests in the seconds of the incident without the changes.
     pub(crate) before: u64,
-    /// Those with the changes, and those that the changes add at other times.
+    /// The harmed requests in the seconds of the incident with the changes, plus any that the changes add at other times.
     pub(crate) after: u64,
     /// All requests of those seconds without and with the changes, if many more are sent with them.
     sent: Option<[u64; 2]>,

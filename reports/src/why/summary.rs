@@ -23,9 +23,9 @@ const OPENING_WIDTH_MAX: usize = 140;
 
 /// The section "In short".
 pub(super) struct Summary {
-    /// The first has all clauses about the state and its main problem.
+    /// One sentence for each conclusion. The first has all clauses about the state and its main problem.
     pub(super) conclusions: Vec<String>,
-    /// The same as it is printed: a long first conclusion continues on indented lines.
+    /// The conclusions as printed lines: a long first one continues on indented lines.
     pub(super) lines: Vec<String>,
 }
 

@@ -7,8 +7,9 @@ use crate::kernel::{SimDuration, SimTime};
 pub const STEPS_MAX: u64 = 100_000;
 /// The most rows that the table of nodes may have: hosts times steps.
 pub const NODE_ROWS_MAX: u64 = 10_000_000;
-/// The same two limits for the default step.
+/// The most steps that a run has with the default step.
 const DEFAULT_STEPS_MAX: u64 = 1_500;
+/// The most rows that the table of nodes has with the default step.
 const DEFAULT_NODE_ROWS_MAX: u64 = 150_000;
 /// The default steps below a day, in seconds.
 const ROUND_STEPS: [u64; 16] =
