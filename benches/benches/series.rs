@@ -57,9 +57,16 @@ fn main() {
         let scenario = Scenario::parse(text, "series.yaml", &ScenarioOptions::default());
         let scenario = scenario.unwrap_or_else(|errors| panic!("{errors}"));
         let (mut plain, mut ratios) = (Vec::new(), Vec::new());
-        for _ in 0..PAIRS {
-            let without = seconds(&scenario, &mut NoRunObserver);
-            ratios.push(seconds(&scenario, &mut scenario.default_series()) / without);
+        for pair in 0..PAIRS {
+            // The second run of a pair finds warmer caches, so the order alternates.
+            let (without, with) = if pair % 2 == 0 {
+                let without = seconds(&scenario, &mut NoRunObserver);
+                (without, seconds(&scenario, &mut scenario.default_series()))
+            } else {
+                let with = seconds(&scenario, &mut scenario.default_series());
+                (seconds(&scenario, &mut NoRunObserver), with)
+            };
+            ratios.push(with / without);
             plain.push(without);
         }
         println!("series {} seconds_without={:.4} ratio={:.3}", scenario.name, median(plain), median(ratios));

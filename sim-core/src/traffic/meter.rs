@@ -87,6 +87,15 @@ impl Meter {
             step.defer_latency(latency);
             step.stats.late += u64::from(is_late);
         }
+        if self.recent.is_some() || !self.windows.is_empty() {
+            self.answered_for_checks(request, at, is_late);
+        }
+    }
+
+    /// Out of line, so that the time series alone do not pay for the registers that it needs.
+    #[inline(never)]
+    fn answered_for_checks(&mut self, request: &TrafficRequest, at: SimTime, is_late: bool) {
+        let latency = at.since(request.first_sent);
         self.count_for_checks(request.source, request.first_sent, at, |stats| {
             stats.latency.record(latency);
             stats.late += u64::from(is_late);

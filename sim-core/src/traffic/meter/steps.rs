@@ -9,6 +9,8 @@ use crate::traffic::server::Server;
 
 /// How many latencies a step collects before it sorts them into its histogram.
 const BATCH: usize = 16_384;
+/// How many of the latest steps are looked at before a binary search. Most requests end soon after they were sent.
+const RECENT_STEPS: usize = 4;
 
 /// What has become of the requests of one source in a period.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -40,20 +42,31 @@ impl RequestStats {
 #[derive(Clone, Debug)]
 pub(super) struct Step {
     start: SimTime,
+    end: SimTime,
     pub(super) stats: RequestStats,
     /// Latencies that `stats` does not have yet.
     batch: Batch,
 }
 
 impl Step {
+    #[inline]
+    fn contains(&self, time: SimTime) -> bool {
+        self.start <= time && time < self.end
+    }
+
     /// Adds a latency, and leaves most of the work until the step is read.
     #[inline]
     pub(super) fn defer_latency(&mut self, latency: SimDuration) {
         self.batch.push(latency);
         if self.batch.len() == BATCH {
-            self.stats.latency.add_batch(&self.batch);
-            self.batch = Batch::with_capacity(BATCH);
+            self.sort_batch();
         }
+    }
+
+    #[cold]
+    fn sort_batch(&mut self) {
+        self.stats.latency.add_batch(&self.batch);
+        self.batch = Batch::with_capacity(BATCH);
     }
 }
 
@@ -78,9 +91,10 @@ impl TrafficSteps {
     #[inline]
     pub(super) fn step_mut(&mut self, source: TrafficId, time: SimTime) -> &mut Step {
         let steps = self.sources.get_or_insert_with(source, Vec::new);
-        let is_last = steps.last().is_some_and(|last| last.start <= time && time < last.start + self.step);
-        let index =
-            if is_last { steps.len() - 1 } else { find_or_insert(steps, time.rounded_down(self.step)) };
+        let index = match steps.iter().rev().take(RECENT_STEPS).position(|step| step.contains(time)) {
+            Some(age) => steps.len() - 1 - age,
+            None => find_or_insert(steps, time, self.step),
+        };
         &mut steps[index]
     }
 
@@ -131,11 +145,14 @@ impl TrafficSteps {
     }
 }
 
-#[inline(never)]
-fn find_or_insert(steps: &mut Vec<Step>, start: SimTime) -> usize {
-    steps.binary_search_by_key(&start, |step| step.start).unwrap_or_else(|index| {
+/// The index of the step of this `length` that contains `time`. It is added if it is new.
+#[cold]
+fn find_or_insert(steps: &mut Vec<Step>, time: SimTime, length: SimDuration) -> usize {
+    let start = time.rounded_down(length);
+    let next = steps.last().is_none_or(|last| last.start < start).then_some(Err(steps.len()));
+    next.unwrap_or_else(|| steps.binary_search_by_key(&start, |step| step.start)).unwrap_or_else(|index| {
         let batch = Batch::with_capacity(steps.last().map_or(0, |last| last.batch.len() * 5 / 4));
-        steps.insert(index, Step { start, stats: RequestStats::default(), batch });
+        steps.insert(index, Step { start, end: start + length, stats: RequestStats::default(), batch });
         index
     })
 }
