@@ -97,3 +97,11 @@ fn harnesses_and_sweeps_check_objectives() {
     assert!(!sweep("budget=10%,11%").stdout.contains("late at most"));
     assert!(sweep("budget=10%,9%").stdout.contains("late at most 9%"));
 }
+
+#[test]
+fn latency_bounds_that_format_1_accepted_still_open() {
+    let exit_code = |keys| call("odd-bounds", &[keys], &["test", "a.yaml"]).code;
+    assert_eq!(exit_code("at: 20s, traffic: users, p99: {}"), 0);
+    assert_eq!(exit_code("at: 20s, traffic: users, p99: { min: 2s, max: 1s }"), 1);
+    assert_eq!(exit_code("over: [10s, 20s], traffic: users, p99: { min: 2s, max: 1s }"), 2);
+}

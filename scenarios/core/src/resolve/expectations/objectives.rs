@@ -8,7 +8,7 @@ use super::ExpectationReader;
 use crate::error::{Location, Problem};
 use crate::expect::objective::{ANY_DURATION, ANY_SHARE, Objective};
 use crate::expect::{ExtendedCondition, When};
-use crate::file::{NumberOrBounds, TextOrTable};
+use crate::file::{BoundsFile, NumberOrBounds, TextOrTable};
 use crate::units;
 
 impl ExpectationReader<'_, '_> {
@@ -33,6 +33,13 @@ impl ExpectationReader<'_, '_> {
         value: &Option<NumberOrBounds>,
     ) -> Option<RangeInclusive<SimDuration>> {
         self.range(key, value, &duration, ANY_DURATION, |max| SimDuration::ZERO..=max)
+    }
+
+    /// Reads `min` and `max` as durations, without checking that they make sense together.
+    pub(super) fn unchecked_duration_bounds(&mut self, key: &str, bounds: &BoundsFile) -> RangeInclusive<SimDuration> {
+        let min = self.reader.given(&bounds.min, key, duration).unwrap_or(*ANY_DURATION.start());
+        let max = self.reader.given(&bounds.max, key, duration).unwrap_or(*ANY_DURATION.end());
+        min..=max
     }
 
     /// Reads a percentage, or a table with `min` and `max`. `single` says what a percentage alone allows.

@@ -7,7 +7,7 @@ use super::objectives::{at_least, at_most};
 use crate::error::{NameKind, Problem};
 use crate::expect::objective::percentile_key;
 use crate::expect::{Bounds, ExpectationSubject, Objective, RequestCount, TrafficCondition, When};
-use crate::file::NumberOrBounds;
+use crate::file::{NumberOrBounds, TextOrTable};
 
 impl ExpectationReader<'_, '_> {
     pub(super) fn traffic(&mut self, when: Option<When>) -> Option<ExpectationSubject> {
@@ -99,11 +99,17 @@ impl ExpectationReader<'_, '_> {
         value: &Option<NumberOrBounds>,
         when: Option<When>,
     ) -> Option<TrafficCondition> {
-        let allowed = self.duration_bounds(percentile_key(permille), value)?;
+        let key = percentile_key(permille);
         if matches!(when, Some(When::Over(..) | When::AtEnd)) || matches!(permille, 950 | 999) {
+            let allowed = self.duration_bounds(key, value)?;
             self.objectives.push(Objective::Latency(permille, allowed));
             return None;
         }
+        let allowed = match value.as_ref()? {
+            TextOrTable::Text(_) => self.duration_bounds(key, value)?,
+            // Format 1 allows these bounds to be empty, or in the wrong order.
+            TextOrTable::Table(table) => self.unchecked_duration_bounds(key, &table.value),
+        };
         Some(TrafficCondition::Latency {
             percent: (permille / 10) as u8,
             min: *allowed.start(),
