@@ -35,6 +35,7 @@ pub use crate::record::restart_loops::{
 /// Impact and time series. The crate `swarm_sim` exports those of them that users need.
 pub mod measure {
     pub use crate::kernel::ratio::Ratio;
+    pub use crate::metrics::Readiness;
     pub use crate::metrics::history::{ReplicaCounts, ServiceHistory};
     pub use crate::metrics::impact::{
         LatencyRise, RequestOutcomes, ServiceImpact, SlowPeriod, WHOLE_RUN, is_from_users,

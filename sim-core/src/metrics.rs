@@ -36,6 +36,8 @@ mod totals;
 mod tests;
 
 use self::availability::AvailabilityTracker;
+#[doc(hidden)]
+pub use self::availability::Readiness;
 pub use self::names::Names;
 use self::node_losses::NodeLosses;
 pub(crate) use self::object_index::proxy_failure;
@@ -412,6 +414,11 @@ impl Metrics {
     /// The services with a program that has finished its work, and was not meant to be restarted.
     pub(crate) fn finished_services(&self) -> SortedSet<ServiceId> {
         self.availability.services().filter(|(_, replicas)| replicas.has_finished).map(|(id, _)| id).collect()
+    }
+
+    /// The readiness of each running container, with its service.
+    pub(crate) fn readiness(&self, now: SimTime) -> impl Iterator<Item = (ServiceId, Readiness)> {
+        self.availability.readiness(now)
     }
 
     /// Saves [`Self::read`] memory if no fact follows.

@@ -59,7 +59,43 @@ struct Container {
     is_serving: bool,
 }
 
+/// Whether the program in a running container can answer requests, and what it waits for if not.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Readiness {
+    /// It serves.
+    Serving,
+    /// It begins to listen at this time.
+    ListensAt(SimTime),
+    /// It cannot start until it reaches a service that it needs.
+    AwaitsDependency,
+    /// It listens, and has not passed its first health check.
+    AwaitsHealthCheck,
+    /// It hangs, or its host is frozen.
+    Unresponsive,
+}
+
 impl AvailabilityTracker {
+    /// The readiness of each running container at `now`, with its service. `now` must not be before the latest event.
+    pub(super) fn readiness(&self, now: SimTime) -> impl Iterator<Item = (ServiceId, Readiness)> {
+        self.tasks.iter().filter_map(move |(_, task)| {
+            Some((task.service, self.readiness_of(task.container.as_ref()?, now)))
+        })
+    }
+
+    fn readiness_of(&self, container: &Container, now: SimTime) -> Readiness {
+        if now >= container.hangs_at || self.frozen.contains(&container.host) {
+            Readiness::Unresponsive
+        } else if container.listens_at == SimTime::FAR_FUTURE {
+            Readiness::AwaitsDependency
+        } else if now < container.listens_at {
+            Readiness::ListensAt(container.listens_at)
+        } else if container.awaits_health_check {
+            Readiness::AwaitsHealthCheck
+        } else {
+            Readiness::Serving
+        }
+    }
+
     /// The replicas of each service.
     pub(super) fn services(&self) -> impl Iterator<Item = (ServiceId, &ServiceReplicas)> {
         self.services.iter()
@@ -372,13 +408,13 @@ impl AvailabilityTracker {
 
     /// Checks whether a container serves now. `cause` is the reason if it no longer does.
     fn refresh(&mut self, id: TaskId, now: SimTime, cause: OutageCause, objects: &ObjectIndex) {
+        let running = self.tasks.get(id).and_then(|task| task.container.as_ref());
+        let is_serving =
+            running.is_some_and(|container| self.readiness_of(container, now) == Readiness::Serving);
         let Some(TrackedTask { service, replica, container: Some(container), .. }) = self.tasks.get_mut(id)
         else {
             return;
         };
-        let is_serving = (container.listens_at..container.hangs_at).contains(&now)
-            && !container.awaits_health_check
-            && !self.frozen.contains(&container.host);
         if std::mem::replace(&mut container.is_serving, is_serving) == is_serving {
             return;
         }

@@ -5,10 +5,11 @@ use super::sampler::Sampler;
 use super::{Recorder, Recording};
 use crate::cluster::View;
 use crate::kernel::SimTime;
-use crate::metrics::Totals;
 use crate::metrics::history::ServiceHistory;
 use crate::metrics::impact::{ImpactDetails, ImpactInput, ServiceImpact, WHOLE_RUN};
 use crate::metrics::time_series::{SeriesOptions, TimeSeries};
+use crate::metrics::{Readiness, Totals};
+use crate::model::ServiceId;
 use crate::run::Simulation;
 
 impl Recorder {
@@ -35,6 +36,12 @@ impl Recorder {
             ended: now,
         };
         input.measure(&period)
+    }
+
+    /// The readiness of each running container, with its service, in a run that has reached `now`.
+    #[doc(hidden)]
+    pub fn readiness(&self, now: SimTime) -> impl Iterator<Item = (ServiceId, Readiness)> {
+        self.metrics.readiness(now)
     }
 
     pub(super) fn impact_details(&self, now: SimTime, view: View<'_>) -> ImpactDetails {

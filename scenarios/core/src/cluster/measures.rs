@@ -1,7 +1,9 @@
 //! Latency, load and availability by name, for controllers, claims and assertions.
-use sim_core::internal::measure::{RECENT_MAX, RequestStats, ServiceImpact, ServiceLoad, WHOLE_RUN};
+use sim_core::internal::measure::{
+    RECENT_MAX, Readiness, RequestStats, ServiceImpact, ServiceLoad, WHOLE_RUN,
+};
 use sim_core::kernel::SimDuration;
-use sim_core::model::{ObjectId, TrafficId};
+use sim_core::model::{ObjectId, ServiceId, TrafficId};
 
 use super::{Cluster, QueryError, secs};
 
@@ -61,6 +63,12 @@ impl Cluster {
         let impacts = self.recorder.impact_during(WHOLE_RUN, self.now(), self.simulation.view());
         // A service that was created at this instant has no history yet.
         Ok(impacts.into_iter().find(|impact| impact.name == service).unwrap_or_default())
+    }
+
+    /// For each running container, its service and whether its program serves now.
+    #[doc(hidden)]
+    pub fn readiness(&self) -> impl Iterator<Item = (ServiceId, Readiness)> {
+        self.recorder.readiness(self.now())
     }
 }
 

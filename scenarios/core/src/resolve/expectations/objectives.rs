@@ -36,7 +36,11 @@ impl ExpectationReader<'_, '_> {
     }
 
     /// Reads `min` and `max` as durations, without checking that they make sense together.
-    pub(super) fn unchecked_duration_bounds(&mut self, key: &str, bounds: &BoundsFile) -> RangeInclusive<SimDuration> {
+    pub(super) fn unchecked_duration_bounds(
+        &mut self,
+        key: &str,
+        bounds: &BoundsFile,
+    ) -> RangeInclusive<SimDuration> {
         let min = self.reader.given(&bounds.min, key, duration).unwrap_or(*ANY_DURATION.start());
         let max = self.reader.given(&bounds.max, key, duration).unwrap_or(*ANY_DURATION.end());
         min..=max
