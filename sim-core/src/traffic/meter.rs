@@ -42,6 +42,14 @@ struct Recent {
     since: SimTime,
 }
 
+impl Recent {
+    /// Out of line, because few runs have controllers or claims.
+    #[inline(never)]
+    fn add_load(&mut self, now: SimTime, server: &Server, quantity: Quantity, change: i64) {
+        self.seconds.add_load(now, server, quantity, change);
+    }
+}
+
 /// The requests that a source has sent in the period of an objective.
 #[derive(Clone, Debug)]
 struct Window {
@@ -111,27 +119,27 @@ impl Meter {
     }
 
     /// A request joins the queue of a process (1), or leaves it (-1).
-    #[inline]
+    #[inline(always)]
     pub(super) fn queue_changes(&mut self, now: SimTime, server: &Server, change: i64) {
-        self.for_each_load(|steps| steps.add_load(now, server, Quantity::Queued, change));
+        self.add_load(now, server, Quantity::Queued, change);
     }
 
     /// A process is about to begin a request that did not wait (1), or has finished one and finds its queue empty (-1).
     /// Its count must not include that request.
-    #[inline]
+    #[inline(always)]
     pub(super) fn work_changes(&mut self, now: SimTime, server: &Server, change: i64) {
         if server.working_count < server.behaviour.at_once.unwrap_or(1) {
-            self.for_each_load(|steps| steps.add_load(now, server, Quantity::Busy, change));
+            self.add_load(now, server, Quantity::Busy, change);
         }
     }
 
     #[inline(always)]
-    fn for_each_load(&mut self, change: impl Fn(&mut TrafficSteps)) {
+    fn add_load(&mut self, now: SimTime, server: &Server, quantity: Quantity, change: i64) {
         if let Some(steps) = &mut self.steps {
-            change(steps);
+            steps.add_load(now, server, quantity, change);
         }
         if let Some(recent) = &mut self.recent {
-            change(&mut recent.seconds);
+            recent.add_load(now, server, quantity, change);
         }
     }
 
@@ -202,7 +210,8 @@ impl TrafficEngine {
         if let Some(meter) = &mut self.meter
             && let Some(server) = self.servers.get(task).filter(|server| server.end.is_none())
         {
-            meter.for_each_load(|steps| steps.add_server(now, server, sign));
+            let recent = meter.recent.as_mut().map(|recent| &mut recent.seconds);
+            meter.steps.iter_mut().chain(recent).for_each(|steps| steps.add_server(now, server, sign));
         }
     }
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use super::histogram::{Batch, LatencyHistogram};
 use super::load::{LoadHistory, Quantity, ServiceLoad};
 use crate::kernel::{SimDuration, SimTime, SortedMap};
-use crate::model::{IdMap, TrafficId};
+use crate::model::{ObjectId, TrafficId};
 use crate::traffic::server::Server;
 
 /// How many latencies a step collects before it sorts them into its histogram.
@@ -75,7 +75,7 @@ impl Step {
 pub(crate) struct TrafficSteps {
     step: SimDuration,
     /// For each source, its steps in order.
-    sources: IdMap<TrafficId, Vec<Step>>,
+    sources: Vec<Vec<Step>>,
     /// By the number that servers have for their service.
     loads: Vec<LoadHistory>,
     /// That number for each name of a service.
@@ -84,13 +84,16 @@ pub(crate) struct TrafficSteps {
 
 impl TrafficSteps {
     pub(super) fn new(step: SimDuration) -> Self {
-        TrafficSteps { step, sources: IdMap::new(), loads: Vec::new(), services: SortedMap::new() }
+        TrafficSteps { step, sources: Vec::new(), loads: Vec::new(), services: SortedMap::new() }
     }
 
     /// The step of a source that contains `time`. It is added if it is new.
-    #[inline]
+    #[inline(always)]
     pub(super) fn step_mut(&mut self, source: TrafficId, time: SimTime) -> &mut Step {
-        let steps = self.sources.get_or_insert_with(source, Vec::new);
+        if self.sources.len() <= source.index() {
+            self.sources.resize_with(source.index() + 1, Vec::new);
+        }
+        let steps = &mut self.sources[source.index()];
         let index = match steps.iter().rev().take(RECENT_STEPS).position(|step| step.contains(time)) {
             Some(age) => steps.len() - 1 - age,
             None => find_or_insert(steps, time, self.step),
@@ -116,7 +119,7 @@ impl TrafficSteps {
 
     /// Frees the steps that begin before `time`.
     pub(super) fn forget_before(&mut self, time: SimTime) {
-        for steps in self.sources.values_mut() {
+        for steps in &mut self.sources {
             steps.retain(|step| step.start >= time);
         }
         for load in &mut self.loads {
@@ -126,7 +129,7 @@ impl TrafficSteps {
 
     /// The sum of the steps of a source that begin from `from` up to, but not including, `to`.
     pub(crate) fn requests(&self, source: TrafficId, from: SimTime, to: SimTime) -> RequestStats {
-        let steps = self.sources.get(source).map_or(&[][..], Vec::as_slice);
+        let steps = self.sources.get(source.index()).map_or(&[][..], Vec::as_slice);
         let first = steps.partition_point(|step| step.start < from);
         let mut sum = RequestStats::default();
         for step in steps[first..].iter().take_while(|step| step.start < to) {
