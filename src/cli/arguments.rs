@@ -106,7 +106,7 @@ pub(crate) enum CliCommand {
     #[command(long_about = "Find the fewest faults that break a stack or scenario\n\n\
                             It tries single faults, then pairs, then triples, and writes each failure as a scenario.\n\
                             A scenario must meet its expectations. Without any, as for a stack file, every service must\n\
-                            keep a replica and its data, and recover.")]
+                            have no downtime, keep its data, and recover.")]
     Storm(StormArguments),
     /// Compare the simulation with recordings of the real system
     #[command(disable_help_flag = true)]

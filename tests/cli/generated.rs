@@ -1,7 +1,9 @@
 //! `plan` on generated pairs of stack files: its claims against a served cluster, and what `--fix` leaves behind.
+//! And all commands on generated stacks, about which they have to agree.
 //!
-//! `PAIRS=2000` or `PAIRS=17..18` chooses the seeds, and `TESTED_PROGRAM` a faster build. The folder of a pair that fails stays.
+//! `PAIRS=2000` or `PAIRS=17..18` chooses the seeds, and `TESTED_PROGRAM` a faster build. The folder of a seed that fails stays.
 #![cfg(unix)]
+mod agreement;
 mod client;
 mod data_nodes;
 mod fixes;
@@ -33,7 +35,7 @@ fn check_all(seeds: Range<u64>, check: impl Fn(u64) -> Vec<String> + Sync) {
             scope.spawn(|| {
                 let all = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
                 for seed in all.take_while(|seed| *seed < seeds.end) {
-                    let lines = check(seed).into_iter().map(|line| format!("pair {seed}: {line}"));
+                    let lines = check(seed).into_iter().map(|line| format!("seed {seed}: {line}"));
                     wrong.lock().expect("no check panics with the lock").extend(lines);
                 }
             });

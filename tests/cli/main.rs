@@ -1,6 +1,7 @@
 //! Tests of the program, as its users call it. They are one test program, which builds faster than many.
 #[cfg(unix)]
 mod action;
+mod agreement;
 mod also_kubernetes;
 mod audit;
 mod causes;

@@ -60,7 +60,7 @@ fn a_stack_must_keep_a_replica_and_its_data_and_recover() {
                   on worker-1
                   at 30.882 s, shop_db.1 starts on worker-2 with an empty volume: its data stays behind in
                     the volume shop_data on worker-1
-           also:  3 other single faults do the same
+           also:  4 other single faults do the same
            swarm-sim run storms/1-shop.yaml
 
         2. shop_web is down for 11 s
@@ -68,11 +68,11 @@ fn a_stack_must_keep_a_replica_and_its_data_and_recover() {
            and:   at 74 s, just after a node has returned: worker-2 loses power for 5 s
            why:   no replica of shop_web serves; shop_web.1 and shop_web.2#2 are listed as running, but
                   their containers are gone, because of the crash of worker-2 at 74 s
-           also:  it takes both faults; 2 other pairs do the same
+           also:  it takes both faults; 3 other pairs do the same
            swarm-sim run storms/2-shop.yaml
 
         Tried all 26 single faults, 26 of 2022 pairs and 8 triples. 2 other checks held in all of them.
-        The search looks for a service that loses its last replica or its data, or does not recover.
+        The search looks for a service that has downtime, loses its data, or does not recover.
         Each fault is repaired. With another placement of the tasks, other hosts can matter.
         With 1 manager and 2 workers, each with 4 CPUs and 8g of memory.
         Known images, with ports and data as in their docs and an assumed time to start: postgres:17
@@ -130,7 +130,7 @@ fn a_service_that_is_only_slow_does_not_count_as_lost() {
         No failure of slow.yaml in all 2 single faults.
 
         2 checks held in all of them.
-        The search looks for a service that loses its last replica or its data, or does not recover.
+        The search looks for a service that has downtime, loses its data, or does not recover.
         Each fault is repaired. With another placement of the tasks, other hosts can matter."#]]
     .assert_eq(&first_lines("--restart-delay 10m"));
     expect![[r#"
@@ -267,7 +267,11 @@ fn a_migration_need_not_keep_running_and_an_empty_search_is_an_error() {
     let once = "services:\n  migrate: { image: app, command: sleep 3, deploy: { restart_policy: { condition: none } } }\n";
     let folder = with_file("storm-once", "stack.yml", &STACK.replace("services:\n", once));
     let printed = storm(&folder, "stack.yml --faults crash --runs 3");
-    assert!(printed.starts_with("One fault") && !printed.contains("migrate"), "{printed}");
+    assert!(printed.starts_with("One fault") && printed.matches("migrate").count() == 1, "{printed}");
+    assert!(
+        printed.contains("Not checked, as nothing has to keep running there: shop_migrate."),
+        "{printed}"
+    );
     fs::write(
         folder.join("early.yaml"),
         "name: early\ncluster: { managers: 1 }\nexpect: [{ at: 1s, node: manager-1, status: Ready }]\n",

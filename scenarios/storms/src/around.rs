@@ -5,6 +5,7 @@
 mod base;
 mod kinds;
 mod moments;
+mod observer;
 mod own_run;
 mod search;
 mod step;

@@ -21,6 +21,9 @@ pub(crate) struct AuditArguments {
     /// Write the scenario of each row to this folder
     #[arg(long, value_name = "DIR", value_hint = ValueHint::DirPath)]
     pub(crate) scenarios: Option<PathBuf>,
+    /// A kind of risk to live with, in all services or in one; may be repeated
+    #[arg(long, value_name = "[SERVICE:]KIND", value_delimiter = ',')]
+    pub(crate) accept: Vec<plans::Acceptance>,
     /// Show all rows, with their commands and cases, and all assumptions
     #[arg(long)]
     pub(crate) details: bool,

@@ -129,7 +129,7 @@ pub(crate) struct SizeArguments {
     /// Stack file
     #[arg(value_name = "STACK", value_hint = ValueHint::FilePath)]
     pub(crate) stack: String,
-    /// Target availability: the share of the time that tasks must run, on average
+    /// Target availability: the share of the time for which the replicas of each service must serve
     #[arg(long, value_name = "PERCENT", default_value = "99.9%", value_parser = percentage)]
     pub(crate) keep: f64,
     #[command(flatten)]

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum, ValueHint};
 
-use super::{ClusterArguments, job_count, limited_seeds, whole_number};
+use super::{ClusterArguments, Format, job_count, limited_seeds, whole_number};
 
 #[derive(Args, Debug)]
 pub(crate) struct StormArguments {
@@ -48,6 +48,9 @@ pub(crate) struct AroundArguments {
     /// The most cases to try [default: as many as take a few seconds]
     #[arg(long, value_name = "N", value_parser = whole_number(1, 100_000_u32))]
     pub(crate) runs: Option<u32>,
+    /// Output format
+    #[arg(long, value_enum, default_value_t = Format::Text, conflicts_with = "seeds")]
+    pub(crate) format: Format,
     /// Read the file as a stack file, even if it is not recognized as one
     #[arg(long)]
     pub(crate) stack: bool,

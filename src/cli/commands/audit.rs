@@ -34,6 +34,7 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
     let variables = EnvFiles::read(&arguments.env_file)?.variables()?;
     let (dump, engine) = dump(&files, arguments)?.unzip();
     dump.iter().for_each(super::import::print_adjustments);
+    options.accept.clone_from(&arguments.accept);
     options.engine = engine.unwrap_or_default();
     let bar = progress::bar(0, "{pos} trials, {elapsed}");
     let work = || {
@@ -68,7 +69,11 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
         AuditFailOn::Data => risk.level == Level::Problem && risk.is_of_data,
         AuditFailOn::Never => false,
     };
-    Ok(if audit.risks.iter().any(fails) { ExitStatus::Failed } else { ExitStatus::Passed })
+    Ok(if audit.risks.iter().filter(|risk| !risk.is_accepted).any(fails) {
+        ExitStatus::Failed
+    } else {
+        ExitStatus::Passed
+    })
 }
 
 /// The files of each argument.

@@ -18,6 +18,8 @@ use crate::{ExitStatus, output, parallel, progress};
 
 /// The search stops when this many further workers have not raised the availability.
 const PLATEAU: usize = 6;
+/// A rise of the availability by less than this is chance, if each host fails once a day: five seconds of that day.
+const NOISE: f64 = 5.0 / 86_400.0;
 
 /// The numbers of workers that were tried, in rising order.
 struct Search<'a> {
@@ -76,7 +78,7 @@ pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
 
 impl Search<'_> {
     fn is_enough(&self, attempt: &Attempt) -> bool {
-        attempt.availability().is_some_and(|part| part >= self.arguments.keep)
+        attempt.weakest_availability().is_some_and(|part| part >= self.arguments.keep)
     }
 
     /// The index of the first attempt that reaches the target, with as few updates that wait as any.
@@ -86,11 +88,14 @@ impl Search<'_> {
     }
 
     fn is_over(&self) -> bool {
-        let highest =
-            |attempts: &[Attempt]| attempts.iter().filter_map(Attempt::availability).fold(0.0, f64::max);
         let Some(index) = self.answer() else {
-            let before = highest(&self.attempts[..self.attempts.len().saturating_sub(PLATEAU)]);
-            return before > 0.0 && highest(&self.attempts) <= before;
+            let earlier = &self.attempts[..self.attempts.len().saturating_sub(PLATEAU)];
+            let has_plateaued = |figure: fn(&Attempt) -> Option<f64>| {
+                let highest = |attempts: &[Attempt]| attempts.iter().filter_map(figure).fold(0.0, f64::max);
+                highest(earlier) > 0.0
+                    && highest(&self.attempts) <= highest(earlier) + NOISE / self.arguments.days
+            };
+            return has_plateaued(Attempt::weakest_availability) && has_plateaued(Attempt::availability);
         };
         // An update that starts all new tasks first needs twice the room.
         let answer = &self.attempts[index];

@@ -1,6 +1,7 @@
 //! `swarm-sim storm`: runs random clusters under random faults, and writes each failed storm as a scenario file. With a
 //! file, it searches around that instead.
 mod around;
+mod finding;
 mod report;
 
 use std::path::{Path, PathBuf};

@@ -41,11 +41,13 @@ pub(crate) const FIRST_EXAMPLES: &[Example] = &[
 pub(crate) const GROUPS: &[Group] = &[
     Group { title: "Learn", commands: &[LEARN, SHELL, LIST, OPEN] },
     Group { title: "Simulate", commands: &[NEW, RUN, WHY, TEST] },
-    Group { title: "Measure over many runs", commands: &[SWEEP, COMPARE, SURVIVE, SIZE, STORM] },
+    Group { title: "Measure over many runs", commands: &[SWEEP, COMPARE] },
     Group {
-        title: "Use your stack, cluster and tools",
-        commands: &[DOCTOR, PLAN, AUDIT, DUMP, IMPORT, SERVE, CTL],
+        title: "Check your cluster: now, this change, and what could happen",
+        commands: &[DOCTOR, PLAN, AUDIT],
     },
+    Group { title: "Follow up on an audit", commands: &[STORM, SURVIVE, SIZE] },
+    Group { title: "Connect your cluster and tools", commands: &[DUMP, IMPORT, SERVE, CTL] },
     Group { title: "Set up your shell and editor", commands: &[COMPLETIONS, MAN, SCHEMA] },
     Group { title: "Develop the simulator", commands: &[CONFORM] },
 ];

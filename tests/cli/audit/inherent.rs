@@ -39,7 +39,7 @@ fn data_on_a_path_that_looks_shared_is_not_pinned() {
         ["shop_single"] "order: stop-first"
     "#]]
     .assert_eq(&fixes.concat());
-    assert_has(&audit["based_on"]["caveats"][0], "shared by all nodes: /mnt/gluster/grafana");
+    assert_has(&audit["based_on"]["caveats"][0], "shared by all nodes: /mnt/gluster and /mnt/nfs");
 }
 
 #[test]

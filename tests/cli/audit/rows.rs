@@ -107,7 +107,7 @@ fn replicas_that_exist_are_not_advised() {
 fn a_node_that_misses_the_gossip_of_a_cold_start_is_told_apart() {
     let stack = "services: { web: { image: app, ports: ['80:80'], deploy: { replicas: 3 } } }";
     let audit = audited(&with_file("cold", "s.yml", stack), &["s.yml"]);
-    assert_has(&json!(audit["fine"].to_string()), "which varies widely from run to run");
+    assert_has(&json!(audit["based_on"]["caveats"].to_string()), "which varies widely from run to run");
 }
 
 #[test]

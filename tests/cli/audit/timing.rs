@@ -75,7 +75,7 @@ fn a_port_that_fails_on_one_of_many_nodes_fails_for_good() {
 fn a_long_restart_delay_ends_by_itself() {
     let stack = "services: { backup: { image: app, deploy: { restart_policy: { delay: 15m } } } }";
     let audit = audited(&with_file("long-delay", "s.yml", stack), &["s.yml", "--workers", "0"]);
-    assert_has(&risk(&audit, "single-replica", "s_backup")["text"], "it has no task for up to 16 min");
+    assert_has(&risk(&audit, "single-replica", "s_backup")["text"], "it is down for up to 16 min");
     assert!(super::risks(&audit).iter().all(|risk| risk["code"] != "other"), "{audit}");
 }
 
@@ -155,7 +155,7 @@ fn a_time_behind_a_proxy_says_how_much_its_polls_can_add() {
     let stack = include_str!("../../../examples/blog/deployed.yml");
     let audit = audited(&with_file("polls", "s.yml", stack), &["blog=s.yml"]);
     let cause = &risk(&audit, "stale-route", "blog_app")["cause"];
-    assert_has(cause, "The proxy polls every 15 s, so the time can vary by that much.");
+    assert_has(cause, "The proxy polls every 15 s, so the time for requests can vary by that much.");
 }
 
 #[test]

@@ -2,13 +2,16 @@
 //!
 //! The cluster becomes a scenario without secret values (`start`), which is brought up once (`model`). Each of the `events`
 //! happens on a fork (`trial`) and is judged (`harm`). Cases with one cause make a row (`rows`), whose `remedy` is tried on
-//! further forks (`fix`).
+//! further forks (`fix`). On an assumed cluster, each service is also tried on the `leader`.
+mod accepted;
 mod broken;
 mod dead;
 mod events;
 mod fix;
 mod harm;
+mod leader;
 mod model;
+mod placement;
 mod remedy;
 mod room;
 mod rows;
@@ -24,6 +27,7 @@ mod wording;
 use scenarios::dump::Dump;
 use scenarios::dump::internal::LocalEngine;
 use scenarios::known_images::ImagesFile;
+use sim_core::kernel::{SimDuration, SortedSet};
 use stacks::{Client, StackFile};
 
 use self::events::{Event, Kind};
@@ -32,6 +36,7 @@ use self::model::Model;
 use self::trial::Outcome;
 use crate::error::PlanError;
 use crate::findings::Level;
+use crate::findings::accept::Acceptance;
 use crate::trial::in_parallel;
 
 /// The cluster that is audited.
@@ -76,6 +81,8 @@ pub struct AuditOptions {
     pub workers: u16,
     /// How images behave. Its entries replace the known images.
     pub images: Option<ImagesFile>,
+    /// The risks that are accepted, besides those that stack files accept. Default: none.
+    pub accept: Vec<Acceptance>,
     #[doc(hidden)]
     pub engine: LocalEngine,
     /// If set, these flags and the files replace the numbers of nodes.
@@ -85,7 +92,14 @@ pub struct AuditOptions {
 
 impl Default for AuditOptions {
     fn default() -> Self {
-        AuditOptions { managers: 3, workers: 5, images: None, engine: LocalEngine::default(), cluster: None }
+        AuditOptions {
+            managers: 3,
+            workers: 5,
+            images: None,
+            accept: Vec::new(),
+            engine: LocalEngine::default(),
+            cluster: None,
+        }
     }
 }
 
@@ -133,6 +147,8 @@ pub struct Risk {
     pub is_noticed: bool,
     /// True if it comes with having one node, or with a service that has data. Such risks are notes, and come last.
     pub is_inherent: bool,
+    /// True if the stack files or the options accept it. Such risks come last, and do not count for the level of the audit.
+    pub is_accepted: bool,
     /// The services that suffer. Empty if only the swarm does.
     pub services: Vec<String>,
     /// What happens and when, in one sentence.
@@ -180,8 +196,14 @@ pub struct RiskCase {
     pub service: Option<String>,
     /// The harm, for programs: `data-damaged`, `data-lost`, `two-writers`, `down`, `errors`, `no-quorum` or `update-hangs`.
     pub harm: &'static str,
-    /// The length of an outage that ends by itself.
+    /// The length of an outage that ends by itself: the downtime or, if there is none, the time in which requests fail.
     pub seconds: Option<u64>,
+    /// For how long no replica of the service served in the trial. None if there was no trial, or no service.
+    pub downtime: Option<SimDuration>,
+    /// True if the trial ended while the service was still on its way back. Then neither `seconds` nor `until` is known.
+    pub is_unfinished: bool,
+    /// True if the host that it hits is the leader.
+    pub is_on_leader: bool,
     /// What ends any other outage: `repair` of the host or registry, or an `operator`.
     pub until: Option<&'static str>,
     /// True if the trial ended with a crash loop that is assumed to go on, and did not show that the outage lasts.
@@ -196,10 +218,10 @@ impl Audit {
     /// What the scenario of each risk begins with.
     pub const SCENARIO_MARK: &'static str = "# Written by swarm-sim audit.";
 
-    /// The level of the worst risk.
+    /// The level of the worst risk that is not accepted.
     #[must_use]
     pub fn level(&self) -> Option<Level> {
-        self.risks.iter().map(|risk| risk.level).max()
+        self.risks.iter().filter(|risk| !risk.is_accepted).map(|risk| risk.level).max()
     }
 }
 
@@ -208,11 +230,20 @@ struct Trials<'a> {
     model: &'a Model,
     events: Vec<Event>,
     outcomes: Vec<Outcome>,
+    /// The models with other placements, for the events that name one.
+    placements: Vec<Model>,
+    /// The services that may have a task on the leader, and were not tried there.
+    untried_on_leader: SortedSet<String>,
     /// Called after each trial.
     tick: &'a (dyn Fn() + Sync),
 }
 
 impl Trials<'_> {
+    /// The model in which an event was tried.
+    fn model_of(&self, event: &Event) -> &Model {
+        event.placement.map_or(self.model, |index| &self.placements[index])
+    }
+
     /// Tries further events. Returns their cases.
     fn add(&mut self, events: Vec<Event>) -> Vec<Case> {
         let numbered = (self.events.len()..).zip(&events).collect();
@@ -250,15 +281,26 @@ pub fn audit(
     options: &AuditOptions,
     tick: &(dyn Fn() + Sync),
 ) -> Result<Audit, PlanError> {
-    let input = match target {
+    let mut input = match target {
         AuditTarget::Dump(dump) => start::Input::of_dump(dump, &options.engine)?,
         AuditTarget::Stacks(stacks) => stack_files::deployed(stacks, options)?,
     };
+    input.accept(&options.accept)?;
     let model = Model::new(input, options.images.as_ref())?;
-    let mut trials = Trials { model: &model, events: Vec::new(), outcomes: Vec::new(), tick };
+    let mut trials = Trials {
+        model: &model,
+        events: Vec::new(),
+        outcomes: Vec::new(),
+        placements: Vec::new(),
+        untried_on_leader: SortedSet::new(),
+        tick,
+    };
     let mut cases = trials.add(events::all(&model));
     let without_registry = trials.losses_without_registry(&cases);
     cases.extend(trials.add(without_registry));
-    let (rows, fix_trials) = rows::ranked_rows(&trials, &cases);
+    let (mut rows, remedy_trials) = rows::with_remedies(&trials, &cases);
+    leader::add_to_rows(&mut rows, trials.add_leader_losses(options.images.as_ref()));
+    let mut rows = rows::ranked(&trials, rows);
+    let fix_trials = remedy_trials + fix::find_conflicts(&trials, &cases, &mut rows);
     Ok(summary::audit(&trials, &cases, &rows, fix_trials))
 }

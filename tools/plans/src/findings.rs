@@ -11,6 +11,7 @@ pub(crate) mod kinds;
 mod origin;
 mod places;
 pub(crate) mod reach;
+pub(crate) mod risks;
 mod rollout;
 pub(crate) mod versions;
 mod witness;

@@ -15,6 +15,7 @@ pub(crate) mod refusal;
 pub(crate) mod releases;
 pub(crate) mod required;
 pub(crate) mod shareable;
+pub(crate) mod shared_folders;
 pub(crate) mod shown;
 pub(crate) mod stated;
 pub(crate) mod users;

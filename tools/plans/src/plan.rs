@@ -296,6 +296,11 @@ fn report_of_runs(
         ends: plan.services.iter().map(|service| (service.name.clone(), runs.ends(service))).collect(),
         broken,
         intended: refused::intended(runs),
+        downtimes: plan
+            .services
+            .iter()
+            .map(|service| (service.name.clone(), runs.downtime(service)))
+            .collect(),
         what_if_endings,
         against_bad_release,
         known_images: prepared.known_images.clone(),

@@ -47,7 +47,7 @@ pub struct FirstScenario {
     /// True if its nodes were given labels or names so that they meet the constraints.
     #[doc(hidden)]
     pub has_assumed_labels: bool,
-    /// A line for each unknown key under `x-swarm-sim`.
+    /// A line for each unknown key under `x-swarm-sim`, and one for the folders that are assumed to be shared for lack of a key.
     #[doc(hidden)]
     pub ignored_keys: Vec<String>,
     /// The sentence about the variables that its files use and the client lacks, if there are any.
@@ -127,8 +127,13 @@ fn first_scenario_on(
     let users = Users::of(stack, &prepared.deploy.services.iter().collect::<Vec<_>>(), &prepared.setup);
     let (traffic, caveats) = traffic(&users, &prepared);
     let unset_variables = unset_variables_sentence(&prepared);
-    let ignored_keys: Vec<String> =
-        prepared.stated.ignored.iter().map(|ignored| ignored.text.clone()).collect();
+    let ignored_keys: Vec<String> = prepared
+        .stated
+        .ignored
+        .iter()
+        .chain(prepared.assumed_sharing())
+        .map(|line| line.text.clone())
+        .collect();
     let notes = known_images.iter().chain(&unset_variables).chain(&caveats).chain(&ignored_keys);
     let notes: Vec<&str> = notes.map(String::as_str).collect();
     let has_assumed_labels = prepared.assumptions.iter().any(|assumption| assumption.code == "node-labels");
@@ -213,7 +218,7 @@ fn write_cluster(prepared: &Prepared, text: &mut String) {
     };
     write_list(
         "shared_folders",
-        prepared.stated.shared_folders().iter().map(|folder| scalar(folder)).collect(),
+        prepared.setup.extensions().shared_folders.iter().map(|folder| scalar(folder)).collect(),
     );
     let existing = &prepared.setup.initial.existing;
     let networks = existing.networks.iter().map(|network| scalar(&network.annotations.name));

@@ -2,11 +2,10 @@
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::constraint::{Constraint, Operator};
-use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{
-    ContainerSpec, HostId, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, Setup, TaskSpec,
-    UpdateOrder,
+    ContainerSpec, HostId, RestartCondition, ServiceMode, ServiceSpec, Setup, UpdateOrder,
 };
+pub(crate) use trials::internal::{restart_delay, restart_policy};
 
 /// The services that a cluster has from the start.
 pub(crate) fn existing(setup: &Setup) -> impl Iterator<Item = &ServiceCreate> + Clone {
@@ -50,25 +49,10 @@ pub(crate) fn replicas(spec: &ServiceSpec) -> Option<u64> {
     }
 }
 
-/// The restart policy of a task, with all defaults filled in.
-pub(crate) fn restart_policy(task: &TaskSpec) -> RestartPolicy {
-    let policy = task
-        .restart
-        .unwrap_or(RestartPolicy { condition: RestartCondition::Any, ..RestartPolicy::default() });
-    let delay = policy.delay.or(Some(DEFAULT_RESTART_DELAY));
-    let window = policy.window.or(Some(SimDuration::ZERO));
-    RestartPolicy { delay, window, ..policy }
-}
-
 /// True if each task that ends is replaced, however it ends and however often.
 pub(crate) fn restarts_always(spec: &ServiceSpec) -> bool {
     let policy = restart_policy(&spec.task);
     policy.condition == RestartCondition::Any && policy.max_attempts == 0 && !spec.mode.is_job()
-}
-
-/// How long the replacement of a task waits.
-pub(crate) fn restart_delay(spec: &ServiceSpec) -> SimDuration {
-    restart_policy(&spec.task).delay.unwrap_or_default()
 }
 
 /// The sentence that says when the restart policy ends a loop, if it does.

@@ -2,16 +2,15 @@
 mod deployed;
 pub(crate) mod exits;
 mod forecast;
-mod fork;
 mod obstacle;
 mod outcome;
+mod parallel;
 mod progress;
 pub(crate) mod quotations;
 mod refusal;
 mod requests;
 mod runs;
 mod services;
-pub(crate) mod settle;
 mod start;
 mod traffic;
 pub(crate) mod what_if;
@@ -20,19 +19,21 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::cluster::secs;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
-use sim_core::model::{Fact, HostId, ServiceSpec, Setup};
+use sim_core::model::{Fact, HostId, ServiceId, ServiceSpec, Setup, UpdateState};
 use sim_core::record::Recording;
+use trials::internal::{STABLE_PERIOD, Sample, is_under_way, settle};
 
 use self::deployed::{FinishedRun, Snapshot};
+use self::exits::Fate;
 use self::forecast::Forecast;
-pub(crate) use self::fork::{Base, in_parallel, start_cluster, through_nodes};
 pub use self::obstacle::NodeReason;
 pub(crate) use self::obstacle::Obstacle;
 pub(crate) use self::obstacle::filter_detail;
 pub(crate) use self::outcome::{End, Gap, Outcome, ServiceOutcome, TaskEnd};
+pub(crate) use self::parallel::in_parallel;
 use self::progress::{Progress, StallDetector, node_memory};
 pub(crate) use self::progress::{eligible_nodes, free_memory, is_healthy, working};
 pub(crate) use self::refusal::{Refusal, deploy_stack};
@@ -41,7 +42,6 @@ pub(crate) use self::requests::{Cause, WayOutcome, failure_causes};
 pub(crate) use self::runs::{Runs, full_name};
 pub(crate) use self::services::Ending;
 pub use self::services::{Action, ServicePlan};
-use self::settle::{STABLE_PERIOD, Sample, settle};
 use self::start::StartCache;
 pub(crate) use self::traffic::DeclaredIn;
 use self::traffic::Senders;
@@ -114,6 +114,7 @@ impl Trial<'_> {
         if let Some(time) = last_change {
             cluster.run_for(time.since(cluster.now()) + self.time_to_listen() + STABLE_PERIOD);
         }
+        let last_change = self.finish_replacements(&mut cluster, &fates).or(last_change);
         traffic::finish(&streams, &mut cluster, last_change.unwrap_or(settled), poll);
         let recording = quotations::concealed(cluster.recording(), self);
         let mut outcome =
@@ -135,6 +136,28 @@ impl Trial<'_> {
             }
         }
         outcome
+    }
+
+    /// An update that has paused has converged, but the task that replaces the failed one may still come up. Waits for such tasks
+    /// until their programs listen, and returns that time. None if there are none, or their `fates` are restart loops.
+    fn finish_replacements(
+        &self,
+        cluster: &mut Cluster,
+        fates: &SortedMap<ServiceId, Vec<Fate>>,
+    ) -> Option<SimTime> {
+        let is_awaited = |cluster: &Cluster| {
+            cluster.store().into_iter().flat_map(|store| store.services()).any(|service| {
+                let state = service.update_status.as_ref().map(|status| status.state);
+                matches!(state, Some(UpdateState::Paused | UpdateState::RollbackPaused))
+                    && fates.get(&service.id).is_some_and(|fates| exits::restart_loop(fates).is_none())
+                    && is_under_way(service, cluster)
+            })
+        };
+        let began = cluster.now();
+        while is_awaited(cluster) && cluster.now().since(began) < exits::WAIT_MAX {
+            cluster.run_for(secs(1));
+        }
+        (cluster.now() > began).then(|| cluster.now())
     }
 
     fn deploy(&self, cluster: &mut Cluster, deploy: &StackDeploy) -> Result<(), Refusal> {
@@ -173,7 +196,7 @@ impl Trial<'_> {
                 + progresses.iter().map(|progress| progress.inherited_delay).max().unwrap_or_default();
             Sample { is_idle: has_converged, is_healthy: has_converged, has_progress, timeout }
         };
-        let idle = settle(stable, std::iter::repeat_with(take_sample))?;
+        let idle = settle(stable, std::iter::repeat_with(take_sample)).ok()?;
         Some(cluster.now() - idle)
     }
 

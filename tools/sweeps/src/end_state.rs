@@ -6,7 +6,7 @@ use scenarios::Scenario;
 use scenarios::cluster::{Cluster, TaskState};
 use sim_core::metrics::TaskEntry;
 use sim_core::model::Setup;
-use sim_core::model::setup::Stimulus;
+use sim_core::model::setup::{Stimulus, Ties};
 use sim_core::record::Keep;
 
 /// The cluster at the end of its scenario. Nobody sends requests, which would take most of the time.
@@ -21,6 +21,13 @@ pub(crate) fn run_to_end(scenario: &Scenario, seed: u64) -> Cluster {
     let mut cluster = Cluster::new(Arc::new(setup), seed, Keep::default());
     cluster.run_for(scenario.setup.until.since(cluster.now()));
     cluster
+}
+
+/// The scenario with another seed, which also chooses among equal nodes.
+pub(crate) fn with_random_ties(scenario: &Scenario, seed: u64) -> Scenario {
+    let mut scenario = Scenario { seed, ..scenario.clone() };
+    scenario.setup.settings.ties = Ties::Seeded;
+    scenario
 }
 
 /// The hosts on which a service has running tasks, whether a manager knows it or not.

@@ -5,14 +5,13 @@ use std::fmt;
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use reports::{Table, counted};
 use scenarios::Scenario;
-use scenarios::cluster::{Cluster, SimDuration};
+use scenarios::cluster::SimDuration;
+use trials::internal::{Base, Recovery, Trial, whole_seconds};
 
-use crate::end_state::run_to_end;
+use crate::end_state::{run_to_end, running_on, with_random_ties};
 use crate::format::{COLUMN_GAP, printable};
 use crate::serving::{DownReason, Serving};
 
-/// How long the cluster has to replace what was lost.
-pub(crate) const RECOVERY_TIME: SimDuration = SimDuration::from_secs(120);
 /// The number of placements with which two stacks are compared.
 const SEEDS: u64 = 5;
 
@@ -23,7 +22,9 @@ pub(crate) enum Effect {
     Unharmed,
     /// The service serves again after so many seconds.
     Pause(u64),
-    /// The service does not serve at the end of [`RECOVERY_TIME`].
+    /// The service was still on its way back when the trial ended, after so many seconds.
+    Unfinished(u64),
+    /// The service cannot recover while the hosts are down.
     Lasting(DownReason),
 }
 
@@ -32,6 +33,7 @@ impl fmt::Display for Effect {
         match self {
             Effect::Unharmed => f.write_str("keeps a task"),
             Effect::Pause(seconds) => write!(f, "is down for {seconds} s"),
+            Effect::Unfinished(seconds) => write!(f, "is down for more than {seconds} s"),
             Effect::Lasting(DownReason::ProxyDown) => f.write_str("stays without a proxy"),
             Effect::Lasting(DownReason::TasksDown) => f.write_str("stays down"),
             Effect::Lasting(DownReason::DataLeft) => f.write_str("starts elsewhere without its data"),
@@ -40,23 +42,31 @@ impl fmt::Display for Effect {
 }
 
 /// What the simultaneous crash of hosts does to each service that serves.
-pub(crate) fn effects(cluster: &Cluster, serving: &Serving, hosts: &[&String]) -> BTreeMap<String, Effect> {
-    let before = serving.health(cluster);
-    let services = cluster.services().filter(|service| before(service).is_ok());
-    let mut effects: BTreeMap<String, Effect> =
-        services.map(|name| (name.to_owned(), Effect::Unharmed)).collect();
-    let mut cluster = cluster.fork();
-    hosts.iter().for_each(|host| cluster.crash(host));
-    for second in 1..=RECOVERY_TIME.as_secs() {
-        cluster.run_for(SimDuration::from_secs(1));
-        let health = serving.health(&cluster);
-        for (service, effect) in &mut effects {
-            match (health(service).err(), *effect) {
-                (Some(reason), _) => *effect = Effect::Lasting(reason),
-                (None, Effect::Lasting(_)) => *effect = Effect::Pause(second),
-                (None, Effect::Unharmed | Effect::Pause(_)) => {}
-            }
-        }
+pub(crate) fn effects(base: &Base, serving: &Serving, hosts: Vec<String>) -> BTreeMap<String, Effect> {
+    let mut trial = Trial::new(base);
+    let services: Vec<String> = {
+        let health = serving.health(trial.cluster());
+        trial.cluster().services().filter(|service| health(service).is_ok()).map(str::to_owned).collect()
+    };
+    trial.crash(hosts);
+    // Each service has a verdict of its own.
+    let _ = trial.wait();
+    let impacts = trial.impacts();
+    let health = serving.health(trial.cluster());
+    let mut effects = BTreeMap::new();
+    for service in services {
+        let Some(impact) = impacts.get(&service) else { continue };
+        let periods = serving.periods(&service, &impacts).into_iter();
+        let too_few = periods.filter(|period| period.reachable < serving.least(&service));
+        let time = too_few.fold(SimDuration::ZERO, |sum, period| sum + period.length);
+        let seconds = whole_seconds(time.saturating_sub(impact.downtime_anyway()));
+        let effect = match health(&service) {
+            Err(_) if impact.recovery == Recovery::NotYet => Effect::Unfinished(seconds),
+            Err(reason) => Effect::Lasting(reason),
+            Ok(_) if seconds == 0 => Effect::Unharmed,
+            Ok(_) => Effect::Pause(seconds),
+        };
+        effects.insert(service, effect);
     }
     effects
 }
@@ -68,38 +78,79 @@ pub fn compare_losses(names: [&str; 2], scenarios: [&Scenario; 2]) -> String {
     let [left, right] = scenarios.map(worst_effects);
     let [first, second] = names.map(printable);
     let mut table = Table::with_header(["if a host is lost, at worst", &first, &second]).gap(COLUMN_GAP);
-    for (service, effect) in &left {
-        let differs = |other: &&Effect| match (effect, other) {
-            (Effect::Pause(effect), Effect::Pause(other)) => effect.abs_diff(*other) * 4 > *effect.max(other),
-            _ => effect != *other,
+    for (service, before) in &left {
+        let Some(after) = right.get(service) else { continue };
+        let (before, after) = (before.comparable_with(after), after.comparable_with(before));
+        let differs = match (before, after) {
+            (Effect::Pause(before), Effect::Pause(after)) => before.abs_diff(after) * 4 > before.max(after),
+            _ => before != after,
         };
-        if let Some(other) = right.get(service).filter(differs) {
-            table.row([printable(service), effect.to_string(), other.to_string()]);
+        if differs {
+            table.row([printable(service), before.to_string(), after.to_string()]);
         }
     }
-    let tried = format!("The loss of each host was tried with {}", counted(SEEDS, "seed"));
+    let tried = format!("The loss of each host was tried with {}", counted(SEEDS, "placement"));
     match table.is_empty() {
         true => format!("{tried}: the services in common are affected about equally.\n"),
-        false => format!("{table}\n{tried}, and the cluster had two minutes to recover.\n"),
+        false => format!("{table}\n{tried}.\n"),
     }
 }
 
-fn worst_effects(scenario: &Scenario) -> BTreeMap<String, Effect> {
-    let of_seed = |seed| {
-        let cluster = run_to_end(scenario, seed);
-        // A proxy has a row of its own, and would hide what differs behind it.
-        let serving = Serving::of(&cluster).without_proxies();
-        scenario
-            .setup
-            .hosts
-            .values()
-            .flat_map(|host| effects(&cluster, &serving, &[&host.name]))
-            .collect::<Vec<_>>()
-    };
-    let mut worst = BTreeMap::new();
-    for (service, effect) in (0..SEEDS).into_par_iter().flat_map_iter(of_seed).collect::<Vec<_>>() {
-        let known = worst.entry(service).or_insert(effect);
-        *known = effect.max(*known);
+/// The worst that a service has suffered in any placement.
+#[derive(Clone, Copy, Default)]
+struct WorstEffect {
+    /// From the loss of the leader. None if it never had a task there.
+    on_leader: Option<Effect>,
+    /// From the loss of another host. None if it never had a task on one.
+    elsewhere: Option<Effect>,
+}
+
+impl WorstEffect {
+    /// The worse of the two. The loss of the leader takes longest, so it is left out if only chance has put one side there.
+    fn comparable_with(&self, other: &WorstEffect) -> Effect {
+        let is_by_chance = other.on_leader.is_none() && self.elsewhere.is_some();
+        self.on_leader.filter(|_| !is_by_chance).max(self.elsewhere).unwrap_or(Effect::Unharmed)
+    }
+}
+
+/// What the loss of one host has done to a service with a task there.
+struct Loss {
+    service: String,
+    is_of_leader: bool,
+    effect: Effect,
+}
+
+fn worst_effects(scenario: &Scenario) -> BTreeMap<String, WorstEffect> {
+    let losses: Vec<Loss> =
+        (0..SEEDS).into_par_iter().flat_map_iter(|seed| single_losses(scenario, seed)).collect();
+    let mut worst: BTreeMap<String, WorstEffect> = BTreeMap::new();
+    for Loss { service, is_of_leader, effect } in losses {
+        let known = worst.entry(service).or_default();
+        let known = if is_of_leader { &mut known.on_leader } else { &mut known.elsewhere };
+        *known = Some(effect).max(*known);
     }
     worst
+}
+
+/// Loses each host in a trial of its own. All seeds but the first choose among equal nodes at random.
+fn single_losses(scenario: &Scenario, seed: u64) -> Vec<Loss> {
+    let cluster = if seed == 0 {
+        run_to_end(scenario, seed)
+    } else {
+        run_to_end(&with_random_ties(scenario, seed), seed)
+    };
+    // A proxy has a row of its own, and would hide what differs behind it.
+    let serving = Serving::of(&cluster).without_proxies();
+    let hosts_of: BTreeMap<&str, _> =
+        cluster.services().map(|name| (name, running_on(&cluster, name))).collect();
+    let base = Base::new(cluster.fork());
+    let mut losses = Vec::new();
+    for host in scenario.setup.hosts.values().map(|host| &host.name) {
+        for (service, effect) in effects(&base, &serving, vec![host.clone()]) {
+            if hosts_of[service.as_str()].contains(host) || effect != Effect::Unharmed {
+                losses.push(Loss { service, is_of_leader: cluster.leader() == Some(host), effect });
+            }
+        }
+    }
+    losses
 }

@@ -1,17 +1,19 @@
-//! Whether a service serves its users: a task runs, it has its data, and a proxy in front of it runs.
+//! Whether a service serves its users: a replica serves, it has its data, and so does a proxy in front of it.
 use std::collections::BTreeMap;
 
-use scenarios::cluster::Cluster;
+use scenarios::cluster::{Cluster, SimDuration, SimTime};
+use sim_core::kernel::SortedMap;
 use sim_core::model::setup::ProxySetup;
 use sim_core::model::{DataState, ServiceSpec, Storage};
 use sim_core::proxy::requests_for;
+use trials::internal::{Impact, serving_replicas};
 
 /// Why a service does not serve, the worst last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum DownReason {
     /// None of the proxies through which users reach it runs.
     ProxyDown,
-    /// None of its tasks runs, or fewer than it must keep.
+    /// None of its replicas serves, or fewer than it must keep.
     TasksDown,
     /// The service runs, but all its replicas have left the data in their mounts behind.
     DataLeft,
@@ -45,6 +47,15 @@ impl Replicas {
         }
         .max(1)
     }
+}
+
+/// A part of a trial.
+pub(crate) struct Period {
+    pub(crate) length: SimDuration,
+    /// The replicas of a service that serve, and that users can reach.
+    pub(crate) reachable: u64,
+    /// True if none of the proxies in front of it serves.
+    pub(crate) lacks_proxy: bool,
 }
 
 /// What the services of a cluster need, as it is before any loss.
@@ -108,23 +119,44 @@ impl Serving {
         self.proxies.get(service).map_or(&[], Vec::as_slice)
     }
 
-    /// For a later state of the cluster: why each service does not serve, or else how many of its tasks run.
+    /// For a later state of the cluster: why each service does not serve, or else how many of its replicas do.
     pub(crate) fn health<'a>(&'a self, cluster: &'a Cluster) -> impl Fn(&str) -> Result<u64, DownReason> {
-        let statuses = cluster.service_statuses();
-        move |service| {
-            let running = |service: &str| statuses.get(service).map_or(0, |status| status.running());
-            self.down_reason(cluster, service, running).map_or(Ok(running(service)), Err)
+        let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
+        for (id, count) in serving_replicas(cluster) {
+            counts.extend(cluster.objects().service(id).map(|service| (service.name.as_str(), count)));
         }
+        move |service| {
+            let serving = |service: &str| counts.get(service).copied().unwrap_or(0);
+            self.down_reason(cluster, service, serving).map_or(Ok(serving(service)), Err)
+        }
+    }
+
+    /// Divides a trial into the periods in which a service and its proxies did not change.
+    pub(crate) fn periods(&self, service: &str, impacts: &SortedMap<String, Impact>) -> Vec<Period> {
+        let Some(impact) = impacts.get(service) else { return Vec::new() };
+        let proxies: Vec<&Impact> =
+            self.proxies_of(service).iter().filter_map(|proxy| impacts.get(proxy)).collect();
+        let spans = proxies.iter().chain([&impact]).flat_map(|impact| &impact.replicas);
+        let mut changes: Vec<SimTime> = spans.flat_map(|(span, _)| [span.start, span.end]).collect();
+        changes.sort_unstable();
+        changes.dedup();
+        let period = |ends: &[SimTime]| {
+            let lacks_proxy =
+                !proxies.is_empty() && proxies.iter().all(|proxy| proxy.serving_at(ends[0]) == 0);
+            let reachable = if lacks_proxy { 0 } else { impact.serving_at(ends[0]) };
+            Period { length: ends[1].since(ends[0]), reachable, lacks_proxy }
+        };
+        changes.windows(2).map(period).collect()
     }
 
     fn down_reason(
         &self,
         cluster: &Cluster,
         service: &str,
-        running: impl Fn(&str) -> u64,
+        serving: impl Fn(&str) -> u64,
     ) -> Option<DownReason> {
         let proxies = self.proxies_of(service);
-        if running(service) < self.least(service) {
+        if serving(service) < self.least(service) {
             return Some(DownReason::TasksDown);
         }
         let is_mounted =
@@ -135,7 +167,7 @@ impl Serving {
         if !mounted.is_empty() && mounted.iter().all(|left| *left) {
             return Some(DownReason::DataLeft);
         }
-        (!proxies.is_empty() && !proxies.iter().any(|proxy| running(proxy) > 0))
+        (!proxies.is_empty() && !proxies.iter().any(|proxy| serving(proxy) > 0))
             .then_some(DownReason::ProxyDown)
     }
 

@@ -6,8 +6,9 @@ use std::collections::BTreeSet;
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use scenarios::Scenario;
-use scenarios::cluster::{Cluster, SimDuration};
+use scenarios::cluster::SimDuration;
 use sim_core::model::ServiceMode;
+use trials::internal::{Base, Trial};
 
 use crate::end_state::{run_to_end, running_on};
 use crate::serving::{DownReason, Serving};
@@ -16,8 +17,8 @@ use crate::serving::{DownReason, Serving};
 const REPAIR_TIME: SimDuration = SimDuration::from_secs(3_600);
 const DAY: f64 = 86_400.0;
 
-/// The expected availability of a cluster: the proportion of the desired replica time in which tasks run, with the data in
-/// their mounts and behind a proxy that runs.
+/// The expected availability of a cluster: the proportion of the desired replica time in which replicas serve, with the data in
+/// their mounts and behind a proxy that serves.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Availability {
     /// The availability of all tasks together, from 0 to 1.
@@ -32,6 +33,9 @@ pub struct Availability {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Sizing {
+    /// Each service with its availability, from 0 to 1.
+    #[doc(hidden)]
+    pub by_service: Vec<(String, f64)>,
     /// The expected availability.
     pub availability: Availability,
     /// The services that start without their data after the loss of some host. They count as down until it is back.
@@ -51,8 +55,12 @@ struct Cost {
     /// The fewest of its tasks that have run, and those that run at the end.
     fewest: u64,
     last: u64,
+    /// The replicas that did not serve or could not be reached, integrated over the time.
     replica_seconds: f64,
-    reasons: BTreeSet<DownReason>,
+    /// True if no proxy in front of it served for a while.
+    loses_proxy: bool,
+    /// True if all its replicas start without the data in their mounts.
+    loses_data: bool,
     /// True if any replica starts without its data, even if the service still serves.
     leaves_data: bool,
 }
@@ -84,10 +92,11 @@ fn with_costs(scenario: &Scenario, days: f64) -> Option<(Sizing, Vec<Cost>)> {
         return None;
     }
     let desired: Vec<u64> = services.iter().map(|name| statuses[name.as_str()].wanted()).collect();
-    let hosts = scenario.setup.hosts.values();
-    let copies: Vec<(String, Cluster)> = hosts.map(|host| (host.name.clone(), cluster.fork())).collect();
+    let hosts: Vec<&String> = scenario.setup.hosts.values().map(|host| &host.name).collect();
+    let serving = Serving::of(&cluster);
+    let base = Base::new(cluster.fork());
     let by_host: Vec<Vec<Cost>> =
-        copies.into_par_iter().map(|(host, cluster)| costs(cluster, &host, &services, &desired)).collect();
+        hosts.into_par_iter().map(|host| costs(&base, &serving, host, &services, &desired)).collect();
     // Summed in the order of the hosts, so that rounding is the same everywhere.
     let lost: Vec<f64> = (0..services.len())
         .map(|index| by_host.iter().map(|costs| costs[index].replica_seconds).sum())
@@ -95,97 +104,67 @@ fn with_costs(scenario: &Scenario, days: f64) -> Option<(Sizing, Vec<Cost>)> {
     #[expect(clippy::cast_precision_loss, reason = "clusters have few tasks")]
     let proportion = |lost: f64, tasks: u64| 1.0 - lost / tasks.max(1) as f64 / (days * DAY);
     let by_service = lost.iter().zip(&desired).map(|(lost, tasks)| proportion(*lost, *tasks));
-    let weakest =
-        services.iter().cloned().zip(by_service).min_by(|(_, left), (_, right)| left.total_cmp(right));
+    let by_service: Vec<(String, f64)> = services.iter().cloned().zip(by_service).collect();
+    let weakest = by_service.iter().min_by(|(_, left), (_, right)| left.total_cmp(right)).cloned();
     let (weakest, weakest_part) = weakest.unwrap_or((String::new(), 1.0));
     let suffering = |is_hurt: &dyn Fn(&Cost) -> bool| {
         let suffers = |index: &usize| by_host.iter().any(|costs| is_hurt(&costs[*index]));
         (0..services.len()).filter(suffers).map(|index| services[index].clone()).collect()
     };
     let sizing = Sizing {
+        by_service,
         availability: Availability {
             part: proportion(lost.iter().sum(), desired.iter().sum()),
             weakest,
             weakest_part,
         },
-        without_data: suffering(&|cost| cost.reasons.contains(&DownReason::DataLeft)),
+        without_data: suffering(&|cost| cost.loses_data),
         without_some_data: suffering(&|cost| cost.leaves_data),
-        without_proxy: suffering(&|cost| cost.reasons.contains(&DownReason::ProxyDown)),
+        without_proxy: suffering(&|cost| cost.loses_proxy),
     };
     Some((sizing, by_host.into_iter().flatten().collect()))
 }
 
-/// The replica seconds that each service loses while a host is down. A task is missing as soon as
-/// its container is gone, long before the managers notice; without a quorum, nothing replaces it.
-fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64]) -> Vec<Cost> {
-    let serving = Serving::of(&cluster);
-    let mut reasons = vec![BTreeSet::new(); services.len()];
-    let mut leaves_data = vec![false; services.len()];
-    let second = SimDuration::from_secs(1);
-    let minute = SimDuration::from_secs(60);
-    let mut running: Vec<(SimDuration, Vec<u64>)> = Vec::new();
-    // A global service needs no task on the lost host, even if no manager is left to say so, unless that is its only one.
-    let global = cluster.objects().services().filter(|(_, service)| service.mode == ServiceMode::Global);
+/// What each service loses while a host is down for [`REPAIR_TIME`]. `desired` has the replicas of each.
+fn costs(base: &Base, serving: &Serving, host: &str, services: &[String], desired: &[u64]) -> Vec<Cost> {
+    let mut trial = Trial::new(base);
+    let before = trial.cluster();
+    let global = before.objects().services().filter(|(_, service)| service.mode == ServiceMode::Global);
     let global: BTreeSet<String> = global.map(|(_, service)| service.name.clone()).collect();
-    let names = global.iter();
-    let is_spared: BTreeSet<String> =
-        names.filter(|name| running_on(&cluster, name).contains(host)).cloned().collect();
-    let mut fewest = desired.to_vec();
-    let mut last = desired.to_vec();
-    let crashed = cluster.now();
-    let mut seen = None;
-    cluster.crash(host);
-    while cluster.now().since(crashed) < REPAIR_TIME {
-        let step = if cluster.now().since(crashed) < minute.times(3) { second } else { minute };
-        let changes = Some(cluster.simulation().change_count());
-        if let Some((span, _)) = running.last_mut().filter(|_| seen == changes) {
-            *span = *span + step;
-        } else {
-            let statuses = cluster.service_statuses();
-            last = services
-                .iter()
-                .map(|name| statuses.get(name.as_str()).map_or(0, |status| status.alive()))
-                .collect();
-            fewest.iter_mut().zip(&last).for_each(|(fewest, now)| *fewest = (*fewest).min(*now));
-            leaves_data
-                .iter_mut()
-                .zip(services)
-                .for_each(|(left, name)| *left |= serving.has_left_any_data(&cluster, name));
-            let health = serving.health(&cluster);
-            let serve = |(name, reasons): (&String, &mut BTreeSet<DownReason>)| {
-                health(name).inspect_err(|reason| _ = reasons.insert(*reason)).unwrap_or(0)
-            };
-            running.push((step, services.iter().zip(&mut reasons).map(serve).collect()));
+    // A global service needs no task on the lost host, even if no manager is left to say so, unless that is its only one.
+    let spared: BTreeSet<&String> =
+        global.iter().filter(|name| running_on(before, name).contains(host)).collect();
+    trial.crash(vec![host.to_owned()]);
+    trial.run_for(REPAIR_TIME);
+    let impacts = trial.impacts();
+    let health = serving.health(trial.cluster());
+
+    let mut costs = Vec::new();
+    for (service, desired) in services.iter().zip(desired) {
+        let wanted = desired - u64::from(*desired > 1 && spared.contains(service));
+        let loses_data = health(service) == Err(DownReason::DataLeft);
+        let periods = serving.periods(service, &impacts);
+        let mut lost = SimDuration::ZERO;
+        for period in &periods {
+            let missing = if loses_data { wanted } else { wanted.saturating_sub(period.reachable) };
+            lost = lost + period.length.times(missing);
         }
-        seen = changes;
-        cluster.run_for(step);
-    }
-    let wanted = services
-        .iter()
-        .zip(desired)
-        .map(|(name, wanted)| wanted - u64::from(*wanted > 1 && is_spared.contains(name)));
-    let lost = |(index, wanted): (usize, u64)| {
-        let missing = running.iter().map(|(step, running)| {
-            #[expect(clippy::cast_precision_loss, reason = "an hour has few seconds")]
-            let seconds = (wanted.saturating_sub(running[index]) * step.as_secs()) as f64;
-            seconds
-        });
-        missing.sum()
-    };
-    wanted
-        .enumerate()
-        .map(lost)
-        .zip(reasons)
-        .enumerate()
-        .map(|(index, (replica_seconds, reasons))| Cost {
+        let impact = impacts.get(service);
+        let anyway = impact.map_or(SimDuration::ZERO, |impact| impact.downtime_anyway().times(wanted));
+        let alive = || impact.into_iter().flat_map(|impact| &impact.replicas).map(|(_, counts)| counts.alive);
+        #[expect(clippy::cast_precision_loss, reason = "an hour has few milliseconds")]
+        let replica_seconds = lost.saturating_sub(anyway).as_millis() as f64 / 1_000.0;
+        costs.push(Cost {
             host: host.to_owned(),
-            service: services[index].clone(),
-            is_global: global.contains(&services[index]),
-            fewest: fewest[index],
-            last: last[index],
+            service: service.clone(),
+            is_global: global.contains(service),
+            fewest: alive().min().unwrap_or(0).min(*desired),
+            last: alive().next_back().unwrap_or(0),
             replica_seconds,
-            reasons,
-            leaves_data: leaves_data[index],
-        })
-        .collect()
+            loses_proxy: periods.iter().any(|period| period.lacks_proxy),
+            loses_data,
+            leaves_data: serving.has_left_any_data(trial.cluster(), service),
+        });
+    }
+    costs
 }

@@ -8,17 +8,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use reports::counted;
 use reports::phrases::joined;
-use scenarios::cluster::Cluster;
+use scenarios::cluster::{Cluster, SimDuration};
 use scenarios::{Scenario, ScenarioErrors, edit};
 use serde_json::json;
+use trials::internal::{Base, Trial, is_under_way};
 
 use self::orders::{nth_permutation, shuffle, splitmix64};
 use crate::end_state::{hosts_of_tasks, run_to_end, running_on};
-use crate::loss::{Effect, RECOVERY_TIME, effects};
+use crate::loss::{Effect, effects};
 use crate::serving::{DownReason, Replicas, Serving};
 use crate::shortfall::Shortfall;
 use crate::witness::{Sequel, Witnesses, time};
 
+/// The time between two losses, unless a service that is down is still on its way back then.
+const RECOVERY_TIME: SimDuration = SimDuration::from_secs(120);
 /// Up to this many failure domains, all permutations are tried. Above, they are sampled.
 const EXHAUSTIVE_MAX: usize = 5;
 
@@ -113,6 +116,7 @@ struct SeedResult {
 /// A cluster at the end of its scenario.
 struct Experiment {
     cluster: Cluster,
+    base: Base,
     serving: Serving,
     seed: u64,
     /// The hosts of each failure domain.
@@ -157,11 +161,10 @@ impl Survival {
             effect: Effect::Unharmed,
         };
         if let Some(Service { name, at_once, .. }) = survival.weakest() {
-            let Experiment { cluster, serving, domains, .. } =
+            let Experiment { base, serving, domains, .. } =
                 Experiment::new(scenario, unit, keep, at_once.seed);
-            let hosts: Vec<&String> = at_once.domains.iter().flat_map(|domain| &domains[domain]).collect();
-            survival.effect =
-                effects(&cluster, &serving, &hosts).get(name).copied().unwrap_or(Effect::Unharmed);
+            let hosts = at_once.domains.iter().flat_map(|domain| &domains[domain]).cloned().collect();
+            survival.effect = effects(&base, &serving, hosts).get(name).copied().unwrap_or(Effect::Unharmed);
         }
         survival
     }
@@ -249,6 +252,7 @@ impl Experiment {
         let cluster = run_to_end(scenario, seed);
         Experiment {
             serving: Serving::of(&cluster).keeping(keep, &cluster),
+            base: Base::new(cluster.fork()),
             cluster,
             seed,
             domains: failure_domains(scenario, unit),
@@ -357,25 +361,33 @@ impl Experiment {
         left.max_by_key(|(_, members)| danger(members)).map(|(name, _)| name.clone())
     }
 
+    /// True if a service does not serve, and a task of it is on its way.
+    fn is_recovering(&self, cluster: &Cluster) -> bool {
+        let health = self.serving.health(cluster);
+        let mut services = cluster.store().into_iter().flat_map(|store| store.services());
+        services.any(|service| health(service.name()).is_err() && is_under_way(service, cluster))
+    }
+
     /// Loses one after the other. `next` chooses from the cluster and what is lost already. Returns what was lost when each
     /// service no longer served, or a replica was without its data.
     fn lose_in_turn(&self, mut next: impl FnMut(&Cluster, &[String]) -> Option<String>) -> InTurn {
-        let services: Vec<&str> = self
-            .cluster
-            .services()
-            .filter(|service| {
-                hosts_of_tasks(&self.cluster, service).len() as u64 >= self.serving.least(service)
-            })
-            .collect();
-        let mut cluster = self.cluster.fork();
+        let health = self.serving.health(&self.cluster);
+        let services: Vec<&str> =
+            self.cluster.services().filter(|service| health(service) != Err(DownReason::TasksDown)).collect();
+        let mut trial = Trial::new(&self.base);
         let mut gone = BTreeMap::new();
         let mut lost = Vec::new();
         let mut without_data = FatalLosses::new();
-        while let Some(domain) = next(&cluster, &lost) {
-            self.domains[&domain].iter().for_each(|host| cluster.crash(host));
+        while let Some(domain) = next(trial.cluster(), &lost) {
+            trial.crash(self.domains[&domain].clone());
             lost.push(domain);
-            cluster.run_for(RECOVERY_TIME);
-            let health = self.serving.health(&cluster);
+            trial.run_for(RECOVERY_TIME);
+            if self.is_recovering(trial.cluster()) {
+                // Each service has a verdict of its own.
+                let _ = trial.wait();
+            }
+            let cluster = trial.cluster();
+            let health = self.serving.health(cluster);
             for service in &services {
                 if gone.contains_key(*service) {
                     continue;
@@ -383,8 +395,7 @@ impl Experiment {
                 let loss = |reason| FatalLoss { domains: lost.clone(), seed: self.seed, reason };
                 let reason = health(service).err();
                 gone.extend(reason.map(|reason| ((*service).to_owned(), loss(reason))));
-                if reason != Some(DownReason::TasksDown) && self.serving.has_left_any_data(&cluster, service)
-                {
+                if reason != Some(DownReason::TasksDown) && self.serving.has_left_any_data(cluster, service) {
                     without_data.entry((*service).to_owned()).or_insert_with(|| loss(DownReason::DataLeft));
                 }
             }

@@ -5,13 +5,14 @@ use std::sync::Arc;
 
 use scenarios_core::edit::{self, yaml};
 use scenarios_core::internal::work;
-use scenarios_core::runner::{self, RunOptions, Verdict};
+use scenarios_core::runner::{self, RunOptions, RunOutcome, Verdict};
 use scenarios_core::{Scenario, ScenarioErrors, When};
 use serde_json::Value;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::record::Keep;
 
 use super::moments::{Aim, Moment, Moments};
+use super::observer::CaseObserver;
 use super::own_run::{second, started, targets};
 use super::step::{Bounds, Step, Targets};
 use super::survival::{Need, Survival};
@@ -22,6 +23,9 @@ const SETTLE_SECONDS: u64 = 120;
 const RECOVERY_TIMEOUT_SECONDS: u64 = 3_600;
 /// Seconds after a repair at which a cluster is taken to be calm again.
 const CALM_AGAIN_SECONDS: u64 = 30;
+
+/// How often a case is run until its repairs succeed.
+const REPAIR_ATTEMPTS: usize = 6;
 
 /// The most groups of services whose start is followed by steps, besides the last group.
 const STARTS_MAX: usize = 3;
@@ -101,6 +105,8 @@ pub struct Base {
     is_stack: bool,
     /// What the cases expect instead of the file, if that is their survival.
     pub survival: Vec<Survival>,
+    /// The services of which survival asks nothing: jobs, other programs that end with success, and those without replicas.
+    pub unchecked: Vec<String>,
     targets: Targets,
     /// The second of the earliest step: the first services have started then.
     pub calm: u64,
@@ -156,13 +162,14 @@ impl Base {
             .expectations
             .iter()
             .map(|expectation| expectation.when.last().unwrap_or(scenario.setup.until));
-        let base = Base {
+        let mut base = Base {
             last: if properties == Properties::OfFile { expected.max().map_or(0, second) } else { u64::MAX },
             survival: if properties == Properties::Survival {
                 Survival::all(&run, &started, bounds.are_repaired)
             } else {
                 Vec::new()
             },
+            unchecked: Vec::new(),
             targets: targets(&run, &started),
             work: work(&run.simulation),
             text,
@@ -177,6 +184,19 @@ impl Base {
         // What fails for any case is an error of the file, and not a defect of the search.
         let sample_case = base.next(&Case::default(), &Moments::after(0)).next().unwrap_or_default();
         (base.parse)(&base.try_text(&sample_case)?)?;
+        if properties == Properties::Survival {
+            base.unchecked = unchecked_services(&run, &base.survival);
+        }
+        // The first deployment of a stack has no outage of its own to allow for.
+        if !base.survival.is_empty() && !is_stack {
+            let own_run = runner::run(
+                &base.read(&base.text(&Case::default())),
+                RunOptions::default(),
+                &mut runner::NoRunObserver,
+            );
+            let about_downtime = base.survival.iter_mut().filter(|survival| survival.need == Need::Replica);
+            about_downtime.for_each(|survival| survival.allow_downtime_of(&own_run.recording));
+        }
         Ok(base)
     }
 
@@ -254,14 +274,32 @@ impl Base {
         case.steps.iter().map(|step| self.targets.words(step, &case.steps)).collect()
     }
 
-    /// Runs a case. Its properties are the expectations of its file.
+    /// Runs a case. Its properties are the expectations of its file. A repair that docker refuses, as during an election, is the
+    /// fault of the search, so the case is run again with that repair put off.
     #[must_use]
     pub fn run(&self, case: &Case) -> Outcome {
-        let mut moments = case.moments(self);
-        let run = runner::run(&self.read(&self.text(case)), RunOptions::default(), &mut moments);
-        let failed =
-            run.judgements.iter().enumerate().filter(|(_, judgement)| judgement.verdict == Verdict::Failed);
-        Outcome { case: case.clone(), broken: failed.map(|(index, _)| index).collect(), moments }
+        let mut case = case.clone();
+        let mut attempts = 1;
+        loop {
+            let mut observer = CaseObserver::new(case.moments(self));
+            let run = runner::run(&self.read(&self.text(&case)), RunOptions::default(), &mut observer);
+            if attempts < REPAIR_ATTEMPTS
+                && self.targets.put_off_repairs(&mut case.steps, &observer.failed_commands)
+            {
+                attempts += 1;
+                continue;
+            }
+            let failed = run
+                .judgements
+                .iter()
+                .enumerate()
+                .filter(|(_, judgement)| judgement.verdict == Verdict::Failed);
+            return Outcome {
+                case,
+                broken: failed.map(|(index, _)| index).collect(),
+                moments: observer.moments,
+            };
+        }
     }
 
     /// A copy of a case with much more time, if the property is the recovery of a service. None if it had that time
@@ -310,6 +348,14 @@ impl Base {
         let steps = steps.flat_map(|moment| self.targets.steps(&self.bounds, &case.steps, moment));
         steps.map(|step| Case::of(case.steps.iter().copied().chain([step]).collect()))
     }
+}
+
+/// The services at the end of a run that have no need.
+fn unchecked_services(run: &RunOutcome, needs: &[Survival]) -> Vec<String> {
+    let checked: BTreeSet<&String> = needs.iter().map(|need| &need.service).collect();
+    let services = run.recording.census.services().map(|(_, service)| service);
+    let unchecked = services.filter(|service| !service.removed && !checked.contains(&service.name));
+    unchecked.map(|service| service.name.clone()).collect()
 }
 
 /// The text of a scenario without `expect`, and with `drops_traffic` also without its requests.

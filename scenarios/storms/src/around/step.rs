@@ -3,9 +3,11 @@ use std::ops::Range;
 
 use scenarios_core::shell::quote;
 use serde_json::{Value, json};
+use sim_core::kernel::SimTime;
 
 use super::kinds::{CommandKind, FaultKind, host_fault};
 use super::moments::{Aim, Moment};
+use super::observer::SentCommand;
 
 /// The time until a step is repaired, long enough for Swarm to replace tasks.
 const LONG_SECONDS: u64 = 60;
@@ -183,6 +185,23 @@ impl Targets {
             if other.at <= end + ELECTION_SECONDS { end.max(other.end() + ELECTION_SECONDS) } else { end }
         };
         Some(outages.fold(step.at + step.lasts?, later))
+    }
+
+    /// Puts off each repair whose command is among the `failed` ones. False if there is none.
+    pub(super) fn put_off_repairs(&self, steps: &mut [Step], failed: &[SentCommand]) -> bool {
+        let planned = steps.to_vec();
+        let mut has_changed = false;
+        for step in steps {
+            let (Kind::Command(kind), Some(second)) = (step.kind, self.repair_second(step, &planned)) else {
+                continue;
+            };
+            let line = self.command(step, kind, true);
+            if failed.iter().any(|command| command.at == SimTime::from_secs(second) && command.line == line) {
+                step.lasts = Some(second - step.at + ELECTION_SECONDS);
+                has_changed = true;
+            }
+        }
+        has_changed
     }
 
     /// When the last of some steps begins or is repaired.

@@ -1,10 +1,19 @@
 //! What is expected if a file expects nothing: every service keeps a replica and its data, and recovers.
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use scenarios_core::known_images;
 use scenarios_core::runner::RunOutcome;
 use serde_json::{Value, json};
-use sim_core::model::{DataCertainty, ServiceId, ServiceMode, TaskState};
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::{ContainerEvent, DataCertainty, Fact, ServiceId, ServiceMode, TaskState};
+use sim_core::record::Recording;
+use trials::internal::{Impact, impacts};
+
+/// By how much another fault can lengthen an outage of the scenario itself, only because it shifts heartbeats.
+const JITTER: SimDuration = SimDuration::from_secs(3);
+/// A service that has an outage in so much time at the end of the scenario's own run keeps having them.
+const STEADY_TIME: SimDuration = SimDuration::from_secs(60);
 
 /// What a service needs, the worst to lose first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -13,7 +22,7 @@ pub enum Need {
     Data,
     /// At the end, at least so many replicas run.
     Recovery(u64),
-    /// A container of it runs all the time.
+    /// It has no more downtime than without the added faults.
     Replica,
 }
 
@@ -26,6 +35,11 @@ pub struct Survival {
     pub service: String,
     /// The second by which the service has started.
     since: u64,
+    /// The downtime that the scenario itself causes from then on.
+    pub own_downtime: SimDuration,
+    own_outages: Vec<Range<SimTime>>,
+    /// False for a global service, whose number of replicas follows the nodes.
+    pub is_replicated: bool,
 }
 
 impl Survival {
@@ -38,8 +52,7 @@ impl Survival {
     ) -> Vec<Survival> {
         let view = run.simulation.view();
         let mut all = Vec::new();
-        let completed = run.recording.census.tasks().filter(|(_, task)| task.state == TaskState::Complete);
-        let completing: BTreeSet<_> = completed.filter_map(|(_, task)| task.service).collect();
+        let completing = completing_services(&run.recording);
         for (id, service) in run.recording.census.services() {
             if service.removed || service.mode.is_job() || service.desired() == 0 || completing.contains(&id)
             {
@@ -66,6 +79,9 @@ impl Survival {
                 need,
                 service: service.name.clone(),
                 since: started[&id],
+                own_downtime: SimDuration::ZERO,
+                own_outages: Vec::new(),
+                is_replicated: service.mode != ServiceMode::Global,
             }));
         }
         all.sort_by_key(|survival| (survival.need != Need::Data, survival.need == Need::Replica));
@@ -82,7 +98,57 @@ impl Survival {
             Need::Recovery(min) => {
                 json!({ "at": to, "service": service, "running": { "min": min }, "alive": { "min": min } })
             }
-            Need::Replica => json!({ "always": [from, to], "service": service, "alive": { "min": 1 } }),
+            Need::Replica => {
+                let allowed =
+                    if self.own_downtime.is_zero() { SimDuration::ZERO } else { self.own_downtime + JITTER };
+                json!({ "over": [from, to], "service": service, "downtime": format!("{}ms", allowed.as_millis()) })
+            }
         }
     }
+
+    /// What a run has cost its service, from when that had started.
+    #[must_use]
+    pub fn impact(&self, recording: &Recording) -> Impact {
+        let period = SimTime::from_secs(self.since)..recording.ended;
+        impacts(recording, &period).remove(&self.service).unwrap_or_default()
+    }
+
+    /// A moment in the first outage of a run that the scenario does not have by itself, while its cause still shows.
+    #[must_use]
+    pub fn first_added_outage(&self, recording: &Recording) -> Option<SimTime> {
+        let outages = self.impact(recording).outages;
+        let is_added =
+            |outage: &&Range<SimTime>| self.own_outages.iter().all(|own| !own.contains(&outage.start));
+        Some(outages.iter().find(is_added).or(outages.first())?.start + SimDuration::from_nanos(1))
+    }
+
+    /// Allows for the downtime in the scenario's own run, unless that never ends.
+    pub(super) fn allow_downtime_of(&mut self, own_run: &Recording) {
+        let impact = self.impact(own_run);
+        if impact.outages.last().is_some_and(|last| last.end + STEADY_TIME < own_run.ended) {
+            self.own_downtime = impact.downtime;
+            self.own_outages = impact.outages;
+        }
+    }
+}
+
+/// The services with a program that has ended by itself, with success. One that Swarm has stopped as unhealthy exits with code 0 too.
+fn completing_services(recording: &Recording) -> BTreeSet<ServiceId> {
+    let mut stopped = BTreeSet::new();
+    for record in &recording.facts {
+        if let Fact::Container {
+            task, event: ContainerEvent::Unhealthy | ContainerEvent::StopSignal, ..
+        } = record.fact
+        {
+            stopped.insert(task);
+        }
+    }
+    let mut with_stopped_task = BTreeSet::new();
+    let mut services = BTreeSet::new();
+    for (id, task) in recording.census.tasks().filter(|(_, task)| task.state == TaskState::Complete) {
+        let set = if stopped.contains(&id) { &mut with_stopped_task } else { &mut services };
+        set.extend(task.service);
+    }
+    // The facts of a long loop are left out, so not each of its tasks is known to be stopped.
+    &services - &with_stopped_task
 }

@@ -1,5 +1,5 @@
 //! The answer of `swarm-sim size`, as text and as JSON.
-use reports::phrases::joined;
+use reports::phrases::{joined, list};
 use reports::{Table, counted, on_one_line, plural};
 use scenarios::known_images;
 use serde_json::{Value, json};
@@ -28,7 +28,7 @@ impl Search<'_> {
                 false => format!("no room for {}", joined(&waiting, "and")),
             };
             let availability = attempt
-                .availability()
+                .weakest_availability()
                 .map_or_else(|| format!("not all tasks run{}", placement_caveat(attempt)), percent);
             table.row(
                 [attempt.workers().to_string(), availability, updates]
@@ -45,10 +45,10 @@ impl Search<'_> {
             ),
         };
         format!(
-            "{}\n{}{}\n{table}\nAvailability is the share of the time for which tasks run, averaged over all tasks.\n\
+            "{}\n{}{}\n{table}\nAvailability is that of the weakest service: the share of the time for which its replicas serve.\n\
              {placements}{}\nEach host fails {often}, never two at once, and is back after an hour.\n{assumptions}",
-            self.headline(index),
-            self.race(index) + &self.updates(index),
+            self.nothing_to_size_line(index) + &self.headline(index),
+            self.other_services(index) + &self.race(index) + &self.updates(index),
             remarks(shown, self.arguments.count_limits),
             capacity::sentence(&shown.scenario.setup),
         )
@@ -73,14 +73,46 @@ impl Search<'_> {
         };
         let weakest = format!("{weakest} is available only {} of the time", percent(*weakest_part));
         if self.is_enough(shown) {
-            let warning = if *weakest_part < target { format!(" But {weakest}.") } else { String::new() };
             let except = if shown.waiting().next().is_some() { ", except for updates" } else { "" };
-            format!("{workers} {} enough{except}.{warning}", plural(count, "is", "are"))
+            format!("{workers} {} enough{except}.", plural(count, "is", "are"))
         } else if self.arguments.nodes.workers.is_none() && count < u64::from(self.arguments.most) {
             format!("More workers do not help: {weakest}.")
         } else {
             format!("Not even {workers} can reach {}: {weakest}.", percent(target))
         }
+    }
+
+    /// True if no service reserves anything, and the number of workers has decided nothing.
+    fn has_nothing_to_size(&self, index: usize) -> bool {
+        let (first, shown) = (&self.attempts[0], &self.attempts[index]);
+        let target = self.arguments.keep;
+        known_images::services_of(&shown.scenario.setup).iter().all(reserves_nothing)
+            && first.sizing.is_some()
+            && (index == 0
+                || self.answer().is_none()
+                    && first.below(target).map(|below| below.len())
+                        <= shown.below(target).map(|below| below.len()))
+    }
+
+    fn nothing_to_size_line(&self, index: usize) -> String {
+        let line = "There is nothing to size: no service reserves memory or CPU, so any node has room.\n";
+        if self.has_nothing_to_size(index) { line.to_owned() } else { String::new() }
+    }
+
+    /// A line with the workers that the other services need, if some stay below the target with any number.
+    fn other_services(&self, index: usize) -> String {
+        let target = self.arguments.keep;
+        let shown = &self.attempts[index];
+        let all = shown.sizing.as_ref().map_or(0, |sizing| sizing.by_service.len());
+        let Some(hopeless) = shown.below(target).filter(|below| (1..all).contains(&below.len())) else {
+            return String::new();
+        };
+        let suffices = |attempt: &&Attempt| {
+            attempt.below(target).is_some_and(|below| below.iter().all(|name| hopeless.contains(name)))
+        };
+        let workers = counted(self.attempts.iter().find(suffices).unwrap_or(shown).workers(), "worker");
+        let names: Vec<String> = hopeless.iter().map(|name| on_one_line(name)).collect();
+        format!("All services but {} reach the target with {workers}.\n", list(names))
     }
 
     /// A line if the order of placement has decided whether all tasks run.
@@ -138,6 +170,7 @@ impl Search<'_> {
         json!({
             "schema": "swarm-sim/size/1",
             "workers": self.answer().map(|index| self.attempts[index].workers()),
+            "nothing_to_size": self.has_nothing_to_size(index),
             "target": (self.arguments.keep * 1e12).round() / 1e12,
             "days": self.arguments.days,
             "attempts": self.attempts.iter().map(attempt).collect::<Value>(),
@@ -175,14 +208,7 @@ fn remarks(last: &Attempt, counts_limits: bool) -> String {
     add(without_proxy, &|names| format!("Unreachable whenever the host of the proxy fails: {names}."));
     let specs = known_images::services_of(&last.scenario.setup);
     let resources = |spec: &ServiceSpec| spec.task.resources.clone().unwrap_or_default();
-    let unreserved: Vec<&ServiceSpec> = specs
-        .iter()
-        .filter(|spec| {
-            resources(spec)
-                .reservations
-                .is_none_or(|reserved| reserved.memory_bytes == 0 && reserved.nano_cpus == 0)
-        })
-        .collect();
+    let unreserved: Vec<&ServiceSpec> = specs.iter().filter(|spec| reserves_nothing(spec)).collect();
     let offer = match !counts_limits && unreserved.iter().any(|spec| resources(spec).limits.is_some()) {
         true => "\n  --count-limits reserves their limits instead.",
         false => "",
@@ -203,7 +229,12 @@ fn remarks(last: &Attempt, counts_limits: bool) -> String {
     text
 }
 
-/// How often not all tasks run, if that depends on ties.
+/// True if the tasks of a service reserve neither memory nor CPU.
+fn reserves_nothing(spec: &ServiceSpec) -> bool {
+    let reservations = spec.task.resources.as_ref().and_then(|resources| resources.reservations.as_ref());
+    reservations.is_none_or(|reserved| reserved.memory_bytes == 0 && reserved.nano_cpus == 0)
+}
+
 /// The end of a sentence about missing tasks, if ties decide that: ` in 3 of 30 deployments`.
 fn placement_caveat(attempt: &Attempt) -> String {
     match attempt.race {

@@ -6,8 +6,9 @@ use scenarios::storm::internal::{Base, Bounds, Case, CommandKind, FaultKind, Pro
 use scenarios::{Scenario, ScenarioOptions};
 
 use super::super::{scenario_folder, simulate};
-use super::report;
-use crate::arguments::{AroundArguments, StormKind};
+use super::finding::Findings;
+use super::report::Answer;
+use crate::arguments::{AroundArguments, Format, StormKind};
 use crate::failure::CliError;
 use crate::files::{check_folder, head, is_in_same_folder};
 use crate::source::{ScenarioSource, StackOptions};
@@ -97,13 +98,17 @@ pub(super) fn run(
     });
     let files: Vec<(String, String)> = files.collect();
     let paths: Vec<_> = files.iter().map(|(name, _)| out.join(name)).collect();
-    let text = simulate(&scenario, &source.label, || report::text(&base, &found, &source, &paths))?;
+    let findings = simulate(&scenario, &source.label, || Findings::of(&base, &found))?;
+    let answer = Answer { base: &base, report: &found, findings, source: &source, paths: &paths };
     if !files.is_empty() || out.is_dir() {
         let files: Vec<(&str, &str)> =
             files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
         scenario_folder::write(out, ("storm", MARK), &files)?;
     }
-    output::print(&text)?;
+    match arguments.format {
+        Format::Text => output::print(&answer.to_text())?,
+        Format::Json => output::print_plain(&format!("{:#}\n", answer.to_json()))?,
+    }
     files
         .first()
         .into_iter()

@@ -1,66 +1,107 @@
 //! What `swarm-sim storm FILE` prints: the verdict, each failure with its faults and its cause, and what was tried.
-use std::cell::LazyCell;
-use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use plans::internal::shortened;
-use reports::locale::Locale;
-use reports::phrases::{joined, list, wrap};
-use reports::{Text, Tone, counted, on_one_line, plural, why};
-use scenarios::internal::{Unmet, run_for_unmet};
-use scenarios::reporting::finished_run;
-use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
-use scenarios::storm::internal::{Base, Case, Found, Need, Report, Survival, coverage, noun};
-use scenarios::{Expectation, ExpectationSubject, ExtendedCondition, NodeCondition, Scenario};
+use reports::phrases::{list, wrap};
+use reports::{Text, Tone, counted, on_one_line, plural};
+use scenarios::Expectation;
+use scenarios::storm::internal::{Base, Found, Need, Report, coverage, noun};
+use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
-use sim_core::metrics::keys;
-use sim_core::model::Fact;
-use sim_core::record::Keep;
+use trials::internal::whole_seconds;
 
-use super::super::{capacity, describe};
-use crate::output::quoted;
+use super::super::capacity;
+use super::finding::{Finding, Findings, ServiceFailure};
+use crate::output::{self, quoted};
 use crate::source::ScenarioSource;
-use crate::{advice, output};
 
-/// A finding names at most so many expectations, and so many failed commands.
-const LINES_MAX: usize = 3;
+/// The result of a search, with all that is needed to tell it.
+pub(super) struct Answer<'a> {
+    pub(super) base: &'a Base,
+    pub(super) report: &'a Report,
+    pub(super) findings: Findings,
+    pub(super) source: &'a ScenarioSource,
+    /// The file of each finding.
+    pub(super) paths: &'a [PathBuf],
+}
 
-/// The whole output of a search. `paths` are the files of the findings.
-pub(super) fn text(base: &Base, report: &Report, source: &ScenarioSource, paths: &[PathBuf]) -> Text {
-    let mut text = Text::new();
-    let label = &source.label;
-    let tried = coverage(&report.levels);
-    let anyway =
-        LazyCell::new(|| failed_commands(&run_with_facts(&base.read(&base.text(&Case::default())), None)));
-    let verdict = match report.found.iter().map(|finding| finding.case.step_count()).min() {
-        Some(1) => format!("One fault is enough to break {label}."),
-        Some(steps) => format!("{steps} faults together break {label}."),
-        None if !report.broken_anyway.is_empty() => format!("{label} fails even without an added fault."),
-        None => format!("No failure of {label} in {tried}."),
+impl Answer<'_> {
+    pub(super) fn to_text(&self) -> Text {
+        let Answer { base, report, findings, source, paths } = self;
+        let mut text = Text::new();
+        paragraph(&mut text, Tone::Heading, "", &self.verdict());
+        if let Some(finding) = &findings.anyway {
+            text.end_line();
+            let introduction = "These fail without any added fault, and were left out of the search:";
+            paragraph(&mut text, Tone::Plain, "", introduction);
+            write_finding(&mut text, finding, "   ");
+        }
+        for (index, finding) in findings.found.iter().enumerate() {
+            text.end_line();
+            write_finding(&mut text, finding, &format!("{}. ", index + 1));
+            paragraph(&mut text, Tone::Faint, "   also:  ", &evidence(&report.found[index]));
+            text.push(Tone::Faint, format!("   swarm-sim run {}\n", quoted(&paths[index])));
+        }
+        text.end_line();
+        write_what_held(&mut text, base, report, &coverage(&report.levels));
+        for line in assumptions(base, report, source) {
+            paragraph(&mut text, Tone::Faint, "", &line);
+        }
+        text
+    }
+
+    /// `docs/reference/formats.md` lists the keys.
+    pub(super) fn to_json(&self) -> Value {
+        let Answer { base, report, findings, source, paths } = self;
+        let mut found = Vec::new();
+        for (index, finding) in findings.found.iter().enumerate() {
+            let mut object = finding_json(finding);
+            object["alike"] = report.found[index].alike.into();
+            object["scenario"] = paths[index].to_string_lossy().into();
+            found.push(object);
+        }
+        let levels = report.levels.iter().zip(1..);
+        let tried =
+            levels.map(|(level, faults)| json!({ "faults": faults, "tried": level.tried, "all": level.all }));
+        json!({
+            "schema": "swarm-sim/storm/1",
+            "passed": found.is_empty() && findings.anyway.is_none(),
+            "verdict": self.verdict(),
+            "without_faults": findings.anyway.as_ref().map(finding_json),
+            "findings": found,
+            "tried": tried.collect::<Value>(),
+            "unchecked": base.unchecked,
+            "assumptions": assumptions(base, report, source),
+        })
+    }
+
+    fn verdict(&self) -> String {
+        let label = &self.source.label;
+        match self.report.found.iter().map(|finding| finding.case.step_count()).min() {
+            Some(1) => format!("One fault is enough to break {label}."),
+            Some(steps) => format!("{steps} faults together break {label}."),
+            None if self.findings.anyway.is_some() => format!("{label} fails even without an added fault."),
+            None => format!("No failure of {label} in {}.", coverage(&self.report.levels)),
+        }
+    }
+}
+
+fn finding_json(finding: &Finding) -> Value {
+    let service = |service: &ServiceFailure| {
+        json!({
+            "service": service.name,
+            "loses_data": service.needs.contains(&Need::Data),
+            "lacks_replicas": service.needs.iter().any(|need| matches!(need, Need::Recovery(_))),
+            "downtime_ns": service.downtime.as_nanos(),
+            "unfinished": service.is_unfinished,
+        })
     };
-    paragraph(&mut text, Tone::Heading, "", &verdict);
-    if !report.broken_anyway.is_empty() {
-        text.end_line();
-        paragraph(
-            &mut text,
-            Tone::Plain,
-            "",
-            "These fail without any added fault, and were left out of the search:",
-        );
-        write_finding(&mut text, base, &Case::default(), &report.broken_anyway, &anyway, "   ");
-    }
-    for ((found, path), number) in report.found.iter().zip(paths).zip(1..) {
-        text.end_line();
-        write_finding(&mut text, base, &found.case, &found.broken, &anyway, &format!("{number}. "));
-        paragraph(&mut text, Tone::Faint, "   also:  ", &evidence(found));
-        text.push(Tone::Faint, format!("   swarm-sim run {}\n", quoted(path)));
-    }
-    text.end_line();
-    write_what_held(&mut text, base, report, &tried);
-    for line in assumptions(base, report, source) {
-        paragraph(&mut text, Tone::Faint, "", &line);
-    }
-    text
+    json!({
+        "failures": finding.failures,
+        "services": finding.services.iter().map(service).collect::<Value>(),
+        "expectation_lines": finding.lines,
+        "faults": finding.faults,
+        "causes": finding.causes,
+    })
 }
 
 /// Appends how many properties no fault has broken, and how many were not tested. `tried` describes the cases.
@@ -97,11 +138,21 @@ fn write_what_held(text: &mut Text, base: &Base, report: &Report, tried: &str) {
 /// A sentence for each assumption and limit of the search.
 fn assumptions(base: &Base, report: &Report, source: &ScenarioSource) -> Vec<String> {
     const SURVIVAL: &str =
-        "The search looks for a service that loses its last replica or its data, or does not recover.";
+        "The search looks for a service that has downtime, loses its data, or does not recover.";
     const PROGRAMS: &str = "Programs are assumed to run until they are stopped, unless the stack, a known image or --images says otherwise.";
     let mut lines = Vec::new();
     if !base.survival.is_empty() {
         lines.push(SURVIVAL.to_owned());
+    }
+    for check in base.survival.iter().filter(|check| !check.own_downtime.is_zero()) {
+        let (name, seconds) = (&check.service, whole_seconds(check.own_downtime));
+        lines.push(format!("{name} is down for {seconds} s without any added fault, which does not count."));
+    }
+    if !base.unchecked.is_empty() {
+        lines.push(format!(
+            "Not checked, as nothing has to keep running there: {}.",
+            list(base.unchecked.clone())
+        ));
     }
     if !report.levels.is_empty() {
         let repairs =
@@ -132,64 +183,18 @@ fn paragraph(text: &mut Text, tone: Tone, start: &str, words: &str) {
     }
 }
 
-fn run(base: &Base, case: &Case) -> (RunOutcome, Vec<Option<Unmet>>) {
-    run_for_unmet(&base.read(&base.text(case)), Locale::ENGLISH)
-}
-
-/// Appends what a case breaks, its faults, and the causes. `broken` are indexes of expectations.
-/// `anyway` are the commands that also fail without any added fault.
-fn write_finding(
-    text: &mut Text,
-    base: &Base,
-    case: &Case,
-    broken: &[usize],
-    anyway: &[(String, SimTime)],
-    number: &str,
-) {
-    let (outcome, unmet) = run(base, case);
-    let scenario = base.read(&base.text(case));
-    let is_about_data = |index: &usize| {
-        scenario.expectations[*index]
-            .extended_conditions()
-            .iter()
-            .any(|condition| matches!(condition, ExtendedCondition::Data(_)))
-    };
-    let mut broken = broken.to_vec();
-    broken.sort_by_key(|index| !is_about_data(index));
+/// Appends what a case breaks, its faults, and the causes. `number` begins the first line.
+fn write_finding(text: &mut Text, finding: &Finding, number: &str) {
     let mut block = |tone, label: &str, lines: &[String]| {
         for (index, line) in lines.iter().enumerate() {
             paragraph(text, tone, &if index == 0 { label.to_owned() } else { " ".repeat(label.len()) }, line);
         }
     };
-    block(Tone::Bad, number, &failures(base, case, &broken, &outcome));
-    for (index, step) in base.words(case).chunks(1).enumerate() {
-        block(Tone::Fault, if index == 0 { "   if:    " } else { "   and:   " }, step);
+    block(Tone::Bad, number, &finding.failures);
+    for (index, fault) in finding.faults.chunks(1).enumerate() {
+        block(Tone::Fault, if index == 0 { "   if:    " } else { "   and:   " }, fault);
     }
-    let subject = &scenario.expectations[broken[0]].subject;
-    let failed = unmet[broken[0]].as_ref().map(|failure| failure.at);
-    let outcome = run_with_facts(&scenario, answered(&scenario, subject).or(failed));
-    let defeated = failed_commands(&outcome)
-        .into_iter()
-        .filter(|(line, _)| anyway.iter().all(|(known, _)| known != line));
-    let mut causes = conclusions(&scenario, subject, outcome);
-    // The first conclusion about a service sums up its state. Any later one can say how its data was lost.
-    causes.truncate(if is_about_data(&broken[0]) {
-        LINES_MAX + 1
-    } else if base.survival.is_empty() {
-        2
-    } else {
-        1
-    });
-    if let Some(state) = causes.first_mut().filter(|_| is_about_data(&broken[0])) {
-        state.insert_str(0, "afterwards, ");
-    }
-    causes.splice(
-        ..0,
-        defeated
-            .take(LINES_MAX)
-            .map(|(line, at)| format!("`docker {line}` fails at {} s", at.since(SimTime::ZERO).as_secs())),
-    );
-    block(Tone::Plain, "   why:   ", &causes);
+    block(Tone::Plain, "   why:   ", &finding.causes);
 }
 
 /// What the other runs say about a finding.
@@ -201,131 +206,4 @@ fn evidence(Found { case, alike, .. }: &Found) -> String {
         format!("{alike} other {} {} the same", noun(steps, *alike), plural(*alike as u64, "does", "do"))
     });
     needs_all.into_iter().chain(others).collect::<Vec<_>>().join("; ")
-}
-
-/// A sentence for each service or expectation that has failed in a run.
-fn failures(base: &Base, case: &Case, broken: &[usize], outcome: &RunOutcome) -> Vec<String> {
-    if base.survival.is_empty() {
-        failed_expectations(base, broken, outcome)
-    } else {
-        failed_services(base, case, broken, outcome)
-    }
-}
-
-/// A sentence for each of the first failed expectations, and the line numbers of the others.
-fn failed_expectations(base: &Base, broken: &[usize], outcome: &RunOutcome) -> Vec<String> {
-    let line = |index: &usize| {
-        let judgement = &outcome.judgements[*index];
-        let line = base.scenario.expectations[*index].at.line;
-        format!("line {line}, {}: {}", judgement.expected, shortened(&judgement.seen))
-    };
-    let more =
-        broken.iter().skip(LINES_MAX).map(|index| base.scenario.expectations[*index].at.line.to_string());
-    let more: Vec<String> = more.collect();
-    let rest = (!more.is_empty())
-        .then(|| format!("and {} {}", plural(more.len() as u64, "line", "lines"), list(more.clone())));
-    broken.iter().take(LINES_MAX).map(line).chain(rest).collect()
-}
-
-/// A sentence for each service that has lost its replicas or its data, or has not recovered.
-fn failed_services(base: &Base, case: &Case, broken: &[usize], outcome: &RunOutcome) -> Vec<String> {
-    let mut seen = BTreeSet::new();
-    if case.step_count() == 0 {
-        let checks =
-            broken.iter().map(|index| &base.survival[*index]).filter(|check| seen.insert(&check.service));
-        let what = |check: &Survival| {
-            if check.need == Need::Data { "loses its data" } else { "does not keep all its replicas running" }
-        };
-        return checks.map(|check| format!("{} {}", check.service, what(check))).collect();
-    }
-    let services =
-        broken.iter().map(|index| &base.survival[*index].service).filter(|name| seen.insert(*name));
-    let sentence = |name: &String| {
-        let needs = broken.iter().map(|index| &base.survival[*index]).filter(|check| check.service == *name);
-        let is_single =
-            base.survival.iter().any(|check| check.service == *name && check.need == Need::Recovery(1))
-                && base.bounds.are_repaired;
-        format!(
-            "{name}{} {}",
-            if is_single { ", which has one replica," } else { "" },
-            joined(&needs.map(|check| loss(check, outcome)).collect::<Vec<_>>(), "and")
-        )
-    };
-    services.map(sentence).collect()
-}
-
-/// How a service has failed a check, as the predicate of a sentence: `is down for 12 s`.
-fn loss(Survival { need, service, .. }: &Survival, outcome: &RunOutcome) -> String {
-    let census = &outcome.recording.census;
-    let id = census.services().filter(|(_, candidate)| candidate.name == *service).last().map(|(id, _)| id);
-    let downtime = id.and_then(|id| outcome.recording.measurement(keys::DOWNTIME, id)?.value).unwrap_or(0);
-    let serving = id.and_then(|id| outcome.recording.measurement(keys::REPLICAS_SERVING, id)?.history.last());
-    let at_least = if serving.is_some_and(|(_, count)| *count == 0) { "at least " } else { "" };
-    match need {
-        Need::Data => "loses its data".to_owned(),
-        Need::Recovery(_) => "still lacks replicas after an hour".to_owned(),
-        Need::Replica if downtime >= 1_000_000_000 => {
-            format!("is down for {at_least}{} s", (downtime + 500_000_000) / 1_000_000_000)
-        }
-        Need::Replica if downtime > 0 => "is down for less than a second".to_owned(),
-        Need::Replica => "is without any container for a while".to_owned(),
-    }
-}
-
-/// The run of a scenario up to a time, or to its end.
-fn run_with_facts(scenario: &Scenario, until: Option<SimTime>) -> RunOutcome {
-    let mut scenario = Scenario { expectations: Vec::new(), ..scenario.clone() };
-    scenario.setup.until = until.unwrap_or(scenario.setup.until);
-    runner::run_for_story(
-        &scenario,
-        RunOptions { keep: Keep::Facts, ..RunOptions::default() },
-        &mut NoRunObserver,
-    )
-}
-
-/// When docker has answered the command of an expectation with an error. Such an expectation is only judged later.
-fn answered(scenario: &Scenario, subject: &ExpectationSubject) -> Option<SimTime> {
-    let ExpectationSubject::Command { commands, .. } = subject else { return None };
-    let is_error =
-        |fact: &Fact| matches!(fact, Fact::Answer { command, exit: 1.., .. } if commands.contains(command));
-    run_with_facts(scenario, None)
-        .recording
-        .facts
-        .iter()
-        .find(|record| is_error(&record.fact))
-        .map(|record| record.time)
-}
-
-/// The commands that docker has answered with an error, each with when it was sent.
-fn failed_commands(outcome: &RunOutcome) -> Vec<(String, SimTime)> {
-    let failed = outcome.recording.facts.iter().filter_map(|record| {
-        let Fact::Command { command, line, .. } = &record.fact else { return None };
-        let has_errors = !outcome.recording.command_details(*command).errors.is_empty();
-        has_errors.then(|| (line.to_string(), record.time))
-    });
-    failed.collect()
-}
-
-/// What `why` concludes about the subject of an expectation at the end of a run.
-fn conclusions(scenario: &Scenario, subject: &ExpectationSubject, mut outcome: RunOutcome) -> Vec<String> {
-    let subject = match subject {
-        ExpectationSubject::Service { name, .. } => format!("service/{name}"),
-        ExpectationSubject::Task { task, .. } => format!("service/{}", task.service),
-        // `why` judges the health of a node, and not how many tasks it has.
-        ExpectationSubject::Node { conditions, .. }
-            if conditions.iter().all(|condition| matches!(condition, NodeCondition::Running(_))) =>
-        {
-            return Vec::new();
-        }
-        ExpectationSubject::Node { host, .. } => scenario.setup.hosts[*host].name.clone(),
-        ExpectationSubject::Cluster { .. } => "managers".to_owned(),
-        ExpectationSubject::Traffic { name, .. } | ExpectationSubject::Command { name, .. } => name.clone(),
-    };
-    let mut scenario = Scenario { expectations: Vec::new(), ..scenario.clone() };
-    scenario.setup.until = outcome.recording.ended;
-    advice::check_causes(&scenario, &mut outcome);
-    let info = describe(&scenario, "");
-    why(&finished_run(&info, &outcome, &[]), &subject)
-        .map(|answer| answer.conclusions().to_vec())
-        .unwrap_or_default()
 }

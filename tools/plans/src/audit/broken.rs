@@ -9,10 +9,12 @@ use super::model::{Model, ReachabilityProblem, Site};
 use super::{Risk, RiskCase, RiskFix, room, scenario, trial};
 use crate::doctor::{Diagnosis, Repair, Topic};
 use crate::findings::causes::{UNHEALTHY, of_unseen_kill};
-use crate::findings::{Level, ReportedFinding};
+use crate::findings::{Level, ReportedFinding, risks};
 use crate::specs::existing;
 use crate::trial::exits::unseen_kill;
 use crate::words::{Names, grouped, plain};
+
+const REFUSED: &str = "refused";
 
 /// The risks for stacks that docker refuses, services without tasks, and services that cannot be reached.
 pub(super) fn risks(model: &Model) -> Vec<Risk> {
@@ -42,7 +44,7 @@ pub(super) fn diagnoses(model: &Model) -> Vec<Risk> {
 
 fn diagnosed_risk(model: &Model, diagnosis: &Diagnosis) -> Risk {
     // The codes of services without tasks are older than the diagnoses.
-    let code = [(Topic::FailingTasks, "tasks-fail"), (Topic::WaitingTasks, "no-node")]
+    let code = [(Topic::FailingTasks, risks::TASKS_FAIL.code), (Topic::WaitingTasks, risks::NO_NODE.code)]
         .into_iter()
         .find(|(topic, _)| *topic == diagnosis.topic)
         .map_or(diagnosis.code, |(_, code)| code);
@@ -189,7 +191,7 @@ pub(super) fn hanging_updates(model: &Model, services: Vec<String>) -> Option<Ri
     );
     let alternative =
         if starts_first { ", or use order: stop-first, which takes each replica down first" } else { "" };
-    let code = "update-hangs";
+    let code = risks::UPDATE_HANGS.code;
     let scenario =
         scenario::of_hanging_update(model, code, &plain(&text(Names(None), &[first])), &outcome, first);
     Some(Risk {
@@ -211,24 +213,30 @@ fn refused_stack(model: &Model, stack: &str, reason: &str) -> Risk {
     let text = format!("Broken already: docker refuses the stack {stack}, which the audit leaves out.");
     let cases = vec![RiskCase { service: None, ..down_case(stack, Vec::new(), text.clone()) }];
     let cause = format!("Docker says: {}.", reason.trim_end_matches('.'));
-    let scenario = scenario::without_event(model, "refused", &plain(&text), Vec::new(), &[]);
-    problem_without_fix(scenario, model, "refused", text, cause, cases)
+    let scenario = scenario::without_event(model, REFUSED, &plain(&text), Vec::new(), &[]);
+    problem_without_fix(scenario, model, REFUSED, text, cause, cases)
 }
 
 /// The risk for services that all have the same failure.
 fn services_without_tasks(model: &Model, failure: &TaskFailure, names: &[&String]) -> Risk {
     let (code, singular_claim, plural_claim, explanation) = match failure.symptom {
-        Symptom::Wait => ("no-node", "has no task", "have no task", "The task is pending"),
-        Symptom::Fail => ("tasks-fail", "has no task", "have no task", "New tasks fail"),
+        Symptom::Wait => (risks::NO_NODE.code, "has no task", "have no task", "The task is pending"),
+        Symptom::Fail => (risks::TASKS_FAIL.code, "has no task", "have no task", "New tasks fail"),
         Symptom::Loop => (
-            "tasks-fail",
+            risks::TASKS_FAIL.code,
             "has no task that lasts",
             "have no task that lasts",
             "New tasks fail, in a crash loop",
         ),
-        Symptom::Crash => ("tasks-fail", "is in a crash loop", "are in a crash loop", "New tasks fail"),
-        Symptom::Complete => ("tasks-fail", "keeps exiting", "keep exiting", "New tasks exit with code 0"),
-        Symptom::Unhealthy => ("tasks-fail", "fails its health check", "fail their health checks", UNHEALTHY),
+        Symptom::Crash => {
+            (risks::TASKS_FAIL.code, "is in a crash loop", "are in a crash loop", "New tasks fail")
+        }
+        Symptom::Complete => {
+            (risks::TASKS_FAIL.code, "keeps exiting", "keep exiting", "New tasks exit with code 0")
+        }
+        Symptom::Unhealthy => {
+            (risks::TASKS_FAIL.code, "fails its health check", "fail their health checks", UNHEALTHY)
+        }
     };
     let text = |style: Names<'_>, names: &[&String]| {
         format!(
@@ -311,6 +319,9 @@ fn down_case(service: &str, sites: Vec<String>, text: String) -> RiskCase {
         service: Some(service.to_owned()),
         harm: "down",
         seconds: None,
+        downtime: None,
+        is_unfinished: false,
+        is_on_leader: false,
         until: Some("operator"),
         is_until_assumed: false,
         sites,
@@ -334,6 +345,7 @@ fn problem_without_fix(
         level: Level::Problem,
         is_of_data: false,
         is_inherent: false,
+        is_accepted: code != REFUSED && model.input.accepted.has_all(&services, code),
         is_noticed: services.iter().any(is_noticed),
         services: services.into_iter().collect(),
         scenario,

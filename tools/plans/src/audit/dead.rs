@@ -7,11 +7,12 @@ use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::{ServiceId, Setup, TaskState};
 use sim_core::record::Keep;
+use trials::internal::start_cluster;
 
 use crate::findings::causes;
 use crate::specs::{end_of_loop, restart_delay};
+use crate::trial::Obstacle;
 use crate::trial::exits::{Fate, WAIT_MAX, fates, is_slow_loop, lifetime, memory_kill, time_to_fill_host};
-use crate::trial::{Obstacle, start_cluster};
 
 /// How long services with tasks that end are watched, besides the rounds of a loop.
 const EXTRA_OBSERVATION_TIME: SimDuration = SimDuration::from_secs(60);

@@ -1,13 +1,11 @@
 //! What an audit lets happen to a cluster.
-use scenarios::shell::quote;
-use serde_json::{Value, json};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
 use sim_core::model::{Availability, ServiceMode};
+use trials::internal::Action;
 
 use super::model::{Host, Model, Service};
-use super::sharing::paths_that_look_shared;
 use crate::words::grouped;
 
 /// A kind of event.
@@ -57,13 +55,8 @@ pub(super) struct Event {
     pub(super) paused: Vec<String>,
     /// True if all registries are away meanwhile.
     pub(super) lacks_registry: bool,
-}
-
-/// An entry of a timeline.
-#[derive(Clone, Debug)]
-pub(super) enum TimelineEntry {
-    Fault(Value),
-    Docker(String),
+    /// The index of the [other placement](super::leader) in which it is tried. None for that of the model.
+    pub(super) placement: Option<usize>,
 }
 
 impl Event {
@@ -81,6 +74,11 @@ impl Event {
         matches!(self.kind, Kind::Loss | Kind::Drain) && self.zone.is_none()
     }
 
+    /// True if it is the loss of the leader alone.
+    pub(super) fn loses_leader(&self, model: &Model) -> bool {
+        self.kind == Kind::Loss && self.hits_one_host() && self.hosts.first() == model.leader.as_ref()
+    }
+
     /// True if `other` is a part of this event: the same fault with a working registry, or on one host of its zone.
     pub(super) fn contains(&self, other: &Event) -> bool {
         let hits = |host: &String| self.hosts.contains(host);
@@ -92,32 +90,31 @@ impl Event {
         }
     }
 
-    /// The steps that cause it.
-    pub(super) fn steps(&self, model: &Model) -> Vec<TimelineEntry> {
-        let mut steps = self.set_registries(model, "away");
-        let update = |service: &String, flags: &str| TimelineEntry::Docker(update_line(service, flags));
-        steps.extend(set_availability(model, &self.paused, "pause"));
+    /// The actions that cause it.
+    pub(super) fn actions(&self, model: &Model) -> Vec<Action> {
+        let mut actions = self.set_registries(model, false);
+        actions.extend(set_availability(model, &self.paused, Availability::Pause));
         match self.kind {
             Kind::Nothing => {}
-            Kind::Loss | Kind::ColdStart => steps.push(TimelineEntry::Fault(json!({ "crash": self.hosts }))),
-            Kind::Drain => steps.extend(set_availability(model, &self.hosts, "drain")),
-            Kind::Update => steps.extend(self.services.iter().map(|service| update(service, "--force"))),
+            Kind::Loss | Kind::ColdStart => actions.push(Action::Crash(self.hosts.clone())),
+            Kind::Drain => actions.extend(set_availability(model, &self.hosts, Availability::Drain)),
+            Kind::Update => actions.extend(self.services.iter().cloned().map(Action::ForceUpdate)),
             Kind::BrokenImage | Kind::MissingImage => {
                 for service in &self.services {
                     let image = bad_image(&model.services[service].spec.task.container.image, self.kind);
-                    steps.push(update(service, &format!("--image {}", quote(&image))));
+                    actions.push(Action::Release { service: service.clone(), image });
                 }
             }
         }
-        steps
+        actions
     }
 
-    /// The steps that end the event. Empty if only an operator can end it.
-    pub(super) fn repairs(&self, model: &Model) -> Vec<TimelineEntry> {
+    /// The actions that end the event. Empty if only an operator can end it.
+    pub(super) fn repairs(&self, model: &Model) -> Vec<Action> {
         match self.kind {
-            _ if self.lacks_registry => self.set_registries(model, "well"),
+            _ if self.lacks_registry => self.set_registries(model, true),
             Kind::Loss => vec![self.restart()],
-            Kind::Drain => set_availability(model, &self.hosts, "active"),
+            Kind::Drain => set_availability(model, &self.hosts, Availability::Active),
             Kind::Nothing | Kind::ColdStart | Kind::Update | Kind::BrokenImage | Kind::MissingImage => {
                 Vec::new()
             }
@@ -125,29 +122,24 @@ impl Event {
     }
 
     /// Switches its hosts on again.
-    pub(super) fn restart(&self) -> TimelineEntry {
-        TimelineEntry::Fault(json!({ "restart": self.hosts }))
+    pub(super) fn restart(&self) -> Action {
+        Action::Restart(self.hosts.clone())
     }
 
-    /// The faults that put the registries of all images into `state`. Empty unless the event lacks the registry.
-    fn set_registries(&self, model: &Model, state: &str) -> Vec<TimelineEntry> {
+    /// The actions that take the registries of all images down, or bring them back. Empty unless the event lacks the registry.
+    fn set_registries(&self, model: &Model, is_reachable: bool) -> Vec<Action> {
         let images = model.services.values().map(|service| &service.spec.task.container.image);
         let images = images.filter(|_| self.lacks_registry).filter_map(|image| ImageReference::parse(image));
         let names: SortedSet<&str> = images.map(ImageReference::registry).collect();
-        names.into_iter().map(|name| TimelineEntry::Fault(json!({ "registry": name, "is": state }))).collect()
+        names.into_iter().map(|name| Action::Registry { name: name.to_owned(), is_reachable }).collect()
     }
 }
 
 /// The commands that set the availability of `hosts`. Nodes that were not active before the event are left alone.
-fn set_availability(model: &Model, hosts: &[String], availability: &str) -> Vec<TimelineEntry> {
+fn set_availability(model: &Model, hosts: &[String], availability: Availability) -> Vec<Action> {
     let is_hit = |host: &&Host| host.availability == Availability::Active && hosts.contains(&host.name);
-    let line = |host: &Host| format!("node update --availability {availability} {}", quote(&host.argument));
-    model.hosts.iter().filter(is_hit).map(|host| TimelineEntry::Docker(line(host))).collect()
-}
-
-/// The command that updates a service without waiting for its tasks.
-pub(super) fn update_line(service: &str, flags: &str) -> String {
-    format!("service update --detach {flags} {}", quote(service))
+    let action = |host: &Host| Action::SetAvailability { node: host.argument.clone(), availability };
+    model.hosts.iter().filter(is_hit).map(action).collect()
 }
 
 /// The reference that a bad release deploys in place of an image.
@@ -176,7 +168,7 @@ fn host_events(model: &Model) -> Vec<Event> {
     for loss in losses {
         let drain = Event { kind: Kind::Drain, ..loss.clone() };
         events.push(loss);
-        if !drain.steps(model).is_empty() {
+        if !drain.actions(model).is_empty() {
             events.push(drain);
         }
     }
@@ -206,12 +198,7 @@ fn update_events(model: &Model) -> Vec<Event> {
         add_event(kind, services_where(&|service| !is_alone(service)));
     }
     // The scheduler prefers another node for the new task, which hides what happens if the two tasks meet.
-    let may_miss_data = |service: &Service| {
-        service.can_leave_data
-            || service.eligible.len() > service.hosts.len()
-                && paths_that_look_shared(&model.setup, &service.spec).next().is_some()
-    };
-    for name in services_where(&|service| may_miss_data(service) && service.starts_first()) {
+    for name in services_where(&|service| service.can_leave_data && service.starts_first()) {
         let service = &model.services[&name];
         let paused = service.eligible.iter().filter(|host| !service.hosts.contains(host)).cloned().collect();
         events.push(Event { services: vec![name], paused, ..Event::of(Kind::Update) });

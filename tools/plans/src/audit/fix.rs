@@ -5,6 +5,7 @@ use scenarios::cluster::secs;
 use scenarios::shell::quote;
 use sim_core::internal::SortIndirect;
 use sim_core::kernel::SortedSet;
+use trials::internal::{Action, Base};
 
 use super::Trials;
 use super::events::{Event, Kind};
@@ -15,7 +16,8 @@ use super::room::Shortage;
 use super::rows::{Family, Row};
 use super::sharing::has_only_shared_data;
 use super::trial::{self, Outcome};
-use crate::trial::{Base, in_parallel};
+use crate::specs::has_check;
+use crate::trial::in_parallel;
 
 /// A remedy that has helped.
 #[derive(Clone, Default)]
@@ -36,6 +38,10 @@ impl Fix {
     pub(super) fn commands(&self) -> Vec<String> {
         let promotions = self.promoted.iter().map(|node| format!("node promote {}", quote(node)));
         self.changes.iter().filter_map(Change::command).chain(promotions).collect()
+    }
+
+    fn actions(&self) -> Vec<Action> {
+        self.commands().into_iter().map(Action::Command).collect()
     }
 
     pub(super) fn changes(&self, service: &str) -> bool {
@@ -81,9 +87,24 @@ pub(super) fn try_remedy(trials: &Trials<'_>, baseline: &[Case], row: Row) -> (V
         part_of(&row, &|subject| !is_helped(subject) && !is_blocked(subject) && has_command(subject));
     let without_command = part_of(&row, &|subject| !is_helped(subject) && !has_command(subject));
     let blocked = part_of(&row, &is_blocked);
-    let mut parts =
-        vec![Row { fix, is_tried: true, ..helped }, Row { is_tried: true, ..not_helped }, without_command];
+    let mut parts = vec![Row { fix, is_tried: true, ..helped }];
     let mut trial_count = attempts.iter().map(|attempt| attempt.forks).sum();
+    // Without a health check, start-first stops the old task as soon as the broken one has started.
+    let may_need_check = |subject: &Subject| {
+        row.remedy.sets_start_first()
+            && row.remedy != Remedy::HealthCheck
+            && subject
+                .as_ref()
+                .is_some_and(|name| !has_check(&trials.model.setup, &trials.model.services[name].spec))
+    };
+    let unchecked = Row { remedy: Remedy::HealthCheck, ..part_of(&not_helped, &may_need_check) };
+    if !unchecked.cases.is_empty() {
+        let (rows, further_trials) = try_remedy(trials, baseline, unchecked);
+        parts.extend(rows);
+        trial_count += further_trials;
+    }
+    parts.push(Row { is_tried: true, ..part_of(&not_helped, &|subject| !may_need_check(subject)) });
+    parts.push(without_command);
     if row.remedy == Remedy::RollbackStartFirst && row.cause == Cause::NoRollback {
         // A rollback without start-first needs no room for a second task.
         let (rows, further_trials) =
@@ -157,7 +178,7 @@ pub(super) fn find_conflicts(trials: &Trials<'_>, baseline: &[Case], rows: &mut 
     let model = trials.model;
     let mut earlier = Fix::default();
     let mut trial_count = 0;
-    let shown = rows.iter_mut().filter(|row| !row.remedy.leaves_data_behind());
+    let shown = rows.iter_mut().filter(|row| !row.remedy.leaves_data_behind() && !row.is_accepted);
     for fix in shown.filter_map(|row| row.fix.as_mut()) {
         let mut combined = earlier.clone();
         combined.changes.extend(fix.changes.iter().cloned());
@@ -172,7 +193,7 @@ pub(super) fn find_conflicts(trials: &Trials<'_>, baseline: &[Case], rows: &mut 
         let competes = fix.takes_room(model) && !earlier.commands().is_empty()
             || earlier.takes_room(model) && fix.changes.iter().any(|change| change.sets_start_first);
         if competes || combined.changes.iter().any(may_hang) {
-            let (fixed, _) = trial::prepare(model, &model.base, &combined.commands());
+            let (fixed, _) = trial::prepare(model, &model.base, combined.actions());
             fix.conflicts = Shortage::after(trials, baseline, &fixed, &combined);
             trial_count += 1 + fix.conflicts.forks;
         }
@@ -209,7 +230,7 @@ impl Attempt {
         });
         let events: SortedSet<usize> =
             of_data.map(|case| case.event).chain(updates).chain(target_events.iter().copied()).collect();
-        let (fixed, applied) = trial::prepare(trials.model, &trials.model.base, &fix.commands());
+        let (fixed, applied) = trial::prepare(trials.model, &trials.model.base, fix.actions());
         let shortage = Shortage::after(trials, baseline, &fixed, &fix);
         let mut events: Vec<(usize, Event)> =
             events.iter().map(|index| (*index, trials.events[*index].clone())).collect();

@@ -7,11 +7,12 @@ use sim_core::kernel::SortedMap;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::spec::Mount;
 use sim_core::model::{DataCertainty, DataEvent, Storage};
+use trials::internal::{FINAL_WINDOW, Recovery, whole_seconds};
 
 use super::events::{Event, Kind};
 use super::model::{Model, Service};
 use super::sharing;
-use super::trial::{FINAL_WINDOW, Outcome, REQUEST_TIMEOUT, SecondCounts};
+use super::trial::{Outcome, REQUEST_TIMEOUT, SecondCounts};
 use crate::specs::restarts_always;
 
 /// Folders of a container for sockets, caches and temporary files. A volume there holds nothing that has to last.
@@ -21,6 +22,8 @@ const SCRATCH_FOLDERS: [&str; 5] = ["/run", "/var/run", "/tmp", "/var/tmp", "/va
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Length {
     Seconds(u64),
+    /// The trial ended after so many seconds of it, while the cluster was still working on it.
+    AtLeast(u64),
     /// Until the host or the registry is back.
     UntilRepair,
     /// Until an operator acts.
@@ -34,7 +37,7 @@ pub(super) enum Harm {
     Errors(Length),
     /// The managers cannot change anything.
     NoQuorum,
-    /// No task runs, or nearly all requests fail.
+    /// No replica serves, or nearly all requests fail.
     Down(Length),
     /// Two tasks have one copy of data open, and what that does is not known.
     TwoWriters,
@@ -62,7 +65,11 @@ impl Harm {
     /// This harm with its seconds set to zero, so that outages which differ only in their seconds are equal.
     pub(super) fn class(self) -> Harm {
         let class = if matches!(self, Harm::Down(_)) { Harm::Down } else { Harm::Errors };
-        self.seconds().map_or(self, |_| class(Length::Seconds(0)))
+        match self.length() {
+            Some(Length::Seconds(_)) => class(Length::Seconds(0)),
+            Some(Length::AtLeast(_)) => class(Length::AtLeast(0)),
+            Some(Length::UntilRepair | Length::Forever) | None => self,
+        }
     }
 }
 
@@ -99,7 +106,11 @@ pub(super) enum Cause {
 pub(super) enum Proof {
     Data,
     NoLeader,
-    NoTask(Range<usize>),
+    /// A service is down for about `downtime` of these seconds.
+    Downtime {
+        seconds: Range<usize>,
+        downtime: u64,
+    },
     /// Requests to a site fail.
     Requests {
         site: usize,
@@ -119,6 +130,8 @@ pub(super) struct Case {
     pub(super) is_assumed_to_last: bool,
     pub(super) cause: Cause,
     pub(super) proof: Proof,
+    /// For how many seconds requests failed, if the service was down and both ended by themselves.
+    pub(super) failing_seconds: Option<u64>,
     /// The indices of the sites whose requests fail.
     pub(super) sites: Vec<usize>,
     /// The volume or path with the data.
@@ -134,6 +147,7 @@ impl Case {
             is_assumed_to_last: false,
             cause,
             proof,
+            failing_seconds: None,
             sites: Vec::new(),
             place: String::new(),
         }
@@ -147,7 +161,7 @@ pub(super) struct DataHarm<'a> {
     note: &'a DataNote,
 }
 
-/// An outage, and the seconds that show it.
+/// An outage, the seconds that show it, and the requests that failed in them.
 #[derive(Clone)]
 struct Outage {
     harm: Harm,
@@ -177,11 +191,20 @@ pub(super) fn cases(model: &Model, event_index: usize, event: &Event, outcome: &
             let Outage { harm, seconds, failed } = outage.clone();
             (harm, Proof::Requests { site: *site, seconds, failed })
         });
-        let of_tasks = task_outage(name, outcome).map(|outage| (outage.harm, Proof::NoTask(outage.seconds)));
-        let has_no_gap = of_tasks.is_none();
-        let worst = match (of_requests, of_tasks) {
-            (Some(requests), Some(tasks)) if tasks.0.class() > requests.0.class() => Some(tasks),
-            (requests, tasks) => requests.or(tasks),
+        let of_replicas = downtime_outage(name, outcome)
+            .map(|outage| (outage.harm, proof_of_downtime(name, &outage, outcome)));
+        let has_no_gap = of_replicas.is_none();
+        let failing_seconds =
+            of_requests.as_ref().and_then(|(harm, _)| harm.seconds()).filter(|_| !has_no_gap);
+        // Downtime is the measure. Requests only decide if they show a worse kind of harm, such as a port that has moved.
+        let worst = match (of_requests, of_replicas) {
+            (Some(requests), Some(replicas))
+                if requests.0.class() > replicas.0.class()
+                    && !matches!(replicas.0, Harm::Down(Length::AtLeast(_))) =>
+            {
+                Some(requests)
+            }
+            (requests, replicas) => replicas.or(requests),
         };
         let Some((observed, proof)) = worst else { continue };
         // A program that is restarted again and again gets requests each time, unless a health check keeps them away.
@@ -198,6 +221,7 @@ pub(super) fn cases(model: &Model, event_index: usize, event: &Event, outcome: &
             _ if waits_for_host || is_host_missing && is_tied => continue,
             // No old task is left, and the new ones only take turns.
             (true, Some(Length::Seconds(_))) if is_looping && !has_no_gap => Harm::Down(Length::Forever),
+            (true, Some(Length::AtLeast(_))) if outcome.broken.contains(name) => Harm::Down(Length::Forever),
             (_, Some(Length::Seconds(_))) if is_looping && service.retries_forever() => {
                 Harm::Errors(Length::Forever)
             }
@@ -212,13 +236,24 @@ pub(super) fn cases(model: &Model, event_index: usize, event: &Event, outcome: &
         let is_assumed_to_last = harm != observed && harm.length() == Some(Length::Forever);
         let is_short = harm.seconds().is_some();
         // An update is what plans are for, and no setting keeps a service up while all hosts are off.
-        let is_expected = event.kind == Kind::Update || event.kind == Kind::ColdStart && is_short;
-        let cause =
-            if lacks_room { Cause::NoRoom } else { outage_cause(name, service, harm, event, outcome) };
+        let is_locked_out =
+            event.kind == Kind::Update && service.starts_first() && is_locked_out(name, outcome);
+        let is_expected =
+            event.kind == Kind::Update && !is_locked_out || event.kind == Kind::ColdStart && is_short;
+        let cause = match (lacks_room, is_locked_out) {
+            (true, _) => Cause::NoRoom,
+            (false, true) => Cause::StartFirst,
+            (false, false) => outage_cause(name, service, harm, event, outcome),
+        };
         if cause == Cause::NoImage || !is_expected && (data.is_none() || !is_short || service.is_proxy) {
-            let sites = sites.iter().filter(|(_, outage)| outage.harm.class() == harm.class());
+            let is_part_of_harm = |outage: &Outage| {
+                let ends_by_itself = matches!(harm, Harm::Down(Length::Seconds(_) | Length::AtLeast(_)));
+                ends_by_itself && !has_no_gap || outage.harm.class() == harm.class()
+            };
+            let sites = sites.iter().filter(|(_, outage)| is_part_of_harm(outage));
             cases.push(Case {
                 is_assumed_to_last,
+                failing_seconds: failing_seconds.filter(|_| is_short),
                 sites: sites.map(|(site, _)| *site).collect(),
                 ..Case::new(event_index, Some(name), harm, cause, proof)
             });
@@ -227,16 +262,23 @@ pub(super) fn cases(model: &Model, event_index: usize, event: &Event, outcome: &
     cases
 }
 
+/// True if a new task of a service has exited because another one had locked its data.
+fn is_locked_out(name: &str, outcome: &Outcome) -> bool {
+    let mut events =
+        outcome.impacts.get(name).into_iter().flat_map(|impact| &impact.data).map(|note| &note.fact.event);
+    events.any(|event| matches!(event, DataEvent::SecondWriter { .. }) && event.ends_the_program())
+}
+
 /// True if the cases show that a service loses its data whenever its task is replaced.
 pub(super) fn loses_data_on_restart(cases: &[Case], service: &str) -> bool {
     let mut of_service = cases.iter().filter(|case| case.service.as_deref() == Some(service));
     of_service.any(|case| matches!(case.cause, Cause::InContainer | Cause::FolderPerHostname))
 }
 
-/// The seconds until all services had tasks again, and until no request failed any more. None if one stays down.
+/// The seconds until all services served again, and until no request failed any more. None if one stays down.
 pub(super) fn time_to_recover(model: &Model, outcome: &Outcome) -> Option<(u64, u64)> {
     let judged = model.services.iter().filter(|(_, service)| service.is_judged);
-    let mut of_tasks = judged.filter_map(|(name, _)| task_outage(name, outcome));
+    let mut of_tasks = judged.filter_map(|(name, _)| downtime_outage(name, outcome));
     let mut of_sites =
         outcome.visits.iter().filter_map(|visits| outage(&visits.seconds, visits.round, outcome));
     let latest_end =
@@ -260,8 +302,8 @@ fn failing_sites<'a>(
     for visits in &outcome.visits {
         let site = &model.sites[visits.site];
         let Some(mut outage) = outage(&visits.seconds, visits.round, outcome) else { continue };
-        let of_proxy = task_outage(&site.entry, outcome).map(|outage| outage.harm.class());
-        let of_service = task_outage(&site.service, outcome).map(|outage| outage.harm.class());
+        let of_proxy = downtime_outage(&site.entry, outcome).map(|outage| outage.harm.class());
+        let of_service = downtime_outage(&site.service, outcome).map(|outage| outage.harm.class());
         let has_moved =
             site.is_host_port && is_hit(&site.entry) && Some(outage.harm.class()) > of_service.max(of_proxy);
         let is_proxy_to_blame = of_proxy.is_some() && (of_proxy >= of_service || has_moved)
@@ -278,18 +320,29 @@ fn failing_sites<'a>(
     failing
 }
 
-/// The outage in which a service had no running task. None if it always had one.
-fn task_outage(service: &str, outcome: &Outcome) -> Option<Outage> {
-    let counts = outcome.running.get(service).filter(|counts| counts.contains(&0))?;
-    let seconds: Vec<SecondCounts> =
-        counts.iter().map(|count| SecondCounts { tried: 1, failed: u64::from(*count == 0) }).collect();
-    let outage = outage(&seconds, 0, outcome)?;
-    // Tasks that come and go serve nobody in between.
-    let harm = if let Harm::Errors(length) = outage.harm { Harm::Down(length) } else { outage.harm };
-    Some(Outage { harm, ..outage })
+/// The outage in which no replica of a service served. None if one always did.
+fn downtime_outage(service: &str, outcome: &Outcome) -> Option<Outage> {
+    let impact = outcome.impacts.get(service).filter(|impact| !impact.downtime.is_zero())?;
+    let seconds = whole_seconds(impact.downtime);
+    let length = match impact.recovery {
+        Recovery::Never => Length::Forever,
+        Recovery::NotYet => Length::AtLeast(seconds),
+        Recovery::Recovered if outcome.down_at_repair.contains(service) => Length::UntilRepair,
+        Recovery::Recovered => Length::Seconds(seconds),
+    };
+    let first = outcome.second_of(impact.outages.first()?.start);
+    let end = (outcome.second_of(impact.outages.last()?.end) + 1).min(outcome.length);
+    Some(Outage { harm: Harm::Down(length), seconds: first..end.max(first + 1), failed: 0 })
 }
 
-/// Finds the outage in a series of seconds, and how long it lasts. It counts as down if at least three in four attempts
+fn proof_of_downtime(service: &str, outage: &Outage, outcome: &Outcome) -> Proof {
+    Proof::Downtime {
+        seconds: outage.seconds.clone(),
+        downtime: whole_seconds(outcome.impacts[service].downtime),
+    }
+}
+
+/// Finds the outage in the requests of each second, and how long it lasts. It counts as down if at least three in four requests
 /// fail. A lasting failure may show only once in `round` seconds.
 fn outage(seconds: &[SecondCounts], round: usize, outcome: &Outcome) -> Option<Outage> {
     let has_failures = |second: &SecondCounts| second.failed > 0;
@@ -331,8 +384,8 @@ pub(super) fn data_harm<'a>(
     service: &Service,
     outcome: &'a Outcome,
 ) -> Option<DataHarm<'a>> {
-    let notes = outcome.data.iter().filter(|(owner, _)| owner == name);
-    let harms = notes.filter_map(|(_, note)| judge_data_note(model, service, note));
+    let harms =
+        outcome.impacts.get(name)?.data.iter().filter_map(|note| judge_data_note(model, service, note));
     harms.max_by_key(|data| (data.harm, data.note.certainty, std::cmp::Reverse(data.cause)))
 }
 
@@ -358,7 +411,6 @@ fn judge_data_note<'a>(model: &Model, service: &Service, note: &'a DataNote) -> 
         _ if left_behind.folder != opened.folder || left_behind.host == opened.host => {
             Cause::FolderPerHostname
         }
-        _ if sharing::looks_shared(&model.setup, left_behind.storage, &left_behind.source) => return None,
         Storage::HostPath => Cause::HostPath,
         Storage::NamedVolume | Storage::NetworkShare | Storage::SharedFolder | Storage::Plugin | _ => {
             Cause::LocalVolume
@@ -398,7 +450,7 @@ fn outage_cause(name: &str, service: &Service, harm: Harm, event: &Event, outcom
         Harm::Errors(_) => Cause::StaleRoute,
         Harm::Down(Length::Forever)
             if service.has_host_port()
-                && task_outage(name, outcome).is_none_or(|outage| outage.harm < harm) =>
+                && downtime_outage(name, outcome).is_none_or(|outage| outage.harm < harm) =>
         {
             Cause::HostPort
         }

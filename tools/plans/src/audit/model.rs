@@ -15,6 +15,7 @@ use sim_core::model::{
     ServiceSpec, Setup, TaskState,
 };
 use sim_core::record::Keep;
+use trials::internal::{Base, bring_up, serving_replicas, start_cluster};
 
 use super::dead::{self, LongRun, Symptom, TaskFailure};
 pub(super) use super::site::Site;
@@ -28,8 +29,8 @@ use crate::findings::{Level, ReportedFinding, reach};
 use crate::inputs::users::{Users, Way, label_proxy};
 use crate::inputs::{NODES_WITH_REQUESTS, data_nodes};
 use crate::specs::{existing, restart_policy, runs_once, starts_first};
+use crate::trial::eligible_nodes;
 use crate::trial::exits::has_ended_unhealthy;
-use crate::trial::{Base, eligible_nodes, start_cluster};
 use crate::words::Names;
 
 /// The settled cluster from which all trials fork, with its hosts, services and sites.
@@ -94,8 +95,6 @@ pub(super) struct Service {
     pub(super) hosts: Vec<String>,
     /// The hosts that could take a task, as far as its constraints go.
     pub(super) eligible: Vec<String>,
-    /// The eligible hosts that have its image.
-    pub(super) hosts_with_image: Vec<String>,
     /// True if its tasks end by themselves, and none lasts.
     is_exiting: bool,
     /// False if it has no task, is not meant to last, or is only assumed.
@@ -306,11 +305,13 @@ impl Model {
 
     /// Finds out which services are judged, and why the others are not. `latest` has run on from `settled`.
     fn find_judged(&mut self, settled: &Cluster, latest: &Cluster) {
+        let serving = serving_replicas(settled);
         for (name, service) in &mut self.services {
             if !service.has_users && runs_once(&service.spec) || self.input.is_assumed_proxy(name) {
                 continue;
             }
-            service.is_judged = trial::running(settled, service.id) > 0 && !service.is_exiting;
+            service.is_judged =
+                !service.hosts.is_empty() && serving.contains_key(&service.id) && !service.is_exiting;
             let tasks = latest.tasks(name);
             let has_completed = tasks.iter().any(|task| task.state == TaskState::Complete);
             let is_restarted = has_completed && tasks.iter().any(|task| task.desired <= TaskState::Running);
@@ -334,10 +335,6 @@ impl Model {
 
     pub(super) fn is_judged(&self, name: &str) -> bool {
         self.services.get(name).is_some_and(|service| service.is_judged)
-    }
-
-    pub(super) fn is_up(&self, host: &str) -> bool {
-        self.hosts.iter().any(|up| up.name == host)
     }
 
     pub(super) fn names(&self) -> Names<'_> {
@@ -391,7 +388,7 @@ fn warm_up_time(setup: &Setup, poll: Option<SimDuration>) -> SimDuration {
 fn settled_cluster(setup: &Arc<Setup>, warm_up: SimDuration) -> Result<Cluster, PlanError> {
     let mut cluster = start_cluster(Arc::clone(setup), 0, Keep::Nothing);
     cluster.run_for(SimTime::from_secs(1).since(cluster.now()));
-    trial::bring_up(&mut cluster);
+    bring_up(&mut cluster);
     cluster.run_for(warm_up + secs(1));
     let managers_down =
         setup.managers().filter(|host| setup.extensions().initial_state.down.contains(host)).count();
@@ -476,23 +473,19 @@ fn services(
         let spec = &stored.spec;
         let create = existing(with_values).find(|create| create.spec.annotations.name == name)?;
         let container = &spec.task.container;
-        let allowed = || eligible_nodes(stored, store, view.seed()).map(|node| node.host);
-        let with_image = allowed().filter(|host| setup.images.profile(&container.image, *host).cached);
         let known = known_images::of_reference(&container.image).map(|known| known.name());
         let second_writer = setup.extensions().data_of(&container.image).and_then(|data| data.second_writer);
         let hosts = trial::hosts_of(cluster, name);
-        let eligible: Vec<String> = allowed().map(name_of).collect();
-        let has_local_data = cluster
-            .volumes()
-            .replicas_of(name)
-            .any(|replica| sharing::is_local(setup, replica.copy.storage, &replica.copy.source));
+        let eligible: Vec<String> =
+            eligible_nodes(stored, store, view.seed()).map(|node| name_of(node.host)).collect();
+        let has_local_data =
+            cluster.volumes().replicas_of(name).any(|replica| sharing::is_local(replica.copy.storage));
         let service = Service {
             id: stored.id,
             can_leave_data: has_local_data && eligible.iter().any(|host| !hosts.contains(host)),
             spec: Arc::clone(spec),
             hosts,
             eligible,
-            hosts_with_image: with_image.map(name_of).collect(),
             is_exiting: long_run.is_some_and(|long_run| long_run.exiting.contains(&stored.id)),
             unclear_data: None,
             is_judged: false,

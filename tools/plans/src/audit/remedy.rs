@@ -3,17 +3,25 @@ use scenarios::advice::internal::has_socket;
 use scenarios::shell::quote;
 use sim_core::kernel::SortedSet;
 use sim_core::model::spec::MountKind;
-use sim_core::model::{Availability, ServiceMode, UpdateOrder};
+use sim_core::model::{Availability, HostId, ServiceMode, UpdateOrder};
 
-use super::events::{Event, Kind, update_line};
+use super::events::{Event, Kind};
 use super::harm::{Case, Cause};
 use super::model::{Host, Model, Service};
-use crate::specs::asks_for_role;
+use crate::specs::{asks_for_role, has_check};
 
 /// The most managers that are advised.
 const MANAGERS_MAX: usize = 7;
 /// The flags that keep an old and a new task from running at once.
 const STOP_FIRST: &str = "--update-order stop-first --rollback-order stop-first";
+/// The flags that start each new task before the old one stops.
+const START_FIRST: &str = "--update-order start-first --rollback-order start-first";
+/// The health check of a trial. It passes once the program listens.
+const TRIED_CHECK: &str = "ask-the-program";
+/// What printed commands have instead, because only the user knows the real one. No image has that program.
+pub(super) const PLACEHOLDER_CHECK: &str = "your-check";
+/// The shortest start period of a health check, in seconds. The real time to start is not known.
+const START_PERIOD_MIN: u64 = 60;
 
 /// An update of a service.
 #[derive(Clone, Debug)]
@@ -22,6 +30,8 @@ pub(super) struct Change {
     flags: Vec<String>,
     /// The constraint that keeps it on its node.
     pub(super) pin: Option<String>,
+    /// The command of the health check that it adds.
+    pub(super) health_command: Option<&'static str>,
     pub(super) sets_start_first: bool,
     /// True if it adds or moves tasks that reserve something of their node.
     pub(super) takes_room: bool,
@@ -31,8 +41,10 @@ impl Change {
     /// The `service update` command for this change. None if it changes nothing.
     pub(super) fn command(&self) -> Option<String> {
         let pin = self.pin.iter().map(|constraint| format!("--constraint-add {}", quote(constraint)));
-        let flags: Vec<String> = self.flags.iter().cloned().chain(pin).collect();
-        (!flags.is_empty()).then(|| update_line(&self.service, &flags.join(" ")))
+        let check = self.health_command.map(|command| format!("--health-cmd {command}"));
+        let flags: Vec<String> = check.into_iter().chain(self.flags.iter().cloned()).chain(pin).collect();
+        (!flags.is_empty())
+            .then(|| format!("service update --detach {} {}", flags.join(" "), quote(&self.service)))
     }
 }
 
@@ -58,6 +70,8 @@ pub(super) enum Remedy {
     RollbackStartFirst,
     /// Only `start-first`, where a rollback is not safe.
     StartFirst,
+    /// A health check and `start-first`, so that an old task stays until its successor answers.
+    HealthCheck,
     Withheld(Reason),
 }
 
@@ -111,6 +125,9 @@ impl Remedy {
         };
         let can_start_first =
             service.why_not_twice().is_none() && !service.has_host_port() && !service.starts_first();
+        let lacks_only_check = service.why_not_twice().is_none()
+            && service.starts_first()
+            && !has_check(&model.setup, &service.spec);
         match case.cause {
             Cause::LocalVolume | Cause::HostPath => if_single_replica(Remedy::Pin),
             Cause::InContainer => if_single_replica(Remedy::Volume),
@@ -141,6 +158,8 @@ impl Remedy {
                 true => Remedy::StartFirst,
                 false => Remedy::RollbackStartFirst,
             },
+            Cause::NoRollback if service.may_migrate_data && lacks_only_check => Remedy::HealthCheck,
+            Cause::SlowRollback if lacks_only_check => Remedy::HealthCheck,
             Cause::NoRollback if service.may_migrate_data => Remedy::Withheld(Reason::MayMigrateData),
             Cause::NoRollback => Remedy::Rollback,
             Cause::SlowRollback => if_safe_twice(Remedy::Withheld(Reason::NoneKnown)),
@@ -157,6 +176,10 @@ impl Remedy {
     /// True if the data has to be copied by hand when it is applied. Its commands are never shown.
     pub(super) fn leaves_data_behind(self) -> bool {
         matches!(self, Remedy::Volume | Remedy::Hostname)
+    }
+
+    pub(super) fn sets_start_first(self) -> bool {
+        matches!(self, Remedy::RollbackStartFirst | Remedy::StartFirst | Remedy::HealthCheck)
     }
 
     /// True if it ties a service to its node. Any update may replace a task, so one that could leave its data needs that.
@@ -183,22 +206,25 @@ impl Remedy {
             },
             Remedy::Restart => "--restart-condition any --restart-max-attempts 0".to_owned(),
             Remedy::Rollback => "--update-failure-action rollback".to_owned(),
-            Remedy::RollbackStartFirst => {
-                "--update-failure-action rollback --update-order start-first --rollback-order start-first"
-                    .to_owned()
+            Remedy::RollbackStartFirst => format!("--update-failure-action rollback {START_FIRST}"),
+            Remedy::StartFirst => START_FIRST.to_owned(),
+            Remedy::HealthCheck => {
+                let program =
+                    &model.setup.images.profile(&service.spec.task.container.image, HostId(0)).server;
+                let start_period = program.listens_after.times(3).as_secs().max(START_PERIOD_MIN);
+                format!("--health-interval 5s --health-start-period {start_period}s {START_FIRST}")
             }
-            Remedy::StartFirst => "--update-order start-first --rollback-order start-first".to_owned(),
             Remedy::Promote | Remedy::Withheld(_) => return None,
         };
         let order = (self == Remedy::StopFirst || self.adds_stop_first(service)).then_some(STOP_FIRST);
         let flags = [flags.trim()].into_iter().filter(|flags| !flags.is_empty()).chain(order);
         let pin = self.pins(service).then(|| host.constraint.clone());
-        let sets_start_first = matches!(self, Remedy::RollbackStartFirst | Remedy::StartFirst);
         Some(Change {
             service: name.to_owned(),
             flags: flags.map(str::to_owned).collect(),
             pin,
-            sets_start_first,
+            health_command: (self == Remedy::HealthCheck).then_some(TRIED_CHECK),
+            sets_start_first: self.sets_start_first(),
             takes_room: matches!(self, Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread)
                 && service.reserves(),
         })

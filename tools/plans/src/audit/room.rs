@@ -1,14 +1,15 @@
 //! Finds the services whose next task has no node: as the cluster is, and after a fix that takes up room.
 use sim_core::kernel::SortedSet;
+use trials::internal::{Action, Base};
 
 use super::Trials;
-use super::events::{Event, Kind, update_line};
+use super::events::{Event, Kind};
 use super::fix::Fix;
 use super::harm::{self, Case, Harm, Length};
 use super::model::Model;
 use super::trial::{self, Outcome};
 use crate::specs::starts_first;
-use crate::trial::{Base, in_parallel};
+use crate::trial::in_parallel;
 
 /// The lack of room on nodes that a fix causes. None of it happens without the fix.
 #[derive(Clone, Default)]
@@ -44,11 +45,11 @@ impl Shortage {
         }
         // The next release places the tasks of the fix anew.
         let added = fix.changes.iter().filter(|change| change.takes_room);
-        let updates: Vec<String> = added.map(|change| update_line(&change.service, "--force")).collect();
+        let updates: Vec<Action> = added.map(|change| Action::ForceUpdate(change.service.clone())).collect();
         if shortage.is_empty() && !updates.is_empty() {
             let mut after_updates = |base: &Base| {
                 shortage.forks += 1;
-                shortage.stranded(trials, baseline, &trial::prepare(model, base, &updates).0)
+                shortage.stranded(trials, baseline, &trial::prepare(model, base, updates.clone()).0)
             };
             let mut stranded = after_updates(fixed);
             stranded.retain(|name| !fix.pins(name));
@@ -78,7 +79,9 @@ impl Shortage {
     fn stranded(&mut self, trials: &Trials<'_>, baseline: &[Case], fixed: &Base) -> SortedSet<String> {
         let model = trials.model;
         let is_of_nodes = |(_, event): &(usize, &Event)| {
-            matches!(event.kind, Kind::Loss | Kind::Drain) && !event.lacks_registry
+            matches!(event.kind, Kind::Loss | Kind::Drain)
+                && !event.lacks_registry
+                && event.placement.is_none()
         };
         let events: Vec<(usize, &Event)> = trials.events.iter().enumerate().filter(is_of_nodes).collect();
         self.forks += events.len();

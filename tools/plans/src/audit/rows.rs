@@ -34,6 +34,7 @@ pub(super) struct Row {
     pub(super) remedy: Remedy,
     /// True if it depends on assumed nodes or on a number of replicas that is unknown.
     pub(super) rests_on_assumption: bool,
+    pub(super) is_accepted: bool,
     /// The worst class of harm first, and within it those that users notice.
     pub(super) cases: Vec<Case>,
     pub(super) fix: Option<Fix>,
@@ -93,15 +94,19 @@ impl Row {
     }
 }
 
-/// The rows, the worst first, and the number of trials for their fixes.
-pub(super) fn ranked_rows(trials: &Trials<'_>, cases: &[Case]) -> (Vec<Row>, usize) {
+/// The rows of these cases, each with its remedy tried, and the number of trials for that.
+pub(super) fn with_remedies(trials: &Trials<'_>, cases: &[Case]) -> (Vec<Row>, usize) {
     let results =
         in_parallel(group_into_rows(trials, cases), &|| (), |row| fix::try_remedy(trials, cases, row));
-    let remedy_trials: usize = results.iter().map(|(_, count)| count).sum();
-    let mut rows = join_related(trials, results.into_iter().flat_map(|(rows, _)| rows).collect());
+    let trial_count = results.iter().map(|(_, count)| count).sum();
+    (results.into_iter().flat_map(|(rows, _)| rows).collect(), trial_count)
+}
+
+/// Joins related rows, and puts the worst first.
+pub(super) fn ranked(trials: &Trials<'_>, rows: Vec<Row>) -> Vec<Row> {
+    let mut rows = join_related(trials, rows);
     rows.sort_by_cached_key(|row| Reverse(Urgency::of(row, trials.model)));
-    let conflict_trials = fix::find_conflicts(trials, cases, &mut rows);
-    (rows, remedy_trials + conflict_trials)
+    rows
 }
 
 /// The sort key of a row: the greatest comes first, and earlier fields weigh more.
@@ -215,13 +220,19 @@ fn group_into_rows(trials: &Trials<'_>, baseline: &[Case]) -> Vec<Row> {
             };
             (class, is_apart, is_inherent(model, case, remedy))
         });
-        rows.entry((family, cause, remedy, rests_on_assumption, kind)).or_default().push(case.clone());
+        // A lost quorum is a risk of the swarm, whichever services it stops.
+        let owner = case.service.as_deref().filter(|_| cause != Cause::NoQuorum);
+        let is_accepted = model.input.accepted.has(owner, cause.code());
+        rows.entry((family, cause, remedy, rests_on_assumption, is_accepted, kind))
+            .or_default()
+            .push(case.clone());
     }
-    let row = |((family, cause, remedy, rests_on_assumption, _), cases)| Row {
+    let row = |((family, cause, remedy, rests_on_assumption, is_accepted, _), cases)| Row {
         family,
         cause,
         remedy,
         rests_on_assumption,
+        is_accepted,
         cases,
         fix: None,
         is_tried: false,
@@ -263,7 +274,7 @@ fn join_related(trials: &Trials<'_>, rows: Vec<Row>) -> Vec<Row> {
     let mut joined: Vec<Row> = Vec::new();
     for row in rows {
         let fits = |earlier: &&mut Row| {
-            earlier.rests_on_assumption == row.rests_on_assumption
+            (earlier.rests_on_assumption, earlier.is_accepted) == (row.rests_on_assumption, row.is_accepted)
                 && (shares_hosts(earlier, &row) || repeats_without_registry(earlier, &row))
         };
         match joined.iter_mut().find(fits) {

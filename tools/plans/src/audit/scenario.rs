@@ -2,8 +2,9 @@
 use scenarios::edit::yaml;
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
+use trials::internal::Action;
 
-use super::events::{TimelineEntry, bad_image};
+use super::events::bad_image;
 use super::harm::{Case, Harm, Proof};
 use super::model::Model;
 use super::trial::{Outcome, RATE, REQUEST_TIMEOUT};
@@ -14,8 +15,8 @@ const SITES_MAX: usize = 8;
 
 /// The scenario of a case.
 pub(super) fn of_case(trials: &Trials<'_>, case: &Case, name: &str, about: &str) -> String {
-    let model = trials.model;
     let event = &trials.events[case.event];
+    let model = trials.model_of(event);
     let outcome = &trials.outcomes[case.event];
     let at = |second: usize| format!("{}s", outcome.start + second as u64);
     let mut timeline = users(model, case, outcome);
@@ -53,11 +54,12 @@ fn expectation(model: &Model, case: &Case, outcome: &Outcome) -> Value {
         Proof::NoLeader => {
             json!({ "at": at(outcome.repaired_at.unwrap_or(outcome.length) - 1), "cluster": { "leader": "none" } })
         }
-        Proof::NoTask(seconds) => {
-            let id = case.service.as_ref().map(|name| model.services[name].id);
-            let is_gone = |second| id.is_some_and(|id| outcome.without_containers.contains(&(id, second)));
-            let count = if seconds.clone().any(is_gone) { "alive" } else { "running" };
-            json!({ "sometimes": [at(seconds.start), at(seconds.end + 1)], "service": case.service, count: 0 })
+        Proof::Downtime { seconds, downtime } => {
+            // The scenario leaves out the releases of other services, which changes the time of a command.
+            let margin = (downtime / 10).max(2);
+            let least = if *downtime > margin { format!("{}s", downtime - margin) } else { "1ms".to_owned() };
+            let bounds = json!({ "min": least, "max": format!("{}s", downtime + margin) });
+            json!({ "over": [at(seconds.start), at(seconds.end)], "service": case.service, "downtime": bounds })
         }
         Proof::Requests { site, seconds, failed } => {
             // Other users change which task gets a request, and other releases the time of a command.
@@ -91,11 +93,8 @@ pub(super) fn of_hanging_update(
     )
 }
 
-fn timeline_entry((time, step): &(SimTime, TimelineEntry)) -> Value {
-    match step {
-        TimelineEntry::Fault(fault) => json!({ "at": time.to_string(), "fault": fault }),
-        TimelineEntry::Docker(line) => json!({ "at": time.to_string(), "docker": line }),
-    }
+fn timeline_entry((time, action): &(SimTime, Action)) -> Value {
+    action.timeline_entry(*time)
 }
 
 /// The scenario in which nothing happens but this timeline.
@@ -137,8 +136,9 @@ fn users(model: &Model, case: &Case, outcome: &Outcome) -> Vec<Value> {
         Proof::Requests { site: proving_site, .. } => {
             proving_site == site || case.sites.iter().take(SITES_MAX).any(|other| *other == site)
         }
-        Proof::Data | Proof::NoLeader | Proof::NoTask(_) => {
+        Proof::Data | Proof::NoLeader | Proof::Downtime { .. } => {
             Some(&model.sites[site].service) == case.service.as_ref()
+                || case.sites.iter().take(SITES_MAX).any(|other| *other == site)
         }
     };
     let visits = outcome.visits.iter().filter(|visits| shown(visits.site));

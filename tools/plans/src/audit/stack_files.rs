@@ -9,7 +9,9 @@ use sim_core::model::command::StackDeploy;
 use sim_core::model::{FileSpec, ServiceSpec, Setup, TaskState};
 use sim_core::record::Keep;
 use stacks::api;
+use trials::internal::bring_up;
 
+use super::placement::Placer;
 use super::start::Input;
 use super::{AuditOptions, AuditedStack};
 use crate::error::PlanError;
@@ -164,7 +166,14 @@ fn as_dump(cluster: &Cluster, setup: &Setup, read: &[ReadStack]) -> Input {
         input.dump.tasks.extend(tasks(cluster, &spec));
         input.dump.services.push(DumpedService { id: spec.name.clone(), spec, ..DumpedService::default() });
     }
+    input.placer = Placer::of(cluster);
+    if let Some(placer) = &input.placer {
+        placer.move_off_leader(&mut input.dump.tasks);
+    }
     add_proxies(&mut input.dump, setup);
+    for stack in read {
+        input.accepted.add_files(stack);
+    }
     input
 }
 
@@ -220,7 +229,7 @@ fn deploy(setup: &Arc<Setup>, read: &[ReadStack]) -> Result<Cluster, (usize, Ref
         deploy_stack(&mut cluster, deploy).map_err(|refusal| (index, refusal))?;
         cluster.run_for(secs(1));
     }
-    super::trial::bring_up(&mut cluster);
+    bring_up(&mut cluster);
     Ok(cluster)
 }
 

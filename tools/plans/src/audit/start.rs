@@ -10,23 +10,27 @@ use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
 use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::model::command::STACK_LABEL;
 use sim_core::model::setup::image_name;
 use sim_core::model::{ServiceSpec, Setup, TaskState};
 use stacks::api;
 
+use super::accepted::AcceptedRisks;
 use super::events::{Kind, bad_image};
+use super::placement::Placer;
 use crate::doctor::{Checkup, Diagnosis, Topic};
 use crate::error::PlanError;
 use crate::findings::Level;
+use crate::findings::accept::Acceptance;
 use crate::inputs::assumed::{eligible, is_open};
-use crate::inputs::required;
 use crate::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
 use crate::inputs::stated::StatedCluster;
+use crate::inputs::{required, shared_folders};
 use crate::specs::{existing, has_cluster_volume};
 use crate::unknown::Unknown;
 
 /// A cluster as its inputs describe it.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Input {
     pub(super) dump: Dump,
     pub(super) is_assumed: bool,
@@ -50,6 +54,9 @@ pub(super) struct Input {
     pub(super) assumptions: Vec<String>,
     /// What is wrong in the dump, but for routes, which the audit confirms with requests.
     pub(super) diagnoses: Vec<Diagnosis>,
+    pub(super) accepted: AcceptedRisks,
+    /// Where tasks may go on an assumed cluster. None for a dump, which shows where they are.
+    pub(super) placer: Option<Placer>,
 }
 
 impl Input {
@@ -73,6 +80,16 @@ impl Input {
                     .as_ref()
                     .is_none_or(|setup| !self.stated.has_sizes_for(spec, &eligible(setup, spec)))
                 || spec.task.constraints().iter().any(is_open))
+    }
+
+    /// Also accepts the values of `--accept`. Fails if one names a service that the input does not have.
+    pub(super) fn accept(&mut self, flags: &[Acceptance]) -> Result<(), PlanError> {
+        let specs = self.dump.services.iter().map(|service| &service.spec);
+        let services: Vec<(&str, &str)> = specs
+            .filter(|spec| !self.images.contains_key(&spec.name))
+            .map(|spec| (spec.name.as_str(), spec.labels.get(STACK_LABEL).map_or("", String::as_str)))
+            .collect();
+        self.accepted.add_flags(flags, &services)
     }
 
     pub(super) fn is_assumed_proxy(&self, service: &str) -> bool {
@@ -116,7 +133,8 @@ pub(super) struct Start {
     images: Map<String, Value>,
     /// The images of bad releases.
     bad_images: Map<String, Value>,
-
+    /// The sentence about the folders that are only assumed to be shared.
+    pub(super) assumed_sharing: Option<String>,
     /// The references that known images describe.
     pub(super) known_images: Vec<String>,
 }
@@ -125,8 +143,11 @@ impl Start {
     /// Describes the cluster without values that may be secret. Also returns the set-up with all values.
     pub(super) fn of(input: &Input, images_file: Option<&ImagesFile>) -> Result<(Self, Setup), PlanError> {
         let mut with_values = parse(&input.dump.to_scenario(Values::Keep).text)?;
-        let shared_folders = input.stated.shared_folders();
-        with_values.extensions_mut().shared_folders.clone_from(&shared_folders);
+        with_values.extensions_mut().shared_folders = input.stated.shared_folders();
+        let specs: Vec<ServiceSpec> = existing(&with_values).map(|create| create.spec.clone()).collect();
+        let assumed_sharing =
+            shared_folders::assume(&mut with_values, &specs).map(|assumption| assumption.text);
+        let shared_folders = &with_values.extensions().shared_folders;
         let mut file = scenario_of(&concealed_dump(input, &with_values));
         if !shared_folders.is_empty() {
             file["cluster"]["shared_folders"] = json!(shared_folders);
@@ -135,7 +156,7 @@ impl Start {
             cluster: file["cluster"].take(),
             images: Map::new(),
             bad_images: Map::new(),
-
+            assumed_sharing,
             known_images: Vec::new(),
         };
         let mut given_images =

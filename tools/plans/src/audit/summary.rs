@@ -10,6 +10,7 @@ use super::events::{Event, Kind};
 use super::fix::Fix;
 use super::harm::{self, Case, Harm, Length};
 use super::model::{Host, Model};
+use super::remedy::PLACEHOLDER_CHECK;
 use super::rows::{self, Row};
 use super::trial::{self, Outcome, RATE, REQUEST_TIMEOUT};
 use super::wording::{self, Wording};
@@ -64,19 +65,25 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
 }
 
 /// All risks in the order of printing: diagnoses of the dump, problems with data, what is broken already, other problems,
-/// what may be broken, and the rest. The updates of the services in `may_hang` are tried for it.
+/// what may be broken, the rest, and what is accepted. The updates of the services in `may_hang` are tried for it.
 fn ordered_risks(trials: &Trials<'_>, rows: &[Row], may_hang: Vec<String>) -> Vec<Risk> {
     let model = trials.model;
-    let is_data_problem = |row: &&Row| row.harm().is_of_data() && row.level(model) == Level::Problem;
+    let (accepted_rows, rows): (Vec<&Row>, Vec<&Row>) = rows.iter().partition(|row| row.is_accepted);
+    let is_data_problem = |row: &&&Row| row.harm().is_of_data() && row.level(model) == Level::Problem;
     let (data_problems, rest) = rows.split_at(rows.iter().take_while(is_data_problem).count());
     let (problems, rest) = rest.split_at(rest.partition_point(|row| row.level(model) == Level::Problem));
-    let present =
-        super::broken::risks(model).into_iter().chain(super::broken::hanging_updates(model, may_hang));
-    let (broken, doubtful) = present.partition(|risk| risk.level == Level::Problem);
 
-    let mut risks = super::broken::diagnoses(model);
+    let (mut accepted, mut risks): (Vec<Risk>, Vec<Risk>) =
+        super::broken::diagnoses(model).into_iter().partition(|risk| risk.is_accepted);
+    let mut present = super::broken::risks(model);
+    present.extend(super::broken::hanging_updates(model, may_hang));
+    accepted.extend(present.extract_if(.., |risk| risk.is_accepted));
+    let (broken, doubtful) = present.into_iter().partition(|risk| risk.level == Level::Problem);
+
     let mut earlier = EarlierFixes::default();
-    for (rows, following) in [(data_problems, broken), (problems, doubtful), (rest, Vec::new())] {
+    let groups =
+        [(data_problems, broken), (problems, doubtful), (rest, accepted), (&accepted_rows[..], Vec::new())];
+    for (rows, following) in groups {
         for row in rows {
             risks.push(risk(trials, row, risks.len() + 1, &mut earlier));
         }
@@ -122,6 +129,9 @@ fn risk_fix(trials: &Trials<'_>, row: &Row, number: usize, earlier: &mut Earlier
     let has_commands = !row.remedy.leaves_data_behind();
     let (mut shown, earlier_rows) =
         if has_commands { earlier.deduplicate(fix, number) } else { Default::default() };
+    for command in shown.changes.iter_mut().filter_map(|change| change.health_command.as_mut()) {
+        *command = PLACEHOLDER_CHECK;
+    }
     if trials.model.is_assumed {
         for pin in shown.changes.iter_mut().filter_map(|change| change.pin.as_mut()) {
             "node.hostname==NODE".clone_into(pin);
@@ -187,6 +197,7 @@ fn risk(trials: &Trials<'_>, row: &Row, number: usize, earlier: &mut EarlierFixe
         level: row.level(model),
         is_of_data: row.harm().is_of_data(),
         is_inherent: row.is_inherent(model),
+        is_accepted: row.is_accepted,
         is_noticed: row.is_noticed(model),
         services: row.services().iter().map(|(name, _)| (*name).to_owned()).collect(),
         text: wording.text(),
@@ -202,6 +213,7 @@ fn risk(trials: &Trials<'_>, row: &Row, number: usize, earlier: &mut EarlierFixe
 fn risk_case(trials: &Trials<'_>, case: &Case, text: String) -> RiskCase {
     let model = trials.model;
     let event = &trials.events[case.event];
+    let impact = case.service.as_ref().and_then(|name| trials.outcomes[case.event].impacts.get(name));
     let harm = match case.harm {
         Harm::Errors(_) => "errors",
         Harm::NoQuorum => "no-quorum",
@@ -231,6 +243,9 @@ fn risk_case(trials: &Trials<'_>, case: &Case, text: String) -> RiskCase {
         service: case.service.clone(),
         harm,
         seconds: case.harm.seconds(),
+        downtime: impact.map(|impact| impact.downtime),
+        is_unfinished: matches!(case.harm.length(), Some(Length::AtLeast(_))),
+        is_on_leader: event.loses_leader(model),
         until,
         is_until_assumed: case.is_assumed_to_last,
         sites: case.sites.iter().map(|site| model.sites[*site].name()).collect(),
@@ -252,7 +267,7 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
 
     let mut phrases = harmless_losses_and_drains(trials, &harmful);
     phrases.extend(leader_election(trials));
-    phrases.extend(harmless_cold_start(trials, &harmful));
+    phrases.extend(ColdStart::of(trials, cases).and_then(|cold_start| cold_start.phrase(model)));
     if is_registry_outage_harmless(&trials.events, cases) {
         phrases.push("a registry outage adds no downtime to a node failure or cold start".to_owned());
     }
@@ -265,9 +280,12 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     phrases
 }
 
-/// The events of one kind in which the registry works, each with its index.
+/// The events of one kind in the placement of the model and with a working registry, each with its index.
 fn events_of_kind(events: &[Event], kind: Kind) -> impl Iterator<Item = (usize, &Event)> {
-    events.iter().enumerate().filter(move |(_, event)| event.kind == kind && !event.lacks_registry)
+    events
+        .iter()
+        .enumerate()
+        .filter(move |(_, event)| event.kind == kind && !event.lacks_registry && event.placement.is_none())
 }
 
 /// `the loss of w1 and w2`, `a drain of any node`, `the loss of zone=a`. `harmful` has the indices of the other events.
@@ -308,29 +326,51 @@ fn harmless_losses_and_drains(trials: &Trials<'_>, harmful: &SortedSet<usize>) -
 
 /// `a new leader is elected in 12 s`, if the swarm keeps its quorum when the leader is lost.
 fn leader_election(trials: &Trials<'_>) -> Option<String> {
-    let (index, _) = events_of_kind(&trials.events, Kind::Loss)
-        .find(|(_, event)| event.hits_one_host() && event.hosts.first() == trials.model.leader.as_ref())?;
+    let (index, _) =
+        events_of_kind(&trials.events, Kind::Loss).find(|(_, event)| event.loses_leader(trials.model))?;
     let outcome = &trials.outcomes[index];
     let took = span(SimDuration::from_secs(outcome.leaderless));
     outcome.has_quorum.then(|| format!("a new leader is elected in {took}"))
 }
 
-/// `a cold start takes 40 s`, counted from when the power is back. None if the event is among the `harmful` ones.
-fn harmless_cold_start(trials: &Trials<'_>, harmful: &SortedSet<usize>) -> Option<String> {
-    let (index, _) =
-        events_of_kind(&trials.events, Kind::ColdStart).find(|(index, _)| !harmful.contains(index))?;
-    let (tasks_back, requests_back) = harm::time_to_recover(trials.model, &trials.outcomes[index])?;
-    let since_power_on =
-        |second: u64| span(SimDuration::from_secs(second.saturating_sub(trial::POWER_OFF_TIME.as_secs())));
-    let tasks = since_power_on(tasks_back);
-    let requests = since_power_on(requests_back);
-    Some(if requests_back > tasks_back + trials.model.warm_up.as_secs() + GOSSIP_TIME {
-        format!(
-            "tasks run {tasks} after a cold start (some requests failed for {requests}, which varies widely from run to run)"
-        )
-    } else {
-        format!("a cold start takes {requests}")
-    })
+/// How long a cold start takes, in seconds from when the power is back.
+struct ColdStart {
+    until_serving: u64,
+    until_answered: u64,
+}
+
+impl ColdStart {
+    /// None if the cold start has a row of its own.
+    fn of(trials: &Trials<'_>, cases: &[Case]) -> Option<Self> {
+        let (index, _) = events_of_kind(&trials.events, Kind::ColdStart).next()?;
+        if cases.iter().any(|case| case.event == index) {
+            return None;
+        }
+        let (serving, answered) = harm::time_to_recover(trials.model, &trials.outcomes[index])?;
+        let [until_serving, until_answered] =
+            [serving, answered].map(|second| second.saturating_sub(trial::POWER_OFF_TIME.as_secs()));
+        Some(ColdStart { until_serving, until_answered })
+    }
+
+    /// True if requests failed for much longer than services were down, because a node missed the gossip about new tasks.
+    fn has_missed_gossip(&self, model: &Model) -> bool {
+        self.until_answered > self.until_serving + model.poll.unwrap_or_default().as_secs() + GOSSIP_TIME
+    }
+
+    /// Its phrase among what is fine. None if requests failed for long.
+    fn phrase(&self, model: &Model) -> Option<String> {
+        let time = span(SimDuration::from_secs(self.until_answered));
+        (!self.has_missed_gossip(model)).then(|| format!("a cold start takes {time}"))
+    }
+
+    /// Its sentence among the caveats, if requests failed for long.
+    fn caveat(&self, model: &Model) -> Option<String> {
+        let [serving, answered] =
+            [self.until_serving, self.until_answered].map(|seconds| span(SimDuration::from_secs(seconds)));
+        self.has_missed_gossip(model).then(|| {
+            format!("Services are back {serving} after a cold start, but some requests failed for {answered}, which varies widely from run to run.")
+        })
+    }
 }
 
 /// True if the trials show that no event gets worse while the registry is down.
@@ -399,8 +439,16 @@ fn caveats(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     caveats.extend(model.names().any(unseen_loops(trials, cases)).map(|names| {
         format!("A bad release leaves tasks of {names} in a crash loop. No request of the trial failed, but with more traffic some can.")
     }));
-    caveats.extend(super::sharing::caveat(model));
+    caveats.extend(model.start.assumed_sharing.clone());
     caveats.extend(unchecked_data(model));
+    caveats.extend(ColdStart::of(trials, cases).and_then(|cold_start| cold_start.caveat(model)));
+    caveats.extend(model.input.accepted.mistakes.iter().cloned());
+    caveats.extend(
+        model
+            .names()
+            .any(&trials.untried_on_leader)
+            .map(|names| format!("Not tried on the leader, whose loss takes longest: {names}.")),
+    );
     let unknown = model.input.unknown.all().len();
     caveats.extend(match unknown {
         0..=UNKNOWN_MAX => unknown_sentence(model),

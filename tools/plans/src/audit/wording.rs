@@ -6,12 +6,15 @@ use sim_core::kernel::{SimDuration, SortedSet};
 
 use super::Trials;
 use super::events::{Event, Kind};
-use super::harm::{Case, Cause, Harm, Length, Proof};
+use super::harm::{Case, Cause, Harm, Length};
 use super::model::{Model, Service, Site};
 use super::room::Shortage;
 use super::rows::{Family, Row};
-use crate::findings::Level;
+use crate::findings::{Level, risks};
 use crate::words::{NAMES_MAX, Names, list, list_with, span};
+
+/// By how many seconds requests may fail for longer than a service is down, before that is worth a sentence.
+const FAILING_MARGIN: u64 = 3;
 
 /// Puts a row into words.
 pub(super) struct Wording<'a> {
@@ -27,24 +30,24 @@ impl Cause {
     /// Its name for programs.
     pub(super) fn code(self) -> &'static str {
         match self {
-            Cause::LocalVolume => "local-volume",
-            Cause::HostPath => "host-path",
-            Cause::InContainer => "data-in-container",
-            Cause::FolderPerHostname => "folder-per-hostname",
-            Cause::StartFirst => "start-first-with-data",
-            Cause::SharedByReplicas => "replicas-share-data",
-            Cause::Tied => "tied-to-node",
-            Cause::NoRoom => "no-room",
-            Cause::NoQuorum => "no-quorum",
-            Cause::NoImage => "image-not-on-node",
-            Cause::HostPort => "host-port-moves",
-            Cause::NotRestarted => "not-restarted",
-            Cause::SingleReplica => "single-replica",
-            Cause::Together => "replicas-together",
-            Cause::StaleRoute => "stale-route",
-            Cause::NoRollback => "no-rollback",
-            Cause::SlowRollback => "slow-rollback",
-            Cause::Unknown => "other",
+            Cause::LocalVolume => risks::LOCAL_VOLUME.code,
+            Cause::HostPath => risks::HOST_PATH.code,
+            Cause::InContainer => risks::DATA_IN_CONTAINER.code,
+            Cause::FolderPerHostname => risks::FOLDER_PER_HOSTNAME.code,
+            Cause::StartFirst => risks::START_FIRST_WITH_DATA.code,
+            Cause::SharedByReplicas => risks::REPLICAS_SHARE_DATA.code,
+            Cause::Tied => risks::TIED_TO_NODE.code,
+            Cause::NoRoom => risks::NO_ROOM.code,
+            Cause::NoQuorum => risks::NO_QUORUM.code,
+            Cause::NoImage => risks::IMAGE_NOT_ON_NODE.code,
+            Cause::HostPort => risks::HOST_PORT_MOVES.code,
+            Cause::NotRestarted => risks::NOT_RESTARTED.code,
+            Cause::SingleReplica => risks::SINGLE_REPLICA.code,
+            Cause::Together => risks::REPLICAS_TOGETHER.code,
+            Cause::StaleRoute => risks::STALE_ROUTE.code,
+            Cause::NoRollback => risks::NO_ROLLBACK.code,
+            Cause::SlowRollback => risks::SLOW_ROLLBACK.code,
+            Cause::Unknown => risks::OTHER.code,
         }
     }
 }
@@ -127,14 +130,27 @@ impl<'a> Wording<'a> {
             (false, true) => parts.push(format!("the tag of {release} is missing")),
             (false, false) => {}
         }
-        let meanwhile = if self.row.family == Family::Registry { " while the registry is down" } else { "" };
+        let meanwhile = match self.row.family {
+            Family::Registry => " while the registry is down",
+            _ if self.is_only_on_leader() => " while it is the leader",
+            Family::Data | Family::Node | Family::ColdStart | Family::Release => "",
+        };
         format!("{}{meanwhile}", parts.join(", or "))
+    }
+
+    /// True if the row has the times of a lost leader on an assumed cluster, and no others.
+    fn is_only_on_leader(&self) -> bool {
+        self.model.is_assumed
+            && self.row.harm().seconds().is_some()
+            && self.row.cases.iter().all(|case| self.events[case.event].loses_leader(self.model))
     }
 
     /// The node that fails, as the subject of a clause: `w1 or w2`, `a manager`, `the node of db`.
     fn node(&self) -> String {
         let hosts: Vec<&str> = self.hosts(None).into_iter().collect();
-        let is_single = self.services.iter().all(|(name, _)| self.hosts(Some(name)).len() <= 1);
+        let has_one_node =
+            |name: &str| self.model.services[name].hosts.len() == 1 || self.hosts(Some(name)).len() <= 1;
+        let is_single = self.services.iter().all(|(name, _)| has_one_node(name));
         match self.services.as_slice() {
             _ if !self.model.is_assumed && self.has_common_hosts() => any_of(&hosts),
             _ if self.row.cause == Cause::NoQuorum && self.model.managers == 1 => "the manager".to_owned(),
@@ -169,7 +185,7 @@ impl<'a> Wording<'a> {
             }
             Harm::Down(until) => match self.sites_behind_proxy().filter(|_| self.services.len() == 1) {
                 Some(sites) => format!("{sites} down {}", self.length(until)),
-                None => format!("{names} {} {}", self.outage_verb(), self.length(until)),
+                None => format!("{names} {} {}", self.inflect("is down", "are down"), self.length(until)),
             },
             Harm::Errors(until) => format!("some requests to {names} fail {}", self.length(until)),
             Harm::DataLost if self.row.cause == Cause::InContainer => {
@@ -186,13 +202,6 @@ impl<'a> Wording<'a> {
             Harm::TwoWriters | Harm::NoQuorum => {
                 format!("two tasks of {names} write to the same files at once")
             }
-        }
-    }
-
-    fn outage_verb(&self) -> &'a str {
-        match self.services.iter().any(|(_, case)| matches!(case.proof, Proof::Requests { .. })) {
-            true => self.inflect("is down", "are down"),
-            false => self.inflect("has no task", "have no task"),
         }
     }
 
@@ -224,6 +233,9 @@ impl<'a> Wording<'a> {
         let event = self.event();
         match length {
             Length::Seconds(seconds) => format!("for {qualifier} {}", span(SimDuration::from_secs(seconds))),
+            Length::AtLeast(seconds) => {
+                format!("for more than {}, when the trial ended", span(SimDuration::from_secs(seconds)))
+            }
             Length::UntilRepair if event.lacks_registry && self.row.cause != Cause::NoRoom => {
                 "until the registry is back".to_owned()
             }
@@ -276,6 +288,9 @@ impl<'a> Wording<'a> {
             Cause::FolderPerHostname => {
                 "The data folder is named after the container's host name, which changes".to_owned()
             }
+            Cause::StartFirst if self.row.family != Family::Data => {
+                "With start-first, the new task exits because the old one has locked the data".to_owned()
+            }
             Cause::StartFirst => {
                 "With start-first, the new task opens the data while the old one runs".to_owned()
             }
@@ -316,16 +331,12 @@ impl<'a> Wording<'a> {
 
     /// Sentences on what the length of an outage includes: an election, or the poll of a proxy. Each begins with a space.
     fn remarks_on_length(&self) -> String {
-        let event = self.event();
-        let mut text = String::new();
-        let is_leader = self.model.leader.iter().any(|leader| event.hosts.contains(leader));
-        // Two managers or fewer have no quorum without the leader.
-        if event.kind == Kind::Loss && is_leader && self.model.managers > 2 {
-            text.push_str(if self.model.is_assumed {
-                " That time is for a node that is also the leader."
-            } else {
-                " That time includes the election of a new leader."
-            });
+        let mut text = self.remark_on_leader().unwrap_or_default();
+        let worst = self.row.worst();
+        let is_much_longer =
+            |failing: &u64| worst.harm.seconds().is_some_and(|down| *failing > down + FAILING_MARGIN);
+        if let Some(seconds) = worst.failing_seconds.filter(is_much_longer) {
+            text.push_str(&format!(" Requests fail for {}.", span(SimDuration::from_secs(seconds))));
         }
         let is_routed = |(name, case): &(&str, &Case)| {
             case.sites.iter().any(|site| self.model.sites[*site].entry != *name)
@@ -334,11 +345,28 @@ impl<'a> Wording<'a> {
             self.model.poll.filter(|poll| !poll.is_zero() && self.services.iter().any(is_routed))
         {
             text.push_str(&format!(
-                " The proxy polls every {}, so the time can vary by that much.",
+                " The proxy polls every {}, so the time for requests can vary by that much.",
                 span(poll)
             ));
         }
         text
+    }
+
+    /// A sentence that says that the longest outage includes an election, and how long the others are. It begins with a space.
+    fn remark_on_leader(&self) -> Option<String> {
+        let loses_leader = |event: &Event| {
+            event.kind == Kind::Loss && self.model.leader.iter().any(|leader| event.hosts.contains(leader))
+        };
+        // Two managers or fewer have no quorum without the leader.
+        if !loses_leader(self.event()) || self.model.managers <= 2 {
+            return None;
+        }
+        if !self.model.is_assumed {
+            return Some(" That time includes the election of a new leader.".to_owned());
+        }
+        let elsewhere = self.row.cases.iter().filter(|case| !loses_leader(&self.events[case.event]));
+        let longest = span(SimDuration::from_secs(elsewhere.filter_map(|case| case.harm.seconds()).max()?));
+        Some(format!(" That time is for a node that is also the leader; otherwise it is up to {longest}."))
     }
 
     /// Sentences on the sites and callers that suffer too, and on an outage of the registry. Each begins with a space.

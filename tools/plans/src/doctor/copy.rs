@@ -8,9 +8,9 @@ use sim_core::Keep;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::Ties;
 use sim_core::model::{HostId, Service, Setup, constraint};
+use trials::internal::{Base, start_cluster};
 
 use crate::specs::existing_and_older;
-use crate::trial::{Base, start_cluster};
 
 pub(super) struct ClusterCopy {
     pub(super) setup: Setup,

@@ -10,6 +10,7 @@ use scenarios::shell::quote;
 use sim_core::internal::SetOperations;
 use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::{DataCertainty, NodeState, Setup, TaskState, UpdateOrder, UpdateState};
+use trials::internal::{STABLE_PERIOD, Sample, settle, through_nodes};
 
 use super::case::Case;
 use super::copy::{self, allowed_hosts};
@@ -19,8 +20,7 @@ use super::{Diagnosis, Repair, shell};
 use crate::inputs::users::Route;
 use crate::specs::{restart_delay, stop_grace_period};
 use crate::trial::exits::{WAIT_MAX, time_to_fail_check};
-use crate::trial::settle::{STABLE_PERIOD, Sample, settle};
-use crate::trial::{is_healthy, through_nodes, working};
+use crate::trial::{is_healthy, working};
 use crate::words::{distinct, list, plain, span};
 
 /// The most repairs that a row offers.
@@ -299,7 +299,7 @@ fn run(
         best = best.max(current);
         Sample { is_idle: is_healthy, is_healthy, has_progress, timeout }
     };
-    let idle = settle(STABLE_PERIOD, std::iter::repeat_with(look))?;
+    let idle = settle(STABLE_PERIOD, std::iter::repeat_with(look)).ok()?;
     let (took, store) = (span((cluster.now() - idle).since(start)), cluster.store()?);
     let mut others = before.tasks().filter(|task| {
         task.status.state == TaskState::Running && !services.contains(&task.service_annotations.name)

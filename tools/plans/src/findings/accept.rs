@@ -8,6 +8,7 @@ use stacks::Stack;
 
 use crate::findings::Topic;
 use crate::findings::kinds::KINDS;
+use crate::findings::risks::{self, RISKS};
 use crate::words::plain;
 
 /// The keys under which a file accepts kinds, at its top or in a service.
@@ -50,13 +51,15 @@ impl FromStr for Acceptance {
     }
 }
 
-/// The code of the kind that `word` names. Fails for an unknown kind, and for a refusal, which cannot be accepted.
+/// The code of the kind of finding or risk that `word` names. Fails for an unknown kind, and for a refusal, which cannot be accepted.
 fn code(word: &str) -> Result<&'static str, AcceptanceError> {
     let quoted = format!("`{}`", plain(&word.chars().take(60).collect::<String>()));
     let codes = KINDS.iter().filter(|kind| kind.topic != Topic::Refusal).map(|kind| kind.code);
-    let codes: Vec<&str> = codes.collect();
+    let codes: Vec<&'static str> = codes.chain(RISKS.iter().map(|risk| risk.code)).collect();
+    if let Some(code) = codes.iter().find(|code| **code == word) {
+        return Ok(code);
+    }
     let problem = match KINDS.iter().find(|kind| kind.code == word) {
-        Some(kind) if kind.topic != Topic::Refusal => return Ok(kind.code),
         Some(_) => format!("{quoted} cannot be accepted: docker would still refuse the deployment"),
         None => match closest(word, &codes) {
             Some(code) => format!("{quoted} is not a kind of finding; did you mean `{code}`?"),
@@ -99,7 +102,7 @@ impl Accepted {
     /// True if findings of this kind are accepted for a service, or for the stack if there is none.
     pub(crate) fn has(&self, service: Option<&str>, code: &str) -> bool {
         let covers = |kind: &Acceptance| kind.service.is_none() || kind.service.as_deref() == service;
-        self.kinds.iter().any(|kind| kind.code == code && covers(kind))
+        self.kinds.iter().any(|kind| risks::is_same(kind.code, code) && covers(kind))
     }
 
     /// How to accept a kind for a service, in a way that docker allows in these files. It completes "If it is intended, ".

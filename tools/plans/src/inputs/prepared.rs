@@ -71,6 +71,11 @@ pub(crate) struct Prepared {
 }
 
 impl Prepared {
+    /// The assumption that some folders are shared because of their names, if it was made.
+    pub(crate) fn assumed_sharing(&self) -> Option<&Assumption> {
+        self.assumptions.iter().find(|assumption| assumption.code == super::shared_folders::CODE)
+    }
+
     /// True if a dump, the files or the flags say how many nodes there are.
     pub(crate) fn knows_nodes(&self) -> bool {
         self.basis.cluster.is_some() || self.stated.has_count()

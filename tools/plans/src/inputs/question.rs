@@ -120,6 +120,7 @@ impl Question<'_> {
             add_images(&mut setup, images);
         }
         let specs = old_and_new_specs(&setup, was.as_ref(), &deploy);
+        assumptions.extend(inputs::shared_folders::assume(&mut setup, &specs));
         if let Some(images) = images {
             images.add_to(&mut setup, &specs).map_err(PlanError::Cluster)?;
         }

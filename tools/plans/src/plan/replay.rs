@@ -105,7 +105,7 @@ impl<'a> Replay<'a> {
         let (expectation, until) = self.expectation(service, witness.proof)?;
         let mut file = scenario_of(&self.dump);
         let mut cluster = file["cluster"].take();
-        let shared_folders = self.prepared.stated.shared_folders();
+        let shared_folders = &self.prepared.setup.extensions().shared_folders;
         if self.setup.settings.ties == Ties::Seeded {
             cluster["settings"]["ties"] = "seeded".into();
         }

@@ -1,6 +1,6 @@
 //! A plan together with what [`Plan`] has no field for, and the plans of several stacks.
 use docker_commands::suggest::closest;
-use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 
 use crate::assumption::Assumption;
 use crate::error::PlanError;
@@ -27,6 +27,8 @@ pub struct PlanReport {
     pub(crate) endings: SortedMap<String, Ending>,
     /// For each service, the number of runs with each kind of end.
     pub(crate) ends: SortedMap<String, SortedMap<&'static str, usize>>,
+    /// The shortest and the longest downtime of each service in the runs.
+    pub(crate) downtimes: SortedMap<String, (SimDuration, SimDuration)>,
     /// False if `--fix` cannot edit the files, or has just done so.
     #[doc(hidden)]
     pub offers_fix: bool,
@@ -66,6 +68,7 @@ impl PlanReport {
             fixed: None,
             endings: SortedMap::new(),
             ends: SortedMap::new(),
+            downtimes: SortedMap::new(),
             offers_fix: true,
             story_seed: None,
             knows_nodes: plan.basis.cluster.is_some(),

@@ -7,8 +7,8 @@ use sim_core::kernel::SortedSet;
 use super::document::{Block, Document, Entry, Language, Span};
 use super::formats::terminal;
 use crate::audit::{Audit, Risk};
-use crate::findings::Level;
-use crate::words::{Names, plain};
+use crate::findings::{Level, risks};
+use crate::words::{Names, grouped, plain};
 
 /// The lines of one screen.
 const SCREEN_LINES: usize = 30;
@@ -51,7 +51,8 @@ pub(super) fn document(audit: &Audit, medium: Medium<'_>) -> Document {
         Medium::Page { .. } => Block::Heading(headline(audit)),
     }];
     if shown > 0 {
-        let entries = audit.risks[..shown].iter().enumerate().map(|(index, risk)| entry(risk, index, medium));
+        let entries =
+            audit.risks[..shown].iter().enumerate().map(|(index, risk)| entry(audit, risk, index, medium));
         let header = &["", "level", "what happens", "cause", "fix"];
         blocks.extend([Block::Gap, Block::Ranking { header, entries: entries.collect() }]);
     }
@@ -66,18 +67,53 @@ pub(super) fn document(audit: &Audit, medium: Medium<'_>) -> Document {
         blocks.push(Block::Paragraph(Tone::Good, format!("Fine: {}.", audit.fine.join("; "))));
     }
     blocks.extend(inherent(audit).map(Block::plain));
+    blocks.extend(accepted(audit).map(Block::plain));
     blocks.push(Block::Footnote(footnote));
     Document { name: "audit".to_owned(), blocks }
 }
 
 /// The number of risks that the owner can act on. They come first.
 fn actionable_count(audit: &Audit) -> usize {
-    audit.risks.iter().filter(|risk| !risk.is_inherent).count()
+    audit.risks.iter().filter(|risk| is_actionable(risk)).count()
+}
+
+fn is_actionable(risk: &Risk) -> bool {
+    !risk.is_inherent && !risk.is_accepted
+}
+
+/// One sentence about the risks that are accepted: `Accepted: tied-to-node (db).` None if there are none.
+fn accepted(audit: &Audit) -> Option<String> {
+    let risks = audit.risks.iter().filter(|risk| risk.is_accepted);
+    let mut parts = Vec::new();
+    for (code, services) in grouped(risks.map(|risk| (risk.code, &risk.services))) {
+        let services: SortedSet<&String> = services.into_iter().flatten().collect();
+        let names = Names(audit.stack.as_deref()).any(services).map(|names| format!(" ({})", plain(&names)));
+        parts.push(format!("{code}{}", names.unwrap_or_default()));
+    }
+    (!parts.is_empty()).then(|| format!("Accepted: {}.", parts.join("; ")))
+}
+
+/// The flag that accepts a problem which has no fix, as a sentence that begins with a space. Empty for any other risk.
+fn how_to_accept(audit: &Audit, risk: &Risk) -> String {
+    let code = risk.code;
+    let is_open_problem = risk.level == Level::Problem && !risk.is_accepted;
+    // What is broken already has to be repaired.
+    if !is_open_problem || risk.cases.iter().any(|case| case.event == "none") {
+        return String::new();
+    }
+    let value = match risk.services.as_slice() {
+        [service] if code != risks::NO_QUORUM.code => {
+            format!("{}:{code}", Names(audit.stack.as_deref()).of(service))
+        }
+        _ => code.to_owned(),
+    };
+    format!(" To live with it: --accept {value}.")
 }
 
 /// One sentence about the risks that no setting avoids. None if there are none.
 fn inherent(audit: &Audit) -> Option<String> {
-    let cases = audit.risks.iter().filter(|risk| risk.is_inherent).flat_map(|risk| &risk.cases);
+    let cases =
+        audit.risks.iter().filter(|risk| risk.is_inherent && !risk.is_accepted).flat_map(|risk| &risk.cases);
     let (of_releases, of_node): (Vec<_>, Vec<_>) =
         cases.partition(|case| ["broken-image", "missing-image"].contains(&case.event));
     let services: SortedSet<&String> = of_releases.iter().flat_map(|case| &case.service).collect();
@@ -93,7 +129,7 @@ fn inherent(audit: &Audit) -> Option<String> {
 pub(super) fn screen(audit: &Audit) -> Document {
     let all = actionable_count(audit);
     let problems =
-        audit.risks.iter().rposition(|risk| risk.level == Level::Problem).map_or(0, |last| last + 1);
+        audit.risks[..all].iter().rposition(|risk| risk.level == Level::Problem).map_or(0, |last| last + 1);
     let version = |explained, shown| document(audit, Medium::Screen { explained, shown });
     // The hint at the end takes a line.
     let fits = |explained, shown| {
@@ -115,10 +151,10 @@ pub(super) fn screen(audit: &Audit) -> Document {
     document
 }
 
-fn entry(risk: &Risk, index: usize, medium: Medium<'_>) -> Entry {
+fn entry(audit: &Audit, risk: &Risk, index: usize, medium: Medium<'_>) -> Entry {
     let fix = match &risk.fix {
         Some(fix) => Block::Paragraph(Tone::Good, format!("Fix: {}. Tried: {}.", fix.text, fix.remains)),
-        None => Block::Paragraph(Tone::Faint, risk.why_no_fix.clone()),
+        None => Block::Paragraph(Tone::Faint, risk.why_no_fix.clone() + &how_to_accept(audit, risk)),
     };
     let mut body = vec![Block::Paragraph(Tone::Faint, risk.cause.clone()), fix];
     match medium {
@@ -133,7 +169,12 @@ fn entry(risk: &Risk, index: usize, medium: Medium<'_>) -> Entry {
         }
     }
     let is_data = risk.is_of_data && risk.level == Level::Problem;
-    let label = if is_data { "data" } else { risk.level.name() }.to_uppercase();
+    let label = match (risk.is_accepted, is_data) {
+        (true, _) => "accepted",
+        (false, true) => "data",
+        (false, false) => risk.level.name(),
+    }
+    .to_uppercase();
     let text = risk.text.clone();
     Entry { level: risk.level, label, text, place: None, reasons: Vec::new(), body, alert: None }
 }
@@ -167,12 +208,19 @@ fn headline(audit: &Audit) -> String {
         false => counted((audit.managers + audit.workers) as u64, "node"),
     };
     let count = |level: Level| {
-        let count = audit.risks.iter().filter(|risk| risk.level == level && !risk.is_inherent).count() as u64;
+        let count =
+            audit.risks.iter().filter(|risk| risk.level == level && is_actionable(risk)).count() as u64;
         (count > 0).then(|| counted(count, level.name()))
     };
     let counts: Vec<String> =
         [Level::Problem, Level::Warning, Level::Note].into_iter().filter_map(count).collect();
-    let nothing = if audit.risks.is_empty() { "no harm found" } else { "only inherent risks" };
+    let has = |is_kind: fn(&Risk) -> bool| audit.risks.iter().any(is_kind);
+    let nothing = match (has(|risk| risk.is_inherent && !risk.is_accepted), has(|risk| risk.is_accepted)) {
+        (false, false) => "no harm found",
+        (true, false) => "only inherent risks",
+        (false, true) => "only accepted risks",
+        (true, true) => "only inherent and accepted risks",
+    };
     let found = if counts.is_empty() { nothing.to_owned() } else { counts.join(", ") };
     let stack = audit.stack.as_ref().map(|stack| format!(" of {}", plain(stack))).unwrap_or_default();
     // Services that are broken already are not judged, but count here.
@@ -185,8 +233,8 @@ fn headline(audit: &Audit) -> String {
 fn basis(audit: &Audit) -> Vec<String> {
     let by_tasks = Names(audit.stack.as_deref()).any(&audit.without_requests).map(|names| {
         match audit.without_requests.len() == audit.services.len() {
-            true => "No requests were sent: services are judged by their tasks.".to_owned(),
-            false => format!("Judged by their tasks, without requests: {names}."),
+            true => "No requests were sent: services are judged by their downtime.".to_owned(),
+            false => format!("Judged by their downtime, without requests: {names}."),
         }
     });
     let trials = format!("{}; pull and start times are assumed.", counted(audit.trials as u64, "trial"));

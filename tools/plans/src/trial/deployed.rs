@@ -187,6 +187,11 @@ impl FinishedRun<'_> {
                 }
             }
         }
+        for impact in self.recording.impact_during(self.start..self.cluster.now()) {
+            if let Some(service) = outcome.services.get_mut(&impact.name) {
+                service.downtime = impact.downtime();
+            }
+        }
         self.add_data_notes(&mut outcome);
         outcome.services.extend(before.into_iter().map(|(name, snapshot)| (name, snapshot.into_removed())));
         outcome

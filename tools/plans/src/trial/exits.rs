@@ -18,10 +18,6 @@ use crate::specs::{memory_limit, replicas, restart_delay};
 
 /// The longest time that a trial waits for a program to use up its memory, for a command to end, or for a health check to pass.
 pub(crate) const WAIT_MAX: SimDuration = secs(600);
-/// The longest restart delay that a trial sits out.
-pub(crate) const DELAY_MAX: SimDuration = secs(3_600);
-/// The most nodes whose failures are waited for, until a task gets one where it lasts.
-pub(crate) const BAD_NODES_MAX: usize = 4;
 /// The longest time that a trial waits for a program to hang or to turn unhealthy.
 pub(crate) const ONSET_MAX: SimDuration = secs(3_600);
 /// Tasks that are restarted more often than this are in a loop, even if they always were.

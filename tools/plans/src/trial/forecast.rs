@@ -8,8 +8,9 @@ use scenarios::Cluster;
 use sim_core::internal::{LOOP_LENGTH_MIN, MAX_FAILURES, RestartLoop, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::{Fact, FactRecord, Service, ServiceId, TaskId, UpdateState};
+use trials::internal::{BAD_NODES_MAX, DELAY_MAX};
 
-use super::exits::{BAD_NODES_MAX, DELAY_MAX, Fate, differs_by_node, fate, fates, lifetime};
+use super::exits::{Fate, differs_by_node, fate, fates, lifetime};
 use super::progress::{eligible_nodes, recent_end};
 use super::{TaskEnd, Trial};
 use crate::specs::{restart_delay, restart_policy, runs_once};

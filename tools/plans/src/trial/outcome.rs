@@ -92,6 +92,8 @@ pub(crate) struct ServiceOutcome {
     pub(crate) not_listening: Option<Gap>,
     /// The longest time without a program that serves, whatever `--images` says.
     pub(crate) time_without_program: SimDuration,
+    /// Its downtime since the deployment, as all commands measure it.
+    pub(crate) downtime: SimDuration,
     /// The number of its tasks that run at the end, but whose program still waits for another, or hangs.
     pub(crate) not_serving: u64,
     /// True if none of its tasks ran at the end.

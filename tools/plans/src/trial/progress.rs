@@ -11,10 +11,10 @@ use sim_core::model::{
 };
 use sim_core::record::Recording;
 use sim_core::{SlotWaits, Store, UpdatePhase};
+use trials::internal::{Activity, DELAY_MAX};
 
-use super::exits::{DELAY_MAX, has_ended_unhealthy};
+use super::exits::has_ended_unhealthy;
 use super::quotations::task_error;
-use super::settle::Activity;
 use super::{Gap, NodeMemory, TaskEnd};
 use crate::specs::{replicas, restart_policy, runs_once};
 

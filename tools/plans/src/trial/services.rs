@@ -160,6 +160,13 @@ impl Runs<'_> {
         counts
     }
 
+    /// The shortest and the longest downtime of `service` in any run.
+    pub(crate) fn downtime(&self, service: &ServicePlan) -> (SimDuration, SimDuration) {
+        let name = super::full_name(self, &service.name);
+        let downtimes = || self.of(&name).map(|run| run.downtime);
+        (downtimes().min().unwrap_or_default(), downtimes().max().unwrap_or_default())
+    }
+
     /// Sums up what the runs have shown about each service.
     pub(crate) fn services(&self) -> Vec<ServicePlan> {
         let names: SortedSet<&String> =

@@ -7,9 +7,10 @@ use sim_core::model::Setup;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::RequestUrl;
 use sim_core::record::Keep;
+use trials::internal::{Base, start_cluster};
 
 use super::exits::is_slow_loop;
-use super::{Base, Refusal, Trial, start_cluster};
+use super::{Refusal, Trial};
 use crate::inputs::Prepared;
 
 /// The most clusters that are kept.

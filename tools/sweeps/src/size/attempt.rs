@@ -3,11 +3,10 @@ use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use scenarios::cluster::SimDuration;
 use scenarios::{Scenario, known_images};
 use serde_json::{Value, json};
-use sim_core::model::setup::Ties;
 
 use super::updates::{self, UpdateEnd};
-use super::{Cost, REPAIR_TIME, Sizing, with_costs};
-use crate::end_state::run_to_end;
+use super::{Availability, Cost, REPAIR_TIME, Sizing, with_costs};
+use crate::end_state::{run_to_end, with_random_ties};
 use crate::shortfall::{Shortfall, shortfalls};
 use crate::witness::{Sequel, Witnesses, time};
 
@@ -44,7 +43,7 @@ pub struct Attempt {
 impl Attempt {
     /// Deploys the stack, and measures its availability and its updates.
     ///
-    /// Each host fails once in `days` days. `target` is an availability from 0 to 1. With `varies_ties`, all tasks must
+    /// Each host fails once in `days` days. `target` is the availability that each service needs, from 0 to 1. With `varies_ties`, all tasks must
     /// also run if the scheduler chooses among equal nodes at random; otherwise the attempt is the first run in which they do not.
     /// A large stack that fails anyway is tried in that way only with `is_last`, when no larger cluster follows.
     #[must_use]
@@ -65,7 +64,7 @@ impl Attempt {
         };
         let mut judged = with_costs(&scenario, days);
         let reaches = |judged: &Option<(Sizing, _)>| {
-            judged.as_ref().is_some_and(|(sizing, _)| sizing.availability.part >= target)
+            judged.as_ref().is_some_and(|(sizing, _)| sizing.availability.weakest_part >= target)
         };
         let mut placements = 1;
         if varies_ties
@@ -100,6 +99,19 @@ impl Attempt {
     #[must_use]
     pub fn availability(&self) -> Option<f64> {
         self.sizing.as_ref().map(|sizing| sizing.availability.part)
+    }
+
+    /// The availability of the weakest service, which decides whether the attempt is enough. None if not all tasks run.
+    #[must_use]
+    pub fn weakest_availability(&self) -> Option<f64> {
+        self.sizing.as_ref().map(|sizing| sizing.availability.weakest_part)
+    }
+
+    /// The services whose availability is below a target. None if not all tasks run.
+    #[must_use]
+    pub fn below(&self, target: f64) -> Option<Vec<&str>> {
+        let below = self.sizing.as_ref()?.by_service.iter().filter(|(_, part)| *part < target);
+        Some(below.map(|(name, _)| name.as_str()).collect())
     }
 
     /// The services whose update waits for ever, each with the error of the scheduler.
@@ -216,12 +228,6 @@ fn find_race(scenario: Scenario, services: u64, is_last: bool) -> (Scenario, Opt
     (failing.into_iter().next().unwrap_or(scenario), (failed > 0).then_some((failed, seeds)))
 }
 
-fn with_random_ties(scenario: &Scenario, seed: u64) -> Scenario {
-    let mut scenario = Scenario { seed, ..scenario.clone() };
-    scenario.setup.settings.ties = Ties::Seeded;
-    scenario
-}
-
 /// Lowers the availability of a scenario to the lowest of some deployments with random ties, and returns the scenario of that
 /// one. The services that suffer are those of all of them.
 fn worst_placement(
@@ -233,7 +239,7 @@ fn worst_placement(
     let others: Vec<Scenario> = (0..seeds).map(|seed| with_random_ties(&scenario, seed)).collect();
     for other in others {
         let Some((sizing, costs)) = with_costs(&other, days) else { continue };
-        let Sizing { availability, without_data, without_some_data, without_proxy } = sizing;
+        let Sizing { availability, by_service, without_data, without_some_data, without_proxy } = sizing;
         for (all, more) in [
             (&mut worst.0.without_data, without_data),
             (&mut worst.0.without_some_data, without_some_data),
@@ -243,7 +249,11 @@ fn worst_placement(
             all.sort();
             all.dedup();
         }
-        if availability.part < worst.0.availability.part {
+        for ((_, lowest), (_, part)) in worst.0.by_service.iter_mut().zip(by_service) {
+            *lowest = lowest.min(part);
+        }
+        let rank = |availability: &Availability| (availability.weakest_part, availability.part);
+        if rank(&availability) < rank(&worst.0.availability) {
             (worst.0.availability, worst.1, scenario) = (availability, costs, other);
         }
     }

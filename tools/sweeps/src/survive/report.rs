@@ -113,7 +113,7 @@ impl Survival {
             Replicas::Percent(percent) => format!("{percent} % of the replicas run"),
         };
         format!(
-            "\nAt once: {enough} all the time. One after the other: the cluster has two minutes after each loss to \
+            "\nAt once: {enough} all the time. One after the other: the cluster has time after each loss to \
              replace the tasks,\nwhich takes a quorum of managers. A service also needs its proxy, and the data in its mounts; anonymous\nvolumes do not count.\n"
         )
     }
@@ -142,12 +142,15 @@ impl Survival {
         let then = match self.effect {
             Effect::Unharmed => String::new(),
             Effect::Pause(seconds) => format!("\nIt is back after {seconds} s."),
+            Effect::Unfinished(seconds) => {
+                format!("\nIt was not back after {seconds} s, when the trial ended.")
+            }
             Effect::Lasting(DownReason::DataLeft) => "\nIt starts elsewhere without its data.".to_owned(),
             Effect::Lasting(DownReason::TasksDown) if least > 1 => {
-                "\nIt still has fewer two minutes later.".to_owned()
+                "\nIt has fewer until a host is back.".to_owned()
             }
             Effect::Lasting(DownReason::ProxyDown | DownReason::TasksDown) => {
-                "\nIt is still down two minutes later.".to_owned()
+                "\nIt stays down until a host is back.".to_owned()
             }
         };
         format!("{first}{then}\n\n")
@@ -163,7 +166,7 @@ impl Survival {
         };
         let mut lines: String = self.services.iter().filter_map(data).collect();
         if !lines.is_empty() {
-            lines += "Host paths are assumed not to be shared, unless the scenario lists them in `shared_folders`.\n";
+            lines += "Host paths are assumed not to be shared, unless `shared_folders` lists them.\n";
         }
         let mut behind: BTreeMap<&[String], Vec<String>> = BTreeMap::new();
         for service in self.services.iter().filter(|service| !service.proxies.is_empty()) {
@@ -206,6 +209,7 @@ impl Survival {
             "unit": if self.unit == Unit::Host { "host" } else { "zone" },
             "incomplete": self.shortfalls.values().map(|(shortfall, _)| shortfall.to_json()).collect::<Value>(),
             "weakest": self.weakest().map(|weakest| &weakest.name),
+            "back_after_ns": if let Effect::Pause(seconds) = self.effect { Some(seconds * 1_000_000_000) } else { None },
             "survives": self.weakest().map(|weakest| weakest.at_once.domains.len() - 1),
             "services": self.services.iter().map(service).collect::<Value>(),
             "seeds": self.seeds,

@@ -102,6 +102,12 @@ impl Wording<'_> {
                 )
             }
             Remedy::StartFirst => format!("order: start-first, if {pronoun} can run twice"),
+            Remedy::HealthCheck if self.members().all(Service::starts_first) => {
+                "a health check that succeeds when the program answers".to_owned()
+            }
+            Remedy::HealthCheck => {
+                format!("a health check and order: start-first, if {pronoun} can run twice")
+            }
             Remedy::Withheld(_) => String::new(),
         }
     }
@@ -126,6 +132,7 @@ impl Wording<'_> {
             (_, Remedy::Volume | Remedy::Hostname) => Some("data from after the change is kept"),
             (Family::Data, _) if self.row.harm() == Harm::DataLost => Some("no data lost"),
             (Family::Data, _) => Some("one writer at a time"),
+            (_, Remedy::StopFirst) => Some("the new task gets the data"),
             (_, Remedy::Promote) if self.row.cause == Cause::NoQuorum => Some("the quorum holds"),
             _ => None,
         };
@@ -143,7 +150,9 @@ impl Wording<'_> {
             _ if self.services.iter().any(|(_, case)| self.events[case.event].kind == Kind::ColdStart) => {
                 Some(format!("{} back after the restart", self.inflect("it comes", "they come")))
             }
-            _ => Some(if had_requests { "no request fails" } else { "a task runs all the time" }.to_owned()),
+            _ => Some(
+                if had_requests { "no request fails" } else { "a replica serves all the time" }.to_owned(),
+            ),
         };
         let conflict = (!fix.conflicts.is_empty()).then(|| {
             format!(". Do not combine it with the earlier fixes: {}", self.shortage(&fix.conflicts))
@@ -177,13 +186,18 @@ impl Wording<'_> {
                 "{data} that a new version may migrate, so a rollback is not advised. Try releases on a copy."
             )
         };
+        let withholds_rollback = |remedy| {
+            matches!(remedy, Remedy::StartFirst | Remedy::HealthCheck)
+                && self.row.cause == Cause::NoRollback
+                && self.members().all(|service| service.may_migrate_data)
+        };
         let failure = || match self.row.is_tried {
             true => format!("No fix found. This did not help, or harmed data: {}.", self.remedy(None)),
             false => NONE_KNOWN.to_owned(),
         };
         match self.row.remedy {
             remedy if !self.row.shortage.is_empty() => {
-                let lacks_rollback = remedy == Remedy::StartFirst && self.row.cause == Cause::NoRollback;
+                let lacks_rollback = withholds_rollback(remedy);
                 let rest = if lacks_rollback { format!(" Also, {}", no_rollback()) } else { String::new() };
                 format!("No fix found. This was tried: {}. Then {}.{rest}", self.remedy(None), self.shortage(&self.row.shortage))
             }
@@ -208,8 +222,8 @@ impl Wording<'_> {
             Remedy::Promote if self.row.is_tried => "No fix found. Promoting workers did not keep the quorum, or harmed data.".to_owned(),
             Remedy::Promote => "No fix tried: no workers can be promoted safely so that the quorum holds.".to_owned(),
             Remedy::Volume | Remedy::Hostname => format!("Not confirmed by a trial: {}.", self.remedy(None)),
-            Remedy::StartFirst if self.row.cause == Cause::NoRollback && self.row.is_tried => format!("No fix found: start-first is not enough, and {}", no_rollback()),
-            Remedy::Pin | Remedy::StopFirst | Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread | Remedy::Restart | Remedy::Rollback | Remedy::RollbackStartFirst | Remedy::StartFirst => failure(),
+            remedy if withholds_rollback(remedy) && self.row.is_tried => format!("No fix found: start-first is not enough, and {}", no_rollback()),
+            Remedy::Pin | Remedy::StopFirst | Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread | Remedy::Restart | Remedy::Rollback | Remedy::RollbackStartFirst | Remedy::StartFirst | Remedy::HealthCheck => failure(),
         }
     }
 }

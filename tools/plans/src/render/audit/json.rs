@@ -1,5 +1,6 @@
 //! An audit for programs.
 use serde_json::{Value, json};
+use sim_core::kernel::SimDuration;
 
 use crate::audit::{Audit, Risk, RiskCase};
 use crate::findings::Level;
@@ -35,6 +36,7 @@ fn risk(risk: &Risk) -> Value {
         "data": risk.is_of_data,
         "noticed": risk.is_noticed,
         "inherent": risk.is_inherent,
+        "accepted": risk.is_accepted,
         "services": risk.services,
         "text": risk.text,
         "cause": risk.cause,
@@ -54,6 +56,9 @@ fn case(case: &RiskCase) -> Value {
         "service": case.service,
         "harm": case.harm,
         "lasts": case.seconds.map(|seconds| seconds * 1_000_000_000),
+        "downtime_ns": case.downtime.map(SimDuration::as_nanos),
+        "unfinished": case.is_unfinished,
+        "on_leader": case.is_on_leader,
         "until": case.until,
         "until_assumed": case.is_until_assumed,
         "sites": case.sites,

@@ -3,6 +3,7 @@ use reports::counted;
 
 use crate::assumption::Assumption;
 use crate::findings::{Level, ReportedFinding, Topic};
+use crate::inputs::shared_folders;
 use crate::inputs::shown::listing;
 use crate::inputs::stated::IGNORED_KEY;
 use crate::plan::{PlanReport, merged};
@@ -65,8 +66,14 @@ fn sentence_about_unknown(assumption: &Assumption, has_before: bool) -> Option<S
         "unknown" if shown < names.len() => {
             Some(format!("{}.", listing(&names[..shown], names.len(), has_before)))
         }
-        "late-failure" | "unknown" | "unknown-tag" | "uncompared-values" | "uncompared-files"
-        | "deleted-file" | IGNORED_KEY => Some(assumption.text.clone()),
+        "late-failure"
+        | "unknown"
+        | "unknown-tag"
+        | "uncompared-values"
+        | "uncompared-files"
+        | "deleted-file"
+        | IGNORED_KEY
+        | shared_folders::CODE => Some(assumption.text.clone()),
         _ => None,
     }
 }

@@ -101,6 +101,7 @@ fn service_json(report: &PlanReport, service: &ServicePlan) -> Value {
         "ports": service.ports,
         "converges": service.converges,
         "took_ns": { "min": service.took.0.as_nanos(), "max": service.took.1.as_nanos() },
+        "downtime_ns": report.downtimes.get(&service.name).map(|(min, max)| json!({ "min": min.as_nanos(), "max": max.as_nanos() })),
         "fewest_running": service.fewest,
         "requests_lost": service.lost,
         "was_sent_requests": report.requested.as_ref().map(|requested| requested.contains(&service.name)),

@@ -1,0 +1,39 @@
+//! What a search notes while a case runs.
+use std::collections::BTreeMap;
+
+use scenarios_core::runner::RunObserver;
+use sim_core::kernel::SimTime;
+use sim_core::metrics::ObjectIndex;
+use sim_core::model::{CommandId, Fact, FactRecord};
+
+use super::moments::Moments;
+
+/// A docker command of a timeline.
+pub(super) struct SentCommand {
+    pub(super) at: SimTime,
+    pub(super) line: String,
+}
+
+/// Collects the moments for further steps, and the commands that fail.
+pub(super) struct CaseObserver {
+    pub(super) moments: Moments,
+    pub(super) failed_commands: Vec<SentCommand>,
+    unanswered: BTreeMap<CommandId, SentCommand>,
+}
+
+impl CaseObserver {
+    pub(super) fn new(moments: Moments) -> Self {
+        CaseObserver { moments, failed_commands: Vec::new(), unanswered: BTreeMap::new() }
+    }
+}
+
+impl RunObserver for CaseObserver {
+    fn fact(&mut self, record: &FactRecord, _objects: &ObjectIndex) {
+        self.moments.add(record);
+        if let Fact::Command { command, line, .. } = &record.fact {
+            self.unanswered.insert(*command, SentCommand { at: record.time, line: line.to_string() });
+        } else if let Fact::Answer { command, exit, .. } = &record.fact {
+            self.failed_commands.extend(self.unanswered.remove(command).filter(|_| *exit != 0));
+        }
+    }
+}

@@ -1,0 +1,182 @@
+//! A fork of a cluster, what has been done to it, and what that has cost.
+use scenarios_core::Cluster;
+use scenarios_core::cluster::{CommandFailure, NodeState, Requests, secs};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::model::{ServiceId, TaskId, TrafficId};
+
+use crate::action::Action;
+use crate::activity::serving_replicas;
+use crate::base::Base;
+use crate::impact::{Impact, Recovery, impacts};
+use crate::settle::Unsettled;
+
+/// How often a repair is tried.
+const REPAIR_ATTEMPTS: usize = 6;
+/// The pause between two attempts. Together they outlast an election.
+const REPAIR_PAUSE: SimDuration = secs(15);
+
+/// Requests for whose answers a trial waits.
+#[derive(Clone, Debug)]
+pub struct Users {
+    /// The services that have to serve for an answer: the one that gives it, and a proxy in front of that.
+    pub services: Vec<ServiceId>,
+    /// How long the requests may take to show a change of these services, such as the poll interval of the proxy.
+    pub lag: SimDuration,
+}
+
+/// A fork of a cluster. A clone continues like the original.
+#[derive(Clone)]
+pub struct Trial<'a> {
+    base: &'a Base,
+    pub(crate) cluster: Cluster,
+    start: SimTime,
+    timeline: Vec<(SimTime, Action)>,
+    /// The services that it waits for, each with the last time at which a sample found it down.
+    pub(crate) watched: SortedMap<ServiceId, Option<SimTime>>,
+    pub(crate) users: Vec<(TrafficId, Users)>,
+    /// The hosts that were down from the start, or have been switched off.
+    pub(crate) down_hosts: SortedSet<String>,
+    /// True once a host was switched off or drained. Other nodes learn of that by gossip.
+    pub(crate) has_hit_hosts: bool,
+    pub(crate) is_registry_down: bool,
+    pub(crate) leaderless: SimDuration,
+    /// The newest task before the latest wait.
+    pub(crate) newest: Option<TaskId>,
+    /// How the latest wait has ended. None if anything has happened since.
+    pub(crate) ending: Option<Result<(), Unsettled>>,
+}
+
+impl<'a> Trial<'a> {
+    /// Forks a cluster. The trial waits for all services that serve now, except for jobs.
+    #[must_use]
+    pub fn new(base: &'a Base) -> Self {
+        let cluster = base.fork();
+        let is_job =
+            |id: &ServiceId| cluster.objects().service(*id).is_some_and(|service| service.mode.is_job());
+        let watched =
+            serving_replicas(&cluster).keys().filter(|id| !is_job(id)).map(|id| (*id, None)).collect();
+        let unready = cluster.nodes().into_iter().filter(|node| node.state != NodeState::Ready);
+        Trial {
+            base,
+            start: cluster.now(),
+            timeline: Vec::new(),
+            watched,
+            users: Vec::new(),
+            down_hosts: unready.map(|node| node.host).collect(),
+            has_hit_hosts: false,
+            is_registry_down: false,
+            leaderless: SimDuration::ZERO,
+            newest: None,
+            ending: None,
+            cluster,
+        }
+    }
+
+    /// Waits for these services instead.
+    #[must_use]
+    pub fn watching(self, services: impl IntoIterator<Item = ServiceId>) -> Self {
+        Trial { watched: services.into_iter().map(|id| (id, None)).collect(), ..self }
+    }
+
+    /// Starts to send requests, and waits for their answers from now on.
+    pub fn send(&mut self, requests: Requests, users: Users) -> TrafficId {
+        let source = self.cluster.send(requests);
+        self.users.push((source, users));
+        source
+    }
+
+    /// Does something to the cluster.
+    ///
+    /// # Errors
+    /// If docker refuses a command, or does not answer.
+    ///
+    /// # Panics
+    /// If a fault names a host that the cluster does not have.
+    pub fn apply(&mut self, action: Action) -> Result<(), CommandFailure> {
+        match &action {
+            Action::Crash(hosts) => self.down_hosts.extend(hosts.iter().cloned()),
+            Action::Restart(hosts) => self.down_hosts.retain(|host| !hosts.contains(host)),
+            Action::Registry { is_reachable, .. } => self.is_registry_down = !is_reachable,
+            Action::SetAvailability { .. }
+            | Action::ForceUpdate(_)
+            | Action::Release { .. }
+            | Action::Command(_) => {}
+        }
+        self.has_hit_hosts |= matches!(action, Action::Crash(_) | Action::SetAvailability { .. });
+        self.ending = None;
+        let at = self.cluster.now();
+        let result = action.apply_to(&mut self.cluster);
+        self.timeline.push((at, action));
+        result
+    }
+
+    /// Switches hosts off.
+    ///
+    /// # Panics
+    /// If the cluster does not have one of them.
+    pub fn crash(&mut self, hosts: Vec<String>) {
+        self.apply(Action::Crash(hosts)).expect("only commands can fail");
+    }
+
+    /// Like [`Self::apply`], but repeats a command that fails, as an operator would during an election.
+    ///
+    /// # Errors
+    /// The failure of the last attempt.
+    pub fn repair(&mut self, action: &Action) -> Result<(), CommandFailure> {
+        for _ in 1..REPAIR_ATTEMPTS {
+            match self.apply(action.clone()) {
+                Err(CommandFailure::Failed(_) | CommandFailure::NoAnswer) => self.run_for(REPAIR_PAUSE),
+                result => return result,
+            }
+        }
+        self.apply(action.clone())
+    }
+
+    /// Lets a fixed time pass.
+    pub fn run_for(&mut self, time: SimDuration) {
+        self.ending = None;
+        self.cluster.run_for(time);
+    }
+
+    /// The cluster as it is now.
+    #[must_use]
+    pub fn cluster(&self) -> &Cluster {
+        &self.cluster
+    }
+
+    /// When the trial began.
+    #[must_use]
+    pub fn start(&self) -> SimTime {
+        self.start
+    }
+
+    /// The actions so far, each with its time.
+    #[must_use]
+    pub fn timeline(&self) -> &[(SimTime, Action)] {
+        &self.timeline
+    }
+
+    /// For how long the swarm had no leader while the trial waited, in whole seconds.
+    #[must_use]
+    pub fn leaderless(&self) -> SimDuration {
+        self.leaderless
+    }
+
+    /// The impact on each service so far, beyond that in a run without the actions.
+    #[must_use]
+    pub fn impacts(&self) -> SortedMap<String, Impact> {
+        let period = self.start..self.cluster.now();
+        let mut impacts = impacts(&self.cluster.recording(), &period);
+        if impacts.values().all(|impact| impact.outages.is_empty()) {
+            return impacts;
+        }
+        let anyway = self.base.outages_without_actions(period.end);
+        for (name, impact) in &mut impacts {
+            impact.subtract(anyway.get(name).map_or(&[], Vec::as_slice), &period);
+            if impact.recovery == Recovery::NotYet && self.has_given_up_on(name) {
+                impact.recovery = Recovery::Never;
+            }
+        }
+        impacts
+    }
+}

@@ -1,0 +1,267 @@
+//! What a case of `swarm-sim storm FILE` breaks, and why.
+use plans::internal::shortened;
+use reports::locale::Locale;
+use reports::phrases::{joined, list};
+use reports::{counted, plural, why};
+use scenarios::internal::run_for_unmet;
+use scenarios::reporting::finished_run;
+use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
+use scenarios::storm::internal::{Base, Case, Need, Report};
+use scenarios::{ExpectationSubject, ExtendedCondition, NodeCondition, Scenario};
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::Fact;
+use sim_core::record::Keep;
+use trials::internal::{Recovery, whole_seconds};
+
+use super::super::describe;
+use crate::advice;
+
+/// A finding names at most so many expectations, and so many failed commands.
+const LINES_MAX: usize = 3;
+
+/// The findings of a search.
+pub(super) struct Findings {
+    /// What fails without any added fault.
+    pub(super) anyway: Option<Finding>,
+    /// One for each of [`Report::found`].
+    pub(super) found: Vec<Finding>,
+}
+
+/// A case that fails.
+pub(super) struct Finding {
+    /// A sentence for each service or expectation that fails.
+    pub(super) failures: Vec<String>,
+    /// The services that fail. Empty if the scenario has expectations of its own.
+    pub(super) services: Vec<ServiceFailure>,
+    /// The lines of the expectations that fail. Empty unless the scenario has its own.
+    pub(super) lines: Vec<usize>,
+    /// A line for each added fault.
+    pub(super) faults: Vec<String>,
+    pub(super) causes: Vec<String>,
+}
+
+/// How a service fails in a case.
+pub(super) struct ServiceFailure {
+    pub(super) name: String,
+    /// The needs that are not met.
+    pub(super) needs: Vec<Need>,
+    /// Its downtime, beyond that of the scenario itself.
+    pub(super) downtime: SimDuration,
+    own_downtime: SimDuration,
+    /// True if it is down when the run ends.
+    pub(super) is_unfinished: bool,
+    /// Its replicas, if all run in the end, but the scenario alone leaves it with more.
+    stays_at: Option<u64>,
+    has_one_replica: bool,
+}
+
+impl Findings {
+    /// Runs the cases of a report again, to explain them.
+    pub(super) fn of(base: &Base, report: &Report) -> Self {
+        if report.found.is_empty() && report.broken_anyway.is_empty() {
+            return Findings { anyway: None, found: Vec::new() };
+        }
+        let own = Case::default();
+        let failing_anyway = failed_commands(&run_with_facts(&base.read(&base.text(&own)), None));
+        let finding = |case, broken| Finding::of(base, case, broken, &failing_anyway);
+        Findings {
+            anyway: (!report.broken_anyway.is_empty()).then(|| finding(&own, &report.broken_anyway)),
+            found: report.found.iter().map(|found| finding(&found.case, &found.broken)).collect(),
+        }
+    }
+}
+
+impl Finding {
+    /// `broken` are indices of expectations. `failing_anyway` are the commands that also fail without any added fault.
+    fn of(base: &Base, case: &Case, broken: &[usize], failing_anyway: &[(String, SimTime)]) -> Self {
+        let scenario = base.read(&base.text(case));
+        let (outcome, unmet) = run_for_unmet(&scenario, Locale::ENGLISH);
+        let is_about_data = |index: &usize| {
+            let conditions = scenario.expectations[*index].extended_conditions();
+            conditions.iter().any(|condition| matches!(condition, ExtendedCondition::Data(_)))
+        };
+        let mut broken = broken.to_vec();
+        broken.sort_by_key(|index| !is_about_data(index));
+
+        let subject = &scenario.expectations[broken[0]].subject;
+        // An objective is only judged at the end of its window, when the service may long be back.
+        let outage = base.survival.get(broken[0]).filter(|check| check.need == Need::Replica);
+        let outage = outage.and_then(|check| check.first_added_outage(&outcome.recording));
+        let failed_at = outage.or(unmet[broken[0]].as_ref().map(|failure| failure.at));
+        let until_failure = run_with_facts(&scenario, answered(&scenario, subject).or(failed_at));
+        let mut defeated = failed_commands(&until_failure);
+        defeated.retain(|(line, _)| failing_anyway.iter().all(|(known, _)| known != line));
+        let mut causes = Vec::new();
+        for (line, at) in defeated.into_iter().take(LINES_MAX) {
+            causes.push(format!("`docker {line}` fails at {} s", at.since(SimTime::ZERO).as_secs()));
+        }
+        // The first conclusion about a service sums up its state. Any later one can say how its data was lost.
+        let mut conclusions = conclusions(&scenario, subject, until_failure);
+        if is_about_data(&broken[0]) {
+            conclusions.truncate(LINES_MAX + 1);
+            conclusions.iter_mut().take(1).for_each(|state| state.insert_str(0, "afterwards, "));
+        } else {
+            conclusions.truncate(if base.survival.is_empty() { 2 } else { 1 });
+        }
+        causes.extend(conclusions);
+
+        let faults = base.words(case);
+        if base.survival.is_empty() {
+            let lines =
+                broken.iter().map(|index| base.scenario.expectations[*index].at.line as usize).collect();
+            let failures = failed_expectations(base, &broken, &outcome);
+            return Finding { failures, services: Vec::new(), lines, faults, causes };
+        }
+        let services = ServiceFailure::all(base, &broken, &outcome);
+        let sentence =
+            if faults.is_empty() { ServiceFailure::without_faults } else { ServiceFailure::sentence };
+        Finding {
+            failures: services.iter().map(sentence).collect(),
+            services,
+            lines: Vec::new(),
+            faults,
+            causes,
+        }
+    }
+}
+
+impl ServiceFailure {
+    /// The services of the `broken` checks, in their order.
+    fn all(base: &Base, broken: &[usize], outcome: &RunOutcome) -> Vec<Self> {
+        let mut failures: Vec<Self> = Vec::new();
+        for check in broken.iter().map(|index| &base.survival[*index]) {
+            match failures.iter_mut().find(|failure| failure.name == check.service) {
+                Some(failure) => failure.needs.push(check.need),
+                None => failures.push(Self::of(base, &check.service, check.need, outcome)),
+            }
+        }
+        failures
+    }
+
+    fn of(base: &Base, name: &str, need: Need, outcome: &RunOutcome) -> Self {
+        let checks = || base.survival.iter().filter(|check| check.service == name);
+        let check = checks().find(|check| check.need == Need::Replica).expect("each service needs a replica");
+        let impact = check.impact(&outcome.recording);
+        let last = impact.replicas.last().map(|(_, counts)| *counts).unwrap_or_default();
+        ServiceFailure {
+            name: name.to_owned(),
+            needs: vec![need],
+            downtime: impact.downtime.saturating_sub(check.own_downtime),
+            own_downtime: check.own_downtime,
+            is_unfinished: impact.recovery != Recovery::Recovered,
+            stays_at: (last.lost == 0 && last.serving >= last.desired.max(1) && check.is_replicated)
+                .then_some(last.desired),
+            has_one_replica: base.bounds.are_repaired
+                && checks().any(|check| check.need == Need::Recovery(1)),
+        }
+    }
+
+    /// The sentence for a service that fails although no fault was added.
+    fn without_faults(&self) -> String {
+        let what = if self.needs[0] == Need::Data {
+            "loses its data"
+        } else {
+            "does not keep all its replicas running"
+        };
+        format!("{} {what}", self.name)
+    }
+
+    /// `db, which has one replica, loses its data and is down for 23 s`
+    fn sentence(&self) -> String {
+        let harms: Vec<String> = self.needs.iter().map(|need| self.harm(*need)).collect();
+        let remark = if self.has_one_replica { ", which has one replica," } else { "" };
+        format!("{}{remark} {}", self.name, joined(&harms, "and"))
+    }
+
+    /// How it has failed a need, as the predicate of a sentence: `is down for 12 s`.
+    fn harm(&self, need: Need) -> String {
+        match (need, self.stays_at) {
+            (Need::Data, _) => "loses its data".to_owned(),
+            (Need::Recovery(wanted), Some(replicas)) => {
+                format!("stays at {} instead of {wanted}", counted(replicas, "replica"))
+            }
+            (Need::Recovery(_), None) => "still lacks replicas after an hour".to_owned(),
+            (Need::Replica, _) if self.downtime < SimDuration::from_secs(1) => {
+                "is down for less than a second".to_owned()
+            }
+            (Need::Replica, _) => {
+                let at_least = if self.is_unfinished { "at least " } else { "" };
+                let more = if self.own_downtime.is_zero() { "" } else { " more than without the fault" };
+                format!("is down for {at_least}{} s{more}", whole_seconds(self.downtime))
+            }
+        }
+    }
+}
+
+/// A sentence for each of the first failed expectations, and the line numbers of the others.
+fn failed_expectations(base: &Base, broken: &[usize], outcome: &RunOutcome) -> Vec<String> {
+    let line = |index: &usize| {
+        let judgement = &outcome.judgements[*index];
+        let line = base.scenario.expectations[*index].at.line;
+        format!("line {line}, {}: {}", judgement.expected, shortened(&judgement.seen))
+    };
+    let more =
+        broken.iter().skip(LINES_MAX).map(|index| base.scenario.expectations[*index].at.line.to_string());
+    let more: Vec<String> = more.collect();
+    let rest = (!more.is_empty())
+        .then(|| format!("and {} {}", plural(more.len() as u64, "line", "lines"), list(more.clone())));
+    broken.iter().take(LINES_MAX).map(line).chain(rest).collect()
+}
+
+/// The run of a scenario up to a time, or to its end.
+fn run_with_facts(scenario: &Scenario, until: Option<SimTime>) -> RunOutcome {
+    let mut scenario = Scenario { expectations: Vec::new(), ..scenario.clone() };
+    scenario.setup.until = until.unwrap_or(scenario.setup.until);
+    runner::run_for_story(
+        &scenario,
+        RunOptions { keep: Keep::Facts, ..RunOptions::default() },
+        &mut NoRunObserver,
+    )
+}
+
+/// When docker has answered the command of an expectation with an error. Such an expectation is only judged later.
+fn answered(scenario: &Scenario, subject: &ExpectationSubject) -> Option<SimTime> {
+    let ExpectationSubject::Command { commands, .. } = subject else { return None };
+    let is_error =
+        |fact: &Fact| matches!(fact, Fact::Answer { command, exit: 1.., .. } if commands.contains(command));
+    run_with_facts(scenario, None)
+        .recording
+        .facts
+        .iter()
+        .find(|record| is_error(&record.fact))
+        .map(|record| record.time)
+}
+
+/// The commands that docker has answered with an error, each with when it was sent.
+fn failed_commands(outcome: &RunOutcome) -> Vec<(String, SimTime)> {
+    let failed = outcome.recording.facts.iter().filter_map(|record| {
+        let Fact::Command { command, line, .. } = &record.fact else { return None };
+        let has_errors = !outcome.recording.command_details(*command).errors.is_empty();
+        has_errors.then(|| (line.to_string(), record.time))
+    });
+    failed.collect()
+}
+
+/// What `why` concludes about the subject of an expectation at the end of a run.
+fn conclusions(scenario: &Scenario, subject: &ExpectationSubject, mut outcome: RunOutcome) -> Vec<String> {
+    let subject = match subject {
+        ExpectationSubject::Service { name, .. } => format!("service/{name}"),
+        ExpectationSubject::Task { task, .. } => format!("service/{}", task.service),
+        // `why` judges the health of a node, and not how many tasks it has.
+        ExpectationSubject::Node { conditions, .. }
+            if conditions.iter().all(|condition| matches!(condition, NodeCondition::Running(_))) =>
+        {
+            return Vec::new();
+        }
+        ExpectationSubject::Node { host, .. } => scenario.setup.hosts[*host].name.clone(),
+        ExpectationSubject::Cluster { .. } => "managers".to_owned(),
+        ExpectationSubject::Traffic { name, .. } | ExpectationSubject::Command { name, .. } => name.clone(),
+    };
+    let mut scenario = Scenario { expectations: Vec::new(), ..scenario.clone() };
+    scenario.setup.until = outcome.recording.ended;
+    advice::check_causes(&scenario, &mut outcome);
+    let info = describe(&scenario, "");
+    why(&finished_run(&info, &outcome, &[]), &subject)
+        .map(|answer| answer.conclusions().to_vec())
+        .unwrap_or_default()
+}

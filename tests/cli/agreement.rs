@@ -1,0 +1,289 @@
+//! Stacks about which the commands have to give the same, known answer. `generated::agreement` has the general properties.
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use expect_test::expect;
+
+use crate::common::{folder, run};
+
+/// A folder `home` with these files.
+fn home(test: &str, files: &[(&str, &str)]) -> PathBuf {
+    let folder = folder(&format!("agreement-{test}")).join("home");
+    fs::create_dir_all(&folder).expect("the folder is writable");
+    for (name, text) in files {
+        fs::write(folder.join(name), text).expect("the folder is writable");
+    }
+    folder
+}
+
+/// For each command: its exit code, and those sentences of its output that have one of the `words`.
+fn sentences(folder: &Path, lines: &[&str], words: &[&str]) -> String {
+    let mut transcript = String::new();
+    for line in lines {
+        let ran = run(folder, &line.split(' ').collect::<Vec<_>>());
+        transcript += &format!("$ {line} (exit {})\n", ran.code);
+        let text = (ran.stdout + &ran.stderr).replace("if: ", ". ").replace("also: ", ". ");
+        let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+        for sentence in text.split(". ").filter(|sentence| words.iter().any(|word| sentence.contains(word))) {
+            transcript += &format!("{}\n", sentence.trim());
+        }
+    }
+    transcript
+}
+
+#[test]
+fn a_slow_start_counts_as_downtime_everywhere() {
+    let stack = "x-swarm-sim: { managers: 3, workers: 2 }
+services:
+  ui: { image: 'kibana:8.15.0', ports: ['5601:5601'], deploy: { placement: { constraints: [node.role==worker] } } }";
+    let lines = [
+        "audit s.yml",
+        "storm s.yml --faults crash --runs 5",
+        "survive s.yml --seeds 0..1 --orders 1",
+        "size s.yml --keep 99.999%",
+    ];
+    expect![[r#"
+        $ audit s.yml (exit 1)
+        2 WARNING If the node of ui fails or is drained, it is down for up to 50 s
+        $ storm s.yml --faults crash --runs 5 (exit 1)
+        home_ui, which has one replica, is down for 41 s
+        $ survive s.yml --seeds 0..1 --orders 1 (exit 0)
+        It is back after 48 s
+        $ size s.yml --keep 99.999% (exit 1)
+        More workers do not help: home_ui is available only 99.9981 % of the time
+        Each host fails once in 30 days, never two at once, and is back after an hour
+    "#]].assert_eq(&sentences(
+        &home("slow", &[("s.yml", stack)]),
+        &lines,
+        &["is down for", "back after", "available only"],
+    ));
+}
+
+#[test]
+fn a_database_that_locks_its_data_recovers_from_a_paused_update() {
+    let old = "services:
+  db:
+    image: mongo:7.0.13
+    ports: ['27017:27017']
+    volumes: ['/mnt/shared/db:/data/db']
+    deploy: { update_config: { order: start-first } }";
+    let folder = home("locked", &[("old.yml", old), ("s.yml", &old.replace("0.13", "0.14"))]);
+    let lines =
+        ["plan -c s.yml --was old.yml", "storm s.yml --faults update --runs 1", "audit s.yml --details"];
+    expect![[r#"
+        $ plan -c s.yml --was old.yml (exit 1)
+        [s.yml:6] db does not answer for 11 s
+        Assumed from the name to be shared by all nodes: /mnt/shared
+        $ storm s.yml --faults update --runs 1 (exit 1)
+        home_db, which has one replica, is down for 8 s
+        Assumed from the name to be shared by all nodes: /mnt/shared
+        $ audit s.yml --details (exit 0)
+        It has one replica, which has to start elsewhere
+        Scenario: 01-single-replica.yaml 2 WARNING If the service is updated, db is down for about 8 s
+        Assumed from the name to be shared by all nodes: /mnt/shared
+    "#]].assert_eq(&sentences(
+        &folder,
+        &lines,
+        &["does not answer", "one replica,", "is updated,", "from the name"],
+    ));
+}
+
+#[test]
+fn a_path_that_looks_shared_loses_no_data_in_any_command() {
+    let stack = "services: { db: { image: 'mongo:7.0.14', volumes: ['/mnt/shared/db:/data/db'] } }";
+    let folder = home("shared", &[("s.yml", stack), ("local.yml", &stack.replace("mnt/shared", "srv"))]);
+    for command in [
+        "plan -c FILE",
+        "audit FILE",
+        "storm FILE --faults crash --runs 8",
+        "survive FILE --seeds 0..1 --orders 1",
+        "size FILE --workers 1",
+    ] {
+        let about_data = |file| {
+            let words = ["without its data", "loses its data", "left behind", "from the name to be shared"];
+            sentences(&folder, &[&command.replace("FILE", file)], &words)
+        };
+        let (shared, local) = (about_data("s.yml"), about_data("local.yml"));
+        assert!(shared.lines().count() == 2 && shared.contains("by all nodes: /mnt/shared"), "{shared}");
+        assert!(local.lines().count() > 1 && !local.contains("from the name"), "{local}");
+    }
+}
+
+#[test]
+fn the_worst_case_is_on_the_leader_whatever_the_services_are_called() {
+    let stack =
+        "services: { admin: { image: 'shop/admin:1' }, web: { image: 'shop/web:1', ports: ['80:80'] } }";
+    let folder = home("leader", &[("a.yml", stack), ("z.yml", &stack.replace("{ admin:", "{ worker:"))]);
+    let lines = ["audit a.yml", "audit z.yml", "compare a.yml z.yml --seeds 0..2"];
+    expect![[r#"
+        $ audit a.yml (exit 1)
+        Tried: down for up to 4 s
+        2 WARNING If the node of web fails or is drained, it is down for up to 61 s
+        That time is for a node that is also the leader; otherwise it is up to 17 s
+        Tried: down for up to 9 s
+        4 WARNING If the node of admin fails or is drained, it is down for up to 61 s
+        That time is for a node that is also the leader; otherwise it is up to 17 s
+        $ audit z.yml (exit 1)
+        Tried: down for up to 4 s
+        2 WARNING If the node of web fails or is drained, it is down for up to 61 s
+        That time is for a node that is also the leader; otherwise it is up to 17 s
+        Tried: down for up to 9 s
+        4 WARNING If the node of worker fails or is drained, it is down for up to 61 s
+        That time is for a node that is also the leader; otherwise it is up to 17 s
+        $ compare a.yml z.yml --seeds 0..2 (exit 2)
+    "#]].assert_eq(&sentences(&folder, &lines, &["down for up to", "also the leader", "of each host"]));
+}
+
+const SITE: &str = "services:
+  web:
+    image: shop/web:1
+    environment: { DATABASE_URL: 'postgres://db:5432/shop' }
+    ports: ['80:80']
+    deploy: { replicas: 2 }
+  db:
+    image: postgres:16.4
+    environment: { POSTGRES_PASSWORD: example }
+    volumes: ['data:/var/lib/postgresql/data']
+    deploy: { placement: { constraints: [node.hostname == worker-1] } }
+volumes: { data: {} }
+";
+
+#[test]
+fn a_site_with_a_pinned_database_can_pass_the_audit() {
+    let check = "healthcheck: { test: [CMD, probe], interval: 5s }\n    deploy: { replicas: 2, update_config: { order: start-first } }";
+    let checked = SITE.replace("deploy: { replicas: 2 }", check);
+    let accepted = checked.replace("  db:\n", "  db:\n    x-swarm-sim: { accept: [tied-to-node] }\n");
+    let folder = home("site", &[("site.yml", SITE), ("checked.yml", &checked), ("accepted.yml", &accepted)]);
+    let lines = [
+        "audit site.yml --workers 2 --details",
+        "audit checked.yml --workers 2 --accept db:tied-to-node",
+        "audit checked.yml --workers 2 --accept web:tied-to-node",
+        "audit checked.yml --workers 2 --accept bd:tied-to-node",
+        "audit accepted.yml --workers 2",
+        "plan -c accepted.yml --details",
+    ];
+    expect![[r#"
+        $ audit site.yml --workers 2 --details (exit 1)
+        To live with it: --accept db:tied-to-node
+        Fix: a health check and order: start-first, if it can run twice
+        docker service update --detach --health-cmd your-check --health-interval 5s --health-start-period 60s --update-order start-first --rollback-order start-first site_web Scenario: 02-no-rollback.yaml 3 NOTE If a node of web fails, some requests to it fail for about 5 s
+        $ audit checked.yml --workers 2 --accept db:tied-to-node (exit 0)
+        Accepted: tied-to-node (db)
+        $ audit checked.yml --workers 2 --accept web:tied-to-node (exit 1)
+        To live with it: --accept db:tied-to-node
+        $ audit checked.yml --workers 2 --accept bd:tied-to-node (exit 2)
+        error: --accept names `bd`, but there is no such service help: the services are checked_db and checked_web
+        $ audit accepted.yml --workers 2 (exit 0)
+        Accepted: tied-to-node (db)
+        $ plan -c accepted.yml --details (exit 0)
+    "#]].assert_eq(&sentences(
+        &folder,
+        &lines,
+        &["health check and", "--health-cmd", "--accept", "Accepted", "`accept`"],
+    ));
+}
+
+#[test]
+fn a_risk_can_be_accepted_by_the_name_that_either_command_gives_it() {
+    let unpinned = SITE.replace("[node.hostname == worker-1]", "[]");
+    let folder = home("alias", &[("s.yml", &unpinned)]);
+    let lines = [
+        "audit s.yml --workers 1 --fail-on data",
+        "audit s.yml --workers 1 --fail-on data --accept db:volume-left-behind",
+        "plan -c s.yml --accept db:local-volume",
+    ];
+    expect![[r#"
+        $ audit s.yml --workers 1 --fail-on data (exit 1)
+        $ audit s.yml --workers 1 --fail-on data --accept db:volume-left-behind (exit 0)
+        Accepted: local-volume (db)
+        $ plan -c s.yml --accept db:local-volume (exit 0)
+        Accepted: volume-left-behind (db)
+    "#]].assert_eq(&sentences(&folder, &lines, &["Accepted"]));
+}
+
+#[test]
+fn many_replicas_of_one_service_do_not_hide_another_from_size() {
+    let folder =
+        home("weakest", &[("two.yml", SITE), ("twenty.yml", &SITE.replace("replicas: 2", "replicas: 20"))]);
+    let lines = ["size two.yml --keep 99.99%", "size twenty.yml --keep 99.99%"];
+    expect![[r#"
+        $ size two.yml --keep 99.99% (exit 1)
+        There is nothing to size: no service reserves memory or CPU, so any node has room
+        More workers do not help: home_db is available only 99.8611 % of the time
+        All services but home_db reach the target with 1 worker
+        $ size twenty.yml --keep 99.99% (exit 1)
+        There is nothing to size: no service reserves memory or CPU, so any node has room
+        More workers do not help: home_db is available only 99.8611 % of the time
+        All services but home_db reach the target with 1 worker
+    "#]].assert_eq(&sentences(
+        &folder,
+        &lines,
+        &["nothing to size", "do not help", "enough", "All services but"],
+    ));
+}
+
+#[test]
+fn an_outage_that_outlasts_a_trial_is_not_said_to_be_permanent() {
+    let stack = "services: { web: { image: app, ports: ['80:80'], deploy: { restart_policy: { delay: 2h }, placement: { constraints: [node.role == worker] } } } }";
+    let lines = ["audit s.yml --workers 2", "survive s.yml --workers 2 --seeds 0..1 --orders 1"];
+    expect![[r#"
+        $ audit s.yml --workers 2 (exit 1)
+        Tried: down for more than 10 min, when the trial ended
+        2 WARNING If the node of web fails, it is down for more than 20 min, when the trial ended
+        3 WARNING If all hosts restart, web is down for more than 10 min, when the trial ended
+        $ survive s.yml --workers 2 --seeds 0..1 --orders 1 (exit 0)
+        It was not back after 600 s, when the trial ended
+    "#]].assert_eq(&sentences(&home("unfinished", &[("s.yml", stack)]), &lines, &["trial ended"]));
+}
+
+#[test]
+fn a_storm_counts_only_what_its_faults_add() {
+    let dead = "name: dead
+cluster: { managers: 1, workers: 1 }
+images: { app: { health: { until: 30s, interval: 2s, retries: 2 } } }
+timeline: [{ at: 0s, docker: service create -d --name web --replicas 2 --restart-max-attempts 1 app }]
+until: 120s";
+    let frozen = "name: frozen
+cluster: { managers: [m1], workers: [w1] }
+timeline:
+  - { at: 0s, docker: service create -d --name web --constraint node.role==worker nginx }
+  - { at: 40s, fault: { freeze: w1, for: 120s } }
+until: 200s";
+    let scaled = "name: scaled
+cluster: { managers: [m1], workers: [w1, w2] }
+timeline:
+  - { at: 0s, docker: service create -d --name web --replicas 3 nginx }
+  - { at: 40s, docker: service scale -d web=4 }";
+    let folder = home("storms", &[("dead.yaml", dead), ("frozen.yaml", frozen), ("scaled.yaml", scaled)]);
+    let lines = [
+        "storm dead.yaml --faults crash --runs 2",
+        "storm frozen.yaml --faults kill_task --runs 1",
+        "storm scaled.yaml --faults crash --runs 6",
+    ];
+    expect![[r#"
+        $ storm dead.yaml --faults crash --runs 2 (exit 1)
+        dead.yaml fails even without an added fault
+        $ storm frozen.yaml --faults kill_task --runs 1 (exit 0)
+        web is down for 120 s without any added fault, which does not count
+        $ storm scaled.yaml --faults crash --runs 6 (exit 1)
+        web stays at 3 replicas instead of 4
+    "#]].assert_eq(&sentences(
+        &folder,
+        &lines,
+        &["without an added", "is down for", "stays at", "still lacks"],
+    ));
+}
+
+#[test]
+fn a_storm_repeats_a_repair_that_falls_into_an_election() {
+    let stack = "services: { agent: { image: 'shop/agent:1', deploy: { mode: global } } }";
+    let lines = ["storm s.yml --faults cut,drain --runs 800"];
+    expect![[r#"
+        $ storm s.yml --faults cut,drain --runs 800 (exit 0)
+        No failure of s.yml in all 16 single faults, 588 of 654 pairs and 196 triples
+    "#]].assert_eq(&sentences(
+        &home("repair", &[("s.yml", stack)]),
+        &lines,
+        &["No failure", "lacks replicas", "break"],
+    ));
+}
