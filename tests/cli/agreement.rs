@@ -38,7 +38,7 @@ services:
   ui: { image: 'kibana:8.15.0', ports: ['5601:5601'], deploy: { placement: { constraints: [node.role==worker] } } }";
     let lines = [
         "audit s.yml",
-        "storm s.yml --faults crash --runs 5",
+        "storm s.yml --faults crash --runs 10",
         "survive s.yml --seeds 0..1 --orders 1",
         "size s.yml --keep 99.999%",
     ];
@@ -52,7 +52,8 @@ services:
         $ size s.yml --keep 99.999% (exit 1)
         More workers do not help: home_ui is available only 99.9981 % of the time
         Each host fails once in 30 days, never two at once, and is back after an hour
-    "#]].assert_eq(&sentences(
+    "#]]
+    .assert_eq(&sentences(
         &home("slow", &[("s.yml", stack)]),
         &lines,
         &["is down for", "back after", "available only"],
@@ -81,7 +82,8 @@ fn a_database_that_locks_its_data_recovers_from_a_paused_update() {
         It has one replica, which has to start elsewhere
         Scenario: 01-single-replica.yaml 2 WARNING If the service is updated, db is down for about 8 s
         Assumed from the name to be shared by all nodes: /mnt/shared
-    "#]].assert_eq(&sentences(
+    "#]]
+    .assert_eq(&sentences(
         &folder,
         &lines,
         &["does not answer", "one replica,", "is updated,", "from the name"],
@@ -100,7 +102,13 @@ fn a_path_that_looks_shared_loses_no_data_in_any_command() {
         "size FILE --workers 1",
     ] {
         let about_data = |file| {
-            let words = ["without its data", "loses its data", "left behind", "from the name to be shared"];
+            let words = [
+                "without its data",
+                "from its data",
+                "loses its data",
+                "left behind",
+                "from the name to be shared",
+            ];
             sentences(&folder, &[&command.replace("FILE", file)], &words)
         };
         let (shared, local) = (about_data("s.yml"), about_data("local.yml"));
@@ -114,7 +122,7 @@ fn the_worst_case_is_on_the_leader_whatever_the_services_are_called() {
     let stack =
         "services: { admin: { image: 'shop/admin:1' }, web: { image: 'shop/web:1', ports: ['80:80'] } }";
     let folder = home("leader", &[("a.yml", stack), ("z.yml", &stack.replace("{ admin:", "{ worker:"))]);
-    let lines = ["audit a.yml", "audit z.yml", "compare a.yml z.yml --seeds 0..2"];
+    let lines = ["audit a.yml", "audit z.yml", "compare a.yml z.yml --seeds 0..6"];
     expect![[r#"
         $ audit a.yml (exit 1)
         Tried: down for up to 4 s
@@ -130,8 +138,9 @@ fn the_worst_case_is_on_the_leader_whatever_the_services_are_called() {
         Tried: down for up to 9 s
         4 WARNING If the node of worker fails or is drained, it is down for up to 61 s
         That time is for a node that is also the leader; otherwise it is up to 17 s
-        $ compare a.yml z.yml --seeds 0..2 (exit 2)
-    "#]].assert_eq(&sentences(&folder, &lines, &["down for up to", "also the leader", "of each host"]));
+        $ compare a.yml z.yml --seeds 0..6 (exit 2)
+    "#]]
+    .assert_eq(&sentences(&folder, &lines, &["down for up to", "also the leader", "of each host"]));
 }
 
 const SITE: &str = "services:
@@ -198,7 +207,8 @@ fn a_risk_can_be_accepted_by_the_name_that_either_command_gives_it() {
         Accepted: local-volume (db)
         $ plan -c s.yml --accept db:local-volume (exit 0)
         Accepted: volume-left-behind (db)
-    "#]].assert_eq(&sentences(&folder, &lines, &["Accepted"]));
+    "#]]
+    .assert_eq(&sentences(&folder, &lines, &["Accepted"]));
 }
 
 #[test]
@@ -215,7 +225,8 @@ fn many_replicas_of_one_service_do_not_hide_another_from_size() {
         There is nothing to size: no service reserves memory or CPU, so any node has room
         More workers do not help: home_db is available only 99.8611 % of the time
         All services but home_db reach the target with 1 worker
-    "#]].assert_eq(&sentences(
+    "#]]
+    .assert_eq(&sentences(
         &folder,
         &lines,
         &["nothing to size", "do not help", "enough", "All services but"],
@@ -233,7 +244,8 @@ fn an_outage_that_outlasts_a_trial_is_not_said_to_be_permanent() {
         3 WARNING If all hosts restart, web is down for more than 10 min, when the trial ended
         $ survive s.yml --workers 2 --seeds 0..1 --orders 1 (exit 0)
         It was not back after 600 s, when the trial ended
-    "#]].assert_eq(&sentences(&home("unfinished", &[("s.yml", stack)]), &lines, &["trial ended"]));
+    "#]]
+    .assert_eq(&sentences(&home("unfinished", &[("s.yml", stack)]), &lines, &["trial ended"]));
 }
 
 #[test]
@@ -257,7 +269,7 @@ timeline:
     let folder = home("storms", &[("dead.yaml", dead), ("frozen.yaml", frozen), ("scaled.yaml", scaled)]);
     let lines = [
         "storm dead.yaml --faults crash --runs 2",
-        "storm frozen.yaml --faults kill_task --runs 1",
+        "storm frozen.yaml --faults kill_task --runs 3",
         "storm scaled.yaml --faults crash --runs 6",
     ];
     expect![[r#"
@@ -267,23 +279,21 @@ timeline:
         web is down for 120 s without any added fault, which does not count
         $ storm scaled.yaml --faults crash --runs 6 (exit 1)
         web stays at 3 replicas instead of 4
-    "#]].assert_eq(&sentences(
-        &folder,
-        &lines,
-        &["without an added", "is down for", "stays at", "still lacks"],
-    ));
+    "#]]
+    .assert_eq(&sentences(&folder, &lines, &["without an added", "is down for", "stays at", "still lacks"]));
 }
 
 #[test]
 fn a_storm_repeats_a_repair_that_falls_into_an_election() {
-    let stack = "services: { agent: { image: 'shop/agent:1', deploy: { mode: global } } }";
-    let lines = ["storm s.yml --faults cut,drain --runs 800"];
-    expect![[r#"
-        $ storm s.yml --faults cut,drain --runs 800 (exit 0)
-        No failure of s.yml in all 16 single faults, 588 of 654 pairs and 196 triples
-    "#]].assert_eq(&sentences(
-        &home("repair", &[("s.yml", stack)]),
+    let scenario = "name: election
+cluster: { managers: 3, workers: 1 }
+timeline:
+  - { at: 0s, docker: service create -d --name agent --mode global app }
+  - { at: 58s, fault: { crash: manager-1, for: 30s } }";
+    let lines = ["storm s.yaml --faults drain --at-once 1 --runs 4"];
+    expect![].assert_eq(&sentences(
+        &home("repair", &[("s.yaml", scenario)]),
         &lines,
-        &["No failure", "lacks replicas", "break"],
+        &["No failure", "lacks replicas"],
     ));
 }

@@ -134,7 +134,10 @@ fn a_stack_is_ranked_by_data_and_then_by_its_users() {
     assert_has(&proxy["text"], "shop.example behind proxy is down until the node is back");
     assert_has(&proxy["cause"], "assumed");
     assert_has(&risk(&audit, "single-replica", "shop_web")["fix"]["text"], "replicas: 2");
-    assert_has(&risk(&audit, "no-rollback", "shop_web")["why_no_fix"], "a rollback is not advised");
+    assert_has(
+        &risk(&audit, "no-rollback", "shop_web")["fix"]["text"],
+        "a health check and order: start-first",
+    );
     assert_eq!(audit["based_on"]["without_requests"], json!(["shop_db"]));
     assert!(!audit.to_string().contains("hunter2"), "a secret is in the audit");
     for risk in risks(&audit) {
@@ -234,8 +237,10 @@ fn a_route_that_fails_from_the_start_is_broken_already() {
 
 #[test]
 fn a_service_that_gives_up_stays_down_after_the_registry_is_back() {
-    let stack = "services: { web: { image: app, ports: ['80:80'], deploy: { restart_policy: { max_attempts: 2 } } } }";
-    let audit = audited(&with_file("registry", "s.yml", stack), &["s.yml", "--workers", "0"]);
+    let stack =
+        "services: { web: { image: app, ports: ['80:80'], deploy: { restart_policy: { max_attempts: 2 },
+        placement: { constraints: [node.role == worker] } } } }";
+    let audit = audited(&with_file("registry", "s.yml", stack), &["s.yml", "--workers", "2"]);
     let risk = risk(&audit, "not-restarted", "s_web");
     assert_has(&risk["text"], "while the registry is down, it is down until an operator intervenes");
     assert_eq!(risk["fix"]["remains"], "down until the registry is back");

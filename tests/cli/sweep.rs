@@ -440,10 +440,14 @@ fn the_weakest_service_is_the_one_with_the_lowest_availability() {
     fs::write(folder.join("stack.yaml"), stack).expect("the folder is there");
     let answer = |target: &str, most: &str| {
         let ran = run(&folder, &["size", "stack.yaml", "--keep", target, "--days", "1", "--most", most]);
-        ran.stdout.lines().next().map_or(ran.stderr.clone(), str::to_owned)
+        let mut verdicts = ran.stdout.lines().filter(|line| !line.starts_with("There is nothing to size"));
+        verdicts.next().map_or(ran.stderr.clone(), str::to_owned)
     };
-    let enough = answer("99.9%", "3");
-    assert!(enough.starts_with("1 worker is enough. But size-weakest_db is available only 99.5"), "{enough}");
+    let hidden = answer("99.9%", "3");
+    assert!(
+        hidden.starts_with("Not even 3 workers") && hidden.contains("db is available only 99.5"),
+        "{hidden}"
+    );
     let too_few = answer("99.999%", "1");
     assert!(
         too_few.starts_with("Not even 1 worker") && too_few.contains("db is available only"),

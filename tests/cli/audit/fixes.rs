@@ -106,16 +106,15 @@ fn no_rollback_is_advised_for_a_service_that_may_use_a_database() {
     ] {
         let audit = audit_of_web("rollback", keys, others);
         assert!(!rolls_back(&audit), "{keys}{others}");
-        assert_has(&risk(&audit, "no-rollback", "s_web")["why_no_fix"], "it may use a database");
+        assert_has(&risk(&audit, "no-rollback", "s_web")["fix"]["text"], "a health check");
     }
     let mut concealed = web();
     concealed["TaskTemplate"]["ContainerSpec"]["Env"] =
         json!([format!("URL=(digest-00-{})", "0".repeat(32))]);
     let folder = with_file("rollback-digest", "dump.json", &dump(&NODES, &[("web", concealed, &["w1"])]));
-    assert_has(
-        &risk(&audited(&folder, &["dump.json"]), "no-rollback", "web")["why_no_fix"],
-        "a rollback is not advised",
-    );
+    let audit = audited(&folder, &["dump.json"]);
+    assert!(!rolls_back(&audit));
+    assert_has(&risk(&audit, "no-rollback", "web")["fix"]["text"], "a health check");
 }
 
 #[test]

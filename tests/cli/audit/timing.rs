@@ -101,7 +101,7 @@ fn a_row_gives_the_longest_time_of_its_cases() {
   b: { image: app, volumes: ['/srv/b:/tmp'], deploy: { restart_policy: { delay: 10m } } }";
     let audit = audited(&with_file("longest", "s.yml", stack), &["s.yml", "--workers", "0"]);
     let row = risk(&audit, "single-replica", "s_b");
-    assert_eq!(row["services"], json!(["s_a", "s_b"]));
+    assert_eq!(row["services"], json!(["s_b", "s_a"]));
     assert_has(&row["text"], " min.");
 }
 

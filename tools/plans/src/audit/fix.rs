@@ -9,7 +9,7 @@ use trials::internal::{Action, Base};
 
 use super::Trials;
 use super::events::{Event, Kind};
-use super::harm::{self, Case, Cause, Harm};
+use super::harm::{self, Case, Cause, Harm, Length};
 use super::model::Model;
 use super::remedy::{Change, Remedy, workers_to_promote};
 use super::room::Shortage;
@@ -325,6 +325,10 @@ fn cases_of<'a>(cases: &'a [Case], name: &'a Subject) -> impl Iterator<Item = &'
 }
 
 fn impact(harm: Option<Harm>) -> Impact<Option<Harm>> {
+    // An outage that has outlasted its trial is not shown to be any better than one that never ends.
+    let harm = harm.map(|harm| {
+        if matches!(harm, Harm::Down(Length::AtLeast(_))) { Harm::Down(Length::Forever) } else { harm }
+    });
     let seconds = harm.and_then(Harm::seconds).unwrap_or(0);
     Impact { kind: harm.map(Harm::class), outage: secs(seconds), failed_requests: 0 }
 }
