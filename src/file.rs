@@ -131,14 +131,9 @@ impl ScenarioFile {
     ) -> Result<String, ReadError> {
         let file = stacks::StackFile { name: self.label.clone(), contents: bytes.to_vec() };
         let path = path.map_or("-".into(), Path::to_string_lossy).into_owned();
-        let scenario = plans::internal::first_deployment(
-            &[file],
-            &[path],
-            &self.client(),
-            stack,
-            None,
-            Default::default(),
-        );
+        let deployment = plans::internal::Deployment::Files { paths: &[path], saved: None };
+        let options = plans::internal::FirstOptions { stack, ..Default::default() };
+        let scenario = plans::internal::first_deployment(&[file], &self.client(), deployment, options);
         let scenario = scenario.map_err(|error| match &error {
             plans::PlanError::Refused { problem, help } => ReadError(format!("{problem}\nhelp: {help}")),
             plans::PlanError::Stack(_) | plans::PlanError::Cluster(_) => ReadError(error.to_string()),

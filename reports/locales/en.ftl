@@ -3728,6 +3728,7 @@ shell-udp-silence = With UDP, nc takes silence for success. This packet has not 
 shell-compose-file = A Compose file has the key `services`, and below it the name of each service as a key, without a dash.
 shell-compose-yaml = `docker stack config -c { $name }` shows a line with a tab, an open quote or a duplicate key. A second document after `---` is not simulated.
 shell-compose-variable = Set the variable with `export`, and close its braces. Write `$$` for a dollar sign.
+shell-compose-env-file = Write one `NAME=value` on each line, and close its quotes.
 shell-compose-image = Give the service `image: NAME` or `build: .`, with a space after the colon.
 shell-compose-target = Write the short form without a space after the colon, as in `8080:80` or `data:/data`. The long form needs the key `target`.
 shell-compose-mount = The long form needs `type: volume`, `type: tmpfs`, or `type: bind` with a `source`.

@@ -2983,6 +2983,7 @@ shell-udp-silence = UDP에서는 응답이 없어도 nc가 성공으로 표시�
 shell-compose-file = Compose 파일에는 `services` 키가 있어야 하고, 그 아래에 각 서비스의 이름을 `-` 없이 키로 씁니다.
 shell-compose-yaml = 탭, 닫지 않은 따옴표, 중복된 키가 있는 줄은 `docker stack config -c { $name }` 명령으로 찾을 수 있습니다. `---` 뒤의 두 번째 문서는 시뮬레이션하지 않습니다.
 shell-compose-variable = 변수를 `export`로 설정하고 중괄호를 닫으세요. 달러 기호 자체는 `$$`로 씁니다.
+shell-compose-env-file = 한 줄에 `NAME=value`를 하나씩 쓰고 따옴표를 닫으세요.
 shell-compose-image = 서비스에 `image: 이름` 또는 `build: .`을 쓰세요. 콜론 뒤에는 공백이 필요합니다.
 shell-compose-target = 짧은 형식은 `8080:80`, `data:/data`처럼 콜론 뒤에 공백 없이 쓰세요. 긴 형식에는 `target` 키가 필요합니다.
 shell-compose-mount = 긴 형식에는 `type: volume`, `type: tmpfs`, `type: bind` 중 하나가 필요하고, `bind`에는 `source`도 필요합니다.

@@ -9,6 +9,7 @@ mod series;
 mod serving;
 mod setup;
 mod shell;
+mod stack;
 mod storm;
 mod ties;
 
@@ -33,6 +34,7 @@ pub(crate) use self::series::{SeriesArguments, StartTime};
 pub(crate) use self::serving::{ControlArguments, ServeArguments, TlsArguments};
 pub(crate) use self::setup::{CompletionsArguments, ManArguments};
 pub(crate) use self::shell::ShellArguments;
+pub(crate) use self::stack::StackArguments;
 pub(crate) use self::storm::{AroundArguments, StormArguments, StormKind};
 pub(crate) use self::ties::TiesArgument;
 
@@ -117,16 +119,13 @@ pub(crate) enum CliCommand {
 #[derive(Args, Debug)]
 pub(crate) struct Selection {
     /// Scenario file, stack file, dump, name in the library, or - for standard input
-    #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath)]
-    pub(crate) file: String,
+    #[arg(value_name = "SCENARIO", required_unless_present = "compose_file", value_hint = ValueHint::FilePath)]
+    pub(crate) file: Option<String>,
     /// Read the file as a stack file, even if it is not recognized as one
     #[arg(long)]
     pub(crate) stack: bool,
     #[command(flatten)]
-    pub(crate) nodes: ClusterArguments,
-    /// How the images of a stack file behave: a file with the key `images` of a scenario
-    #[arg(long, value_name = "FILE")]
-    pub(crate) images: Option<PathBuf>,
+    pub(crate) stacks: StackArguments,
     /// Use this seed instead of the one in the file
     #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = whole_number(0, u64::MAX))]
     pub(crate) seed: Option<u64>,
@@ -206,7 +205,8 @@ pub(crate) struct WhyArguments {
     #[command(flatten)]
     pub(crate) selection: Selection,
     /// What to explain: a task such as web.2, a service, a node, a traffic source, or the `id` of a command in the file; with `--also kubernetes`, also a pod such as web-2
-    pub(crate) subject: String,
+    #[arg(required_unless_present = "compose_file")]
+    pub(crate) subject: Option<String>,
     #[command(flatten)]
     pub(crate) also: AlsoArgument,
     /// Explain the state at this time instead of the end of the run
@@ -226,11 +226,23 @@ pub(crate) struct WhyArguments {
     pub(crate) no_tie_check: bool,
 }
 
+impl WhyArguments {
+    /// The argument for the scenario, and the subject. After `-c`, the subject can be the only argument.
+    pub(crate) fn file_and_subject(&self) -> (Option<&str>, Option<&str>) {
+        match (self.selection.file.as_deref(), self.subject.as_deref()) {
+            (only, None) => (None, only),
+            both => both,
+        }
+    }
+}
+
 #[derive(Args, Debug)]
 pub(crate) struct TestArguments {
     /// Scenario files, folders of them, stack files, or names in the library
-    #[arg(value_name = "PATH", required = true, value_hint = ValueHint::AnyPath)]
+    #[arg(value_name = "PATH", required_unless_present = "compose_file", value_hint = ValueHint::AnyPath)]
     pub(crate) paths: Vec<String>,
+    #[command(flatten)]
+    pub(crate) stacks: StackArguments,
     /// Run each scenario with these seeds instead of its own; 0..50 means fifty seeds, 0 to 49
     #[arg(long, value_name = "A..B", value_parser = limited_seeds)]
     pub(crate) seeds: Option<Range<u64>>,
@@ -251,10 +263,7 @@ pub(crate) struct TestArguments {
 pub(crate) struct PlanArguments {
     /// Stack files, each a stack of its own, named after the file or its folder; or NAME=FILE[,FILE]
     #[arg(value_name = "STACK", required_unless_present = "compose_file", value_hint = ValueHint::FilePath)]
-    pub(crate) stacks: Vec<String>,
-    /// File of one stack, as for `docker stack deploy`; may be repeated, - for standard input
-    #[arg(short, long, value_name = "FILE", value_delimiter = ',', value_hint = ValueHint::FilePath)]
-    pub(crate) compose_file: Vec<String>,
+    pub(crate) files: Vec<String>,
     /// File from `swarm-sim dump` or `docker inspect`, or - for standard input; may be repeated
     #[arg(long, value_name = "DUMP", value_delimiter = ',', conflicts_with_all = ["managers", "workers", "cpus", "memory", "was"])]
     #[arg(value_hint = ValueHint::FilePath)]
@@ -263,32 +272,23 @@ pub(crate) struct PlanArguments {
     #[arg(long, value_name = "WHEN", value_parser = plans::internal::resolve_image)]
     pub(crate) resolve_image: Option<sim_core::model::command::ResolveImage>,
     #[command(flatten)]
-    pub(crate) nodes: ClusterArguments,
+    pub(crate) stacks: StackArguments,
     /// What is deployed now, if there is no dump: git:REF, or the old stack file; may be repeated
     #[arg(long, value_name = "FILE", value_delimiter = ',', value_hint = ValueHint::FilePath)]
     pub(crate) was: Vec<String>,
-    /// File with variables for the stack files; may be repeated. Unset ones are assumed unchanged
-    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
-    pub(crate) env_file: Vec<String>,
-    /// Shell command that prints the stack file, run for both sides; it gets the files as "$@"
-    #[arg(long, value_name = "COMMAND", conflicts_with = "fix", value_hint = ValueHint::CommandString)]
-    pub(crate) render: Option<String>,
-    /// Name of the stack [default: the one in the dump that has these services, or the folder of the file]
+    /// Name of the stack [default: that of x-swarm-sim, the one in the dump that has these services, or the folder of the file]
     #[arg(long, value_name = "NAME")]
     pub(crate) stack: Option<String>,
     /// Remove services that the files no longer have, as `docker stack deploy --prune` does
     #[arg(long)]
     pub(crate) prune: bool,
-    /// How the images of the stack behave: a file with the key `images` of a scenario
-    #[arg(long, value_name = "FILE")]
-    pub(crate) images: Option<PathBuf>,
     /// Requests to each port and route of a service, and from each caller, such as web=50/s; may be repeated
     #[arg(long, value_name = "SERVICE=N/s", value_parser = load)]
     pub(crate) load: Vec<(String, u64)>,
     #[command(flatten)]
     pub(crate) ties: TiesArgument,
     /// Write the advice into the stack files, and plan them as they are then
-    #[arg(long)]
+    #[arg(long, conflicts_with = "render")]
     pub(crate) fix: bool,
     /// Write the scenario of each finding that a run shows to this folder
     #[arg(long, value_name = "DIR", value_hint = ValueHint::DirPath)]
@@ -369,16 +369,13 @@ pub(crate) struct NewArguments {
     #[arg(value_name = "STACK", group = "stack_files", value_hint = ValueHint::FilePath)]
     pub(crate) files: Vec<String>,
     /// Print this scenario of the library; `swarm-sim list` shows the names
-    #[arg(long, value_name = "NAME", conflicts_with_all = ["files", "stack", "managers", "workers", "cpus", "memory"])]
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["files", "stack"], conflicts_with_all = StackArguments::IDS)]
     pub(crate) from: Option<String>,
     /// The same as STACK; may be repeated
-    #[arg(long, value_name = "FILE", group = "stack_files", value_delimiter = ',', value_hint = ValueHint::FilePath)]
+    #[arg(long, value_name = "FILE", group = "stack_files", conflicts_with = "compose_file", value_delimiter = ',', value_hint = ValueHint::FilePath)]
     pub(crate) stack: Vec<String>,
     #[command(flatten)]
-    pub(crate) nodes: ClusterArguments,
-    /// How the images of the stack behave: a file with the key `images` of a scenario
-    #[arg(long, value_name = "FILE", requires = "stack_files")]
-    pub(crate) images: Option<PathBuf>,
+    pub(crate) stacks: StackArguments,
 }
 
 #[derive(Args, Debug)]

@@ -6,6 +6,10 @@ use scenarios::limits::Limit;
 
 use crate::signals::Cleanup;
 
+/// What git sets for a hook. These hold only in the folder where the hook starts.
+pub(crate) const HOOK_VARIABLES: [&str; 5] =
+    ["GIT_DIR", "GIT_WORK_TREE", "GIT_COMMON_DIR", "GIT_INDEX_FILE", "GIT_PREFIX"];
+
 /// Waits for a program whose outputs are piped, and keeps the first `error_bytes` of its standard error. It is killed if
 /// its standard output exceeds the limit.
 pub(crate) fn output(mut child: Child, limit: &'static Limit, error_bytes: u64) -> io::Result<Output> {

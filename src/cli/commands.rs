@@ -67,26 +67,30 @@ fn stack_for_both(
     source.is_stack.then(|| simulate(scenario, &source.label, extend)).transpose()
 }
 
-/// Reads and resolves a scenario.
-fn load(selection: &Selection) -> Result<(ScenarioSource, Scenario), CliError> {
-    resolve(&Input::read(&selection.file, selection.stack)?, selection)
+/// Reads the scenario or stack of a command. `file` is its argument.
+fn load(file: Option<&str>, selection: &Selection) -> Result<(Input, ScenarioSource, Scenario), CliError> {
+    let input = Input::load(file, selection.stack, &selection.stacks)?;
+    let mut options = scenario_options(selection)?;
+    // A sweep prints what it has varied with `--set`.
+    let nodes = take_cluster_values(&input, selection.stacks.nodes, &mut options.sets)?;
+    let source = input.to_scenario(&StackOptions { nodes: Some(nodes), ..StackOptions::default() })?;
+    let scenario = source.parse(&options)?;
+    Ok((input, source, scenario))
 }
 
-fn resolve(input: &Input, selection: &Selection) -> Result<(ScenarioSource, Scenario), CliError> {
-    let mut options = scenario_options(selection)?;
-    let mut nodes = selection.nodes;
-    // A sweep prints what it has varied with `--set`.
-    if input.is_stack {
-        nodes = with_values(nodes, &options.sets)?;
-        options.sets.retain(|(name, _)| !ClusterArguments::NAMES.contains(&name.as_str()));
+/// The flags for the cluster of a stack, with the `values` that name them. These are removed. For a scenario, all values
+/// are parameters.
+fn take_cluster_values(
+    input: &Input,
+    nodes: ClusterArguments,
+    values: &mut Vec<(String, String)>,
+) -> Result<ClusterArguments, CliError> {
+    if !input.is_stack() {
+        return Ok(nodes);
     }
-    let source = input.to_scenario(&StackOptions {
-        images: selection.images.as_deref(),
-        nodes,
-        ..StackOptions::from_flag(selection.stack)
-    })?;
-    let scenario = source.parse(&options)?;
-    Ok((source, scenario))
+    let nodes = with_values(nodes, values)?;
+    values.retain(|(name, _)| !ClusterArguments::NAMES.contains(&name.as_str()));
+    Ok(nodes)
 }
 
 /// The flags for the cluster, with the values that `--set` or `--vary` gives for them.

@@ -13,7 +13,9 @@ pub(crate) use self::paths::{
     STANDARD, STANDARD_LABEL, canonical, folder_of_standard_output, is_in_same_folder, is_same_file,
     is_standard_output, label,
 };
-pub(crate) use self::read::{client_in, entries, head, is_input, open_input, read_input, read_regular};
+pub(crate) use self::read::{
+    client_in, entries, head, is_input, open_input, read_input, read_referenced, read_regular,
+};
 #[cfg(unix)]
 pub(crate) use self::temporary::{Access, random_temporary_path};
 pub(crate) use self::temporary::{Temporary, is_abandoned, is_temporary};

@@ -1,69 +1,91 @@
-//! Finds scenarios: in files, on standard input, and in the built-in library.
+//! Finds scenarios and stacks: in files, on standard input, and in the built-in library.
 //!
-//! Every command reads its scenario with [`Input::read`], which also recognizes stack files; most of them through
-//! [`ScenarioSource::find_with`].
+//! One [`Loader`] reads the stack files of every command. Commands that also take scenarios get an [`Input`] from it, for
+//! which a stack stands for its first deployment.
+mod env_files;
 mod folder;
 mod input;
+mod loader;
+pub(crate) mod names;
+pub(crate) mod render;
+mod service_names;
 mod stack;
 
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 pub(crate) use plans::internal::STATED_NODES;
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, lab, library};
 use sim_core::model::setup::Ties;
-use stacks::Client;
-pub(crate) use stacks::internal::environment_variables as variables;
+use stacks::{Client, FileError};
 
+pub(crate) use self::env_files::{EnvFiles, Variables};
+pub(crate) use self::folder::scenarios_in;
 pub(crate) use self::input::{Input, check_not_pasted, import, parse_dump, parse_with_engine};
-pub(crate) use self::stack::{StackOptions, client, deployment_of_files, read_images, refusal};
+pub(crate) use self::loader::{LoadedStack, Loader, client, read_files};
+pub(crate) use self::service_names::ServiceNames;
+pub(crate) use self::stack::{Destination, StackOptions, refusal};
+use crate::arguments::StackArguments;
 use crate::failure::CliError;
 use crate::files::STANDARD_LABEL;
 use crate::{files, output, ties};
 
+/// Reads a file by its absolute path.
+type ReadFile = Arc<dyn Fn(&str) -> Result<Vec<u8>, FileError> + Send + Sync>;
+
 /// An unparsed scenario.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub(crate) struct ScenarioSource {
     /// The name of the scenario in messages.
     pub(crate) label: String,
     /// The file; none for standard input and scenarios of the library.
     pub(crate) file: Option<PathBuf>,
-    /// True if the scenario was generated from a stack file. Only then does its docker client see the environment
-    /// variables of this process: scenario files set their own.
+    /// True if the scenario was generated from a stack file.
     pub(crate) is_stack: bool,
     /// The line that names the known images of a stack file.
     known_images: Option<String>,
-    /// The lines about variables of a stack file that are not set, and about its unknown keys.
-    caveats: Vec<String>,
+    /// The line about the placeholders in a stack file.
+    unknown: Option<String>,
+    /// The lines about the unknown keys of a stack file.
+    ignored_keys: Vec<String>,
     /// True if the nodes of a stack file were given the labels or names that its constraints ask for.
     pub(crate) has_assumed_labels: bool,
+    /// The variables of its docker client. Only a stack file has any: scenario files set their own.
+    variables: Variables,
+    /// The variables that its text lacks, because they may be secret.
+    withheld_variables: Vec<String>,
+    /// The files of its docker client.
+    files: ReadFile,
     bytes: Vec<u8>,
 }
 
 impl ScenarioSource {
-    /// [`find_with`](Self::find_with) the default options.
-    pub(crate) fn find(name: &str) -> Result<Self, CliError> {
-        Self::find_with(name, &StackOptions::default())
-    }
-
-    /// Hosts without a swarm.
-    pub(crate) fn playground() -> Self {
-        let label = format!("{}.yaml", lab::PLAYGROUND_NAME);
-        let bytes = lab::PLAYGROUND.into();
+    /// A scenario file.
+    fn new(label: String, file: Option<PathBuf>, bytes: Vec<u8>) -> Self {
         ScenarioSource {
             label,
-            file: None,
+            file,
             is_stack: false,
             known_images: None,
-            caveats: Vec::new(),
+            unknown: None,
+            ignored_keys: Vec::new(),
             has_assumed_labels: false,
+            variables: Variables::new(),
+            withheld_variables: Vec::new(),
+            files: Arc::new(files::read_referenced),
             bytes,
         }
     }
 
-    /// The scenario in a file, on standard input or, if there is no such file, in the library. For a stack file, it is
-    /// the first deployment of the stack to a new cluster.
-    pub(crate) fn find_with(name: &str, options: &StackOptions<'_>) -> Result<Self, CliError> {
-        Input::read(name, options.is_stack)?.to_scenario(options)
+    /// The scenario of a command without options for stack files; see [`Input::load`].
+    pub(crate) fn find(name: &str, must_be_stack: bool, destination: Destination) -> Result<Self, CliError> {
+        Input::load(Some(name), must_be_stack, &StackArguments::default())?
+            .to_scenario(&StackOptions::to(destination))
+    }
+
+    /// Hosts without a swarm.
+    pub(crate) fn playground() -> Self {
+        ScenarioSource::new(format!("{}.yaml", lab::PLAYGROUND_NAME), None, lab::PLAYGROUND.into())
     }
 
     pub(crate) fn parse(&self, options: &ScenarioOptions) -> Result<Scenario, ScenarioErrors> {
@@ -83,15 +105,31 @@ impl ScenarioSource {
         Ok(ScenarioSource { bytes: text.into_bytes(), ..self })
     }
 
-    /// Says which known images a stack file uses, for commands that do not show `about`.
-    pub(crate) fn remark_on_images(&self) {
-        self.known_images.as_deref().into_iter().for_each(output::print_remark);
+    /// Says which known images and placeholders a stack file uses, for commands that do not show `about`.
+    pub(crate) fn remark_on_assumptions(&self) {
+        self.known_images.iter().for_each(|line| output::print_remark(line));
+        self.remark_on_unknown();
+    }
+
+    /// Says which values of a stack file are placeholders.
+    pub(crate) fn remark_on_unknown(&self) {
+        self.unknown.iter().for_each(|line| output::print_remark(line));
+    }
+
+    /// Says which variables a saved copy of the scenario lacks.
+    pub(crate) fn remark_on_withheld_variables(&self) {
+        if !self.withheld_variables.is_empty() {
+            output::print_remark(&format!(
+                "not saved, because the values may be secret: {}. Scenarios use a default or a placeholder instead",
+                self.withheld_variables.join(", ")
+            ));
+        }
     }
 
     /// What is assumed about the nodes, images and variables of a stack file, a line for each.
     pub(crate) fn assumptions(&self, scenario: &Scenario) -> Vec<String> {
         let mut all = sweeps::internal::assumption_lines(scenario, self.has_assumed_labels);
-        all.extend(self.caveats.clone());
+        all.extend(self.unknown.iter().chain(&self.ignored_keys).cloned());
         if self.is_stack { all } else { Vec::new() }
     }
 
@@ -106,15 +144,17 @@ impl ScenarioSource {
     }
 
     /// A docker client beside the scenario: in the folder of its file, or in the working directory for standard input.
-    pub(crate) fn client(&self) -> Client<'static> {
+    pub(crate) fn client(&self) -> Client<'_> {
+        let client = self.client_on_disk();
+        if self.has_files() { Client { files: &*self.files, ..client } } else { client }
+    }
+
+    /// A [client](Self::client) that can outlive the scenario. It does not see the output of `--render`.
+    pub(crate) fn client_on_disk(&self) -> Client<'static> {
         let folder = self.file.as_deref().and_then(Path::parent).unwrap_or(Path::new(""));
         match std::path::absolute(folder.join(".")) {
             Ok(folder) if self.has_files() => {
-                let mut client = files::client_in(&folder);
-                if self.is_stack {
-                    client.variables = variables();
-                }
-                client
+                Client { variables: self.variables.clone(), ..files::client_in(&folder) }
             }
             Ok(_) | Err(_) => Client::without_files(),
         }

@@ -54,6 +54,7 @@ mod serve_pacing;
 mod serve_shell;
 mod shell;
 mod stack_files;
+mod stack_options;
 mod storm;
 mod storm_file;
 mod story;

@@ -481,8 +481,8 @@ fn no_finding_prints_a_value_that_is_a_part_of_a_name() {
 }
 
 #[test]
-fn a_run_names_the_required_variable_that_is_missing() {
+fn a_run_names_the_required_variable_that_has_a_placeholder() {
     let project = Project::new("required", &[("stack.yml", "services: { a: { image: 'a:${A_TAG:?}' } }")]);
     let ran = run(&project.0, &["run", "stack.yml"]);
-    assert!(ran.code == 2 && ran.stderr.contains("help: set the environment variable A_TAG\n"), "{ran:?}");
+    assert!(ran.code == 0 && ran.stdout.contains("Unknown: A_TAG"), "{ran:?}");
 }

@@ -231,7 +231,7 @@ fn it_says_what_is_assumed_and_what_its_files_lack() {
         &STACK.replace("POSTGRES_PASSWORD=example", "'POSTGRES_PASSWORD=${UNSET_PASSWORD}'"),
     );
     let printed = storm(&folder, "stack.yml --faults crash --runs 3");
-    assert!(printed.contains("Not set, and so empty: UNSET_PASSWORD."), "{printed}");
+    assert!(printed.contains("Unknown: UNSET_PASSWORD"), "{printed}");
     fs::write(folder.join("keys.yml"), STACK.replace("workers:", "worker:")).expect("the folder is writable");
     assert!(storm(&folder, "keys.yml --runs 1").contains("the unknown key `worker` is ignored"));
     let scenario = "name: beside\ncluster: { managers: 1, workers: 1 }\ntimeline: [{ at: 0s, docker: stack deploy -c stack.yml shop }]\n";

@@ -25,6 +25,7 @@ pub mod shell;
 pub mod suggest;
 #[doc(hidden)]
 pub mod units;
+mod unknown;
 
 pub use error::CommandProblem;
 #[doc(hidden)]
@@ -44,4 +45,9 @@ pub use {
 #[doc(hidden)]
 pub mod internal {
     pub use crate::line::ignored;
+
+    /// Placeholders for unset variables and missing files.
+    pub mod unknown {
+        pub use crate::unknown::*;
+    }
 }

@@ -11,6 +11,7 @@ mod compose;
 pub mod conform;
 mod convert;
 mod deploy;
+mod dotenv;
 mod env_file;
 mod error;
 mod go;
@@ -57,6 +58,7 @@ pub use {
 #[doc(hidden)]
 pub mod internal {
     pub use crate::client::environment_variables;
+    pub use crate::dotenv::{Dotenv, InvalidLine, UnsetVariable};
     pub use crate::error::Hint;
     pub use crate::go::{bytes_per, nanos_per};
     pub use crate::interpolate::{Variables, substitute};

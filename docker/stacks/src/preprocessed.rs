@@ -2,7 +2,7 @@
 use crate::error::{DetailedError, ErrorDetail, ErrorKind, Help};
 
 /// The end of each such help.
-pub(crate) const RENDER: &str = "render it first; `swarm-sim plan --render COMMAND` does that for both sides";
+pub(crate) const RENDER: &str = "render it first; `--render COMMAND` does that";
 
 /// How the statements of Jinja, Go templates, ERB and Terraform begin.
 const STATEMENTS: [&str; 5] = ["{%", "{#", "{{", "<%", "%{"];

@@ -3,21 +3,15 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum, ValueHint};
 
-use super::{ClusterArguments, job_count};
+use super::{StackArguments, job_count};
 
 #[derive(Args, Debug)]
 pub(crate) struct AuditArguments {
     /// The files of a dump, or stack files as FILE or NAME=FILE,FILE; - for standard input
-    #[arg(value_name = "DUMP|STACK", required = true, value_hint = ValueHint::FilePath)]
+    #[arg(value_name = "DUMP|STACK", required_unless_present = "compose_file", value_hint = ValueHint::FilePath)]
     pub(crate) files: Vec<String>,
     #[command(flatten)]
-    pub(crate) nodes: ClusterArguments,
-    /// File with variables for the stack files; may be repeated
-    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
-    pub(crate) env_file: Vec<String>,
-    /// How images behave: a file with the key `images` of a scenario
-    #[arg(long, value_name = "FILE")]
-    pub(crate) images: Option<PathBuf>,
+    pub(crate) stacks: StackArguments,
     /// Write the scenario of each row to this folder
     #[arg(long, value_name = "DIR", value_hint = ValueHint::DirPath)]
     pub(crate) scenarios: Option<PathBuf>,

@@ -3,21 +3,22 @@ use clap::Args;
 use plans::internal::{ClusterFlags, cpus as cpus_text, memory as memory_text};
 use scenarios::units;
 
+use super::stack::HEADING;
 use super::whole_number;
 
 #[derive(Args, Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ClusterArguments {
-    /// Number of managers, for a stack file; overrides x-swarm-sim [default: 3]
-    #[arg(long, value_name = "N", value_parser = managers)]
+    /// Number of managers; overrides x-swarm-sim [default: 3]
+    #[arg(long, value_name = "N", value_parser = managers, help_heading = HEADING)]
     pub(crate) managers: Option<u16>,
-    /// Number of workers, for a stack file; overrides x-swarm-sim [default: 5]
-    #[arg(long, value_name = "N", value_parser = workers)]
+    /// Number of workers; overrides x-swarm-sim [default: 5]
+    #[arg(long, value_name = "N", value_parser = workers, help_heading = HEADING)]
     pub(crate) workers: Option<u16>,
-    /// CPUs of each node, for a stack file; overrides x-swarm-sim
-    #[arg(long, value_name = "N", value_parser = cpus)]
+    /// CPUs of each node; overrides x-swarm-sim
+    #[arg(long, value_name = "N", value_parser = cpus, help_heading = HEADING)]
     pub(crate) cpus: Option<i64>,
-    /// Memory of each node, such as 8g, for a stack file; overrides x-swarm-sim
-    #[arg(long, value_name = "SIZE", value_parser = memory)]
+    /// Memory of each node, such as 8g; overrides x-swarm-sim
+    #[arg(long, value_name = "SIZE", value_parser = memory, help_heading = HEADING)]
     pub(crate) memory: Option<i64>,
 }
 

@@ -1,5 +1,5 @@
 //! Arguments of the commands that answer a question with many runs.
-use std::ops::Range;
+use std::ops::{Deref, Range};
 use std::path::PathBuf;
 
 use clap::{Args, ValueHint};
@@ -7,7 +7,7 @@ use sim_core::kernel::random::seed_range;
 use sweeps::Varied;
 use sweeps::internal::Replicas;
 
-use super::{ClusterArguments, Format, TiesArgument, job_count, limited_seeds, whole_number};
+use super::{Format, StackArguments, TiesArgument, job_count, limited_seeds, whole_number};
 
 #[derive(Args, Debug)]
 pub(crate) struct SweepArguments {
@@ -18,13 +18,13 @@ pub(crate) struct SweepArguments {
     #[arg(long)]
     pub(crate) stack: bool,
     #[command(flatten)]
-    pub(crate) nodes: ClusterArguments,
+    pub(crate) stacks: StackArguments,
     /// Run the storm of each seed instead of a scenario, as `swarm-sim storm` does
-    #[arg(long, conflicts_with_all = ["file", "stack", "vary", "ties", "shard", "merge", "ClusterArguments"])]
+    #[arg(long, conflicts_with_all = ["file", "stack", "vary", "ties", "shard", "merge"], conflicts_with_all = StackArguments::IDS)]
     pub(crate) storms: bool,
     /// Virtual minutes of faults per storm
     #[arg(long, value_name = "N", default_value_t = 60, value_parser = whole_number(1, 10_000_u32))]
-    #[arg(requires = "storms", conflicts_with_all = ["file", "shard", "merge"])]
+    #[arg(requires = "storms", conflicts_with_all = ["file", "compose_file", "shard", "merge"])]
     pub(crate) minutes: u32,
     /// Run each combination with these seeds; 0..100 means a hundred seeds, 0 to 99
     #[arg(long, value_name = "A..B", value_parser = seed_range, default_value = "0..100")]
@@ -42,10 +42,10 @@ pub(crate) struct SweepArguments {
     #[arg(long, value_name = "N", default_value_t = 10, value_parser = whole_number(1, 9_999_u64), requires = "plan")]
     pub(crate) shards: u64,
     /// Run one shard that --plan has written
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["ties", "ClusterArguments"])]
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["ties"], conflicts_with_all = StackArguments::IDS)]
     pub(crate) shard: Option<PathBuf>,
     /// Merge the results of all shards in this folder
-    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", conflicts_with_all = ["shard", "ties", "ClusterArguments"])]
+    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", conflicts_with_all = ["shard", "ties"], conflicts_with_all = StackArguments::IDS)]
     pub(crate) merge: Option<PathBuf>,
     #[command(flatten)]
     pub(crate) ties: TiesArgument,
@@ -60,16 +60,18 @@ pub(crate) struct SweepArguments {
 #[derive(Args, Debug)]
 pub(crate) struct CompareArguments {
     /// Scenario file, stack file or name in the library
-    #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath)]
-    pub(crate) file: String,
+    #[arg(value_name = "SCENARIO", required_unless_present = "compose_file", value_hint = ValueHint::FilePath)]
+    pub(crate) file: Option<String>,
     /// Another scenario, or changes to this one: NAME=VALUE[,NAME=VALUE]; give two sets of changes to compare those
-    #[arg(value_name = "OTHER", required_unless_present = "also", num_args = 1..=2, value_hint = ValueHint::FilePath)]
+    #[arg(value_name = "OTHER", required_unless_present_any = ["also", "compose_file"], num_args = 1..=2, value_hint = ValueHint::FilePath)]
     pub(crate) others: Vec<String>,
     #[command(flatten)]
     pub(crate) also: super::AlsoArgument,
     /// Read the files as stack files, even if they are not recognized as such
     #[arg(long)]
     pub(crate) stack: bool,
+    #[command(flatten)]
+    pub(crate) stacks: StackArguments,
     /// Run both with these seeds
     #[arg(long, value_name = "A..B", value_parser = limited_seeds, default_value = "0..100")]
     pub(crate) seeds: Range<u64>,
@@ -83,13 +85,13 @@ pub(crate) struct CompareArguments {
 #[derive(Args, Debug)]
 pub(crate) struct SurviveArguments {
     /// Scenario file, stack file or name in the library; hosts are lost after its end
-    #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath)]
-    pub(crate) file: String,
+    #[arg(value_name = "SCENARIO", required_unless_present = "compose_file", value_hint = ValueHint::FilePath)]
+    pub(crate) file: Option<String>,
     /// Read the file as a stack file, even if it is not recognized as one
     #[arg(long)]
     pub(crate) stack: bool,
     #[command(flatten)]
-    pub(crate) nodes: ClusterArguments,
+    pub(crate) stacks: StackArguments,
     /// How many replicas of each service must keep running: a number, or a share such as 50%
     #[arg(long, value_name = "N|PERCENT", default_value = "1", value_parser = replicas)]
     pub(crate) keep: Replicas,
@@ -127,13 +129,13 @@ pub(crate) struct SurviveArguments {
 #[command(mut_arg("memory", |memory| memory.help("Memory of each node; overrides x-swarm-sim [default: 8g]")))]
 pub(crate) struct SizeArguments {
     /// Stack file
-    #[arg(value_name = "STACK", value_hint = ValueHint::FilePath)]
-    pub(crate) stack: String,
+    #[arg(value_name = "STACK", required_unless_present = "compose_file", value_hint = ValueHint::FilePath)]
+    pub(crate) file: Option<String>,
     /// Target availability: the share of the time that tasks must run, on average
     #[arg(long, value_name = "PERCENT", default_value = "99.9%", value_parser = percentage)]
     pub(crate) keep: f64,
     #[command(flatten)]
-    pub(crate) nodes: ClusterArguments,
+    pub(crate) stacks: StackArguments,
     /// Where a service reserves no memory or CPU, reserve its limit
     #[arg(long)]
     pub(crate) count_limits: bool,
@@ -154,6 +156,15 @@ pub(crate) struct SizeArguments {
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
+}
+
+/// `size` always reads a stack, so the options for stack files are its own.
+impl Deref for SizeArguments {
+    type Target = StackArguments;
+
+    fn deref(&self) -> &StackArguments {
+        &self.stacks
+    }
 }
 
 /// Parses a percentage into a fraction.

@@ -4,12 +4,12 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum, ValueHint};
 
-use super::{ClusterArguments, job_count, limited_seeds, whole_number};
+use super::{StackArguments, job_count, limited_seeds, whole_number};
 
 #[derive(Args, Debug)]
 pub(crate) struct StormArguments {
     /// Scenario file, stack file, dump, name in the library, or - for standard input
-    #[arg(value_name = "FILE", value_hint = ValueHint::FilePath, required_unless_present = "seeds")]
+    #[arg(value_name = "FILE", value_hint = ValueHint::FilePath, required_unless_present_any = ["seeds", "compose_file"])]
     #[arg(conflicts_with_all = ["seeds", "minutes", "basic"])]
     pub(crate) file: Option<String>,
     #[command(flatten)]
@@ -22,13 +22,14 @@ pub(crate) struct StormArguments {
     pub(crate) out: PathBuf,
     /// Test the simulator with the random clusters of these seeds; 0..50 means 0 to 49
     #[arg(long, value_name = "A..B", value_parser = limited_seeds, help_heading = WITHOUT_FILE)]
-    #[arg(conflicts_with_all = ["stack", "images", "faults", "at_once", "no_repair", "runs", "managers", "workers", "cpus", "memory"])]
+    #[arg(conflicts_with_all = ["stack", "faults", "at_once", "no_repair", "runs"], conflicts_with_all = StackArguments::IDS)]
     pub(crate) seeds: Option<Range<u64>>,
     /// Virtual minutes of faults per storm
     #[arg(long, value_name = "N", default_value_t = 60, value_parser = whole_number(1, 10_000_u32), help_heading = WITHOUT_FILE)]
+    #[arg(conflicts_with = "compose_file")]
     pub(crate) minutes: u32,
     /// Leave out the stack, jobs, secrets, networks and registry faults, as version 0.1.0 did
-    #[arg(long, help_heading = WITHOUT_FILE)]
+    #[arg(long, conflicts_with = "compose_file", help_heading = WITHOUT_FILE)]
     pub(crate) basic: bool,
 }
 
@@ -52,10 +53,7 @@ pub(crate) struct AroundArguments {
     #[arg(long)]
     pub(crate) stack: bool,
     #[command(flatten)]
-    pub(crate) nodes: ClusterArguments,
-    /// How the images of a stack file behave: a file with the key `images` of a scenario
-    #[arg(long, value_name = "FILE")]
-    pub(crate) images: Option<PathBuf>,
+    pub(crate) stacks: StackArguments,
 }
 
 /// The faults have the names of their keys in scenario files.

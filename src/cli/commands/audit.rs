@@ -10,13 +10,12 @@ use scenarios::limits::{self, Budget};
 use stacks::{Client, StackFile};
 use viewer::RunSource;
 
-use super::plan::names::{self, NamedStack};
-use super::plan::variables::EnvFiles;
 use super::scenario_folder;
 use crate::arguments::{AuditArguments, AuditFailOn, AuditFormat};
 use crate::failure::{CliError, catch_bug};
 use crate::files::{self, label, read_input};
-use crate::source::{check_not_pasted, client, parse_dump, parse_with_engine, read_images, refusal};
+use crate::source::names::{self, NamedStack};
+use crate::source::{LoadedStack, Loader, check_not_pasted, parse_dump, parse_with_engine, refusal};
 use crate::{ExitStatus, output, parallel, progress};
 
 /// The most rows whose runs a page has.
@@ -25,23 +24,27 @@ const RUNS_MAX: usize = 12;
 const RUN_BYTES_MAX: usize = 16 << 20;
 
 pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
-    let stacks = names::stacks(&[], &arguments.files, None)?;
-    let files = read(&stacks)?;
+    let named = names::stacks(&arguments.stacks.compose_file, &arguments.files, None)?;
+    let loader = Loader::new(&arguments.stacks, &named, &[])?;
+    let files = read(&named)?;
     let mut options = AuditOptions::default();
-    options.cluster = Some(arguments.nodes.flags());
-    options.images = arguments.images.as_deref().map(read_images).transpose()?;
+    options.cluster = Some(arguments.stacks.nodes.flags());
+    options.images.clone_from(&loader.images);
     arguments.scenarios.iter().try_for_each(|folder| files::check_folder(folder, "the scenarios"))?;
-    let variables = EnvFiles::read(&arguments.env_file)?.variables()?;
-    let (dump, engine) = dump(&files, arguments)?.unzip();
+    // A template can look like anything.
+    let (dump, engine) =
+        if arguments.stacks.render.is_some() { None } else { dump(&files, &loader)? }.unzip();
+    let stacks = if dump.is_some() { Vec::new() } else { loader.stacks(named, files)? };
     dump.iter().for_each(super::import::print_adjustments);
     options.engine = engine.unwrap_or_default();
     let bar = progress::bar(0, "{pos} trials, {elapsed}");
     let work = || {
-        let client = |stack: &NamedStack| Client { variables: variables.clone(), ..client(&stack.files[0]) };
-        let clients: Vec<Client<'_>> = stacks.iter().map(client).collect();
-        let audited = stacks.iter().zip(&files).zip(&clients).map(|((stack, files), client)| {
-            let mut audited = AuditedStack::new(stack.name.as_deref().unwrap_or_default(), files, client);
-            audited.is_name_guessed = stack.is_guessed;
+        let clients: Vec<Client<'_>> = stacks.iter().map(LoadedStack::client).collect();
+        let names: Vec<String> =
+            stacks.iter().map(|stack| stack.name.clone().unwrap_or_else(|| stack.folder_name())).collect();
+        let audited = stacks.iter().zip(&names).zip(&clients).map(|((stack, name), client)| {
+            let mut audited = AuditedStack::new(name, &stack.files, client);
+            audited.is_name_guessed = stack.is_guessed || stack.name.is_none();
             audited
         });
         let audited: Vec<AuditedStack<'_>> = audited.collect();
@@ -93,23 +96,14 @@ fn is_dump(contents: &[u8]) -> bool {
 }
 
 /// The dump in the files. None if they are stack files.
-fn dump(
-    files: &[Vec<StackFile>],
-    arguments: &AuditArguments,
-) -> Result<Option<(Dump, LocalEngine)>, CliError> {
+fn dump(files: &[Vec<StackFile>], loader: &Loader<'_>) -> Result<Option<(Dump, LocalEngine)>, CliError> {
     let (dumps, stacks): (Vec<_>, Vec<_>) = files.iter().flatten().partition(|file| is_dump(&file.contents));
     let Some(first) = dumps.first() else { return Ok(None) };
     if let Some(stack) = stacks.first() {
         let problem = format!("{} is a dump, and {} is not", first.name, stack.name);
         return Err(CliError::refused(problem, "give a dump or stack files; `swarm-sim plan` takes both"));
     }
-    if arguments.nodes.is_given() || !arguments.env_file.is_empty() {
-        let problem = format!(
-            "--managers, --workers, --cpus, --memory and --env-file are for stack files, and {} is a dump",
-            first.name
-        );
-        return Err(CliError::refused(problem, "leave them out"));
-    }
+    loader.check_without_stack(&first.name)?;
     let file = |file: &&StackFile| DumpFile { name: file.name.clone(), contents: file.contents.clone() };
     let files: Vec<DumpFile> = dumps.iter().map(file).collect();
     check_one_snapshot(&files)?;

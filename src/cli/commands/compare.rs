@@ -10,7 +10,8 @@ use sweeps::{MIN_SAMPLES, Runner, Varied, compare_losses, compare_results};
 use super::sweep::{new_sweep, run_seeds};
 use crate::arguments::CompareArguments;
 use crate::failure::CliError;
-use crate::source::{Input, StackOptions};
+use crate::source::names::{self, NamedStack};
+use crate::source::{Input, Loader, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
 /// One of the two sides: a scenario, and what is changed in it.
@@ -20,9 +21,14 @@ struct Side<'a> {
 }
 
 pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> {
-    let CompareArguments { file, stack, seeds, jobs, ties, .. } = arguments;
+    let CompareArguments { stacks, seeds, jobs, ties, .. } = arguments;
+    // After `-c`, all arguments are about the other side.
+    let mut others: Vec<String> = arguments.file.iter().chain(&arguments.others).cloned().collect();
+    let file = if stacks.compose_file.is_empty() { others.remove(0) } else { stacks.compose_file.join(",") };
+    let file = file.as_str();
     if arguments.also.has_kubernetes() {
-        systems::run(arguments, changes_for_both(&arguments.others)?)?;
+        let changes = changes_for_both(&others)?;
+        systems::run(arguments, &read_inputs(arguments, [file, file])?[0], changes)?;
         return Ok(ExitStatus::Passed);
     }
     if seeds.end - seeds.start < MIN_SAMPLES as u64 {
@@ -32,26 +38,31 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
             format!("use at least {MIN_SAMPLES}, such as `--seeds 0..100`"),
         ));
     }
-    let sides = sides(file, &arguments.others)?;
-    let first = Input::read(file, *stack)?;
-    // A pipe can be read only once.
-    let second = if sides[1].file == file { first.clone() } else { Input::read(sides[1].file, *stack)? };
-    let stack = first.is_stack && second.is_stack;
+    let sides = sides(file, &others)?;
+    let [first, second] = read_inputs(arguments, sides.each_ref().map(|side| side.file))?;
+    let stack = first.is_stack() && second.is_stack();
     // Two stacks are compared service by service, so both get the same name.
-    let options = StackOptions { name: stack.then_some("stack"), ..StackOptions::default() };
+    let given_name = [&first, &second].into_iter().find_map(|input| input.stack()?.name.as_deref());
+    let name = stack.then(|| given_name.unwrap_or(names::COMPARED_STACK));
     // A stack file has no rule for ties, so it gets that of the scenario on the other side.
-    let rule = match (first.is_stack, second.is_stack) {
+    let rule = match (first.is_stack(), second.is_stack()) {
         (false, true) => Some(rule_for_ties(&first)?),
         (true, false) => Some(rule_for_ties(&second)?),
         _ => None,
     };
-    let runner = |side: &Side<'_>, input: &Input| {
-        let changes = side.changes.map_or(Ok(Vec::new()), parse_changes)?;
-        let source = input.to_scenario(&options)?.with_ties(rule.filter(|_| input.is_stack))?;
+    let runner = |side: &Side<'_>, input: &Input, is_first: bool| {
+        let mut changes = side.changes.map_or(Ok(Vec::new()), parse_changes)?;
+        let nodes = super::take_cluster_values(input, stacks.nodes, &mut changes)?;
+        let options = StackOptions { name, nodes: Some(nodes), ..StackOptions::default() };
+        let source = input.to_scenario(&options)?.with_ties(rule.filter(|_| input.is_stack()))?;
+        if is_first || side.file != file {
+            source.remark_on_unknown();
+        }
+        let changes = changes.into_iter().map(|(name, value)| Varied { name, values: vec![value] }).collect();
         let sweep = new_sweep(&source, side.file, changes, *ties, seeds.clone())?;
         Ok::<_, CliError>(Runner::new(sweep)?)
     };
-    let runners = [runner(&sides[0], &first)?, runner(&sides[1], &second)?];
+    let runners = [runner(&sides[0], &first, true)?, runner(&sides[1], &second, false)?];
     let run = |runner| run_seeds(runner, seeds.clone(), *jobs, &mut |_| Ok(()));
     let names = sides.each_ref().map(|side| side.changes.unwrap_or(side.file));
     output::print_plain(&compare_results(names, [&run(&runners[0])?, &run(&runners[1])?]))?;
@@ -75,18 +86,34 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
     Ok(ExitStatus::Passed)
 }
 
+/// Reads the files of both sides. The same file is read once, because it may be a pipe.
+fn read_inputs(arguments: &CompareArguments, [first, second]: [&str; 2]) -> Result<[Input; 2], CliError> {
+    let mut named = match arguments.stacks.compose_file.as_slice() {
+        [] => vec![names::parse(first)?],
+        files => vec![NamedStack::of(files)],
+    };
+    if second != first {
+        named.push(names::parse(second)?);
+    }
+    let loader = Loader::new(&arguments.stacks, &named, &[])?;
+    let first = loader.input(named.remove(0), arguments.stack)?;
+    let second =
+        named.pop().map_or_else(|| Ok(first.clone()), |other| loader.input(other, arguments.stack))?;
+    loader.check_inputs([&first, &second])?;
+    Ok([first, second])
+}
+
 /// The changes that a scenario gets under both systems.
 fn changes_for_both(others: &[String]) -> Result<Vec<(String, String)>, CliError> {
-    let changes = match others {
-        [] => Vec::new(),
-        [changes] if changes.contains('=') => parse_changes(changes)?,
+    match others {
+        [] => Ok(Vec::new()),
+        [changes] if changes.contains('=') => parse_changes(changes),
         _ => {
             let help =
                 "give one scenario, and perhaps one list of changes, such as `kubernetes.toleration=30s`";
-            return Err(CliError::refused("with `--also`, the other side is the other system", help));
+            Err(CliError::refused("with `--also`, the other side is the other system", help))
         }
-    };
-    Ok(changes.into_iter().map(|Varied { name, values }| (name, values.concat())).collect())
+    }
 }
 
 fn rule_for_ties(input: &Input) -> Result<Ties, CliError> {
@@ -101,6 +128,10 @@ fn sides<'a>(file: &'a str, others: &'a [String]) -> Result<[Side<'a>; 2], CliEr
     let changed = |changes| Side { file, changes: Some(changes) };
     let unchanged = |file| Side { file, changes: None };
     match others {
+        [] => Err(CliError::refused(
+            format!("there is nothing to compare {file} with"),
+            "add another stack, such as `base.yml,next.yml`, or changes, such as `workers=2`",
+        )),
         [other] if is_change(&other) => Ok([unchanged(file), changed(other)]),
         [other] => Ok([unchanged(file), unchanged(other)]),
         [first, second] if is_change(&first) && is_change(&second) => Ok([changed(first), changed(second)]),
@@ -116,13 +147,13 @@ fn sides<'a>(file: &'a str, others: &'a [String]) -> Result<[Side<'a>; 2], CliEr
 }
 
 /// Reads `NAME=VALUE,NAME=VALUE`. Only a list in brackets may contain commas.
-fn parse_changes(text: &str) -> Result<Vec<Varied>, CliError> {
-    let mut changes: Vec<Varied> = Vec::new();
+fn parse_changes(text: &str) -> Result<Vec<(String, String)>, CliError> {
+    let mut changes: Vec<(String, String)> = Vec::new();
     for part in text.split(',') {
-        let is_open =
-            |change: &&mut Varied| change.values[0].starts_with('[') && !change.values[0].ends_with(']');
-        if let Some(list) = changes.last_mut().filter(is_open) {
-            list.values[0] += &format!(",{part}");
+        if let Some((_, list)) =
+            changes.last_mut().filter(|(_, value)| value.starts_with('[') && !value.ends_with(']'))
+        {
+            *list += &format!(",{part}");
             continue;
         }
         let (name, value) = part.split_once('=').unwrap_or((part, ""));
@@ -136,14 +167,14 @@ fn parse_changes(text: &str) -> Result<Vec<Varied>, CliError> {
         if value.is_empty() {
             return refused(format!("`{}` has no value", part.trim()));
         }
-        if changes.iter().any(|change| change.name == name) {
+        if changes.iter().any(|(known, _)| known == name) {
             return refused(format!("`{name}` has two values"));
         }
         // `parallelism=4 order=start-first` in quotes; options of a command may contain anything.
         if !value.contains("--") && value.split_whitespace().skip(1).any(|word| word.contains('=')) {
             return refused(format!("`{value}` is not one value"));
         }
-        changes.push(Varied { name: name.to_owned(), values: vec![value.to_owned()] });
+        changes.push((name.to_owned(), value.to_owned()));
     }
     Ok(changes)
 }

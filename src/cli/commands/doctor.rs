@@ -38,7 +38,7 @@ pub(crate) fn run(arguments: &DoctorArguments) -> Result<ExitStatus, CliError> {
                 Some(file) => file.contents,
                 None => plans::dump::conceal(dump, &dump::digests()?).into_bytes(),
             };
-        let input = Input::of_dump(DumpFile { name: "cluster.yaml".to_owned(), contents }, None, false)?;
+        let input = Input::of_dump(DumpFile { name: "cluster.yaml".to_owned(), contents }, None)?;
         open::show(input.to_scenario(&StackOptions::default())?)?;
     }
     Ok(if checkup.has_problem() { ExitStatus::Failed } else { ExitStatus::Passed })

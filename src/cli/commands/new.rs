@@ -1,38 +1,53 @@
 //! `swarm-sim new`: prints a scenario to begin with.
-use scenarios::library;
+use scenarios::{Scenario, ScenarioOptions, library};
 use sim_core::model::setup::Ties;
 
 use crate::arguments::NewArguments;
 use crate::failure::CliError;
-use crate::source::{StackOptions, deployment_of_files, similar_scenario};
+use crate::files::{client_in, folder_of_standard_output};
+use crate::source::names::{self, NamedStack};
+use crate::source::{Destination, Loader, StackOptions, similar_scenario};
 use crate::{ExitStatus, output, ties};
 
 /// A short scenario with comments.
 const TEMPLATE: &str = include_str!("new/template.yaml");
 
 pub(crate) fn run(arguments: &NewArguments) -> Result<ExitStatus, CliError> {
-    let NewArguments { files, from, stack, nodes, images } = arguments;
-    let stack_files = if files.is_empty() { stack } else { files };
-    if let Some(name) = files.iter().find(|name| is_only_in_library(name)) {
+    let NewArguments { files, from, stack, stacks } = arguments;
+    if let Some(name) = files.iter().find(|name| stacks.compose_file.is_empty() && is_only_in_library(name)) {
         let help = format!("to copy this scenario of the library, write `swarm-sim new --from {name}`");
         return Err(CliError::refused(format!("no such file: {name}"), help));
     }
+    let has_stack = !(files.is_empty() && stack.is_empty() && stacks.compose_file.is_empty());
     let text = match from {
         Some(name) => library::text(name).ok_or_else(|| not_in_library(name))?.to_owned(),
-        None if stack_files.is_empty() && nodes.is_given() => {
-            let problem = "--managers, --workers, --cpus and --memory are for stack files, but there is none";
+        None if has_stack => first_deployment(arguments)?,
+        None if stacks.nodes.is_given() || !stacks.reading_flags().is_empty() => {
+            let problem = "these options are for stack files, but there is none";
             return Err(CliError::refused(problem, "write `swarm-sim new STACK`"));
         }
-        None if stack_files.is_empty() => TEMPLATE.to_owned(),
-        None => {
-            let options =
-                StackOptions { nodes: *nodes, images: images.as_deref(), ..StackOptions::default() };
-            let text = deployment_of_files(stack_files, &options)?;
-            ties::written_into(&text, "the scenario", Ties::Seeded)?
-        }
+        None => TEMPLATE.to_owned(),
     };
     output::print_plain(&text)?;
     Ok(ExitStatus::Passed)
+}
+
+/// The scenario that deploys all files as one stack.
+fn first_deployment(arguments: &NewArguments) -> Result<String, CliError> {
+    let NewArguments { files, stack, stacks, .. } = arguments;
+    let named = match files.as_slice() {
+        [] if !stack.is_empty() => NamedStack::of(stack),
+        [_, _, ..] if stacks.compose_file.is_empty() => NamedStack::of(files),
+        _ => names::only(&stacks.compose_file, &files.iter().map(String::as_str).collect::<Vec<_>>())?,
+    };
+    let input = Loader::new(stacks, std::slice::from_ref(&named), &[])?.input(named, true)?;
+    let source = input.to_scenario(&StackOptions::to(Destination::StandardOutput))?;
+    let text = ties::written_into(&source.text()?, "the scenario", Ties::Seeded)?;
+    // It is read as `run` will read it, so that a scenario that would be refused is never printed.
+    let folder = folder_of_standard_output().unwrap_or_else(|| std::env::current_dir().unwrap_or_default());
+    Scenario::parse_beside(&text, "the new scenario", &ScenarioOptions::default(), &client_in(&folder))?;
+    source.remark_on_withheld_variables();
+    Ok(text)
 }
 
 fn is_only_in_library(name: &str) -> bool {

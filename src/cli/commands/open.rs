@@ -20,7 +20,7 @@ use viewer::{RunSource, Sessions, first_run_in, live_page};
 
 use crate::arguments::OpenArguments;
 use crate::failure::CliError;
-use crate::source::{ScenarioSource, StackOptions};
+use crate::source::{Destination, ScenarioSource};
 use crate::{ExitStatus, language, output};
 
 /// The Content Security Policy: the page loads nothing, and connects only to its own origin.
@@ -45,7 +45,7 @@ pub(crate) fn run(arguments: &OpenArguments) -> Result<ExitStatus, CliError> {
     let OpenArguments { file, stack, ties, lang, port, no_browser } = arguments;
     let mission = file.as_deref().map(super::learn::file_for_page).transpose()?.flatten();
     let source = match file.as_ref().filter(|_| mission.is_none()) {
-        Some(file) => ScenarioSource::find_with(file, &StackOptions::from_flag(*stack))?,
+        Some(file) => ScenarioSource::find(file, *stack, Destination::Memory)?,
         None => ScenarioSource::playground(),
     };
     let source = source.with_ties(ties.rule())?;

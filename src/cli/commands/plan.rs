@@ -2,57 +2,49 @@
 mod checkout;
 mod commit;
 mod git;
-pub(crate) mod names;
 mod older;
 mod past;
-mod render;
 mod sarif;
-pub(crate) mod variables;
 
 use std::path::Path;
 use std::time::SystemTime;
 
 use indicatif::ProgressBar;
 use plans::internal::ScenarioFile;
-use plans::{Inputs, Neighbour, PlanError, PlanOptions, PlanReport, PlanSet, Question, Target, Verdict};
+use plans::{
+    Acceptance, Inputs, Neighbour, PlanError, PlanOptions, PlanReport, PlanSet, Question, Target, Verdict,
+};
 use scenarios::dump::Dump;
-use scenarios::limits::{self, Budget};
 use stacks::{Client, StackFile};
 
-use self::names::NamedStack;
 use self::older::Older;
-use self::variables::EnvFiles;
 use super::import::read_dump;
 use super::{fix, scenario_folder};
 use crate::arguments::{FailOn, PlanArguments, PlanFormat};
 use crate::failure::{CliError, catch_bug};
-use crate::files::{STANDARD, Transaction, check_folder, label, read_input};
-use crate::source::{client, read_images, refusal};
+use crate::files::{Transaction, check_folder};
+use crate::source::{LoadedStack, Loader, ServiceNames, names, read_files, refusal};
 use crate::{ExitStatus, output, progress};
 
 /// The last line of a comment that a job need not post.
 const UNCHANGED_MARK: &str = "<!-- swarm-sim unchanged -->\n";
 
 pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
-    let mut stacks = names::stacks(&arguments.compose_file, &arguments.stacks, arguments.stack.as_deref())?;
-    check_inputs(arguments, &stacks)?;
-    fix::check(stacks.iter().flat_map(|stack| &stack.files).filter(|_| arguments.fix))?;
+    let named = names::stacks(&arguments.stacks.compose_file, &arguments.files, arguments.stack.as_deref())?;
+    if named.len() > 1 && !arguments.load.is_empty() {
+        return Err(CliError::refused("--load names a service of one stack", "plan that stack alone"));
+    }
+    fix::check(named.iter().flat_map(|stack| &stack.files).filter(|_| arguments.fix))?;
     arguments.scenarios.iter().try_for_each(|folder| check_folder(folder, "the scenarios"))?;
-    let mut older = Older::of(&arguments.was, arguments.render.as_deref(), stacks.len())?;
-    let mut files = stacks.iter().map(|stack| read_files(&stack.files)).collect::<Result<Vec<_>, _>>()?;
-    let env_files = EnvFiles::read(&arguments.env_file)?;
-    let variables = env_files.variables()?;
-    let old_sides =
-        stacks.iter().zip(&files).map(|(stack, files)| older.read(&stack.files, files, &env_files));
+    let mut older = Older::of(&arguments.was, arguments.stacks.render.as_deref(), named.len())?;
+    let loader = Loader::new(&arguments.stacks, &named, &[&arguments.was[..], &arguments.cluster].concat())?;
+    let contents = named.iter().map(|stack| read_files(&stack.files)).collect::<Result<_, _>>()?;
+    let mut stacks = loader.stacks(named, contents)?;
+    let files: Vec<Vec<StackFile>> = stacks.iter().map(|stack| stack.files.clone()).collect();
+    let old_sides = stacks.iter().map(|stack| older.read(stack, &loader.env_files));
     let old_sides = old_sides.collect::<Result<Vec<_>, _>>()?;
     // This removes its temporary files before the runs, which can take long.
     drop(older);
-    if let Some(command) = &arguments.render {
-        for (NamedStack { files: names, .. }, files) in stacks.iter().zip(&mut files) {
-            *files = vec![render::run(command, Path::new("."), names, &variables, &names[names.len() - 1])?];
-        }
-    }
-    let client_of = |stack: &NamedStack| Client { variables: variables.clone(), ..client(&stack.files[0]) };
     let dump = (!arguments.cluster.is_empty()).then(|| read_dump(&arguments.cluster)).transpose()?;
     let name = |path: &String| {
         Path::new(path).file_name().map_or_else(|| path.clone(), |name| name.to_string_lossy().into_owned())
@@ -66,31 +58,37 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     options.ties = arguments.ties.rule().unwrap_or(options.ties);
     options.inputs.cluster = Some(plans::internal::ClusterFlags {
         resolve_image: arguments.resolve_image,
-        ..arguments.nodes.flags()
+        ..arguments.stacks.nodes.flags()
     });
     options.writes_scenarios = arguments.scenarios.is_some();
     options.omits_details = arguments.format == PlanFormat::Text && !arguments.details;
-    options.accept.clone_from(&arguments.accept);
-    options.images = arguments.images.as_deref().map(read_images).transpose()?;
+    options.images.clone_from(&loader.images);
     if stacks.iter().any(|stack| stack.is_guessed) || stacks.len() > 1 {
-        let read = |(stack, files): (&NamedStack, &Vec<StackFile>)| {
-            Neighbour::read(stack.name.as_deref()?, files, &client_of(stack))
-        };
-        let mut neighbours: Vec<Option<Neighbour>> = stacks.iter().zip(&files).map(read).collect();
+        let read =
+            |stack: &LoadedStack| Neighbour::read(stack.name.as_deref()?, &stack.files, &stack.client());
+        let mut neighbours: Vec<Option<Neighbour>> = stacks.iter().map(read).collect();
         if let Some(dump) = &dump {
             find_in_dump(&mut stacks, &mut neighbours, dump);
         }
         options.inputs.neighbours = neighbours.into_iter().flatten().collect();
         options.inputs.skips_unchanged = stacks.len() > 1;
     }
-    let clients: Vec<Client<'_>> = stacks.iter().map(client_of).collect();
+    let clients: Vec<Client<'_>> = stacks.iter().map(LoadedStack::client).collect();
+    // Finding the services takes another reading of the files.
+    let names_services =
+        !arguments.load.is_empty() || arguments.accept.iter().any(|kind| kind.service.is_some());
+    let services_of = |stack| if names_services { ServiceNames::of(stack) } else { ServiceNames::default() };
+    let services: Vec<ServiceNames> = stacks.iter().map(services_of).collect();
     let mut questions = Vec::new();
-    for (((stack, files), old), client) in stacks.iter().zip(&files).zip(&old_sides).zip(&clients) {
+    for (((stack, services), old), client) in stacks.iter().zip(&services).zip(&old_sides).zip(&clients) {
         let mut options = options.clone();
         options.inputs.is_name_guessed = stack.is_guessed;
-        old.describe(&mut options.inputs, &variables);
+        options.accept = with_service_keys(&arguments.accept, std::slice::from_ref(services));
+        old.describe(&mut options.inputs, &loader.variables);
+        let load_by_key =
+            |(name, rate): &(String, u64)| (services.key(name).unwrap_or(name).to_owned(), *rate);
         let question = Question {
-            files,
+            files: &stack.files,
             client,
             stack: stack.name.as_deref(),
             cluster: match &dump {
@@ -99,7 +97,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
             },
             was: &old.files,
             images: None,
-            load: arguments.load.iter().cloned().collect(),
+            load: arguments.load.iter().map(load_by_key).collect(),
             prune: arguments.prune,
             now: Some(SystemTime::now()),
         };
@@ -116,13 +114,13 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         let bar = progress::bar(0, "{pos} runs of the deployment, {elapsed}");
         let mut report = guarded(&bar, || plans::plan_report(&question, &options, &|| bar.inc(1)))?;
         report.offers_fix =
-            !arguments.fix && arguments.render.is_none() && fix::can_edit(before, &files_of_all);
+            !arguments.fix && arguments.stacks.render.is_none() && fix::can_edit(before, &files_of_all);
         old.qualify(&mut report);
         is_untouched &= old.is_untouched(question.files, &report);
         reports.push(report);
     }
     let set = PlanSet::new(reports);
-    set.check_services(&arguments.accept).map_err(refusal)?;
+    set.check_services(&with_service_keys(&arguments.accept, &services)).map_err(refusal)?;
     let mut outputs = Transaction::default();
     if let Some(folder) = &arguments.scenarios {
         let all = set.reports.iter().flat_map(PlanReport::scenarios);
@@ -156,27 +154,19 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     Ok(if has_failed { ExitStatus::Failed } else { ExitStatus::Passed })
 }
 
-/// Refuses arguments that do not go together, before anything is read.
-fn check_inputs(arguments: &PlanArguments, stacks: &[NamedStack]) -> Result<(), CliError> {
-    if stacks.len() > 1 && !arguments.load.is_empty() {
-        return Err(CliError::refused("--load names a service of one stack", "plan that stack alone"));
+/// Names the service of each acceptance as the files do, if one of the stacks has it.
+pub(super) fn with_service_keys(accepted: &[Acceptance], stacks: &[ServiceNames]) -> Vec<Acceptance> {
+    let mut accepted = accepted.to_vec();
+    for service in accepted.iter_mut().filter_map(|kind| kind.service.as_mut()) {
+        if let Some(key) = stacks.iter().find_map(|names| names.key(service)) {
+            key.clone_into(service);
+        }
     }
-    let mut sources = stacks.iter().flat_map(|stack| &stack.files).chain(&arguments.was);
-    let is_stream =
-        |name: &String| name == STANDARD || Path::new(name).metadata().is_ok_and(|data| !data.is_file());
-    if arguments.render.is_some() && sources.any(is_stream) {
-        return Err(CliError::refused("--render needs regular files", "give the path of the template"));
-    }
-    let others = [&arguments.was, &arguments.env_file, &arguments.cluster].into_iter().flatten();
-    let names = stacks.iter().flat_map(|stack| &stack.files).chain(others);
-    match names.filter(|name| *name == STANDARD).count() {
-        0 | 1 => Ok(()),
-        _ => Err(CliError::refused("only one file can come from standard input", "save the others as files")),
-    }
+    accepted
 }
 
 /// Gives stacks that are named after their files the names under which a cluster runs them.
-fn find_in_dump(stacks: &mut [NamedStack], neighbours: &mut [Option<Neighbour>], dump: &Dump) {
+fn find_in_dump(stacks: &mut [LoadedStack], neighbours: &mut [Option<Neighbour>], dump: &Dump) {
     let mut taken: Vec<String> = stacks.iter().filter_map(|stack| stack.name.clone()).collect();
     for (stack, neighbour) in stacks.iter_mut().zip(neighbours).filter(|(stack, _)| stack.is_guessed) {
         if let Some(name) = neighbour.as_mut().and_then(|neighbour| neighbour.rename_as_in(dump, &taken)) {
@@ -204,16 +194,4 @@ fn fails(set: &PlanSet, fail_on: FailOn) -> bool {
         FailOn::Warning => set.verdict() >= Verdict::Warning,
         FailOn::Problem => set.verdict() == Verdict::Problem,
     }
-}
-
-/// Reads stack files. One of them can be standard input.
-pub(crate) fn read_files(names: &[String]) -> Result<Vec<StackFile>, CliError> {
-    let mut total = Budget::new(&limits::REFERENCED_FILES);
-    let read = |name: &String| {
-        let contents = read_input(name, &limits::STACK_FILE)?;
-        crate::source::check_not_pasted(label(name), &contents)?;
-        total.spend(contents.len())?;
-        Ok(StackFile { name: label(name).to_owned(), contents })
-    };
-    names.iter().map(read).collect()
 }

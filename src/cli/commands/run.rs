@@ -42,12 +42,13 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
         return without::run(arguments);
     }
     check_outputs(arguments)?;
-    let (source, scenario) = load(&arguments.selection)?;
+    let (input, source, scenario) = load(arguments.selection.file.as_deref(), &arguments.selection)?;
     check_distinct(&outputs(arguments))?;
     if arguments.check {
         check_duration(&scenario)?;
     }
-    let explain = arguments.explain.as_deref().map(|task| scenario.explain_request(task)).transpose();
+    let explained_task = arguments.explain.as_deref().map(|task| input.name_in(&scenario, task));
+    let explain = explained_task.as_deref().map(|task| scenario.explain_request(task)).transpose();
     let explain = explain.map_err(|NoSuchTask { problem, help }| CliError::refused(problem, help))?;
     let series = series_options(arguments, &scenario)?;
     let info = describe(&scenario, &source.label);
@@ -101,7 +102,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
         &scenario,
         &info,
         &outcome,
-        &Findings { raft, page, remedies, ties, comparison, extended },
+        &Findings { raft, page, remedies, ties, comparison, extended, explained_task },
         files,
     )?;
     if arguments.format == Format::Text {
@@ -117,8 +118,9 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
 
 /// Refuses outputs that would replace files of the user, before the scenario is read.
 fn check_outputs(arguments: &RunArguments) -> Result<(), CliError> {
+    let scenario = arguments.selection.stacks.first_file(arguments.selection.file.as_deref());
     for path in arguments.trace.iter().chain(&arguments.perfetto).chain(&arguments.json) {
-        check_output_file(path, &arguments.selection.file, arguments.force)?;
+        check_output_file(path, scenario, arguments.force)?;
     }
     if let Some(folder) = &arguments.report {
         check_report(folder, &report::names(folder), arguments.force)?;
@@ -194,6 +196,8 @@ struct Findings {
     comparison: Option<Comparison>,
     /// The scenario of the comparison, if it has more steps than that of the run.
     extended: Option<Scenario>,
+    /// The task of `--explain`, by its name in the run.
+    explained_task: Option<String>,
 }
 
 /// Adds the remaining outputs to `files`, commits them, and prints the result.
@@ -208,8 +212,8 @@ fn publish(
     let Findings { raft, page, remedies, ties, comparison, .. } = findings;
     let expectations = expectations(outcome);
     let run = Run {
-        placement: arguments
-            .explain
+        placement: findings
+            .explained_task
             .as_deref()
             .map(|task| PlacementExplanation { task, decisions: outcome.simulation.explanations() }),
         raft: raft.as_ref(),

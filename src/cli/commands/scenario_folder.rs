@@ -2,7 +2,6 @@
 use std::path::{Path, PathBuf};
 
 use scenarios::Scenario;
-use stacks::Client;
 
 use crate::failure::CliError;
 use crate::files::Transaction;
@@ -55,20 +54,14 @@ pub(super) fn stage(
     Ok(transaction)
 }
 
-/// Says what to do if a scenario that was made from a source cannot be read in its folder.
+/// Says which variables a scenario that was made from a source lacks, and what to do if it cannot be read in its folder.
 pub(super) fn remark_on_what_it_lacks(folder: &Path, text: &str, source: &ScenarioSource) {
+    source.remark_on_withheld_variables();
     let here = files::client_in(&std::path::absolute(folder).unwrap_or_default());
-    let at_source = source.client();
-    let lacks = |client: &Client<'_>| Scenario::parse_beside(text, "", &Default::default(), client).is_err();
-    if lacks(&Client { variables: here.variables.clone(), ..at_source.clone() }) {
-        output::print_remark(
-            "scenarios do not see your environment variables: first write `NAME=VALUE docker` before `stack deploy` in them",
-        );
-    }
-    if lacks(&Client { variables: at_source.variables.clone(), ..here }) {
+    if Scenario::parse_beside(text, "", &Default::default(), &here).is_err() {
         output::print_remark(&format!(
             "the scenarios refer to other files: first move them to {}",
-            at_source.folder
+            source.client().folder
         ));
     }
 }

@@ -24,7 +24,7 @@ use sim_core::model::setup::Ties;
 use self::clock::Clock;
 use crate::arguments::ServeArguments;
 use crate::failure::CliError;
-use crate::source::{ScenarioSource, StackOptions};
+use crate::source::{Destination, ScenarioSource};
 use crate::{ExitStatus, output};
 
 /// The beginning of 2026, from which virtual time counts, as a Unix time.
@@ -117,9 +117,8 @@ pub(crate) fn run(arguments: &ServeArguments) -> Result<ExitStatus, CliError> {
     let session = match file {
         Some(file) => {
             // `ctl save` can write the session to any folder.
-            let options = StackOptions { has_absolute_path: true, ..StackOptions::default() };
-            let source = ScenarioSource::find_with(file, &options)?.with_ties(ties.rule())?;
-            source.remark_on_images();
+            let source = ScenarioSource::find(file, false, Destination::Anywhere)?.with_ties(ties.rule())?;
+            source.remark_on_assumptions();
             source
                 .text()
                 .and_then(|text| Session::with_files(&text, &source.label, real_time(), &source.client()))

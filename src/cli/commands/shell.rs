@@ -14,7 +14,7 @@ use self::saver::Saver;
 use crate::arguments::ShellArguments;
 use crate::failure::{CliError, catch_bug};
 use crate::files::STANDARD;
-use crate::source::ScenarioSource;
+use crate::source::{Destination, ScenarioSource};
 use crate::terminal::{self, Terminal};
 use crate::{ExitStatus, editor, files, language, output};
 
@@ -49,15 +49,18 @@ pub(crate) fn run(arguments: &ShellArguments) -> Result<ExitStatus, CliError> {
 
 impl<'a> Session<'a> {
     fn start(arguments: &'a ShellArguments) -> Result<Self, CliError> {
-        let source = arguments.file.as_deref().map(ScenarioSource::find).transpose()?;
+        let find = |name| ScenarioSource::find(name, false, Destination::Memory);
+        let source = arguments.file.as_deref().map(find).transpose()?;
         let (text, label) = match &source {
             Some(source) => (source.text()?, source.label.as_str()),
             None => (lab::PLAYGROUND.to_owned(), lab::PLAYGROUND_NAME),
         };
         let here =
             || std::env::current_dir().map_or(Client::without_files(), |folder| files::client_in(&folder));
-        let client =
-            source.as_ref().filter(|source| source.file.is_some()).map_or_else(here, ScenarioSource::client);
+        let client = source
+            .as_ref()
+            .filter(|source| source.file.is_some())
+            .map_or_else(here, ScenarioSource::client_on_disk);
         let options = ScenarioOptions { seed: arguments.seed, ..ScenarioOptions::default() };
         let mut lab = Lab::new(&text, label, &options, &client)?;
         let has_timeline = !lab.cluster().simulation().view().setup().timeline.is_empty();

@@ -13,7 +13,7 @@ use super::capacity;
 use crate::arguments::{ClusterArguments, Format, SizeArguments};
 use crate::failure::CliError;
 use crate::files::check_folder;
-use crate::source::{Input, ScenarioSource, StackOptions};
+use crate::source::{Destination, Input, ScenarioSource, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
 /// The search stops when this many further workers have not raised the availability.
@@ -29,7 +29,7 @@ pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
     let SizeArguments { most, days, keep, jobs, scenarios, .. } = arguments;
     scenarios.iter().try_for_each(|folder| check_folder(folder, "the scenarios"))?;
     let (fewest, most) = arguments.nodes.workers.map_or((1, *most), |only| (only, only));
-    let stack = Input::read(&arguments.stack, true)?;
+    let stack = Input::load(arguments.file.as_deref(), true, &arguments.stacks)?;
     let bar = progress::bar(u64::from(most), "{pos} workers tried, {elapsed}");
     let (search, sources) = parallel::run(*jobs, &bar, || {
         let mut search = Search { arguments, attempts: Vec::new() };
@@ -128,6 +128,6 @@ fn reserve_limits(setup: &mut Setup) {
 /// The first deployment of the stack to a cluster with so many workers.
 fn with_workers(stack: &Input, arguments: &SizeArguments, workers: u16) -> Result<ScenarioSource, CliError> {
     let nodes = ClusterArguments { workers: Some(workers), ..arguments.nodes };
-    let has_absolute_path = arguments.scenarios.is_some();
-    stack.to_scenario(&StackOptions { nodes, has_absolute_path, ..StackOptions::default() })
+    let destination = if arguments.scenarios.is_some() { Destination::Anywhere } else { Destination::Memory };
+    stack.to_scenario(&StackOptions { nodes: Some(nodes), ..StackOptions::to(destination) })
 }

@@ -20,7 +20,7 @@ use crate::{ExitStatus, output, parallel, progress};
 pub(crate) fn run(arguments: &StormArguments) -> Result<ExitStatus, CliError> {
     let StormArguments { file, around, seeds, minutes, basic, jobs, out } = arguments;
     let Some(seeds) = seeds else {
-        return around::run(file.as_deref().unwrap_or_default(), around, *jobs, out);
+        return around::run(file.as_deref(), around, *jobs, out);
     };
     check_folder(out, "the scenarios")?;
     let bar = progress::bar(seeds.end - seeds.start, "{bar:40} {pos} of {len} storms, {eta} left");

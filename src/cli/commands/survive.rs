@@ -1,4 +1,6 @@
 //! `swarm-sim survive`: how many hosts or zones can be lost until a service no longer serves.
+use std::path::Path;
+
 use scenarios::{ScenarioOptions, edit, limits};
 use sim_core::model::setup::Ties;
 use sweeps::{Survival, Unit};
@@ -8,14 +10,14 @@ use crate::arguments::{Format, SurviveArguments};
 use crate::failure::CliError;
 use crate::files::{Transaction, check_folder, check_output_file, is_in_same_folder};
 use crate::output::quoted;
-use crate::source::{ScenarioSource, StackOptions};
+use crate::source::{Destination, Input, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
 pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> {
     let SurviveArguments {
         file,
         stack,
-        nodes,
+        stacks,
         keep,
         zones,
         seeds,
@@ -28,16 +30,20 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
         ties,
     } = arguments;
     limits::SWEEP_RUNS.check((seeds.end - seeds.start).saturating_mul(*orders as u64))?;
+    let first_file = stacks.first_file(file.as_deref());
     if let Some(out) = out {
-        check_output_file(out, file, *force)?;
+        check_output_file(out, first_file, *force)?;
     }
     scenarios.iter().try_for_each(|folder| check_folder(folder, "the scenarios"))?;
-    let has_absolute_path =
-        scenarios.is_some() || out.as_deref().is_some_and(|out| !is_in_same_folder(out, file.as_ref()));
-    let source = ScenarioSource::find_with(
-        file,
-        &StackOptions { has_absolute_path, nodes: *nodes, ..StackOptions::from_flag(*stack) },
-    )?;
+    let input = Input::load(file.as_deref(), *stack, stacks)?;
+    let is_beside =
+        |out: &Path| input.stack().is_some_and(|stack| is_in_same_folder(out, stack.paths[0].as_ref()));
+    let destination = match (scenarios, out) {
+        (None, None) => Destination::Memory,
+        (None, Some(out)) if is_beside(out) => Destination::Beside,
+        _ => Destination::Anywhere,
+    };
+    let source = input.to_scenario(&StackOptions::to(destination))?;
     let text = source.text()?;
     // Each seed has another placement, unless the flag or the scenario says how ties are broken.
     let sets_ties = edit::value(&text).is_some_and(|file| !file["cluster"]["settings"]["ties"].is_null());
@@ -46,7 +52,7 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     let options = ScenarioOptions { sets: setting.into_iter().collect(), ..ScenarioOptions::default() };
     let scenario = source.parse(&options)?;
     if *zones && (source.has_assumed_labels || scenarios::zones::hosts(&scenario.setup).len() < 2) {
-        let problem = format!("all hosts of {file} are in one zone");
+        let problem = format!("all hosts of {first_file} are in one zone");
         return Err(CliError::refused(
             problem,
             "give them a `zone` in the scenario or a node label `zone`, also under x-swarm-sim, or leave out --zones",
@@ -87,6 +93,9 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     }
     if let Some(command) = replay_command {
         output::print_remark(&format!("`{command}` shows the most dangerous loss"));
+        if witnesses.is_none() {
+            source.remark_on_withheld_variables();
+        }
     }
     Ok(ExitStatus::Passed)
 }

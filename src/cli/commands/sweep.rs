@@ -16,7 +16,7 @@ use crate::arguments::{ClusterArguments, SweepArguments, TiesArgument};
 use crate::failure::CliError;
 use crate::files::{STANDARD, Transaction};
 use crate::output::quoted;
-use crate::source::{Input, ScenarioSource, StackOptions, missing_scenario};
+use crate::source::{Input, ScenarioSource, StackOptions, missing_scenario, names};
 use crate::{ExitStatus, output, parallel, progress};
 
 pub(crate) fn run(arguments: &SweepArguments) -> Result<ExitStatus, CliError> {
@@ -52,14 +52,18 @@ fn from_arguments(arguments: &SweepArguments) -> Result<Sweep, CliError> {
     if arguments.storms {
         return Ok(Sweep::of_storms(arguments.minutes, arguments.seeds.clone())?);
     }
-    let file = arguments.file.as_ref().ok_or_else(|| missing_scenario("sweep"))?;
-    let input = Input::read(file, arguments.stack)?;
-    let on = |nodes| input.to_scenario(&StackOptions { nodes, ..StackOptions::from_flag(arguments.stack) });
+    let SweepArguments { file, stacks, .. } = arguments;
+    if file.is_none() && stacks.compose_file.is_empty() {
+        return Err(missing_scenario("sweep"));
+    }
+    let input = Input::load(file.as_deref(), arguments.stack, stacks)?;
+    let file = &names::as_one_argument(&stacks.compose_file, file.as_deref());
+    let on = |nodes| input.to_scenario(&StackOptions { nodes: Some(nodes), ..StackOptions::default() });
     let mut vary = arguments.vary.clone();
     let is_of_cluster =
-        |varied: &Varied| input.is_stack && ClusterArguments::NAMES.contains(&varied.name.as_str());
+        |varied: &Varied| input.is_stack() && ClusterArguments::NAMES.contains(&varied.name.as_str());
     // The commands that a sweep prints name only what it varies.
-    let given = arguments.nodes.values().into_iter().filter(|_| input.is_stack);
+    let given = stacks.nodes.values().into_iter().filter(|_| input.is_stack());
     vary.extend(given.map(|(name, value)| Varied { name: name.to_owned(), values: vec![value] }));
     let of_cluster: Vec<Varied> = vary.iter().filter(|varied| is_of_cluster(varied)).cloned().collect();
     let mut variants = Variants::default();
@@ -67,8 +71,10 @@ fn from_arguments(arguments: &SweepArguments) -> Result<Sweep, CliError> {
         let text = on(super::with_values(ClusterArguments::default(), &values)?)?.text()?;
         variants.insert(values, text);
     }
-    let source = on(arguments.nodes)?;
+    let source = on(stacks.nodes)?;
     let mut sweep = with_variants(&source, file, vary, arguments.ties, arguments.seeds.clone(), variants)?;
+    source.remark_on_unknown();
+    sweep.stack_flags = stacks.reading_flags();
     if is_pipe(file) {
         STANDARD.clone_into(&mut sweep.label);
     }
@@ -81,12 +87,16 @@ fn is_pipe(name: &str) -> bool {
     name == "/dev/stdin" || path.starts_with("/dev/fd") || path.exists() && !path.is_file()
 }
 
-/// `sweep-` and the name of the file or, for a pipe, of the scenario.
+/// `sweep-` and the name of the last file or, for a pipe, of the scenario.
 fn default_folder(runner: &Runner) -> PathBuf {
     let label = &runner.sweep().label;
     let name = match runner.first_scenario().filter(|_| label == STANDARD) {
         Some(scenario) => scenario.name.replace(|c: char| !c.is_alphanumeric() && c != '_', "-"),
-        None => Path::new(label).file_stem().unwrap_or_default().to_string_lossy().into_owned(),
+        None => {
+            let last_file =
+                names::parse(label).ok().and_then(|mut named| named.files.pop()).unwrap_or_default();
+            Path::new(&last_file).file_stem().unwrap_or_default().to_string_lossy().into_owned()
+        }
     };
     format!("sweep-{name}").into()
 }

@@ -16,7 +16,7 @@ use crate::arguments::TestArguments;
 use crate::failure::CliError;
 use crate::files::Transaction;
 use crate::progress::VirtualTime;
-use crate::source::ScenarioSource;
+use crate::source::{Loader, ScenarioSource, StackOptions, names, scenarios_in};
 use crate::{ExitStatus, output, parallel, progress, ties};
 
 mod hashes;
@@ -32,7 +32,7 @@ struct Job {
     label: String,
     /// The folder with the pinned hashes of the run.
     folder: Option<PathBuf>,
-    /// The argument of `swarm-sim run` for its scenario, if this run is to find out what ties decide.
+    /// The arguments of `swarm-sim run` for its scenario, if this run is to find out what ties decide.
     checks_ties: Option<String>,
 }
 
@@ -66,18 +66,7 @@ pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
 
 /// All requested runs. If one of the files has an error, there are none.
 fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
-    let mut sources = Vec::new();
-    for path in &arguments.paths {
-        let found = ScenarioSource::find_all(path)?;
-        if !found.skipped.is_empty() {
-            let names: Vec<String> = found.skipped.iter().map(|path| path.display().to_string()).collect();
-            output::print_remark(&format!(
-                "skipped these files, which are not scenarios: {}",
-                names.join(", ")
-            ));
-        }
-        sources.extend(found.sources);
-    }
+    let sources = sources(arguments)?;
     let seeds: Vec<Option<u64>> = match &arguments.seeds {
         Some(seeds) => seeds.clone().map(Some).collect(),
         None => vec![None],
@@ -97,7 +86,7 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
             let problem = format!("{} is a stack file, which has no hash to pin", source.label);
             return Err(CliError::refused(problem, "`swarm-sim new FILE` prints it as a scenario"));
         }
-        source.remark_on_images();
+        source.remark_on_assumptions();
         // The run of a stack file depends on environment variables, and may share its name with a scenario.
         let file = source.file.as_deref().filter(|_| !source.is_stack);
         let folder = file.map(|file| file.parent().unwrap_or(Path::new("")).to_owned());
@@ -109,6 +98,13 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
             }
         };
         let run_argument = if source.file.is_some() { &source.label } else { &scenario.name };
+        let mut words = vec![output::quoted(run_argument)];
+        if source.is_stack {
+            let flags = arguments.stacks.reading_flags();
+            words.extend(flags.iter().map(output::quoted));
+            let nodes = arguments.stacks.nodes.values();
+            words.extend(nodes.iter().map(|(name, value)| format!("--{name} {value}")));
+        }
         for &seed in &seeds {
             let checks_ties =
                 seed.is_some() && seed == last_seed && scenario.setup.settings.ties == Ties::ById;
@@ -117,7 +113,7 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
                 seed,
                 label: source.label.clone(),
                 folder: folder.clone(),
-                checks_ties: checks_ties.then(|| output::quoted(run_argument)),
+                checks_ties: checks_ties.then(|| words.join(" ")),
             });
         }
     }
@@ -125,6 +121,35 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
         jobs.iter().try_for_each(|job| check_duration(&job.scenario))?;
     }
     if mistakes.is_empty() { Ok(jobs) } else { Err(CliError::Scenarios(mistakes)) }
+}
+
+/// The scenarios of all arguments. The options for stack files apply to each stack among them.
+fn sources(arguments: &TestArguments) -> Result<Vec<ScenarioSource>, CliError> {
+    let TestArguments { paths, stacks, .. } = arguments;
+    let named = match stacks.compose_file.as_slice() {
+        [] => paths.iter().map(|path| names::parse(path)).collect::<Result<_, _>>()?,
+        files => vec![names::only(files, &paths.iter().map(String::as_str).collect::<Vec<_>>())?],
+    };
+    let loader = Loader::new(stacks, &named, &[])?;
+    let mut inputs = Vec::new();
+    for argument in named {
+        let path = Path::new(&argument.files[0]);
+        if !path.is_dir() || !paths.contains(&argument.files[0]) {
+            inputs.push(loader.input(argument, false)?);
+            continue;
+        }
+        let found = scenarios_in(path)?;
+        if !found.skipped.is_empty() {
+            let names: Vec<String> = found.skipped.iter().map(|path| path.display().to_string()).collect();
+            output::print_remark(&format!(
+                "skipped these files, which are not scenarios: {}",
+                names.join(", ")
+            ));
+        }
+        inputs.extend(found.inputs);
+    }
+    loader.check_inputs(&inputs)?;
+    inputs.iter().map(|input| input.to_scenario(&StackOptions::default())).collect()
 }
 
 fn with_seed(scenario: &Scenario, seed: Option<u64>) -> Scenario {

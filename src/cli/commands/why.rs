@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
 use sim_core::record::Keep;
 
-use super::{describe, doctor, end_of_comparison, resolve, simulate, stack_for_both};
+use super::{describe, doctor, end_of_comparison, load, simulate, stack_for_both};
 use crate::arguments::{Format, WhyArguments};
 use crate::failure::CliError;
 use crate::progress::{self, RunBar, WithLatency};
@@ -18,15 +18,19 @@ use crate::{ExitStatus, advice, output, ties};
 
 /// The run ends at the time in question, so that the answer is about its end.
 pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
-    let input = Input::read(&arguments.selection.file, arguments.selection.stack)?;
-    let (source, mut scenario) = resolve(&input, &arguments.selection)?;
+    let (file, Some(subject)) = arguments.file_and_subject() else {
+        let help = "name a task, a service or a node after the files: `swarm-sim why -c stack.yml web`";
+        return Err(CliError::refused("`swarm-sim why` needs a subject", help));
+    };
+    let (input, source, mut scenario) = load(file, &arguments.selection)?;
+    let subject = &input.name_in(&scenario, subject);
     // A question about a dump is about its moment, unless it names a later one.
     let is_about_dump = arguments.at.or(arguments.selection.until).is_none_or(|time| time == SimTime::ZERO)
         && !arguments.also.has_kubernetes();
-    if input.dump.is_some() && is_about_dump {
+    if matches!(input, Input::Dump(..)) && is_about_dump {
         scenario.setup.until = SimTime::ZERO;
     }
-    source.remark_on_images();
+    source.remark_on_assumptions();
     let mut comparison = None;
     if arguments.also.has_kubernetes() {
         progress::during("running it under Kubernetes", || {
@@ -49,9 +53,9 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
     if at < until {
         comparison = comparison.map(|whole| whole.rewound(at));
     }
-    let swarm = under_swarm(arguments, &scenario, &source.label)?;
+    let swarm = under_swarm(arguments, subject, &scenario, &source.label)?;
     let (mut text, mut object, explanation) =
-        match (swarm, comparison.as_ref().map(|other| other.why(&arguments.subject))) {
+        match (swarm, comparison.as_ref().map(|other| other.why(subject))) {
             (Ok((text, object)), explanation) => (text, object, explanation.and_then(Result::ok)),
             (Err(_), Some(Ok(explanation))) => (Text::new(), json!({}), Some(explanation)),
             (Err(unknown), other) => {
@@ -62,10 +66,10 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
                 return Err(CliError::refused(format!("{unknown} up to {at}"), help));
             }
         };
-    if let Some(file) = input.dump {
+    if let Input::Dump(_, file) = input {
         let (dump, engine) = parse_with_engine(&[file])?;
         let checkup = doctor::examine(&dump, &engine)?;
-        let (summary, diagnoses) = checkup.about(&arguments.subject, &dump);
+        let (summary, diagnoses) = checkup.about(subject, &dump);
         if !is_about_dump {
             // The copy does not have all that a history shows, such as data on another node.
             diagnoses.iter().for_each(|diagnosis| {
@@ -73,10 +77,7 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
             });
         } else if !summary.is_empty() {
             text = Text::new();
-            text.push(
-                Tone::Heading,
-                format!("{} at the moment of the dump", on_one_line(&arguments.subject)),
-            );
+            text.push(Tone::Heading, format!("{} at the moment of the dump", on_one_line(subject)));
             text.end_line();
             for diagnosis in &diagnoses {
                 text.end_line();
@@ -110,6 +111,7 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
 /// The answer as text and as JSON, unless Swarm has no such subject.
 fn under_swarm(
     arguments: &WhyArguments,
+    subject: &str,
     scenario: &Scenario,
     label: &str,
 ) -> Result<Result<(Text, Value), UnknownSubject>, CliError> {
@@ -121,18 +123,17 @@ fn under_swarm(
         })
     };
     // The scheduler records its reasons only on request, and only a run can tell which task an id stands for.
-    let request = scenario.explain_request(&arguments.subject).ok();
+    let request = scenario.explain_request(subject).ok();
     let mut outcome = run_explaining(request.clone())?;
     if request.is_none()
-        && let Some(task) = task_name(&finished_run(&info, &outcome, &[]), &arguments.subject)
+        && let Some(task) = task_name(&finished_run(&info, &outcome, &[]), subject)
     {
         outcome = run_explaining(scenario.explain_request(&task).ok())?;
     }
     advice::check_causes(scenario, &mut outcome);
-    let placement =
-        PlacementExplanation { task: &arguments.subject, decisions: outcome.simulation.explanations() };
+    let placement = PlacementExplanation { task: subject, decisions: outcome.simulation.explanations() };
     let run = Run { placement: Some(placement), ..finished_run(&info, &outcome, &[]) };
-    Ok(why_in(&run, &arguments.subject, arguments.lang).map(|answer| {
+    Ok(why_in(&run, subject, arguments.lang).map(|answer| {
         let scope = Scope::Subject(answer.subject());
         let check = (!arguments.no_tie_check).then(|| TieCheck::new(scenario, &outcome, scope));
         let wanted = if arguments.format == Format::Json { ties::Wanted::All } else { ties::Wanted::Line };

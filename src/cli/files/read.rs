@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
 use scenarios::limits::Limit;
-use stacks::Client;
+use stacks::{Client, FileError};
 
 use super::paths::{STANDARD, is_same_file, label};
 use crate::failure::CliError;
@@ -70,11 +70,11 @@ pub(crate) fn head(path: &Path) -> String {
 
 /// A docker client in a folder, given by its absolute path. The files that it reads count as inputs.
 pub(crate) fn client_in(folder: &Path) -> Client<'static> {
-    Client {
-        files: &|path| {
-            remember(path);
-            (Client::on_disk("/").files)(path)
-        },
-        ..Client::on_disk(&folder.to_string_lossy())
-    }
+    Client { files: &read_referenced, ..Client::on_disk(&folder.to_string_lossy()) }
+}
+
+/// Reads a file that a scenario or a stack refers to, by its absolute path. It counts as an input.
+pub(crate) fn read_referenced(path: &str) -> Result<Vec<u8>, FileError> {
+    remember(path);
+    (Client::on_disk("/").files)(path)
 }

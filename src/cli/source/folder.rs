@@ -3,47 +3,45 @@ use std::path::{Path, PathBuf};
 
 use scenarios::keys;
 
-use super::{Input, ScenarioSource, StackOptions};
+use super::Input;
+use super::input::{Contents, recognize};
 use crate::failure::CliError;
 use crate::files::entries;
 
 /// The scenarios of a folder.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub(crate) struct Found {
-    pub(crate) sources: Vec<ScenarioSource>,
+    pub(crate) inputs: Vec<Input>,
     /// Files that are not scenarios.
     pub(crate) skipped: Vec<PathBuf>,
 }
 
-impl ScenarioSource {
-    /// All scenarios of a folder and its subfolders, or a single one. Stack files in a folder are skipped, because
-    /// they are there for the scenarios that deploy them.
-    pub(crate) fn find_all(name: &str) -> Result<Found, CliError> {
-        let folder = Path::new(name);
-        if !folder.is_dir() {
-            return Ok(Found { sources: vec![Self::find(name)?], skipped: Vec::new() });
-        }
-        let mut files = Vec::new();
-        collect_files(folder, &mut files)?;
-        let mut found = Found::default();
-        for path in files {
-            // Reading a pipe or a device may never end. A broken link is read, so that it is reported.
-            let input = (has_scenario_name(&path) && (path.is_file() || !path.exists()))
-                .then(|| Input::read(&path.display().to_string(), false))
-                .transpose()?;
-            let is_in_subfolder = path.parent() != Some(folder);
-            match input.filter(|input| is_scenario(input, is_in_subfolder)) {
-                Some(input) => found.sources.push(input.to_scenario(&StackOptions::default())?),
-                None => found.skipped.push(path),
+/// All scenarios of a folder and its subfolders. Stack files are skipped, because they are there for the scenarios that
+/// deploy them.
+pub(crate) fn scenarios_in(folder: &Path) -> Result<Found, CliError> {
+    let mut files = Vec::new();
+    collect_files(folder, &mut files)?;
+    let mut found = Found::default();
+    for path in files {
+        // Reading a pipe or a device may never end. A broken link is read, so that it is reported.
+        let contents = (has_scenario_name(&path) && (path.is_file() || !path.exists()))
+            .then(|| recognize(&path.display().to_string(), false))
+            .transpose()?;
+        let is_in_subfolder = path.parent() != Some(folder);
+        match contents {
+            // Reports and settings are often in subfolders.
+            Some(Contents::Other(input)) if !(is_in_subfolder && lacks_cluster(&input)) => {
+                found.inputs.push(*input)
             }
+            Some(_) | None => found.skipped.push(path),
         }
-        if found.sources.is_empty() {
-            let problem = format!("there are no scenarios in {name}");
-            let help = "scenario files end in .yaml, .yml or .json; to test a stack file, name it directly";
-            return Err(CliError::refused(problem, help));
-        }
-        Ok(found)
     }
+    if found.inputs.is_empty() {
+        let problem = format!("there are no scenarios in {}", folder.display());
+        let help = "scenario files end in .yaml, .yml or .json; to test a stack file, name it directly";
+        return Err(CliError::refused(problem, help));
+    }
+    Ok(found)
 }
 
 /// All files of a folder, sorted. Hidden files, pinned hashes and symbolic links to folders are left out.
@@ -62,10 +60,10 @@ fn collect_files(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), CliError
     Ok(())
 }
 
-/// False for a stack file, and for anything without a cluster in a subfolder: reports and settings are often there.
-fn is_scenario(input: &Input, is_in_subfolder: bool) -> bool {
-    let lacks_cluster = || keys(&input.bytes).is_some_and(|keys| keys.iter().all(|key| key != "cluster"));
-    !(input.is_stack || is_in_subfolder && lacks_cluster())
+/// True for YAML without the key `cluster`.
+fn lacks_cluster(input: &Input) -> bool {
+    let Input::Scenario(source) = input else { return false };
+    keys(&source.bytes).is_some_and(|keys| keys.iter().all(|key| key != "cluster"))
 }
 
 /// True for the extensions of YAML and JSON, in upper or lower case, unless the name is that of a Compose file.

@@ -4,105 +4,164 @@ use std::path::{Path, PathBuf};
 
 use scenarios::dump::internal::{LocalEngine, is_docker_output, read_with_engine};
 use scenarios::dump::{Dump, DumpError, DumpFile, Imported, Values};
-use scenarios::{is_stack_file, keys, library, limits};
+use scenarios::limits::{self, Budget};
+use scenarios::{Scenario, is_stack_file, keys, library};
+use stacks::StackFile;
 
-use super::{ScenarioSource, StackOptions, scenario_help, similar_scenario, stack};
+use super::names::{self, NamedStack};
+use super::{
+    LoadedStack, Loader, ScenarioSource, ServiceNames, StackOptions, scenario_help, similar_scenario, stack,
+};
+use crate::arguments::StackArguments;
 use crate::failure::CliError;
 use crate::files::{STANDARD, STANDARD_LABEL, label, open_input, read_input};
 use crate::output;
 
-/// A scenario file or a stack file, as it was read.
-#[derive(Clone, Debug)]
-pub(crate) struct Input {
-    /// The name of the input in messages.
-    pub(super) label: String,
-    /// The file; none for standard input and scenarios of the library.
-    pub(super) file: Option<PathBuf>,
-    pub(super) bytes: Vec<u8>,
-    pub(crate) is_stack: bool,
-    /// The dump that it was made from.
-    pub(crate) dump: Option<DumpFile>,
+/// What a command line names as its scenario.
+#[derive(Clone)]
+pub(crate) enum Input {
+    Scenario(ScenarioSource),
+    /// A file of `swarm-sim dump`, and the scenario that `import` writes for it.
+    Dump(ScenarioSource, DumpFile),
+    Stack(LoadedStack),
+}
+
+/// What a single file has turned out to be.
+pub(super) enum Contents {
+    StackFile(StackFile),
+    Other(Box<Input>),
 }
 
 impl Input {
-    /// Reads a file, standard input or, if there is no such file, a scenario of the library. With `must_be_stack`,
-    /// a scenario is an error, and anything else counts as a stack file.
-    pub(crate) fn read(name: &str, must_be_stack: bool) -> Result<Self, CliError> {
-        let path = Path::new(name);
-        let (label, file, bytes) = match library::text(name) {
-            _ if name == STANDARD => (STANDARD_LABEL.to_owned(), None, read(name, must_be_stack)?),
-            Some(text) if !path.exists() || path.is_dir() => {
-                (format!("{}.yaml", library::full_name(name)), None, text.into())
-            }
-            _ => {
-                if !must_be_stack && !path.exists() {
-                    check_library_name(name)?;
-                }
-                (name.to_owned(), Some(path.to_owned()), read(name, must_be_stack)?)
-            }
-        };
-        if plans::dump::is_concealed(&bytes) {
-            return Input::of_dump(DumpFile { name: label, contents: bytes }, file, must_be_stack);
-        }
-        check_not_pasted(&label, &bytes)?;
-        let is_inspected =
-            || parse_dump(&[DumpFile { name: label.clone(), contents: bytes.clone() }]).is_ok();
-        if bytes.trim_ascii_start().starts_with(b"[") && is_inspected() {
-            let help = "`swarm-sim import` makes a scenario of it, without the values that could be secret";
-            return Err(CliError::refused(format!("{label} is the output of `docker inspect`"), help));
-        }
-        if must_be_stack && keys(&bytes).is_some_and(|keys| keys.iter().any(|key| key == "cluster")) {
-            let help = "give a stack file, as for `docker stack deploy`; `run`, `sweep` and `survive` take scenarios too";
-            return Err(CliError::refused(format!("{label} is a scenario, not a stack file"), help));
-        }
-        Ok(Input { is_stack: must_be_stack || is_stack_file(&bytes), label, file, bytes, dump: None })
+    /// Reads the only scenario or stack of a command. With `must_be_stack`, a scenario is an error, and anything else
+    /// counts as a stack file.
+    pub(crate) fn load(
+        argument: Option<&str>,
+        must_be_stack: bool,
+        options: &StackArguments,
+    ) -> Result<Self, CliError> {
+        let named = names::only(&options.compose_file, argument.as_slice())?;
+        let loader = Loader::new(options, std::slice::from_ref(&named), &[])?;
+        let input = loader.input(named, must_be_stack)?;
+        loader.check_inputs([&input])?;
+        Ok(input)
     }
 
-    /// A file of `swarm-sim dump` stands for the scenario that `import` writes.
-    pub(crate) fn of_dump(
-        dump: DumpFile,
-        file: Option<PathBuf>,
-        must_be_stack: bool,
-    ) -> Result<Self, CliError> {
-        let label = dump.name.clone();
+    /// The input of a file of `swarm-sim dump`.
+    pub(crate) fn of_dump(dump: DumpFile, file: Option<PathBuf>) -> Result<Self, CliError> {
+        let imported = import(std::slice::from_ref(&dump), false)?;
+        imported.remarks.iter().for_each(|remark| output::print_remark(remark));
+        Ok(Input::Dump(ScenarioSource::new(dump.name.clone(), file, imported.text.into_bytes()), dump))
+    }
+
+    /// The stack, if it is one.
+    pub(crate) fn stack(&self) -> Option<&LoadedStack> {
+        if let Input::Stack(stack) = self { Some(stack) } else { None }
+    }
+
+    pub(crate) fn is_stack(&self) -> bool {
+        self.stack().is_some()
+    }
+
+    /// The name that a service or task has in the scenario of this input, under whichever name the user knows it.
+    pub(crate) fn name_in(&self, scenario: &Scenario, name: &str) -> String {
+        self.stack().map_or_else(
+            || name.to_owned(),
+            |stack| ServiceNames::of(stack).deployed_as(&scenario.name, name),
+        )
+    }
+
+    /// The scenario itself or, for a stack, its first deployment to a new cluster.
+    pub(crate) fn to_scenario(&self, options: &StackOptions<'_>) -> Result<ScenarioSource, CliError> {
+        match self {
+            Input::Scenario(source) | Input::Dump(source, _) => Ok(source.clone()),
+            Input::Stack(stack) => stack::first_deployment(stack, options),
+        }
+    }
+}
+
+impl Loader<'_> {
+    /// Reads one argument of a command; see [`Input::load`]. All that only a stack can have makes it one.
+    pub(crate) fn input(&self, named: NamedStack, must_be_stack: bool) -> Result<Input, CliError> {
+        let must_be_stack = must_be_stack
+            || named.name.is_some()
+            || named.files.len() > 1
+            || named.files == self.arguments.compose_file
+            || self.arguments.render.is_some();
+        let mut total = Budget::new(&limits::REFERENCED_FILES);
+        let mut files = Vec::new();
+        for name in &named.files {
+            match recognize(name, must_be_stack)? {
+                Contents::StackFile(file) => {
+                    total.spend(file.contents.len())?;
+                    files.push(file);
+                }
+                Contents::Other(input) => return Ok(*input),
+            }
+        }
+        self.stack(named, files).map(Input::Stack)
+    }
+
+    /// Refuses the options for stack files if none of the inputs of a command is one.
+    pub(crate) fn check_inputs<'i>(
+        &self,
+        inputs: impl IntoIterator<Item = &'i Input>,
+    ) -> Result<(), CliError> {
+        let mut label = "";
+        for input in inputs {
+            match input {
+                Input::Scenario(source) | Input::Dump(source, _) => label = &source.label,
+                Input::Stack(_) => return Ok(()),
+            }
+        }
+        self.check_without_stack(label)?;
+        if self.images.is_some() {
+            let problem = format!("--images is for stack files, but {label} is a scenario");
+            return Err(CliError::refused(problem, "write the entries under `images` in the scenario"));
+        }
+        Ok(())
+    }
+}
+
+/// Reads a file, standard input or, if there is no such file, a scenario of the library.
+pub(super) fn recognize(name: &str, must_be_stack: bool) -> Result<Contents, CliError> {
+    let path = Path::new(name);
+    let (label, file, bytes) = match library::text(name) {
+        _ if name == STANDARD => (STANDARD_LABEL.to_owned(), None, read(name, must_be_stack)?),
+        Some(text) if !path.exists() || path.is_dir() => {
+            (format!("{}.yaml", library::full_name(name)), None, text.into())
+        }
+        _ => {
+            if !must_be_stack && !path.exists() {
+                check_library_name(name)?;
+            }
+            (name.to_owned(), Some(path.to_owned()), read(name, must_be_stack)?)
+        }
+    };
+    if plans::dump::is_concealed(&bytes) {
         if must_be_stack {
             let help = "give a stack file, as for `docker stack deploy`; `audit`, `run` and `survive` take dumps too";
             return Err(CliError::refused(format!("{label} is a dump, not a stack file"), help));
         }
-        let imported = import(std::slice::from_ref(&dump), false)?;
-        imported.remarks.iter().for_each(|remark| output::print_remark(remark));
-        Ok(Input { label, file, bytes: imported.text.into_bytes(), is_stack: false, dump: Some(dump) })
-    }
-
-    /// The scenario itself or, for a stack file, the first deployment of the stack to a new cluster.
-    pub(crate) fn to_scenario(&self, options: &StackOptions<'_>) -> Result<ScenarioSource, CliError> {
-        if self.is_stack {
-            return stack::first_deployment(self, options);
-        }
-        let Input { label, file, bytes, is_stack, .. } = self.clone();
-        if options.nodes.is_given() {
-            let problem = format!(
-                "--managers, --workers, --cpus and --memory are for stack files, but {label} is not one"
-            );
-            return Err(CliError::refused(
-                problem,
-                "leave them out; a scenario has its nodes under `cluster`",
-            ));
-        }
-        if options.images.is_some() {
-            let problem = format!("--images is for stack files, but {label} is a scenario");
-            return Err(CliError::refused(problem, "write the entries under `images` in the scenario"));
-        }
-        Ok(ScenarioSource {
-            label,
+        return Ok(Contents::Other(Box::new(Input::of_dump(
+            DumpFile { name: label, contents: bytes },
             file,
-            is_stack,
-            known_images: None,
-            caveats: Vec::new(),
-            has_assumed_labels: false,
-            bytes,
-        })
+        )?)));
     }
+    check_not_pasted(&label, &bytes)?;
+    let is_inspected = || parse_dump(&[DumpFile { name: label.clone(), contents: bytes.clone() }]).is_ok();
+    if bytes.trim_ascii_start().starts_with(b"[") && is_inspected() {
+        let help = "`swarm-sim import` makes a scenario of it, without the values that could be secret";
+        return Err(CliError::refused(format!("{label} is the output of `docker inspect`"), help));
+    }
+    if must_be_stack && keys(&bytes).is_some_and(|keys| keys.iter().any(|key| key == "cluster")) {
+        let help = "give a stack file, as for `docker stack deploy`; `run`, `sweep` and `survive` take scenarios too";
+        return Err(CliError::refused(format!("{label} is a scenario, not a stack file"), help));
+    }
+    Ok(match must_be_stack || is_stack_file(&bytes) {
+        true => Contents::StackFile(StackFile { name: label, contents: bytes }),
+        false => Contents::Other(Box::new(Input::Scenario(ScenarioSource::new(label, file, bytes)))),
+    })
 }
 
 fn read(name: &str, must_be_stack: bool) -> Result<Vec<u8>, CliError> {

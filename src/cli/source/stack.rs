@@ -1,97 +1,150 @@
-//! Turns stack files into the scenario of their first deployment.
+//! Turns a stack into the scenario of its first deployment.
 use std::path::Path;
+use std::sync::Arc;
 
+use plans::internal::{Deployment, FirstOptions, SavedVariables};
 use plans::{FirstScenario, PlanError, relative};
-use scenarios::known_images::ImagesFile;
-use scenarios::{ScenarioError, limits};
-use stacks::{Client, StackFile};
+use stacks::Client;
 
-use super::{Input, ScenarioSource};
+use super::{LoadedStack, ScenarioSource, client};
 use crate::arguments::ClusterArguments;
 use crate::failure::CliError;
-use crate::files::{STANDARD, canonical, client_in, folder_of_standard_output, label, read_input};
+use crate::files::{STANDARD, canonical, folder_of_standard_output, label};
 use crate::progress;
 
-/// How a stack file becomes a scenario.
+/// How a stack becomes a scenario.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct StackOptions<'a> {
-    /// The file must be a stack file, whatever it looks like: `--stack`.
-    pub(crate) is_stack: bool,
-    /// The name of the stack. By default it is named after the folder of its file.
+    /// Replaces the name of the stack.
     pub(crate) name: Option<&'a str>,
-    /// The size of the cluster.
-    pub(crate) nodes: ClusterArguments,
-    /// The scenario may be saved in another folder, so it refers to the stack file by its absolute path.
-    pub(crate) has_absolute_path: bool,
-    /// The file that says how images behave: `--images`.
-    pub(crate) images: Option<&'a Path>,
+    /// Replaces the flags for the cluster.
+    pub(crate) nodes: Option<ClusterArguments>,
+    pub(crate) destination: Destination,
+}
+
+/// Where the text of a generated scenario goes. A saved one must run without the variables and options of this command,
+/// and has no values that may be secret.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Destination {
+    /// It is only run.
+    #[default]
+    Memory,
+    /// It is saved beside the first stack file.
+    Beside,
+    /// It may be saved in any folder.
+    Anywhere,
+    /// It is printed, and not run by this command.
+    StandardOutput,
 }
 
 impl StackOptions<'_> {
-    /// The default options, for a command with the flag `--stack`.
-    pub(crate) fn from_flag(is_stack: bool) -> Self {
-        StackOptions { is_stack, ..StackOptions::default() }
+    /// The default options for a destination.
+    pub(crate) fn to(destination: Destination) -> Self {
+        StackOptions { destination, ..StackOptions::default() }
     }
 }
 
-/// The scenario that deploys a stack file to a new cluster.
+/// The scenario that deploys a stack to a new cluster.
 pub(super) fn first_deployment(
-    stack: &Input,
+    stack: &LoadedStack,
     options: &StackOptions<'_>,
 ) -> Result<ScenarioSource, CliError> {
-    let path = match stack.regular_file() {
-        None => STANDARD.into(),
-        Some(file) if options.has_absolute_path => {
-            std::path::absolute(file).map_err(|error| CliError::file(file, "read", error))?
-        }
-        Some(file) => file.file_name().unwrap_or_default().into(),
-    };
-    let FirstScenario { text, known_images, has_assumed_labels, unset_variables, ignored_keys, .. } =
-        deployment(std::slice::from_ref(stack), &[path.to_string_lossy().into_owned()], options)?;
+    let is_saved = options.destination != Destination::Memory;
+    let is_rendered = stack.templates.is_some();
+    let first_file = compose_file(&stack.paths[0]);
     // Paths in a stack file from a pipe are relative to the working directory.
-    let file = Some(stack.compose_file().into());
-    Ok(ScenarioSource {
-        label: stack.label.clone(),
-        file,
+    let client = Client { variables: stack.variables.clone(), ..client(first_file) };
+    let paths = paths_in_scenario(stack, options.destination, &client)?;
+    let saved = (is_saved && !is_rendered).then(|| SavedVariables::of(&stack.files, &client));
+    // No scenario runs a command of the user, and the output of one can have any secret.
+    let deployment = match is_saved && is_rendered {
+        true => Deployment::Objects,
+        false => Deployment::Files { paths: &paths, saved: saved.as_ref() },
+    };
+    let generate = |client: &Client<'_>| {
+        let options = FirstOptions {
+            stack: options.name.or(stack.name.as_deref()),
+            images: stack.images.as_ref(),
+            cluster: options.nodes.unwrap_or(stack.nodes).flags(),
+            allows_unknown: true,
+        };
+        let work = || plans::internal::first_deployment(&stack.files, client, deployment, options);
+        progress::during("trying the deployment", work).map_err(refusal)
+    };
+    let mut scenario = generate(&client)?;
+    if let Some(saved) = saved.as_ref().filter(|saved| !saved.withheld.is_empty())
+        && options.destination == Destination::StandardOutput
+    {
+        // Its expectations must hold with the variables that it has.
+        scenario = generate(&Client { variables: saved.written.clone(), ..client })?;
+    }
+    let FirstScenario { text, known_images, has_assumed_labels, unset_variables, ignored_keys, .. } =
+        scenario;
+    let label = stack.paths.iter().map(|path| label(path)).collect::<Vec<_>>().join(",");
+    let mut source = ScenarioSource {
         is_stack: true,
         known_images,
-        caveats: unset_variables.into_iter().chain(ignored_keys).collect(),
+        unknown: unset_variables,
+        ignored_keys,
         has_assumed_labels,
-        bytes: text.into_bytes(),
-    })
+        variables: stack.variables.clone(),
+        withheld_variables: saved.map(|saved| saved.withheld).unwrap_or_default(),
+        ..ScenarioSource::new(label, Some(first_file.into()), text.into_bytes())
+    };
+    if is_rendered && !is_saved {
+        replace_file(&mut source, &paths[0], stack.files[0].contents.clone());
+    }
+    Ok(source)
 }
 
-impl Input {
-    /// The file, unless it is a pipe. A pipe can be read only once, so the scenario has to contain its text.
-    fn regular_file(&self) -> Option<&Path> {
-        self.file.as_deref().filter(|file| file.is_file())
-    }
-
-    /// The argument of `docker stack deploy -c` for this file, in the working directory.
-    fn compose_file(&self) -> &str {
-        if self.regular_file().is_some() { &self.label } else { STANDARD }
-    }
+/// Lets the docker client of a scenario find these contents in one of its files.
+fn replace_file(source: &mut ScenarioSource, name: &str, contents: Vec<u8>) {
+    let replaced = source.client().path_of(name);
+    let others = Arc::clone(&source.files);
+    source.files = Arc::new(move |path| if path == replaced { Ok(contents.clone()) } else { others(path) });
 }
 
-/// The text of the scenario that deploys these files as one stack. It is printed, and refers to them by paths
-/// that hold where it is saved.
-pub(crate) fn deployment_of_files(names: &[String], options: &StackOptions<'_>) -> Result<String, CliError> {
-    let files = names.iter().map(|name| Input::read(name, true)).collect::<Result<Vec<_>, _>>()?;
-    let paths: Vec<String> = files.iter().map(|file| path_in_scenario(file.compose_file())).collect();
-    if paths.iter().filter(|path| *path == STANDARD).count() > 1 {
-        return Err(CliError::refused(
-            "only one stack file can come from a pipe",
-            "save the others as files",
-        ));
+/// The argument of `docker stack deploy -c` for a file. A pipe can be read only once, so the scenario has to contain its text.
+fn compose_file(name: &str) -> &str {
+    if name != STANDARD && Path::new(name).is_file() { name } else { STANDARD }
+}
+
+/// The path by which a scenario names each file that docker reads. `client` is in the folder of the first one.
+fn paths_in_scenario(
+    stack: &LoadedStack,
+    destination: Destination,
+    client: &Client<'_>,
+) -> Result<Vec<String>, CliError> {
+    let mut paths = Vec::new();
+    for name in stack.paths.iter().take(stack.files.len()).map(|name| compose_file(name)) {
+        if name == STANDARD && paths.iter().any(|path| path == STANDARD) {
+            return Err(CliError::refused(
+                "only one stack file can come from a pipe",
+                "save the others as files",
+            ));
+        }
+        let absolute =
+            || std::path::absolute(name).map_err(|error| CliError::file(Path::new(name), "read", error));
+        paths.push(match destination {
+            _ if name == STANDARD => name.to_owned(),
+            Destination::Memory | Destination::Beside if paths.is_empty() => {
+                Path::new(name).file_name().unwrap_or_default().to_string_lossy().into_owned()
+            }
+            Destination::Memory | Destination::Beside => {
+                relative(&client.folder, &absolute()?.to_string_lossy())
+            }
+            Destination::Anywhere => absolute()?.to_string_lossy().into_owned(),
+            Destination::StandardOutput => path_in_printed_scenario(name),
+        });
     }
-    Ok(deployment(&files, &paths, options)?.text)
+    Ok(paths)
 }
 
 /// Paths in a scenario start at its own folder. If that is not known, a file in the working directory is taken to be beside
 /// it, and any other gets its absolute path.
-fn path_in_scenario(name: &str) -> String {
+fn path_in_printed_scenario(name: &str) -> String {
     let path = Path::new(name);
-    if name == STANDARD || path.is_absolute() {
+    if path.is_absolute() {
         return name.to_owned();
     }
     let folder = canonical(path.parent().filter(|folder| folder.is_dir()).unwrap_or(Path::new(".")));
@@ -103,29 +156,6 @@ fn path_in_scenario(name: &str) -> String {
     }
 }
 
-/// `paths` are the names of the files in the scenario.
-fn deployment(
-    files: &[Input],
-    paths: &[String],
-    options: &StackOptions<'_>,
-) -> Result<FirstScenario, CliError> {
-    let images = options.images.map(read_images).transpose()?;
-    let stack_file = |file: &Input| StackFile { name: file.label.clone(), contents: file.bytes.clone() };
-    let stack_files = files.iter().map(stack_file).collect::<Vec<_>>();
-    let client = client(files.first().map_or(STANDARD, Input::compose_file));
-    progress::during("trying the deployment", || {
-        plans::internal::first_deployment(
-            &stack_files,
-            paths,
-            &client,
-            options.name,
-            images.as_ref(),
-            options.nodes.flags(),
-        )
-    })
-    .map_err(refusal)
-}
-
 /// Why there is no plan, as an error of the command.
 pub(crate) fn refusal(error: PlanError) -> CliError {
     match error {
@@ -135,38 +165,5 @@ pub(crate) fn refusal(error: PlanError) -> CliError {
         }
         PlanError::Cluster(errors) => errors.into(),
         PlanError::Refused { problem, help } => CliError::refused(problem, help),
-    }
-}
-
-/// A docker client as it would be here: with the environment variables of this process, and in the folder of the first file.
-pub(crate) fn client(first: &str) -> Client<'static> {
-    let here = std::env::current_dir().unwrap_or_default();
-    let mut client = client_in(&here);
-    client.variables = super::variables();
-    if first != STANDARD {
-        client.folder = client.folder_of(first);
-    }
-    client
-}
-
-/// The images of a scenario, or of a file that has nothing but `images`.
-pub(crate) fn read_images(path: &Path) -> Result<ImagesFile, CliError> {
-    let path = path.to_string_lossy();
-    let name = label(&path);
-    let bytes = read_input(&path, &limits::SCENARIO_FILE)?;
-    let text = scenarios::text_of(&bytes, name)?;
-    // A file that is not YAML has no keys, and the parser explains its mistake.
-    if scenarios::keys(text.as_bytes()).is_some_and(|keys| keys.iter().all(|key| key != "images")) {
-        let help = "write them below `images:`, as in scenario files";
-        return Err(CliError::refused(format!("{name} does not have the key `images`"), help));
-    }
-    let is_call = |error: &ScenarioError| error.at.pointer.contains("/server/calls/");
-    match ImagesFile::parse(&text, name) {
-        Ok(images) => Ok(images),
-        Err(errors) if errors.iter().all(is_call) => {
-            let problem = format!("{name}: a plan does not follow the calls between services");
-            Err(CliError::refused(problem, "leave out `calls`"))
-        }
-        Err(errors) => Err(errors.into()),
     }
 }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 use sim_core::kernel::Stream;
 
-use crate::common::{command, finish, folder, run};
+use crate::common::{folder, run};
 
 /// Workers with the default memory have room for one of its replicas each.
 fn web(replicas: u64, memory: &str, update: &str) -> String {
@@ -218,17 +218,6 @@ volumes: {data: {}}";
     );
     let availability = |answer: &Value| answer["attempts"][0]["availability"].as_f64();
     assert!(availability(&worst) < availability(&lucky), "{worst} {lucky}");
-}
-
-#[test]
-fn a_scenario_that_needs_a_variable_comes_with_a_hint() {
-    let hint = |image: &str| {
-        let folder = with_stack("needs-variable", &format!("services: {{web: {{image: '{image}'}}}}"));
-        let mut size = command(&folder, &["size", "s.yml", "--scenarios", "w"]);
-        size.env("TAG", "1");
-        finish(size).stderr.contains("NAME=VALUE")
-    };
-    assert!(hint("app:${TAG?}") && !hint("app:1"));
 }
 
 #[test]

@@ -2,12 +2,11 @@
 pub(crate) mod assumed;
 mod counterpart;
 pub(crate) mod data_nodes;
-mod fit;
 pub(crate) mod labels;
 pub(crate) mod nearby;
 mod neighbours;
+pub(crate) mod outline;
 mod own_data;
-mod placeholders;
 mod prepared;
 mod question;
 mod reader;
@@ -20,15 +19,14 @@ pub(crate) mod stated;
 pub(crate) mod users;
 
 use std::collections::BTreeMap;
-use std::fmt;
-use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::sync::Arc;
 
+pub use docker_commands::internal::unknown::{History, relative};
 use scenarios::deploy_of_objects;
 use scenarios::dump::Dump;
 use sim_core::model::command::StackDeploy;
 use stacks::api::ConfigSpec;
-use stacks::{DetailedError, ErrorDetail, FileError, Objects, Stack};
+use stacks::{DetailedError, ErrorDetail, Objects, Stack};
 
 pub(crate) use self::counterpart::provide_unknown;
 use self::labels::stack_in_labels;
@@ -37,13 +35,11 @@ pub use self::prepared::Basis;
 pub(crate) use self::prepared::Prepared;
 pub(crate) use self::question::{NAME_MAX, NODES_WITH_REQUESTS};
 pub use self::question::{Question, Target};
-pub use self::reader::relative;
 pub(crate) use self::reader::{ReadStack, has_same_refusal, read_stack};
-use self::reader::{Reader, Side};
 use crate::assumption::Assumption;
 use crate::dump::{name_predefined_networks, recognize, take_unknown};
 use crate::error::PlanError;
-use crate::unknown::{Unknown, UnknownSetting};
+use crate::unknown::{Reader, Side, Unknown, UnknownSetting};
 use crate::words::key;
 
 /// How the files of a [`Question`] are read. By default, exactly as docker reads them.
@@ -82,21 +78,6 @@ impl Inputs {
     pub fn tolerant() -> Self {
         Inputs { allows_unknown: true, reports_refusals: true, ..Inputs::default() }
     }
-}
-
-/// What is known about the files that a stack refers to, such as by a Git repository. Paths are absolute.
-pub trait History: fmt::Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
-    /// The content that a file had for the old deployment.
-    ///
-    /// # Errors
-    /// If it cannot be read. With [`FileError::NotFound`], the file is taken to have been as it is now.
-    fn old_file(&self, path: &str) -> Result<Vec<u8>, FileError>;
-
-    /// True if the old version of the repository has the file.
-    fn was_tracked(&self, path: &str) -> bool;
-
-    /// True if the file is kept out of the repository on purpose.
-    fn is_ignored(&self, path: &str) -> bool;
 }
 
 /// Both sides of a change, as docker has read them.
@@ -141,16 +122,12 @@ struct Draft {
 
 /// Reads the files of a question.
 pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, PlanError> {
-    let mut reader = Reader::new(question.client, inputs);
     let has_dump = matches!(question.cluster, Target::Dump { .. });
-    reader.fills_placeholders = reader.needs_filling(question.files, question.was, has_dump);
-    reader.require_variables(Side::New, question.files);
-    reader.require_variables(Side::Old, question.was);
-    let reader = &reader;
+    let reader = &reader::reader(question.client, inputs, [question.files, question.was], has_dump);
     let failure = |error: DetailedError| {
         let is_limit = matches!(error.detail, Some(ErrorDetail::Limit(_)));
         let files = [question.files, question.was].concat();
-        let error = refusal::printable(error, &files, question.client, &reader.unknown.borrow());
+        let error = refusal::printable(error, &files, reader);
         match inputs.reports_refusals && (reader.has_unreadable_file.get() || is_limit) {
             true => refusal::unreadable(error),
             false => PlanError::Stack(error),
@@ -160,7 +137,7 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
     let mut name = question.name_of(&stack)?;
     let mut objects = reader.objects(Side::New, &stack, &name).map_err(failure)?;
     if !has_dump
-        && (question.stack.is_none() || inputs.is_name_guessed)
+        && (question.stack.is_none() && stated::name(&stack).is_none() || inputs.is_name_guessed)
         && let Some(other) = stack_in_labels(&name, &objects)
             .filter(|other| !reader.unknown.borrow().is_in(other) && check_name(other).is_ok())
     {

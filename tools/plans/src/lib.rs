@@ -22,9 +22,9 @@ mod render;
 mod scenario;
 mod specs;
 mod trial;
-mod unknown;
 mod words;
 
+use docker_commands::internal::unknown;
 pub use error::PlanError;
 pub use fields::{Change, Field};
 pub use findings::accept::{Acceptance, AcceptanceError};
@@ -45,7 +45,8 @@ pub mod internal {
     pub use crate::doctor::{Cause, Checkup, Diagnosis, Repair, page as diagnoses_page};
     pub use crate::dump::conceal_with_engine;
     pub use crate::findings::ScenarioFile;
-    pub use crate::inputs::stated::{ClusterFlags, resolve_image};
-    pub use crate::scenario::{STATED_NODES, first_deployment};
+    pub use crate::inputs::outline::{service_keys, stated_name};
+    pub use crate::inputs::stated::{ClusterFlags, is_stack_name, resolve_image};
+    pub use crate::scenario::{Deployment, FirstOptions, STATED_NODES, SavedVariables, first_deployment};
     pub use crate::words::{cpus, memory, shortened};
 }

@@ -1,31 +1,31 @@
 //! A scenario to begin with: the first deployment of a stack, which is expected to run all its replicas.
+mod deployment;
+mod traffic;
+mod variables;
+
 use std::fmt::Write;
 
 use scenarios::edit::yaml::{inline, scalar};
 use scenarios::known_images::ImagesFile;
-use scenarios::shell::quote;
 use serde_json::Value;
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
-use sim_core::model::command::ResolveImage;
-use sim_core::model::setup::{HostSetup, RequestUrl, SwarmPart, image_name};
+use sim_core::model::setup::{HostSetup, SwarmPart, image_name};
 use sim_core::model::spec::ServiceMode;
 use sim_core::model::{GenericResource, Labels, Setup};
 use stacks::{Client, StackFile};
 
+pub use self::deployment::Deployment;
+use self::traffic::{TRAFFIC_SECONDS, Traffic};
+pub use self::variables::SavedVariables;
 use crate::error::PlanError;
 use crate::inputs::assumed::NodeSize;
 use crate::inputs::stated::ClusterFlags;
-use crate::inputs::users::{Route, Source, Users, label_proxy, published_ports};
-use crate::inputs::{Inputs, Prepared, Question, Target, required};
+use crate::inputs::users::{Source, Users};
+use crate::inputs::{Inputs, Prepared, Question, Target, required, shown};
 use crate::trial::exits::{WAIT_MAX, lifetime};
 use crate::trial::{End, Outcome, Runs, ServiceOutcome, TaskEnd};
 use crate::unknown::Missing;
-use crate::words::{cpus, key, memory};
-
-/// How long users send requests after the deployment.
-const TRAFFIC_SECONDS: u64 = 30;
-/// The most routes of one proxy that get requests.
-const ROUTES_MAX: usize = 20;
+use crate::words::{cpus, memory};
 
 /// Writes a scenario that deploys the files of a question. `paths` are their names beside the scenario. A file whose
 /// path is `-` is copied into the scenario.
@@ -50,7 +50,7 @@ pub struct FirstScenario {
     /// A line for each unknown key under `x-swarm-sim`.
     #[doc(hidden)]
     pub ignored_keys: Vec<String>,
-    /// The sentence about the variables that its files use and the client lacks, if there are any.
+    /// What its files need and the client lacks, in sentences. None if nothing is missing.
     #[doc(hidden)]
     pub unset_variables: Option<String>,
 }
@@ -64,11 +64,24 @@ pub fn first_scenario_with(
     paths: &[String],
     images: Option<&ImagesFile>,
 ) -> Result<FirstScenario, PlanError> {
-    first_scenario_on(question, paths, images, None)
+    first_scenario_on(question, Deployment::Files { paths, saved: None }, images, &Inputs::default())
 }
 
 /// A cluster without a dump. Flags and files replace its numbers.
 pub const STATED_NODES: Target<'_> = Target::Nodes { managers: 3, workers: 5 };
+
+/// What a command line says about a first deployment.
+#[derive(Clone, Copy, Default)]
+pub struct FirstOptions<'a> {
+    /// The name of the stack. None: the one that its files state, or that of their folder.
+    pub stack: Option<&'a str>,
+    /// The entries that replace known images.
+    pub images: Option<&'a ImagesFile>,
+    /// Overrides what the files state about the nodes.
+    pub cluster: ClusterFlags,
+    /// Unset variables and missing files get placeholders, as in a plan.
+    pub allows_unknown: bool,
+}
 
 /// Like [`first_scenario_with`], on the nodes that the flags and the files state.
 ///
@@ -76,12 +89,11 @@ pub const STATED_NODES: Target<'_> = Target::Nodes { managers: 3, workers: 5 };
 /// As for [`first_scenario`].
 pub fn first_deployment(
     files: &[StackFile],
-    paths: &[String],
     client: &Client<'_>,
-    stack: Option<&str>,
-    images: Option<&ImagesFile>,
-    cluster: ClusterFlags,
+    deployment: Deployment<'_>,
+    options: FirstOptions<'_>,
 ) -> Result<FirstScenario, PlanError> {
+    let FirstOptions { stack, images, cluster, allows_unknown } = options;
     let question = Question {
         files,
         client,
@@ -93,40 +105,31 @@ pub fn first_deployment(
         prune: false,
         now: None,
     };
-    let paths: Vec<String> = paths.iter().map(|path| csv_field(path)).collect();
-    first_scenario_on(&question, &paths, images, Some(cluster))
-}
-
-/// A path as a value of docker's `--compose-file`, which is a line of CSV.
-fn csv_field(path: &str) -> String {
-    if path.contains([',', '"', '\n']) {
-        format!("\"{}\"", path.replace('"', "\"\""))
-    } else {
-        path.to_owned()
-    }
+    let inputs = Inputs { cluster: Some(cluster), allows_unknown, ..Inputs::default() };
+    first_scenario_on(&question, deployment, images, &inputs)
 }
 
 /// Simulates the first deployment once, and writes a scenario whose times and expectations come from that run.
 fn first_scenario_on(
     question: &Question<'_>,
-    paths: &[String],
+    deployment: Deployment<'_>,
     images: Option<&ImagesFile>,
-    cluster: Option<ClusterFlags>,
+    inputs: &Inputs,
 ) -> Result<FirstScenario, PlanError> {
-    let prepared = question.prepare(images, &Inputs { cluster, ..Inputs::default() }, NodeSize::Usual)?;
+    let prepared = question.prepare(images, inputs, NodeSize::Usual)?;
     let known_images = prepared.known_images_sentence();
     let stack = &prepared.deploy.stack;
     let mut runs = Runs::new(&prepared, &|| ());
     runs.add([1]);
     let outcome = &runs.outcomes[0];
     if let Some(refusal) = &outcome.refusal {
-        let problem = format!("docker refuses the deployment: {refusal}");
+        let problem = prepared.unknown.show(&format!("docker refuses the deployment: {refusal}"));
         let help = refusal.remedy().unwrap_or("`swarm-sim plan -c FILE` says what it leaves behind");
         return Err(PlanError::Refused { problem, help: help.to_owned() });
     }
     let users = Users::of(stack, &prepared.deploy.services.iter().collect::<Vec<_>>(), &prepared.setup);
-    let (traffic, caveats) = traffic(&users, &prepared);
-    let unset_variables = unset_variables_sentence(&prepared);
+    let (traffic, caveats) = traffic::sources(&users, &prepared, outcome);
+    let unset_variables = unknown_sentences(&prepared).or_else(|| unset_variables_sentence(&prepared));
     let ignored_keys: Vec<String> =
         prepared.stated.ignored.iter().map(|ignored| ignored.text.clone()).collect();
     let notes = known_images.iter().chain(&unset_variables).chain(&caveats).chain(&ignored_keys);
@@ -137,8 +140,9 @@ fn first_scenario_on(
     let mut text = heading(&prepared, has_assumed_labels, &notes);
     write_cluster(&prepared, &mut text);
     write_images(&prepared, images, &mut text);
-    write_deployment(&prepared, paths, piped_input(question, paths)?, &mut text);
-    write_traffic(&traffic, schedule.traffic_start, &mut text);
+    text.push_str("timeline:\n");
+    text.push_str(&deployment.entry(question.files, &prepared)?);
+    traffic::write(&traffic, schedule.traffic_start, &mut text);
     // An example of a fault, as a comment. It hits a worker if there is one.
     if let Some(host) = prepared.setup.hosts.values().min_by_key(|host| host.part == SwarmPart::Manager) {
         let _ =
@@ -172,7 +176,17 @@ impl Schedule {
     }
 }
 
-/// The sentence that names the variables which the files use and the client lacks. None if there are none.
+/// The sentences about all that has a placeholder. None if nothing has.
+fn unknown_sentences(prepared: &Prepared) -> Option<String> {
+    let summary = shown::summary(&prepared.unknown, false)?;
+    let replicas =
+        prepared.assumptions.iter().filter(|assumption| assumption.code == shown::UNKNOWN_REPLICAS);
+    let mut sentences = vec![&*summary.text, "Words that begin with `zq` stand for unknown values."];
+    sentences.extend(replicas.map(|assumption| &*assumption.text));
+    Some(sentences.join(" "))
+}
+
+/// The sentence that names the variables which are empty because the files were read as docker does. None if there are none.
 fn unset_variables_sentence(prepared: &Prepared) -> Option<String> {
     let name = |missing: &Missing| match missing {
         Missing::Variable(name) => Some(name.clone()),
@@ -221,35 +235,6 @@ fn write_cluster(prepared: &Prepared, text: &mut String) {
     for kind in sim_core::model::FileKind::ALL {
         let files = existing.files.iter().filter(|file| file.kind == kind);
         write_list(&format!("{}s", kind.name()), files.map(|file| scalar(&file.annotations.name)).collect());
-    }
-}
-
-/// Begins `timeline` with the command that deploys the stack. `input` is a file that it reads from standard input.
-fn write_deployment(prepared: &Prepared, paths: &[String], input: Option<&str>, text: &mut String) {
-    let files: Vec<String> = paths.iter().map(|path| format!("-c {}", quote(path))).collect();
-    let flag = match prepared.deploy.resolve_image {
-        ResolveImage::Always => "",
-        ResolveImage::Changed => " --resolve-image changed",
-        ResolveImage::Never => " --resolve-image never",
-    };
-    let line = format!("stack deploy{flag} {} {}", files.join(" "), prepared.deploy.stack);
-    let input = input.map(|input| format!(", input: {}", scenarios::edit::yaml::verbatim(input)));
-    let _ =
-        write!(text, "timeline:\n  - {{at: 0s, docker: {}{}}}\n", scalar(&line), input.unwrap_or_default());
-}
-
-/// Adds an entry to the timeline for each source of requests, at the second `begin`.
-fn write_traffic(traffic: &[Traffic<'_>], begin: u64, text: &mut String) {
-    for Traffic { name, to, url } in traffic {
-        let name = scalar(name);
-        let to = scalar(to);
-        let url =
-            url.as_ref().map(|url| format!(", host: {}, path: {}", scalar(&url.host), scalar(&url.path)));
-        let _ = writeln!(
-            text,
-            "  - {{at: {begin}s, traffic: {{name: {name}, to: {to}{}, through: all, rate: 10/s, for: {TRAFFIC_SECONDS}s}}}}",
-            url.unwrap_or_default()
-        );
     }
 }
 
@@ -315,17 +300,6 @@ fn write_images(prepared: &Prepared, given: Option<&ImagesFile>, text: &mut Stri
     }
 }
 
-/// The text of the file that comes from standard input, if one does.
-fn piped_input<'a>(question: &Question<'a>, paths: &[String]) -> Result<Option<&'a str>, PlanError> {
-    let Some((file, _)) = question.files.iter().zip(paths).find(|(_, path)| *path == "-") else {
-        return Ok(None);
-    };
-    std::str::from_utf8(&file.contents).map(Some).map_err(|_| PlanError::Refused {
-        problem: format!("{} is not UTF-8, so a scenario cannot contain it", file.name),
-        help: "save the stack as a file, and give its name".to_owned(),
-    })
-}
-
 /// Writes the managers and the workers: as a number if all have default names and keys, and otherwise as a list.
 fn write_hosts(setup: &Setup, text: &mut String) {
     for (key, part) in [("managers", SwarmPart::Manager), ("workers", SwarmPart::Worker)] {
@@ -381,62 +355,4 @@ fn assumed_keys(host: &HostSetup) -> String {
         ("engine_labels", labels(&host.engine_labels)),
     ];
     keys.into_iter().filter_map(|(key, value)| Some(format!(", {key}: {}", value?))).collect()
-}
-
-/// A source of requests in the timeline.
-struct Traffic<'a> {
-    name: String,
-    /// The service and its published port.
-    to: String,
-    /// Its URL, if it goes through a proxy.
-    url: Option<&'a RequestUrl>,
-}
-
-/// The requests from outside: to the routes of each proxy of the stack, and to the ports of other services. With them come
-/// sentences about the routes that get no requests.
-fn traffic<'a>(users: &'a Users, prepared: &Prepared) -> (Vec<Traffic<'a>>, Vec<String>) {
-    let mut traffic = Vec::new();
-    let mut caveats = Vec::new();
-    let mut names = SortedSet::new();
-    for create in &prepared.deploy.services {
-        let name = &create.spec.annotations.name;
-        let ports = published_ports(&create.spec);
-        let all = users.sources.iter().filter_map(Source::route);
-        let mut routes: Vec<&Route> = Vec::new();
-        for route in all.filter(|route| route.proxy == *name && is_plain(&route.url)) {
-            if routes.len() <= ROUTES_MAX
-                && routes.iter().all(|known| (known.port, &known.url) != (route.port, &route.url))
-            {
-                routes.push(route);
-            }
-        }
-        if routes.is_empty() && !ports.is_empty() && label_proxy(&create.spec, &prepared.setup).is_some() {
-            caveats
-                .push(format!("Requests to {name} name no host, so they test its ports and not its routes."));
-        } else if routes.len() > ROUTES_MAX {
-            routes.truncate(ROUTES_MAX);
-            caveats.push(format!("Only the first {ROUTES_MAX} routes of {name} get requests."));
-        }
-        let mut add = |target: String, port: u16, url| {
-            let numbered = (2..).map(|number| format!("users-of-{target}-{number}"));
-            let mut candidates = std::iter::once(format!("users-of-{target}")).chain(numbered);
-            let source = candidates.find(|name| names.insert(name.clone())).expect("numbers never end");
-            traffic.push(Traffic { name: source, to: format!("{name}:{port}"), url });
-        };
-        for port in ports.iter().filter(|_| routes.is_empty()) {
-            add(format!("{}-{}", key(&prepared.deploy.stack, name), port.published), port.published, None);
-        }
-        routes
-            .into_iter()
-            .for_each(|route| add(route.url.host.clone(), route.port.published, Some(&route.url)));
-    }
-    (traffic, caveats)
-}
-
-/// True if a URL needs no escapes, and has no placeholders.
-fn is_plain(url: &RequestUrl) -> bool {
-    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '-' | '.' | '_');
-    url.host.len() <= RequestUrl::HOST_MAX
-        && url.host.chars().all(is_plain)
-        && url.path.chars().all(|letter| is_plain(letter) || letter == '/')
 }

@@ -54,6 +54,7 @@ pub struct Cell {
 pub struct Summary {
     label: String,
     is_stack: bool,
+    stack_flags: Vec<String>,
     /// True if tasks go to the same nodes with every seed.
     has_fixed_placement: bool,
     /// The statistics of the runs that were repeated with ties broken at random, if there are any.
@@ -117,6 +118,7 @@ impl Summary {
         let mut summary = Summary {
             label: sweep.label.clone(),
             is_stack: sweep.is_stack,
+            stack_flags: sweep.stack_flags.clone(),
             has_fixed_placement,
             random_ties: None,
             assumption,
@@ -285,13 +287,15 @@ impl Summary {
         let is_piped = self.label == "-";
         let looks_like_flag = self.label.starts_with('-') && !is_piped;
         let scenario = if looks_like_flag { format!("./{}", self.label) } else { self.label.clone() };
+        let flags: String =
+            self.stack_flags.iter().map(|word| format!(" {}", quote_for_terminal(word))).collect();
         let command = |cell: &Cell| {
             let sets = cell
                 .values
                 .iter()
                 .map(|(name, value)| format!(" --set {}", quote_for_terminal(&format!("{name}={value}"))));
             format!(
-                "  swarm-sim run {}{} --seed {}{}{}\n",
+                "  swarm-sim run {}{}{flags} --seed {}{}{}\n",
                 if self.is_stack { "--stack " } else { "" },
                 quote_for_terminal(&scenario),
                 cell.worst,

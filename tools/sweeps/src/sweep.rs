@@ -39,6 +39,10 @@ pub struct Sweep {
     /// True if this is the name of a stack file, so that commands need `--stack`.
     #[serde(default)]
     pub is_stack: bool,
+    /// The further words with which a command reads the same stack: `--env-file prod.env`.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub stack_flags: Vec<String>,
     /// The text of the scenario.
     scenario: String,
     /// The texts that replace it in some cells.
@@ -158,6 +162,7 @@ impl Sweep {
             format: FORMAT,
             label: label.to_owned(),
             is_stack: false,
+            stack_flags: Vec::new(),
             scenario: String::new(),
             variants: Variants::default(),
             folder: String::new(),
@@ -277,6 +282,7 @@ impl Sweep {
     pub(crate) fn without_inputs(&self, digest: &str) -> Self {
         Sweep {
             is_stack: self.is_stack,
+            stack_flags: self.stack_flags.clone(),
             vary: self.vary.clone(),
             storm_minutes: self.storm_minutes,
             digest: Some(digest.to_owned()),

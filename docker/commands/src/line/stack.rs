@@ -8,6 +8,7 @@ use super::{CommandError, STANDARD_INPUT, Surroundings, csv, format};
 use crate::ReplicaCount;
 use crate::api::convert;
 use crate::error::{CommandProblem, Hint};
+use crate::unknown::{ReadOptions, Reader, Side};
 
 /// What the client prints unless the user says whether it is to wait.
 const IN_BACKGROUND: &str = "Since --detach=false was not specified, tasks will be created in the background.\nIn a future release, --detach=false will become the default.\n";
@@ -73,7 +74,11 @@ impl StackArgs {
                 stack,
             } => {
                 let (files, client) = read(&compose_file, surroundings)?;
-                let mut deploy = deploy_of_files(&stack, &files, &client).map_err(refusal)?;
+                let deploy = match surroundings.has_placeholders {
+                    true => deploy_with_placeholders(&stack, &files, &client),
+                    false => deploy_of_files(&stack, &files, &client),
+                };
+                let mut deploy = deploy.map_err(refusal)?;
                 deploy.prune = prune;
                 deploy.resolve_image = convert::resolve_image(&resolve_image)
                     .map_err(|help| CommandError::value("--resolve-image", &resolve_image, help))?;
@@ -162,11 +167,35 @@ fn deploy_of_files(
     files: &[StackFile],
     client: &Client<'_>,
 ) -> Result<StackDeploy, DetailedError> {
-    if stack.trim_matches(|c: char| c.is_whitespace() || matches!(c, '"' | '\'')).is_empty() {
-        return Err(StackError::plain(format!("invalid stack name: {stack:?}")).into());
-    }
+    check_name(stack)?;
     let read = Stack::read_with(files, client, None)?;
     deploy_of_objects(stack, &read, read.objects(stack, client)?)
+}
+
+/// The first deployment of files, with placeholders for the variables and files that the client lacks.
+fn deploy_with_placeholders(
+    stack: &str,
+    files: &[StackFile],
+    client: &Client<'_>,
+) -> Result<StackDeploy, DetailedError> {
+    check_name(stack)?;
+    let options = ReadOptions { allows_unknown: true, ..ReadOptions::default() };
+    let reader = Reader::new(client, options, [files, &[]], false);
+    let deploy = reader
+        .stack(Side::New, files)
+        .and_then(|(read, _)| deploy_of_objects(stack, &read, reader.objects(Side::New, &read, stack)?));
+    deploy.map_err(|mut detailed| {
+        let line = detailed.error.at.as_ref().map(|at| at.excerpt.clone()).unwrap_or_default();
+        detailed.error = reader.with_names(detailed.error, &line);
+        detailed
+    })
+}
+
+fn check_name(stack: &str) -> Result<(), StackError> {
+    if stack.trim_matches(|c: char| c.is_whitespace() || matches!(c, '"' | '\'')).is_empty() {
+        return Err(StackError::plain(format!("invalid stack name: {stack:?}")));
+    }
+    Ok(())
 }
 
 /// Like [`stack_deploy`], for files that are read and converted already.

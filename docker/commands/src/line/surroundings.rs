@@ -14,6 +14,8 @@ pub struct Surroundings<'a> {
     pub(super) client: &'a Client<'a>,
     input: Option<&'a str>,
     input_is_read: &'a Cell<bool>,
+    /// True if `stack deploy` uses placeholders for unset variables and missing files.
+    pub(super) has_placeholders: bool,
 }
 
 impl<'a> Surroundings<'a> {
@@ -26,7 +28,13 @@ impl<'a> Surroundings<'a> {
         input: Option<&'a str>,
         input_is_read: &'a Cell<bool>,
     ) -> Self {
-        Surroundings { find_host, client, input, input_is_read }
+        Surroundings { find_host, client, input, input_is_read, has_placeholders: false }
+    }
+
+    /// Says whether `stack deploy` uses placeholders for unset variables and missing files, which docker does not.
+    #[must_use]
+    pub fn with_placeholders(self, has_placeholders: bool) -> Self {
+        Surroundings { has_placeholders, ..self }
     }
 
     /// The client with additional environment variables.
@@ -37,8 +45,8 @@ impl<'a> Surroundings<'a> {
     }
 
     pub(super) fn with_client<'b>(&'b self, client: &'b Client<'b>) -> Surroundings<'b> {
-        let Surroundings { find_host, client: _, input, input_is_read } = *self;
-        Surroundings { find_host, client, input, input_is_read }
+        let Surroundings { find_host, client: _, input, input_is_read, has_placeholders } = *self;
+        Surroundings { find_host, client, input, input_is_read, has_placeholders }
     }
 
     /// The contents of a file, or the input.

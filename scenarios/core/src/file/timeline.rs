@@ -18,6 +18,8 @@ tables! {
         input: Option<YamlText>,
         /// A docker command, a list of them, or a `|` block with one on each line.
         docker: Option<TextOrList<YamlText>>,
+        /// With `docker`: `true` lets `stack deploy` use placeholders for unset variables and missing files.
+        placeholders: Option<YamlText>,
         /// Lines of the lab shell, which waits for each command as a real one does.
         script: Option<YamlText>,
         /// With `script`: `true` lets the script go on after a line that the shell does not understand.

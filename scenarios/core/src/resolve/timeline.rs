@@ -193,8 +193,20 @@ impl Timeline<'_> {
 
     /// Adds an entry of the file, which must have exactly one action and only the keys that go with it.
     fn add(&mut self, reader: &mut Reader<'_>, time: SimTime, entry: &Spanned<EntryFile>) {
-        let EntryFile { at: _, id, on, ip, input, docker, script, allow_mistakes, fault, traffic, note } =
-            &entry.value;
+        let EntryFile {
+            at: _,
+            id,
+            on,
+            ip,
+            input,
+            docker,
+            placeholders,
+            script,
+            allow_mistakes,
+            fault,
+            traffic,
+            note,
+        } = &entry.value;
         let place = reader.place(entry.at, HERE);
         let actions = [
             ("docker", docker.is_some()),
@@ -219,6 +231,7 @@ impl Timeline<'_> {
             ("on", on, docker.is_some() || script.is_some(), "it requires `docker` or `script`"),
             ("ip", ip, docker.is_some() && on.is_some(), "it requires `docker` and `on`"),
             ("input", input, docker.is_some(), "it requires `docker`"),
+            ("placeholders", placeholders, docker.is_some(), "it requires `docker`"),
             ("allow_mistakes", allow_mistakes, script.is_some(), "it requires `script`"),
         ];
         for (key, text, is_allowed, reason) in dependent {

@@ -7,10 +7,10 @@ use scenarios::kubernetes::{self, Comparison, End, Measure, Metric, Value};
 use scenarios::{Scenario, ScenarioOptions};
 use sweeps::Spread;
 
-use super::super::{simulate, stack_for_both};
+use super::super::{simulate, stack_for_both, take_cluster_values};
 use crate::arguments::CompareArguments;
 use crate::failure::CliError;
-use crate::source::{ScenarioSource, StackOptions};
+use crate::source::{Input, StackOptions};
 use crate::{output, parallel, progress};
 
 /// The metrics of this many runs are kept at a time.
@@ -19,10 +19,16 @@ const BATCH: u64 = 1_024;
 /// The values of each metric under both systems: services first, then sources of requests.
 type Samples = BTreeMap<(bool, String, Measure), [Sample; 2]>;
 
-pub(super) fn run(arguments: &CompareArguments, changes: Vec<(String, String)>) -> Result<(), CliError> {
-    let CompareArguments { file, stack, seeds, jobs, ties, .. } = arguments;
+pub(super) fn run(
+    arguments: &CompareArguments,
+    input: &Input,
+    mut changes: Vec<(String, String)>,
+) -> Result<(), CliError> {
+    let CompareArguments { stacks, seeds, jobs, ties, .. } = arguments;
     let count = seeds.end - seeds.start;
-    let source = ScenarioSource::find_with(file, &StackOptions::from_flag(*stack))?;
+    let nodes = take_cluster_values(input, stacks.nodes, &mut changes)?;
+    let source = input.to_scenario(&StackOptions { nodes: Some(nodes), ..StackOptions::default() })?;
+    source.remark_on_unknown();
     let options =
         ScenarioOptions { sets: changes.into_iter().chain(ties.setting()).collect(), ..Default::default() };
     let scenario = source.parse(&options)?;

@@ -13,10 +13,6 @@ use crate::files::canonical;
 /// How much of git's standard error is kept.
 const ERROR_BYTES_MAX: u64 = 1_000;
 
-/// What git sets for a hook. These hold only in the folder where the hook starts.
-pub(super) const HOOK_VARIABLES: [&str; 5] =
-    ["GIT_DIR", "GIT_WORK_TREE", "GIT_COMMON_DIR", "GIT_INDEX_FILE", "GIT_PREFIX"];
-
 /// The top of the work tree with a folder. A submodule counts as a part of the project that contains `here`.
 pub(super) fn top(folder: &Path, here: &Path) -> Result<PathBuf, CliError> {
     let path = |line: String| canonical(Path::new(line.trim_end_matches(['\r', '\n'])));
@@ -124,7 +120,7 @@ fn text(folder: &Path, arguments: &[&str]) -> Result<Result<String, String>, Cli
 fn command(folder: &Path) -> Command {
     let mut command = Command::new("git");
     command.arg("-C").arg(folder).env("GIT_TERMINAL_PROMPT", "0").env("GIT_OPTIONAL_LOCKS", "0");
-    for name in HOOK_VARIABLES {
+    for name in child::HOOK_VARIABLES {
         command.env_remove(name);
     }
     // Only these variables lead from the work tree of a bare repository to it.

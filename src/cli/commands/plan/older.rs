@@ -10,12 +10,11 @@ use stacks::StackFile;
 
 use super::checkout::Checkout;
 use super::commit::{Commit, OldFile};
+use super::git;
 use super::past::{Origin, Past};
-use super::variables::{EnvFiles, Variables};
-use super::{git, read_files, render};
 use crate::failure::CliError;
 use crate::files::{STANDARD, canonical};
-use crate::source::client;
+use crate::source::{EnvFiles, LoadedStack, Variables, client, read_files, render};
 
 /// Reads what `--was` names.
 pub(super) struct Older<'a> {
@@ -40,6 +39,9 @@ pub(super) struct OldSide {
 
 impl<'a> Older<'a> {
     pub(super) fn of(was: &'a [String], render: Option<&'a str>, stacks: usize) -> Result<Self, CliError> {
+        if render.is_some() {
+            render::check_sources(was)?;
+        }
         match (was.iter().find_map(|value| value.strip_prefix("git:")), was.len()) {
             (Some(_), 2..) => {
                 Err(CliError::refused("`--was git:REF` stands for all old files", "give --was only once"))
@@ -52,14 +54,11 @@ impl<'a> Older<'a> {
         }
     }
 
-    /// The old side of the stack with these files.
-    pub(super) fn read(
-        &mut self,
-        names: &[String],
-        new: &[StackFile],
-        env_files: &EnvFiles,
-    ) -> Result<OldSide, CliError> {
+    /// The old side of a stack.
+    pub(super) fn read(&mut self, stack: &LoadedStack, env_files: &EnvFiles) -> Result<OldSide, CliError> {
+        let names = &stack.paths;
         if let Some(reference) = self.reference {
+            let new = stack.templates.as_ref().unwrap_or(&stack.files);
             return self.read_commit(reference, names, new, env_files);
         }
         let variables = env_files.variables()?;

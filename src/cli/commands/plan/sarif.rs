@@ -11,7 +11,7 @@ pub(super) fn of(set: &PlanSet, files: &[Vec<StackFile>]) -> serde_json::Value {
     for (report, stack_files) in set.reports.iter_mut().zip(files) {
         for finding in &mut report.findings {
             let at = finding.at.get_or_insert_with(|| start_of(&stack_files[0].name));
-            if let Some(source) = at.file.strip_suffix(super::render::SUFFIX) {
+            if let Some(source) = at.file.strip_suffix(crate::source::render::SUFFIX) {
                 *at = start_of(source);
             }
             if let Some(path) = in_repository(Path::new(&at.file)) {

@@ -15,7 +15,7 @@ use crate::{ExitStatus, output, progress};
 const CANDIDATES_MAX: usize = 20;
 
 pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
-    let (source, full) = load(&arguments.selection)?;
+    let (_, source, full) = load(arguments.selection.file.as_deref(), &arguments.selection)?;
     let text = source.text()?;
     let label = &source.label;
     let locale = arguments.lang;

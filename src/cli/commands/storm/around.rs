@@ -10,7 +10,7 @@ use super::report;
 use crate::arguments::{AroundArguments, StormKind};
 use crate::failure::CliError;
 use crate::files::{check_folder, head, is_in_same_folder};
-use crate::source::{ScenarioSource, StackOptions};
+use crate::source::{Destination, Input, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
 /// The beginning of the scenarios that it writes.
@@ -23,26 +23,20 @@ const WORK_BESIDES: u64 = 5_000;
 const RUNS_MIN: u64 = 100;
 
 pub(super) fn run(
-    file: &str,
+    file: Option<&str>,
     arguments: &AroundArguments,
     jobs: Option<u16>,
     out: &Path,
 ) -> Result<ExitStatus, CliError> {
     check_folder(out, "the scenarios")?;
-    let AroundArguments { stack, nodes, images, runs, .. } = arguments;
-    let options = StackOptions {
-        has_absolute_path: true,
-        nodes: *nodes,
-        images: images.as_deref(),
-        ..StackOptions::from_flag(*stack)
-    };
-    let source = ScenarioSource::find_with(file, &options)?;
+    let AroundArguments { stack, stacks, runs, .. } = arguments;
+    let source = Input::load(file, *stack, stacks)?.to_scenario(&StackOptions::to(Destination::Anywhere))?;
     if source
         .file
         .as_deref()
         .is_some_and(|file| is_in_same_folder(file, &out.join("-")) && head(file).starts_with(MARK))
     {
-        let problem = format!("{file} is among the scenarios that this search would replace");
+        let problem = format!("{} is among the scenarios that this search would replace", source.label);
         return Err(CliError::refused(problem, "choose another folder with --out"));
     }
     let scenario = source.parse(&ScenarioOptions::default())?;

@@ -34,7 +34,8 @@ pub struct Question<'a> {
     pub files: &'a [StackFile],
     /// The client that reads them.
     pub client: &'a Client<'a>,
-    /// The name of the stack. None: the one in the dump that has these services, or the folder of the file.
+    /// The name of the stack. None: the one that its files state, or the one in the dump that has these services, or the
+    /// folder of the file.
     pub stack: Option<&'a str>,
     /// The cluster.
     pub cluster: Target<'a>,
@@ -223,6 +224,9 @@ impl Question<'_> {
     pub(crate) fn name_of(&self, stack: &Stack) -> Result<String, PlanError> {
         if let Some(name) = self.stack {
             return inputs::check_name(name).map(|()| name.to_owned());
+        }
+        if let Some(name) = inputs::stated::name(stack) {
+            return Ok(name);
         }
         let keys = stack.service_keys();
         let services: SortedSet<&str> = keys.iter().map(|(service, _)| service.as_str()).collect();

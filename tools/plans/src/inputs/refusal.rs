@@ -3,40 +3,20 @@ use scenarios::dump::internal::conceal_error;
 use stacks::{Client, DetailedError, ErrorDetail, StackError, StackFile};
 
 use crate::error::PlanError;
-use crate::unknown::Unknown;
+use crate::unknown::Reader;
 use crate::words::plain;
 
 /// How many lines of docker's message a finding has.
 const LINES_MAX: usize = 4;
-/// Shorter values of variables are no secrets, and occur in messages by chance.
-const SECRET_LENGTH_MIN: usize = 4;
 
 /// An error without placeholders and values that may be secret.
-pub(super) fn printable(
-    detailed: DetailedError,
-    files: &[StackFile],
-    client: &Client<'_>,
-    unknown: &Unknown,
-) -> StackError {
+pub(super) fn printable(detailed: DetailedError, files: &[StackFile], reader: &Reader<'_>) -> StackError {
     let mut error = detailed.error;
     let quotation =
         if let Some(ErrorDetail::Quotation(text)) = &detailed.detail { Some(text.as_str()) } else { None };
     let line = error.at.as_ref().map(|at| at.excerpt.clone()).unwrap_or_default();
     conceal_error(&mut error, quotation, files);
-    let names = line.split('$').skip(1).map(|rest| rest.trim_start_matches('{'));
-    let names = names.filter_map(|rest| rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next());
-    let set = names.filter_map(|name| client.variables.get_key_value(name));
-    for (name, value) in set.filter(|(_, value)| value.len() >= SECRET_LENGTH_MIN) {
-        for text in [&mut error.message, &mut error.help] {
-            *text = text.replace(value, &format!("${{{name}}}"));
-        }
-    }
-    error.message = unknown.show(&error.message);
-    error.help = unknown.show(&error.help);
-    if let Some(at) = &mut error.at {
-        at.excerpt = unknown.show(&at.excerpt);
-    }
-    error
+    reader.with_names(error, &line)
 }
 
 /// Docker's message on one line. Files are named by their way from the folder of the stack.

@@ -1,10 +1,11 @@
 //! What goes into the scenarios of plans and audits: objects with numbers in place of values that may be secret.
+use docker_commands::api::convert::RESOLVE_IMAGE;
 use scenarios::dump::{Dump, DumpedService, Values};
-use scenarios::edit;
-use serde_json::Value;
+use scenarios::edit::{self, yaml};
+use serde_json::{Value, json};
 use sim_core::kernel::SortedMap;
 use sim_core::model::Setup;
-use sim_core::model::command::ServiceCreate;
+use sim_core::model::command::{ResolveImage, ServiceCreate, StackDeploy};
 use sim_core::model::setup::Exit;
 use stacks::Objects;
 
@@ -77,6 +78,26 @@ impl<'a> Concealer<'a> {
             configs,
             ..objects
         }
+    }
+
+    /// The keys `docker` and `input` of a timeline entry that deploys these objects, concealed. Each is on lines of its own.
+    pub(crate) fn deployment(&self, objects: Objects, deploy: &StackDeploy) -> String {
+        let objects = json!(self.objects(objects, &deploy.services));
+        let lists = objects.as_object().into_iter().flatten().filter_map(|(key, list)| {
+            let items: Vec<String> = list.as_array()?.iter().map(|item| format!("        {item}")).collect();
+            (!items.is_empty()).then(|| format!("\"{key}\": [\n{}\n      ]", items.join(",\n")))
+        });
+        let resolve = RESOLVE_IMAGE
+            .iter()
+            .find(|(_, mode)| *mode == deploy.resolve_image && *mode != ResolveImage::Always);
+        let flags = resolve.map(|(word, _)| format!("--resolve-image={word} ")).unwrap_or_default();
+        let line =
+            format!("api stack deploy {}{flags}{}", if deploy.prune { "--prune " } else { "" }, deploy.stack);
+        format!(
+            "    docker: {}\n    input: |\n      {{{}}}\n",
+            yaml::scalar(&line),
+            lists.collect::<Vec<_>>().join(", ")
+        )
     }
 }
 

@@ -9,6 +9,8 @@ use crate::words::{key, list, plain};
 
 /// The code of the assumption that lists all that is unknown.
 pub(crate) const UNKNOWN: &str = "unknown";
+/// The code of the assumption about unknown numbers of replicas.
+pub(crate) const UNKNOWN_REPLICAS: &str = "unknown-replicas";
 /// How many unknown values the line names. JSON has all.
 const NAMES_MAX: usize = 6;
 
@@ -83,5 +85,5 @@ pub(super) fn unknown_replicas(
     let subjects: Vec<String> =
         single.map(|spec| key(stack, &spec.name)).filter(is_unknown).map(plain).collect();
     let text = format!("The unknown number of replicas of {} is assumed to be 1.", list(&subjects));
-    (!subjects.is_empty()).then_some(Assumption { code: "unknown-replicas", subjects, text })
+    (!subjects.is_empty()).then_some(Assumption { code: UNKNOWN_REPLICAS, subjects, text })
 }

@@ -18,8 +18,8 @@ pub(crate) const HOW_TO_STATE: &str = "State yours with `x-swarm-sim: {managers:
 /// The code of the assumption about an unknown key.
 pub(crate) const IGNORED_KEY: &str = "ignored-key";
 
-const KEYS: [&str; 7] =
-    ["accept", "managers", "workers", "cpus", "memory", "shared_folders", "resolve_image"];
+const KEYS: [&str; 8] =
+    ["accept", "name", "managers", "workers", "cpus", "memory", "shared_folders", "resolve_image"];
 const NODE_KEYS: [&str; 6] = ["name", "labels", "engine_labels", "cpus", "memory", "platform"];
 const MANAGERS: Role = Role { key: "managers", name_prefix: "manager", assumed_count: 3 };
 const WORKERS: Role = Role { key: "workers", name_prefix: "worker", assumed_count: 5 };
@@ -79,6 +79,11 @@ impl StatedCluster {
             plain(&format!("{at}{KEY}: {text}"))
         };
         let error = |key: &str, problem: String, help: &str| PlanError::refused(located(key, problem), help);
+        if stated.keys.remove("name").is_some() && name(stack).is_none() {
+            let help =
+                "write a name such as `shop`, with letters, digits, `-` and `_`; it cannot have variables";
+            return Err(error("name", "invalid `name`".to_owned(), help));
+        }
         for key in stated.keys.keys().filter(|key| !KEYS.contains(&key.as_str())) {
             let end = suggest::closest(key, &KEYS)
                 .map_or(".".to_owned(), |similar| format!("; did you mean `{similar}`?"));
@@ -248,6 +253,18 @@ impl StatedCluster {
                 key.starts_with(prefix) && listed().any(|node| node.get(node_key).is_some())
             })
     }
+}
+
+/// The name that the files of a stack state for it. None if they have no valid one.
+pub(crate) fn name(stack: &Stack) -> Option<String> {
+    stack.extension(KEY).get("name")?.as_str().filter(|name| is_stack_name(name)).map(str::to_owned)
+}
+
+/// True if a word can begin the names of services, which managers allow only letters, digits, `-` and `_`.
+#[must_use]
+pub fn is_stack_name(word: &str) -> bool {
+    word.starts_with(|c: char| c.is_ascii_alphanumeric())
+        && word.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_'))
 }
 
 fn parse(cluster: &Value) -> Result<Setup, ScenarioErrors> {

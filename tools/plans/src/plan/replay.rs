@@ -3,7 +3,6 @@
 //! It has no values that may be secret, and so may differ from that run. It is therefore run itself before it is given.
 use std::fmt::Write;
 
-use docker_commands::api::convert::RESOLVE_IMAGE;
 use scenarios::cluster::secs;
 use scenarios::dump::internal::node_names;
 use scenarios::dump::{Dump, DumpedNode};
@@ -14,7 +13,7 @@ use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
 use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::ObjectId;
-use sim_core::model::command::{ResolveImage, StackCommand, StackDeploy};
+use sim_core::model::command::{StackCommand, StackDeploy};
 use sim_core::model::setup::{Load, Origin, Stimulus, Ties, image_name};
 use sim_core::model::{DockerCommand, ServiceSpec, Setup, TrafficId};
 
@@ -223,22 +222,7 @@ impl<'a> Replay<'a> {
                 create.spec.task.placement.iter().flat_map(|placement| placement.constraints.clone());
             spec.task_template.placement.constraints = constraints.collect();
         }
-        let objects = json!(self.concealer.objects(objects, &deploy.services));
-        let lists = objects.as_object().into_iter().flatten().filter_map(|(key, list)| {
-            let items: Vec<String> = list.as_array()?.iter().map(|item| format!("        {item}")).collect();
-            (!items.is_empty()).then(|| format!("\"{key}\": [\n{}\n      ]", items.join(",\n")))
-        });
-        let resolve = RESOLVE_IMAGE
-            .iter()
-            .find(|(_, mode)| *mode == deploy.resolve_image && *mode != ResolveImage::Always);
-        let flags = resolve.map(|(word, _)| format!("--resolve-image={word} ")).unwrap_or_default();
-        let line =
-            format!("api stack deploy {}{flags}{}", if deploy.prune { "--prune " } else { "" }, deploy.stack);
-        format!(
-            "    docker: {}\n    input: |\n      {{{}}}\n",
-            yaml::scalar(&line),
-            lists.collect::<Vec<_>>().join(", ")
-        )
+        self.concealer.deployment(objects, deploy)
     }
 
     /// The value of `traffic` for a source that sends requests from `start` to the end of the run.

@@ -2,6 +2,7 @@
 mod file;
 mod shapes;
 mod up;
+mod variables;
 
 use std::collections::BTreeSet;
 

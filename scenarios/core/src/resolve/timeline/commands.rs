@@ -21,10 +21,14 @@ use crate::prompt::{ClientHost, client_host};
 const FOREIGN_TOKEN: &str = "a copied join token fits only the swarm and the seed that printed it; in any other run, \
                              write `worker-token` or `manager-token` after `--token`";
 
-/// What the user types, and whether a command has read it.
+/// What the commands of an entry read besides their lines.
 struct Input {
+    /// What the user types.
     text: Option<String>,
+    /// True once a command has read the text.
     is_read: Cell<bool>,
+    /// True if stack files get placeholders for unset variables and missing files.
+    has_placeholders: bool,
 }
 
 /// Gives the `input` of an entry to its `swarm unlock` commands, unless a command has read it already. Reports unused input.
@@ -67,7 +71,7 @@ impl Timeline<'_> {
         lines: &TextOrList<YamlText>,
         entry: &EntryFile,
     ) {
-        let EntryFile { id, on, ip, input, .. } = entry;
+        let EntryFile { id, on, ip, input, placeholders, .. } = entry;
         let host = reader.given(on, "on", names::host(self.names));
         if let Some((text, host)) = ip.as_ref().zip(host)
             && let Some(address) = reader.given(ip, "ip", read_address)
@@ -77,7 +81,8 @@ impl Timeline<'_> {
         }
         let mut placed = Vec::new();
         let typed = input.as_ref().map(|text| reader.with_known_parameters(text, "input"));
-        let typed = Input { text: typed, is_read: Cell::new(false) };
+        let has_placeholders = reader.given(placeholders, "placeholders", Reader::boolean) == Some(true);
+        let typed = Input { text: typed, is_read: Cell::new(false), has_placeholders };
         for text in lines.texts() {
             placed.extend(self.commands(reader, time, text, host, &typed));
         }
@@ -205,7 +210,8 @@ impl Timeline<'_> {
             false => line.to_owned(),
         };
         let find_host = |text: &str| self.addresses.host_of(text);
-        let surroundings = Surroundings::new(&find_host, self.client, input.text.as_deref(), &input.is_read);
+        let surroundings = Surroundings::new(&find_host, self.client, input.text.as_deref(), &input.is_read)
+            .with_placeholders(input.has_placeholders);
         let docker::ParsedCommand { command, extended, .. } = docker::parse_extended(&line, &surroundings)?;
         created_services(&command).iter().for_each(|create| self.add_service(create));
         self.replicas.apply(&command)?;

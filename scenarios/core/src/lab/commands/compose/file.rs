@@ -1,5 +1,4 @@
-//! Reads the files of a Compose project: its variables, and its Compose files merged into one.
-use std::cell::RefCell;
+//! Reads the Compose files of a project, and merges them into one.
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value, json};
@@ -28,12 +27,7 @@ impl Job<'_> {
     /// The project of a command line. `None` after an error.
     pub(super) fn project(&mut self, program: &str, flags: &Arguments<'_>) -> Option<Project> {
         let host = self.docker_host()?;
-        let listed = match flags.value("env-file") {
-            Some(name) => self.read_file(program, name)?,
-            None => self.contents(".env").unwrap_or_default(),
-        };
-        let mut variables: BTreeMap<String, String> = variables_in(&listed).collect();
-        variables.extend(self.shell.scope.environment());
+        let variables = self.project_variables(program, flags)?;
         let mut names: Vec<String> = flags.values("f file").map(str::to_owned).collect();
         if names.is_empty() {
             names = variables
@@ -60,7 +54,9 @@ impl Job<'_> {
     /// Checks that each service has an image, and uses only declared networks and volumes. `None` after an error.
     fn check_services(&mut self, file: &Value) -> Option<()> {
         let lacks_image = |service: &Value| {
-            ["image", "build", "extends", "provider"].iter().all(|key| service[key].is_null())
+            ["image", "build", "extends", "provider"]
+                .iter()
+                .all(|key| service[key].is_null() || service[key] == "")
         };
         if let Some((name, _)) =
             file["services"].as_object()?.iter().find(|(_, service)| lacks_image(service))
@@ -89,13 +85,9 @@ impl Job<'_> {
         variables: &BTreeMap<String, String>,
     ) -> Option<()> {
         for service in file["services"].as_object_mut()?.values_mut().filter(|service| service.is_object()) {
-            let mut environment = Vec::new();
-            for name in entries(&service["env_file"]) {
-                environment.extend(
-                    variables_in(&self.read_file(program, &name)?)
-                        .map(|(name, value)| format!("{name}={value}")),
-                );
-            }
+            let listed = self.env_files(program, &entries(&service["env_file"]), variables)?.into_values();
+            let mut environment: Vec<String> =
+                listed.iter().map(|(name, value)| format!("{name}={value}")).collect();
             // A name alone takes the value that Compose has.
             let with_value = |entry: String| {
                 variables.get(&entry).map_or(entry.clone(), |value| format!("{entry}={value}"))
@@ -142,22 +134,10 @@ impl Job<'_> {
         variables: &BTreeMap<String, String>,
     ) -> Option<Value> {
         let text = self.read_file(program, name)?;
-        let unset = RefCell::new(BTreeSet::new());
-        let code: Vec<&str> =
-            text.lines().map(|line| if line.trim_start().starts_with('#') { "" } else { line }).collect();
-        let note = |name: &str| {
-            unset.borrow_mut().insert(name.to_owned());
-            None
-        };
-        let file =
-            stacks::internal::substitute(&code.join("\n"), &|name| variables.get(name).cloned(), &note);
-        for name in unset.take().into_iter().filter(|_| file.is_ok()) {
-            self.print_error(&format!(
-                "WARN[0000] The \"{name}\" variable is not set. Defaulting to a blank string.\n"
-            ));
-        }
-        let (problem, hint) = match file.map(|text| edit::value(&text)) {
-            Ok(None) if code.iter().any(|line| line.split_whitespace().any(|word| TAGS.contains(&word))) => (
+        let mut code = text.lines().filter(|line| !line.trim_start().starts_with('#'));
+        let file = edit::value(&text).map(|file| self.interpolated(file, variables)).transpose();
+        let (problem, hint) = match file {
+            Ok(None) if code.any(|line| line.split_whitespace().any(|word| TAGS.contains(&word))) => (
                 format!("{program}: {name}: `!reset` and `!override` are not simulated"),
                 "shell-compose-tags",
             ),
@@ -364,22 +344,6 @@ fn undefined(file: &Value) -> Option<(&str, &'static str, String)> {
         // An included file may declare it.
         let (kind, name) = networks.chain(volumes).find(is_missing).filter(|_| file["include"].is_null())?;
         Some((service.as_str(), kind, name))
-    })
-}
-
-/// The variables of a file such as `.env`.
-fn variables_in(text: &str) -> impl Iterator<Item = (String, String)> {
-    let lines = text
-        .lines()
-        .map(|line| line.trim().trim_start_matches("export "))
-        .filter(|line| !line.starts_with('#'));
-    lines.filter_map(|line| line.split_once('=')).map(|(name, value)| {
-        let value = value.trim();
-        let quoted = ['"', '\''].into_iter().find_map(|quote| value.strip_prefix(quote)?.split(quote).next());
-        (
-            name.trim().to_owned(),
-            quoted.unwrap_or(value.split(" #").next().unwrap_or_default().trim()).to_owned(),
-        )
     })
 }
 

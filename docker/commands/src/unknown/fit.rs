@@ -7,7 +7,7 @@ use stacks::{Place, Placeholders};
 
 use sim_core::internal::traefik;
 
-use crate::unknown::{Missing, Unknown, UnknownSetting, hash};
+use super::{Missing, Unknown, UnknownSetting, hash};
 
 /// Settings of services that cannot hold a word: the path, the value that stands in, and the place in the spec.
 const SETTINGS: &[(&str, &str, &str)] = &[

@@ -1,9 +1,14 @@
-//! What the files of a stack need and a plan does not have: unset variables, placeholders and private files.
+//! What the files of a stack need and are not at hand: unset variables, placeholders and private files.
 //!
 //! Each gets a made-up word, which is valid in nearly all names and depends only on what it stands for. So it is the same
 //! in the old and the new files.
-use scenarios::dump::internal::Secret;
+mod fit;
+mod reader;
+mod scripts;
+
 use sim_core::kernel::{SortedMap, SortedSet};
+
+pub use self::reader::{History, OldSide, ReadOptions, Reader, Side, relative};
 
 /// How each word begins.
 const MARK: &str = "zq";
@@ -14,14 +19,15 @@ const PORTS: std::ops::Range<u16> = 61_000..65_000;
 
 /// Something that is unknown.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Missing {
+pub enum Missing {
+    /// A variable, by its name.
     Variable(String),
     /// A variable whose name may be a part of a password with an unescaped `$`.
     Unnamed(String),
     /// A placeholder that a script replaces before it deploys, as it is written: `{{version}}`.
     Placeholder(String),
     /// A placeholder that stands only where values may be secret, and may be a part of a password: `pa{{word}}`.
-    Concealed(Secret),
+    Concealed(String),
     /// A file, by its path from the folder of the stack.
     File(String),
 }
@@ -40,31 +46,33 @@ enum Meaning {
 
 /// A setting of a service that cannot hold a word, such as a number. It has an ordinary value instead.
 #[derive(Clone, Debug)]
-pub(crate) struct UnknownSetting {
-    pub(crate) service: String,
+pub struct UnknownSetting {
+    /// The service, as the file names it.
+    pub service: String,
     /// Its path below the service: `deploy.replicas`.
-    pub(crate) path: String,
+    pub path: String,
     /// Its place in the service's spec as JSON, if it has one of its own.
-    pub(crate) pointer: Option<String>,
+    pub pointer: Option<String>,
     /// What the file has, with words.
-    pub(crate) text: String,
+    pub text: String,
     /// True if its value differs from those that stand for other texts.
-    pub(crate) is_distinct: bool,
+    pub is_distinct: bool,
 }
 
-/// The placeholders in the files of a plan.
+/// The placeholders in the files of a stack.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Unknown {
+pub struct Unknown {
     words: SortedMap<String, Meaning>,
     /// The texts that ports stand for.
     ports: SortedMap<u16, String>,
-    /// The settings of the new files, and those of the old ones.
-    pub(crate) settings: Vec<UnknownSetting>,
-    pub(crate) old_settings: Vec<UnknownSetting>,
+    /// The settings of the new files.
+    pub settings: Vec<UnknownSetting>,
+    /// The settings of the old files.
+    pub old_settings: Vec<UnknownSetting>,
 }
 
 /// FNV-1a.
-pub(crate) fn hash(text: &str) -> u64 {
+fn hash(text: &str) -> u64 {
     text.bytes()
         .fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3))
 }
@@ -78,70 +86,72 @@ fn word_for(key: &str) -> String {
 
 impl Unknown {
     /// True if a value contains a placeholder. Nothing may be concluded from such a value.
-    pub(crate) fn is_in(&self, text: &str) -> bool {
+    pub fn is_in(&self, text: &str) -> bool {
         self.has_word(text) || numbers(text).any(|(_, port)| self.is_port(port))
     }
 
     /// True if a port stands for an unknown one.
-    pub(crate) fn is_port(&self, port: u16) -> bool {
+    pub fn is_port(&self, port: u16) -> bool {
         self.ports.contains_key(&port)
     }
 
     /// True if a number, duration or keyword of a service is unknown: `deploy.replicas`.
-    pub(crate) fn is_setting(&self, service: &str, path: &str) -> bool {
+    pub fn is_setting(&self, service: &str, path: &str) -> bool {
         self.settings.iter().any(|setting| setting.service == service && setting.path == path)
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    /// True if nothing is unknown.
+    pub fn is_empty(&self) -> bool {
         self.words.is_empty()
     }
 
     /// True if a text contains a made-up word.
-    pub(crate) fn has_word(&self, text: &str) -> bool {
+    pub fn has_word(&self, text: &str) -> bool {
         self.words_in(text).next().is_some()
     }
 
-    pub(crate) fn starts_with_word(&self, text: &str) -> bool {
+    /// True if a text begins with a made-up word.
+    pub fn starts_with_word(&self, text: &str) -> bool {
         text.get(..WORD_LENGTH).is_some_and(|start| self.words.contains_key(start))
     }
 
-    pub(crate) fn is_word(&self, text: &str) -> bool {
+    /// True if a text is one made-up word.
+    pub fn is_word(&self, text: &str) -> bool {
         self.words.contains_key(text)
     }
 
     /// The first word of a text, which must start with one, and the rest.
-    pub(crate) fn split_word(text: &str) -> (&str, &str) {
+    pub fn split_word(text: &str) -> (&str, &str) {
         text.split_at(WORD_LENGTH)
     }
 
     /// The file that a word stands for.
-    pub(crate) fn file_of(&self, word: &str) -> Option<&str> {
+    pub fn file_of(&self, word: &str) -> Option<&str> {
         let Some(Meaning::Missing(Missing::File(path))) = self.words.get(word) else { return None };
         Some(path)
     }
 
     /// The placeholder for the content of a missing file. It serves as an env file, a config and a secret.
-    pub(crate) fn content(&mut self, path: String) -> Vec<u8> {
+    pub fn content(&mut self, path: String) -> Vec<u8> {
         let word = self.word(Missing::File(path));
         format!("{word}={word}\n").into_bytes()
     }
 
     /// The missing file that a content stands for.
-    pub(crate) fn file_with(&self, content: &[u8]) -> Option<&str> {
+    pub fn file_with(&self, content: &[u8]) -> Option<&str> {
         self.file_of(std::str::from_utf8(content.get(..WORD_LENGTH)?).ok()?)
     }
 
     /// All that is unknown.
-    pub(crate) fn all(&self) -> SortedSet<&Missing> {
+    pub fn all(&self) -> SortedSet<&Missing> {
         self.words.values().filter_map(Meaning::missing).collect()
     }
 
     /// The word for something that is unknown.
-    pub(crate) fn word(&mut self, missing: Missing) -> String {
+    pub fn word(&mut self, missing: Missing) -> String {
         let word = match &missing {
             Missing::Variable(name) | Missing::Unnamed(name) => word_for(&format!("${name}")),
-            Missing::Placeholder(text) => word_for(text),
-            Missing::Concealed(text) => word_for(text.expose()),
+            Missing::Placeholder(text) | Missing::Concealed(text) => word_for(text),
             Missing::File(path) => word_for(&format!("/{path}")),
         };
         if !matches!(missing, Missing::Unnamed(_) | Missing::Concealed(_)) || !self.words.contains_key(&word)
@@ -152,7 +162,7 @@ impl Unknown {
     }
 
     /// A word between two fixed parts, which together stand for a text with words.
-    pub(crate) fn fitted(&mut self, before: &'static str, text: &str, after: &'static str) -> String {
+    pub fn fitted(&mut self, before: &'static str, text: &str, after: &'static str) -> String {
         let word = word_for(&format!("{before}\0{text}\0{after}"));
         let fitted = format!("{before}{word}{after}");
         self.words.insert(word, Meaning::Fitted { before, text: text.to_owned(), after });
@@ -160,7 +170,7 @@ impl Unknown {
     }
 
     /// The port that stands for a text with words.
-    pub(crate) fn port(&mut self, text: &str) -> u16 {
+    pub fn port(&mut self, text: &str) -> u16 {
         let first = PORTS.start + (hash(text) % PORTS.len() as u64) as u16;
         let is_free = |port: &u16| self.ports.get(port).is_none_or(|known| known == text);
         let port = (first..PORTS.end).chain(PORTS.start..first).find(is_free).unwrap_or(first);
@@ -169,7 +179,7 @@ impl Unknown {
     }
 
     /// A text as the files have it: with `${TAG}` for its placeholder.
-    pub(crate) fn show(&self, text: &str) -> String {
+    pub fn show(&self, text: &str) -> String {
         let text = self.with_words(text);
         let mut shown = String::new();
         let mut done = 0;
@@ -180,7 +190,7 @@ impl Unknown {
                 Missing::Unnamed(_) => "${...}".to_owned(),
                 Missing::Placeholder(text) => text.clone(),
                 // The value around it has been found to be printable, such as the host name in a label.
-                Missing::Concealed(text) => text.expose().to_owned(),
+                Missing::Concealed(text) => text.clone(),
                 Missing::File(path) => self.show(path),
             });
             done = at + WORD_LENGTH;
@@ -189,7 +199,7 @@ impl Unknown {
     }
 
     /// True if `text` matches `pattern`, in which each made-up word is a wildcard.
-    pub(crate) fn matches(&self, pattern: &str, text: &str) -> bool {
+    pub fn matches(&self, pattern: &str, text: &str) -> bool {
         let pattern = self.unfitted(pattern);
         let mut parts = Vec::new();
         let mut done = 0;
@@ -204,7 +214,7 @@ impl Unknown {
     }
 
     /// True if two texts differ whatever the values of what is unknown: `old.${DOMAIN}` and `new.${DOMAIN}`.
-    pub(crate) fn differ(&self, left: &str, right: &str) -> bool {
+    pub fn differ(&self, left: &str, right: &str) -> bool {
         let (left, right) = (self.with_words(left), self.with_words(right));
         let (left, right) = (self.symbols(&left), self.symbols(&right));
         let mut left = &left[..];

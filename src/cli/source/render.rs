@@ -6,18 +6,28 @@ use std::process::{Command, Stdio};
 use scenarios::limits;
 use stacks::StackFile;
 
-use super::git::HOOK_VARIABLES;
-use super::variables::Variables;
+use super::Variables;
 use crate::child;
 use crate::failure::CliError;
+use crate::files::STANDARD;
 
 /// Follows the name of a source, because lines are counted in the output of the command.
-pub(super) const SUFFIX: &str = " (rendered)";
+pub(crate) const SUFFIX: &str = " (rendered)";
 /// How much of the command's standard error is kept.
 const ERROR_BYTES_MAX: u64 = 4_000;
 
+/// Refuses sources that the command could not read again.
+pub(crate) fn check_sources(sources: &[String]) -> Result<(), CliError> {
+    let is_stream =
+        |name: &String| name == STANDARD || Path::new(name).metadata().is_ok_and(|data| !data.is_file());
+    if sources.iter().any(is_stream) {
+        return Err(CliError::refused("--render needs regular files", "give the path of the template"));
+    }
+    Ok(())
+}
+
 /// Runs a command in a folder, with the sources as its arguments. Messages call them `name`.
-pub(super) fn run(
+pub(crate) fn run(
     command: &str,
     folder: &Path,
     sources: &[String],
@@ -26,7 +36,7 @@ pub(super) fn run(
 ) -> Result<StackFile, CliError> {
     let mut shell = Command::new("sh");
     shell.args(["-ec", command, "sh"]).args(sources).current_dir(folder).envs(variables).env_remove("PWD");
-    for name in HOOK_VARIABLES {
+    for name in child::HOOK_VARIABLES {
         shell.env_remove(name);
     }
     let failure = |why: &str, help| CliError::refused(format!("--render fails for {name}: {why}"), help);

@@ -1,8 +1,10 @@
 //! Placeholders that a script replaces before it deploys: `{{version}}`, `__TAG__`, `<domain>`.
-use scenarios::dump::internal::{Secret, secret_lines};
 use stacks::StackFile;
 
-use crate::unknown::{Missing, Unknown};
+use super::{Missing, Unknown};
+
+/// Tells for each line of a stack file whether its values may be secret.
+pub(super) type SecretLines = fn(&str) -> Vec<bool>;
 
 /// How placeholders begin and end, and whether their names are in upper case.
 const STYLES: [(&str, &str, bool); 11] = [
@@ -38,11 +40,16 @@ const FUNCTIONS: [&str; 12] = [
     "upstreams",
 ];
 
-/// The files with a word for each placeholder. All lines keep their numbers.
-pub(super) fn filled(files: &[StackFile], unknown: &mut Unknown) -> Vec<StackFile> {
+/// The files with a word for each placeholder. All lines keep their numbers. Without `secret_lines`, any line may be secret.
+pub(super) fn filled(
+    files: &[StackFile],
+    secret_lines: Option<SecretLines>,
+    unknown: &mut Unknown,
+) -> Vec<StackFile> {
     let fill = |file: &StackFile| {
         let Ok(text) = std::str::from_utf8(&file.contents) else { return file.clone() };
-        let lines = text.split_inclusive('\n').zip(secret_lines(text));
+        let secret_lines = secret_lines.map(|find| find(text)).unwrap_or_default();
+        let lines = text.split_inclusive('\n').zip(secret_lines.into_iter().chain(std::iter::repeat(true)));
         let text: String = lines.map(|(line, is_secret)| filled_line(line, is_secret, unknown)).collect();
         StackFile { name: file.name.clone(), contents: text.into_bytes() }
     };
@@ -61,7 +68,7 @@ fn filled_line(line: &str, is_secret: bool, unknown: &mut Unknown) -> String {
         filled.push_str(&line[done..at]);
         // A comment can have any value.
         filled.push_str(&unknown.word(match is_secret || line[..at].contains(" #") {
-            true => Missing::Concealed(Secret::new(shown)),
+            true => Missing::Concealed(shown),
             false => Missing::Placeholder(shown),
         }));
         done = at + length;
