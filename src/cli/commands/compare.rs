@@ -132,6 +132,9 @@ fn sides<'a>(file: &'a str, others: &'a [String]) -> Result<[Side<'a>; 2], CliEr
             format!("there is nothing to compare {file} with"),
             "add another stack, such as `base.yml,next.yml`, or changes, such as `workers=2`",
         )),
+        [_, _, _, ..] => {
+            Err(CliError::refused("there are more than two sides", "give at most two sets of changes"))
+        }
         [other] if is_change(&other) => Ok([unchanged(file), changed(other)]),
         [other] => Ok([unchanged(file), unchanged(other)]),
         [first, second] if is_change(&first) && is_change(&second) => Ok([changed(first), changed(second)]),

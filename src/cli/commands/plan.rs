@@ -38,13 +38,15 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     arguments.scenarios.iter().try_for_each(|folder| check_folder(folder, "the scenarios"))?;
     let mut older = Older::of(&arguments.was, arguments.stacks.render.as_deref(), named.len())?;
     let loader = Loader::new(&arguments.stacks, &named, &[&arguments.was[..], &arguments.cluster].concat())?;
-    let contents = named.iter().map(|stack| read_files(&stack.files)).collect::<Result<_, _>>()?;
-    let mut stacks = loader.stacks(named, contents)?;
-    let files: Vec<Vec<StackFile>> = stacks.iter().map(|stack| stack.files.clone()).collect();
-    let old_sides = stacks.iter().map(|stack| older.read(stack, &loader.env_files));
+    let sources = named.iter().map(|stack| read_files(&stack.files)).collect::<Result<Vec<_>, _>>()?;
+    // The old side comes first, so that it does not find what the rendering of the new one leaves in ignored files.
+    let old_sides =
+        named.iter().zip(&sources).map(|(stack, new)| older.read(&stack.files, new, &loader.env_files));
     let old_sides = old_sides.collect::<Result<Vec<_>, _>>()?;
     // This removes its temporary files before the runs, which can take long.
     drop(older);
+    let mut stacks = loader.stacks(named, sources)?;
+    let files: Vec<Vec<StackFile>> = stacks.iter().map(|stack| stack.files.clone()).collect();
     let dump = (!arguments.cluster.is_empty()).then(|| read_dump(&arguments.cluster)).transpose()?;
     let name = |path: &String| {
         Path::new(path).file_name().map_or_else(|| path.clone(), |name| name.to_string_lossy().into_owned())

@@ -32,8 +32,7 @@ pub(crate) struct LoadedStack {
     pub(crate) paths: Vec<String>,
     /// What docker reads: the files, or the output of `--render`.
     pub(crate) files: Vec<StackFile>,
-    /// The files that `--render` got. None without it.
-    pub(crate) templates: Option<Vec<StackFile>>,
+    pub(super) is_rendered: bool,
     pub(super) variables: Variables,
     pub(super) images: Option<ImagesFile>,
     pub(super) nodes: ClusterArguments,
@@ -79,18 +78,18 @@ impl<'a> Loader<'a> {
     /// Renders the files of a stack. Unless the command line names it, it gets the name that they state.
     pub(super) fn stack(&self, named: NamedStack, files: Vec<StackFile>) -> Result<LoadedStack, CliError> {
         let NamedStack { name, is_guessed, files: paths } = named;
-        let (files, templates) = match self.arguments.render.as_ref().zip(paths.last()) {
+        let files = match self.arguments.render.as_ref().zip(paths.last()) {
             Some((command, last)) => {
-                (vec![render::run(command, Path::new("."), &paths, &self.variables, last)?], Some(files))
+                vec![render::run(command, Path::new("."), &paths, &self.variables, last)?]
             }
-            None => (files, None),
+            None => files,
         };
         let mut stack = LoadedStack {
             name,
             is_guessed,
             paths,
             files,
-            templates,
+            is_rendered: self.arguments.render.is_some(),
             variables: self.variables.clone(),
             images: self.images.clone(),
             nodes: self.arguments.nodes,

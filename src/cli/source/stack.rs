@@ -50,7 +50,7 @@ pub(super) fn first_deployment(
     options: &StackOptions<'_>,
 ) -> Result<ScenarioSource, CliError> {
     let is_saved = options.destination != Destination::Memory;
-    let is_rendered = stack.templates.is_some();
+    let is_rendered = stack.is_rendered;
     let first_file = compose_file(&stack.paths[0]);
     // Paths in a stack file from a pipe are relative to the working directory.
     let client = Client { variables: stack.variables.clone(), ..client(first_file) };

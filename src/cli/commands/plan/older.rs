@@ -14,7 +14,7 @@ use super::git;
 use super::past::{Origin, Past};
 use crate::failure::CliError;
 use crate::files::{STANDARD, canonical};
-use crate::source::{EnvFiles, LoadedStack, Variables, client, read_files, render};
+use crate::source::{EnvFiles, Variables, client, read_files, render};
 
 /// Reads what `--was` names.
 pub(super) struct Older<'a> {
@@ -54,11 +54,14 @@ impl<'a> Older<'a> {
         }
     }
 
-    /// The old side of a stack.
-    pub(super) fn read(&mut self, stack: &LoadedStack, env_files: &EnvFiles) -> Result<OldSide, CliError> {
-        let names = &stack.paths;
+    /// The old side of the stack with these files.
+    pub(super) fn read(
+        &mut self,
+        names: &[String],
+        new: &[StackFile],
+        env_files: &EnvFiles,
+    ) -> Result<OldSide, CliError> {
         if let Some(reference) = self.reference {
-            let new = stack.templates.as_ref().unwrap_or(&stack.files);
             return self.read_commit(reference, names, new, env_files);
         }
         let variables = env_files.variables()?;
