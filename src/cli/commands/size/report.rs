@@ -75,7 +75,7 @@ impl Search<'_> {
         if self.is_enough(shown) {
             let except = if shown.waiting().next().is_some() { ", except for updates" } else { "" };
             format!("{workers} {} enough{except}.", plural(count, "is", "are"))
-        } else if self.arguments.nodes.workers.is_none() && count < u64::from(self.arguments.most) {
+        } else if self.arguments.stacks.nodes.workers.is_none() && count < u64::from(self.arguments.most) {
             format!("More workers do not help: {weakest}.")
         } else {
             format!("Not even {workers} can reach {}: {weakest}.", percent(target))
