@@ -124,8 +124,10 @@ fn number(text: &str, digits: std::ops::RangeInclusive<usize>) -> Option<u32> {
 
 /// Counts the days from the beginning of the year 0.
 fn day_number([year, month, day]: [u32; 3]) -> i128 {
-    let before = |year: u32, month: u32| (1..month).map(|month| days(year, month)).sum::<u32>();
-    i128::from((0..year).map(|year| before(year, 13)).sum::<u32>() + before(year, month) + day)
+    // The leap years before this one, of which year 0 is the first.
+    let leap_days = year.div_ceil(4) - year.div_ceil(100) + year.div_ceil(400);
+    let in_earlier_months: u32 = (1..month).map(|month| days(year, month)).sum();
+    i128::from(365 * year + leap_days + in_earlier_months + day)
 }
 
 fn days(year: u32, month: u32) -> u32 {
@@ -140,6 +142,13 @@ fn days(year: u32, month: u32) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn each_year_follows_the_last_day_of_the_one_before() {
+        for year in 0..9_999 {
+            assert_eq!(day_number([year + 1, 1, 1]), day_number([year, 12, 31]) + 1, "{year}");
+        }
+    }
 
     #[test]
     fn dates_are_recognized_and_printed_as_in_go() {
