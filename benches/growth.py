@@ -38,6 +38,7 @@ class Load:
     command: Callable[[int], Command]
     # 2 where the work of the real system grows with the square of the size.
     power: int = 1
+    slack: float = SLACK
 
 
 def scenario(timeline: list[Json], workers: int = 5, **keys: Any) -> Json:
@@ -145,8 +146,8 @@ def plan(count: int) -> Command:
     return files, ["plan", "-c", "new.yml", "--was", "old.yml", "--stack", "shop", "--workers", "50"]
 
 
-def dumped_nodes() -> tuple[list[str], list[Json]]:
-    names = [f"{role}-{n}" for role, many in [("manager", 3), ("worker", 5)] for n in range(1, many + 1)]
+def dumped_nodes(workers: int = 5) -> tuple[list[str], list[Json]]:
+    names = [f"{role}-{n}" for role, many in [("manager", 3), ("worker", workers)] for n in range(1, many + 1)]
     objects: list[Json] = []
     for name in names:
         spec = {"Role": name.split("-")[0], "Availability": "active"}
@@ -170,9 +171,9 @@ def plan_on_a_dump(count: int) -> Command:
     return {"dump.json": objects, "new.yml": new}, ["plan", "-c", "new.yml", "--cluster", "dump.json"]
 
 
-def dumped_services(count: int, broken_every: int = 0) -> list[Json]:
+def dumped_services(count: int, broken_every: int = 0, workers: int = 5) -> list[Json]:
     """Services of two replicas. No node meets the constraint of the broken ones."""
-    names, objects = dumped_nodes()
+    names, objects = dumped_nodes(workers)
     for number in range(count):
         name, is_broken = f"s{number}", broken_every and number % broken_every == 0
         task: Json = {"ContainerSpec": {"Image": f"app{number}:1"}}
@@ -187,6 +188,11 @@ def dumped_services(count: int, broken_every: int = 0) -> list[Json]:
             node = "" if is_broken else names[(2 * number + slot) % len(names)]
             objects.append({"ServiceID": name, "NodeID": node, "Slot": slot, "Spec": task, **state})
     return objects
+
+
+def audit_of_growing_cluster(count: int) -> Command:
+    """Twice as many nodes as `count`, and four times as many services. More nodes also mean more events to try."""
+    return {"dump.json": dumped_services(4 * count, workers=2 * count - 3)}, ["audit", "dump.json"]
 
 
 def plan_beside_services(count: int) -> Command:
@@ -229,6 +235,7 @@ LOADS = [
     Load("plan-on-a-dump", 20, plan_on_a_dump),
     Load("plan-beside-services", 50, plan_beside_services),
     Load("audit", 5, lambda count: ({"dump.json": dumped_services(count)}, ["audit", "dump.json"])),
+    Load("audit-of-more-nodes", 5, audit_of_growing_cluster, slack=3),
     Load("doctor", 20, lambda count: ({"dump.json": dumped_services(count, 10)}, ["doctor", "dump.json"])),
     Load("shell", 100, shell),
     Load("size", 5, lambda count: ({"stack.yml": stack(count, 1)}, ["size", "stack.yml"])),
@@ -291,7 +298,7 @@ def main() -> int:
         (cost, memory), (more, more_memory) = (
             measure(arguments.program.resolve(), load, one, arguments.time) for one in (size, FACTOR * size)
         )
-        limit = SLACK * FACTOR**load.power
+        limit = load.slack * FACTOR**load.power
         passes = max(more / cost, more_memory / memory) <= limit
         figures = f"{more:12.2f} {more / cost:7.1f} {more_memory / 1024:7.0f} {more_memory / memory:7.1f} {limit:7.0f}"
         return f"{load.name:20} {FACTOR * size:8} {figures}{'' if passes else '  FAILED'}", passes

@@ -203,7 +203,7 @@ fn a_dump_names_its_hosts_and_zones() {
         risks(&audit).iter().find(|risk| risk["code"] == "no-quorum").expect("zone a has two managers");
     assert_has(&quorum["text"], "If zone=a fails");
     assert_has(&quorum["fix"]["text"], "promote 2 workers");
-    assert_has(&json!(audit["based_on"]["caveats"].to_string()), "same role and tasks");
+    assert_has(&json!(audit["based_on"]["caveats"].to_string()), "same role and the same kinds of tasks");
     let piped = |jobs| {
         let mut command = command(&folder, &["audit", "-", "--details", "--jobs", jobs]);
         command.stdin(fs::File::open(folder.join("dump.json")).expect("written"));

@@ -1,10 +1,12 @@
 //! What the managers and the programs of a cluster still have ahead of them.
+use std::cell::OnceCell;
+
 use scenarios_core::Cluster;
 use sim_core::Store;
+use sim_core::internal::RestartLoop;
 use sim_core::internal::measure::Readiness;
-use sim_core::internal::{RestartLoop, tasks_by_replica};
-use sim_core::kernel::{SimDuration, SortedMap};
-use sim_core::model::{NodeState, Service, ServiceId, TaskId, TaskState, UpdateState};
+use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
+use sim_core::model::{NodeState, Service, ServiceId, ServiceMode, TaskId, TaskState, UpdateState};
 
 /// What is going on in a service.
 #[derive(Default)]
@@ -47,48 +49,76 @@ impl Activity {
     }
 }
 
-/// True while the managers can still start or stop a task of a service, or go on with its update. A restart loop of the tasks
-/// after `newest` is not waited for, and neither is a job.
-pub(crate) fn has_work(service: &Service, store: &Store, cluster: &Cluster, newest: Option<TaskId>) -> bool {
-    if service.spec.mode.is_job() {
-        return false;
-    }
-    let activity = Activity::of(service, store, cluster);
-    // An update that is complete may still stop old tasks, one after the other.
-    activity.is_updating && !activity.is_pending
-        || activity.is_stopping
-        || (activity.is_starting || activity.has_dead_task) && !is_looping(service.id, store, cluster, newest)
-}
-
-/// True if the tasks of a replica that are newer than `newest` make a restart loop.
-fn is_looping(service: ServiceId, store: &Store, cluster: &Cluster, newest: Option<TaskId>) -> bool {
-    let is_loop = |tasks: &Vec<TaskId>| {
-        let new = tasks.iter().rev().take_while(|task| Some(**task) > newest);
-        RestartLoop::of(new.filter_map(|task| Some(cluster.objects().task(*task)?.state))).is_some()
-    };
-    let mut new = store.tasks_of_service(service).filter(|task| Some(task.id) > newest);
-    new.any(|task| RestartLoop::of_end(task.status.state).is_some())
-        && tasks_by_replica(service, cluster.objects()).iter().any(is_loop)
-}
-
-/// The services with a program that is going to listen, each with the time until then. Those in a restart loop of the tasks after
-/// `newest` are left out, because they may never get that far.
-pub(crate) fn starting_programs(
-    cluster: &Cluster,
+/// Looks at what a cluster has ahead of it at one moment. A restart loop is not waited for, and neither is a job.
+pub(crate) struct Outlook<'a> {
+    cluster: &'a Cluster,
+    /// Only the tasks after this one can make a loop.
     newest: Option<TaskId>,
-) -> impl Iterator<Item = (ServiceId, SimDuration)> {
-    cluster.readiness().filter_map(move |(service, readiness)| {
-        let Readiness::ListensAt(time) = readiness else { return None };
-        let is_looping = cluster.store().is_some_and(|store| is_looping(service, store, cluster, newest));
-        (!is_looping).then(|| (service, time.since(cluster.now())))
-    })
+    /// The services that are in a loop. Finding them takes a pass over all tasks.
+    looping: OnceCell<SortedSet<ServiceId>>,
+}
+
+impl<'a> Outlook<'a> {
+    pub(crate) fn new(cluster: &'a Cluster, newest: Option<TaskId>) -> Self {
+        Outlook { cluster, newest, looping: OnceCell::new() }
+    }
+
+    /// True while the managers can still start or stop a task of any service, or go on with an update.
+    pub(crate) fn has_any_work(&self) -> bool {
+        self.cluster.store().is_some_and(|store| store.services().any(|service| self.has_work(service)))
+    }
+
+    /// The same for one service.
+    pub(crate) fn has_work(&self, service: &Service) -> bool {
+        let Some(store) = self.cluster.store().filter(|_| !service.spec.mode.is_job()) else { return false };
+        let activity = Activity::of(service, store, self.cluster);
+        // An update that is complete may still stop old tasks, one after the other.
+        activity.is_updating && !activity.is_pending
+            || activity.is_stopping
+            || (activity.is_starting || activity.has_dead_task) && !self.is_looping(service.id)
+    }
+
+    /// The services with a program that is going to listen, each with the time until then.
+    pub(crate) fn starting_programs(&self) -> impl Iterator<Item = (ServiceId, SimDuration)> {
+        self.cluster.readiness().filter_map(|(service, readiness)| {
+            let Readiness::ListensAt(time) = readiness else { return None };
+            (!self.is_looping(service)).then(|| (service, time.since(self.cluster.now())))
+        })
+    }
+
+    pub(crate) fn is_starting(&self, service: ServiceId) -> bool {
+        self.starting_programs().any(|(starting, _)| starting == service)
+    }
+
+    fn is_looping(&self, service: ServiceId) -> bool {
+        self.looping.get_or_init(|| self.looping_services()).contains(&service)
+    }
+
+    fn looping_services(&self) -> SortedSet<ServiceId> {
+        let objects = self.cluster.objects();
+        let mut states_by_replica: SortedMap<_, Vec<TaskState>> = SortedMap::new();
+        for (_, task) in objects.tasks().filter(|(id, _)| Some(*id) > self.newest) {
+            let Some(service) = task.service else { continue };
+            let is_global =
+                objects.service(service).is_some_and(|service| service.mode == ServiceMode::Global);
+            states_by_replica
+                .entry((service, task.slot, task.node.filter(|_| is_global)))
+                .or_default()
+                .push(task.state);
+        }
+        let mut looping = SortedSet::new();
+        for ((service, ..), states) in states_by_replica {
+            looping.extend(RestartLoop::of(states.into_iter().rev()).map(|_| service));
+        }
+        looping
+    }
 }
 
 /// True if a task of a service is starting or stopping, or its program is about to listen, unless its tasks keep ending.
 #[must_use]
 pub fn is_under_way(service: &Service, cluster: &Cluster) -> bool {
-    cluster.store().is_some_and(|store| has_work(service, store, cluster, None))
-        || starting_programs(cluster, None).any(|(starting, _)| starting == service.id)
+    let outlook = Outlook::new(cluster, None);
+    outlook.has_work(service) || outlook.is_starting(service.id)
 }
 
 /// The number of containers that serve now, for each service that has any.

@@ -10,7 +10,7 @@ use sim_core::internal::MAX_FAILURES;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{NodeRole, NodeState, Service, ServiceId, TrafficId, constraint};
 
-use crate::activity::{has_work, newest_task, serving_replicas, starting_programs};
+use crate::activity::{Outlook, newest_task, serving_replicas};
 use crate::settle::{STABLE_PERIOD, Sample, Unsettled, settle};
 use crate::specs::{restart_delay, restart_policy};
 use crate::trial::Trial;
@@ -34,9 +34,7 @@ pub fn bring_up(cluster: &mut Cluster) {
     let newest = newest_task(cluster);
     let sample = || {
         cluster.run_for(secs(1));
-        let is_busy = cluster
-            .store()
-            .is_some_and(|store| store.services().any(|service| has_work(service, store, cluster, newest)));
+        let is_busy = Outlook::new(cluster, newest).has_any_work();
         Sample { is_idle: !is_busy, is_healthy: !is_busy, has_progress: is_busy, ..Sample::default() }
     };
     // A cluster that never comes to rest is taken as it is then.
@@ -108,12 +106,11 @@ impl Trial<'_> {
         let Some(Err(ending)) = self.ending else { return false };
         let Some(store) = self.cluster.store() else { return true };
         let Some(service) = store.service_by_name(name) else { return true };
-        // A program that takes longer than any trial waits does not keep the cluster busy.
-        let is_starting = starting_programs(&self.cluster, self.newest).any(|(id, _)| id == service.id);
+        let outlook = Outlook::new(&self.cluster, self.newest);
         // Another service may have used up the time.
-        let is_changing =
-            ending == Unsettled::TimedOut && has_work(service, store, &self.cluster, self.newest);
-        !is_starting && !is_changing
+        let is_changing = ending == Unsettled::TimedOut && outlook.has_work(service);
+        // A program that takes longer than any trial waits does not keep the cluster busy.
+        !is_changing && !outlook.is_starting(service.id)
     }
 
     /// True if a majority of the managers is up.
@@ -126,7 +123,8 @@ impl Trial<'_> {
 
     /// True if a program is about to listen, a leader has to be elected or to step down, a node has to come back, or tasks are changing.
     fn is_busy(&self, expects_leader: bool) -> bool {
-        if starting_programs(&self.cluster, self.newest).any(|(_, time)| time <= DELAY_MAX) {
+        let outlook = Outlook::new(&self.cluster, self.newest);
+        if outlook.starting_programs().any(|(_, time)| time <= DELAY_MAX) {
             return true;
         }
         let has_leader = self.cluster.leader().is_some();
@@ -135,8 +133,7 @@ impl Trial<'_> {
         };
         let view = self.cluster.simulation().view();
         let mut unready = store.nodes().filter(|node| node.status.state != NodeState::Ready);
-        unready.any(|node| !self.down_hosts.contains(view.host_name(node.host)))
-            || store.services().any(|service| has_work(service, store, &self.cluster, self.newest))
+        unready.any(|node| !self.down_hosts.contains(view.host_name(node.host))) || outlook.has_any_work()
     }
 
     /// True if all watched services serve, and all users get answers.

@@ -15,7 +15,9 @@ use crate::arguments::{AuditArguments, AuditFailOn, AuditFormat};
 use crate::failure::{CliError, catch_bug};
 use crate::files::{self, label, read_input};
 use crate::source::names::{self, NamedStack};
-use crate::source::{LoadedStack, Loader, ServiceNames, check_not_pasted, parse_dump, parse_with_engine, refusal};
+use crate::source::{
+    LoadedStack, Loader, ServiceNames, check_not_pasted, parse_dump, parse_with_engine, refusal,
+};
 use crate::{ExitStatus, output, parallel, progress};
 
 /// The most rows whose runs a page has.

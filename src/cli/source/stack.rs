@@ -78,8 +78,15 @@ pub(super) fn first_deployment(
         // Its expectations must hold with the variables that it has.
         scenario = generate(&Client { variables: saved.written.clone(), ..client })?;
     }
-    let FirstScenario { text, known_images, has_assumed_labels, unset_variables, ignored_keys, assumed_sharing, .. } =
-        scenario;
+    let FirstScenario {
+        text,
+        known_images,
+        has_assumed_labels,
+        unset_variables,
+        ignored_keys,
+        assumed_sharing,
+        ..
+    } = scenario;
     let label = stack.paths.iter().map(|path| label(path)).collect::<Vec<_>>().join(",");
     let mut source = ScenarioSource {
         is_stack: true,

@@ -265,3 +265,17 @@ fn another_broken_route_does_not_hide_an_undefined_middleware() {
         }
     }
 }
+
+#[test]
+fn equivalent_hosts_are_tried_once_unless_the_first_does_harm() {
+    let nodes = ["m1:a", "w1:a", "w2:a", "w3:a", "w4:a"];
+    let job = || json!({ "TaskTemplate": { "ContainerSpec": { "Image": "app" } } });
+    let audit_of = |name, services: &[(&str, Value, &[&str])]| {
+        audited(&with_file(name, "dump.json", &dump(&nodes, services)), &["dump.json"])
+    };
+    let harmless = audit_of("equivalent", &[("a", job(), &["w1", "w2"]), ("b", job(), &["w3", "w4"])]);
+    assert_has(&json!(harmless["based_on"]["caveats"].to_string()), "Not tried: 3 hosts");
+    assert_has(&harmless["fine"][0], "the loss of w1, w2, w3 and w4");
+    let harmful = audit_of("not-equivalent", &[("a", job(), &["w1"]), ("b", job(), &["w3"])]);
+    assert_eq!(risk(&harmful, "single-replica", "b")["services"].as_array().map(Vec::len), Some(2));
+}

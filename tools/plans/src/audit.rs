@@ -6,6 +6,7 @@
 mod accepted;
 mod broken;
 mod dead;
+mod equivalent;
 mod events;
 mod fix;
 mod harm;
@@ -295,7 +296,7 @@ pub fn audit(
         untried_on_leader: SortedSet::new(),
         tick,
     };
-    let mut cases = trials.add(events::all(&model));
+    let mut cases = trials.add_unless_equivalent(events::all(&model));
     let without_registry = trials.losses_without_registry(&cases);
     cases.extend(trials.add(without_registry));
     let (mut rows, remedy_trials) = rows::with_remedies(&trials, &cases);

@@ -136,7 +136,12 @@ fn first_scenario_on(
     let ignored_keys: Vec<String> =
         prepared.stated.ignored.iter().map(|ignored| ignored.text.clone()).collect();
     let assumed_sharing = prepared.assumed_sharing().map(|assumption| assumption.text.clone());
-    let notes = known_images.iter().chain(&unset_variables).chain(&assumed_sharing).chain(&caveats).chain(&ignored_keys);
+    let notes = known_images
+        .iter()
+        .chain(&unset_variables)
+        .chain(&assumed_sharing)
+        .chain(&caveats)
+        .chain(&ignored_keys);
     let notes: Vec<&str> = notes.map(String::as_str).collect();
     let has_assumed_labels = prepared.assumptions.iter().any(|assumption| assumption.code == "node-labels");
     let schedule = Schedule::of(&runs, &users);
@@ -153,7 +158,14 @@ fn first_scenario_on(
             writeln!(text, "  # - {{at: {}s, fault: {{crash: {}}}}}", schedule.traffic_start + 10, host.name);
     }
     write_expectations(outcome, &prepared.setup, &traffic, &schedule, &mut text);
-    Ok(FirstScenario { ignored_keys, assumed_sharing, text, known_images, has_assumed_labels, unset_variables })
+    Ok(FirstScenario {
+        ignored_keys,
+        assumed_sharing,
+        text,
+        known_images,
+        has_assumed_labels,
+        unset_variables,
+    })
 }
 
 /// The times of a scenario, in seconds from its start.

@@ -45,7 +45,7 @@ pub(super) struct Event {
     pub(super) kind: Kind,
     /// The hosts that it hits.
     pub(super) hosts: Vec<String>,
-    /// Hosts with the same role and tasks as its only host, for which it stands.
+    /// Hosts with the same role and the same kinds of tasks as its only host, for which it stands.
     pub(super) alike: Vec<String>,
     /// The node label that all its hosts have, and the value.
     pub(super) zone: Option<(String, String)>,

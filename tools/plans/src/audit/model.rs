@@ -465,13 +465,15 @@ fn services(
     long_run: Option<&LongRun>,
 ) -> SortedMap<String, Service> {
     let databases = Databases::of(existing(with_values), setup, &input.unknown);
+    let with_values: SortedMap<&str, &ServiceCreate> =
+        existing(with_values).map(|create| (create.spec.annotations.name.as_str(), create)).collect();
     let view = cluster.simulation().view();
     let Some(store) = cluster.store() else { return SortedMap::new() };
     let name_of = |host: HostId| view.host_name(host).to_owned();
     let service = |stored: &Arc<sim_core::model::Service>| {
         let name = stored.name();
         let spec = &stored.spec;
-        let create = existing(with_values).find(|create| create.spec.annotations.name == name)?;
+        let create = *with_values.get(name)?;
         let container = &spec.task.container;
         let known = known_images::of_reference(&container.image).map(|known| known.name());
         let second_writer = setup.extensions().data_of(&container.image).and_then(|data| data.second_writer);

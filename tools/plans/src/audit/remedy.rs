@@ -317,7 +317,7 @@ impl Service {
     }
 
     /// True if its tasks reserve resources or a port of their node.
-    fn reserves(&self) -> bool {
+    pub(super) fn reserves(&self) -> bool {
         self.has_host_port()
             || self.spec.task.resources.as_ref().is_some_and(|resources| resources.reservations.is_some())
     }

@@ -461,7 +461,9 @@ fn caveats(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     let skipped = losses.map(|event| event.alike.len() as u64).sum::<u64>();
     if skipped > 0 && !model.is_assumed {
         let hosts = counted(skipped, "host");
-        caveats.push(format!("Not tried: {hosts} with the same role and tasks as one that was."));
+        caveats.push(format!(
+            "Not tried: {hosts} with the same role and the same kinds of tasks as one that was."
+        ));
     }
     if trials.outcomes.iter().any(|outcome| outcome.is_refused) {
         caveats.push(
