@@ -257,3 +257,18 @@ fn an_audit_names_a_node_by_its_id_if_docker_would_not_find_its_name() {
         assert!(output.contains(&command), "{output}");
     }
 }
+
+#[test]
+fn the_offset_of_a_time_needs_no_colon() {
+    let time = scenarios::dump::internal::time;
+    let noon = time("2026-03-01T12:00:00.5Z");
+    assert!(noon.is_some());
+    for text in [
+        "2026-03-01T13:30:00.5+01:30",
+        "2026-03-01T13:30:00.5+0130",
+        "2026-03-01T07:00:00.5-05",
+        "2026-03-01 13:00:00.5 +0100 CET",
+    ] {
+        assert_eq!(time(text), noon, "{text}");
+    }
+}

@@ -78,11 +78,24 @@ impl DumpedTask {
     }
 }
 
-/// A time in a dump: RFC 3339, in any zone. None before 1970, where Go has the time that stands for "never".
+/// A time in a dump: RFC 3339, in any zone, or with an offset as other tools write it. None before 1970, where Go has the time that stands for "never".
 #[must_use]
 pub fn time(text: &str) -> Option<SystemTime> {
-    let nanos = Timestamp::parse_flag(&text.replacen(' ', "T", 1))?.unix_nanos();
+    let nanos = Timestamp::parse_flag(&with_usual_offset(&text.replacen(' ', "T", 1)))?.unix_nanos();
     SystemTime::UNIX_EPOCH.checked_add(Duration::from_nanos(nanos.try_into().ok()?))
+}
+
+/// A time with `+02:00` in place of `+0200`, `+02`, or Go's ` +0200 CEST`.
+fn with_usual_offset(text: &str) -> String {
+    let of_day = text.find('T').unwrap_or(text.len());
+    let Some(sign) = text[of_day..].find(['+', '-']).map(|at| of_day + at) else { return text.to_owned() };
+    let local = text[..sign].trim_end();
+    let offset = text[sign..].split(' ').next().unwrap_or_default();
+    match offset.split_at_checked("+02".len()) {
+        Some((hours, "")) => format!("{local}{hours}:00"),
+        Some((hours, minutes)) => format!("{local}{hours}:{}", minutes.trim_start_matches(':')),
+        None => text.to_owned(),
+    }
 }
 
 /// The names of nodes in the scenario, by their IDs: their simplified hostnames, with a number if that name is taken.

@@ -44,7 +44,7 @@ pub fn is_docker_output(contents: &[u8]) -> bool {
             .any(|key| line.trim_start().starts_with(key))
     };
     let is_read = || Pasted::read(text.as_bytes()).is_some();
-    !text.lines().any(is_ours)
+    !lines(&text).any(is_ours)
         && is_read()
         && scenarios_core::keys(contents)
             .is_none_or(|keys| !keys.iter().any(|key| key == "services" || key == "cluster"))
@@ -60,7 +60,7 @@ impl Pasted {
         let mut tasks = Vec::new();
         // What the previous line has that nothing was made of.
         let mut unread: Vec<&str> = Vec::new();
-        for words in unwrapped(text.trim_start_matches('\u{feff}').lines().map(words_of)) {
+        for words in unwrapped(lines(text.trim_start_matches('\u{feff}')).map(words_of)) {
             let earlier = std::mem::take(&mut unread);
             if let Some(task) = TaskRow::read(&words) {
                 tasks.push(task);
@@ -257,6 +257,11 @@ impl Pasted {
             self.dump.services.push(service);
         }
     }
+}
+
+/// The lines of a text, whether they end with LF, CRLF or a lone CR. Some may be empty.
+fn lines(text: &str) -> impl Iterator<Item = &str> {
+    text.split(['\n', '\r'])
 }
 
 /// The words of a line, without the marks of tables and quotations.

@@ -10,7 +10,7 @@ use crate::common::{folder, run};
 test_each_path! { for ["log", "txt"] in "./tests/testdata/doctor/pasted" as text => is_read }
 
 /// Checks that `doctor` reads a pasted text, also with the spaces, line ends and encoding that it has after a chat on
-/// Windows. Other commands point to `doctor`.
+/// Windows, and with lone carriage returns. Other commands point to `doctor`.
 fn is_read([input, expected]: [&Path; 2]) {
     let (file, here) = (input.to_str().expect("the path is text"), Path::new("."));
     let answer = run(here, &["doctor", "--details", file]).stdout;
@@ -23,6 +23,8 @@ fn is_read([input, expected]: [&Path; 2]) {
     let folder = folder(&format!("pasted-{}", input.file_stem().unwrap_or_default().display()));
     fs::write(folder.join("saved.txt"), saved).expect("written");
     assert_eq!(run(&folder, &["doctor", "--details", "saved.txt"]).stdout, answer);
+    fs::write(folder.join("lone-cr.txt"), text.lines().collect::<Vec<_>>().join("\r")).expect("written");
+    assert_eq!(run(&folder, &["doctor", "--details", "lone-cr.txt"]).stdout, answer);
     for command in [&["run"][..], &["audit"], &["import"], &["plan", "-c"]] {
         let refused = run(here, &[command, &[file]].concat());
         assert!(
