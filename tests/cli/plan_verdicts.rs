@@ -525,3 +525,14 @@ fn two_services_cannot_swap_their_ports() {
     change.write("new.yml", &old.replace("80:80", "81:80").replace("81:81", "80:81"));
     change.says("PLAN", 1, &["cannot be deployed", "wait for each other's ports"]);
 }
+
+#[test]
+fn the_offer_to_fix_says_what_it_writes_if_a_risk_remains() {
+    let change = Change::of("partial-fix", "", WEB);
+    let stack = format!(
+        "volumes: {{data: {{}}}}\nservices:\n  db: {{{DATABASE}}}\n  web:\n    image: web:VERSION\n    ports: ['80:80']\n"
+    );
+    change.write("old.yml", &stack.replace("VERSION", "1"));
+    change.write("new.yml", &stack.replace("VERSION", "2"));
+    change.says("PLAN", 0, &["data is at risk", "(--details; --fix writes only start-first for web)"]);
+}

@@ -33,10 +33,33 @@ pub(super) fn line(report: &PlanReport) -> Option<String> {
         summary_by_kind(opening, &others),
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
-    let has_diff =
-        passing.iter().chain(&data).any(|finding| finding.diff.is_some() && finding.unwritten.is_none());
-    let flags = if has_diff && report.offers_fix { "--details, --fix" } else { "--details" };
-    (!parts.is_empty()).then(|| format!("{} ({flags})", parts.join(" ")))
+    (!parts.is_empty()).then(|| format!("{} ({})", parts.join(" "), flags(report, &passing, &data, &others)))
+}
+
+/// The flags that tell or do more about the findings of the line. If `--fix` leaves one of the lasting findings as it is,
+/// the text says what it writes.
+fn flags(
+    report: &PlanReport,
+    passing: &[&ReportedFinding],
+    data: &[&ReportedFinding],
+    others: &[&ReportedFinding],
+) -> String {
+    let is_fixed = |finding: &&ReportedFinding| finding.diff.is_some() && finding.unwritten.is_none();
+    let fixed: Vec<&ReportedFinding> = passing.iter().chain(data).copied().filter(is_fixed).collect();
+    if fixed.is_empty() || !report.offers_fix {
+        return "--details".to_owned();
+    }
+    if data.iter().chain(others).all(is_fixed) {
+        return "--details, --fix".to_owned();
+    }
+    let advised = fixed
+        .iter()
+        .filter_map(|finding| Some((summarize_settings(&finding.advice.first()?.settings), *finding)));
+    let edit = |(settings, group): (String, Vec<&ReportedFinding>)| {
+        format!("{settings} for {}", list(&service_names(&group)))
+    };
+    let edits: Vec<String> = grouped(advised).into_iter().map(edit).collect();
+    format!("--details; --fix writes only {}", edits.join(", and "))
 }
 
 /// `Tried: with X, no request to web fails.`, for the advice that saves all requests. None if there is no such advice.
