@@ -1359,7 +1359,7 @@ memory-rest = { $first ->
   }
 need-check-asks-itself = the health check of { $only } asks for the name of its own service, so in a real swarm its first task would never be healthy
 need-checks-ask-each-other = the health checks of { $names } ask for each other's names ({ $cycle }), so in a real swarm their first tasks would never be healthy
-need-checks-not-run = { $what }: a name resolves only once its task is. This run does not carry out the commands of checks; `{ $setting }` under `images` simulates them
+need-checks-not-run = { $what }: a name resolves only once its task is. This run does not follow checks to other services; `{ $setting }` under `images` simulates them
 
 ## Disks, registry tokens and subnets
 
@@ -3621,6 +3621,8 @@ shell-lose-disk = `fault lose_disk: HOST` wipes the whole disk of a host.
 shell-docker-help = These are the commands and flags that are simulated. https://docs.docker.com/reference/cli/docker/ explains them.
 shell-exec = A container has nslookup, dig, getent, ping, curl, wget, nc, ip, env, hostname, cat, ls, and the shell's own tools.
 shell-assumed-image = It is assumed that { $image } exists and works, as every image does here. For a release that fails, add `--health-cmd false`.
+shell-assumed-check = It is assumed that the health check passes once the program listens. Whether its command really does is not known here.
+shell-check-closed-port = The health check of { $service } never passes: its program does not listen on port { $port }.
 shell-ends-at-once = Containers of { $image } end at once without a command. Add one, such as `sleep 1d`.
 shell-no-answer = The engine has not answered for { $seconds } s. Interrupted, as with Ctrl-C; the command may still take effect.
 shell-still-waiting = Interrupted after { $seconds } s, as with Ctrl-C. The swarm keeps trying: see `docker service ps { $service }` and `why { $service }`.
@@ -3885,6 +3887,7 @@ mission-failed-runs-with = Fails in { $failed } of { $runs } runs. With seed { $
 mission-stumble = With this seed, your line `{ $line }` failed. Waiting times and placements differ from seed to seed: use names, and wait longer. { $seen }
 mission-no-service = The goal cannot be tested, because the service { $name } was never created.
 mission-no-new-hosts = The goal has to be reached with the hosts that the mission has. Start again.
+mission-unknown-check = The health check of { $service } cannot be tested: the lab does not know what its command does. Ask the program with `curl` or `wget`, on `localhost`.
 mission-too-many-tasks = These lines ask for more than { $max } tasks. Start again with fewer replicas.
 mission-no-why = in this mission, the cause is yours to find
 mission-not-named = Its path names no mission of the course.

@@ -847,7 +847,7 @@ memory-rest = { $first ->
   }
 need-check-asks-itself = { $only } 서비스의 헬스 체크가 자기 서비스의 이름을 조회하므로 실제 스웜에서는 첫 태스크가 영영 healthy 상태가 되지 못함
 need-checks-ask-each-other = { $names } 서비스의 헬스 체크가 서로의 이름을 조회하므로({ $cycle }) 실제 스웜에서는 첫 태스크가 영영 healthy 상태가 되지 못함
-need-checks-not-run = { $what }: 이름은 태스크가 healthy 상태가 되어야 조회됨. 이 시뮬레이션은 헬스 체크 명령을 실행하지 않으며, `images` 아래에 `{ $setting }` 설정을 넣으면 재현할 수 있음
+need-checks-not-run = { $what }: 이름은 태스크가 healthy 상태가 되어야 조회됨. 이 시뮬레이션은 다른 서비스로 가는 헬스 체크를 따라가지 않으며, `images` 아래에 `{ $setting }` 설정을 넣으면 재현할 수 있음
 
 ## Disks, registry tokens and subnets
 
@@ -2860,6 +2860,8 @@ shell-lose-disk = `fault lose_disk: HOST`는 호스트의 디스크 전체를 �
 shell-docker-help = 시뮬레이션되는 명령과 플래그입니다. 설명은 https://docs.docker.com/reference/cli/docker/ 에 있습니다.
 shell-exec = 컨테이너 안에서는 nslookup, dig, getent, ping, curl, wget, nc, ip, env, hostname, cat, ls와 셸의 기본 도구를 쓸 수 있습니다.
 shell-assumed-image = 여기서는 다른 모든 이미지처럼 { $image } 이미지도 존재하고 정상 동작한다고 가정합니다. 실패하는 릴리스를 만들려면 `--health-cmd false`를 붙이세요.
+shell-assumed-check = 프로그램이 포트를 열면 헬스 체크가 통과한다고 가정합니다. 그 명령이 실제로도 그런지는 여기서 알 수 없습니다.
+shell-check-closed-port = { $service } 서비스의 헬스 체크는 통과할 수 없습니다. 프로그램이 { $port } 포트를 열지 않습니다.
 shell-ends-at-once = { $image } 컨테이너는 명령이 없으면 곧바로 종료됩니다. `sleep 1d` 같은 명령을 붙이세요.
 shell-no-answer = 엔진이 { $seconds }초 동안 응답하지 않아 Ctrl-C처럼 중단했습니다. 명령은 나중에 적용될 수도 있습니다.
 shell-still-waiting = { $seconds }초 뒤 Ctrl-C처럼 중단했습니다. 스웜은 계속 시도합니다. `docker service ps { $service }`, `why { $service }` 명령으로 확인하세요.
@@ -3140,6 +3142,7 @@ mission-failed-runs-with = { $runs }번 중 { $failed }번 실패했습니다. �
 mission-stumble = 이 시드에서는 입력한 `{ $line }` 명령이 실패했습니다. 대기 시간과 배치는 시드마다 다르므로, 이름을 쓰고 더 오래 기다리세요. { $seen }
 mission-no-service = { $name } 서비스를 만들지 않아서 목표를 검사할 수 없습니다.
 mission-no-new-hosts = 미션에 있는 호스트만으로 목표를 달성해야 합니다. 처음부터 다시 해 보세요.
+mission-unknown-check = { $service } 서비스의 헬스 체크는 검사할 수 없습니다. 그 명령이 무엇을 하는지 알 수 없기 때문입니다. `curl`이나 `wget`으로 `localhost`의 프로그램에 요청해 보세요.
 mission-too-many-tasks = 입력한 명령이 요청하는 태스크가 { $max }개를 넘습니다. 레플리카를 줄여서 처음부터 다시 해 보세요.
 mission-no-why = 이 미션에서는 원인을 직접 찾아야 합니다
 mission-not-named = 경로에 과정의 미션 이름이 없습니다.

@@ -2,7 +2,7 @@ name: start-first
 title: The new task starts first
 scenario:
   cluster: { managers: [ manager1 ], workers: [ worker1, worker2 ] }
-  images: { shop: { server: { listens_after: 5s } } }
+  images: { shop: { server: { ports: [ 80 ], listens_after: 5s } } }
   timeline:
     - { at: 0s, docker: "service create --name shop --publish 8080:80 shop:1" }
   until: 10s
@@ -58,3 +58,4 @@ wrong:
   - docker service update --update-order start-first shop
   - docker service update --health-cmd "curl -f localhost" --health-interval 2s --health-start-period 10s shop
   - docker service update --update-order start-first --image shop:2 shop
+  - docker service update --update-order start-first --health-cmd true --health-interval 1s --health-retries 30 shop

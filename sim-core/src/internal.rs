@@ -22,6 +22,7 @@ pub use crate::model::initial_state::{
     FailureEnd, FailureScope, InitialIngress, InitialState, InitialTask, TaskFailure, TaskFlag, is_hostname,
 };
 pub use crate::model::input::{CommandOptions, ImageBehaviour, RunInput};
+pub use crate::model::program::check::CheckVerdict;
 pub use crate::model::reserved::{escape_options, user_options};
 pub use crate::model::setup::shell::prompt;
 pub use crate::protocol::FileError;

@@ -105,7 +105,7 @@ fn of_run(setup: &Setup) -> Vec<Named> {
         ("quiet nodes know all backends", Box::new(backends::KnownBackends::default())),
         ("requests are conserved", Box::new(requests::Requests::default())),
         ("proxies forward for open requests", Box::new(forwarding::Forwarding)),
-        ("programs follow their needs and their memory", Box::new(programs::Programs::default())),
+        ("programs follow their needs and their memory", Box::new(programs::Programs::new(setup))),
         ("only running programs have data open", Box::new(data::OpenData::default())),
         ("store sum", Box::new(store_sum::StoreSum::default())),
     ]

@@ -22,6 +22,7 @@ mod fix;
 mod generated;
 mod grey_failures;
 mod headlines;
+mod health_checks;
 mod help;
 mod incidents;
 mod known_images;

@@ -18,6 +18,8 @@ mod explain;
 #[doc(hidden)]
 mod file;
 #[doc(hidden)]
+pub mod health_checks;
+#[doc(hidden)]
 pub mod known_images;
 pub mod kubernetes;
 pub mod lab;

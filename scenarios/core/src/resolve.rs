@@ -128,6 +128,7 @@ pub(crate) fn resolve(
     *setup.extensions_mut() = std::mem::take(&mut reader.extensions);
     setup.extensions_mut().host_changes = timeline.host_changes;
     setup.extensions_mut().tie_seed = settings.tie_seed;
+    setup.extensions_mut().evaluates_checks = settings.evaluates_checks;
     let file_seed = seed.unwrap_or(0);
     let settings = options.sets.iter().filter(|(name, _)| settings::is_setting(name));
     reader.parameters.extend(settings.cloned());

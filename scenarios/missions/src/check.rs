@@ -15,6 +15,7 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::HostId;
 use stacks::Client;
 
+use super::health_checks::service_with_unknown_check;
 use super::ids::Solution;
 use super::stage::{Lines, Stage, node};
 use super::{Claim, Mission, Probe, RUNS, seen};
@@ -180,16 +181,16 @@ impl Mission {
 
     /// Like [`Mission::check`]. With `stops_at_failure`, the first run with a failure is the last.
     pub(super) fn check_runs(&self, solution: &str, locale: Locale, stops_at_failure: bool) -> Report {
-        let opening = self.goal_opening();
-        let options = ScenarioOptions::default();
-        let mut lab = match Lab::new(&opening.scenario, &self.file.0, &options, &Client::without_files()) {
+        let mut lab = match self.lab_of_goal() {
             Ok(lab) => lab,
             Err(errors) => return Report::untestable(&errors, locale),
         };
         let hosts = lab.cluster().simulation().view().setup().hosts.len();
-        lab.advance_to(opening.begins);
         if !lab.enter_within(limits::SOLUTION_TASKS.max, solution) {
             return Report::refused(say!(locale, "mission-too-many-tasks", max = limits::SOLUTION_TASKS.max));
+        }
+        if let Some(service) = service_with_unknown_check(&lab).filter(|_| !self.relies_on_unknown_check()) {
+            return Report::refused(say!(locale, "mission-unknown-check", service));
         }
         let solution = Solution::read(solution, self.goal.start.seed);
         let mut checks = vec![CheckResult::default(); self.goal.checks.len()];
@@ -220,6 +221,23 @@ impl Mission {
             }
         }
         Report { refusal: None, checks }
+    }
+
+    /// The lab at the time when the learner begins with the goal.
+    fn lab_of_goal(&self) -> Result<Lab, ScenarioErrors> {
+        let opening = self.goal_opening();
+        let options = ScenarioOptions::default();
+        let mut lab = Lab::new(&opening.scenario, &self.file.0, &options, &Client::without_files())?;
+        lab.advance_to(opening.begins);
+        Ok(lab)
+    }
+
+    /// True if the mission's own solution leaves a health check that cannot be evaluated. Those of learners may, too.
+    fn relies_on_unknown_check(&self) -> bool {
+        self.lab_of_goal().is_ok_and(|mut lab| {
+            lab.enter(&self.solution.value, &Client::without_files());
+            service_with_unknown_check(&lab).is_some()
+        })
     }
 
     /// The value of each name in the goal's `any` for a run. The run is read as a mixed-radix number, so each

@@ -16,6 +16,7 @@ mod check;
 mod claims;
 pub mod course;
 mod file;
+mod health_checks;
 mod ids;
 mod read;
 mod seen;

@@ -5,7 +5,7 @@ use scenarios_core::internal::{
 use scenarios_core::{Problem, ScenarioErrors, limits, suggest, text_of, units};
 use sim_core::kernel::{SimDuration, SimTime};
 
-use super::{Check, Goal, Mission, Output, Probe, RUNS, Start, Step, VIEWS, letter};
+use super::{Check, Goal, Mission, Output, Probe, RUNS, Start, Step, VIEWS, health_checks, letter};
 use crate::file::{GoalCheckFile, GoalFile, MissionFile, ProbeFile, StartFile, StepFile};
 
 /// How many answers a prediction has.
@@ -109,7 +109,8 @@ impl Reader<'_> {
 
     /// Where a learner begins. What `file` does not say is as in `base`.
     fn start(&mut self, file: Spanned<StartFile>, base: Option<&Start>) -> Start {
-        let StartFile { seed, cluster, images, timeline, until } = file.value;
+        let StartFile { seed, mut cluster, images, timeline, until } = file.value;
+        cluster.iter_mut().for_each(health_checks::evaluate_in);
         let inherited =
             |key| base?.keys.iter().find(|(known, _)| *known == key).map(|(_, node)| node.clone());
         let keys = [("cluster", cluster), ("images", images)].into_iter();

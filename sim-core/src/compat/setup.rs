@@ -39,6 +39,7 @@ static NONE: Extensions = Extensions {
     adopted_addresses: BTreeMap::new(),
     shell: None,
     annex: UserData::EMPTY,
+    evaluates_checks: false,
     initial_state: InitialState::NONE,
 };
 
@@ -48,6 +49,11 @@ impl Setup {
     #[must_use]
     pub fn extensions(&self) -> &Extensions {
         self.zones.hidden.as_deref().or(self.hosts.hidden.as_deref()).unwrap_or(&NONE)
+    }
+
+    /// See [`Extensions::evaluates_checks`].
+    pub(crate) fn evaluates_checks(&self) -> bool {
+        self.extensions().evaluates_checks
     }
 
     /// Mutable access to the extensions of the set-up.

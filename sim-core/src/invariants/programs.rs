@@ -2,7 +2,9 @@
 
 use super::Invariant;
 use crate::kernel::SortedSet;
-use crate::model::{ContainerEvent, Event, EventRecord, Fact, NeedFact, OomKill, OomScope, TaskId};
+use crate::model::{
+    ContainerEvent, Event, EventRecord, Fact, NeedFact, NeedReaction, OomKill, OomScope, Setup, TaskId,
+};
 
 /// Follows the facts about needs and memory.
 #[derive(Clone, Debug, Default)]
@@ -11,6 +13,8 @@ pub(super) struct Programs {
     lacking: SortedSet<TaskId>,
     /// The task whose main process the kernel has just killed.
     killed: Option<TaskId>,
+    /// True if a check such as `true` can pass while its program still waits.
+    evaluates_checks: bool,
 }
 
 impl Invariant for Programs {
@@ -34,9 +38,18 @@ impl Invariant for Programs {
 }
 
 impl Programs {
+    pub(super) fn new(setup: &Setup) -> Self {
+        Programs { evaluates_checks: setup.evaluates_checks(), ..Programs::default() }
+    }
+
     fn after_other(&mut self, event: Event<'_>) -> Result<(), String> {
         if let Event::Need(event) = event {
             match event {
+                NeedFact::Missing(missing)
+                    if self.evaluates_checks && missing.reaction != NeedReaction::FailsCheck =>
+                {
+                    false
+                }
                 NeedFact::Missing(missing) => self.lacking.insert(missing.task),
                 NeedFact::Met { task, .. } | NeedFact::MetInCheck { task } => self.lacking.remove(task),
             };

@@ -1,7 +1,8 @@
 //! What the command of a container prints: `ping`, `echo`, and the shell loops with which tutorials show that a service works.
 //!
 //! The command is interpreted when a client asks for logs, from the start of the container on. Only its `end` has an effect
-//! on the run.
+//! on the run. The same shell runs the command of a health `check`.
+pub(crate) mod check;
 pub(crate) mod end;
 mod ping;
 mod shell;

@@ -6,6 +6,7 @@ mod by_image;
 mod data;
 mod existing;
 mod extensions;
+mod health_checks;
 mod host;
 mod image;
 mod image_logs;

@@ -1,5 +1,6 @@
 //! The old and the new files of a plan, read so that there is an answer even without variables and private files.
 pub(crate) mod assumed;
+pub(crate) mod checks;
 mod counterpart;
 pub(crate) mod data_nodes;
 mod fit;

@@ -10,6 +10,7 @@ mod without_runs;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use scenarios::health_checks;
 use scenarios::known_images::{self, ImagesFile};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::HostId;
@@ -28,7 +29,7 @@ use crate::inputs::assumed::NodeSize;
 use crate::inputs::{Basis, Inputs, Prepared, Question, Target};
 use crate::trial::exits::fails_unseen;
 use crate::trial::{Action, NodeMemory, Outcome, Runs, ServicePlan, Trial, WhatIf, full_name, what_if};
-use crate::words::{distinct, list, plain, span};
+use crate::words::{distinct, key, list, plain, span};
 
 /// The largest number of runs.
 const RUNS_MAX: u64 = 20;
@@ -283,6 +284,7 @@ fn report_of_runs(
 
     let mut assumptions = prepared.assumptions.clone();
     assumptions.extend(known_image_behaviour(prepared, &plan.services));
+    assumptions.extend(assumed_checks(prepared, &plan.services));
     assumptions.extend(late_failures(prepared, &plan.services));
     assumptions.extend(slow_pulls(prepared, &plan.services, question, options));
     let broken = present::judge(diagnoses, &findings, runs);
@@ -341,6 +343,21 @@ fn known_image_behaviour(prepared: &Prepared, services: &[ServicePlan]) -> Optio
     let started = prepared.known_images.iter().filter(is_started);
     let text = known_images::sentence(&prepared.setup, started, &prepared.specs())?;
     Some(Assumption { code: "start", subjects: prepared.known_images.clone(), text })
+}
+
+/// Names the services with new tasks whose health checks are only assumed to pass once the program listens.
+fn assumed_checks(prepared: &Prepared, services: &[ServicePlan]) -> Option<Assumption> {
+    let started = services.iter().filter(|service| service.new + service.replaced > 0);
+    let started: SortedSet<&str> = started.map(|service| service.name.as_str()).collect();
+    let mut subjects = Vec::new();
+    for spec in prepared.deploy.services.iter().map(|create| &create.spec) {
+        let name = key(&prepared.deploy.stack, &spec.annotations.name);
+        if started.contains(name) && health_checks::is_assumed(spec, &prepared.setup) {
+            subjects.push(plain(name));
+        }
+    }
+    let text = health_checks::assumption(&subjects)?;
+    Some(Assumption { code: "health-check", subjects, text })
 }
 
 /// Names the images that new tasks are slow to pull only because tasks of the dump were slow to start.

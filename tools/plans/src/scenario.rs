@@ -42,7 +42,7 @@ pub fn first_scenario(question: &Question<'_>, paths: &[String]) -> Result<Strin
 pub struct FirstScenario {
     /// Its text.
     pub text: String,
-    /// The line that names the known images that it uses, if there are any. It is also a part of `about`.
+    /// The line that names its known images and the health checks that are assumed to pass, if there are any. It is also a part of `about`.
     pub known_images: Option<String>,
     /// True if its nodes were given labels or names so that they meet the constraints.
     #[doc(hidden)]
@@ -114,7 +114,7 @@ fn first_scenario_on(
     cluster: Option<ClusterFlags>,
 ) -> Result<FirstScenario, PlanError> {
     let prepared = question.prepare(images, &Inputs { cluster, ..Inputs::default() }, NodeSize::Usual)?;
-    let known_images = prepared.known_images_sentence();
+    let known_images = prepared.programs_sentence();
     let stack = &prepared.deploy.stack;
     let mut runs = Runs::new(&prepared, &|| ());
     runs.add([1]);
@@ -206,6 +206,7 @@ fn heading(prepared: &Prepared, has_assumed_labels: bool, notes: &[&str]) -> Str
 fn write_cluster(prepared: &Prepared, text: &mut String) {
     text.push_str("cluster:\n");
     write_hosts(&prepared.setup, text);
+    text.push_str(&crate::inputs::checks::settings_line());
     let mut write_list = |key: &str, items: Vec<String>| {
         if !items.is_empty() {
             let _ = writeln!(text, "  {key}: [{}]", items.join(", "));

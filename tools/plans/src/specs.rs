@@ -1,4 +1,5 @@
 //! Questions about the spec of a service.
+use sim_core::internal::CheckVerdict;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::constraint::{Constraint, Operator};
@@ -91,6 +92,16 @@ pub(crate) fn has_check(setup: &Setup, spec: &ServiceSpec) -> bool {
         Some(word) => word != "NONE",
         None => setup.images.profile(&spec.task.container.image, HostId(0)).health.check.is_some(),
     }
+}
+
+/// True if the health check of a service passes even while its program does not listen.
+pub(crate) fn check_always_passes(setup: &Setup, spec: &ServiceSpec) -> bool {
+    CheckVerdict::on_usual_host(&spec.task.container, setup).is_some_and(|verdict| verdict.always_passes())
+}
+
+/// True if the health check of a service fails whatever its program does.
+pub(crate) fn check_never_passes(setup: &Setup, spec: &ServiceSpec) -> bool {
+    CheckVerdict::on_usual_host(&spec.task.container, setup).is_some_and(|verdict| verdict.never_passes())
 }
 
 pub(crate) fn stop_grace_period(container: &ContainerSpec) -> SimDuration {

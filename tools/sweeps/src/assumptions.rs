@@ -2,7 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use reports::phrases::joined;
-use scenarios::{Scenario, known_images};
+use scenarios::{Scenario, health_checks, known_images};
 
 use crate::format::printable;
 
@@ -17,9 +17,11 @@ pub fn assumptions(scenario: &Scenario) -> Option<String> {
 #[must_use]
 pub fn assumption_lines(scenario: &Scenario, has_assumed_labels: bool) -> Vec<String> {
     let setup = &scenario.setup;
-    let images = known_images::sentence(setup, setup.images.listed.keys(), &known_images::services_of(setup));
+    let specs = known_images::services_of(setup);
+    let images = known_images::sentence(setup, setup.images.listed.keys(), &specs);
+    let checks = health_checks::notes(specs.iter().map(|spec| (spec.annotations.name.as_str(), spec)), setup);
     let labels = assumed_labels(scenario).filter(|_| has_assumed_labels);
-    labels.into_iter().chain(assumed_plugins(scenario)).chain(images).collect()
+    labels.into_iter().chain(assumed_plugins(scenario)).chain(images).chain(checks).collect()
 }
 
 /// A sentence with the plugins that the nodes were given. None if there are none.

@@ -1,12 +1,14 @@
 //! The spec of a task becomes a pod template, and the behaviour of its image a program.
 use kubernetes::setup::{Exit, OnSignal, Probes, Program, Requirement, Template};
+use sim_core::internal::CheckVerdict;
 use sim_core::kernel::{Digest, SimDuration};
 use sim_core::model::constraint::Operator;
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::{HealthBehaviour, HostSetup, ImageProfile, OnStop};
 use sim_core::model::spec::{HealthConfig, MountKind};
 use sim_core::model::{
-    HostId, LOCAL_DRIVER, PublishMode, ServiceMode, ServiceSpec, Storage, TaskSpec, TransportProtocol,
+    ContainerSpec, HostId, LOCAL_DRIVER, PublishMode, ServiceMode, ServiceSpec, Storage, TaskSpec,
+    TransportProtocol,
 };
 
 use super::Translator;
@@ -28,7 +30,7 @@ const SLOW_STOP_SECONDS: u64 = 2;
 const PROBE_TIMEOUT: SimDuration = SimDuration::from_secs(1);
 
 /// Probes that ask what a health check asks. The startup probe allows a program as much time as Swarm does.
-fn probes(check: &HealthConfig, health: &HealthBehaviour) -> Probes {
+fn probes(check: &HealthConfig, health: &HealthBehaviour, healthy_from: Option<SimDuration>) -> Probes {
     let mut probes = Probes::default();
     let retries = if check.retries > 0 { check.retries } else { RETRIES };
     probes.period = check.interval.unwrap_or(probes.period);
@@ -49,7 +51,7 @@ fn probes(check: &HealthConfig, health: &HealthBehaviour) -> Probes {
     // Probes do not count from the start of the container. The rounding keeps their phase from deciding who starts.
     let allowed = last_check.as_nanos();
     let period = probes.startup_period.as_nanos();
-    let is_in_time = health.healthy_after <= last_check && !check.always_fails();
+    let is_in_time = healthy_from.is_some_and(|age| age <= last_check);
     probes.startup_failures =
         if is_in_time { allowed.div_ceil(period) + 1 } else { (allowed / period).max(1) };
     probes
@@ -69,7 +71,8 @@ impl Translator<'_> {
         let usual = self.profile(&container.image);
         let check = HealthConfig::merged(container.health.as_ref(), usual.health.check.as_ref());
         let mut template = Template::new(&container.image, self.program(task, usual, check.as_ref()));
-        template.probes = check.as_ref().map(|check| probes(check, &usual.health));
+        let healthy_from = self.healthy_from(container, usual);
+        template.probes = check.as_ref().map(|check| probes(check, &usual.health, healthy_from));
         self.set_programs_per_host(&mut template, spec, check.as_ref());
         // Any other change that replaces tasks must also make a new revision.
         let mut rest = Digest::new();
@@ -145,6 +148,16 @@ impl Translator<'_> {
         }
     }
 
+    /// The age from which the probes of a container pass on a host with this `profile`. None if they never do.
+    fn healthy_from(&self, container: &ContainerSpec, profile: &ImageProfile) -> Option<SimDuration> {
+        match CheckVerdict::on_usual_host(container, self.swarm) {
+            Some(CheckVerdict::NeverPasses { .. }) => None,
+            Some(CheckVerdict::AlwaysPasses { takes }) => Some(takes),
+            Some(CheckVerdict::Described | CheckVerdict::AsksProgram { .. } | CheckVerdict::Unknown)
+            | None => Some(profile.health.healthy_after),
+        }
+    }
+
     /// How the container of `task` behaves on a host with this `profile`: its pull, start, health, answers and end.
     fn program(&self, task: &TaskSpec, profile: &ImageProfile, check: Option<&HealthConfig>) -> Program {
         let container = &task.container;
@@ -155,8 +168,7 @@ impl Translator<'_> {
         let is_refused = profile.missing || (profile.private && container.pull_options.is_none());
         program.pull = (!profile.cached).then_some(profile.pull);
         program.cannot_be_pulled = is_refused && (!profile.cached || is_always_pulled);
-        program.healthy_from =
-            (!check.is_some_and(HealthConfig::always_fails)).then_some(profile.health.healthy_after);
+        program.healthy_from = self.healthy_from(container, profile);
         let timeout =
             check.filter(|_| profile.health.hangs).map(|check| check.timeout.unwrap_or(PROBE_TIMEOUT));
         program.unhealthy_from = profile.health.unhealthy_after.map(|age| age + timeout.unwrap_or_default());

@@ -1,4 +1,5 @@
 //! Advice on how the program of a service starts and stops.
+use sim_core::internal::CheckVerdict;
 use sim_core::kernel::SimDuration;
 use sim_core::model::Failure;
 use sim_core::model::command::SpecChange;
@@ -36,10 +37,9 @@ fn health_check(draft: &mut Draft) -> Option<Change> {
     let listens_after = draft.programs().map(|program| program.server.listens_after).max()?;
     let hangs_after = program.server.hangs_after;
     let health = &program.health;
-    let service_test =
-        draft.container()?.health.as_ref().map(|health| &health.test).filter(|test| !test.is_empty());
-    let test = service_test.or(health.check.as_ref().map(|check| &check.test));
-    let has_check = test.and_then(|test| test.first()).is_some_and(|kind| kind != "NONE");
+    // A command such as `true` is replaced, as if there were no check.
+    let verdict = CheckVerdict::on_usual_host(draft.container()?, &draft.setup);
+    let has_check = verdict.is_some_and(|verdict| !verdict.always_passes());
     let notices_start =
         draft.programs().all(|program| program.health.healthy_after >= program.server.listens_after);
     let notices_hang =

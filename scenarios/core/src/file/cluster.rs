@@ -161,6 +161,8 @@ tables! {
         call_limit: Option<YamlText>,
         /// `containerd` (the default) or `classic`. Only the errors of failed pulls differ.
         image_store: Option<YamlText>,
+        /// What decides when a health check passes: `by-image` (the default), or `by-command`, which evaluates its command.
+        health_checks: Option<YamlText>,
         /// The UDP port for packets between containers. Default: 4789.
         data_path_port: Option<YamlText>,
         /// The range from which overlay networks get their subnets, or a list of ranges. Default: `10.0.0.0/8`.

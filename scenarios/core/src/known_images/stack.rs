@@ -2,11 +2,12 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
+use sim_core::internal::CheckVerdict;
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
-use sim_core::model::{HostId, ServiceSpec, Setup, TransportProtocol};
+use sim_core::model::{ContainerSpec, HostId, ServiceSpec, Setup, TransportProtocol};
 
-use super::fit::{Usage, data_paths};
+use super::fit::{Usage, data_paths, last_check};
 use super::{KnownImage, expand, of_reference, tag_of, texts};
 use crate::error::ScenarioErrors;
 use crate::source::SourceText;
@@ -83,6 +84,38 @@ pub fn entries(services: &[ServiceSpec]) -> Map<String, Value> {
     by_reference(services).into_iter().filter_map(entry).collect()
 }
 
+/// The [`entries`] for a set-up. If that evaluates the commands of health checks, they leave these to decide.
+#[doc(hidden)]
+#[must_use]
+pub fn entries_for(setup: &Setup, services: &[ServiceSpec]) -> Map<String, Value> {
+    let mut entries = entries(services);
+    if !setup.extensions().evaluates_checks {
+        return entries;
+    }
+    for (reference, users) in by_reference(services) {
+        let Some((entry, known)) = entries.get_mut(reference).zip(of_reference(reference)) else { continue };
+        let containers = || users.iter().map(|service| &service.task.container);
+        // What is known about the check of the image says nothing about the command of another one.
+        let has_own_check =
+            |container: &ContainerSpec| container.health.as_ref().is_some_and(|check| check.test.len() > 1);
+        if known.entry["image"]["health"].is_object() && containers().all(has_own_check) {
+            entry["health"] = Value::Null;
+        }
+        // `like` shortens the start for a check that would give up before, which one that always passes does not do.
+        let Some(start) = known.time_to_start() else { continue };
+        let is_impatient =
+            |container: &&ContainerSpec| last_check(container).is_some_and(|last| last < start);
+        let always_passes = |container: &ContainerSpec| {
+            CheckVerdict::on_usual_host(container, setup).is_some_and(|verdict| verdict.always_passes())
+        };
+        let impatient: Vec<&ContainerSpec> = containers().filter(is_impatient).collect();
+        if !impatient.is_empty() && impatient.into_iter().all(always_passes) {
+            entry["server"]["listens_after"] = start.to_string().into();
+        }
+    }
+    entries
+}
+
 /// Gives a set-up the known images of these services, except where `is_described` has an entry for the reference or its name.
 /// Whether hosts have an image, and the time to pull it, stay as they are. Returns the references that it has described.
 pub fn describe(
@@ -90,7 +123,7 @@ pub fn describe(
     services: &[ServiceSpec],
     is_described: &dyn Fn(&str) -> bool,
 ) -> Vec<String> {
-    let mut entries = entries(services);
+    let mut entries = entries_for(setup, services);
     entries.retain(|reference, _| !is_described(reference) && !is_described(image_name(reference)));
     if entries.is_empty() {
         return Vec::new();

@@ -10,6 +10,7 @@ mod docker_errors;
 mod faults;
 mod files;
 mod filters;
+mod health_checks;
 mod hosts;
 mod images;
 mod interfaces;

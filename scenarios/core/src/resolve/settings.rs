@@ -6,6 +6,7 @@ use sim_core::model::setup::{ImageProfile, ImageStoreKind, PlacementStrategy, Se
 use super::reader::{Reader, number, word};
 use crate::error::{Location, Problem, ScenarioError};
 use crate::file::{FromNode, SettingsFile};
+use crate::health_checks::{BY_COMMAND, BY_IMAGE, SETTING};
 use crate::parse;
 use crate::source::SourceText;
 
@@ -15,6 +16,7 @@ pub(super) struct ResolvedSettings {
     pub(super) settings: Settings,
     pub(super) image: ImageProfile,
     pub(super) tie_seed: u64,
+    pub(super) evaluates_checks: bool,
     pub(super) networks: super::infrastructure::NetworkSettings,
 }
 
@@ -78,7 +80,7 @@ pub(super) fn taken_for_parameter(name: &str) -> Option<String> {
 }
 
 fn apply(resolved: &mut ResolvedSettings, reader: &mut Reader<'_>, file: &SettingsFile) {
-    let ResolvedSettings { settings, image, tie_seed, networks } = resolved;
+    let ResolvedSettings { settings, image, tie_seed, evaluates_checks, networks } = resolved;
     networks.read(reader, file);
     let limit = reader.given(&file.call_limit, "call_limit", Reader::positive_duration);
     set(&mut settings.call_limit, limit);
@@ -108,6 +110,8 @@ fn apply(resolved: &mut ResolvedSettings, reader: &mut Reader<'_>, file: &Settin
     let stores = [("containerd", ImageStoreKind::Containerd), ("classic", ImageStoreKind::Classic)];
     let store = reader.given(&file.image_store, "image_store", word("image store", &stores));
     set(&mut settings.image_store, store);
+    let rules = word("rule for health checks", &[(BY_IMAGE, false), (BY_COMMAND, true)]);
+    set(evaluates_checks, reader.given(&file.health_checks, SETTING, rules));
     set(&mut settings.scheduler, reader.given(&file.scheduler, "scheduler", scheduler));
     if let Some(list) = &file.persist
         && let Some(range) = reader.durations(list, "persist", "[0.5ms, 1.5ms]")

@@ -17,8 +17,7 @@ impl SimulatedCluster {
         if self.setup.program(&container.image).needs.is_empty() {
             return;
         }
-        let profile = self.setup.images.profile(&container.image, program.host);
-        let Some(checks) = CheckSeries::of(container, profile, !is_new) else { return };
+        let Some(checks) = CheckSeries::of(container, program.host, &self.setup, !is_new) else { return };
         let programs = self.programs_mut();
         programs.get_mut(task).checks = Some(checks);
         programs.wake(

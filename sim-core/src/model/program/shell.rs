@@ -5,6 +5,7 @@ use shell::internal::{
     Dialect, Execution, Host, Outcome, Problem, Round, Scope, Stop, Stream, Work, assignment,
 };
 
+use super::check::Probe;
 use super::{BYTES_PER_STEP, Ending, Printed, Program, Window};
 use crate::kernel::{Digest, SimDuration, SimTime};
 
@@ -35,6 +36,8 @@ pub(super) struct Shell<'a> {
     pub(super) seeks_end: bool,
     /// How many programs have run that take a moment before that end.
     pub(super) brief_programs: u64,
+    /// What the command meets, if it is that of a health check.
+    pub(super) probe: Option<Probe<'a>>,
 }
 
 impl<'a> Shell<'a> {
@@ -58,6 +61,7 @@ impl<'a> Shell<'a> {
             has_exit_trap: false,
             seeks_end: false,
             brief_programs: 0,
+            probe: None,
         }
     }
 
@@ -154,6 +158,7 @@ impl Host for Shell<'_> {
     }
 
     fn skips(&mut self, name: &str, is_plain: bool) -> bool {
+        self.distrust_test(name);
         self.seeks_end && self.passes_over(name, is_plain)
     }
 

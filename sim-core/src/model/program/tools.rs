@@ -68,6 +68,7 @@ impl Shell<'_> {
                 print(self, &format!("{value}\n")).map(|_| u8::from(value == 0))
             }
             ("ping", _) if !self.seeks_end => self.ping(arguments),
+            _ if self.probe.is_some() => self.execute_in_check(name, arguments),
             _ => Err(unknown(format!("`{name}`"))),
         }
     }

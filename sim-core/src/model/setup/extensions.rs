@@ -55,6 +55,10 @@ pub struct Extensions {
     pub shell: Option<Arc<super::ShellSession>>,
     /// The settings of a scenario that are not about the swarm.
     pub annex: super::UserData,
+    /// True if the commands of health checks decide when they pass, for images that do not describe their health.
+    /// Default false: a check passes once the program listens.
+    #[doc(hidden)]
+    pub evaluates_checks: bool,
     #[doc(hidden)]
     pub initial_state: crate::model::initial_state::InitialState,
 }

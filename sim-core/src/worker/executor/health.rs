@@ -2,14 +2,16 @@
 //!
 //! Health checks run at a fixed rhythm, and the image defines how the program responds. The moments of change can
 //! therefore be computed in advance, and only they become events: a healthy container costs nothing. A passing check
-//! takes no time. A failing one takes none either, or its full timeout if the program hangs. The next interval begins
-//! when a check is over.
+//! takes no time, unless its command only sleeps. A failing one takes none either, or its full timeout if the program
+//! hangs. The next interval begins when a check is over.
 mod series;
 
 pub(crate) use self::series::{CheckResult, CheckSeries};
 use crate::kernel::SimDuration;
+use crate::model::HostId;
+use crate::model::program::check::CheckVerdict;
 use crate::model::program::end::End;
-use crate::model::setup::{HealthBehaviour, ImageProfile};
+use crate::model::setup::{HealthBehaviour, ImageProfile, Setup};
 use crate::model::spec::{ContainerSpec, HealthConfig};
 
 const INTERVAL_DEFAULT: SimDuration = SimDuration::from_secs(30);
@@ -33,6 +35,8 @@ pub(super) struct HealthCheck {
     retries: u32,
     /// What becomes of its command whatever the program of the container does.
     end: End,
+    /// The time that its command takes, if it passes even while the program does not listen.
+    always_passes_after: Option<SimDuration>,
 }
 
 /// True if a container of this image is checked.
@@ -41,8 +45,23 @@ pub(crate) fn has_health_check(container: &ContainerSpec, image: &ImageProfile) 
 }
 
 impl HealthCheck {
-    /// The health check of a container, if it has one.
-    pub(super) fn of(service: Option<&HealthConfig>, image: Option<&HealthConfig>) -> Option<Self> {
+    /// The health check of a container on a host, if it has one.
+    pub(super) fn of_container(container: &ContainerSpec, host: HostId, setup: &Setup) -> Option<Self> {
+        let image = setup.images.profile(&container.image, host);
+        let mut check = HealthCheck::of(container.health.as_ref(), image.health.check.as_ref())?;
+        if check.end.is_failure() || !setup.evaluates_checks() {
+            return Some(check);
+        }
+        match CheckVerdict::of(container, host, setup)? {
+            CheckVerdict::AlwaysPasses { takes } => check.always_passes_after = Some(takes),
+            CheckVerdict::NeverPasses { .. } => check.end = End::Exits(1, SimDuration::ZERO),
+            CheckVerdict::Described | CheckVerdict::AsksProgram { .. } | CheckVerdict::Unknown => {}
+        }
+        Some(check)
+    }
+
+    /// The check that follows from the settings of a service and its image.
+    fn of(service: Option<&HealthConfig>, image: Option<&HealthConfig>) -> Option<Self> {
         let check = HealthConfig::merged(service, image)?;
         Some(HealthCheck {
             interval: check.interval.unwrap_or(INTERVAL_DEFAULT),
@@ -51,6 +70,7 @@ impl HealthCheck {
             start_period: check.start_period.unwrap_or_default(),
             retries: if check.retries > 0 { check.retries } else { RETRIES_DEFAULT },
             end: check.end(),
+            always_passes_after: None,
         })
     }
 
@@ -62,6 +82,9 @@ impl HealthCheck {
         let mut failures = 0;
         loop {
             age = age + if age < self.start_period { self.start_interval } else { self.interval };
+            if let Some(takes) = self.always_passes_after {
+                return (age + takes, HealthVerdict::Healthy);
+            }
             if !self.end.is_failure() && passes(behaviour, age) {
                 return (age, HealthVerdict::Healthy);
             }
@@ -75,7 +98,7 @@ impl HealthCheck {
 
     /// The age at which a container that became healthy at the age `since` becomes unhealthy, if it ever does.
     pub(super) fn decline(&self, behaviour: &HealthBehaviour, since: SimDuration) -> Option<SimDuration> {
-        let failing = behaviour.unhealthy_after?;
+        let failing = behaviour.unhealthy_after.filter(|_| self.always_passes_after.is_none())?;
         let healthy = failing.saturating_sub(since).as_nanos();
         let first = healthy.div_ceil(self.interval.as_nanos()).max(1);
         let (further, failure) = (u64::from(self.retries) - 1, self.failure(behaviour));

@@ -26,7 +26,7 @@ use crate::error::PlanError;
 use crate::findings::kinds::{no_route, proxy_network};
 use crate::findings::{Level, ReportedFinding, reach};
 use crate::inputs::users::{Users, Way, label_proxy};
-use crate::inputs::{NODES_WITH_REQUESTS, data_nodes};
+use crate::inputs::{NODES_WITH_REQUESTS, checks, data_nodes};
 use crate::specs::{existing, restart_policy, runs_once, starts_first};
 use crate::trial::exits::has_ended_unhealthy;
 use crate::trial::{Base, eligible_nodes, start_cluster};
@@ -160,7 +160,7 @@ impl Service {
 impl Model {
     /// Brings the cluster up, and finds its sites and the services to judge. Fails if the swarm has no quorum, or if
     /// there is nothing to audit.
-    pub(super) fn new(input: Input, images: Option<&ImagesFile>) -> Result<Self, PlanError> {
+    pub(super) fn new(mut input: Input, images: Option<&ImagesFile>) -> Result<Self, PlanError> {
         let (start, with_values) = Start::of(&input, images)?;
         let mut setup = start.setup()?;
         let is_large = setup.hosts.len() > NODES_WITH_REQUESTS;
@@ -179,6 +179,8 @@ impl Model {
         let leader = cluster.leader().map(str::to_owned);
         let mut real_services = existing_services(&with_values);
         real_services.retain(|create| !input.is_assumed_proxy(&create.spec.annotations.name));
+        let real_specs = real_services.iter().map(|create| &create.spec);
+        input.assumptions.extend(checks::notes(real_specs, Names(input.stack.as_deref()), &setup));
         let unreachable = reachability_problems(&real_services, &setup, &input);
         let long_run = LongRun::of(&cluster, &setup);
         let latest = long_run.as_ref().map_or(&cluster, |long_run| &long_run.cluster);

@@ -17,7 +17,8 @@ use crate::inputs::assumed::dump::{add_proxies, complete, network, proxy_images,
 use crate::inputs::assumed::{self, is_same, provide_prerequisites};
 use crate::inputs::labels::stack_in_labels;
 use crate::inputs::stated::{ClusterFlags, StatedCluster};
-use crate::inputs::{NAME_MAX, ReadStack, read_stack, required};
+use crate::inputs::{NAME_MAX, ReadStack, checks, read_stack, required};
+use crate::specs::check_never_passes;
 use crate::trial::{Refusal, deploy_stack};
 use crate::unknown::Unknown;
 use crate::words::key;
@@ -123,6 +124,7 @@ fn assumed_cluster(
     options: &AuditOptions,
 ) -> Result<(Arc<Setup>, Vec<String>), PlanError> {
     let mut setup = stated.setup()?;
+    checks::evaluate_in(&mut setup);
     let Some(all) = merged(read) else {
         return Err(PlanError::refused(
             "there are no services to audit",
@@ -229,9 +231,9 @@ fn deploy(setup: &Arc<Setup>, read: &[ReadStack]) -> Result<Cluster, (usize, Ref
 fn tasks(cluster: &Cluster, spec: &api::ServiceSpec) -> Vec<DumpedTask> {
     let all = cluster.tasks(&spec.name);
     let stored = cluster.store().and_then(|store| store.service_by_name(&spec.name));
-    let check = stored.and_then(|service| service.spec.task.container.health.as_ref());
-    let will_run =
-        !all.iter().any(|task| task.state.is_terminal()) && !check.is_some_and(|check| check.always_fails());
+    let setup = cluster.simulation().view().setup();
+    let will_run = !all.iter().any(|task| task.state.is_terminal())
+        && !stored.is_some_and(|service| check_never_passes(setup, &service.spec));
     let runs = |state| state == TaskState::Running || will_run && state < TaskState::Running;
     let placed = all.into_iter().filter(|task| task.desired == TaskState::Running && runs(task.state));
     let hosts = placed.filter_map(|task| task.host);

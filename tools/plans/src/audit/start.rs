@@ -19,9 +19,9 @@ use crate::doctor::{Checkup, Diagnosis, Topic};
 use crate::error::PlanError;
 use crate::findings::Level;
 use crate::inputs::assumed::{eligible, is_open};
-use crate::inputs::required;
 use crate::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
 use crate::inputs::stated::StatedCluster;
+use crate::inputs::{checks, required};
 use crate::specs::{existing, has_cluster_volume};
 use crate::unknown::Unknown;
 
@@ -127,7 +127,9 @@ impl Start {
         let mut with_values = parse(&input.dump.to_scenario(Values::Keep).text)?;
         let shared_folders = input.stated.shared_folders();
         with_values.extensions_mut().shared_folders.clone_from(&shared_folders);
+        checks::evaluate_in(&mut with_values);
         let mut file = scenario_of(&concealed_dump(input, &with_values));
+        checks::evaluate_in_scenario(&mut file["cluster"]);
         if !shared_folders.is_empty() {
             file["cluster"]["shared_folders"] = json!(shared_folders);
         }
@@ -221,7 +223,9 @@ fn concealed_dump(input: &Input, with_values: &Setup) -> Dump {
         dump.services.extract_if(.., |service| input.is_assumed_proxy(&service.spec.name)).collect();
     let proxy_tasks: Vec<DumpedTask> =
         dump.tasks.extract_if(.., |task| input.is_assumed_proxy(&task.service_id)).collect();
-    let mut dump = Concealer::new(with_values).dump(dump, existing(with_values));
+    // Only the assumed cluster knows the ports of images, on which health checks depend.
+    let with_images = input.assumed_setup.as_deref().unwrap_or(with_values);
+    let mut dump = Concealer::new(with_images).dump(dump, existing(with_values));
     dump.services.extend(proxies);
     dump.tasks.extend(proxy_tasks);
     dump

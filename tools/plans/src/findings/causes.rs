@@ -8,7 +8,7 @@ use sim_core::model::{
 
 use crate::inputs::assumed::proxy_name;
 use crate::inputs::users::{Route, Way};
-use crate::specs::has_check;
+use crate::specs::{check_always_passes, has_check};
 use crate::trial::exits::{UnseenKill, profiles, time_to_hang};
 use crate::trial::{Action, Cause, End, NodeReason, Obstacle, Runs, ServiceOutcome, ServicePlan, WayOutcome};
 use crate::words::{key, list, memory, plain, span, variable_name};
@@ -132,12 +132,16 @@ pub(super) fn until(runs: &Runs<'_>, outcome: &ServiceOutcome) -> Option<String>
     }
     let way = outcome.worst_way();
     let route = way.and_then(|way| way.source.route()).filter(|route| !route.poll.is_zero());
+    let is_unasked =
+        outcome.after.as_ref().is_some_and(|spec| check_always_passes(&runs.prepared.setup, spec));
+    let remark = if is_unasked { ", which its health check does not wait for" } else { "" };
+    let until_it_listens = Some(format!("until the new task listens{remark}"));
     match (way.and_then(|way| way.causes.first()), route) {
         (Some(Cause::StillListed | Cause::NotListed), Some(route)) => {
             Some(format!("until {}'s next poll", proxy_name(route.kind)))
         }
-        (Some(Cause::Other(Failure::NotListening)), _) => Some("until the new task listens".to_owned()),
-        (None, _) if outcome.not_listening.is_some() => Some("until the new task listens".to_owned()),
+        (Some(Cause::Other(Failure::NotListening)), _) => until_it_listens,
+        (None, _) if outcome.not_listening.is_some() => until_it_listens,
         _ => outcome.down.map(|_| "until a new task runs".to_owned()),
     }
 }
@@ -218,6 +222,9 @@ fn before_it_listens(runs: &Runs<'_>, outcome: &ServiceOutcome, way: &WayOutcome
     let assumed = if runs.prepared.known_images.contains(&container.image) { " (assumed)" } else { "" };
     let time = format!("{}{assumed}", span(listens_after));
     Some(match (is_checked, way.source.route()) {
+        (true, _) if check_always_passes(&runs.prepared.setup, spec) => format!(
+            "The health check does not ask the program, so the new task passes it before it listens, which takes {time}."
+        ),
         (true, _) => format!("The new task passes its health check before it listens, which takes {time}."),
         (false, Some(_)) => {
             format!("Without a health check the new one gets requests up to {time} before it listens.")

@@ -1,9 +1,10 @@
 //! The run that shows a finding, and what to look at in it.
 use sim_core::internal::RestartLoop;
 use sim_core::model::setup::SecondWriter;
-use sim_core::model::{DataEvent, TrafficId};
+use sim_core::model::{DataEvent, Setup, TrafficId};
 
 use super::{ReportedFinding, kinds};
+use crate::specs::check_never_passes;
 use crate::trial::{End, Runs, ServiceOutcome, full_name};
 
 /// A run in which a finding comes true, and what shows it there.
@@ -43,12 +44,13 @@ impl Proof {
 /// Gives a finding that follows from the files the first run in which it comes true, if there is one.
 pub(super) fn attach_if_missing(finding: &mut ReportedFinding, runs: &Runs<'_>) {
     let Some(name) = finding.service.as_ref().filter(|_| finding.witness.is_none()) else { return };
-    let witness_in = |run: &ServiceOutcome| Some(Witness::of(run, proof_in(run, finding.code)?));
+    let witness_in =
+        |run: &ServiceOutcome| Some(Witness::of(run, proof_in(run, finding.code, &runs.prepared.setup)?));
     finding.witness = runs.of(&full_name(runs, name)).find_map(witness_in);
 }
 
 /// What confirms a finding of the kind `code` in `run`. Only kinds about data and health checks can be confirmed.
-fn proof_in(run: &ServiceOutcome, code: &str) -> Option<Proof> {
+fn proof_in(run: &ServiceOutcome, code: &str, setup: &Setup) -> Option<Proof> {
     let is_among = |kinds: &[&super::Kind]| kinds.iter().any(|kind| kind.code == code);
     let has_event =
         |is_match: fn(&DataEvent) -> bool| run.data.iter().any(|(note, _)| is_match(&note.fact.event));
@@ -69,8 +71,7 @@ fn proof_in(run: &ServiceOutcome, code: &str) -> Option<Proof> {
             run.end,
             End::Paused | End::RolledBack | End::Exits(None | Some(RestartLoop::Completion), _)
         );
-        let cannot_pass =
-            run.after.iter().flat_map(|spec| &spec.task.container.health).any(|check| check.always_fails());
+        let cannot_pass = run.after.as_ref().is_some_and(|spec| check_never_passes(setup, spec));
         (is_unhealthy && cannot_pass).then_some(Proof::Ending)
     } else {
         None

@@ -18,9 +18,10 @@ use super::nearby::NearbyFiles;
 use super::own_data::OwnData;
 use super::releases::Releases;
 use super::stated::StatedCluster;
-use super::{Gaps, Neighbour, assumed};
+use super::{Gaps, Neighbour, assumed, checks};
 use crate::assumption::Assumption;
 use crate::unknown::Unknown;
+use crate::words::{Names, key};
 
 /// Everything that is needed to try the deployment.
 #[derive(Clone)]
@@ -124,9 +125,12 @@ impl Prepared {
             .filter(|_| has_failed && !has_new_data)
     }
 
-    /// The line that names the known images, if there are any.
-    pub(crate) fn known_images_sentence(&self) -> Option<String> {
-        known_images::sentence(&self.setup, &self.known_images, &self.specs())
+    /// The line that names the known images, and says what is assumed about health checks. None if there is neither.
+    pub(crate) fn programs_sentence(&self) -> Option<String> {
+        let specs = self.specs();
+        let mut sentences = Vec::from_iter(known_images::sentence(&self.setup, &self.known_images, &specs));
+        sentences.extend(checks::notes(&specs, Names(Some(&self.deploy.stack)), &self.setup));
+        (!sentences.is_empty()).then(|| sentences.join(" "))
     }
 }
 

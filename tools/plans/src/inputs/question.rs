@@ -112,6 +112,7 @@ impl Question<'_> {
         setup.until = SimTime::FAR_FUTURE;
         detach_unused_networks(&mut setup, &[Some(&deploy), was.as_ref()]);
         setup.settings.ties = Ties::Seeded;
+        inputs::checks::evaluate_in(&mut setup);
         let is_large = setup.hosts.iter().count() > NODES_WITH_REQUESTS;
         setup.expects_traffic = !is_large;
         setup.without_gossip = is_large;

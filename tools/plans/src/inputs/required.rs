@@ -64,7 +64,7 @@ pub(crate) fn apply(
 
 /// The entries of `images` for the known images of these services, with the variables that a set-up requires of them.
 pub(crate) fn known_entries(setup: &Setup, specs: &[ServiceSpec]) -> Map<String, Value> {
-    let mut entries = known_images::entries(specs);
+    let mut entries = known_images::entries_for(setup, specs);
     for (image, entry) in &mut entries {
         if let Some(data) = setup.extensions().data_of(image).filter(|data| !data.requires.is_empty()) {
             entry["data"]["requires"] = data.requires.clone().into();

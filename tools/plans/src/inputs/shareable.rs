@@ -2,10 +2,11 @@
 use scenarios::dump::{Dump, DumpedService, Values};
 use scenarios::edit;
 use serde_json::Value;
-use sim_core::kernel::SortedMap;
-use sim_core::model::Setup;
+use sim_core::internal::CheckVerdict;
+use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::Exit;
+use sim_core::model::{ContainerSpec, Setup};
 use stacks::Objects;
 
 use super::assumed::dump::network;
@@ -22,8 +23,8 @@ impl<'a> Concealer<'a> {
         Concealer { digests: Digests::numbered(), setup }
     }
 
-    /// Conceals a dump. Commands that end by themselves and health checks that fail still do so. `originals` are the
-    /// services with their real command lines.
+    /// Conceals a dump. Commands that end by themselves still do so, and health checks that always or never pass.
+    /// `originals` are the services with their real command lines.
     pub(crate) fn dump<'b>(&self, dump: Dump, originals: impl Iterator<Item = &'b ServiceCreate>) -> Dump {
         let mut dump = with_digests(dump, &self.digests);
         let originals: SortedMap<&str, _> =
@@ -34,19 +35,35 @@ impl<'a> Concealer<'a> {
             if (&concealed.command, &concealed.args) != (&original.command, &original.args)
                 && let Some(Exit { code, after }) = self.setup.images.natural_end(original)
             {
-                let script =
-                    format!("sleep {}.{:03}; exit {code}", after.as_secs(), after.as_millis() % 1_000);
+                let script = format!("{}; exit {code}", sleep(after));
                 concealed.command = Vec::new();
                 concealed.args = vec!["sh".to_owned(), "-c".to_owned(), script];
             }
-            if let Some((check, original)) = concealed.healthcheck.as_mut().zip(original.health.as_ref())
-                && check.test != original.test
-                && original.always_fails()
-            {
-                check.test = vec!["CMD-SHELL".to_owned(), "exit 1".to_owned()];
-            }
+            let Some(test) = concealed.healthcheck.as_ref().map(|check| check.test.clone()) else { continue };
+            let Some(stand_in) = self.stand_in_for_check(original, &test) else { continue };
+            let tasks = dump.tasks.iter_mut().filter(|task| task.service_id == service.id);
+            let specs = [&mut service.spec].into_iter().chain(&mut service.previous_spec);
+            let templates = specs.map(|spec| &mut spec.task_template).chain(tasks.map(|task| &mut task.spec));
+            let checks = templates.filter_map(|template| template.container_spec.healthcheck.as_mut());
+            checks.filter(|check| check.test == test).for_each(|check| check.test.clone_from(&stand_in));
         }
         dump
+    }
+
+    /// A test that ends as the health check of `original` does. None if its `concealed` test does that already.
+    fn stand_in_for_check(&self, original: &ContainerSpec, concealed: &[String]) -> Option<Vec<String>> {
+        original.health.as_ref().filter(|check| check.test != concealed)?;
+        let script = match CheckVerdict::on_usual_host(original, self.setup)? {
+            CheckVerdict::NeverPasses { .. } => "exit 1".to_owned(),
+            CheckVerdict::AlwaysPasses { takes } if takes.is_zero() => "true".to_owned(),
+            CheckVerdict::AlwaysPasses { takes } => sleep(takes),
+            CheckVerdict::Described | CheckVerdict::AsksProgram { .. } | CheckVerdict::Unknown => {
+                return None;
+            }
+        };
+        // The comment keeps different checks different, so that a change from one to another still replaces tasks.
+        let comment = reports::on_one_line(&concealed.join(" "));
+        Some(vec!["CMD-SHELL".to_owned(), format!("{script} # {comment}")])
     }
 
     /// Conceals the objects of a stack, by the rules of [`Self::dump`].
@@ -78,6 +95,11 @@ impl<'a> Concealer<'a> {
             ..objects
         }
     }
+}
+
+/// The command that waits for this long.
+fn sleep(time: SimDuration) -> String {
+    format!("sleep {}.{:03}", time.as_secs(), time.as_millis() % 1_000)
 }
 
 /// The keys of the scenario of a dump.

@@ -21,7 +21,7 @@ use sim_core::model::{DockerCommand, ServiceSpec, Setup, TrafficId};
 use crate::findings::{Proof, ReportedFinding, ScenarioFile, Witness};
 use crate::inputs::assumed::dump::{add_proxies, complete, proxy_images};
 use crate::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
-use crate::inputs::{Prepared, required, stack_name};
+use crate::inputs::{Prepared, checks, required, stack_name};
 use crate::specs::{existing, existing_and_older, restart_delay};
 use crate::trial::exits::{WAIT_MAX, lifetime};
 use crate::trial::{End, Obstacle, Outcome, Runs, ServiceOutcome, Trial, full_name, in_parallel};
@@ -109,6 +109,7 @@ impl<'a> Replay<'a> {
         if self.setup.settings.ties == Ties::Seeded {
             cluster["settings"]["ties"] = "seeded".into();
         }
+        checks::evaluate_in_scenario(&mut cluster);
         if !shared_folders.is_empty() {
             cluster["shared_folders"] = json!(shared_folders);
         }

@@ -1,12 +1,14 @@
 //! What happens to a deployment if something else goes wrong at the same time.
 use std::sync::Arc;
 
+use sim_core::internal::CheckVerdict;
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 use sim_core::model::setup::{Exit, ImageProfile, ImageSetup};
-use sim_core::model::{HostId, ServiceSpec, UpdateState};
+use sim_core::model::spec::HealthConfig;
+use sim_core::model::{HostId, ServiceSpec, Setup, UpdateState};
 
 use crate::calls::{self, Directory};
-use crate::specs::{has_check, runs_once};
+use crate::specs::runs_once;
 use crate::trial::{Action, End, Outcome, RequestLoss, Runs, ServicePlan, Trial, full_name};
 use crate::words::span;
 
@@ -61,9 +63,10 @@ pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure
     if updated.is_empty() || is_refused {
         return Vec::new();
     }
-    // A broken program fails its health check. Where nothing checks it, only an exit shows.
-    let is_unchecked =
-        |name: &str| specs.iter().any(|spec| image(spec) == name && !has_check(&runs.prepared.setup, spec));
+    let exit_time = |name: &str| {
+        let users = specs.iter().filter(|spec| image(spec) == name);
+        users.filter_map(|spec| time_of_exit(&runs.prepared.setup, spec)).max()
+    };
     let groups = independent_groups(runs, &specs);
     let group_count = groups.iter().max().map_or(0, |last| last + 1);
     let bad_releases = (0..group_count).flat_map(|group| {
@@ -73,7 +76,7 @@ pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure
             with_broken_images(runs, &images, |_, image| (image.missing, image.cached) = (true, false));
         let failing = with_broken_images(runs, &images, |name, image| {
             image.health.healthy_after = SimDuration::from_secs(1_000_000);
-            image.exit = is_unchecked(name).then_some(Exit { code: 1, after: SimDuration::from_secs(1) });
+            image.exit = exit_time(name).map(|after| Exit { code: 1, after });
         });
         [missing, failing]
     });
@@ -87,9 +90,9 @@ pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure
         let missing = &outcomes[2 * group];
         let failing = &outcomes[2 * group + 1];
         cases.extend(case(IMAGE_MISSING, format!("{name} cannot be pulled"), service, runs, missing));
-        let (kind, words) = match is_unchecked(image(spec)) {
-            true => (ENDS_AT_ONCE, "exits with an error after 1 s"),
-            false => ("never-healthy", "never becomes healthy"),
+        let (kind, words) = match exit_time(image(spec)) {
+            Some(after) => (ENDS_AT_ONCE, format!("exits with an error after {}", span(after))),
+            None => ("never-healthy", "never becomes healthy".to_owned()),
         };
         cases.extend(case(kind, format!("{name} {words}"), service, runs, failing));
         if let (Some(node), Some(outcome)) = (&node, outcomes.get(2 * group_count)) {
@@ -97,6 +100,32 @@ pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure
         }
     }
     cases
+}
+
+/// When the broken program of a service exits: 1 s after Swarm has taken it for running. None if it has a health check
+/// that asks the program, and so fails instead.
+fn time_of_exit(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration> {
+    let container = &spec.task.container;
+    let running_after = match CheckVerdict::on_usual_host(container, setup) {
+        None => SimDuration::ZERO,
+        Some(CheckVerdict::AlwaysPasses { takes }) => time_to_first_check(container.health.as_ref()?) + takes,
+        Some(
+            CheckVerdict::Described
+            | CheckVerdict::AsksProgram { .. }
+            | CheckVerdict::NeverPasses { .. }
+            | CheckVerdict::Unknown,
+        ) => return None,
+    };
+    Some(running_after + SimDuration::from_secs(1))
+}
+
+/// Docker checks every 5 s during a start period, and otherwise every 30 s, unless the check has intervals of its own.
+fn time_to_first_check(check: &HealthConfig) -> SimDuration {
+    let given = |time: Option<SimDuration>| time.filter(|time| !time.is_zero());
+    match given(check.start_period) {
+        Some(_) => given(check.start_interval).unwrap_or(SimDuration::from_secs(5)),
+        None => given(check.interval).unwrap_or(SimDuration::from_secs(30)),
+    }
 }
 
 /// Assigns a group number to each of `specs`, by greedy graph colouring. No service calls or needs another one of its

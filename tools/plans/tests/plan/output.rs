@@ -74,8 +74,8 @@ fn a_first_deployment() {
             NOTE  Swarm ignores `depends_on` of api: it starts at once, and does not wait for its
               dependencies. [docker-stack.yml:12]
 
-            Based on cluster.json, 20 runs. Assumed: pulls take 5 s; the usual behaviour of postgres:16
-            (--details).
+            Based on cluster.json, 20 runs. Assumed: pulls take 5 s; the usual behaviour of postgres:16; the
+            health check of web passes once the program listens (--details).
         "#]],
     );
 }
@@ -94,7 +94,8 @@ fn a_harmless_update() {
             No problem found. It takes 58 s, and at least 2 of 3 tasks run all the time. No request fails.
             If the new image is missing or broken: web is left with 2 of 3 tasks until an operator intervenes.
 
-            Based on cluster.json, 15 runs.
+            Based on cluster.json, 15 runs. Assumed: the health check of web passes once the program listens
+            (--details).
         "#]],
     );
 }

@@ -245,6 +245,7 @@ impl Job<'_> {
             );
         }
         self.note_images(parsed);
+        self.note_health_checks(command);
         if matches!(command, DockerCommand::Swarm(SwarmCommand::Unlock { .. })) && !has_input {
             self.note("shell-unlock", &[]);
         }

@@ -393,8 +393,7 @@ impl Owner<'_> {
     }
 
     fn health_check(&self) -> Option<HealthCheck> {
-        let image = self.profile().health.check.as_ref();
-        HealthCheck::of(self.task.spec.container.health.as_ref(), image)
+        HealthCheck::of_container(&self.task.spec.container, self.site.host, &self.site.setup)
     }
 
     /// The grace period of the service. The engine only takes whole seconds.

@@ -1,7 +1,8 @@
 //! Health checks that run one by one, because their results depend on other services and cannot be computed in advance.
 use super::{HealthCheck, HealthVerdict};
 use crate::kernel::{SimDuration, StateDigest};
-use crate::model::setup::{HealthBehaviour, ImageProfile, Need};
+use crate::model::HostId;
+use crate::model::setup::{HealthBehaviour, Need, Setup};
 use crate::model::spec::ContainerSpec;
 
 /// The checks of one process.
@@ -25,8 +26,13 @@ pub(crate) enum CheckResult {
 
 impl CheckSeries {
     /// The checks of a container, if it has any.
-    pub(crate) fn of(container: &ContainerSpec, image: &ImageProfile, is_healthy: bool) -> Option<Self> {
-        let check = HealthCheck::of(container.health.as_ref(), image.health.check.as_ref())?;
+    pub(crate) fn of(
+        container: &ContainerSpec,
+        host: HostId,
+        setup: &Setup,
+        is_healthy: bool,
+    ) -> Option<Self> {
+        let check = HealthCheck::of_container(container, host, setup)?;
         Some(CheckSeries { check, failures: 0, has_passed: is_healthy })
     }
 
@@ -52,6 +58,9 @@ impl CheckSeries {
         age: SimDuration,
         worked: Option<SimDuration>,
     ) -> CheckResult {
+        if self.check.always_passes_after.is_some() {
+            return CheckResult::Passes;
+        }
         let is_ready = worked.is_some_and(|worked| self.has_passed || worked >= behaviour.healthy_after);
         let is_worn = behaviour.unhealthy_after.is_some_and(|failing| age >= failing);
         match is_ready && !is_worn && !self.check.end.is_failure() {
@@ -70,7 +79,8 @@ impl CheckSeries {
         if result == CheckResult::Passes {
             self.failures = 0;
             let is_first = !std::mem::replace(&mut self.has_passed, true);
-            return (SimDuration::ZERO, is_first.then_some(HealthVerdict::Healthy));
+            let takes = self.check.always_passes_after.unwrap_or_default();
+            return (takes, is_first.then_some(HealthVerdict::Healthy));
         }
         self.failures += u32::from(!self.is_in_start_period(age));
         let takes = if result == CheckResult::TimesOut { self.check.timeout } else { SimDuration::ZERO };

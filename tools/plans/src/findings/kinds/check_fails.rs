@@ -1,8 +1,9 @@
-//! The command of a health check cannot pass. Runs do not carry out commands, so this follows from rules.
+//! The command of a health check cannot pass. Runs show that for a closed port, and the rest follows from rules.
+use scenarios::health_checks;
 use shell::internal::Call;
 use sim_core::internal::SortIndirect;
 use sim_core::internal::traefik::TraefikLabels;
-use sim_core::model::{HostId, ServiceSpec};
+use sim_core::model::{HostId, ServiceSpec, TransportProtocol};
 
 use crate::findings::commands::{self, file_name};
 use crate::findings::deployed::{self, DeployedService};
@@ -17,7 +18,7 @@ pub(crate) const KIND: Kind = Kind {
     topic: Topic::Rollout,
     meaning: &[
         "a health check has shell syntax without a shell, calls a program that the image lacks or may lack, or asks another port or the name of its own service",
-        "A problem if it cannot be run at all",
+        "A problem if it cannot be run at all, or if the port is known to be closed",
     ],
     find: |evidence| deployed::each(evidence, find),
 };
@@ -31,6 +32,7 @@ fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     let (command, has_shell) = commands::check(service.container())?;
     let (subject, level, predicate) = shell_syntax_without_shell(service, command, has_shell)
         .map(|(level, predicate)| ("syntax", level, predicate))
+        .or_else(|| Some(("port", Level::Problem, closed_port(service)?)))
         .or_else(|| Some(("program", KIND.level, missing_program(service, command, has_shell)?.into())))
         .or_else(|| Some(("program", KIND.level, curl_for_wget(service)?.into())))
         .or_else(|| Some(("address", KIND.level, localhost_for_address(service)?.into())))
@@ -67,6 +69,18 @@ fn shell_syntax_without_shell(
     let operator = commands::stray_operator(command)?;
     let predicate = format!("passes `{operator}` to its program, because CMD has no shell");
     Some((KIND.level, claim(predicate, ": write CMD-SHELL")))
+}
+
+/// Detects a check that cannot pass without a port on which the program is known not to listen.
+fn closed_port(service: &DeployedService<'_>) -> Option<Statement> {
+    let setup = &service.prepared.setup;
+    let port = health_checks::closed_port(service.after, setup)?;
+    let image_ports =
+        setup.images.profile(&service.container().image, HostId(0)).server.ports.iter().flatten();
+    let tcp_ports = image_ports.filter(|(protocol, _)| *protocol == TransportProtocol::Tcp);
+    let open: Vec<String> = tcp_ports.map(|(_, port)| port.to_string()).collect();
+    let remedy = if open.is_empty() { String::new() } else { format!(": it listens on {}", list(&open)) };
+    Some(claim(format!("asks port {port}, which its program does not open"), &remedy))
 }
 
 /// Detects a check that needs a shell or a program which the known image lacks.

@@ -6,6 +6,7 @@ use sim_core::model::ContainerSpec;
 use crate::findings::commands::disables_check;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::specs::check_always_passes;
 use crate::words::span;
 
 pub(crate) const KIND: Kind = Kind {
@@ -38,6 +39,9 @@ fn enabled_again(service: &DeployedService<'_>) -> Option<ReportedFinding> {
 fn gives_up_early(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     let name = service.name;
     let container = service.container();
+    if check_always_passes(&service.prepared.setup, service.after) {
+        return None;
+    }
     let is_unknown = |key: &&str| service.is_unknown_setting(&format!("healthcheck.{key}"));
     let timeout =
         last_check(container).filter(|_| !["interval", "retries", "start_period"].iter().any(is_unknown))?;

@@ -1,5 +1,5 @@
 //! The last lines: the inputs and the assumptions.
-use reports::counted;
+use reports::{counted, plural};
 
 use crate::assumption::Assumption;
 use crate::findings::{Level, ReportedFinding, Topic};
@@ -65,8 +65,8 @@ fn sentence_about_unknown(assumption: &Assumption, has_before: bool) -> Option<S
         "unknown" if shown < names.len() => {
             Some(format!("{}.", listing(&names[..shown], names.len(), has_before)))
         }
-        "late-failure" | "unknown" | "unknown-tag" | "uncompared-values" | "uncompared-files"
-        | "deleted-file" | IGNORED_KEY => Some(assumption.text.clone()),
+        "late-failure" | "container-labels" | "unknown" | "unknown-tag" | "uncompared-values"
+        | "uncompared-files" | "deleted-file" | IGNORED_KEY => Some(assumption.text.clone()),
         _ => None,
     }
 }
@@ -86,6 +86,11 @@ fn phrase(assumption: &Assumption, reports: &[&PlanReport], printed: &[&Reported
                 services().any(|service| service.image == *image && !service.stays())
             })?;
             Some(format!("the usual behaviour of {images}"))
+        }
+        "health-check" => {
+            let checks = plural(subjects.len() as u64, "check", "checks");
+            let pass = plural(subjects.len() as u64, "passes", "pass");
+            Some(format!("the health {checks} of {} {pass} once the program listens", list(subjects)))
         }
         "slow-pulls" => Some(format!("pulls as slow as the starts in the dump ({})", list(subjects))),
         "calls" => {
