@@ -527,6 +527,33 @@ fn two_services_cannot_swap_their_ports() {
 }
 
 #[test]
+fn a_shared_env_file_proves_no_call() {
+    let change = Change::of("shared-env-file", "", WEB);
+    let stack = |web: &str| {
+        format!(
+            "{ONE_NODE}\nnetworks: {{back: {{}}, index: {{}}}}\nservices:
+  web: {{image: 'web:1', {web}}}
+  indexer: {{image: 'indexer:1', env_file: ./common.env, networks: [back, index]}}
+  search: {{image: 'search:1', networks: [index]}}\n"
+        )
+    };
+    let leave_index = |variables: &str| {
+        change.write("old.yml", &stack(&format!("{variables}, networks: [back, index]")));
+        change.write("new.yml", &stack(&format!("{variables}, networks: [back]")));
+    };
+    change.write("common.env", "SEARCH_URL=http://search:9200\n");
+    change.write("web.env", "SEARCH_URL=http://search:9200\n");
+
+    leave_index("env_file: common.env");
+    let answer = change.says("PLAN", 0, &["SEARCH_URL of web names search", "so web may not use it"]);
+    assert!(!answer.contains("PROBLEM"), "{answer}");
+    leave_index("env_file: web.env");
+    change.says("PLAN", 1, &["PROBLEM SEARCH_URL of web names search"]);
+    leave_index("env_file: common.env, environment: ['WEB_INDEX_URL=http://search:9200']");
+    change.says("PLAN", 1, &["PROBLEM WEB_INDEX_URL of web names search"]);
+}
+
+#[test]
 fn the_offer_to_fix_says_what_it_writes_if_a_risk_remains() {
     let change = Change::of("partial-fix", "", WEB);
     let stack = format!(

@@ -2,6 +2,9 @@
 use std::fs;
 use std::path::PathBuf;
 
+use expect_test::expect;
+use serde_json::Value;
+
 use crate::common::{ProgramOutput, folder, run};
 
 const STACK: &str = "services:
@@ -233,4 +236,95 @@ fn a_migration_to_version_3_that_is_half_done_fails() {
     let both = ("--providers.swarm", "--providers.swarm, --providers.docker.swarmMode=true");
     check("both-providers", &stack(&[("v3.1", "latest"), both], &[]), 1, "has been removed in Traefik 3");
     check("old-matcher", &stack(&[("Host(", "HostHeader(")], &[]), 1, "404");
+}
+
+/// A stack for one node, whose Traefik reads the labels of containers.
+const WITH_DOCKER_PROVIDER: &str = "x-swarm-sim: {managers: 1}
+services:
+  proxy:
+    image: traefik:v3.3
+    command: [--providers.docker, --providers.docker.exposedbydefault=false, '--entrypoints.web.address=:80']
+    ports: ['80:80']
+    volumes: ['/var/run/docker.sock:/var/run/docker.sock:ro']
+  web:
+    image: shop/web:1
+    labels:
+      - traefik.enable=true
+      - traefik.http.routers.web.rule=Host(`shop.example`)
+      - traefik.http.services.web.loadbalancer.server.port=8000
+";
+
+/// Plans a change of [`WITH_DOCKER_PROVIDER`]. Returns each warning and problem about reachability with its line.
+fn findings_for_containers(changes: &[(&str, &str)]) -> String {
+    let changed = changes.iter().fold(WITH_DOCKER_PROVIDER.to_owned(), |text, (old, new)| {
+        assert!(text.contains(old), "{old}");
+        text.replace(old, new)
+    });
+    let folder = saved("docker-provider", &changed);
+    fs::write(folder.join("old.yml"), WITH_DOCKER_PROVIDER).expect("written");
+    let ran =
+        run(&folder, &["plan", "-c", "stack.yml", "--was", "old.yml", "--stack", "s", "--format", "json"]);
+    let plan: Value = serde_json::from_str(&ran.stdout).expect("it is JSON");
+    let mut lines = String::new();
+    for finding in plan["findings"].as_array().expect("it has findings") {
+        let text = |key: &str| finding[key].as_str().unwrap_or_default();
+        if text("level") != "note" && text("code") != "outage" {
+            let remedy = finding["reasons"][0].as_str().unwrap_or_default();
+            lines += &format!("  {} in line {}: {} {remedy}\n", text("level"), finding["line"], text("text"));
+        }
+    }
+    lines
+}
+
+#[test]
+fn labels_of_containers_get_the_same_rules() {
+    let port = "      - traefik.http.services.web.loadbalancer.server.port=8000\n";
+    let label = |label: &str| format!("      - traefik.http.{label}\n");
+    let own_middleware =
+        label("routers.web.middlewares=zip@docker") + &label("middlewares.zip.compress=true");
+    let two_hosts = ("`shop.example`", "`shop.example`, `www.shop.example`");
+    let two_nodes = ("managers: 1", "managers: 1, workers: 1");
+    let pinned = "    deploy: {placement: {constraints: [node.role == manager]}}\n    image:";
+    let cases: [(&str, &[(&str, &str)]); 13] = [
+        ("a new image", &[("web:1", "web:2")]),
+        ("no port", &[(port, "")]),
+        ("a middleware of this provider", &[(port, &own_middleware)]),
+        ("both providers", &[("[--providers.docker,", "[--providers.swarm, --providers.docker,")]),
+        ("two hosts in Traefik 3", &[two_hosts]),
+        ("two hosts in Traefik 2", &[two_hosts, ("v3.3", "v2.11")]),
+        ("not enabled", &[("      - traefik.enable=true\n", "")]),
+        ("an unknown entry point", &[(port, &label("routers.web.entrypoints=https"))]),
+        ("another network", &[(port, "    networks: [back]\nnetworks: {back: {}}\n")]),
+        ("the wrong port", &[("shop/web:1", "nginx:1.27")]),
+        ("no socket", &[("'/var/run/docker.sock:/var/run/docker.sock:ro'", "")]),
+        ("two nodes", &[two_nodes, ("v3.3", "v3.4")]),
+        ("two nodes, both on the manager", &[two_nodes, ("    image:", pinned)]),
+    ];
+    let case =
+        |(name, changes): (&str, &[(&str, &str)])| format!("{name}\n{}", findings_for_containers(changes));
+    expect![[r#"
+        a new image
+        no port
+        a middleware of this provider
+        both providers
+        two hosts in Traefik 3
+          problem in line 12: Traefik cannot use "Host(`shop.example`, `www.shop.example`)" of web. Traefik 3 takes one argument: write Host(`a`) || Host(`b`).
+        two hosts in Traefik 2
+          warning in line 5: proxy no longer has rules in the syntax of Traefik 3, which services of other stacks may need. A plan with a dump checks their labels.
+          warning in line 4: proxy goes back from traefik:v3.3 to the older traefik:v2.11. Unless this undoes a release, it is a typo or a stale branch.
+        not enabled
+          problem in line 11: Traefik skips web, which lacks the label traefik.enable=true. Add traefik.enable=true to labels.
+        an unknown entry point
+          problem in line 12: Traefik drops a router of web: "https" does not exist. Its entry points are web: use one of them.
+        another network
+          problem in line 13: Traefik cannot reach web, which is only on back. Add default to services.web.networks.
+        the wrong port
+          problem in line 13: The labels send requests to port 8000 of web, but its image listens on 80. Requests for shop.example get 502 unless it listens on 8000. Otherwise write 80 in traefik.http.services.web.loadbalancer.server.port.
+        no socket
+          problem in line 7: proxy has no mount for /var/run/docker.sock and no other endpoint, so it gets no routes. Add /var/run/docker.sock:/var/run/docker.sock:ro to services.proxy.volumes.
+          warning in line 7: proxy no longer gets the mount at /var/run/docker.sock. The image and the command of proxy stay the same, so its program may still look there.
+        two nodes
+          warning in line 5: proxy reads the labels of containers only on its own node, and web can run on another one. Requests then get 404. Keep them on one node with a constraint, or move the labels to deploy.labels and add --providers.swarm.
+        two nodes, both on the manager
+    "#]].assert_eq(&cases.map(case).concat());
 }

@@ -147,6 +147,22 @@ impl Stack {
             .any(|(_, root)| keys.iter().try_fold(root, |node, key| Some(step(node, key)?.1)).is_some())
     }
 
+    /// True if a service has a variable from an env file that gives it to another service too.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_from_shared_env_file(&self, service: &str, variable: &str) -> bool {
+        let Some(own) = self.compose.services.get(service) else { return false };
+        let Some(value) = own.environment.0.get(variable) else { return false };
+        let is_own_file = |file: &String| {
+            own.env_file.iter().any(|own| own.trim_start_matches("./") == file.trim_start_matches("./"))
+        };
+        let mut others = self.compose.services.iter().filter(|(name, _)| *name != service);
+        !self.has_value(&["services", service, "environment", variable])
+            && others.any(|(_, other)| {
+                other.env_file.iter().any(is_own_file) && other.environment.0.get(variable) == Some(value)
+            })
+    }
+
     fn services(&self) -> impl Iterator<Item = (&str, &Node)> {
         let services =
             self.sources.iter().filter_map(|(_, root)| root.get("services")).flat_map(Node::entries);

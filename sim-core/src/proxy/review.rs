@@ -4,11 +4,12 @@ use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 use super::rule::{Rule, Verdict};
+use super::traefik::Traefik;
 use super::{Action, Address, Informant, ListedService, ListedTask, Owner, Proxy, Surroundings, program};
 use crate::kernel::{SortedMap, Stream};
 use crate::model::command::ServiceCreate;
 use crate::model::ids::ObjectId;
-use crate::model::setup::{ProxySetup, RequestUrl};
+use crate::model::setup::{ProxyKind, ProxySetup, RequestUrl};
 use crate::model::spec::ContainerSpec;
 use crate::model::{
     FactId, HostId, Labels, Network, NetworkId, NetworkSpec, ProxyProblem, PublishMode, ServiceId, TaskId,
@@ -163,6 +164,16 @@ impl Reviewer {
     #[must_use]
     pub fn new(setup: &ProxySetup, container: &ContainerSpec) -> Self {
         Reviewer(program(setup, container))
+    }
+
+    /// The part of a Traefik that reads the labels of containers, which runs do not simulate. None for other proxies,
+    /// and if its flags rule that out.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn for_containers(setup: &ProxySetup, container: &ContainerSpec) -> Option<Self> {
+        let traefik =
+            Traefik::for_containers(setup, container).filter(|_| setup.kind == ProxyKind::Traefik)?;
+        Some(Reviewer(Arc::new(traefik)))
     }
 
     /// What its flags and variables say.

@@ -55,6 +55,11 @@ impl Traefik {
         Traefik { options: Options::new(setup, container), retries: setup.retries }
     }
 
+    /// Its provider for Docker. None if it certainly has none.
+    pub(super) fn for_containers(setup: &ProxySetup, container: &ContainerSpec) -> Option<Self> {
+        Some(Traefik { options: Options::for_containers(setup, container)?, retries: setup.retries })
+    }
+
     fn reference<'a>(&self, name: &'a str) -> Reference<'a> {
         match name.split_once('@') {
             None => Reference::Label(name),

@@ -24,7 +24,7 @@ use crate::doctor::Diagnosis;
 use crate::error::PlanError;
 use crate::findings::accept::{Acceptance, Accepted};
 use crate::findings::kinds::refused;
-use crate::findings::{self, Evidence, Finding, Level, ReportedFinding, baseline};
+use crate::findings::{self, Evidence, Finding, Level, ReportedFinding, baseline, reach};
 use crate::inputs::assumed::NodeSize;
 use crate::inputs::{Basis, Inputs, Prepared, Question, Target};
 use crate::trial::exits::fails_unseen;
@@ -285,6 +285,7 @@ fn report_of_runs(
     let mut assumptions = prepared.assumptions.clone();
     assumptions.extend(known_image_behaviour(prepared, &plan.services));
     assumptions.extend(assumed_checks(prepared, &plan.services));
+    assumptions.extend(unsimulated_routes(prepared, &plan.services));
     assumptions.extend(late_failures(prepared, &plan.services));
     assumptions.extend(slow_pulls(prepared, &plan.services, question, options));
     let broken = present::judge(diagnoses, &findings, runs);
@@ -358,6 +359,17 @@ fn assumed_checks(prepared: &Prepared, services: &[ServicePlan]) -> Option<Assum
     }
     let text = health_checks::assumption(&subjects)?;
     Some(Assumption { code: "health-check", subjects, text })
+}
+
+/// Names the services that change and get no requests through their proxy, because it reads their container labels.
+fn unsimulated_routes(prepared: &Prepared, services: &[ServicePlan]) -> Option<Assumption> {
+    let mut subjects = reach::routed_by_container_labels(prepared);
+    subjects.retain(|name| services.iter().any(|service| service.name == *name && !service.stays()));
+    let text = format!(
+        "Not simulated: requests through Traefik to {}. The labels of containers are only checked for mistakes.",
+        list(&subjects)
+    );
+    (!subjects.is_empty()).then_some(Assumption { code: "container-labels", subjects, text })
 }
 
 /// Names the images that new tasks are slow to pull only because tasks of the dump were slow to start.

@@ -15,6 +15,8 @@ use crate::proxy::{Address, Destination, ListedService, Owner, Surroundings, Ups
 const IGNORED: [&str; 5] = ["healthcheck", "passivehealthcheck", "sticky", "serverstransport", "strategy"];
 /// A small Go map has this many slots, and is read from a random one on.
 const MAP_SLOTS: usize = 8;
+/// Stands for the lowest port that the image exposes, which the provider for Docker takes if no label names one.
+const EXPOSED_PORT: u16 = 0;
 
 /// The definitions of all services.
 #[derive(Debug, Default)]
@@ -41,6 +43,8 @@ struct Reader<'a> {
     options: &'a Options,
     surroundings: &'a Surroundings<'a>,
     service: &'a ListedService,
+    /// The labels that the provider reads, as they are written.
+    written: &'a Labels,
     labels: TraefikLabels<'a>,
 }
 
@@ -53,8 +57,10 @@ impl Definitions {
     ) -> Self {
         let mut all = Definitions::default();
         for service in surroundings.services {
+            let written =
+                if options.is_for_containers() { service.container_labels() } else { service.labels() };
             let reader =
-                Reader { options, surroundings, service, labels: TraefikLabels::of(service.labels()) };
+                Reader { options, surroundings, service, written, labels: TraefikLabels::of(written) };
             let (owner, misplaced) = (&service.owner, TraefikLabels::of(service.container_labels()));
             if reader.labels.all(Section::Routers).next().is_none() {
                 let problem = match options.may_read_containers {
@@ -141,6 +147,10 @@ impl Reader<'_> {
         for (name, fields) in labels.all(Section::Services) {
             services.push((name, self.port(name, fields, routing)?, fields));
         }
+        let no_fields = Fields::new();
+        if services.is_empty() && self.options.is_for_containers() {
+            services.push((&own_name, EXPOSED_PORT, &no_fields));
+        }
         if services.is_empty() {
             return Err((ProxyProblem::PortMissing, own_name));
         }
@@ -170,7 +180,8 @@ impl Reader<'_> {
                 let function = if self.options.has_default_rule { TEMPLATE } else { "Host" };
                 router.insert("rule".to_owned(), format!("{function}(`{own_name}`)"));
             }
-            let Some(target) = labels.service_of(HTTP, &router).map(str::to_owned) else {
+            let only_service = (services.len() == 1).then(|| services[0].0);
+            let Some(target) = labels.service_of(HTTP, &router).or(only_service).map(str::to_owned) else {
                 routing.notice(Some(&service.owner), ProxyProblem::AmbiguousService, name);
                 all.unused_routers.push((router, ProxyProblem::AmbiguousService, service.owner.clone()));
                 continue;
@@ -183,7 +194,7 @@ impl Reader<'_> {
 
     /// Checks that Traefik looks at the service at all.
     fn check_selection(&self) -> Result<(), Flaw> {
-        let Reader { labels, options, service, .. } = self;
+        let Reader { labels, options, written, .. } = self;
         let reads_both = options.provider == Provider::Swarm && options.reads_swarm_labels != Some(false);
         if reads_both && labels.has(Spelling::Docker) && labels.has(Spelling::Swarm) {
             return Err((ProxyProblem::BothSpellings, String::new()));
@@ -192,8 +203,8 @@ impl Reader<'_> {
         if !is_enabled.ok_or_else(|| (ProxyProblem::InvalidValue, keys::ENABLE.to_owned()))? {
             return Err((ProxyProblem::NotEnabled, String::new()));
         }
-        check_constraints(options, service.labels())?;
-        match keys::first_unknown(service.labels()) {
+        check_constraints(options, written)?;
+        match keys::first_unknown(written) {
             Some(label) => Err((ProxyProblem::UnknownLabel, label.clone())),
             None => Ok(()),
         }
@@ -287,6 +298,9 @@ impl Reader<'_> {
                 let owner = Some(&self.service.owner);
                 routing.notice(owner, ProxyProblem::Ignored, &label(&format!("loadbalancer.{kind}")));
             }
+        }
+        if self.options.is_for_containers() && field(fields, PORT).is_empty() {
+            return Ok(EXPOSED_PORT);
         }
         port_of(fields).ok_or_else(|| match field(fields, PORT) {
             "" => (ProxyProblem::PortMissing, name.to_owned()),

@@ -46,13 +46,18 @@ pub(super) struct Options {
     pub(super) notices: Vec<(ProxyProblem, String)>,
 }
 
-/// What reads the labels of services.
+/// What reads labels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Provider {
     /// `--providers.swarm` of Traefik 3.
     Swarm,
     /// `--providers.docker.swarmMode` of Traefik 2.
     SwarmMode,
+    /// `--providers.docker` without `swarmMode`, which reads the labels of containers. Only a review has it.
+    Docker {
+        /// True if the provider for Swarm runs too, or may.
+        has_swarm: bool,
+    },
     /// No flag names one. It is assumed that a file does, for either version.
     Assumed,
     Unusable(ProxyProblem),
@@ -78,7 +83,31 @@ fn as_spelt(name: String, container: &ContainerSpec) -> String {
 }
 
 impl Options {
+    /// The options for the labels of services.
     pub(super) fn new(setup: &ProxySetup, container: &ContainerSpec) -> Self {
+        Options::with_provider(setup, container, None)
+    }
+
+    /// The options for the labels of containers. None if Traefik certainly does not read those, or is of version 1.
+    pub(super) fn for_containers(setup: &ProxySetup, container: &ContainerSpec) -> Option<Self> {
+        let usual = Options::new(setup, container);
+        let has_swarm = match usual.provider {
+            Provider::Unusable(ProxyProblem::NoSwarmProvider) => false,
+            Provider::Swarm | Provider::Assumed if usual.may_read_containers && usual.major != Some(1) => {
+                true
+            }
+            Provider::Swarm
+            | Provider::SwarmMode
+            | Provider::Docker { .. }
+            | Provider::Assumed
+            | Provider::Unusable(_) => return None,
+        };
+        let options = Options::with_provider(setup, container, Some(Provider::Docker { has_swarm }));
+        Some(Options { has_old_rules: usual.has_old_rules, reads_swarm_labels: Some(false), ..options })
+    }
+
+    /// `for_docker` replaces the provider that the flags select for the labels of services.
+    fn with_provider(setup: &ProxySetup, container: &ContainerSpec, for_docker: Option<Provider>) -> Self {
         let flags = values::flags(container);
         let version = Version::of(&container.image);
         let (source, major) = (Source::of(container, &flags), version.map(Version::major));
@@ -92,12 +121,15 @@ impl Options {
             settings.clear();
         }
         let (provider, prefix) = match provider(&settings) {
+            _ if let Some(provider) = for_docker => (provider, "providers.docker."),
             (Provider::Swarm | Provider::SwarmMode, prefix) if major == Some(1) => {
                 (Provider::Unusable(ProxyProblem::NotSimulated), prefix)
             }
             named => named,
         };
         let may_have_file = source != Source::Settings;
+        let is_only_for_docker = provider == Provider::Unusable(ProxyProblem::NoSwarmProvider);
+        let has_new_rules = provider == Provider::Swarm || is_only_for_docker && major >= Some(3);
         let mut options = Options {
             provider,
             asks: Informant::OwnEngine,
@@ -107,7 +139,7 @@ impl Options {
             network: None,
             constraints: None,
             has_default_rule: false,
-            has_old_rules: provider != Provider::Swarm,
+            has_old_rules: !has_new_rules,
             major,
             reads_swarm_labels: version
                 .map(|version| version.reads(Spelling::Swarm))
@@ -187,11 +219,18 @@ impl Options {
         });
     }
 
-    /// True if the provider that reads the labels of services has this name.
+    /// True if its provider reads the labels of containers in place of those of services.
+    pub(super) fn is_for_containers(&self) -> bool {
+        matches!(self.provider, Provider::Docker { .. })
+    }
+
+    /// True if the provider that reads the labels has this name.
     pub(super) fn is_label_provider(&self, name: &str) -> bool {
         match (self.provider, self.major) {
             (Provider::Swarm, _) | (Provider::Assumed, Some(3)) => name == "swarm",
-            (Provider::SwarmMode, _) | (Provider::Assumed, Some(2)) => name == "docker",
+            (Provider::SwarmMode | Provider::Docker { .. }, _) | (Provider::Assumed, Some(2)) => {
+                name == "docker"
+            }
             (Provider::Assumed | Provider::Unusable(_), _) => matches!(name, "swarm" | "docker"),
         }
     }
@@ -200,7 +239,7 @@ impl Options {
     pub(super) fn lacks_provider(&self, name: &str) -> bool {
         let is_certain = !self.may_have_file && self.provider != Provider::Assumed;
         match name {
-            "swarm" => true,
+            "swarm" => self.provider != Provider::Docker { has_swarm: true },
             "docker" => is_certain && !self.may_read_containers,
             "file" => is_certain && !self.has_file_provider,
             _ => false,

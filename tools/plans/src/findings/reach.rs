@@ -3,15 +3,18 @@
 pub(crate) mod files;
 pub(crate) mod listening;
 pub(crate) mod mentions;
+mod place;
 mod proxies;
 pub(crate) mod shown;
 
 use sim_core::internal::SortIndirect;
+use sim_core::internal::traefik::{Section, TraefikLabels};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::Setup;
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 use stacks::IgnoredNetworking;
 
+pub(crate) use self::place::LabelPlace;
 pub(crate) use self::proxies::{Proxy, Routed, in_labels};
 use crate::findings::deployed::earlier_services;
 use crate::findings::kinds::{
@@ -89,6 +92,20 @@ pub(crate) fn routes(
         }
     }
     routes
+}
+
+/// The services of a deployment whose routes Traefik reads from the labels of their containers, by their short names.
+pub(crate) fn routed_by_container_labels(prepared: &Prepared) -> Vec<String> {
+    let has_router = |service: &ServiceCreate| {
+        TraefikLabels::of(LabelPlace::Containers.labels(service)).all(Section::Routers).next().is_some()
+    };
+    if !prepared.deploy.services.iter().any(has_router) {
+        return Vec::new();
+    }
+    let (_, layout) = layouts(prepared);
+    let routed = layout.routed.iter().filter(|routed| routed.place == LabelPlace::Containers);
+    let routed = routed.filter(|routed| routed.is_enabled() && has_router(routed.service));
+    routed.map(|routed| layout.name(routed.service)).collect()
 }
 
 /// Runs `check` for a deployment, and adds the simulated failures that confirm its findings. Findings about services
@@ -190,6 +207,13 @@ impl<'a> Layout<'a> {
     /// The proxy that the labels of a service are for.
     pub(crate) fn proxy_of(&self, routed: &Routed<'_>) -> &Proxy<'a> {
         &self.proxies[routed.proxy]
+    }
+
+    /// The part of `proxy` that reads the labels of containers, if it has one.
+    pub(crate) fn for_containers(&self, proxy: &Proxy<'_>) -> Option<&Proxy<'a>> {
+        let name = proxy.service.map(full_name);
+        let mut parts = self.proxies.iter().filter(|other| other.service.map(full_name) == name);
+        parts.find(|other| other.place == LabelPlace::Containers)
     }
 
     /// True if `service` keeps running although the files no longer have it.

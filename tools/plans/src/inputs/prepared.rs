@@ -87,6 +87,12 @@ impl Prepared {
         self.described_images.contains(image) || self.described_images.contains(image_name(image))
     }
 
+    /// True if the service with this full name has a variable from an env file that other services load too. Such a
+    /// variable does not show that the service uses it.
+    pub(crate) fn is_shared_variable(&self, service: &str, variable: &str) -> bool {
+        self.stack.is_from_shared_env_file(key(&self.deploy.stack, service), variable)
+    }
+
     /// The services as they are to be deployed.
     pub(crate) fn specs(&self) -> Vec<ServiceSpec> {
         self.deploy.services.iter().map(|create| create.spec.clone()).collect()

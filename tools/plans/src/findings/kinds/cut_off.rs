@@ -15,7 +15,7 @@ pub(crate) const KIND: Kind = Kind {
     meaning: &[
         "requests through a proxy or from another service keep failing although all tasks run, for a reason that no other \
               kind names",
-        "A warning if the proxy is assumed",
+        "A warning if the proxy is assumed, or if the call is assumed from an env file that several services load",
     ],
     find,
 };
@@ -70,7 +70,9 @@ fn finding(cut: &CutOff<'_>, prepared: &Prepared) -> Option<ReportedFinding> {
     }
     let is_assumed = source.route().is_some_and(|route| route.is_assumed);
     let mut finding = KIND.finding(Some(&cut.owner), cut.sentence.clone()).about(&source.service);
-    finding.level = if is_assumed { Level::Warning } else { Level::Problem };
+    let is_shared =
+        matches!(&source.way, Way::Call(call) if prepared.is_shared_variable(&call.caller, &call.variable));
+    finding.level = if is_assumed || is_shared { Level::Warning } else { Level::Problem };
     finding.witness = Some(cut.witness);
     finding.requests = Some(cut.way.loss.clone());
     if let Cause::Proxy(problem) = cut.cause {

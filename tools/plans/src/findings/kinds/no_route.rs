@@ -11,7 +11,7 @@ use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::ProxyKind;
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
-use crate::findings::reach::{self, Layout, Proxy, Routed, in_labels, listening};
+use crate::findings::reach::{self, LabelPlace, Layout, Proxy, Routed, in_labels, listening};
 use crate::findings::{Failing, Kind, Level, ReportedFinding, Statement, Topic, claim};
 use crate::inputs::labels;
 use crate::words::list;
@@ -58,8 +58,10 @@ fn subject(problem: ProxyProblem, culprit: &str) -> String {
 /// True if a finding is about a middleware that one of these services uses.
 pub(crate) fn is_about_middleware(finding: &ReportedFinding, services: &[&ServiceCreate]) -> bool {
     let uses = |service: &&ServiceCreate| {
-        let labels = TraefikLabels::of(&service.spec.annotations.labels);
-        labels.used_middlewares().any(|name| name.eq_ignore_ascii_case(&finding.subject))
+        [LabelPlace::Service, LabelPlace::Containers].into_iter().any(|place| {
+            let labels = TraefikLabels::of(place.labels(service));
+            labels.used_middlewares().any(|name| name.eq_ignore_ascii_case(&finding.subject))
+        })
     };
     finding.code == KIND.code && services.iter().any(uses)
 }
@@ -107,7 +109,7 @@ impl RouteCheck<'_> {
     ) -> Option<ReportedFinding> {
         Some(
             self.layout
-                .finding(&KIND, level, self.routed.service, &["deploy", "labels", label], texts)
+                .finding(&KIND, level, self.routed.service, &self.routed.place.keys(label), texts)
                 .about(subject),
         )
     }
@@ -118,14 +120,13 @@ impl RouteCheck<'_> {
 
     /// The value of a label, in whatever case its key is written.
     fn label(&self, key: &str) -> Option<&str> {
-        let mut labels = self.routed.service.spec.annotations.labels.iter();
+        let mut labels = self.routed.labels().iter();
         labels.find(|(written_key, _)| written_key.eq_ignore_ascii_case(key)).map(|(_, value)| value.as_str())
     }
 
     /// Reports a label that looks like a misspelling of one of Traefik's.
     fn misspelt(&self) -> Option<ReportedFinding> {
-        let traefik_labels = Some(&self.routed.service.spec.annotations.labels)
-            .filter(|_| self.proxy.kind == ProxyKind::Traefik);
+        let traefik_labels = Some(self.routed.labels()).filter(|_| self.proxy.kind == ProxyKind::Traefik);
         let (label, intended) =
             labels::misspelt(traefik_labels?).filter(|(label, _)| !self.layout.is_unknown(label))?;
         let printable = readable_name(label);
@@ -138,10 +139,16 @@ impl RouteCheck<'_> {
     #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
     fn misplaced(&self) -> Option<ReportedFinding> {
         let RouteCheck { routed, proxy, name, .. } = self;
-        if !self.routes().is_empty() || routed.misplaced.routes.is_empty() {
+        let is_in_doubt = match routed.place {
+            LabelPlace::Service => self.routes().is_empty() && !routed.misplaced.routes.is_empty(),
+            // A configuration file may lack the provider for Docker.
+            LabelPlace::Containers => !self.routes().is_empty() && !proxy.is_known,
+        };
+        if !is_in_doubt {
             return None;
         }
-        let has_moved = self.old.is_some_and(|old| !old.declared.routes.is_empty());
+        let has_moved =
+            self.old.is_some_and(|old| old.place == LabelPlace::Service && !old.declared.routes.is_empty());
         let is_unseen = routed.notice(ProxyProblem::LabelsOnContainers).is_some();
         let (level, effect) = match proxy.kind {
             ProxyKind::Traefik if is_unseen && (proxy.is_known || has_moved) => {
@@ -165,6 +172,7 @@ impl RouteCheck<'_> {
         let name = &self.name;
         let [has_v1_labels, has_v2_labels] =
             [RouteKind::Frontend, RouteKind::Http].map(|kind| self.routed.has_route(kind));
+        let lacks_port = self.routed.place == LabelPlace::Service && self.routed.declared.ports.is_empty();
         let (text, remedy) = match self.proxy.settings.major {
             Some(1) if has_v2_labels && !has_v1_labels => (
                 format!("Traefik 1 does not read the labels of {name}, which are for Traefik 2 and 3.")
@@ -176,7 +184,7 @@ impl RouteCheck<'_> {
                     .into(),
                 "Write traefik.http.routers.NAME.rule and traefik.http.services.NAME.loadbalancer.server.port.",
             ),
-            _ if has_v1_labels && self.routed.declared.ports.is_empty() => (
+            _ if has_v1_labels && lacks_port => (
                 claim(format!("Traefik 1 skips {name}"), ": no label names its port."),
                 "Add traefik.port=PORT to deploy.labels.",
             ),
@@ -207,7 +215,7 @@ impl RouteCheck<'_> {
         let readable = readable_name(culprit);
         let (level, remedy) = match problem {
             ProxyProblem::NotEnabled if routed.declared.enable.is_none() => {
-                (level_if_known, format!("Add {ENABLE}=true to deploy.labels."))
+                (level_if_known, self.enable_remedy())
             }
             ProxyProblem::Constrained => {
                 // The labels may be for another Traefik.
@@ -298,15 +306,19 @@ impl RouteCheck<'_> {
         }
     }
 
+    fn enable_remedy(&self) -> String {
+        format!("Add {ENABLE}=true to {}.", self.routed.place.key())
+    }
+
     /// How to meet the constraints of the proxy. `None` if they, or a label that they read, have an unknown value.
     fn constraint_remedy(&self) -> Option<String> {
         let RouteCheck { layout, routed, proxy, .. } = self;
         let constraints = proxy.settings.constraints.as_ref().filter(|text| !layout.is_unknown(text))?;
-        let labels = &routed.service.spec.annotations.labels;
+        let labels = routed.labels();
         if labels.iter().any(|(key, value)| constraints.contains(key) && layout.is_unknown(value)) {
             return None;
         }
-        Some(format!("Add the label that {constraints} asks for to deploy.labels."))
+        Some(format!("Add the label that {constraints} asks for to {}.", routed.place.key()))
     }
 
     /// Advises the port label for the Traefik service `service`. The port is guessed from old or misplaced labels,
@@ -321,7 +333,7 @@ impl RouteCheck<'_> {
         let port = port.map_or_else(|| "PORT".to_owned(), |port| port.to_string());
         let hint =
             if self.routes().is_empty() { " If it only defines middlewares, any port will do." } else { "" };
-        format!("Add {}={port} to deploy.labels.{hint}", Section::Services.key(service, PORT))
+        format!("Add {}={port} to {}.{hint}", Section::Services.key(service, PORT), routed.place.key())
     }
 
     /// The level and the remedy for a service, middleware or entry point that no known label or flag defines. `None`
@@ -346,6 +358,10 @@ impl RouteCheck<'_> {
             let defined_services: Vec<&str> =
                 routed.declared.ports.iter().map(|port| port.name.as_str()).collect();
             let is_certain = layout.is_whole_cluster || routed.used_ports().next().is_none();
+            if defined_services.is_empty() {
+                // The provider for Docker needs no port label, and then derives a name from that of the container.
+                return Some((Level::Warning, self.port_remedy(&missing)));
+            }
             let remedy = format!(
                 "The labels of {} define {} under {}: use that name.",
                 self.name,
@@ -374,8 +390,7 @@ impl RouteCheck<'_> {
         };
         let text = format!("{} has routers but lacks {ENABLE}=true", self.name);
         let text = claim(text, ": Traefik skips it if exposedByDefault is false, as is usual.");
-        let remedy = format!("Add {ENABLE}=true to deploy.labels.");
-        self.finding(Level::Warning, "enable", &route.label, (text, remedy))
+        self.finding(Level::Warning, "enable", &route.label, (text, self.enable_remedy()))
             .filter(|_| is_usual && self.proxy.kind == ProxyKind::Traefik)
     }
 

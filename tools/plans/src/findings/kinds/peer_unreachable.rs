@@ -20,7 +20,7 @@ pub(crate) const KIND: Kind = Kind {
     meaning: &[
         "the environment or command of a service names one with which it shares no network, one that is gone, a name that \
               nearly matches, or `localhost`; or a service leaves a network, or loses an alias, by which others reached it",
-        "A warning if the name is in a [configuration file](../internals/plan-inputs.md#configuration-files)",
+        "A warning if the name is in a [configuration file](../internals/plan-inputs.md#configuration-files), or in an env file that several services load",
     ],
     find: |evidence| reach::in_plan(evidence, check),
 };
@@ -44,8 +44,9 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
     for service in &after.services {
         stacks.entry(stack_of(service)).or_default().push(service);
     }
-    let mut findings = Vec::new();
-    let mut reported = SortedSet::new();
+    let mut findings: Vec<ReportedFinding> = Vec::new();
+    // The index of the finding for each caller and subject.
+    let mut reported: SortedMap<(&str, String), usize> = SortedMap::new();
     let mut explained = SortedSet::new();
     for mention in mentions::of(after).iter().filter(|mention| !after.is_orphan(mention.caller)) {
         let caller = full_name(mention.caller);
@@ -61,15 +62,24 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
         explained.extend(
             [Some(caller), mention.callee.map(|(callee, _)| full_name(callee))].into_iter().flatten(),
         );
-        if reported.insert((caller, subject.clone())) {
-            findings.push(
-                after.finding(&KIND, level, mention.caller, &mention.keys(), (text, remedy)).about(&subject),
-            );
+        let finding = after.finding(&KIND, level, mention.caller, &mention.keys(), (text, remedy));
+        let finding = mention.doubt_if_shared(finding.about(&subject), after);
+        // Of several settings that name one service, the one with the gravest finding counts.
+        match reported.get(&(caller, subject.clone())) {
+            Some(&index) if findings[index].level < finding.level => findings[index] = finding,
+            Some(_) => {}
+            None => {
+                reported.insert((caller, subject), findings.len());
+                findings.push(finding);
+            }
         }
     }
     for ([caller, callee], finding) in in_files::check(after, before) {
         explained.extend([caller, callee]);
-        findings.extend(reported.insert((caller, finding.subject.clone())).then_some(finding));
+        if !reported.contains_key(&(caller, finding.subject.clone())) {
+            reported.insert((caller, finding.subject.clone()), findings.len());
+            findings.push(finding);
+        }
     }
     for service in after.services.iter().filter(|service| !explained.contains(full_name(service))) {
         findings.extend(left_network(service, before, after).or_else(|| missing_socket(service, after)));

@@ -6,7 +6,7 @@ use sim_core::model::setup::ProxyKind;
 use sim_core::model::{ProxyProblem, PublishMode};
 use sim_core::proxy::{INGRESS, RouteKind};
 
-use crate::findings::reach::{self, Layout, Proxy, Routed, is_private, listening, networks};
+use crate::findings::reach::{self, LabelPlace, Layout, Proxy, Routed, is_private, listening, networks};
 use crate::findings::{Failing, Kind, Level, ReportedFinding, Statement, Topic, claim};
 use crate::inputs::assumed;
 use crate::words::list_with;
@@ -49,7 +49,7 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
             None => check.with_assumed_proxy(before),
         }
     };
-    let is_reached = |routed: &&Routed<'_>| routed.is_enabled() && routed.used_ports().next().is_some();
+    let is_reached = |routed: &&Routed<'_>| routed.is_enabled() && routed.leads_to_its_tasks();
     after.routed.iter().filter(is_reached).filter_map(check_service).collect()
 }
 
@@ -79,7 +79,7 @@ impl NetworkCheck<'_> {
         texts: (impl Into<Statement>, String),
     ) -> Option<ReportedFinding> {
         let keys = match &self.routed.declared.network {
-            Some((label, _)) if subject == "label" => vec!["deploy", "labels", label],
+            Some((label, _)) if subject == "label" => self.routed.place.keys(label),
             _ => vec!["networks"],
         };
         let failing = Failing::at_proxy(&[
@@ -101,11 +101,11 @@ impl NetworkCheck<'_> {
 
     /// Advises the label that makes Traefik use `network`.
     fn label_remedy(&self, network: &str) -> String {
-        let labels = TraefikLabels::of(&self.routed.service.spec.annotations.labels);
+        let labels = TraefikLabels::of(self.routed.labels());
         let label = labels.spelling(self.proxy.settings.reads_swarm_labels).key("network");
         let prefix =
             if is_private(self.routed.service, network) { ", with the prefix of the stack" } else { "" };
-        format!("Write {label}={network} in deploy.labels{prefix}.")
+        format!("Write {label}={network} in {}{prefix}.", self.routed.place.key())
     }
 
     /// True if the proxy is too old for a label.
@@ -121,6 +121,9 @@ impl NetworkCheck<'_> {
         let on = format!("{name} is on {}{mesh}", self.network_list(&choices, "and"));
         match &self.routed.declared.network {
             None => format!("{on}, and no label says which network to use"),
+            Some((label, _)) if self.is_unread(label) && self.routed.place == LabelPlace::Containers => {
+                format!("{on}, and Traefik does not read {label} from containers")
+            }
             Some((label, _)) if self.is_unread(label) => {
                 format!("{on}, and Traefik reads {label} only from {} on", Version::SWARM_LABELS)
             }

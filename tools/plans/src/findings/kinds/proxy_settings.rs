@@ -1,4 +1,6 @@
 //! The proxy itself cannot work, or takes away something that the labels of other stacks may need.
+mod providers;
+
 use reports::proxy_sentence;
 use scenarios::known_images;
 use scenarios::suggest::closest;
@@ -9,7 +11,9 @@ use sim_core::model::constraint::Constraint;
 use sim_core::model::setup::{ProxyKind, SwarmPart};
 use sim_core::proxy::{Notice, ProxySettings};
 
-use crate::findings::reach::{self, Layout, Proxy, full_name, is_private, mentions, networks, variable};
+use crate::findings::reach::{
+    self, LabelPlace, Layout, Proxy, full_name, is_private, mentions, networks, variable,
+};
 use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim, commands};
 use crate::specs::asks_for_role;
 use crate::words::list;
@@ -21,6 +25,7 @@ pub(crate) const KIND: Kind = Kind {
     meaning: &[
         "the proxy has flags of another version, or lacks the socket, the provider for Swarm or a manager; or it loses a \
               network, entry point or middleware that other stacks may use",
+        "A warning if Traefik reads the labels of containers that can run on another node",
     ],
     find: |evidence| reach::in_plan(evidence, check),
 };
@@ -58,17 +63,21 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
             .iter()
             .find(|old| old.service.is_some_and(|old| full_name(old) == full_name(service)));
         let check = ProxyCheck { layout: after, before, proxy, old, service, name: after.name(service) };
-        let Flaw { level, subject, key, text, remedy } =
-            (proxy.notices.iter().find_map(|notice| check.explain_notice(notice)))
-                .or_else(|| check.misspelt_flag())
-                .or_else(|| check.without_socket())
-                .or_else(|| check.refused_by_socket_proxy())
-                .or_else(|| check.on_worker())
-                .or_else(|| check.removed_features())
-                .or_else(|| check.old_flag_with_latest())?;
+        // Flags for Docker beside those for Swarm are often left over, and do no harm.
+        let for_containers = after.for_containers(proxy).filter(|_| !proxy.reads_its_labels());
+        let mut notices = [proxy].into_iter().chain(for_containers).flat_map(|part| &part.notices);
+        let Flaw { level, subject, key, text, remedy } = (notices
+            .find_map(|notice| check.explain_notice(notice)))
+        .or_else(|| check.misspelt_flag())
+        .or_else(|| check.without_socket())
+        .or_else(|| check.refused_by_socket_proxy())
+        .or_else(|| check.on_worker())
+        .or_else(|| check.removed_features())
+        .or_else(|| check.old_flag_with_latest())
+        .or_else(|| check.on_other_nodes())?;
         Some(after.finding(&KIND, level, service, &[key], (text, remedy)).about(subject))
     };
-    after.proxies.iter().filter_map(check_proxy).collect()
+    after.proxies.iter().filter(|proxy| proxy.place == LabelPlace::Service).filter_map(check_proxy).collect()
 }
 
 /// The inputs for checking the settings of one proxy.
@@ -106,27 +115,7 @@ impl ProxyCheck<'_> {
                 claim(exits, &format!(": {culprit} is a flag of Traefik 1.")),
                 "Write --providers.swarm, or --providers.docker.swarmMode for Traefik 2.".to_owned(),
             ),
-            ProxyProblem::NoSwarmProvider => {
-                let is_needed = layout
-                    .routed
-                    .iter()
-                    .any(|routed| routed.is_enabled() && !routed.declared.routes.is_empty());
-                let flag = if proxy.settings.major == Some(2) {
-                    "--providers.docker.swarmMode"
-                } else {
-                    "--providers.swarm"
-                };
-                let is_alone = layout.proxies.iter().filter(|other| other.kind == proxy.kind).count() == 1;
-                (
-                    if is_needed && is_alone { level_if_known } else { Level::Warning },
-                    "command",
-                    format!(
-                        "{name} reads only the labels of containers on its own node, and no deploy.labels."
-                    )
-                    .into(),
-                    format!("Add {flag} to its command."),
-                )
-            }
+            ProxyProblem::NoSwarmProvider => return self.without_swarm_provider(),
             ProxyProblem::NoSocket if variable(self.service, "DOCKER_HOST").is_none() => (
                 level_if_known,
                 "volumes",
@@ -221,7 +210,9 @@ impl ProxyCheck<'_> {
             .filter_map(|mention| mention.callee)
             .find(|(callee, _)| is_socket_proxy(callee))?;
         let is_off = |name: &&str| variable(socket_proxy, name).is_none_or(|value| value == "0");
-        let missing: Vec<&str> = SOCKET_PROXY_NEEDS.into_iter().filter(is_off).collect();
+        let needs: &[&str] =
+            if self.proxy.reads_its_labels() { &SOCKET_PROXY_NEEDS } else { &["CONTAINERS"] };
+        let missing: Vec<&str> = needs.iter().copied().filter(is_off).collect();
         let socket_proxy_name = self.layout.name(socket_proxy);
         let text = format!(
             "{socket_proxy_name} does not let {} list the {}.",
@@ -277,9 +268,13 @@ impl ProxyCheck<'_> {
         if !layout.is_whole_cluster {
             lost.extend(self.removed_middlewares());
             if !old.settings.may_have_file && !proxy.settings.may_have_file {
-                lost.extend(self.removed_settings(&old.settings));
+                // Labels can rely only on the settings of a provider that has read them.
+                let for_containers = self.before.for_containers(old).zip(layout.for_containers(proxy));
+                let (old, new) = for_containers.filter(|_| !old.reads_its_labels()).unwrap_or((old, proxy));
+                lost.extend(self.removed_settings(&old.settings, &new.settings));
             }
-            if old.settings.reads_swarm_labels == Some(true)
+            if old.reads_its_labels()
+                && old.settings.reads_swarm_labels == Some(true)
                 && proxy.settings.reads_swarm_labels == Some(false)
             {
                 lost.push(format!("the labels {}", Spelling::Swarm.key("*")));
@@ -325,10 +320,9 @@ impl ProxyCheck<'_> {
         self.removed("middleware", &offered, &middlewares(self.layout))
     }
 
-    /// Describes what the `old` settings of the proxy provided, and the new ones do not.
+    /// Describes what the `old` settings of the proxy provided, and the `new` ones do not.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
-    fn removed_settings(&self, old: &ProxySettings) -> Vec<String> {
-        let new = &self.proxy.settings;
+    fn removed_settings(&self, old: &ProxySettings, new: &ProxySettings) -> Vec<String> {
         let mut lost = self.removed("entry point", &old.entry_points, &new.entry_points);
         lost.extend(self.removed("certificate resolver", &old.resolvers, &new.resolvers));
         lost.extend(match self.proxy.kind {
@@ -341,12 +335,16 @@ impl ProxyCheck<'_> {
             _ => self.removed("ingress network", &old.networks, &new.networks),
         });
         let is_constrained = new.constraints.is_some() && new.constraints != old.constraints;
+        // Without the provider for Swarm, only the tag shows the syntax of rules.
+        let has_provider = self.proxy.reads_its_labels() && self.old.is_some_and(Proxy::reads_its_labels);
+        let has_old_rules =
+            |settings: &ProxySettings| !settings.has_new_rules && (has_provider || settings.major.is_some());
         let changes = [
             (new.needs_enable && !old.needs_enable, &*format!("routes without {ENABLE}")),
             (is_constrained, "routes outside its new constraints"),
             (old.has_file_provider && !new.has_file_provider, "the provider for files"),
-            (new.has_new_rules && !old.has_new_rules, "rules in the syntax of Traefik 2"),
-            (old.has_new_rules && !new.has_new_rules, "rules in the syntax of Traefik 3"),
+            (new.has_new_rules && has_old_rules(old), "rules in the syntax of Traefik 2"),
+            (old.has_new_rules && has_old_rules(new), "rules in the syntax of Traefik 3"),
         ];
         lost.extend(changes.iter().filter(|(is_lost, _)| *is_lost).map(|(_, feature)| (*feature).to_owned()));
         lost

@@ -4,7 +4,7 @@ use sim_core::kernel::SortedSet;
 use sim_core::model::setup::RequestUrl;
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
-use crate::findings::reach::{self, Layout, Routed, full_name};
+use crate::findings::reach::{self, LabelPlace, Layout, Routed, full_name};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::specs::replicas;
 use crate::words::list;
@@ -51,7 +51,8 @@ fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
             lost_route(old, new, &name, [&urls_before, &urls_after], after)
                 .or_else(|| altered_router(old, new?, &name, &entry_points, after))
                 .or_else(|| no_longer_disabled(old, new, &name, after))?;
-        Some(after.finding(&KIND, level, service, &["deploy", "labels", &label], (text, remedy)))
+        let keys = new.map_or(old.place, |new| new.place).keys(&label);
+        Some(after.finding(&KIND, level, service, &keys, (text, remedy)))
     };
     before.routed.iter().filter_map(check_service).collect()
 }
@@ -206,8 +207,9 @@ fn no_longer_disabled(
     name: &str,
     layout: &Layout<'_>,
 ) -> Option<RouteChange> {
-    let may_expose =
-        layout.proxies.iter().any(|proxy| proxy.kind == old.kind && !proxy.settings.needs_enable);
+    let mut proxies = layout.proxies.iter().filter(|proxy| proxy.place == LabelPlace::Service);
+    let may_expose = old.place == LabelPlace::Service
+        && proxies.any(|proxy| proxy.kind == old.kind && !proxy.settings.needs_enable);
     let text = format!(
         "{name} loses {ENABLE}=false. Unless exposedByDefault is false, Traefik logs \"port is missing\" for it at each poll."
     );

@@ -55,9 +55,9 @@ fn conflict_finding(
         );
     }
     let texts = (text, remedy);
-    let candidates = rivals.iter().map(|rival| {
-        layout.finding(&KIND, level, rival.service, &["deploy", "labels", label], texts.clone())
-    });
+    let candidates = rivals
+        .iter()
+        .map(|rival| layout.finding(&KIND, level, rival.service, &rival.place.keys(label), texts.clone()));
     candidates.min_by_key(|finding| finding.keys.is_empty())
 }
 
@@ -137,10 +137,7 @@ fn name_conflict(
 fn same_rules(layout: &Layout<'_>) -> Vec<ReportedFinding> {
     let mut by_rule: SortedMap<_, Vec<(&Routed<'_>, &DeclaredRoute)>> = SortedMap::new();
     for routed in layout.routed.iter().filter(|routed| routed.is_enabled()) {
-        let defined_services: SortedSet<&String> = routed.used_ports().map(|port| &port.name).collect();
-        let leads_here =
-            |route: &&DeclaredRoute| route.service.iter().any(|name| defined_services.contains(name));
-        for route in routed.declared.routes.iter().filter(leads_here) {
+        for route in routed.declared.routes.iter().filter(|route| routed.leads_here(route)) {
             let Some(url) = route.urls.first().filter(|url| !url.host.is_empty()) else { continue };
             if route.kind == RouteKind::Http && !layout.is_unknown(&route.rule) {
                 let rule =

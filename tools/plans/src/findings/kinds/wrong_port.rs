@@ -5,7 +5,7 @@ use sim_core::model::command::ServiceCreate;
 use sim_core::proxy::DeclaredPort;
 
 use crate::findings::reach::mentions::{self, Mention};
-use crate::findings::reach::{self, Layout, Routed, full_name, listening};
+use crate::findings::reach::{self, LabelPlace, Layout, Routed, full_name, listening};
 use crate::findings::{Failing, Kind, Level, ReportedFinding, Topic};
 use crate::specs::{replicas, starts_first};
 use crate::words::list;
@@ -143,7 +143,7 @@ fn of_label(
             format!("{requests} get 502 unless it listens on {port}. Otherwise write {intended} in {label}.")
         }
     };
-    let keys = ["deploy", "labels", &declared.label];
+    let keys = routed.place.keys(&declared.label);
     let routes = routed
         .declared
         .routes
@@ -216,8 +216,9 @@ fn during_update(
     let service = routed.service;
     let name = layout.name(routed.service);
     let overlaps = replicas(&old.service.spec) != Some(1) || starts_first(&service.spec);
-    // Runs show it for a program whose ports are known.
+    // Runs show it for a program whose ports are known. An old container keeps its old labels.
     if !overlaps
+        || routed.place == LabelPlace::Containers
         || listening::is_same_program(old.service, service)
         || listening::of_image(old.service, before).is_some()
     {
@@ -314,6 +315,7 @@ fn of_call(
     let remedy = format!(
         "Services reach each other on the port of the container: write {intended}, unless it listens on {port}."
     );
-    let finding = layout.finding(&KIND, level, call.caller, &call.keys(), (text, remedy));
+    let finding =
+        call.doubt_if_shared(layout.finding(&KIND, level, call.caller, &call.keys(), (text, remedy)), layout);
     Some(finding.about(&format!("{} {port}", full_name(callee))))
 }

@@ -6,6 +6,7 @@ use sim_core::model::command::ServiceCreate;
 
 use super::{Layout, full_name};
 use crate::calls::{self, Call};
+use crate::findings::{Level, ReportedFinding};
 
 /// The text in place of the name of a variable if the host is in the command.
 const COMMAND: &str = "command";
@@ -36,6 +37,25 @@ impl Mention<'_> {
     pub(crate) fn place(&self, layout: &Layout<'_>) -> String {
         let setting = if self.setting == COMMAND { "The command" } else { &self.setting };
         format!("{setting} of {}", layout.name(self.caller))
+    }
+
+    /// Makes a finding about this host a warning at most, if its variable is from an env file that other services load too.
+    pub(crate) fn doubt_if_shared(
+        &self,
+        mut finding: ReportedFinding,
+        layout: &Layout<'_>,
+    ) -> ReportedFinding {
+        let caller = full_name(self.caller);
+        if !layout.prepared.is_some_and(|prepared| prepared.is_shared_variable(caller, &self.setting)) {
+            return finding;
+        }
+        finding.level = finding.level.min(Level::Warning);
+        let reason = format!(
+            "The variable is from an env file that other services load too, so {} may not use it.",
+            layout.name(self.caller)
+        );
+        finding.reasons.insert(0, reason);
+        finding
     }
 
     pub(crate) fn is_local(&self) -> bool {

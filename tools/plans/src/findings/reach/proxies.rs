@@ -4,20 +4,21 @@ use sim_core::internal::SortIndirect;
 use sim_core::kernel::SortedSet;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ProxyKind, ProxySetup, image_name};
-use sim_core::model::{ContainerSpec, ProxyProblem};
+use sim_core::model::{ContainerSpec, Labels, ProxyProblem};
 use sim_core::proxy::{Declared, DeclaredPort, DeclaredRoute, Notice, ProxySettings, Reviewer, RouteKind};
 
-use super::{Layout, full_name, networks};
+use super::{LabelPlace, Layout, full_name, networks};
 use crate::inputs::labels;
 use crate::inputs::users::label_proxy;
 use crate::specs::replicas;
 use crate::words::Names;
 
-/// A proxy that reads labels.
+/// A proxy that reads labels. A Traefik that may read those of containers is a second proxy with the same service.
 pub(crate) struct Proxy<'a> {
     pub(crate) kind: ProxyKind,
     /// None if it is assumed to run in another stack.
     pub(crate) service: Option<&'a ServiceCreate>,
+    pub(crate) place: LabelPlace,
     pub(crate) reviewer: Reviewer,
     pub(crate) settings: ProxySettings,
     /// True if its flags are all of its settings, and are known.
@@ -33,9 +34,11 @@ pub(crate) struct Routed<'a> {
     /// The index of its proxy in the layout. Of several proxies, it is the one with the fewest obstacles to the
     /// service.
     pub(super) proxy: usize,
-    /// What `deploy.labels` ask for.
+    /// Where that proxy reads its labels.
+    pub(crate) place: LabelPlace,
+    /// What those labels ask for.
     pub(crate) declared: Declared,
-    /// What the labels of its containers ask for.
+    /// What the labels of its containers ask for, if the proxy reads `deploy.labels`.
     pub(crate) misplaced: Declared,
     pub(crate) notices: Vec<Notice>,
 }
@@ -46,9 +49,19 @@ impl Proxy<'_> {
         let name = if self.kind == ProxyKind::Traefik { "Traefik" } else { "Caddy" };
         if self.service.is_some() { name.to_owned() } else { format!("{name} (assumed)") }
     }
+
+    /// False if Traefik lacks the provider for the labels in its `place`.
+    pub(crate) fn reads_its_labels(&self) -> bool {
+        self.notices.iter().all(|notice| notice.problem != ProxyProblem::NoSwarmProvider)
+    }
 }
 
 impl Routed<'_> {
+    /// The labels that its proxy reads.
+    pub(crate) fn labels(&self) -> &Labels {
+        self.place.labels(self.service)
+    }
+
     /// True if the service should get requests: its labels do not disable the proxy, and it is not scaled to zero.
     pub(crate) fn is_enabled(&self) -> bool {
         let enable = self.declared.enable.as_ref().or(self.misplaced.enable.as_ref());
@@ -84,7 +97,7 @@ impl Routed<'_> {
         self.declared.routes.iter().filter(has_name).collect()
     }
 
-    /// True if `deploy.labels` declare a route of `kind`.
+    /// True if its labels declare a route of `kind`.
     pub(crate) fn has_route(&self, kind: RouteKind) -> bool {
         self.declared.routes.iter().any(|route| route.kind == kind)
     }
@@ -95,6 +108,20 @@ impl Routed<'_> {
         let used: SortedSet<&str> =
             routes.iter().filter_map(|route| in_labels(route.service.as_ref()?)).collect();
         ports.iter().filter(move |port| used.contains(port.name.as_str()))
+    }
+
+    /// True if one of its routes leads to its own tasks. The labels of a container need no port for that.
+    pub(crate) fn leads_to_its_tasks(&self) -> bool {
+        self.declared.routes.iter().any(|route| self.leads_here(route))
+    }
+
+    /// True if one of its routes, `route`, leads to its own tasks.
+    pub(crate) fn leads_here(&self, route: &DeclaredRoute) -> bool {
+        let ports = &self.declared.ports;
+        match &route.service {
+            Some(service) => ports.iter().any(|port| in_labels(service) == Some(port.name.as_str())),
+            None => self.place == LabelPlace::Containers && ports.is_empty(),
+        }
     }
 
     /// `Requests for a.example and b.example`, or `Requests` if its rules name no host.
@@ -146,23 +173,32 @@ impl<'a> Proxy<'a> {
         let has_unknown_flag =
             container.args.iter().any(|word| layout.is_unknown(word.split('=').next().unwrap_or(word)));
         let is_known = service.is_some() && !settings.may_have_file && !has_unknown_flag;
-        Proxy { kind: setup.kind, service, reviewer, settings, is_known, notices: Vec::new() }
+        let place = LabelPlace::Service;
+        Proxy { kind: setup.kind, service, place, reviewer, settings, is_known, notices: Vec::new() }
+    }
+
+    /// The part of this proxy that reads the labels of containers. None if it certainly has none.
+    fn for_containers(&self, setup: &ProxySetup) -> Option<Self> {
+        let reviewer = Reviewer::for_containers(setup, &self.service?.spec.task.container)?;
+        let settings = reviewer.settings();
+        Some(Proxy { place: LabelPlace::Containers, reviewer, settings, notices: Vec::new(), ..*self })
     }
 
     /// What the labels of `service` ask of this proxy, whose index in the layout is `proxy_index`. `None` if no label
     /// is for it. The notices are left empty.
     fn read_labels(&self, service: &'a ServiceCreate, proxy_index: usize) -> Option<Routed<'a>> {
-        let service_labels = &service.spec.annotations.labels;
-        let declared = self.reviewer.declared(service_labels);
-        let misplaced = self.reviewer.declared(&service.spec.task.container.labels);
-        let is_for_proxy = |labels: &Declared| {
-            labels.enable.is_some() || labels.routes.len() + labels.ports.len() + labels.middlewares.len() > 0
+        let written = self.place.labels(service);
+        let declared = self.reviewer.declared(written);
+        let misplaced = match self.place {
+            LabelPlace::Service => self.reviewer.declared(LabelPlace::Containers.labels(service)),
+            LabelPlace::Containers => Declared::default(),
         };
-        let has_typo = self.kind == ProxyKind::Traefik && labels::misspelt(service_labels).is_some();
+        let has_typo = self.kind == ProxyKind::Traefik && labels::misspelt(written).is_some();
         (is_for_proxy(&declared) || is_for_proxy(&misplaced) || has_typo).then_some(Routed {
             service,
             kind: self.kind,
             proxy: proxy_index,
+            place: self.place,
             declared,
             misplaced,
             notices: Vec::new(),
@@ -172,12 +208,12 @@ impl<'a> Proxy<'a> {
     /// Simulates one poll. Returns the notices about each service of `layout` in order, and last those about the
     /// proxy itself.
     fn poll(&self, layout: &Layout<'_>) -> Vec<Vec<Notice>> {
-        let declared = |service: &&ServiceCreate| self.reviewer.declared(&service.spec.annotations.labels);
+        let declared = |service: &&ServiceCreate| self.reviewer.declared(self.place.labels(service));
         let middlewares = layout.services.iter().flat_map(|service| declared(service).middlewares);
         let defined: SortedSet<String> = middlewares.map(|(name, _)| name).collect();
         let without_external_middlewares = |service: &&ServiceCreate| {
             let mut service = (*service).clone();
-            let labels = &mut service.spec.annotations.labels;
+            let labels = self.place.labels_mut(&mut service);
             // Another stack may define a middleware, which must not hide what else is wrong with a router.
             for (_, names) in
                 labels.iter_mut().filter(|(key, _)| key.to_lowercase().ends_with(".middlewares"))
@@ -203,11 +239,20 @@ impl<'a> Proxy<'a> {
     }
 }
 
+/// True if labels ask the proxy for anything.
+fn is_for_proxy(labels: &Declared) -> bool {
+    labels.enable.is_some() || labels.routes.len() + labels.ports.len() + labels.middlewares.len() > 0
+}
+
 /// The proxies of a layout, with an assumed one of each kind that it lacks, and the services with labels for them.
 pub(super) fn review<'a>(layout: &Layout<'a>) -> (Vec<Proxy<'a>>, Vec<Routed<'a>>) {
-    let of_service =
-        |service: &&'a ServiceCreate| Some(Proxy::new(&setup_of(service, layout)?, Some(service), layout));
-    let mut proxies: Vec<Proxy<'a>> = layout.services.iter().filter_map(of_service).collect();
+    let mut proxies: Vec<Proxy<'a>> = Vec::new();
+    for &service in &layout.services {
+        let Some(setup) = setup_of(service, layout) else { continue };
+        let proxy = Proxy::new(&setup, Some(service), layout);
+        let for_containers = proxy.for_containers(&setup);
+        proxies.extend([proxy].into_iter().chain(for_containers));
+    }
     for kind in [ProxyKind::Traefik, ProxyKind::Caddy] {
         if proxies.iter().all(|proxy| proxy.kind != kind) {
             proxies.push(Proxy::new(&ProxySetup::new(kind), None, layout));
@@ -229,12 +274,16 @@ pub(super) fn review<'a>(layout: &Layout<'a>) -> (Vec<Proxy<'a>>, Vec<Routed<'a>
             all_routed.push(routed);
         }
     }
-    // Of several proxies of one kind, a service keeps the one with the fewest obstacles.
+    // Of several proxies of one kind, a service keeps the one that reads its routes with the fewest obstacles.
     all_routed.sort_indirect_by_key(|routed| {
         let has_notice = |problem| routed.notice(problem).is_some();
         let obstacles = (
+            routed.declared.routes.is_empty(),
+            !is_for_proxy(&routed.declared),
+            !proxies[routed.proxy].reads_its_labels(),
             has_notice(ProxyProblem::Constrained),
             has_notice(ProxyProblem::OtherNetwork),
+            routed.place == LabelPlace::Containers,
             routed.notices.len(),
         );
         (full_name(routed.service), routed.kind.name(), obstacles)

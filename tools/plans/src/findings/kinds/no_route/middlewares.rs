@@ -6,7 +6,7 @@ use sim_core::model::ProxyProblem;
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use super::{MISSING, RouteCheck};
-use crate::findings::reach::{Layout, in_labels};
+use crate::findings::reach::{LabelPlace, Layout, in_labels};
 use crate::findings::{Failing, Level, ReportedFinding};
 
 /// The names of the middlewares that the labels of any service define, before and after the change.
@@ -94,7 +94,10 @@ impl RouteCheck<'_> {
         let is_new = old_routes().any(|old| old.name == route.name)
             && old_routes().all(|old| !old.middlewares.contains(used));
         // In Traefik 3, `@docker` means the labels of containers.
-        let is_for_service_labels = !used.ends_with("@docker") || proxy.settings.major == Some(2);
+        let is_for_own_labels = match self.routed.place {
+            LabelPlace::Service => !used.ends_with("@docker") || proxy.settings.major == Some(2),
+            LabelPlace::Containers => !used.ends_with("@swarm"),
+        };
         Some(match in_labels(used) {
             // Which of `@swarm` and `@docker` works depends on the version.
             _ if is_defined && (proxy.service.is_some() || !is_new || !used.contains('@')) => {
@@ -112,7 +115,7 @@ impl RouteCheck<'_> {
             _ if is_new && !used.ends_with("@internal") => {
                 format!("These files do not define it. Check that {used} exists before you deploy.")
             }
-            Some(_) if proxy.service.is_some() && is_for_service_labels => {
+            Some(_) if proxy.service.is_some() && is_for_own_labels => {
                 "These files have the proxy, but do not define it. \
                  Unless another stack does, requests get 404."
                     .to_owned()
