@@ -297,3 +297,24 @@ timeline:
         &["No failure", "lacks replicas"],
     ));
 }
+
+#[test]
+fn a_health_check_that_always_passes_does_not_stop_a_bad_release() {
+    let stack = |tag: &str, check: &str| {
+        format!(
+            "x-swarm-sim: {{ managers: 3, workers: 0 }}
+services:
+  web:
+    image: shop/web:{tag}
+    ports: ['80:80']
+    healthcheck: {{ test: '{check}', interval: 10s }}
+    deploy: {{ replicas: 2, update_config: {{ order: start-first }} }}"
+        )
+    };
+    let transcript = |name: &str, check: &str| {
+        let folder = home(name, &[("old.yml", &stack("1", check)), ("new.yml", &stack("2", check))]);
+        sentences(&folder, &["audit old.yml", "plan old.yml new.yml"], &["release", "never becomes", "exits with"])
+    };
+    expect![].assert_eq(&transcript("passing-check", "exit 0"));
+    expect![].assert_eq(&transcript("asking-check", "curl -f http://localhost/"));
+}

@@ -1,7 +1,9 @@
 //! Questions about the spec of a service.
+use sim_core::internal::CheckVerdict;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::constraint::{Constraint, Operator};
+use sim_core::model::spec::HealthConfig;
 use sim_core::model::{
     ContainerSpec, HostId, RestartCondition, ServiceMode, ServiceSpec, Setup, UpdateOrder,
 };
@@ -75,6 +77,47 @@ pub(crate) fn has_check(setup: &Setup, spec: &ServiceSpec) -> bool {
         Some(word) => word != "NONE",
         None => setup.images.profile(&spec.task.container.image, HostId(0)).health.check.is_some(),
     }
+}
+
+/// True if the health check of a service passes even while its program does not listen.
+pub(crate) fn check_always_passes(setup: &Setup, spec: &ServiceSpec) -> bool {
+    CheckVerdict::on_usual_host(&spec.task.container, setup).is_some_and(|verdict| verdict.always_passes())
+}
+
+/// True if a health check keeps requests away from a task of the service whose program does not answer.
+pub(crate) fn has_effective_check(setup: &Setup, spec: &ServiceSpec) -> bool {
+    has_check(setup, spec) && !check_always_passes(setup, spec)
+}
+
+/// When the broken program of a service exits: 1 s after Swarm has taken it for running. None if it has a health check
+/// that asks the program, and so fails instead.
+pub(crate) fn time_of_exit(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration> {
+    let container = &spec.task.container;
+    let running_after = match CheckVerdict::on_usual_host(container, setup) {
+        None => SimDuration::ZERO,
+        Some(CheckVerdict::AlwaysPasses { takes }) => time_to_first_check(container.health.as_ref()?) + takes,
+        Some(
+            CheckVerdict::Described
+            | CheckVerdict::AsksProgram { .. }
+            | CheckVerdict::NeverPasses { .. }
+            | CheckVerdict::Unknown,
+        ) => return None,
+    };
+    Some(running_after + SimDuration::from_secs(1))
+}
+
+/// Docker checks every 5 s during a start period, and otherwise every 30 s, unless the check has intervals of its own.
+fn time_to_first_check(check: &HealthConfig) -> SimDuration {
+    let given = |time: Option<SimDuration>| time.filter(|time| !time.is_zero());
+    match given(check.start_period) {
+        Some(_) => given(check.start_interval).unwrap_or(SimDuration::from_secs(5)),
+        None => given(check.interval).unwrap_or(SimDuration::from_secs(30)),
+    }
+}
+
+/// True if the health check of a service fails whatever its program does.
+pub(crate) fn check_never_passes(setup: &Setup, spec: &ServiceSpec) -> bool {
+    CheckVerdict::on_usual_host(&spec.task.container, setup).is_some_and(|verdict| verdict.never_passes())
 }
 
 pub(crate) fn stop_grace_period(container: &ContainerSpec) -> SimDuration {

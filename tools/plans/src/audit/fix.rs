@@ -16,7 +16,7 @@ use super::room::Shortage;
 use super::rows::{Family, Row};
 use super::sharing::has_only_shared_data;
 use super::trial::{self, Outcome};
-use crate::specs::has_check;
+use crate::specs::has_effective_check;
 use crate::trial::in_parallel;
 
 /// A remedy that has helped.
@@ -95,7 +95,7 @@ pub(super) fn try_remedy(trials: &Trials<'_>, baseline: &[Case], row: Row) -> (V
             && row.remedy != Remedy::HealthCheck
             && subject
                 .as_ref()
-                .is_some_and(|name| !has_check(&trials.model.setup, &trials.model.services[name].spec))
+                .is_some_and(|name| !has_effective_check(&trials.model.setup, &trials.model.services[name].spec))
     };
     let unchecked = Row { remedy: Remedy::HealthCheck, ..part_of(&not_helped, &may_need_check) };
     if !unchecked.cases.is_empty() {

@@ -8,7 +8,7 @@ use sim_core::model::{Availability, HostId, ServiceMode, UpdateOrder};
 use super::events::{Event, Kind};
 use super::harm::{Case, Cause};
 use super::model::{Host, Model, Service};
-use crate::specs::{asks_for_role, has_check};
+use crate::specs::{asks_for_role, has_effective_check};
 
 /// The most managers that are advised.
 const MANAGERS_MAX: usize = 7;
@@ -127,7 +127,7 @@ impl Remedy {
             service.why_not_twice().is_none() && !service.has_host_port() && !service.starts_first();
         let lacks_only_check = service.why_not_twice().is_none()
             && service.starts_first()
-            && !has_check(&model.setup, &service.spec);
+            && !has_effective_check(&model.setup, &service.spec);
         match case.cause {
             Cause::LocalVolume | Cause::HostPath => if_single_replica(Remedy::Pin),
             Cause::InContainer => if_single_replica(Remedy::Volume),

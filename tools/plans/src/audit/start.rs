@@ -9,7 +9,7 @@ use scenarios::known_images::ImagesFile;
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
 use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::setup::image_name;
 use sim_core::model::{ServiceSpec, Setup, TaskState};
@@ -25,9 +25,12 @@ use crate::findings::accept::Acceptance;
 use crate::inputs::assumed::{eligible, is_open};
 use crate::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
 use crate::inputs::stated::StatedCluster;
-use crate::inputs::{required, shared_folders};
-use crate::specs::{existing, has_cluster_volume};
+use crate::inputs::{checks, required, shared_folders};
+use crate::specs::{existing, has_cluster_volume, time_of_exit};
 use crate::unknown::Unknown;
+
+/// When the program of a broken release exits, unless a health check that always passes would not have run by then.
+const EARLY_EXIT: SimDuration = SimDuration::from_secs(1);
 
 /// A cluster as its inputs describe it.
 #[derive(Clone, Default)]
@@ -147,8 +150,10 @@ impl Start {
         let specs: Vec<ServiceSpec> = existing(&with_values).map(|create| create.spec.clone()).collect();
         let assumed_sharing =
             shared_folders::assume(&mut with_values, &specs).map(|assumption| assumption.text);
+        checks::evaluate_in(&mut with_values);
         let shared_folders = &with_values.extensions().shared_folders;
         let mut file = scenario_of(&concealed_dump(input, &with_values));
+        checks::evaluate_in_scenario(&mut file["cluster"]);
         if !shared_folders.is_empty() {
             file["cluster"]["shared_folders"] = json!(shared_folders);
         }
@@ -181,13 +186,17 @@ impl Start {
         let specs: Vec<ServiceSpec> = services.iter().map(|service| service.create.spec.clone()).collect();
         let known = required::known_entries(assumed.unwrap_or(setup), &specs);
         let mut hosts: SortedMap<&str, SortedSet<&str>> = SortedMap::new();
+        let mut exit_times: SortedMap<&str, SimDuration> = SortedMap::new();
         for service in services {
+            let spec = &service.create.spec;
+            let exit_time = exit_times.entry(&spec.task.container.image).or_insert(EARLY_EXIT);
+            *exit_time = (*exit_time).max(time_of_exit(setup, spec).unwrap_or(EARLY_EXIT));
             let tasks = service
                 .tasks
                 .iter()
                 .filter(|task| task.state != TaskState::Rejected && task.state > TaskState::Pending);
             let names = tasks.filter_map(|task| setup.hosts.get(task.host)).map(|host| host.name.as_str());
-            hosts.entry(&service.create.spec.task.container.image).or_default().extend(names);
+            hosts.entry(&spec.task.container.image).or_default().extend(names);
         }
         for (image, hosts) in hosts {
             let written = given_images.get(image).or(given_images.get(image_name(image)));
@@ -203,10 +212,7 @@ impl Start {
             } else {
                 json!(Vec::from_iter(hosts))
             });
-            let mut broken = json!({ "cached": "none", "exit": { "code": 1, "after": "1s" } });
-            for key in ["health", "pull"].into_iter().filter(|key| entry.contains_key(*key)) {
-                broken[key] = entry[key].clone();
-            }
+            let broken = broken_entry(&entry, exit_times.get(image).copied().unwrap_or(EARLY_EXIT));
             self.bad_images.insert(bad_image(image, Kind::BrokenImage), broken);
             self.bad_images.insert(bad_image(image, Kind::MissingImage), json!({ "missing": true }));
             // Under a tag, `missing` would mean that the repository exists.
@@ -232,6 +238,20 @@ impl Start {
     }
 }
 
+/// The entry of `images` for a broken release of the image that `entry` describes. Its program exits after `exit_time`.
+fn broken_entry(entry: &Map<String, Value>, exit_time: SimDuration) -> Value {
+    let seconds = exit_time.as_millis().div_ceil(1_000);
+    let mut broken = json!({ "cached": "none", "exit": { "code": 1, "after": format!("{seconds}s") } });
+    for key in ["health", "pull"].into_iter().filter(|key| entry.contains_key(*key)) {
+        broken[key] = entry[key].clone();
+    }
+    // A program that has to outlast a check that always passes must not answer in that time.
+    if exit_time > EARLY_EXIT {
+        broken["health"]["healthy_after"] = json!(format!("{}s", seconds + 1));
+    }
+    broken
+}
+
 /// The dump of the input without values that may be secret. Assumed proxies have none, and stay as they are.
 fn concealed_dump(input: &Input, with_values: &Setup) -> Dump {
     let mut dump = input.dump.clone();
@@ -242,7 +262,9 @@ fn concealed_dump(input: &Input, with_values: &Setup) -> Dump {
         dump.services.extract_if(.., |service| input.is_assumed_proxy(&service.spec.name)).collect();
     let proxy_tasks: Vec<DumpedTask> =
         dump.tasks.extract_if(.., |task| input.is_assumed_proxy(&task.service_id)).collect();
-    let mut dump = Concealer::new(with_values).dump(dump, existing(with_values));
+    // Only the assumed cluster knows the ports of images, on which health checks depend.
+    let with_images = input.assumed_setup.as_deref().unwrap_or(with_values);
+    let mut dump = Concealer::new(with_images).dump(dump, existing(with_values));
     dump.services.extend(proxies);
     dump.tasks.extend(proxy_tasks);
     dump

@@ -16,7 +16,7 @@ use trials::internal::{
 
 use super::events::{Event, Kind};
 use super::model::Model;
-use crate::specs::has_check;
+use crate::specs::has_effective_check;
 use crate::trial::{Cause, failure_causes};
 
 /// Requests per second to each site.
@@ -263,7 +263,7 @@ impl<'a> Run<'a> {
         };
         self.outcome.broken = event.services.iter().filter(wants_broken_task).cloned().collect();
         self.outcome.looping = self.outcome.broken.clone();
-        self.outcome.looping.retain(|name| !has_check(&model.setup, &model.services[name].spec));
+        self.outcome.looping.retain(|name| !has_effective_check(&model.setup, &model.services[name].spec));
         for _ in 0..LONG_PATIENCE.as_secs() {
             if !self.outcome.looping.iter().any(|name| self.has_no_failed_request(name)) {
                 break;
