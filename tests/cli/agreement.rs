@@ -45,8 +45,8 @@ services:
     expect![[r#"
         $ audit s.yml (exit 1)
         2 WARNING If the node of ui fails or is drained, it is down for up to 50 s
-        $ storm s.yml --faults crash --runs 5 (exit 1)
-        home_ui, which has one replica, is down for 41 s
+        $ storm s.yml --faults crash --runs 10 (exit 1)
+        home_ui, which has one replica, is down for 50 s
         $ survive s.yml --seeds 0..1 --orders 1 (exit 0)
         It is back after 48 s
         $ size s.yml --keep 99.999% (exit 1)
@@ -109,7 +109,10 @@ fn a_path_that_looks_shared_loses_no_data_in_any_command() {
                 "left behind",
                 "from the name to be shared",
             ];
-            sentences(&folder, &[&command.replace("FILE", file)], &words)
+            let all = sentences(&folder, &[&command.replace("FILE", file)], &words);
+            // A storm also says what it looks for.
+            let found: Vec<&str> = all.lines().filter(|line| !line.starts_with("The search looks")).collect();
+            found.join("\n")
         };
         let (shared, local) = (about_data("s.yml"), about_data("local.yml"));
         assert!(shared.lines().count() == 2 && shared.contains("by all nodes: /mnt/shared"), "{shared}");
@@ -138,7 +141,8 @@ fn the_worst_case_is_on_the_leader_whatever_the_services_are_called() {
         Tried: down for up to 9 s
         4 WARNING If the node of worker fails or is drained, it is down for up to 61 s
         That time is for a node that is also the leader; otherwise it is up to 17 s
-        $ compare a.yml z.yml --seeds 0..6 (exit 2)
+        $ compare a.yml z.yml --seeds 0..6 (exit 0)
+        The loss of each host was tried with 5 placements: the services in common are affected about equally
     "#]]
     .assert_eq(&sentences(&folder, &lines, &["down for up to", "also the leader", "of each host"]));
 }
@@ -239,7 +243,6 @@ fn an_outage_that_outlasts_a_trial_is_not_said_to_be_permanent() {
     let lines = ["audit s.yml --workers 2", "survive s.yml --workers 2 --seeds 0..1 --orders 1"];
     expect![[r#"
         $ audit s.yml --workers 2 (exit 1)
-        Tried: down for more than 10 min, when the trial ended
         2 WARNING If the node of web fails, it is down for more than 20 min, when the trial ended
         3 WARNING If all hosts restart, web is down for more than 10 min, when the trial ended
         $ survive s.yml --workers 2 --seeds 0..1 --orders 1 (exit 0)
@@ -275,7 +278,8 @@ timeline:
     expect![[r#"
         $ storm dead.yaml --faults crash --runs 2 (exit 1)
         dead.yaml fails even without an added fault
-        $ storm frozen.yaml --faults kill_task --runs 1 (exit 0)
+        $ storm frozen.yaml --faults kill_task --runs 3 (exit 1)
+        web, which has one replica, is down for 5 s more than without the fault
         web is down for 120 s without any added fault, which does not count
         $ storm scaled.yaml --faults crash --runs 6 (exit 1)
         web stays at 3 replicas instead of 4
@@ -291,7 +295,11 @@ timeline:
   - { at: 0s, docker: service create -d --name agent --mode global app }
   - { at: 58s, fault: { crash: manager-1, for: 30s } }";
     let lines = ["storm s.yaml --faults drain --at-once 1 --runs 4"];
-    expect![].assert_eq(&sentences(
+    expect![[r#"
+        $ storm s.yaml --faults drain --at-once 1 --runs 4 (exit 0)
+        No failure of s.yaml in 4 of 12 single faults
+    "#]]
+    .assert_eq(&sentences(
         &home("repair", &[("s.yaml", scenario)]),
         &lines,
         &["No failure", "lacks replicas"],
@@ -313,8 +321,22 @@ services:
     };
     let transcript = |name: &str, check: &str| {
         let folder = home(name, &[("old.yml", &stack("1", check)), ("new.yml", &stack("2", check))]);
-        sentences(&folder, &["audit old.yml", "plan old.yml new.yml"], &["release", "never becomes", "exits with"])
+        let plan = run(&folder, &["plan", "-c", "new.yml", "--was", "old.yml", "--details"]).stdout;
+        let is_bad_release = |line: &&str| line.contains("never becomes") || line.contains("exits with");
+        let what_if = plan.lines().find(is_bad_release).expect("the plan tries a bad release");
+        let what_if = what_if.split_whitespace().collect::<Vec<_>>().join(" ");
+        format!("{}plan: {what_if}\n", sentences(&folder, &["audit old.yml"], &["release"]))
     };
-    expect![].assert_eq(&transcript("passing-check", "exit 0"));
-    expect![].assert_eq(&transcript("asking-check", "curl -f http://localhost/"));
+    expect![[r#"
+        $ audit old.yml (exit 1)
+        1 PROBLEM If a release exits at its start, web is down until an operator intervenes
+        Fix: failure_action: rollback, unless releases migrate a database
+        plan: shop/web:2 exits with an error after 11 s web: 0 of 2 46 %, never recovers pauses
+    "#]]
+    .assert_eq(&transcript("passing-check", "exit 0"));
+    expect![[r#"
+        $ audit old.yml (exit 0)
+        Fine: the loss of any other node; a drain of any node; a new leader is elected in 26 s; a cold start takes 26 s; a registry outage adds no downtime to a node failure or cold start; old tasks of web outlast a bad release, but the update stays paused until an operator intervenes
+        plan: shop/web:2 never becomes healthy web: 2 of 2 none pauses
+    "#]].assert_eq(&transcript("asking-check", "curl -f http://localhost/"));
 }

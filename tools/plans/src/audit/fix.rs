@@ -93,9 +93,9 @@ pub(super) fn try_remedy(trials: &Trials<'_>, baseline: &[Case], row: Row) -> (V
     let may_need_check = |subject: &Subject| {
         row.remedy.sets_start_first()
             && row.remedy != Remedy::HealthCheck
-            && subject
-                .as_ref()
-                .is_some_and(|name| !has_effective_check(&trials.model.setup, &trials.model.services[name].spec))
+            && subject.as_ref().is_some_and(|name| {
+                !has_effective_check(&trials.model.setup, &trials.model.services[name].spec)
+            })
     };
     let unchecked = Row { remedy: Remedy::HealthCheck, ..part_of(&not_helped, &may_need_check) };
     if !unchecked.cases.is_empty() {

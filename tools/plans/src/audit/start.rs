@@ -247,7 +247,7 @@ fn broken_entry(entry: &Map<String, Value>, exit_time: SimDuration) -> Value {
     }
     // A program that has to outlast a check that always passes must not answer in that time.
     if exit_time > EARLY_EXIT {
-        broken["health"]["healthy_after"] = json!(format!("{}s", seconds + 1));
+        broken["server"]["listens_after"] = json!(format!("{}s", seconds + 1));
     }
     broken
 }
