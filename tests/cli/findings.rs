@@ -55,8 +55,9 @@ fn findings_are_seen_in_runs() {
 #[test]
 fn every_kind_has_a_case_or_a_reason() {
     // A test of `plans` keeps this table equal to its list of kinds.
-    let rows =
-        include_str!("../../docs/reference/findings.md").lines().filter_map(|line| line.strip_prefix("| `"));
+    let table =
+        include_str!("../../docs/reference/findings.md").lines().take_while(|line| !line.starts_with("## "));
+    let rows = table.filter_map(|line| line.strip_prefix("| `"));
     let mut kinds: Vec<&str> = rows.filter_map(|row| row.split('`').next()).collect();
     let cases = files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/testdata/findings"));
     let cases = cases.iter().map(|name| name.trim_end_matches(".txt"));

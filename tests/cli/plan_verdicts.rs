@@ -1,9 +1,11 @@
-//! Verdicts of `plan` against their own runs, the cluster that a file states, and what `--fix` leaves alone.
+//! Verdicts of `plan` against their own runs, and the cluster that a file states.
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
 use serde_json::Value;
+
+mod fix;
 
 const DATABASE: &str = "image: postgres:16, environment: {POSTGRES_PASSWORD: x, V: VERSION}, volumes: ['data:/var/lib/postgresql/data']";
 const WEB: &str = "image: 'web:VERSION', ports: ['80:80']";
@@ -172,52 +174,6 @@ fn stated_nodes_keep_their_sizes_and_labels() {
 }
 
 #[test]
-fn fix_keeps_what_the_author_has_written() {
-    for more in [
-        "deploy: {update_config: {order: stop-first}}",
-        "volumes: ['data:/up'], deploy: {update_config: {order: start-first}}",
-    ] {
-        let change = Change::of("authored", ONE_NODE, &format!("{WEB}, {more}"));
-        let before = change.read("new.yml");
-        change.says("PLAN --fix", 0, &["Not written to new.yml", "a value that you have written"]);
-        assert_eq!(change.read("new.yml"), before);
-    }
-}
-
-#[test]
-fn fix_of_several_stacks_spares_shared_files_and_writes_all_or_nothing() {
-    let change = Change::of("shared", ONE_NODE, WEB);
-    let base = change.read("new.yml");
-    change.write("new.yml", &change.read("old.yml"));
-    change.write("prod.yml", "services:\n  app:\n    volumes: ['data:/up']\n");
-    let overlay = "services:\n  app:\n    user: test\n";
-    ["a.yml", "b.yml"].iter().for_each(|name| change.write(name, overlay));
-    for line in ["init", "add .", "-c user.name=test -c user.email=test@example.com commit -m old"] {
-        assert!(
-            Command::new("git")
-                .args(line.split(' '))
-                .current_dir(&change.0)
-                .output()
-                .unwrap()
-                .status
-                .success()
-        );
-    }
-    change.write("new.yml", &base);
-    let fix = "plan --was git:HEAD --fix --fail-on never plain=new.yml prod=new.yml,prod.yml a=new.yml,a.yml";
-    let mut permissions = fs::metadata(change.0.join("b.yml")).unwrap().permissions();
-    permissions.set_readonly(true);
-    fs::set_permissions(change.0.join("b.yml"), permissions).unwrap();
-    change.says(&format!("{fix} b=new.yml,b.yml"), 2, &["b.yml is read-only"]);
-    assert_eq!(change.read("a.yml"), overlay);
-    change.says(&format!("{fix} --accept outage:nobody"), 2, &["nobody"]);
-    assert_eq!(change.read("a.yml"), overlay);
-    change.says(fix, 0, &["Not written to new.yml, because prod reads it too", "Changed a.yml"]);
-    assert_eq!(change.read("new.yml"), base);
-    assert!(!change.says(fix, 0, &[]).contains("Changed"));
-}
-
-#[test]
 fn a_new_order_is_judged_although_no_task_is_replaced() {
     for (key, part) in [
         ("rollback_config", "In a rollback, two tasks"),
@@ -282,13 +238,6 @@ fn an_audit_agrees_about_the_password_and_the_stated_nodes() {
     let change = Change::of("audited", "x-swarm-sim: {managers: 1, workers: 2}", "image: postgres:16");
     let text = change.says("audit new.yml", 1, &["app has no task that lasts"]);
     assert!(!text.contains("(assumed") && !text.contains("assumed nodes"), "{text}");
-}
-
-#[test]
-fn fix_is_not_offered_again() {
-    let change = Change::of("offer", "", WEB);
-    change.says("PLAN", 0, &["--fix"]);
-    assert!(!change.says("PLAN --fix", 0, &[]).contains("--fix)"));
 }
 
 #[test]
@@ -551,15 +500,4 @@ fn a_shared_env_file_proves_no_call() {
     change.says("PLAN", 1, &["PROBLEM SEARCH_URL of web names search"]);
     leave_index("env_file: common.env, environment: ['WEB_INDEX_URL=http://search:9200']");
     change.says("PLAN", 1, &["PROBLEM WEB_INDEX_URL of web names search"]);
-}
-
-#[test]
-fn the_offer_to_fix_says_what_it_writes_if_a_risk_remains() {
-    let change = Change::of("partial-fix", "", WEB);
-    let stack = format!(
-        "volumes: {{data: {{}}}}\nservices:\n  db: {{{DATABASE}}}\n  web:\n    image: web:VERSION\n    ports: ['80:80']\n"
-    );
-    change.write("old.yml", &stack.replace("VERSION", "1"));
-    change.write("new.yml", &stack.replace("VERSION", "2"));
-    change.says("PLAN", 0, &["data is at risk", "(--details; --fix writes only start-first for web)"]);
 }

@@ -444,8 +444,9 @@ fn the_weakest_service_is_the_one_with_the_lowest_availability() {
         verdicts.next().map_or(ran.stderr.clone(), str::to_owned)
     };
     let hidden = answer("99.9%", "3");
+    // It loses five minutes twice a day: with its own node, and when that node counts as down after the loss of the leader.
     assert!(
-        hidden.starts_with("Not even 3 workers") && hidden.contains("db is available only 99.5"),
+        hidden.starts_with("Not even 3 workers") && hidden.contains("db is available only 99.28"),
         "{hidden}"
     );
     let too_few = answer("99.999%", "1");

@@ -106,7 +106,12 @@ fn no_rollback_is_advised_for_a_service_that_may_use_a_database() {
     ] {
         let audit = audit_of_web("rollback", keys, others);
         assert!(!rolls_back(&audit), "{keys}{others}");
-        assert_has(&risk(&audit, "no-rollback", "s_web")["fix"]["text"], "a health check");
+        let risk = risk(&audit, "no-rollback", "s_web");
+        match keys.contains("--migrate") {
+            // Two tasks that migrate must not run at once, so start-first is no advice either.
+            true => assert_has(&risk["why_no_fix"], "it may use a database"),
+            false => assert_has(&risk["fix"]["text"], "a health check"),
+        }
     }
     let mut concealed = web();
     concealed["TaskTemplate"]["ContainerSpec"]["Env"] =

@@ -366,6 +366,10 @@ impl<'a> Wording<'a> {
         }
         let elsewhere = self.row.cases.iter().filter(|case| !loses_leader(&self.events[case.event]));
         let longest = span(SimDuration::from_secs(elsewhere.filter_map(|case| case.harm.seconds()).max()?));
+        if self.row.worst().harm.seconds().is_some_and(|worst| span(SimDuration::from_secs(worst)) == longest)
+        {
+            return None;
+        }
         Some(format!(" That time is for a node that is also the leader; otherwise it is up to {longest}."))
     }
 

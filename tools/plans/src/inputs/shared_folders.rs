@@ -62,6 +62,7 @@ fn mount_point(path: &str) -> Option<String> {
         None => return None,
     };
     let folder = folders[..=last].join("/");
-    // A template or a variable stands for folders that are not known.
-    (!folder.contains(['{', '$'])).then_some(folder)
+    // A template or a variable stands for folders that are not known, and the address of a share can have a password.
+    let is_plain = |character: char| character.is_alphanumeric() || "/-_. ".contains(character);
+    folder.chars().all(is_plain).then_some(folder)
 }
