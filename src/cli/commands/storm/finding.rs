@@ -107,8 +107,7 @@ impl Finding {
 
         let faults = base.words(case);
         if base.survival.is_empty() {
-            let lines =
-                broken.iter().map(|index| base.scenario.expectations[*index].at.line as usize).collect();
+            let lines = broken.iter().map(|index| base.scenario.expectations[*index].at.line).collect();
             let failures = failed_expectations(base, &broken, &outcome);
             return Finding { failures, services: Vec::new(), lines, faults, causes };
         }
