@@ -142,7 +142,7 @@ fn the_worst_case_is_on_the_leader_whatever_the_services_are_called() {
         4 WARNING If the node of worker fails or is drained, it is down for up to 61 s
         That time is for a node that is also the leader; otherwise it is up to 17 s
         $ compare a.yml z.yml --seeds 0..6 (exit 0)
-        The loss of each host was tried with 5 placements: the services in common are affected about equally
+        The loss of each host was tried with 5 placements: the services in common are down about equally long
     "#]]
     .assert_eq(&sentences(&folder, &lines, &["down for up to", "also the leader", "of each host"]));
 }
@@ -339,4 +339,40 @@ services:
         Fine: the loss of any other node; a drain of any node; a new leader is elected in 26 s; a cold start takes 26 s; a registry outage adds no downtime to a node failure or cold start; old tasks of web outlast a bad release, but the update stays paused until an operator intervenes
         plan: shop/web:2 never becomes healthy web: 2 of 2 none pauses
     "#]].assert_eq(&transcript("asking-check", "curl -f http://localhost/"));
+}
+
+#[test]
+fn an_audit_names_the_faults_that_only_a_storm_tries() {
+    let stack = "services:
+  web: { image: nginx, deploy: { restart_policy: { condition: on-failure } } }
+  db: { image: 'postgres:16', environment: [POSTGRES_PASSWORD=x], volumes: ['/mnt/nfs/db:/var/lib/postgresql/data'] }";
+    let lines = ["audit s.yml", "storm s.yml --faults stop --runs 16", "storm s.yml --faults cut --runs 16"];
+    let words = ["Not tried", "home_web, which", "home_db, which"];
+    expect![[r#"
+        $ audit s.yml (exit 0)
+        Not tried: an orderly stop of docker, after which `on-failure` may not restart web (storm --faults stop)
+        Not tried: a network partition, in which two tasks of db may write to shared data (storm --faults cut)
+        $ storm s.yml --faults stop --runs 16 (exit 1)
+        home_db, which has one replica, is down for 66 s
+        home_web, which has one replica, is down for 19 s
+        $ storm s.yml --faults cut --runs 16 (exit 1)
+        home_db, which has one replica, loses its data and is down for 10 s
+    "#]].assert_eq(&sentences(&home("untried", &[("s.yml", stack)]), &lines, &words));
+}
+
+#[test]
+fn a_health_check_keeps_requests_from_a_replica_that_is_starting() {
+    let stack = "services: { ui: { image: 'kibana:8.15.0', ports: ['5601:5601'], deploy: { replicas: 2 } } }";
+    let words = ["requests to it fail", "before it listens", "Fix: a health check", "Tried: some"];
+    expect![[r#"
+        $ audit s.yml --workers 0 (exit 1)
+        2 NOTE If a node of ui fails or is drained, some requests to it fail for up to 91 s
+        Requests go to a lost task for a while, and to a new one before it listens, as no health check asks the program
+        Fix: a health check that succeeds when the program answers
+        Tried: some requests fail for up to 3 s
+    "#]].assert_eq(&sentences(
+        &home("early", &[("s.yml", stack)]),
+        &["audit s.yml --workers 0"],
+        &words,
+    ));
 }

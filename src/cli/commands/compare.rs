@@ -5,6 +5,7 @@ use std::path::Path;
 
 use scenarios::ScenarioOptions;
 use sim_core::model::setup::Ties;
+use sweeps::internal::assumption_lines;
 use sweeps::{MIN_SAMPLES, Runner, Varied, compare_losses, compare_results};
 
 use super::sweep::{new_sweep, run_seeds};
@@ -60,9 +61,16 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
         }
         let changes = changes.into_iter().map(|(name, value)| Varied { name, values: vec![value] }).collect();
         let sweep = new_sweep(&source, side.file, changes, *ties, seeds.clone())?;
-        Ok::<_, CliError>(Runner::new(sweep)?)
+        let runner = Runner::new(sweep)?;
+        let scenario = runner.first_scenario().filter(|_| source.is_stack);
+        let assumptions = scenario.map(|scenario| assumption_lines(scenario, source.has_assumed_labels));
+        Ok::<_, CliError>((runner, assumptions.unwrap_or_default()))
     };
-    let runners = [runner(&sides[0], &first, true)?, runner(&sides[1], &second, false)?];
+    let (first_runner, mut assumptions) = runner(&sides[0], &first, true)?;
+    let (second_runner, mut further) = runner(&sides[1], &second, false)?;
+    further.retain(|assumption| !assumptions.contains(assumption));
+    assumptions.append(&mut further);
+    let runners = [first_runner, second_runner];
     let run = |runner| run_seeds(runner, seeds.clone(), *jobs, &mut |_| Ok(()));
     let names = sides.each_ref().map(|side| side.changes.unwrap_or(side.file));
     output::print_plain(&compare_results(names, [&run(&runners[0])?, &run(&runners[1])?]))?;
@@ -73,10 +81,6 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
             "Replica time is summed over the replicas, so more of them take more of it to start.\n\n{losses}"
         ))?;
     }
-    let stacks = runners.iter().filter(|runner| runner.sweep().is_stack);
-    let mut assumptions: Vec<String> =
-        stacks.filter_map(|runner| sweeps::assumptions(runner.first_scenario()?)).collect();
-    assumptions.dedup();
     assumptions.iter().try_for_each(|assumption| output::print_plain(&format!("{assumption}\n")))?;
     if stack {
         output::print_remark(

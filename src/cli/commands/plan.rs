@@ -150,7 +150,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         && (arguments.format, arguments.fail_on) == (PlanFormat::Text, FailOn::Problem)
     {
         output::print_remark(
-            "The exit code is 1 for a pre-existing problem. `--fail-on new` counts only new ones.",
+            "The exit code is 1 for a pre-existing problem, which `--details` names. `--fail-on new` counts only new ones.",
         );
     }
     Ok(if has_failed { ExitStatus::Failed } else { ExitStatus::Passed })

@@ -1,5 +1,6 @@
 //! Four properties of the commands that try events on a stack.
 mod advice;
+mod files;
 mod stack;
 
 use std::collections::BTreeMap;
@@ -28,10 +29,14 @@ struct Project {
 
 impl Project {
     fn new(test: &str, seed: u64, stack: &Stack) -> Self {
+        Project::with_text(test, seed, &stack.text())
+    }
+
+    fn with_text(test: &str, seed: u64, text: &str) -> Self {
         let root = folder(&format!("agreement-{test}-{seed}"));
         let project = Project { folder: root.join("shop"), root };
         fs::create_dir_all(&project.folder).expect("the folder is writable");
-        project.write("shop.yml", stack);
+        fs::write(project.folder.join("shop.yml"), text).expect("the folder is writable");
         project
     }
 
@@ -189,37 +194,43 @@ fn check_figure(
     (!is_confirmed).then(|| format!("{file}: {service} is said to be down {claim}, but is for {longer} s"))
 }
 
+/// The figures of an audit and a storm that longer runs of their scenarios contradict.
+fn unconfirmed_figures(project: &Project, audit: &Value, storm: &Value) -> Vec<String> {
+    let mut wrong = Vec::new();
+    for risk in items(&audit["risks"]) {
+        let case = &risk["cases"][0];
+        let Some(downtime) =
+            seconds(&case["downtime_ns"]).filter(|time| *time > 0.0 && case["harm"] == "down")
+        else {
+            continue;
+        };
+        let file = format!("runs/{}", risk["scenario"]["file"].as_str().expect("a name"));
+        // After an outage of the registry, the scenario leaves the lost node off.
+        let waits_for_node = case["registry_away"] == true && risk["code"] == "no-room";
+        let is_lasting = case["until"] == "operator" || waits_for_node;
+        if risk["code"] != "host-port-moves" && case["until_assumed"] == false {
+            wrong.extend(check_figure(project, &file, &case["service"], downtime, is_lasting));
+        }
+    }
+    for finding in items(&storm["findings"]) {
+        let failure = &finding["services"][0];
+        let file = finding["scenario"].as_str().expect("a path");
+        let downtime = seconds(&failure["downtime_ns"]).expect("a time");
+        let is_lasting = failure["unfinished"] == true && failure["lacks_replicas"] == true;
+        if failure["unfinished"] == false || is_lasting {
+            wrong.extend(check_figure(project, file, &failure["service"], downtime, is_lasting));
+        }
+    }
+    wrong
+}
+
 #[test]
 fn a_run_that_is_five_times_as_long_confirms_each_figure() {
     check_all(seeds(STACKS), |seed| {
         let project = Project::new("longer", seed, &Stack::generate(seed));
-        let mut wrong = Vec::new();
         let audit = project.json("audit shop.yml --scenarios runs");
-        for risk in items(&audit["risks"]) {
-            let case = &risk["cases"][0];
-            let Some(downtime) =
-                seconds(&case["downtime_ns"]).filter(|time| *time > 0.0 && case["harm"] == "down")
-            else {
-                continue;
-            };
-            let file = format!("runs/{}", risk["scenario"]["file"].as_str().expect("a name"));
-            // After an outage of the registry, the scenario leaves the lost node off.
-            let waits_for_node = case["registry_away"] == true && risk["code"] == "no-room";
-            let is_lasting = case["until"] == "operator" || waits_for_node;
-            if risk["code"] != "host-port-moves" && case["until_assumed"] == false {
-                wrong.extend(check_figure(&project, &file, &case["service"], downtime, is_lasting));
-            }
-        }
         let storm = project.json("storm shop.yml --at-once 1 --runs 12");
-        for finding in items(&storm["findings"]) {
-            let failure = &finding["services"][0];
-            let file = finding["scenario"].as_str().expect("a path");
-            let downtime = seconds(&failure["downtime_ns"]).expect("a time");
-            let is_lasting = failure["unfinished"] == true && failure["lacks_replicas"] == true;
-            if failure["unfinished"] == false || is_lasting {
-                wrong.extend(check_figure(&project, file, &failure["service"], downtime, is_lasting));
-            }
-        }
+        let wrong = unconfirmed_figures(&project, &audit, &storm);
         project.finish(wrong)
     });
 }

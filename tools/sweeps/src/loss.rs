@@ -91,7 +91,7 @@ pub fn compare_losses(names: [&str; 2], scenarios: [&Scenario; 2]) -> String {
     }
     let tried = format!("The loss of each host was tried with {}", counted(SEEDS, "placement"));
     match table.is_empty() {
-        true => format!("{tried}: the services in common are affected about equally.\n"),
+        true => format!("{tried}: the services in common are down about equally long.\n"),
         false => format!("{table}\n{tried}.\n"),
     }
 }

@@ -92,12 +92,12 @@ pub(super) fn try_remedy(trials: &Trials<'_>, baseline: &[Case], row: Row) -> (V
     // Without a health check, start-first stops the old task as soon as the broken one has started.
     let may_need_check = |subject: &Subject| {
         row.remedy.sets_start_first()
-            && row.remedy != Remedy::HealthCheck
+            && row.remedy != Remedy::HealthCheckStartFirst
             && subject.as_ref().is_some_and(|name| {
                 !has_effective_check(&trials.model.setup, &trials.model.services[name].spec)
             })
     };
-    let unchecked = Row { remedy: Remedy::HealthCheck, ..part_of(&not_helped, &may_need_check) };
+    let unchecked = Row { remedy: Remedy::HealthCheckStartFirst, ..part_of(&not_helped, &may_need_check) };
     if !unchecked.cases.is_empty() {
         let (rows, further_trials) = try_remedy(trials, baseline, unchecked);
         parts.extend(rows);

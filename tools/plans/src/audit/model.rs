@@ -43,6 +43,8 @@ pub(super) struct Model {
     pub(super) settled_at: u64,
     /// True if the cluster is assumed for stack files, and false for a dump.
     pub(super) is_assumed: bool,
+    /// True if it has too many nodes for requests.
+    pub(super) is_large: bool,
     /// The hosts that are up.
     pub(super) hosts: Vec<Host>,
     /// The number of managers, up or not.
@@ -101,6 +103,8 @@ pub(super) struct Service {
     pub(super) is_judged: bool,
     pub(super) is_proxy: bool,
     pub(super) has_data: bool,
+    /// True if its tasks find the same data on all nodes.
+    pub(super) has_shared_data: bool,
     /// True if a new task could start on a different node from its volume or folder.
     pub(super) can_leave_data: bool,
     /// Where it runs and ran, if the dump does not show that its node is the one with its data.
@@ -164,10 +168,12 @@ impl Model {
         let mut setup = start.setup()?;
         let is_large = setup.hosts.len() > NODES_WITH_REQUESTS;
         setup.until = SimTime::FAR_FUTURE;
-        setup.expects_traffic = !is_large;
-        setup.without_gossip = is_large;
         let users = Users::of("", &existing_services(&setup), &setup);
         let sites = sites(&users);
+        // Gossip takes every task to every node, which only requests and programs that look for others notice.
+        let is_gossip_noticed = !sites.is_empty() || !setup.extensions().needs.is_empty();
+        setup.without_gossip = is_large || !is_gossip_noticed;
+        setup.expects_traffic = !setup.without_gossip;
         for site in &sites {
             setup.extensions_mut().urls.extend(site.url.clone().map(|url| (site.source.clone(), url)));
         }
@@ -185,6 +191,7 @@ impl Model {
         let latest = long_run.as_ref().map_or(&cluster, |long_run| &long_run.cluster);
         let mut model = Model {
             is_assumed: input.is_assumed,
+            is_large,
             hosts: ready_hosts(&cluster, &setup),
             managers: setup.managers().count(),
             services: services(&cluster, &setup, &with_values, &input, long_run.as_ref()),
@@ -482,8 +489,8 @@ fn services(
         let hosts = trial::hosts_of(cluster, name);
         let eligible: Vec<String> =
             eligible_nodes(stored, store, view.seed()).map(|node| name_of(node.host)).collect();
-        let has_local_data =
-            cluster.volumes().replicas_of(name).any(|replica| sharing::is_local(replica.copy.storage));
+        let storages = || cluster.volumes().replicas_of(name).map(|replica| replica.copy.storage);
+        let has_local_data = storages().any(sharing::is_local);
         let service = Service {
             id: stored.id,
             can_leave_data: has_local_data && eligible.iter().any(|host| !hosts.contains(host)),
@@ -495,6 +502,7 @@ fn services(
             is_judged: false,
             is_proxy: label_proxy(spec, setup).is_some(),
             has_data: keeps_data(setup, spec),
+            has_shared_data: storages().any(sharing::is_shared),
             is_database: second_writer.is_some_and(|writer| writer != SecondWriter::Shares)
                 && !matches!(known, Some("redis" | "valkey")),
             must_run_once: must_run_once(&create.spec, setup),

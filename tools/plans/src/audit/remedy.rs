@@ -1,7 +1,7 @@
 //! What may help against a cause, as docker commands. Nothing here starts a second task of a service with data, or moves one.
 use scenarios::advice::internal::has_socket;
 use scenarios::shell::quote;
-use sim_core::kernel::SortedSet;
+use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::spec::MountKind;
 use sim_core::model::{Availability, HostId, ServiceMode, UpdateOrder};
 
@@ -70,8 +70,10 @@ pub(super) enum Remedy {
     RollbackStartFirst,
     /// Only `start-first`, where a rollback is not safe.
     StartFirst,
-    /// A health check and `start-first`, so that an old task stays until its successor answers.
+    /// A health check, so that a task counts as running only once it answers.
     HealthCheck,
+    /// A health check and `start-first`, so that an old task stays until its successor answers.
+    HealthCheckStartFirst,
     Withheld(Reason),
 }
 
@@ -125,9 +127,10 @@ impl Remedy {
         };
         let can_start_first =
             service.why_not_twice().is_none() && !service.has_host_port() && !service.starts_first();
-        let lacks_only_check = service.why_not_twice().is_none()
-            && service.starts_first()
-            && !has_effective_check(&model.setup, &service.spec);
+        // With start-first, a health check lets the old and the new task overlap for longer.
+        let may_overlap = service.why_not_twice().is_none() || !service.has_data && service.hosts.len() > 1;
+        let lacks_only_check =
+            may_overlap && service.starts_first() && !has_effective_check(&model.setup, &service.spec);
         match case.cause {
             Cause::LocalVolume | Cause::HostPath => if_single_replica(Remedy::Pin),
             Cause::InContainer => if_single_replica(Remedy::Volume),
@@ -163,6 +166,7 @@ impl Remedy {
             Cause::NoRollback if service.may_migrate_data => Remedy::Withheld(Reason::MayMigrateData),
             Cause::NoRollback => Remedy::Rollback,
             Cause::SlowRollback => if_safe_twice(Remedy::Withheld(Reason::NoneKnown)),
+            Cause::StaleRoute if may_overlap && service.gets_requests_too_early(model) => Remedy::HealthCheck,
             Cause::SharedByReplicas => Remedy::Withheld(Reason::DataPerReplica),
             Cause::HostPort
             | Cause::SingleReplica
@@ -179,7 +183,7 @@ impl Remedy {
     }
 
     pub(super) fn sets_start_first(self) -> bool {
-        matches!(self, Remedy::RollbackStartFirst | Remedy::StartFirst | Remedy::HealthCheck)
+        matches!(self, Remedy::RollbackStartFirst | Remedy::StartFirst | Remedy::HealthCheckStartFirst)
     }
 
     /// True if it ties a service to its node. Any update may replace a task, so one that could leave its data needs that.
@@ -208,12 +212,8 @@ impl Remedy {
             Remedy::Rollback => "--update-failure-action rollback".to_owned(),
             Remedy::RollbackStartFirst => format!("--update-failure-action rollback {START_FIRST}"),
             Remedy::StartFirst => START_FIRST.to_owned(),
-            Remedy::HealthCheck => {
-                let program =
-                    &model.setup.images.profile(&service.spec.task.container.image, HostId(0)).server;
-                let start_period = program.listens_after.times(3).as_secs().max(START_PERIOD_MIN);
-                format!("--health-interval 5s --health-start-period {start_period}s {START_FIRST}")
-            }
+            Remedy::HealthCheck => health_flags(model, service),
+            Remedy::HealthCheckStartFirst => format!("{} {START_FIRST}", health_flags(model, service)),
             Remedy::Promote | Remedy::Withheld(_) => return None,
         };
         let order = (self == Remedy::StopFirst || self.adds_stop_first(service)).then_some(STOP_FIRST);
@@ -223,7 +223,8 @@ impl Remedy {
             service: name.to_owned(),
             flags: flags.map(str::to_owned).collect(),
             pin,
-            health_command: (self == Remedy::HealthCheck).then_some(TRIED_CHECK),
+            health_command: matches!(self, Remedy::HealthCheck | Remedy::HealthCheckStartFirst)
+                .then_some(TRIED_CHECK),
             sets_start_first: self.sets_start_first(),
             takes_room: matches!(self, Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread)
                 && service.reserves(),
@@ -235,6 +236,12 @@ impl Remedy {
         service.overlaps_on_data()
             && (self.pins(service) || self.leaves_data_behind() || self == Remedy::Restart)
     }
+}
+
+/// The flags for the times of a health check, which leave the program enough time to start.
+fn health_flags(model: &Model, service: &Service) -> String {
+    let start_period = service.time_to_listen(model).times(3).as_secs().max(START_PERIOD_MIN);
+    format!("--health-interval 5s --health-start-period {start_period}s")
 }
 
 /// The flags that mount a named volume at each data path of the image that has none. None if the paths are not known.
@@ -333,6 +340,16 @@ impl Service {
             && self.tying_constraints().is_empty()
             && !self.has_data
             && self.spec.mode != ServiceMode::Global
+    }
+
+    /// The time from the start of its program until that listens.
+    fn time_to_listen(&self, model: &Model) -> SimDuration {
+        model.setup.images.profile(&self.spec.task.container.image, HostId(0)).server.listens_after
+    }
+
+    /// True if a new task gets requests before its program listens.
+    pub(super) fn gets_requests_too_early(&self, model: &Model) -> bool {
+        !self.time_to_listen(model).is_zero() && !has_effective_check(&model.setup, &self.spec)
     }
 
     /// Why two of its tasks should not run at once, if they do not already.

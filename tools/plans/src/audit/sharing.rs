@@ -10,6 +10,11 @@ pub(super) fn is_local(storage: Storage) -> bool {
     matches!(storage, Storage::NamedVolume | Storage::HostPath)
 }
 
+/// True for data that any node can open.
+pub(super) fn is_shared(storage: Storage) -> bool {
+    matches!(storage, Storage::NetworkShare | Storage::SharedFolder)
+}
+
 /// The volumes and paths to which a service can write, each with its kind of storage.
 fn writable_places<'a>(
     setup: &'a Setup,

@@ -1,26 +1,23 @@
 //! Puts the rows, what is broken already, what is fine and what is assumed into an [`Audit`].
-use reports::{counted, plural};
-use scenarios::dump::internal::node_names;
-use scenarios::known_images;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
-use sim_core::model::ServiceSpec;
+mod caveats;
 
+use reports::plural;
+use scenarios::dump::internal::node_names;
+use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
+
+use self::caveats::{assumptions, caveats};
 use super::events::{Event, Kind};
 use super::fix::Fix;
 use super::harm::{self, Case, Harm, Length};
 use super::model::{Host, Model};
 use super::remedy::PLACEHOLDER_CHECK;
 use super::rows::{self, Row};
-use super::trial::{self, Outcome, RATE, REQUEST_TIMEOUT};
+use super::trial::{self, Outcome};
 use super::wording::{self, Wording};
 use super::{Audit, Risk, RiskCase, RiskFix, Trials, scenario};
 use crate::findings::Level;
-use crate::inputs::{NODES_WITH_REQUESTS, shown};
 use crate::words::{Names, list, plain, span};
 
-/// The most unknown values that the caveats name.
-const UNKNOWN_MAX: usize = 4;
 /// The seconds that gossip needs to spread the addresses of new tasks, unless a node misses them.
 const GOSSIP_TIME: u64 = 10;
 
@@ -428,84 +425,4 @@ fn unseen_loops<'a>(trials: &'a Trials<'_>, cases: &[Case]) -> Vec<&'a String> {
         outcome.looping.iter().filter(move |name| !has_case(name))
     });
     looping.filter(|name| trials.model.services[*name].has_users).collect()
-}
-
-/// Sentences about what the audit has left out or could not know.
-fn caveats(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
-    let model = trials.model;
-    let mut caveats: Vec<String> =
-        model.input.stated.ignored.iter().map(|ignored_key| ignored_key.text.clone()).collect();
-    caveats.extend(super::broken::caveats(model));
-    caveats.extend(model.names().any(unseen_loops(trials, cases)).map(|names| {
-        format!("A bad release leaves tasks of {names} in a crash loop. No request of the trial failed, but with more traffic some can.")
-    }));
-    caveats.extend(model.start.assumed_sharing.clone());
-    caveats.extend(unchecked_data(model));
-    caveats.extend(ColdStart::of(trials, cases).and_then(|cold_start| cold_start.caveat(model)));
-    caveats.extend(model.input.accepted.mistakes.iter().cloned());
-    caveats.extend(
-        model
-            .names()
-            .any(&trials.untried_on_leader)
-            .map(|names| format!("Not tried on the leader, whose loss takes longest: {names}.")),
-    );
-    let unknown = model.input.unknown.all().len();
-    caveats.extend(match unknown {
-        0..=UNKNOWN_MAX => unknown_sentence(model),
-        _ => Some(format!("{unknown} variables or files are unknown (--env-file sets variables).")),
-    });
-    if model.setup.without_gossip {
-        caveats.push(format!("With more than {NODES_WITH_REQUESTS} nodes, no requests are sent."));
-    }
-    let losses = trials.events.iter().filter(|event| event.kind == Kind::Loss && !event.lacks_registry);
-    let skipped = losses.map(|event| event.alike.len() as u64).sum::<u64>();
-    if skipped > 0 && !model.is_assumed {
-        let hosts = counted(skipped, "host");
-        caveats.push(format!(
-            "Not tried: {hosts} with the same role and the same kinds of tasks as one that was."
-        ));
-    }
-    if trials.outcomes.iter().any(|outcome| outcome.is_refused) {
-        caveats.push(
-            "Docker refused a command of a trial, so some drains or releases were not tried.".to_owned(),
-        );
-    }
-    caveats
-}
-
-/// A sentence that names the services which may keep data in their containers unnoticed, the likeliest first.
-fn unchecked_data(model: &Model) -> Option<String> {
-    let mut unchecked: Vec<_> =
-        model.services.iter().filter(|(_, service)| service.is_judged && !service.has_data).collect();
-    unchecked.retain(|(_, service)| {
-        let image = &service.spec.task.container.image;
-        known_images::of_reference(image).is_none() && model.setup.extensions().data_of(image).is_none()
-    });
-    unchecked.sort_indirect_by_key(|(_, service)| !service.must_run_once);
-    let names = model.names().any(unchecked.into_iter().map(|(name, _)| name))?;
-    Some(format!("Not checked for data (unknown image, no volume): {names}."))
-}
-
-fn unknown_sentence(model: &Model) -> Option<String> {
-    shown::summary(&model.input.unknown, false).map(|unknown| unknown.text)
-}
-
-/// Sentences about what the audit assumes of users, images and hosts.
-fn assumptions(model: &Model) -> Vec<String> {
-    let mut assumptions = model.input.assumptions.clone();
-    assumptions.extend(unknown_sentence(model).filter(|_| model.input.unknown.all().len() > UNKNOWN_MAX));
-    if !model.sites.is_empty() {
-        assumptions.push(format!(
-            "Users send {RATE} requests per second to each site, wait {} s, and avoid a lost node if another one has the port.", REQUEST_TIMEOUT.as_secs()
-        ));
-    }
-    assumptions.push("Nodes have only the images of their own tasks, and a pull takes 5 s unless the inputs say otherwise.".to_owned());
-    assumptions.push("The times of a fix are those of one run with that fix alone.".to_owned());
-    let mut specs: Vec<ServiceSpec> =
-        model.services.values().map(|service| (*service.spec).clone()).collect();
-    for ServiceSpec { annotations, .. } in &mut specs {
-        annotations.name = model.names().of(&annotations.name).to_owned();
-    }
-    assumptions.extend(known_images::sentence(&model.setup, &model.start.known_images, &specs));
-    assumptions
 }

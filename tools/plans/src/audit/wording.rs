@@ -322,6 +322,9 @@ impl<'a> Wording<'a> {
                 format!("{} one replica, which has to start elsewhere", self.inflect("It has", "Each has"))
             }
             Cause::Together => format!("All {} replicas are {together}", self.inflect("its", "their")),
+            Cause::StaleRoute if self.members().all(|service| service.gets_requests_too_early(self.model)) => {
+                "Requests go to a lost task for a while, and to a new one before it listens, as no health check asks the program".to_owned()
+            }
             Cause::StaleRoute => "Requests go to a lost task until Swarm or the proxy notices".to_owned(),
             Cause::NoRollback => "The update stops old tasks, and nothing rolls it back".to_owned(),
             Cause::SlowRollback => "The old task is gone before the update is rolled back".to_owned(),

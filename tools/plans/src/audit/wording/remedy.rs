@@ -102,10 +102,8 @@ impl Wording<'_> {
                 )
             }
             Remedy::StartFirst => format!("order: start-first, if {pronoun} can run twice"),
-            Remedy::HealthCheck if self.members().all(Service::starts_first) => {
-                "a health check that succeeds when the program answers".to_owned()
-            }
-            Remedy::HealthCheck => {
+            Remedy::HealthCheck => "a health check that succeeds when the program answers".to_owned(),
+            Remedy::HealthCheckStartFirst => {
                 format!("a health check and order: start-first, if {pronoun} can run twice")
             }
             Remedy::Withheld(_) => String::new(),
@@ -187,7 +185,7 @@ impl Wording<'_> {
             )
         };
         let withholds_rollback = |remedy| {
-            matches!(remedy, Remedy::StartFirst | Remedy::HealthCheck)
+            matches!(remedy, Remedy::StartFirst | Remedy::HealthCheck | Remedy::HealthCheckStartFirst)
                 && self.row.cause == Cause::NoRollback
                 && self.members().all(|service| service.may_migrate_data)
         };
@@ -204,6 +202,9 @@ impl Wording<'_> {
             Remedy::Withheld(Reason::HasData) => format!("No fix tried: {has} data, so a second task needs replication in the program itself."),
             Remedy::Withheld(Reason::MayMigrateData) => format!("No fix tried: {}", no_rollback()),
             Remedy::Withheld(Reason::IsMigration) => format!("No fix tried: {pronoun} may run a migration, which a restart would repeat."),
+            Remedy::Withheld(Reason::DataPerReplica) if self.row.cause != Cause::SharedByReplicas => {
+                "No fix tried: Swarm cannot pin single replicas. If they need the same files, merge these and keep one pinned replica. Otherwise give each a pinned service and a volume of its own.".to_owned()
+            }
             Remedy::Withheld(Reason::DataPerReplica) => {
                 "No fix tried: Swarm cannot pin single replicas. Give each a pinned service and a volume of its own.".to_owned()
             }
@@ -223,7 +224,7 @@ impl Wording<'_> {
             Remedy::Promote => "No fix tried: no workers can be promoted safely so that the quorum holds.".to_owned(),
             Remedy::Volume | Remedy::Hostname => format!("Not confirmed by a trial: {}.", self.remedy(None)),
             remedy if withholds_rollback(remedy) && self.row.is_tried => format!("No fix found: start-first is not enough, and {}", no_rollback()),
-            Remedy::Pin | Remedy::StopFirst | Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread | Remedy::Restart | Remedy::Rollback | Remedy::RollbackStartFirst | Remedy::StartFirst | Remedy::HealthCheck => failure(),
+            Remedy::Pin | Remedy::StopFirst | Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread | Remedy::Restart | Remedy::Rollback | Remedy::RollbackStartFirst | Remedy::StartFirst | Remedy::HealthCheck | Remedy::HealthCheckStartFirst => failure(),
         }
     }
 }

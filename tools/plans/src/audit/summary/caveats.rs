@@ -1,0 +1,116 @@
+//! What an audit has left out, could not know, or has assumed.
+use reports::counted;
+use scenarios::known_images;
+use sim_core::internal::SortIndirect;
+use sim_core::model::{RestartCondition, ServiceSpec};
+
+use super::{ColdStart, unseen_loops};
+use crate::audit::events::Kind;
+use crate::audit::harm::Case;
+use crate::audit::model::{Model, Service};
+use crate::audit::trial::{RATE, REQUEST_TIMEOUT};
+use crate::audit::{Trials, broken};
+use crate::inputs::{NODES_WITH_REQUESTS, shown};
+use crate::specs::restart_policy;
+
+/// The most unknown values that the caveats name.
+const UNKNOWN_MAX: usize = 4;
+
+/// Sentences about what the audit has left out or could not know.
+pub(super) fn caveats(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
+    let model = trials.model;
+    let mut caveats: Vec<String> =
+        model.input.stated.ignored.iter().map(|ignored_key| ignored_key.text.clone()).collect();
+    caveats.extend(broken::caveats(model));
+    caveats.extend(model.names().any(unseen_loops(trials, cases)).map(|names| {
+        format!("A bad release leaves tasks of {names} in a crash loop. No request of the trial failed, but with more traffic some can.")
+    }));
+    caveats.extend(model.start.assumed_sharing.clone());
+    caveats.extend(unchecked_data(model));
+    caveats.extend(untried_dangers(model));
+    caveats.extend(ColdStart::of(trials, cases).and_then(|cold_start| cold_start.caveat(model)));
+    caveats.extend(model.input.accepted.mistakes.iter().cloned());
+    caveats.extend(
+        model
+            .names()
+            .any(&trials.untried_on_leader)
+            .map(|names| format!("Not tried on the leader, whose loss takes longest: {names}.")),
+    );
+    let unknown = model.input.unknown.all().len();
+    caveats.extend(match unknown {
+        0..=UNKNOWN_MAX => unknown_sentence(model),
+        _ => Some(format!("{unknown} variables or files are unknown (--env-file sets variables).")),
+    });
+    if model.is_large {
+        caveats.push(format!("With more than {NODES_WITH_REQUESTS} nodes, no requests are sent."));
+    }
+    let losses = trials.events.iter().filter(|event| event.kind == Kind::Loss && !event.lacks_registry);
+    let skipped = losses.map(|event| event.alike.len() as u64).sum::<u64>();
+    if skipped > 0 && !model.is_assumed {
+        let hosts = counted(skipped, "host");
+        caveats.push(format!(
+            "Not tried: {hosts} with the same role and the same kinds of tasks as one that was."
+        ));
+    }
+    if trials.outcomes.iter().any(|outcome| outcome.is_refused) {
+        caveats.push(
+            "Docker refused a command of a trial, so some drains or releases were not tried.".to_owned(),
+        );
+    }
+    caveats
+}
+
+/// Sentences about faults that an audit does not try, and to which the settings of some services are known to be sensitive.
+fn untried_dangers(model: &Model) -> Vec<String> {
+    let names = |is_affected: &dyn Fn(&Service) -> bool| {
+        let affected = model.services.iter().filter(|(_, service)| service.is_judged && is_affected(service));
+        model.names().any(affected.map(|(name, _)| name))
+    };
+    let after_stop = names(&|service| restart_policy(&service.spec.task).condition == RestartCondition::OnFailure).map(|names| {
+        format!("Not tried: an orderly stop of docker, after which `on-failure` may not restart {names} (storm --faults stop).")
+    });
+    let can_write_twice =
+        |service: &Service| service.is_database && service.has_shared_data && service.eligible.len() > 1;
+    let in_partition = names(&can_write_twice).map(|names| {
+        format!("Not tried: a network partition, in which two tasks of {names} may write to shared data (storm --faults cut).")
+    });
+    after_stop.into_iter().chain(in_partition).collect()
+}
+
+/// A sentence that names the services which may keep data in their containers unnoticed, the likeliest first.
+fn unchecked_data(model: &Model) -> Option<String> {
+    let mut unchecked: Vec<_> =
+        model.services.iter().filter(|(_, service)| service.is_judged && !service.has_data).collect();
+    unchecked.retain(|(_, service)| {
+        let image = &service.spec.task.container.image;
+        known_images::of_reference(image).is_none() && model.setup.extensions().data_of(image).is_none()
+    });
+    unchecked.sort_indirect_by_key(|(_, service)| !service.must_run_once);
+    let names = model.names().any(unchecked.into_iter().map(|(name, _)| name))?;
+    Some(format!("Not checked for data (unknown image, no volume): {names}."))
+}
+
+fn unknown_sentence(model: &Model) -> Option<String> {
+    shown::summary(&model.input.unknown, false).map(|unknown| unknown.text)
+}
+
+/// Sentences about what the audit assumes of users, images and hosts.
+pub(super) fn assumptions(model: &Model) -> Vec<String> {
+    let mut assumptions = model.input.assumptions.clone();
+    assumptions.extend(unknown_sentence(model).filter(|_| model.input.unknown.all().len() > UNKNOWN_MAX));
+    if !model.sites.is_empty() {
+        assumptions.push(format!(
+            "Users send {RATE} requests per second to each site, wait {} s, and avoid a lost node if another one has the port.", REQUEST_TIMEOUT.as_secs()
+        ));
+    }
+    assumptions.push("Nodes have only the images of their own tasks, and a pull takes 5 s unless the inputs say otherwise.".to_owned());
+    assumptions.push("Hosts lose power, one fault at a time: `swarm-sim storm` also tries network partitions, orderly stops and faults that overlap.".to_owned());
+    assumptions.push("The times of a fix are those of one run with that fix alone.".to_owned());
+    let mut specs: Vec<ServiceSpec> =
+        model.services.values().map(|service| (*service.spec).clone()).collect();
+    for ServiceSpec { annotations, .. } in &mut specs {
+        annotations.name = model.names().of(&annotations.name).to_owned();
+    }
+    assumptions.extend(known_images::sentence(&model.setup, &model.start.known_images, &specs));
+    assumptions
+}
