@@ -131,14 +131,14 @@ fn the_worst_case_is_on_the_leader_whatever_the_services_are_called() {
         Tried: down for up to 4 s
         2 WARNING If the node of web fails or is drained, it is down for up to 61 s
         That time is for a node that is also the leader; otherwise it is up to 17 s
-        Tried: down for up to 9 s
+        Tried: down for up to 10 s
         4 WARNING If the node of admin fails or is drained, it is down for up to 61 s
         That time is for a node that is also the leader; otherwise it is up to 17 s
         $ audit z.yml (exit 1)
         Tried: down for up to 4 s
         2 WARNING If the node of web fails or is drained, it is down for up to 61 s
         That time is for a node that is also the leader; otherwise it is up to 17 s
-        Tried: down for up to 9 s
+        Tried: down for up to 10 s
         4 WARNING If the node of worker fails or is drained, it is down for up to 61 s
         That time is for a node that is also the leader; otherwise it is up to 17 s
         $ compare a.yml z.yml --seeds 0..6 (exit 0)

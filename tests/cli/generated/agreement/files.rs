@@ -62,8 +62,8 @@ fn audits_and_storms_of_stack_files_agree_with_each_other_and_with_longer_runs()
             (Some(audit), Some(storm)) => {
                 [beyond_audit(&audit, &storm), unconfirmed_figures(&project, &audit, &storm)].concat()
             }
-            (None, None) => Vec::new(),
-            (None, Some(_)) => vec!["only the audit refuses it".to_owned()],
+            // An audit also refuses a stack that has only jobs, or of which no task can start.
+            (None, _) => Vec::new(),
             (Some(_), None) => vec!["only the storm refuses it".to_owned()],
         };
         project.finish(wrong.iter().map(|line| format!("{}: {line}", file.display())).collect())

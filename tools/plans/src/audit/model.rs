@@ -389,7 +389,9 @@ impl Model {
 
 /// The longest time until a program listens, plus the longest `poll` of a proxy, rounded up to whole seconds.
 fn warm_up_time(setup: &Setup, poll: Option<SimDuration>) -> SimDuration {
-    let listens_after = setup.images.listed.values().map(|image| image.profile.server.listens_after).max();
+    let profiles =
+        existing(setup).map(|create| setup.images.profile(&create.spec.task.container.image, HostId(0)));
+    let listens_after = profiles.map(|profile| profile.server.listens_after).max();
     secs((poll.unwrap_or_default() + listens_after.unwrap_or_default()).as_nanos().div_ceil(1_000_000_000))
 }
 

@@ -20,13 +20,19 @@ pub(super) fn of_case(trials: &Trials<'_>, case: &Case, name: &str, about: &str)
     let outcome = &trials.outcomes[case.event];
     let at = |second: usize| format!("{}s", outcome.start + second as u64);
     let mut timeline = users(model, case, outcome);
-    // With several tasks, the time of each release decides how far it gets, so the file has all that were tried together.
-    let is_alone = |name: &&String| event.kind.bad_tag().is_some() && model.services[*name].hosts.len() == 1;
+    // The file has all releases that were tried together if they affect this one: with several tasks, their time decides how
+    // far it gets, and with the same image, they pull it to some nodes.
+    let image_of = |name: &String| bad_image(&model.services[name].spec.task.container.image, event.kind);
+    let shares_image =
+        |name: &String| event.services.iter().any(|other| other != name && image_of(other) == image_of(name));
+    let is_alone = |name: &&String| {
+        event.kind.bad_tag().is_some() && model.services[*name].hosts.len() == 1 && !shares_image(name)
+    };
     let alone = case.service.as_ref().filter(is_alone);
     let only_step = alone.and_then(|name| event.services.iter().position(|service| service == name));
     let bad_images: Vec<String> = (event.services.iter())
         .filter(|name| event.kind.bad_tag().is_some() && alone.is_none_or(|alone| alone == *name))
-        .map(|name| bad_image(&model.services[name].spec.task.container.image, event.kind))
+        .map(image_of)
         .collect();
     let steps = outcome
         .timeline

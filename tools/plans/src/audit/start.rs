@@ -238,17 +238,15 @@ impl Start {
     }
 }
 
-/// The entry of `images` for a broken release of the image that `entry` describes. Its program exits after `exit_time`.
+/// The entry of `images` for a broken release of the image that `entry` describes. Its program exits after `exit_time`,
+/// before it listens.
 fn broken_entry(entry: &Map<String, Value>, exit_time: SimDuration) -> Value {
     let seconds = exit_time.as_millis().div_ceil(1_000);
     let mut broken = json!({ "cached": "none", "exit": { "code": 1, "after": format!("{seconds}s") } });
     for key in ["health", "pull"].into_iter().filter(|key| entry.contains_key(*key)) {
         broken[key] = entry[key].clone();
     }
-    // A program that has to outlast a check that always passes must not answer in that time.
-    if exit_time > EARLY_EXIT {
-        broken["server"]["listens_after"] = json!(format!("{}s", seconds + 1));
-    }
+    broken["server"] = json!({ "listens_after": format!("{}s", seconds + 1) });
     broken
 }
 
