@@ -20,26 +20,11 @@ pub(super) fn of_case(trials: &Trials<'_>, case: &Case, name: &str, about: &str)
     let outcome = &trials.outcomes[case.event];
     let at = |second: usize| format!("{}s", outcome.start + second as u64);
     let mut timeline = users(model, case, outcome);
-    // The file has all releases that were tried together if they affect this one: with several tasks, their time decides how
-    // far it gets, and with the same image, they pull it to some nodes.
-    let image_of = |name: &String| bad_image(&model.services[name].spec.task.container.image, event.kind);
-    let shares_image =
-        |name: &String| event.services.iter().any(|other| other != name && image_of(other) == image_of(name));
-    let is_alone = |name: &&String| {
-        event.kind.bad_tag().is_some() && model.services[*name].hosts.len() == 1 && !shares_image(name)
-    };
-    let alone = case.service.as_ref().filter(is_alone);
-    let only_step = alone.and_then(|name| event.services.iter().position(|service| service == name));
-    let bad_images: Vec<String> = (event.services.iter())
-        .filter(|name| event.kind.bad_tag().is_some() && alone.is_none_or(|alone| alone == *name))
-        .map(image_of)
-        .collect();
-    let steps = outcome
-        .timeline
-        .iter()
-        .enumerate()
-        .filter(|(index, _)| only_step.is_none_or(|position| position == *index));
-    timeline.extend(steps.map(|(_, step)| timeline_entry(step)));
+    // The file has all releases that were tried together, because their tasks affect where the scheduler puts the others.
+    let released = event.services.iter().filter(|_| event.kind.bad_tag().is_some());
+    let bad_images: Vec<String> =
+        released.map(|name| bad_image(&model.services[name].spec.task.container.image, event.kind)).collect();
+    timeline.extend(outcome.timeline.iter().map(timeline_entry));
     let end = at(outcome.length + REQUEST_TIMEOUT.as_secs() as usize + 1);
     scenario_text(model, name, about, &bad_images, timeline, &end, &[expectation(model, case, outcome)])
 }
@@ -61,14 +46,14 @@ fn expectation(model: &Model, case: &Case, outcome: &Outcome) -> Value {
             json!({ "at": at(outcome.repaired_at.unwrap_or(outcome.length) - 1), "cluster": { "leader": "none" } })
         }
         Proof::Downtime { seconds, downtime } => {
-            // The scenario leaves out the releases of other services, which changes the time of a command.
+            // The scenario may leave out users, and can be run with other seeds.
             let margin = (downtime / 10).max(2);
             let least = if *downtime > margin { format!("{}s", downtime - margin) } else { "1ms".to_owned() };
             let bounds = json!({ "min": least, "max": format!("{}s", downtime + margin) });
             json!({ "over": [at(seconds.start), at(seconds.end)], "service": case.service, "downtime": bounds })
         }
         Proof::Requests { site, seconds, failed } => {
-            // Other users change which task gets a request, and other releases the time of a command.
+            // Other users change which task gets a request.
             let (over, least) = match matches!(case.harm, Harm::Down(_)) {
                 true => ([at(seconds.start), at(seconds.end)], (failed / 2).max(1)),
                 false => (whole, 1),
