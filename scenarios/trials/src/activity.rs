@@ -56,11 +56,13 @@ pub(crate) struct Outlook<'a> {
     newest: Option<TaskId>,
     /// The services that are in a loop. Finding them takes a pass over all tasks.
     looping: OnceCell<SortedSet<ServiceId>>,
+    /// The services with a program that is going to listen.
+    starting: OnceCell<SortedSet<ServiceId>>,
 }
 
 impl<'a> Outlook<'a> {
     pub(crate) fn new(cluster: &'a Cluster, newest: Option<TaskId>) -> Self {
-        Outlook { cluster, newest, looping: OnceCell::new() }
+        Outlook { cluster, newest, looping: OnceCell::new(), starting: OnceCell::new() }
     }
 
     /// True while the managers can still start or stop a task of any service, or go on with an update.
@@ -87,7 +89,8 @@ impl<'a> Outlook<'a> {
     }
 
     pub(crate) fn is_starting(&self, service: ServiceId) -> bool {
-        self.starting_programs().any(|(starting, _)| starting == service)
+        let all = || self.starting_programs().map(|(service, _)| service).collect();
+        self.starting.get_or_init(all).contains(&service)
     }
 
     fn is_looping(&self, service: ServiceId) -> bool {
@@ -96,19 +99,20 @@ impl<'a> Outlook<'a> {
 
     fn looping_services(&self) -> SortedSet<ServiceId> {
         let objects = self.cluster.objects();
-        let mut states_by_replica: SortedMap<_, Vec<TaskState>> = SortedMap::new();
+        let mut tasks = Vec::new();
         for (_, task) in objects.tasks().filter(|(id, _)| Some(*id) > self.newest) {
             let Some(service) = task.service else { continue };
             let is_global =
                 objects.service(service).is_some_and(|service| service.mode == ServiceMode::Global);
-            states_by_replica
-                .entry((service, task.slot, task.node.filter(|_| is_global)))
-                .or_default()
-                .push(task.state);
+            tasks.push(((service, task.slot, task.node.filter(|_| is_global)), task.state));
         }
+        // The sort is stable, so the tasks of each replica stay in the order of their age.
+        tasks.sort_by_key(|(replica, _)| *replica);
         let mut looping = SortedSet::new();
-        for ((service, ..), states) in states_by_replica {
-            looping.extend(RestartLoop::of(states.into_iter().rev()).map(|_| service));
+        for of_replica in tasks.chunk_by(|(left, _), (right, _)| left == right) {
+            let ((service, ..), _) = of_replica[0];
+            looping
+                .extend(RestartLoop::of(of_replica.iter().rev().map(|(_, state)| *state)).map(|_| service));
         }
         looping
     }

@@ -5,7 +5,7 @@ use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{ServiceId, TaskId, TrafficId};
 
 use crate::action::Action;
-use crate::activity::serving_replicas;
+use crate::activity::{Outlook, serving_replicas};
 use crate::base::Base;
 use crate::impact::{Impact, Recovery, impacts};
 use crate::settle::Unsettled;
@@ -171,9 +171,10 @@ impl<'a> Trial<'a> {
             return impacts;
         }
         let anyway = self.base.outages_without_actions(period.end);
+        let outlook = Outlook::new(&self.cluster, self.newest);
         for (name, impact) in &mut impacts {
             impact.subtract(anyway.get(name).map_or(&[], Vec::as_slice), &period);
-            if impact.recovery == Recovery::NotYet && self.has_given_up_on(name) {
+            if impact.recovery == Recovery::NotYet && self.has_given_up_on(name, &outlook) {
                 impact.recovery = Recovery::Never;
             }
         }

@@ -7,7 +7,7 @@ use scenarios_core::Cluster;
 use scenarios_core::cluster::secs;
 use sim_core::Store;
 use sim_core::internal::MAX_FAILURES;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::{NodeRole, NodeState, Service, ServiceId, TrafficId, constraint};
 
 use crate::activity::{Outlook, newest_task, serving_replicas};
@@ -51,15 +51,17 @@ impl Trial<'_> {
         let expects_leader = self.keeps_quorum();
         let seconds_max = self.time_limit().as_secs() as usize;
         let mut patience = SimDuration::ZERO;
+        let mut times_to_return = SortedMap::new();
         let sample = || {
             self.run_to_next_second();
             let is_idle = !self.is_busy(expects_leader);
             let is_healthy = is_idle && expects_leader && self.is_healthy();
             if !is_idle {
                 patience = SimDuration::ZERO;
+                times_to_return = SortedMap::new();
             } else if !is_healthy {
                 // It never shrinks while the cluster is idle, or the trial would end just when a service has come back.
-                patience = patience.max(self.patience(expects_leader));
+                patience = patience.max(self.patience(expects_leader, &mut times_to_return));
             }
             // The first sample comes after a second.
             Sample { is_idle, is_healthy, has_progress: !is_idle, timeout: patience.saturating_sub(secs(1)) }
@@ -102,11 +104,10 @@ impl Trial<'_> {
     }
 
     /// True if the latest wait has shown that nothing is under way for a service.
-    pub(crate) fn has_given_up_on(&self, name: &str) -> bool {
+    pub(crate) fn has_given_up_on(&self, name: &str, outlook: &Outlook<'_>) -> bool {
         let Some(Err(ending)) = self.ending else { return false };
         let Some(store) = self.cluster.store() else { return true };
         let Some(service) = store.service_by_name(name) else { return true };
-        let outlook = Outlook::new(&self.cluster, self.newest);
         // Another service may have used up the time.
         let is_changing = ending == Unsettled::TimedOut && outlook.has_work(service);
         // A program that takes longer than any trial waits does not keep the cluster busy.
@@ -143,7 +144,12 @@ impl Trial<'_> {
     }
 
     /// How long the present outages may take to end by themselves, although the cluster is idle.
-    fn patience(&self, expects_leader: bool) -> SimDuration {
+    /// `times_to_return` keeps the time of each service, which takes a pass over all nodes and does not change meanwhile.
+    fn patience(
+        &self,
+        expects_leader: bool,
+        times_to_return: &mut SortedMap<ServiceId, SimDuration>,
+    ) -> SimDuration {
         let lag = self.users.iter().map(|(_, users)| users.lag).max().unwrap_or_default();
         let mut patience = PATIENCE;
         if expects_leader && self.has_hit_hosts && self.awaits_gossip() {
@@ -152,14 +158,20 @@ impl Trial<'_> {
         for (service, store) in
             self.watched_services().filter(|(service, _)| self.is_down_but_wanted(service.id))
         {
-            let mut until_next_task =
-                if expects_leader { sat_out(restart_delay(&service.spec)) } else { SimDuration::ZERO };
-            if expects_leader && self.is_registry_down {
-                until_next_task = until_next_task.max(self.time_to_find_image(service, store));
-            }
-            patience = patience.max(until_next_task + self.time_to_listen(service) + STABLE_PERIOD.times(2));
+            let time_to_return = || self.time_to_return(service, store, expects_leader);
+            patience = patience.max(*times_to_return.entry(service.id).or_insert_with(time_to_return));
         }
         patience + lag
+    }
+
+    /// How long it may take until a new task of a service serves.
+    fn time_to_return(&self, service: &Service, store: &Store, expects_leader: bool) -> SimDuration {
+        let mut until_next_task =
+            if expects_leader { sat_out(restart_delay(&service.spec)) } else { SimDuration::ZERO };
+        if expects_leader && self.is_registry_down {
+            until_next_task = until_next_task.max(self.time_to_find_image(service, store));
+        }
+        until_next_task + self.time_to_listen(service) + STABLE_PERIOD.times(2)
     }
 
     /// The time after which a wait ends even if the cluster is still busy.
