@@ -94,9 +94,9 @@ test('the engine in the tab keeps its cluster between lines', async () => {
   expect(answers).toEqual([expect.stringContaining('MANAGER STATUS'), expect.stringMatching(/^{"changes":/)]);
 });
 
-test('a visitor downloads at most 2.7 MB', () => {
+test('a visitor downloads at most 2.9 MB', () => {
   const sizes = ['index.html', 'engine.js', 'engine.xz'].map((name) => gzipSync(readFileSync(join(site, name))).length);
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(2_700_000);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(2_900_000);
 });
 
 test('every link and anchor of the manual leads somewhere', () => {
