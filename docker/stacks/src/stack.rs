@@ -154,7 +154,7 @@ impl Stack {
         let Some(own) = self.compose.services.get(service) else { return false };
         let Some(value) = own.environment.0.get(variable) else { return false };
         let is_own_file = |file: &String| {
-            own.env_file.iter().any(|own| own.trim_start_matches("./") == file.trim_start_matches("./"))
+            own.env_file.iter().any(|path| path.trim_start_matches("./") == file.trim_start_matches("./"))
         };
         let mut others = self.compose.services.iter().filter(|(name, _)| *name != service);
         !self.has_value(&["services", service, "environment", variable])

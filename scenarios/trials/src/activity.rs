@@ -70,7 +70,7 @@ impl<'a> Outlook<'a> {
         self.cluster.store().is_some_and(|store| store.services().any(|service| self.has_work(service)))
     }
 
-    /// The same for one service.
+    /// True while the managers can still start or stop a task of `service`, or go on with its update.
     pub(crate) fn has_work(&self, service: &Service) -> bool {
         let Some(store) = self.cluster.store().filter(|_| !service.spec.mode.is_job()) else { return false };
         let activity = Activity::of(service, store, self.cluster);

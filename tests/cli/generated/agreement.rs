@@ -17,7 +17,7 @@ use crate::common::{folder, run};
 const STACKS: u32 = 10;
 /// By how many seconds two runs of one event may differ: the time to detect a lost node depends on its last heartbeat.
 const JITTER: f64 = 5.0;
-/// The same for the loss of the leader, whose election can take several rounds.
+/// By how many seconds two runs that lose the leader may differ: an election can take several rounds.
 const ELECTION_JITTER: f64 = 25.0;
 const SECONDS_IN_30_DAYS: f64 = 30.0 * 86_400.0;
 

@@ -117,8 +117,9 @@ impl Survival {
     #[must_use]
     pub fn first_added_outage(&self, recording: &Recording) -> Option<SimTime> {
         let outages = self.impact(recording).outages;
-        let is_added =
-            |outage: &&Range<SimTime>| self.own_outages.iter().all(|own| !own.contains(&outage.start));
+        let is_added = |outage: &&Range<SimTime>| {
+            self.own_outages.iter().all(|baseline| !baseline.contains(&outage.start))
+        };
         Some(outages.iter().find(is_added).or(outages.first())?.start + SimDuration::from_nanos(1))
     }
 

@@ -78,7 +78,7 @@ pub(super) struct Outcome {
     pub(super) updating: SortedSet<ServiceId>,
     /// The services that still want a task of a broken image.
     pub(super) broken: SortedSet<String>,
-    /// Those of them that have no health check to keep requests from that task.
+    /// The services that want a task of a broken image, and have no health check to keep requests from it.
     pub(super) looping: SortedSet<String>,
     /// The services with a task that was rejected meanwhile.
     pub(super) rejected: SortedSet<ServiceId>,

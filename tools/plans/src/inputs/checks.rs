@@ -10,12 +10,12 @@ pub(crate) fn evaluate_in(setup: &mut Setup) {
     setup.extensions_mut().evaluates_checks = true;
 }
 
-/// The same for the `cluster` of a scenario.
+/// Adds the setting that evaluates the commands of health checks to the `cluster` of a scenario.
 pub(crate) fn evaluate_in_scenario(cluster: &mut Value) {
     cluster["settings"][SETTING] = BY_COMMAND.into();
 }
 
-/// The same as a line below `cluster`.
+/// The line of YAML below `cluster` with the setting that evaluates the commands of health checks.
 pub(crate) fn settings_line() -> String {
     format!("  settings: {{ {SETTING}: {BY_COMMAND} }}\n")
 }

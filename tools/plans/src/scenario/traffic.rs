@@ -35,7 +35,7 @@ enum Entry {
     AllNodes,
     /// These nodes, each of which has the port.
     Nodes(Vec<String>),
-    /// Those of these nodes that have the port, which depends on the placement. A load balancer finds them.
+    /// The nodes that may get a task with the port. A load balancer finds the ones that do.
     Balanced(Vec<String>),
 }
 
