@@ -15,6 +15,8 @@ mod csv;
 mod cycles;
 mod data;
 mod deadlocks;
+#[doc(hidden)]
+pub mod document;
 mod failure_details;
 mod fault_groups;
 mod harms;

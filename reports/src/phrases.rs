@@ -51,6 +51,15 @@ pub fn ending(run: &Run<'_>, caveat: Text) -> Text {
     text
 }
 
+/// The beginning of a text that is too long for a title or a cell.
+#[must_use]
+pub fn shortened(text: &str) -> String {
+    const CHARACTERS_MAX: usize = 300;
+    text.char_indices()
+        .nth(CHARACTERS_MAX)
+        .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+}
+
 /// Wraps a text. A longer word has a line of its own, and a number keeps its unit.
 #[must_use]
 pub fn wrap(text: &str, width: usize) -> Vec<String> {

@@ -9,6 +9,7 @@ use std::path::Path;
 use anstream::stream::{AsLockedWrite, RawStream};
 use anstream::{AutoStream, ColorChoice};
 use anstyle::{AnsiColor, Style};
+use reports::document::{Block, terminal};
 use reports::internal::Screen;
 use reports::{Text, Tone};
 use scenarios::limits::Exceeded;
@@ -44,6 +45,11 @@ pub(crate) fn quoted(path: impl AsRef<Path>) -> String {
 /// Prints a text with a colour for each tone.
 pub(crate) fn print(text: &Text) -> Result<(), CliError> {
     ignore_closed_pipe(write_text(anstream::stdout().lock(), text)).map_err(CliError::stdout)
+}
+
+/// Prints a document to standard output, wrapped to its width.
+pub(crate) fn print_blocks(blocks: &[Block]) -> Result<(), CliError> {
+    print(&terminal::text_of_width(blocks, width()))
 }
 
 /// A reader may close its pipe early, as `head` does.

@@ -80,7 +80,7 @@ fn a_database_that_locks_its_data_recovers_from_a_paused_update() {
         Assumed from the name to be shared by all nodes: /mnt/shared
         $ audit s.yml --details (exit 0)
         It has one replica, which has to start elsewhere
-        Scenario: 01-single-replica.yaml 2 WARNING If the service is updated, db is down for about 8 s
+        Scenario: 01-single-replica.yaml 2 WARNING If db is updated, it is down for about 8 s
         Assumed from the name to be shared by all nodes: /mnt/shared
     "#]]
     .assert_eq(&sentences(
@@ -331,12 +331,12 @@ services:
         $ audit old.yml (exit 1)
         1 PROBLEM If a release exits at its start, web is down until an operator intervenes
         Fix: failure_action: rollback, unless releases migrate a database
-        plan: shop/web:2 exits with an error after 11 s web: 0 of 2 46 %, never recovers pauses
+        plan: shop/web:2 exits with an error after 11 s web: 0 of 2 52 %, never recovers pauses
     "#]]
     .assert_eq(&transcript("passing-check", "exit 0"));
     expect![[r#"
         $ audit old.yml (exit 0)
-        Fine: the loss of any other node; a drain of any node; a new leader is elected in 26 s; a cold start takes 26 s; a registry outage adds no downtime to a node failure or cold start; old tasks of web outlast a bad release, but the update stays paused until an operator intervenes
+        Fine: the loss of any other node; a drain of any node; a new leader is elected in 26 s; a cold start takes 26 s; a registry outage adds no downtime to a node failure; old tasks of web outlast a bad release, but the update stays paused until an operator intervenes
         plan: shop/web:2 never becomes healthy web: 2 of 2 none pauses
     "#]].assert_eq(&transcript("asking-check", "curl -f http://localhost/"));
 }
@@ -375,4 +375,25 @@ fn a_health_check_keeps_requests_from_a_replica_that_is_starting() {
         &["audit s.yml --workers 0"],
         &words,
     ));
+}
+
+#[test]
+fn plans_and_audits_advise_the_same_health_check() {
+    let stack = |release: u8| {
+        format!(
+            "services:\n  web:\n    image: nginx:1.{release}\n    ports: ['80:80']\n    deploy:\n      replicas: 2\n      \
+             update_config:\n        order: start-first\n        failure_action: rollback\n"
+        )
+    };
+    let images = "images: { nginx: { like: nginx, server: { listens_after: 30s } } }";
+    let folder =
+        home("health-check", &[("old.yml", &stack(26)), ("new.yml", &stack(27)), ("images.yml", images)]);
+    let mut advice = String::new();
+    for command in ["audit old.yml --details", "plan -c new.yml --was old.yml --details"] {
+        let ran = run(&folder, &format!("{command} --images images.yml").split(' ').collect::<Vec<_>>());
+        let keys = ["--health-", "test:", "interval:", "start_period:"];
+        let lines = ran.stdout.lines().filter(|line| keys.iter().any(|key| line.contains(key)));
+        advice.extend(lines.map(|line| format!("{}\n", line.trim())));
+    }
+    expect![[r#""#]].assert_eq(&advice);
 }

@@ -59,7 +59,7 @@ fn a_stack_must_keep_a_replica_and_its_data_and_recover() {
                   now uses the volume shop_data on worker-2; what it wrote before is in the volume shop_data
                   on worker-1
                   at 30.882 s, shop_db.1 starts on worker-2 with an empty volume: its data stays behind in
-                    the volume shop_data on worker-1
+                  the volume shop_data on worker-1
            also:  4 other single faults do the same
            swarm-sim run storms/1-shop.yaml
 
@@ -75,10 +75,9 @@ fn a_stack_must_keep_a_replica_and_its_data_and_recover() {
         The search looks for a service that has downtime, loses its data, or does not recover.
         Each fault is repaired. With another placement of the tasks, other hosts can matter.
         With 1 manager and 2 workers, each with 4 CPUs and 8g of memory.
-        Known images, with ports and data as in their docs and an assumed time to start: postgres:17
-          (5 s).
-        Programs are assumed to run until they are stopped, unless the stack, a known image or --images
-          says otherwise.
+        Known images, with ports and data as in their docs and an assumed time to start: postgres:17 (5 s).
+        Programs are assumed to run until they are stopped, unless the stack, a known image or --images says
+        otherwise.
         exit 1
     "#]]
     .assert_eq(&printed);
@@ -136,7 +135,7 @@ fn a_service_that_is_only_slow_does_not_count_as_lost() {
     expect![[r#"
         One fault is enough to break slow.yaml.
 
-        1. web still lacks replicas after an hour
+        1. web does not get all its replicas back
            if:    at 3 s: the container of web.1 is killed
            why:   only 1 of the 2 replicas of web serves, because of the SIGKILL to the container of web.1"#]]
     .assert_eq(&first_lines("--restart-condition none"));
@@ -149,8 +148,7 @@ fn what_fails_by_itself_is_no_finding() {
         pair.yaml fails even without an added fault.
 
         These fail without any added fault, and were left out of the search:
-           line 8, at 200s, service web: running 3: expected 3 tasks listed as running, saw 2 since
-             33.804 s
+           line 8, at 200s, service web: running 3: expected 3 tasks listed as running, saw 2 since 33.804 s
            why:   nothing is wrong with web now: its 2 replicas serve
 
         Tried 3 of 10 single faults. 1 other expectation held in all of them.

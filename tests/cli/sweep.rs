@@ -149,7 +149,8 @@ until: 39s
     assert!(ran.stdout.contains("Worst: workers=1: availability (web) "), "{}", ran.stdout);
     let ran = run(&folder, &["compare", "one.yaml", "two.yaml", "--seeds", "0..10"]);
     assert!(ran.stdout.contains("With one.yaml, service web never heals in 10 of 10 runs"), "{}", ran.stdout);
-    let healed = ran.stdout.lines().find_map(|line| line.strip_prefix("runs with time to heal (web)"));
+    let healed =
+        ran.stdout.lines().find_map(|line| line.trim_start().strip_prefix("runs with time to heal (web)"));
     assert!(
         healed.is_some_and(|cells| cells.trim_start().starts_with("0 %")),
         "{}{}",
@@ -316,7 +317,7 @@ fn a_fatal_loss_can_be_seen() {
     );
     let fatal = run(&folder, &["run", "fatal.yaml", "--no-advice"]);
     let hosts = "manager-1, manager-2, manager-3, worker-1 and worker-3";
-    assert!(ran.stdout.contains(&format!("but not that of {hosts}")), "{}", ran.stdout);
+    assert!(ran.stdout.replace('\n', " ").contains(&format!("but not that of {hosts}")), "{}", ran.stdout);
     assert!(
         fatal.stdout.contains("fault: crash of manager-1 to manager-3, worker-1 and worker-3\n"),
         "{}{}",
@@ -333,7 +334,7 @@ fn a_stack_needs_room_for_what_a_lost_host_ran() {
     fs::write(folder.join("stack.yaml"), stack).expect("the folder is there");
     let ran = run(&folder, &["size", "stack.yaml", "--keep", "99.99%", "--most", "8", "--memory", "8g"]);
     assert!(ran.stdout.starts_with("4 workers are enough"), "{}{}", ran.stdout, ran.stderr);
-    assert!(ran.stdout.contains("2   not all tasks run"), "{}", ran.stdout);
+    assert!(ran.stdout.contains("2         not all tasks run"), "{}", ran.stdout);
     let comma = run(&folder, &["size", "stack.yaml", "--keep", "99,99 %", "--most", "8", "--memory", "8g"]);
     assert_eq!(comma.stdout, ran.stdout, "{}", comma.stderr);
 }

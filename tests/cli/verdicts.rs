@@ -75,7 +75,9 @@ fn all_commands_give_the_same_availability_and_downtime() {
             for other in [number(&of_why[key]), number(of_without), swept(&rows[3]) * scale] {
                 assert!((other - number(&of_run[key])).abs() < tolerance, "{name}: {other}, {of_run}");
             }
-            let line = compared.lines().find_map(|line| line.strip_prefix(&format!("{name} ({service})")));
+            let line = compared
+                .lines()
+                .find_map(|line| line.trim_start().strip_prefix(&format!("{name} ({service})")));
             let mean: f64 =
                 line.and_then(|line| line.split_whitespace().next()?.parse().ok()).expect(&compared);
             assert!(

@@ -22,6 +22,9 @@ pub use self::trial::{Trial, search};
 #[doc(hidden)]
 pub mod internal {
     pub use super::causes::check_causes;
-    pub use super::safety::{data_notes, has_socket, has_word, is_harm, is_migration, must_run_once};
+    pub use super::rules::named;
+    pub use super::safety::{
+        data_notes, has_socket, has_word, is_harm, is_migration, is_proxy, must_run_once,
+    };
     pub use super::search::{Candidate, Experiment, Measurement, Subject, Verdict, confirm, search};
 }

@@ -1,4 +1,4 @@
-//! The one list of advice, for `run` and for `plan`.
+//! The one list of advice, for `run`, `plan` and `audit`.
 //!
 //! To add a piece of advice, write a [`Rule`] in the file of its topic and give it a line in [`RULES`]. Its function
 //! checks the precondition, edits the [`Draft`] and describes the edit. `docs/internals/advice.md` lists all rules.
@@ -14,6 +14,7 @@ use sim_core::model::Failure;
 
 use super::change::{Change, ServiceOption};
 use super::draft::Draft;
+use super::safety::is_proxy;
 
 /// All rules, the preferred ones first.
 pub static RULES: &[Rule] = &[
@@ -58,6 +59,20 @@ pub static RULES: &[Rule] = &[
     clients::NO_RETRIES,
     clients::BACKOFF,
 ];
+
+/// The rules that an audit chooses by name.
+pub mod named {
+    use super::{Rule, programs, replicas, updates};
+
+    /// A health check that queries the program.
+    pub static HEALTH_CHECK: Rule = programs::HEALTH_CHECK;
+    /// `failure_action: rollback`.
+    pub static ROLL_BACK_ON_FAILURE: Rule = updates::ROLL_BACK_ON_FAILURE;
+    /// `replicas: 2`.
+    pub static SECOND_REPLICA: Rule = replicas::SECOND_REPLICA;
+    /// `order: start-first` for updates.
+    pub static START_FIRST: Rule = updates::START_FIRST;
+}
 
 /// A piece of advice. It is only given after a simulation has shown that it helps.
 #[derive(Debug)]
@@ -164,7 +179,10 @@ impl Rule {
             DataRisk::Overlap => draft.writes_data() && draft.starts_first(),
             DataRisk::Colocation => draft.has_concurrent_writers(),
             DataRisk::Concurrency => draft.writes_data() || draft.must_run_once(),
-            DataRisk::Downgrade | DataRisk::Relocation => draft.writes_data(),
+            DataRisk::Downgrade => {
+                draft.writes_data() && !draft.specs().all(|spec| is_proxy(spec, &draft.setup))
+            }
+            DataRisk::Relocation => draft.writes_data(),
         };
         if can_harm_data { None } else { (self.edit)(draft) }
     }

@@ -65,7 +65,11 @@ pub fn is_harm(note: &DataNote) -> bool {
 /// migration, a cache, a queue or a controller of the engine.
 #[must_use]
 pub fn must_run_once(spec: &ServiceSpec, setup: &Setup) -> bool {
-    let names = format!("{} {}", name_in_stack(spec), image_name(&spec.task.container.image)).to_lowercase();
+    // The host of a registry says nothing about the program: `docker.elastic.co/kibana/kibana`.
+    let image = image_name(&spec.task.container.image);
+    let repository =
+        image.split_once('/').filter(|(host, _)| host.contains('.')).map_or(image, |(_, path)| path);
+    let names = format!("{} {repository}", name_in_stack(spec)).to_lowercase();
     let is_singleton = SINGLETON_PARTS.iter().any(|part| names.contains(part));
     let is_proxy = setup
         .extensions()
@@ -76,6 +80,15 @@ pub fn must_run_once(spec: &ServiceSpec, setup: &Setup) -> bool {
         || is_migration(spec)
         || is_named(spec, &SCHEDULER_WORDS)
         || (is_singleton || has_socket(spec)) && !is_proxy
+}
+
+/// True for a reverse proxy. It has no schema, even if it keeps certificates or shares a network with a database.
+#[must_use]
+pub fn is_proxy(spec: &ServiceSpec, setup: &Setup) -> bool {
+    let image = &spec.task.container.image;
+    setup.extensions().proxy_of(image).is_some_and(|proxy| proxy.kind.reads_labels())
+        || known_images::of_reference(image)
+            .is_some_and(|known| ["traefik", "caddy", "haproxy"].contains(&known.name()))
 }
 
 /// True if a service mounts the socket of its engine.

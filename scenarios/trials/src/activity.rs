@@ -8,13 +8,17 @@ use sim_core::internal::measure::Readiness;
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 use sim_core::model::{NodeState, Service, ServiceId, ServiceMode, TaskId, TaskState, UpdateState};
 
+use crate::specs::restart_delay;
+
 /// What is going on in a service.
 #[derive(Default)]
-pub struct Activity {
+pub(crate) struct Activity {
     is_updating: bool,
     /// True if a task has no node.
     is_pending: bool,
     is_starting: bool,
+    /// True if a task is ready, and waits for the end of its restart delay or for its predecessor.
+    is_delayed: bool,
     /// True if a task is told to stop, on a node that can still do so.
     is_stopping: bool,
     /// True if a task whose container is gone is still listed as running.
@@ -23,11 +27,8 @@ pub struct Activity {
 
 impl Activity {
     /// Reads the activity of `service` from its update status and its tasks.
-    #[must_use]
-    pub fn of(service: &Service, store: &Store, cluster: &Cluster) -> Self {
-        let update = service.update_status.as_ref().map(|status| status.state);
-        let is_updating = matches!(update, Some(UpdateState::Updating | UpdateState::RollbackStarted));
-        let mut activity = Activity { is_updating, ..Activity::default() };
+    pub(crate) fn of(service: &Service, store: &Store, cluster: &Cluster) -> Self {
+        let mut activity = Activity { is_updating: is_updating(service), ..Activity::default() };
         for task in store.tasks_of_service(service.id) {
             let (state, is_wanted) = (task.status.state, task.desired_state <= TaskState::Complete);
             let node = || task.node.and_then(|node| store.node(node));
@@ -35,7 +36,10 @@ impl Activity {
                 || node().is_some_and(|node| cluster.simulation().view().runs_task(node.host, task.id));
             let is_lost = || node().is_none_or(|node| node.status.state == NodeState::Down);
             activity.is_pending |= is_wanted && state <= TaskState::Pending;
-            activity.is_starting |= is_wanted && state > TaskState::Pending && state < TaskState::Running;
+            let is_delayed = state == TaskState::Ready && task.desired_state == TaskState::Ready;
+            activity.is_delayed |= is_delayed;
+            activity.is_starting |=
+                is_wanted && !is_delayed && state > TaskState::Pending && state < TaskState::Running;
             activity.is_stopping |= !is_wanted && state == TaskState::Running && !is_lost();
             activity.has_dead_task |= is_wanted && state == TaskState::Running && !is_alive();
         }
@@ -43,10 +47,25 @@ impl Activity {
     }
 
     /// True if the service is being updated, or a task is pending, starting or stopping.
-    #[must_use]
-    pub fn is_unfinished(&self) -> bool {
-        self.is_updating || self.is_pending || self.is_starting || self.is_stopping
+    pub(crate) fn is_unfinished(&self) -> bool {
+        self.is_updating || self.is_pending || self.is_starting || self.is_delayed || self.is_stopping
     }
+}
+
+/// True if an update or a rollback of a service is in progress.
+pub(crate) fn is_updating(service: &Service) -> bool {
+    let update = service.update_status.as_ref().map(|status| status.state);
+    matches!(update, Some(UpdateState::Updating | UpdateState::RollbackStarted))
+}
+
+/// What the managers still have to do for a service.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Work {
+    None,
+    /// An update is in progress, and is between two tasks or has its task in a restart loop.
+    Update,
+    /// A task is starting or stopping, or has to be replaced.
+    Tasks,
 }
 
 /// Looks at what a cluster has ahead of it at one moment. A restart loop is not waited for, and neither is a job.
@@ -54,6 +73,8 @@ pub(crate) struct Outlook<'a> {
     cluster: &'a Cluster,
     /// Only the tasks after this one can make a loop.
     newest: Option<TaskId>,
+    /// The longest restart delay that counts as work. None if any does.
+    delay_max: Option<SimDuration>,
     /// The services that are in a loop. Finding them takes a pass over all tasks.
     looping: OnceCell<SortedSet<ServiceId>>,
     /// The services with a program that is going to listen.
@@ -62,22 +83,29 @@ pub(crate) struct Outlook<'a> {
 
 impl<'a> Outlook<'a> {
     pub(crate) fn new(cluster: &'a Cluster, newest: Option<TaskId>) -> Self {
-        Outlook { cluster, newest, looping: OnceCell::new(), starting: OnceCell::new() }
+        Outlook { cluster, newest, delay_max: None, looping: OnceCell::new(), starting: OnceCell::new() }
     }
 
-    /// True while the managers can still start or stop a task of any service, or go on with an update.
-    pub(crate) fn has_any_work(&self) -> bool {
-        self.cluster.store().is_some_and(|store| store.services().any(|service| self.has_work(service)))
+    pub(crate) fn with_delays_up_to(self, delay_max: Option<SimDuration>) -> Self {
+        Outlook { delay_max, ..self }
     }
 
-    /// True while the managers can still start or stop a task of `service`, or go on with its update.
-    pub(crate) fn has_work(&self, service: &Service) -> bool {
-        let Some(store) = self.cluster.store().filter(|_| !service.spec.mode.is_job()) else { return false };
+    pub(crate) fn work(&self, service: &Service) -> Work {
+        let Some(store) = self.cluster.store().filter(|_| !service.spec.mode.is_job()) else {
+            return Work::None;
+        };
         let activity = Activity::of(service, store, self.cluster);
+        let is_delayed =
+            activity.is_delayed && self.delay_max.is_none_or(|most| restart_delay(&service.spec) <= most);
+        let needs_start = activity.is_starting || is_delayed || activity.has_dead_task;
         // An update that is complete may still stop old tasks, one after the other.
-        activity.is_updating && !activity.is_pending
-            || activity.is_stopping
-            || (activity.is_starting || activity.has_dead_task) && !self.is_looping(service.id)
+        if activity.is_stopping || needs_start && !self.is_looping(service.id) {
+            Work::Tasks
+        } else if activity.is_updating && !activity.is_pending {
+            Work::Update
+        } else {
+            Work::None
+        }
     }
 
     /// The services with a program that is going to listen, each with the time until then.
@@ -122,7 +150,7 @@ impl<'a> Outlook<'a> {
 #[must_use]
 pub fn is_under_way(service: &Service, cluster: &Cluster) -> bool {
     let outlook = Outlook::new(cluster, None);
-    outlook.has_work(service) || outlook.is_starting(service.id)
+    outlook.work(service) != Work::None || outlook.is_starting(service.id)
 }
 
 /// The number of containers that serve now, for each service that has any.

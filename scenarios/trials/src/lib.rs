@@ -6,8 +6,10 @@
 mod action;
 mod activity;
 mod base;
+mod goal;
 mod impact;
-mod settle;
+mod patience;
+mod progress;
 mod specs;
 mod trial;
 mod wait;
@@ -16,11 +18,13 @@ mod wait;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::action::Action;
-    pub use crate::activity::{Activity, is_under_way, serving_replicas};
+    pub use crate::activity::{is_under_way, serving_replicas};
     pub use crate::base::{Base, start_cluster, through_nodes};
+    pub use crate::goal::{DELAY_MAX, Goal};
     pub use crate::impact::{Impact, Recovery, impacts, whole_seconds};
-    pub use crate::settle::{STABLE_PERIOD, Sample, Unsettled, settle};
-    pub use crate::specs::{restart_delay, restart_policy};
+    pub use crate::patience::{BAD_NODES_MAX, LONG_PATIENCE, PATIENCE, STABLE_PERIOD};
+    pub use crate::progress::Progress;
+    pub use crate::specs::{profiles, restart_delay, restart_policy, stop_grace_period, time_to_fail_check};
     pub use crate::trial::{Trial, Users};
-    pub use crate::wait::{BAD_NODES_MAX, DELAY_MAX, FINAL_WINDOW, LONG_PATIENCE, PATIENCE, bring_up};
+    pub use crate::wait::{FINAL_WINDOW, Settled, Unsettled, bring_up};
 }

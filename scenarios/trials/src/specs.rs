@@ -1,7 +1,12 @@
-//! The restart policy of a service, on which the length of a trial depends.
+//! The times in the spec of a service and in the profile of its image, on which the length of a trial depends.
+use scenarios_core::cluster::secs;
 use sim_core::kernel::SimDuration;
-use sim_core::model::spec::DEFAULT_RESTART_DELAY;
-use sim_core::model::{RestartCondition, RestartPolicy, ServiceSpec, TaskSpec};
+use sim_core::model::setup::ImageProfile;
+use sim_core::model::spec::{DEFAULT_RESTART_DELAY, HealthConfig};
+use sim_core::model::{ContainerSpec, HostId, RestartCondition, RestartPolicy, ServiceSpec, Setup, TaskSpec};
+
+/// The longest time that a trial waits for a first health check to pass. Some programs never become healthy.
+const HEALTHY_AFTER_MAX: SimDuration = secs(600);
 
 /// The restart policy of a task, with all defaults filled in.
 #[must_use]
@@ -18,4 +23,47 @@ pub fn restart_policy(task: &TaskSpec) -> RestartPolicy {
 #[must_use]
 pub fn restart_delay(spec: &ServiceSpec) -> SimDuration {
     restart_policy(&spec.task).delay.unwrap_or_default()
+}
+
+/// The time between SIGTERM and SIGKILL.
+#[must_use]
+pub fn stop_grace_period(container: &ContainerSpec) -> SimDuration {
+    container.stop_grace_period.unwrap_or(SimDuration::from_secs(10))
+}
+
+/// The default profile of an image, followed by its profile on each node where that differs.
+pub fn profiles<'a>(setup: &'a Setup, image: &'a str) -> impl Iterator<Item = &'a ImageProfile> {
+    const NO_HOST: HostId = HostId(u32::MAX);
+    let usual = setup.images.profile(image, NO_HOST);
+    // Whether a node has the image already only matters if it cannot be pulled.
+    let differs = move |profile: &&ImageProfile| {
+        let cached = if usual.missing { profile.cached } else { usual.cached };
+        !std::ptr::eq(*profile, usual) && ImageProfile { cached, ..(*profile).clone() } != *usual
+    };
+    [usual].into_iter().chain(setup.hosts.ids().map(|host| setup.images.profile(image, host)).filter(differs))
+}
+
+/// How long the health check of a service needs to give up a task. None if it has no check.
+#[must_use]
+pub fn time_to_fail_check(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration> {
+    let container = &spec.task.container;
+    let checks = profiles(setup, &container.image)
+        .filter_map(|profile| container.health.as_ref().or(profile.health.check.as_ref()));
+    let time = |check: &HealthConfig| {
+        let round = check.interval.unwrap_or(secs(30));
+        check.start_period.unwrap_or_default() + round.times(u64::from(check.retries.max(3)))
+    };
+    checks.map(time).max()
+}
+
+/// How long it may take to stop a task of a service, and to start another one until it runs or is given up.
+pub(crate) fn time_to_replace_task(setup: &Setup, spec: &ServiceSpec) -> SimDuration {
+    let container = &spec.task.container;
+    let start_times = profiles(setup, &container.image).map(|profile| {
+        profile.pull + profile.prepare + profile.start + profile.health.healthy_after.min(HEALTHY_AFTER_MAX)
+    });
+    start_times.max().unwrap_or_default()
+        + time_to_fail_check(setup, spec).unwrap_or_default()
+        + stop_grace_period(container)
+        + DEFAULT_RESTART_DELAY
 }

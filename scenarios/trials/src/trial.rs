@@ -1,19 +1,22 @@
 //! A fork of a cluster, what has been done to it, and what that has cost.
 use scenarios_core::Cluster;
-use scenarios_core::cluster::{CommandFailure, NodeState, Requests, secs};
+use scenarios_core::cluster::{CommandFailure, NodeState, NotReached, Requests, secs};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{ServiceId, TaskId, TrafficId};
+use sim_core::run::HostState;
 
 use crate::action::Action;
 use crate::activity::{Outlook, serving_replicas};
 use crate::base::Base;
 use crate::impact::{Impact, Recovery, impacts};
-use crate::settle::Unsettled;
+use crate::wait::Unsettled;
 
 /// How often a repair is tried.
 const REPAIR_ATTEMPTS: usize = 6;
 /// The pause between two attempts. Together they outlast an election.
 const REPAIR_PAUSE: SimDuration = secs(15);
+/// How long a host that is switched on may take until its node is ready.
+const RETURN_TIME_MAX: SimDuration = secs(70);
 
 /// Requests for whose answers a trial waits.
 #[derive(Clone, Debug)]
@@ -26,8 +29,7 @@ pub struct Users {
 
 /// A fork of a cluster. A clone continues like the original.
 #[derive(Clone)]
-pub struct Trial<'a> {
-    base: &'a Base,
+pub struct Trial {
     pub(crate) cluster: Cluster,
     start: SimTime,
     timeline: Vec<(SimTime, Action)>,
@@ -39,6 +41,8 @@ pub struct Trial<'a> {
     /// True once a host was switched off or drained. Other nodes learn of that by gossip.
     pub(crate) has_hit_hosts: bool,
     pub(crate) is_registry_down: bool,
+    /// False if the latest wait began without a majority of the managers.
+    pub(crate) expects_leader: bool,
     pub(crate) leaderless: SimDuration,
     /// The newest task before the latest wait.
     pub(crate) newest: Option<TaskId>,
@@ -46,23 +50,27 @@ pub struct Trial<'a> {
     pub(crate) ending: Option<Result<(), Unsettled>>,
 }
 
-impl<'a> Trial<'a> {
-    /// Forks a cluster. The trial waits for all services that serve now, except for jobs.
+impl Trial {
+    /// Begins on a fork of a cluster. The trial waits for all services that serve now, except for jobs.
     #[must_use]
-    pub fn new(base: &'a Base) -> Self {
-        let cluster = base.fork();
+    pub fn new(cluster: Cluster) -> Self {
         let is_job =
             |id: &ServiceId| cluster.objects().service(*id).is_some_and(|service| service.mode.is_job());
         let watched =
             serving_replicas(&cluster).keys().filter(|id| !is_job(id)).map(|id| (*id, None)).collect();
         let unready = cluster.nodes().into_iter().filter(|node| node.state != NodeState::Ready);
+        let hosts = cluster.simulation().view().setup().hosts.iter();
+        let stopped = hosts.filter(|(id, _)| cluster.simulation().host_state(*id) != HostState::Running);
         Trial {
-            base,
             start: cluster.now(),
             timeline: Vec::new(),
             watched,
             users: Vec::new(),
-            down_hosts: unready.map(|node| node.host).collect(),
+            down_hosts: unready
+                .map(|node| node.host)
+                .chain(stopped.map(|(_, host)| host.name.clone()))
+                .collect(),
+            expects_leader: true,
             has_hit_hosts: false,
             is_registry_down: false,
             leaderless: SimDuration::ZERO,
@@ -118,6 +126,20 @@ impl<'a> Trial<'a> {
         self.apply(Action::Crash(hosts)).expect("only commands can fail");
     }
 
+    /// Switches hosts on, and lets time pass until their nodes are ready.
+    ///
+    /// # Errors
+    /// If a node is not ready after about a minute.
+    ///
+    /// # Panics
+    /// If the cluster does not have one of the hosts.
+    pub fn bring_back(&mut self, hosts: &[String]) -> Result<(), NotReached> {
+        self.apply(Action::Restart(hosts.to_vec())).expect("only commands can fail");
+        let are_ready =
+            |cluster: &Cluster| hosts.iter().all(|host| cluster.node(host) == Some(NodeState::Ready));
+        self.cluster.run_until(are_ready, RETURN_TIME_MAX).map(drop)
+    }
+
     /// Like [`Self::apply`], but repeats a command that fails, as an operator would during an election.
     ///
     /// # Errors
@@ -144,6 +166,12 @@ impl<'a> Trial<'a> {
         &self.cluster
     }
 
+    /// Ends the trial, and returns its cluster.
+    #[must_use]
+    pub fn into_cluster(self) -> Cluster {
+        self.cluster
+    }
+
     /// When the trial began.
     #[must_use]
     pub fn start(&self) -> SimTime {
@@ -162,15 +190,15 @@ impl<'a> Trial<'a> {
         self.leaderless
     }
 
-    /// The impact on each service so far, beyond that in a run without the actions.
+    /// The impact on each service so far, beyond that in a run without the actions. The trial must have forked from `base`.
     #[must_use]
-    pub fn impacts(&self) -> SortedMap<String, Impact> {
+    pub fn impacts(&self, base: &Base) -> SortedMap<String, Impact> {
         let period = self.start..self.cluster.now();
         let mut impacts = impacts(&self.cluster.recording(), &period);
         if impacts.values().all(|impact| impact.outages.is_empty()) {
             return impacts;
         }
-        let anyway = self.base.outages_without_actions(period.end);
+        let anyway = base.outages_without_actions(period.end);
         let outlook = Outlook::new(&self.cluster, self.newest);
         for (name, impact) in &mut impacts {
             impact.subtract(anyway.get(name).map_or(&[], Vec::as_slice), &period);

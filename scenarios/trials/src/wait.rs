@@ -1,80 +1,194 @@
 //! When a trial is over: the one rule.
 //!
-//! A trial goes on while the cluster is busy: a leader has to be elected, a node has to come back, tasks start or stop, or a program
-//! is about to listen. Once it is idle, the trial ends as soon as all services serve and all users get answers. Otherwise it is
-//! patient for as long as anything could still change that, and then the services that are down cannot recover.
+//! A trial goes on while the cluster is busy: a leader has to be elected, a node has to come back, tasks start or stop, an update makes
+//! progress, or a program is about to listen. Once it is calm, the trial ends as soon as all services have reached the goal and all
+//! users get answers. Otherwise it is [patient](crate::patience) for as long as anything could still change that.
 use scenarios_core::Cluster;
 use scenarios_core::cluster::secs;
 use sim_core::Store;
-use sim_core::internal::MAX_FAILURES;
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
-use sim_core::model::{NodeRole, NodeState, Service, ServiceId, TrafficId, constraint};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
+use sim_core::model::{DataEvent, NodeRole, NodeState, Service, ServiceId, TrafficId};
 
-use crate::activity::{Outlook, newest_task, serving_replicas};
-use crate::settle::{STABLE_PERIOD, Sample, Unsettled, settle};
-use crate::specs::{restart_delay, restart_policy};
+use crate::activity::{Outlook, Work, is_updating, newest_task, serving_replicas};
+use crate::goal::{DELAY_MAX, Goal};
+use crate::patience::{BUSY_MAX, LONG_PATIENCE, PATIENCE, STABLE_PERIOD};
+use crate::progress::StallDetector;
 use crate::trial::Trial;
 
 /// The time in which all requests must have been answered before users count as served again.
 pub const FINAL_WINDOW: SimDuration = secs(12);
-/// How long an outage is watched once the cluster is idle, besides the time that programs and proxies need.
-pub const PATIENCE: SimDuration = secs(20);
-/// How long an outage is watched if it may still end by itself. Nodes can take minutes to find each other again by
-/// gossip, and so can the scheduler to try a node that has the image.
-pub const LONG_PATIENCE: SimDuration = secs(240);
-/// The longest restart delay, or start of a program, that a trial sits out.
-pub const DELAY_MAX: SimDuration = secs(3_600);
-/// The most nodes whose failures are waited for, until a task gets one where it lasts.
-pub const BAD_NODES_MAX: usize = 4;
-/// How long a cluster may stay busy, besides the time that restart delays and programs need.
-const TIME_LIMIT: SimDuration = secs(600);
 
-/// Lets a new cluster run until its managers have done all they can. Whole seconds pass.
-pub fn bring_up(cluster: &mut Cluster) {
-    let newest = newest_task(cluster);
-    let sample = || {
-        cluster.run_for(secs(1));
-        let is_busy = Outlook::new(cluster, newest).has_any_work();
-        Sample { is_idle: !is_busy, is_healthy: !is_busy, has_progress: is_busy, ..Sample::default() }
-    };
-    // A cluster that never comes to rest is taken as it is then.
-    let _ = settle(STABLE_PERIOD, std::iter::repeat_with(sample).take(TIME_LIMIT.as_secs() as usize));
+/// When a cluster came to rest, to a second.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Settled {
+    /// Since when all services have been at the goal.
+    pub reached: SimTime,
+    /// Since when no task has started or stopped, and no program was about to listen.
+    pub calm: SimTime,
 }
 
-impl Trial<'_> {
-    /// Lets time pass, to a whole second, until nothing more is going to change.
+/// Why a wait has ended without its goal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unsettled {
+    /// Nothing more happens.
+    Stalled,
+    /// The time was up while things were still happening.
+    TimedOut,
+}
+
+/// What a wait remembers from one second to the next.
+struct Wait {
+    goal: Goal,
+    /// Since when nothing has been under way.
+    calm: Option<SimTime>,
+    /// Since when all services have been at the goal.
+    reached: Option<SimTime>,
+    /// The last time at which a service came closer to the goal.
+    last_progress: SimTime,
+    /// The last time at which that happened, or the cluster was busy.
+    last_activity: SimTime,
+    stall_detector: StallDetector,
+    /// How long after the last activity the wait gives up. It never shrinks, or it would end just when a service has come back.
+    patience: SimDuration,
+    /// The services whose own times count in that.
+    awaited: SortedSet<ServiceId>,
+}
+
+/// Lets a new cluster run until its managers have done all they can. Whole seconds pass. A cluster that never comes to rest is
+/// taken as it is after some minutes.
+pub fn bring_up(cluster: &mut Cluster) {
+    let newest = newest_task(cluster);
+    let mut calm_seconds = 0;
+    for _ in 0..BUSY_MAX.as_secs() {
+        cluster.run_for(secs(1));
+        let outlook = Outlook::new(cluster, newest);
+        let mut services = cluster.store().into_iter().flat_map(Store::services);
+        let is_calm = services.all(|service| outlook.work(service) == Work::None);
+        calm_seconds = if is_calm { calm_seconds + 1 } else { 0 };
+        if calm_seconds > STABLE_PERIOD.as_secs() {
+            return;
+        }
+    }
+}
+
+impl Trial {
+    /// Lets whole seconds pass until the watched services serve, or nothing more is going to change.
     ///
     /// # Errors
-    /// Unless the swarm has a leader then, the watched services serve, and their users get answers.
-    pub fn wait(&mut self) -> Result<(), Unsettled> {
+    /// As for [`Self::wait_for`].
+    pub fn wait(&mut self) -> Result<Settled, Unsettled> {
+        self.wait_for(Goal::SERVING)
+    }
+
+    /// Lets whole seconds pass until the cluster has settled at a goal, or nothing more is going to change.
+    ///
+    /// # Errors
+    /// Unless the swarm has a leader then, the watched services are at the goal, and their users get answers.
+    pub fn wait_for(&mut self, goal: Goal) -> Result<Settled, Unsettled> {
+        let began = self.cluster.now();
         self.newest = newest_task(&self.cluster);
-        let expects_leader = self.keeps_quorum();
-        let seconds_max = self.time_limit().as_secs() as usize;
-        let mut patience = SimDuration::ZERO;
-        let mut times_to_return = SortedMap::new();
-        let sample = || {
-            self.run_to_next_second();
-            let is_idle = !self.is_busy(expects_leader);
-            let is_healthy = is_idle && expects_leader && self.is_healthy();
-            if !is_idle {
-                patience = SimDuration::ZERO;
-                times_to_return = SortedMap::new();
-            } else if !is_healthy {
-                // It never shrinks while the cluster is idle, or the trial would end just when a service has come back.
-                patience = patience.max(self.patience(expects_leader, &mut times_to_return));
-            }
-            // The first sample comes after a second.
-            Sample { is_idle, is_healthy, has_progress: !is_idle, timeout: patience.saturating_sub(secs(1)) }
+        self.expects_leader = self.keeps_quorum();
+        let busy_time_max = self.busy_time_max(&goal);
+        let mut wait = Wait {
+            goal,
+            calm: None,
+            reached: None,
+            last_progress: began,
+            last_activity: began,
+            stall_detector: StallDetector::default(),
+            patience: SimDuration::ZERO,
+            awaited: SortedSet::new(),
         };
-        let ending = settle(STABLE_PERIOD, std::iter::repeat_with(sample).take(seconds_max)).map(drop);
-        self.ending = Some(ending);
+        let ending = loop {
+            self.run_to_next_second();
+            if let Some(ending) = self.sample(&mut wait) {
+                break ending;
+            }
+            let now = self.cluster.now();
+            let is_late = goal.deadline.is_some_and(|deadline| now.since(began) >= deadline + busy_time_max);
+            if is_late || now.since(wait.last_progress) >= busy_time_max.max(wait.patience + secs(1)) {
+                break Err(Unsettled::TimedOut);
+            }
+        };
+        self.ending = Some(ending.map(drop));
         ending
     }
 
-    /// Runs to the next whole second, and looks at the services and the leader.
+    /// Looks at the cluster once. Returns how the wait ends, if it ends now.
+    fn sample(&self, wait: &mut Wait) -> Option<Result<Settled, Unsettled>> {
+        let now = self.cluster.now();
+        let outlook = Outlook::new(&self.cluster, self.newest).with_delays_up_to(wait.goal.delay_max);
+        let mut is_busy = self.awaits_managers() || self.awaits_programs(&outlook);
+        let mut has_update = false;
+        let mut is_reached = match wait.goal.condition {
+            Some(_) => self.cluster.store().is_some(),
+            None => self.watched.values().all(|last_down| *last_down != Some(now)),
+        };
+        let mut unfinished = Vec::new();
+        for (service, store) in self.watched_services() {
+            let work = if self.expects_leader { outlook.work(service) } else { Work::None };
+            let is_at_goal = self.is_at_goal(service, &wait.goal);
+            is_busy |= work == Work::Tasks;
+            has_update |= work == Work::Update;
+            is_reached &= is_at_goal;
+            if work == Work::Update || !is_at_goal {
+                unfinished.push((service, store));
+            }
+            let can_advance = is_updating(service) || wait.goal.condition.is_some() && !is_at_goal;
+            if can_advance && wait.stall_detector.observe(service, store, &self.cluster) {
+                wait.last_progress = now;
+            }
+        }
+
+        wait.calm = (!is_busy && !has_update).then(|| wait.calm.unwrap_or(now));
+        wait.reached = is_reached.then(|| wait.reached.unwrap_or(now));
+        if is_busy || wait.last_progress == now {
+            wait.last_activity = now;
+            wait.patience = SimDuration::ZERO;
+            wait.awaited = SortedSet::new();
+        }
+        if let (Some(calm), Some(reached)) = (wait.calm, wait.reached)
+            && self.expects_leader
+            && self.users.iter().all(|(source, _)| self.is_answered(*source))
+        {
+            let is_stable =
+                now.since(calm) >= STABLE_PERIOD && now.since(reached) >= STABLE_PERIOD + wait.goal.watch;
+            return is_stable.then_some(Ok(Settled { reached, calm }));
+        }
+        if wait.last_activity == now {
+            return None;
+        }
+        self.extend_patience(wait, &unfinished);
+        (now.since(wait.last_activity) >= wait.patience).then_some(Err(Unsettled::Stalled))
+    }
+
+    /// Gives a wait the time that the `unfinished` services and the users may still need, although the cluster is not busy.
+    fn extend_patience(&self, wait: &mut Wait, unfinished: &[(&Service, &Store)]) {
+        let awaits_gossip = self.expects_leader && self.has_hit_hosts && self.awaits_gossip();
+        let mut patience = if awaits_gossip { LONG_PATIENCE } else { PATIENCE };
+        // A service that is stuck must not cut short the watch on another one that ends later.
+        patience = patience.max(STABLE_PERIOD + wait.goal.watch);
+        for (service, store) in unfinished {
+            // The time of a service takes a pass over all nodes, and does not change meanwhile.
+            if wait.awaited.insert(service.id) {
+                patience = patience.max(self.patience_for(service, store, &wait.goal));
+            }
+        }
+        let lag = self.users.iter().map(|(_, users)| users.lag).max().unwrap_or_default();
+        wait.patience = wait.patience.max(patience + lag);
+    }
+
+    fn is_at_goal(&self, service: &Service, goal: &Goal) -> bool {
+        match goal.condition {
+            Some(condition) => condition(service, &self.cluster),
+            None => self.watched[&service.id] != Some(self.cluster.now()),
+        }
+    }
+
+    /// Runs to the next whole second of the trial, and looks at the services and the leader.
     pub fn run_to_next_second(&mut self) {
         let now = self.cluster.now();
-        let next = SimTime::from_secs(now.since(SimTime::ZERO).as_secs() + 1);
+        let next = self.start() + secs(now.since(self.start()).as_secs() + 1);
         self.cluster.run_for(next.since(now));
         let serving = serving_replicas(&self.cluster);
         for (service, last_down) in &mut self.watched {
@@ -109,7 +223,7 @@ impl Trial<'_> {
         let Some(store) = self.cluster.store() else { return true };
         let Some(service) = store.service_by_name(name) else { return true };
         // Another service may have used up the time.
-        let is_changing = ending == Unsettled::TimedOut && outlook.has_work(service);
+        let is_changing = ending == Unsettled::TimedOut && outlook.work(service) != Work::None;
         // A program that takes longer than any trial waits does not keep the cluster busy.
         !is_changing && !outlook.is_starting(service.id)
     }
@@ -122,75 +236,37 @@ impl Trial<'_> {
         survivors > managers.len() / 2
     }
 
-    /// True if a program is about to listen, a leader has to be elected or to step down, a node has to come back, or tasks are changing.
-    fn is_busy(&self, expects_leader: bool) -> bool {
-        let outlook = Outlook::new(&self.cluster, self.newest);
-        if outlook.starting_programs().any(|(_, time)| time <= DELAY_MAX) {
-            return true;
-        }
+    /// True if a leader has to be elected or to step down, or a node has to come back.
+    fn awaits_managers(&self) -> bool {
         let has_leader = self.cluster.leader().is_some();
-        let Some(store) = self.cluster.store().filter(|_| has_leader && expects_leader) else {
-            return has_leader != expects_leader;
+        let Some(store) = self.cluster.store().filter(|_| has_leader && self.expects_leader) else {
+            return has_leader != self.expects_leader;
         };
         let view = self.cluster.simulation().view();
         let mut unready = store.nodes().filter(|node| node.status.state != NodeState::Ready);
-        unready.any(|node| !self.down_hosts.contains(view.host_name(node.host))) || outlook.has_any_work()
+        unready.any(|node| !self.down_hosts.contains(view.host_name(node.host)))
     }
 
-    /// True if all watched services serve, and all users get answers.
-    fn is_healthy(&self) -> bool {
-        self.watched.keys().all(|service| self.is_up(*service))
-            && self.users.iter().all(|(source, _)| self.is_answered(*source))
-    }
-
-    /// How long the present outages may take to end by themselves, although the cluster is idle.
-    /// `times_to_return` keeps the time of each service, which takes a pass over all nodes and does not change meanwhile.
-    fn patience(
-        &self,
-        expects_leader: bool,
-        times_to_return: &mut SortedMap<ServiceId, SimDuration>,
-    ) -> SimDuration {
-        let lag = self.users.iter().map(|(_, users)| users.lag).max().unwrap_or_default();
-        let mut patience = PATIENCE;
-        if expects_leader && self.has_hit_hosts && self.awaits_gossip() {
-            patience = LONG_PATIENCE;
+    /// True if a program of a watched service is about to listen, or any program is going to exit because its predecessor has
+    /// removed its lock file.
+    fn awaits_programs(&self, outlook: &Outlook<'_>) -> bool {
+        let is_awaited = |(service, time)| time <= DELAY_MAX && self.watched.contains_key(&service);
+        if outlook.starting_programs().any(is_awaited) {
+            return true;
         }
-        for (service, store) in
-            self.watched_services().filter(|(service, _)| self.is_down_but_wanted(service.id))
-        {
-            let time_to_return = || self.time_to_return(service, store, expects_leader);
-            patience = patience.max(*times_to_return.entry(service.id).or_insert_with(time_to_return));
-        }
-        patience + lag
+        let setup = self.cluster.simulation().view().setup();
+        let notes = self.cluster.volumes().notes().iter().rev();
+        let recent = notes.take_while(|note| self.cluster.now().since(note.time) <= DELAY_MAX);
+        recent.filter(|note| note.fact.event == DataEvent::LockFileLost).any(|note| {
+            let task = self.cluster.store().and_then(|store| store.task(note.fact.task));
+            let data = task.and_then(|task| setup.extensions().data_of(&task.spec.container.image));
+            let exit = data.and_then(|data| data.after_overlap);
+            exit.is_some_and(|exit| self.cluster.now() <= note.time + exit.after + STABLE_PERIOD)
+        })
     }
 
-    /// How long it may take until a new task of a service serves.
-    fn time_to_return(&self, service: &Service, store: &Store, expects_leader: bool) -> SimDuration {
-        let mut until_next_task =
-            if expects_leader { sat_out(restart_delay(&service.spec)) } else { SimDuration::ZERO };
-        if expects_leader && self.is_registry_down {
-            until_next_task = until_next_task.max(self.time_to_find_image(service, store));
-        }
-        until_next_task + self.time_to_listen(service) + STABLE_PERIOD.times(2)
-    }
-
-    /// The time after which a wait ends even if the cluster is still busy.
-    fn time_limit(&self) -> SimDuration {
-        let mut longest_restart = SimDuration::ZERO;
-        // Programs may have to wait for each other.
-        let mut all_starts = SimDuration::ZERO;
-        for (service, store) in self.watched_services() {
-            let mut restart = sat_out(restart_delay(&service.spec)).times(2);
-            if self.is_registry_down {
-                restart = restart + self.time_to_find_image(service, store);
-            }
-            longest_restart = longest_restart.max(restart);
-            all_starts = all_starts + self.time_to_listen(service);
-        }
-        TIME_LIMIT + longest_restart + all_starts.min(DELAY_MAX).times(2)
-    }
-
-    fn watched_services(&self) -> impl Iterator<Item = (&Service, &Store)> {
+    /// The watched services that the managers have.
+    pub(crate) fn watched_services(&self) -> impl Iterator<Item = (&Service, &Store)> {
         let store = self.cluster.store();
         self.watched.keys().filter_map(move |id| Some((&**store?.service(*id)?, store?)))
     }
@@ -201,50 +277,4 @@ impl Trial<'_> {
             users.services.iter().all(|service| self.is_up(*service)) && !self.is_answered(*source)
         })
     }
-
-    /// True if a service is down, and the managers still want a task of it.
-    fn is_down_but_wanted(&self, service: ServiceId) -> bool {
-        !self.is_up(service)
-            && self.cluster.objects().service(service).is_some_and(|entry| entry.counts.wanted > 0)
-    }
-
-    /// How long a new program of a service needs until it listens, including one pause between its attempts to reach others.
-    fn time_to_listen(&self, service: &Service) -> SimDuration {
-        let setup = self.cluster.simulation().view().setup();
-        let image = &service.spec.task.container.image;
-        let starts = setup.hosts.ids().map(|host| setup.images.profile(image, host).server.listens_after);
-        let pauses = setup.extensions().needs_of(image).start.iter().filter_map(|need| need.retry_every);
-        sat_out(starts.max().unwrap_or_default() + pauses.max().unwrap_or_default())
-    }
-
-    /// How long tasks that cannot pull their image may be rejected until one gets a node that has it, or the restart policy gives up.
-    fn time_to_find_image(&self, service: &Service, store: &Store) -> SimDuration {
-        let time_of = |attempts: u64| {
-            let each = restart_delay(&service.spec).min(DELAY_MAX) + STABLE_PERIOD;
-            each.times(attempts.min(DELAY_MAX.as_secs()) + 2).min(DELAY_MAX)
-        };
-        let limit = restart_policy(&service.spec.task).max_attempts;
-        let until_given_up = if limit > 0 { time_of(limit) } else { SimDuration::ZERO };
-
-        let view = self.cluster.simulation().view();
-        let constraints = service.spec.task.constraints();
-        let mut candidates = 0;
-        let mut has_image = false;
-        for node in store.nodes().filter(|node| constraint::node_matches(&constraints, node, view.seed())) {
-            let is_cached = view.setup().images.profile(&service.spec.task.container.image, node.host).cached;
-            has_image |= is_cached && !self.down_hosts.contains(view.host_name(node.host));
-            candidates += 1;
-        }
-        if !has_image {
-            return until_given_up;
-        }
-        // The scheduler avoids a node after several failures there.
-        let failures = u64::from(MAX_FAILURES) * BAD_NODES_MAX.min(candidates) as u64;
-        until_given_up.max(time_of(failures)).max(LONG_PATIENCE)
-    }
-}
-
-/// A delay, or zero if it is too long to wait for.
-fn sat_out(delay: SimDuration) -> SimDuration {
-    if delay <= DELAY_MAX { delay } else { SimDuration::ZERO }
 }

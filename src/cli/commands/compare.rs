@@ -3,10 +3,11 @@ mod systems;
 
 use std::path::Path;
 
+use reports::document::Block;
 use scenarios::ScenarioOptions;
 use sim_core::model::setup::Ties;
-use sweeps::internal::assumption_lines;
-use sweeps::{MIN_SAMPLES, Runner, Varied, compare_losses, compare_results};
+use sweeps::internal::{assumption_lines, loss_comparison, results_comparison};
+use sweeps::{MIN_SAMPLES, Runner, Varied};
 
 use super::sweep::{new_sweep, run_seeds};
 use crate::arguments::CompareArguments;
@@ -73,15 +74,18 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
     let runners = [first_runner, second_runner];
     let run = |runner| run_seeds(runner, seeds.clone(), *jobs, &mut |_| Ok(()));
     let names = sides.each_ref().map(|side| side.changes.unwrap_or(side.file));
-    output::print_plain(&compare_results(names, [&run(&runners[0])?, &run(&runners[1])?]))?;
+    output::print_blocks(&results_comparison(names, [&run(&runners[0])?, &run(&runners[1])?]))?;
+    let mut blocks = Vec::new();
     if let (true, [Some(first), Some(second)]) = (stack, runners.each_ref().map(Runner::first_scenario)) {
-        let work = || compare_losses(names, [first, second]);
-        let losses = parallel::run(*jobs, &progress::spinner("losing hosts"), work);
-        output::print_plain(&format!(
-            "Replica time is summed over the replicas, so more of them take more of it to start.\n\n{losses}"
-        ))?;
+        blocks.push(Block::faint(
+            "Replica time is summed over the replicas, so more of them take more of it to start.",
+        ));
+        blocks.push(Block::Gap);
+        let work = || loss_comparison(names, [first, second]);
+        blocks.extend(parallel::run(*jobs, &progress::spinner("losing hosts"), work));
     }
-    assumptions.iter().try_for_each(|assumption| output::print_plain(&format!("{assumption}\n")))?;
+    blocks.extend(assumptions.iter().map(Block::faint));
+    output::print_blocks(&blocks)?;
     if stack {
         output::print_remark(
             "Only first deployments were compared. `plan -c NEW --was OLD` runs the update from one to the other.",

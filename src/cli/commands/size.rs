@@ -63,7 +63,7 @@ pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
     let shown = &search.attempts[index];
     let assumptions = sources[index].assumptions(&shown.scenario);
     match arguments.format {
-        Format::Text => output::print_plain(&search.text(index, &assumptions))?,
+        Format::Text => output::print_blocks(&search.to_blocks(index, &assumptions))?,
         Format::Json => capacity::print_json(search.to_json(index), &shown.scenario.setup, &assumptions)?,
     }
     if let Some(folder) = scenarios {

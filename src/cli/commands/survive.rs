@@ -1,6 +1,7 @@
 //! `swarm-sim survive`: how many hosts or zones can be lost until a service no longer serves.
 use std::path::Path;
 
+use reports::document::Block;
 use scenarios::{ScenarioOptions, edit, limits};
 use sim_core::model::setup::Ties;
 use sweeps::{Survival, Unit};
@@ -65,8 +66,9 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     match format {
         Format::Text => {
             let cluster = source.is_stack.then(|| capacity::sentence(&scenario.setup));
-            let lines: String = cluster.into_iter().chain(assumptions).map(|line| line + "\n").collect();
-            output::print_plain(&(survival.text() + &lines))?;
+            let mut blocks = survival.to_blocks();
+            blocks.extend(cluster.iter().chain(&assumptions).map(Block::faint));
+            output::print_blocks(&blocks)?;
         }
         Format::Json => capacity::print_json(survival.to_json(), &scenario.setup, &assumptions)?,
     }

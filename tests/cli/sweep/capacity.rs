@@ -102,7 +102,7 @@ fn size_tells_a_race_for_a_node_from_a_lack_of_nodes() {
   app: {image: app, deploy: {replicas: 3, resources: {reservations: {memory: 3g}}}}
   db: {image: db, deploy: {resources: {reservations: {memory: 6g}}, placement: {constraints: [node.labels.db == true]}}}";
     let text = output_of(&with_stack("race", stack), "size s.yml --managers 1 --most 3", 1);
-    assert!(text.contains("2   not all tasks run in "), "{text}");
+    assert!(text.contains("2         not all tasks run in "), "{text}");
     assert!(
         text.starts_with("Even with 3 workers, not all tasks run in ") && text.contains("placed first"),
         "{text}"
@@ -113,7 +113,7 @@ fn size_tells_a_race_for_a_node_from_a_lack_of_nodes() {
 fn a_global_service_is_down_without_its_only_node() {
     let stack = "services: {db: {image: db, deploy: {mode: global, placement: {constraints: [node.role == worker]}}}}";
     let text = output_of(&with_stack("global", stack), "size s.yml --managers 1 --keep 99.99%", 0);
-    assert!(text.starts_with("2 workers are enough") && text.contains("1   99.8611 %"), "{text}");
+    assert!(text.starts_with("2 workers are enough") && text.contains("1         99.8611 %"), "{text}");
 }
 
 #[test]

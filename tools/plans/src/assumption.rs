@@ -1,6 +1,6 @@
-//! What a plan takes for granted because its inputs do not say.
+//! What commands take for granted because their inputs do not say.
 
-/// Something that a plan takes for granted. The last lines of a plan have its sentence, and JSON has all its parts.
+/// Something that is taken for granted. The last lines of an answer have its sentence, and the JSON of a plan has all its parts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Assumption {
     /// Its kind, for programs: `proxy`.

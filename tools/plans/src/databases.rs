@@ -1,13 +1,11 @@
 //! Which services may migrate a database, so that plans and audits must not advise an automatic rollback.
-use scenarios::advice::internal::{has_word, is_migration};
+use scenarios::advice::internal::{has_word, is_migration, is_proxy};
 use scenarios::advice::keeps_data;
-use scenarios::known_images;
 use sim_core::kernel::SortedSet;
+use sim_core::model::Setup;
 use sim_core::model::command::ServiceCreate;
-use sim_core::model::{ServiceSpec, Setup};
 
 use crate::dump::has_digest;
-use crate::inputs::users::label_proxy;
 use crate::unknown::Unknown;
 
 /// Words in the name of a variable or secret, or in a URL, that point to a database.
@@ -63,11 +61,4 @@ impl<'a> Databases<'a> {
             || texts
                 .any(|text| has_word(text, &DATABASE_WORDS) || self.unknown.is_in(text) || has_digest(text))
     }
-}
-
-/// True for a reverse proxy. It has no schema, even if it keeps certificates or shares a network with a database.
-pub(crate) fn is_proxy(spec: &ServiceSpec, setup: &Setup) -> bool {
-    let known = known_images::of_reference(&spec.task.container.image);
-    label_proxy(spec, setup).is_some()
-        || known.is_some_and(|image| ["traefik", "caddy", "haproxy"].contains(&image.name()))
 }

@@ -16,6 +16,7 @@ mod rollout;
 pub(crate) mod versions;
 mod witness;
 
+pub use reports::document::Level;
 use std::cmp::Reverse;
 use std::ops::{Deref, DerefMut};
 
@@ -55,29 +56,6 @@ pub struct Finding {
     pub requests: Option<RequestLoss>,
     /// What helps, as runs have shown.
     pub advice: Vec<Advice>,
-}
-
-/// The severity of a finding.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Level {
-    /// Good to know.
-    Note,
-    /// It may cause harm.
-    Warning,
-    /// It causes harm.
-    Problem,
-}
-
-impl Level {
-    /// In lower case: `problem`.
-    #[must_use]
-    pub fn name(self) -> &'static str {
-        match self {
-            Level::Note => "note",
-            Level::Warning => "warning",
-            Level::Problem => "problem",
-        }
-    }
 }
 
 impl Finding {

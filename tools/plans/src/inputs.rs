@@ -1,5 +1,6 @@
 //! The old and the new files of a plan, read so that there is an answer even without variables and private files.
 pub(crate) mod assumed;
+mod assumptions;
 pub(crate) mod checks;
 mod counterpart;
 pub(crate) mod data_nodes;
@@ -30,6 +31,7 @@ use sim_core::model::command::StackDeploy;
 use stacks::api::ConfigSpec;
 use stacks::{DetailedError, ErrorDetail, Objects, Stack};
 
+pub(crate) use self::assumptions::Assumptions;
 pub(crate) use self::counterpart::provide_unknown;
 use self::labels::stack_in_labels;
 pub use self::neighbours::Neighbour;

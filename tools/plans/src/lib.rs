@@ -16,6 +16,7 @@ pub mod dump;
 mod error;
 mod fields;
 mod findings;
+mod fixes;
 mod inputs;
 mod plan;
 mod render;

@@ -282,7 +282,7 @@ fn report_of_runs(
         services,
     };
 
-    let mut assumptions = prepared.assumptions.clone();
+    let mut assumptions: Vec<Assumption> = prepared.assumptions.iter().cloned().collect();
     assumptions.extend(known_image_behaviour(prepared, &plan.services));
     assumptions.extend(assumed_checks(prepared, &plan.services));
     assumptions.extend(unsimulated_routes(prepared, &plan.services));

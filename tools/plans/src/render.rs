@@ -1,18 +1,17 @@
 //! Prints plans and audits.
 //!
-//! `plan` and `audit` choose the words and make a `document` of them. Each of the `formats` writes any document, and is the
-//! only place that escapes for its medium. JSON has keys instead of sentences, and is written from the values themselves.
+//! `plan` and `audit` choose the words and make a [`reports::document`] of them. JSON has keys instead of sentences, and is written from
+//! the values themselves.
 mod audit;
 mod checkup;
-mod document;
-mod formats;
 mod plan;
+mod sarif;
 
 use reports::Text;
+use reports::document::{html, markdown, terminal};
 use serde_json::Value;
 
 use self::audit::Medium;
-use self::formats::{html, markdown, sarif, terminal};
 use self::plan::Detail;
 use crate::audit::Audit;
 use crate::plan::{Plan, PlanReport, PlanSet};

@@ -135,7 +135,7 @@ fn first_scenario_on(
     let unset_variables = unknown_sentences(&prepared).or_else(|| unset_variables_sentence(&prepared));
     let ignored_keys: Vec<String> =
         prepared.stated.ignored.iter().map(|ignored| ignored.text.clone()).collect();
-    let assumed_sharing = prepared.assumed_sharing().map(|assumption| assumption.text.clone());
+    let assumed_sharing = prepared.assumptions.shared_folders().map(|assumption| assumption.text.clone());
     let notes = known_images
         .iter()
         .chain(&unset_variables)

@@ -4,10 +4,8 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::constraint::{Constraint, Operator};
 use sim_core::model::spec::HealthConfig;
-use sim_core::model::{
-    ContainerSpec, HostId, RestartCondition, ServiceMode, ServiceSpec, Setup, UpdateOrder,
-};
-pub(crate) use trials::internal::{restart_delay, restart_policy};
+use sim_core::model::{HostId, RestartCondition, ServiceMode, ServiceSpec, Setup, UpdateOrder};
+pub(crate) use trials::internal::{restart_delay, restart_policy, stop_grace_period};
 
 /// The services that a cluster has from the start.
 pub(crate) fn existing(setup: &Setup) -> impl Iterator<Item = &ServiceCreate> + Clone {
@@ -118,10 +116,6 @@ fn time_to_first_check(check: &HealthConfig) -> SimDuration {
 /// True if the health check of a service fails whatever its program does.
 pub(crate) fn check_never_passes(setup: &Setup, spec: &ServiceSpec) -> bool {
     CheckVerdict::on_usual_host(&spec.task.container, setup).is_some_and(|verdict| verdict.never_passes())
-}
-
-pub(crate) fn stop_grace_period(container: &ContainerSpec) -> SimDuration {
-    container.stop_grace_period.unwrap_or(SimDuration::from_secs(10))
 }
 
 /// True for a job, and for a service without a port whose tasks are never restarted.

@@ -19,22 +19,20 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::cluster::secs;
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::StackDeploy;
-use sim_core::model::spec::DEFAULT_RESTART_DELAY;
-use sim_core::model::{Fact, HostId, ServiceId, ServiceSpec, Setup, UpdateState};
+use sim_core::model::{Fact, HostId, ServiceId, Setup};
 use sim_core::record::Recording;
-use trials::internal::{STABLE_PERIOD, Sample, is_under_way, settle};
+use trials::internal::{Goal, STABLE_PERIOD, Settled, Unsettled};
 
 use self::deployed::{FinishedRun, Snapshot};
-use self::exits::Fate;
 use self::forecast::Forecast;
 pub use self::obstacle::NodeReason;
 pub(crate) use self::obstacle::Obstacle;
 pub(crate) use self::obstacle::filter_detail;
 pub(crate) use self::outcome::{End, Gap, Outcome, ServiceOutcome, TaskEnd};
 pub(crate) use self::parallel::in_parallel;
-use self::progress::{Progress, StallDetector, node_memory};
+use self::progress::node_memory;
 pub(crate) use self::progress::{eligible_nodes, free_memory, is_healthy, working};
 pub(crate) use self::refusal::{Refusal, deploy_stack};
 pub use self::requests::RequestLoss;
@@ -47,11 +45,10 @@ pub(crate) use self::traffic::DeclaredIn;
 use self::traffic::Senders;
 pub use self::what_if::WhatIf;
 use crate::inputs::{Prepared, assumed};
-use crate::specs::{starts_first, stop_grace_period};
 use crate::words::belongs;
 
-/// How long a deployment may make no progress before it counts as stuck, besides the time that its tasks need.
-const STALL_TIMEOUT: SimDuration = secs(60);
+/// The longest restart delay that is sat out while requests are sent. The [`Forecast`] looks beyond longer ones at less cost.
+const RESTART_DELAY_MAX: SimDuration = secs(60);
 
 /// The inputs of one simulated run of a deployment.
 #[derive(Clone)]
@@ -104,18 +101,17 @@ impl Trial<'_> {
         let reserved = if self.keeps_story { node_memory(&cluster) } else { Vec::new() };
         let first_fact = cluster.facts().len();
         let refusal = self.deploy(&mut cluster, &self.deploy).err();
-        if let Some(node) = &self.crash {
+        if self.crash.is_some() {
             cluster.run_for(secs(2));
-            cluster.crash(node);
         }
-        let watch = self.time_to_end(&cluster, &self.deploy).max(self.time_to_hang());
-        let settled = self.converge(&mut cluster, &self.deploy, watch).unwrap_or(start);
+        let watch = self.time_to_end(&self.deploy).max(self.time_to_hang());
+        let (mut cluster, ending) = converge(cluster, &self.deploy, self.crash.as_ref(), watch);
+        let Settled { reached: settled, calm } = ending.unwrap_or(Settled { reached: start, calm: start });
         let Forecast { fates, last_change, work } = Forecast::of(self, &cluster, start, settled);
         if let Some(time) = last_change {
             cluster.run_for(time.since(cluster.now()) + self.time_to_listen() + STABLE_PERIOD);
         }
-        let last_change = self.finish_replacements(&mut cluster, &fates).or(last_change);
-        traffic::finish(&streams, &mut cluster, last_change.unwrap_or(settled), poll);
+        traffic::finish(&streams, &mut cluster, last_change.unwrap_or(settled.max(calm)), poll);
         let recording = quotations::concealed(cluster.recording(), self);
         let mut outcome =
             FinishedRun { trial: self, cluster: &cluster, recording: &recording, start, settled, fates }
@@ -138,86 +134,16 @@ impl Trial<'_> {
         outcome
     }
 
-    /// An update that has paused has converged, but the task that replaces the failed one may still come up. Waits for such tasks
-    /// until their programs listen, and returns that time. None if there are none, or their `fates` are restart loops.
-    fn finish_replacements(
-        &self,
-        cluster: &mut Cluster,
-        fates: &SortedMap<ServiceId, Vec<Fate>>,
-    ) -> Option<SimTime> {
-        let is_awaited = |cluster: &Cluster| {
-            cluster.store().into_iter().flat_map(|store| store.services()).any(|service| {
-                let state = service.update_status.as_ref().map(|status| status.state);
-                matches!(state, Some(UpdateState::Paused | UpdateState::RollbackPaused))
-                    && fates.get(&service.id).is_some_and(|fates| exits::restart_loop(fates).is_none())
-                    && is_under_way(service, cluster)
-            })
-        };
-        let began = cluster.now();
-        while is_awaited(cluster) && cluster.now().since(began) < exits::WAIT_MAX {
-            cluster.run_for(secs(1));
-        }
-        (cluster.now() > began).then(|| cluster.now())
-    }
-
     fn deploy(&self, cluster: &mut Cluster, deploy: &StackDeploy) -> Result<(), Refusal> {
         deploy_stack(cluster, assumed::as_simulated(&self.setup, deploy))
     }
 
     /// How long programs that are deployed now may take to listen, and to end by themselves.
-    fn time_to_end(&self, cluster: &Cluster, deploy: &StackDeploy) -> SimDuration {
+    fn time_to_end(&self, deploy: &StackDeploy) -> SimDuration {
         let specs = deploy.services.iter().map(|create| &create.spec);
         let lifetimes = specs.clone().filter_map(|spec| exits::lifetime(&self.setup, spec));
-        let overlaps = specs.clone().filter(|spec| starts_first(spec) && has_been_updated(cluster, spec));
-        let overlaps = overlaps.filter_map(|spec| {
-            Some(self.setup.extensions().data_of(&spec.task.container.image)?.after_overlap?.after)
-        });
-        let lifetimes = lifetimes.chain(overlaps).chain(exits::time_to_fill_host(&self.setup, specs));
+        let lifetimes = lifetimes.chain(exits::time_to_fill_host(&self.setup, specs));
         lifetimes.fold(self.time_to_listen(), Ord::max)
-    }
-
-    /// Runs the cluster until all services of the stack have had their tasks for longer than `watch`. Returns the
-    /// time since which they have had them, or `None` if the deployment stalls.
-    fn converge(&self, cluster: &mut Cluster, deploy: &StackDeploy, watch: SimDuration) -> Option<SimTime> {
-        let stable = STABLE_PERIOD + watch;
-        // A service that is stuck must not cut short the watch on another one that ends later.
-        let timeout = (STALL_TIMEOUT + self.slowest_task_time(deploy)).max(stable);
-        let mut stall_detector = StallDetector::default();
-        let take_sample = || {
-            cluster.run_for(secs(1));
-            let Some(store) = cluster.store() else { return Sample { timeout, ..Sample::default() } };
-            let services =
-                store.services().filter(|service| belongs(&service.spec.annotations.labels, &deploy.stack));
-            let progresses: Vec<Progress> =
-                services.map(|service| Progress::of(service, store, cluster)).collect();
-            let has_progress = stall_detector.observe(&progresses);
-            let has_converged = progresses.iter().all(Progress::has_converged);
-            let timeout = timeout
-                + progresses.iter().map(|progress| progress.inherited_delay).max().unwrap_or_default();
-            Sample { is_idle: has_converged, is_healthy: has_converged, has_progress, timeout }
-        };
-        let idle = settle(stable, std::iter::repeat_with(take_sample)).ok()?;
-        Some(cluster.now() - idle)
-    }
-
-    /// The time that the slowest task of the stack may need to replace its predecessor.
-    fn slowest_task_time(&self, deploy: &StackDeploy) -> SimDuration {
-        let times = deploy.services.iter().map(|create| {
-            let container = &create.spec.task.container;
-            let start_times = exits::profiles(&self.setup, &container.image).map(|profile| {
-                // Some programs never become healthy.
-                profile.pull
-                    + profile.prepare
-                    + profile.start
-                    + profile.health.healthy_after.min(exits::WAIT_MAX)
-            });
-            let check_time = exits::time_to_fail_check(&self.setup, &create.spec).unwrap_or_default();
-            start_times.max().unwrap_or_default()
-                + check_time
-                + stop_grace_period(container)
-                + DEFAULT_RESTART_DELAY
-        });
-        times.max().unwrap_or_default()
     }
 
     /// How long it takes until the new programs that hang do so, and clients and health checks have noticed.
@@ -262,15 +188,22 @@ impl Trial<'_> {
     }
 }
 
-/// True if the last change of the service that `spec` names has changed its task spec or its endpoint.
-fn has_been_updated(cluster: &Cluster, spec: &ServiceSpec) -> bool {
-    let service = cluster.store().and_then(|store| store.service_by_name(&spec.annotations.name));
-    service.is_some_and(|service| {
-        service
-            .previous_spec
-            .as_ref()
-            .is_some_and(|old| old.task != service.spec.task || old.endpoint != service.spec.endpoint)
-    })
+/// Lets the node `crash` lose power, and waits until all services of a stack have had their tasks for longer than `watch`.
+fn converge(
+    cluster: Cluster,
+    deploy: &StackDeploy,
+    crash: Option<&String>,
+    watch: SimDuration,
+) -> (Cluster, Result<Settled, Unsettled>) {
+    let services = cluster.store().into_iter().flat_map(|store| store.services());
+    let of_stack = services.filter(|service| belongs(&service.spec.annotations.labels, &deploy.stack));
+    let watched: Vec<ServiceId> = of_stack.map(|service| service.id).collect();
+    let mut trial = trials::internal::Trial::new(cluster).watching(watched);
+    if let Some(node) = crash {
+        trial.crash(vec![node.clone()]);
+    }
+    let ending = trial.wait_for(Goal::CONVERGED.held_for(watch).with_delays_up_to(RESTART_DELAY_MAX));
+    (trial.into_cluster(), ending)
 }
 
 /// An offset within the poll interval that depends on the seed. Steps of the golden ratio spread the first few seeds

@@ -3,15 +3,14 @@ use std::time::Duration;
 
 use reports::counted;
 pub(crate) use reports::on_one_line as plain;
-pub(crate) use reports::phrases::{joined, wrap};
+pub(crate) use reports::phrases::joined;
+pub use reports::phrases::shortened;
 pub use scenarios::dump::internal::cpus;
 use scenarios::dump::internal::{HIDDEN, readable_error};
 use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::spec::Labels;
 
-/// The longest line of a plan.
-pub(crate) const WIDTH: usize = 100;
 /// The most names of a list.
 pub(crate) const NAMES_MAX: usize = 5;
 
@@ -133,15 +132,6 @@ pub(crate) fn distinct<T: Ord + Clone>(items: impl IntoIterator<Item = T>) -> Ve
     items.into_iter().filter(|item| seen.insert(item.clone())).collect()
 }
 
-/// The beginning of a text that is too long for a title or a cell.
-#[must_use]
-pub fn shortened(text: &str) -> String {
-    const CHARACTERS_MAX: usize = 300;
-    text.char_indices()
-        .nth(CHARACTERS_MAX)
-        .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
-}
-
 /// True if labels say that an object belongs to a stack.
 pub(crate) fn belongs(labels: &Labels, stack: &str) -> bool {
     labels.get(STACK_LABEL).is_some_and(|label| label == stack)
@@ -170,6 +160,8 @@ pub(crate) fn age(time: Duration) -> String {
 
 #[cfg(test)]
 mod tests {
+    use reports::phrases::wrap;
+
     use super::*;
 
     #[test]

@@ -1,11 +1,12 @@
 //! The differences between two sweeps with the same seeds: paired tests with a Bonferroni correction.
 use std::collections::BTreeSet;
 
+use reports::document::{Block, terminal};
 use reports::phrases::joined;
-use reports::{Table, counted, plural};
+use reports::{Tone, counted, plural};
 
 use crate::data_harm;
-use crate::format::{COLUMN_GAP, Unit, percent, printable};
+use crate::format::{Unit, percent, printable};
 use crate::headline::{Headline, OUTDATED};
 use crate::metrics::{
     DOWNTIME, FAILURE_RATE, IMPACTS, JOB_COLUMNS, Metric, REQUESTS_FAILED_THROUGH, TIME_TO_DETECT,
@@ -37,12 +38,18 @@ struct Paired<'a> {
 /// The significant differences between two sweeps with the same seeds, as text. `names` head their columns.
 #[must_use]
 pub fn compare(names: [&str; 2], rows: [&[Row]; 2]) -> String {
-    comparison(names, rows, None)
+    terminal::text(&comparison(names, rows, None)).to_string()
 }
 
 /// The significant differences between two sweeps, as text. A first line says if runs with random ties give other figures.
 #[must_use]
 pub fn compare_results(names: [&str; 2], results: [&Results; 2]) -> String {
+    terminal::text(&results_comparison(names, results)).to_string()
+}
+
+/// The content of [`compare_results`].
+#[must_use]
+pub fn results_comparison(names: [&str; 2], results: [&Results; 2]) -> Vec<Block> {
     let count = results.iter().map(|side| side.seeded_ties.len()).max().unwrap_or(0);
     // A side without such runs breaks ties at random already, or has none.
     let seeded = results.map(|side| match side.seeded_ties.is_empty() {
@@ -87,14 +94,16 @@ impl TieRemark {
     }
 }
 
-fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> String {
+fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> Vec<Block> {
     let names = names.map(printable);
     let runs = rows[0].len();
     let settings = rows.map(|rows| rows.iter().collect::<Vec<_>>());
-    let data_harms: String =
-        names.iter().zip(&settings).filter_map(|(name, rows)| data_harm::warning(name, rows)).collect();
+    let data_harms = names.iter().zip(&settings).filter_map(|(name, rows)| data_harm::warning(name, rows));
+    let data_harms: Vec<Block> = data_harms.map(Block::plain).collect();
     if runs < MIN_SAMPLES {
-        return format!("Too few seeds: a significance test needs at least {MIN_SAMPLES}.\n{data_harms}");
+        let too_few =
+            Block::plain(format!("Too few seeds: a significance test needs at least {MIN_SAMPLES}."));
+        return [too_few].into_iter().chain(data_harms).collect();
     }
     let headline = Headline::new(&settings.concat());
     let ranking = Ranking::new(&headline, &settings);
@@ -105,44 +114,56 @@ fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> Str
     let (mut all, one_sided) = pair_up(rows);
     all.retain(|paired| decides(paired) || !paired.is_redundant(&headline, rows));
     let tests = all.iter().filter(|paired| paired.differs()).count();
-    let header = ["", &names[0], &names[1], "difference", "95 % confidence interval"];
-    let mut table = Table::with_header(header).gap(COLUMN_GAP);
+    let mut table = Vec::new();
     let mut insignificant = Vec::new();
     for paired in &all {
         match paired.significant_row(if decides(paired) { ranking.tests } else { tests }) {
-            Some(row) => table.row(row),
+            Some(row) => table.push(Vec::from(row)),
             None => insignificant.push(paired),
         }
     }
-    let answer = if headline.is_outdated {
-        OUTDATED.to_owned()
-    } else {
-        describe_verdict(&ranking, verdict, &names, rows)
-    };
-    let answer = if table.is_empty() {
-        format!("{answer}\n{data_harms}")
-    } else {
-        format!("{answer}\n{data_harms}\n{table}")
-    };
-    let mut text = match (ties, table.is_empty() && verdict.advantages().is_empty() && data_harms.is_empty())
-    {
-        (None, true) => "No significant differences.\n".to_owned(),
-        (None, false) => answer,
+    let has_no_table = table.is_empty();
+    let is_draw = has_no_table && verdict.advantages().is_empty() && data_harms.is_empty();
+    let mut blocks = opening(ties, is_draw);
+    if !is_draw {
+        match headline.is_outdated {
+            true => blocks.push(Block::plain(OUTDATED)),
+            false => blocks.extend(describe_verdict(&ranking, verdict, &names, rows)),
+        }
+        blocks.extend(data_harms);
+    }
+    if !has_no_table {
+        let header = ["", &names[0], &names[1], "difference", "95 % confidence interval"];
+        blocks.extend([Block::Gap, Block::table(header, table)]);
+    }
+    let mut remarks: Vec<String> =
+        names.iter().zip(&settings).filter_map(|(name, rows)| headline.never_served(name, rows)).collect();
+    remarks.extend(describe_unhealed(&names, rows));
+    for (name, only) in names.iter().zip(&one_sided).filter(|(_, only)| !only.is_empty()) {
+        remarks.push(format!("Only {name} has: {}.", printable(&only.join(", "))));
+    }
+    blocks.extend((!has_no_table && !remarks.is_empty()).then_some(Block::Gap));
+    blocks.extend(remarks.into_iter().map(Block::plain));
+    let others = printable(&describe_insignificant(&insignificant, &headline, has_no_table));
+    blocks.extend([Block::Gap, Block::faint(format!("{runs} runs of each with the same seeds. {others}"))]);
+    blocks.push(Block::faint(headline.legend()));
+    blocks
+}
+
+/// What comes before the verdict: the effect of ties, and the whole answer if the sides do not differ.
+fn opening(ties: Option<TieRemark>, is_draw: bool) -> Vec<Block> {
+    let sentences = match (ties, is_draw) {
+        (None, true) => vec!["No significant differences.".to_owned()],
+        (None, false) => Vec::new(),
         (Some(TieRemark { sentence, has_differences: false }), true) => {
-            format!("No significant differences. {sentence}\n")
+            vec![format!("No significant differences. {sentence}")]
         }
         (Some(TieRemark { sentence, .. }), true) => {
-            format!("{sentence}\nWith ties broken by ID, there are no significant differences.\n")
+            vec![sentence, "With ties broken by ID, there are no significant differences.".to_owned()]
         }
-        (Some(TieRemark { sentence, .. }), false) => format!("{sentence}\n{answer}"),
+        (Some(TieRemark { sentence, .. }), false) => vec![sentence],
     };
-    text.extend(names.iter().zip(&settings).filter_map(|(name, rows)| headline.never_served(name, rows)));
-    text += &describe_unhealed(&names, rows);
-    for (name, only) in names.iter().zip(&one_sided).filter(|(_, only)| !only.is_empty()) {
-        text += &format!("Only {name} has: {}.\n", printable(&only.join(", ")));
-    }
-    let others = printable(&describe_insignificant(&insignificant, &headline, table.is_empty()));
-    text + &format!("\n{runs} runs of each with the same seeds. {others}\n{}", headline.legend())
+    sentences.into_iter().map(Block::plain).collect()
 }
 
 /// Which side does less harm, and in which metric.
@@ -151,7 +172,8 @@ fn describe_verdict(
     verdict: Verdict<'_>,
     names: &[String; 2],
     sides: Sides<'_>,
-) -> String {
+) -> Vec<Block> {
+    let heading = |text: String| Block::Paragraph(Tone::Heading, text);
     let describe = |advantage: Advantage<'_>| format!("{}: {}", names[advantage.winner], advantage.phrase());
     match verdict {
         Verdict::Better(advantage) => {
@@ -161,28 +183,35 @@ fn describe_verdict(
             let label =
                 if sides[advantage.winner].iter().any(data_harm::is_in) { "Less bad" } else { "Better" };
             let faster = ranking.latency_drawback(advantage.winner, 1 - advantage.winner);
-            let faster =
-                faster.map(|faster| format!("\nBut much faster: {}.", describe(faster))).unwrap_or_default();
-            format!("{label}: {}{caveat}.{faster}", describe(advantage))
+            let faster = faster.map(|faster| Block::plain(format!("But much faster: {}.", describe(faster))));
+            [heading(format!("{label}: {}{caveat}.", describe(advantage)))]
+                .into_iter()
+                .chain(faster)
+                .collect()
         }
-        Verdict::TradeOff([first, second]) => {
-            format!("Neither is better in every respect.\n  {}\n  {}", describe(first), describe(second))
+        Verdict::TradeOff(advantages) => vec![
+            heading("Neither is better in every respect.".to_owned()),
+            Block::Nested(advantages.map(|advantage| Block::plain(describe(advantage))).into()),
+        ],
+        Verdict::TooFewRuns => {
+            vec![heading("The runs are too few to say which is better. Try more seeds.".to_owned())]
         }
-        Verdict::TooFewRuns => "The runs are too few to say which is better. Try more seeds.".to_owned(),
-        Verdict::Similar => "Neither is clearly better in availability, downtime or latency.".to_owned(),
+        Verdict::Similar => {
+            vec![heading("Neither is clearly better in availability, downtime or latency.".to_owned())]
+        }
     }
 }
 
 /// A warning for each side whose runs end before a service has healed, or before a loss is noticed that the other side
 /// notices. Its times are missing or cut off, and would look better than they are.
-fn describe_unhealed(names: &[String; 2], sides: Sides<'_>) -> String {
+fn describe_unhealed(names: &[String; 2], sides: Sides<'_>) -> Vec<String> {
     fn unhealed(row: &Row) -> impl Iterator<Item = Metric<'_>> {
         let metrics =
             row.figures.iter().filter(|(_, count)| **count > 0.0).map(|(key, _)| Metric::from_key(key));
         metrics.filter(|metric| metric.name == UNHEALED)
     }
     let detects = sides.map(|rows| rows.iter().any(|row| row.figures.contains_key(TIME_TO_DETECT)));
-    let mut text = String::new();
+    let mut sentences = Vec::new();
     for (side, (name, rows)) in names.iter().zip(sides).enumerate() {
         let runs = rows.iter().filter(|row| unhealed(row).next().is_some()).count();
         if runs == 0 {
@@ -192,18 +221,18 @@ fn describe_unhealed(names: &[String; 2], sides: Sides<'_>) -> String {
             rows.iter().flat_map(unhealed).filter_map(|metric| Some(metric.subject?.phrase())).collect();
         let subjects: Vec<String> = subjects.into_iter().collect();
         let is_unnoticed = !detects[side] && detects[1 - side];
-        text += &format!(
-            "With {name}, {} never {} in {runs} of {} runs{}.\n",
+        sentences.push(format!(
+            "With {name}, {} never {} in {runs} of {} runs{}.",
             joined(&subjects, "and"),
             plural(subjects.len() as u64, "heals", "heal"),
             rows.len(),
             if is_unnoticed { ", and the loss of a node is not noticed before the end" } else { "" }
-        );
+        ));
     }
-    if !text.is_empty() {
-        text += "The sides cannot be ranked by their times: such runs have no time to heal, and their losses go on after the end.\n";
+    if !sentences.is_empty() {
+        sentences.push("The sides cannot be ranked by their times: such runs have no time to heal, and their losses go on after the end.".to_owned());
     }
-    text
+    sentences
 }
 
 /// The values that both sides have, the most important first, and for each side what only it has.

@@ -59,6 +59,8 @@ pub use {
 pub mod internal {
     pub use crate::assumptions::assumption_lines;
     pub use crate::cells::Variants;
+    pub use crate::comparison::results_comparison;
+    pub use crate::loss::loss_comparison;
     pub use crate::serving::Replicas;
     pub use crate::size::attempt::Attempt;
     pub use crate::size::updates::UpdateEnd;

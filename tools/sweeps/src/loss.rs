@@ -3,13 +3,14 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
-use reports::{Table, counted};
+use reports::counted;
+use reports::document::{Block, terminal};
 use scenarios::Scenario;
 use scenarios::cluster::SimDuration;
 use trials::internal::{Base, Recovery, Trial, whole_seconds};
 
 use crate::end_state::{run_to_end, running_on, with_random_ties};
-use crate::format::{COLUMN_GAP, printable};
+use crate::format::printable;
 use crate::serving::{DownReason, Serving};
 
 /// The number of placements with which two stacks are compared.
@@ -43,7 +44,7 @@ impl fmt::Display for Effect {
 
 /// What the simultaneous crash of hosts does to each service that serves.
 pub(crate) fn effects(base: &Base, serving: &Serving, hosts: Vec<String>) -> BTreeMap<String, Effect> {
-    let mut trial = Trial::new(base);
+    let mut trial = Trial::new(base.fork());
     let services: Vec<String> = {
         let health = serving.health(trial.cluster());
         trial.cluster().services().filter(|service| health(service).is_ok()).map(str::to_owned).collect()
@@ -51,7 +52,7 @@ pub(crate) fn effects(base: &Base, serving: &Serving, hosts: Vec<String>) -> BTr
     trial.crash(hosts);
     // Each service has a verdict of its own.
     let _ = trial.wait();
-    let impacts = trial.impacts();
+    let impacts = trial.impacts(base);
     let health = serving.health(trial.cluster());
     let mut effects = BTreeMap::new();
     for service in services {
@@ -75,9 +76,15 @@ pub(crate) fn effects(base: &Base, serving: &Serving, hosts: Vec<String>) -> BTr
 /// for which that differs. `names` head the columns.
 #[must_use]
 pub fn compare_losses(names: [&str; 2], scenarios: [&Scenario; 2]) -> String {
+    terminal::text(&loss_comparison(names, scenarios)).to_string()
+}
+
+/// The content of [`compare_losses`].
+#[must_use]
+pub fn loss_comparison(names: [&str; 2], scenarios: [&Scenario; 2]) -> Vec<Block> {
     let [left, right] = scenarios.map(worst_effects);
     let [first, second] = names.map(printable);
-    let mut table = Table::with_header(["if a host is lost, at worst", &first, &second]).gap(COLUMN_GAP);
+    let mut rows = Vec::new();
     for (service, before) in &left {
         let Some(after) = right.get(service) else { continue };
         let (before, after) = (before.comparable_with(after), after.comparable_with(before));
@@ -86,14 +93,15 @@ pub fn compare_losses(names: [&str; 2], scenarios: [&Scenario; 2]) -> String {
             _ => before != after,
         };
         if differs {
-            table.row([printable(service), before.to_string(), after.to_string()]);
+            rows.push(vec![printable(service), before.to_string(), after.to_string()]);
         }
     }
     let tried = format!("The loss of each host was tried with {}", counted(SEEDS, "placement"));
-    match table.is_empty() {
-        true => format!("{tried}: the services in common are down about equally long.\n"),
-        false => format!("{table}\n{tried}.\n"),
+    if rows.is_empty() {
+        return vec![Block::plain(format!("{tried}: the services in common are down about equally long."))];
     }
+    let table = Block::table(["if a host is lost, at worst", &first, &second], rows);
+    vec![table, Block::Gap, Block::faint(format!("{tried}."))]
 }
 
 /// The worst that a service has suffered in any placement.

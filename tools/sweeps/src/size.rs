@@ -127,7 +127,7 @@ fn with_costs(scenario: &Scenario, days: f64) -> Option<(Sizing, Vec<Cost>)> {
 
 /// What each service loses while a host is down for [`REPAIR_TIME`]. `desired` has the replicas of each.
 fn costs(base: &Base, serving: &Serving, host: &str, services: &[String], desired: &[u64]) -> Vec<Cost> {
-    let mut trial = Trial::new(base);
+    let mut trial = Trial::new(base.fork());
     let before = trial.cluster();
     let global = before.objects().services().filter(|(_, service)| service.mode == ServiceMode::Global);
     let global: BTreeSet<String> = global.map(|(_, service)| service.name.clone()).collect();
@@ -136,7 +136,7 @@ fn costs(base: &Base, serving: &Serving, host: &str, services: &[String], desire
         global.iter().filter(|name| running_on(before, name).contains(host)).collect();
     trial.crash(vec![host.to_owned()]);
     trial.run_for(REPAIR_TIME);
-    let impacts = trial.impacts();
+    let impacts = trial.impacts(base);
     let health = serving.health(trial.cluster());
 
     let mut costs = Vec::new();

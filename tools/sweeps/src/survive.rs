@@ -374,7 +374,7 @@ impl Experiment {
         let health = self.serving.health(&self.cluster);
         let services: Vec<&str> =
             self.cluster.services().filter(|service| health(service) != Err(DownReason::TasksDown)).collect();
-        let mut trial = Trial::new(&self.base);
+        let mut trial = Trial::new(self.base.fork());
         let mut gone = BTreeMap::new();
         let mut lost = Vec::new();
         let mut without_data = FatalLosses::new();

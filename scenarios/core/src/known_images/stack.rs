@@ -160,10 +160,20 @@ pub fn sentence<'a>(
         let variants = known.variants(&usage);
         let left_out = known.why_data_is_left_out(&usage).map_or(String::new(), |why| format!("; {why}"));
         let start = setup.images.profile(reference, HostId(0)).server.listens_after;
+        let checks = users.get(reference.as_str()).into_iter().flatten();
+        let mut last_checks = checks.filter_map(|service| last_check(&service.task.container));
+        let shortened =
+            known.time_to_start().filter(|usual| start < *usual && last_checks.any(|last| last < *usual));
+        let shortened = shortened.map_or(String::new(), |usual| {
+            format!(
+                " instead of the usual {} s, to fit its health check",
+                usual.to_string().trim_end_matches('s')
+            )
+        });
         let name = ImageReference::parse(reference)?.without_digest().to_string();
         Some(match variants.iter().find_map(|variant| variant["note"].as_str()) {
             Some(note) => format!("{name} ({note})"),
-            None => format!("{name} ({} s{left_out})", start.to_string().trim_end_matches('s')),
+            None => format!("{name} ({} s{shortened}{left_out})", start.to_string().trim_end_matches('s')),
         })
     };
     let mut images: Vec<String> = references.into_iter().filter_map(describe).collect();

@@ -6,10 +6,12 @@ use std::sync::Arc;
 use scenarios_core::edit::{self, yaml};
 use scenarios_core::internal::work;
 use scenarios_core::runner::{self, RunOptions, RunOutcome, Verdict};
-use scenarios_core::{Scenario, ScenarioErrors, When};
+use scenarios_core::{Cluster, Scenario, ScenarioErrors, When};
 use serde_json::Value;
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::ServiceId;
 use sim_core::record::Keep;
+use trials::internal::{DELAY_MAX, Goal, Trial, Unsettled};
 
 use super::moments::{Aim, Moment, Moments};
 use super::observer::CaseObserver;
@@ -19,8 +21,8 @@ use super::survival::{Need, Survival};
 
 /// Seconds that a run goes on after its last repair, besides twice the time that its services took to start.
 const SETTLE_SECONDS: u64 = 120;
-/// The seconds that a service gets before it is said not to recover.
-const RECOVERY_TIMEOUT_SECONDS: u64 = 3_600;
+/// The seconds that a service gets to recover in a harness. No trial can tell when the controllers of a user have finished.
+const HARNESS_RECOVERY_SECONDS: u64 = 3_600;
 /// Seconds after a repair at which a cluster is taken to be calm again.
 const CALM_AGAIN_SECONDS: u64 = 30;
 
@@ -53,13 +55,17 @@ pub enum Properties {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Case {
     pub(super) steps: Vec<Step>,
-    /// True if its services get [`RECOVERY_TIMEOUT_SECONDS`].
+    /// True if its services get all the time that they may need to recover.
     pub(super) has_long_timeout: bool,
+    /// The second at which a trial of that has ended. None if there was no trial.
+    trial_end: Option<u64>,
+    /// True if the cluster was still busy then.
+    pub is_unfinished: bool,
 }
 
 impl Case {
     pub(super) fn of(steps: Vec<Step>) -> Self {
-        Case { steps, has_long_timeout: false }
+        Case { steps, ..Case::default() }
     }
 
     /// The number of its steps, without their repairs.
@@ -225,7 +231,9 @@ impl Base {
     fn try_text(&self, case: &Case) -> Result<String, ScenarioErrors> {
         let settle = match self.properties {
             Properties::OfFile => 0,
-            _ if case.has_long_timeout => RECOVERY_TIMEOUT_SECONDS + 2 * self.calm,
+            _ if case.has_long_timeout && case.trial_end.is_none() => {
+                HARNESS_RECOVERY_SECONDS + 2 * self.calm
+            }
             Properties::OfFileAndHarness | Properties::OfHarness | Properties::Survival => {
                 SETTLE_SECONDS + 2 * self.calm
             }
@@ -241,7 +249,11 @@ impl Base {
             .map(second)
             .chain(self.starts.iter().copied())
             .fold(self.targets.last_second(&case.steps), u64::max);
-        let end = self.scenario.setup.until.max(SimTime::ZERO + SimDuration::from_secs(last + settle));
+        let end = self
+            .scenario
+            .setup
+            .until
+            .max(SimTime::ZERO + SimDuration::from_secs(case.trial_end.unwrap_or(0).max(last + settle)));
         let name = &self.scenario.name;
         let mut text = self.text.clone();
         if self.properties == Properties::Survival {
@@ -281,6 +293,9 @@ impl Base {
         let mut case = case.clone();
         let mut attempts = 1;
         loop {
+            if case.has_long_timeout {
+                self.extend_by_trial(&mut case);
+            }
             let mut observer = CaseObserver::new(case.moments(self));
             let run = runner::run(&self.read(&self.text(&case)), RunOptions::default(), &mut observer);
             if attempts < REPAIR_ATTEMPTS
@@ -302,7 +317,24 @@ impl Base {
         }
     }
 
-    /// A copy of a case with much more time, if the property is the recovery of a service. None if it had that time
+    /// Lets a case go on until its services have all their replicas, or a trial shows that they will not get them.
+    fn extend_by_trial(&self, case: &mut Case) {
+        case.trial_end = Some(0);
+        let scenario = self.read(&self.text(case));
+        let until = scenario.setup.until;
+        let mut cluster = Cluster::new(Arc::new(scenario.setup), scenario.seed, Keep::Nothing);
+        cluster.run_for(until.since(cluster.now()));
+        let services = cluster.objects().services();
+        let checked =
+            services.filter(|(_, service)| self.survival.iter().any(|need| need.service == service.name));
+        let watched: Vec<ServiceId> = checked.map(|(id, _)| id).collect();
+        let mut trial = Trial::new(cluster.fork_without_traffic()).watching(watched);
+        case.is_unfinished =
+            trial.wait_for(Goal::CONVERGED.with_deadline(DELAY_MAX)) == Err(Unsettled::TimedOut);
+        case.trial_end = Some(second(trial.cluster().now()));
+    }
+
+    /// A copy of a case with as much time as its services need, if the property is the recovery of a service. None if it had that time
     /// already.
     #[must_use]
     pub fn with_long_timeout(&self, case: &Case, property: usize) -> Option<Case> {

@@ -1,6 +1,7 @@
 //! The answer of `swarm-sim size`, as text and as JSON.
+use reports::document::Block;
 use reports::phrases::{joined, list};
-use reports::{Table, counted, on_one_line, plural};
+use reports::{Tone, counted, on_one_line, plural};
 use scenarios::known_images;
 use serde_json::{Value, json};
 use sim_core::model::ServiceSpec;
@@ -11,16 +12,48 @@ use sweeps::{Availability, Shortfall, Sizing};
 use super::{Search, capacity};
 
 impl Search<'_> {
-    /// `place` is that of the answer, or else of the last attempt.
-    pub(super) fn text(&self, index: usize, assumptions: &[String]) -> String {
+    /// `index` is that of the answer, or else of the last attempt.
+    pub(super) fn to_blocks(&self, index: usize, assumptions: &[String]) -> Vec<Block> {
         let shown = &self.attempts[index];
+        let mut blocks = Vec::new();
+        if self.has_nothing_to_size(index) {
+            blocks.push(Block::plain(
+                "There is nothing to size: no service reserves memory or CPU, so any node has room.",
+            ));
+        }
+        blocks.push(Block::Paragraph(Tone::Heading, on_one_line(&self.headline(index))));
+        let shortfalls = shown.shortfalls.iter().map(|shortfall| Block::plain(shortfall.to_string()));
+        blocks.push(Block::Nested(shortfalls.collect()));
+        let obstacles =
+            self.single_manager(index).into_iter().chain(self.other_services(index)).chain(self.race(index));
+        blocks.extend(obstacles.chain(self.updates(index)).map(Block::plain));
+        blocks.extend(remarks(shown, self.arguments.count_limits));
+        blocks.extend([Block::Gap, self.table(index), Block::Gap]);
+
+        let mut notes = vec![
+            "Availability is that of the weakest service: the share of the time for which its replicas serve.".to_owned(),
+        ];
+        if shown.placements > 1 {
+            let count = shown.placements;
+            notes.push(format!(
+                "The last figure is the lowest of {count} deployments, which place tasks differently."
+            ));
+        }
+        notes.push(capacity::sentence(&shown.scenario.setup));
         let days = self.arguments.days;
-        let has_updates = self.attempts[..=index].iter().any(|attempt| attempt.waiting().next().is_some());
-        let columns = ["workers", "availability", "updates"];
-        let mut table = Table::with_header(columns.into_iter().take(2 + usize::from(has_updates)))
-            .gap(3)
-            .align_right(0..1);
-        for attempt in &self.attempts[..=index] {
+        let often = if days <= 1.0 { "once a day".to_owned() } else { format!("once in {days} days") };
+        notes.push(format!("Each host fails {often}, never two at once, and is back after an hour."));
+        blocks.extend(notes.iter().chain(assumptions).map(Block::faint));
+        blocks
+    }
+
+    /// A row for each attempt up to `index`. It has a column for updates only if one of them lacks room.
+    fn table(&self, index: usize) -> Block {
+        let attempts = &self.attempts[..=index];
+        let has_updates = attempts.iter().any(|attempt| attempt.waiting().next().is_some());
+        let columns = 2 + usize::from(has_updates);
+        let mut rows = Vec::new();
+        for attempt in attempts {
             let waiting: Vec<String> = attempt.waiting().map(|(name, _)| on_one_line(name)).collect();
             let updates = match waiting.is_empty() {
                 true if attempt.updates.is_empty() => String::new(),
@@ -30,31 +63,14 @@ impl Search<'_> {
             let availability = attempt
                 .weakest_availability()
                 .map_or_else(|| format!("not all tasks run{}", placement_caveat(attempt)), percent);
-            table.row(
-                [attempt.workers().to_string(), availability, updates]
-                    .into_iter()
-                    .take(2 + usize::from(has_updates)),
+            rows.push(
+                [attempt.workers().to_string(), availability, updates].into_iter().take(columns).collect(),
             );
         }
-        let often = if days <= 1.0 { "once a day".to_owned() } else { format!("once in {days} days") };
-        let assumptions: String = assumptions.iter().map(|line| format!("{line}\n")).collect();
-        let placements = match shown.placements {
-            1 => String::new(),
-            count => format!(
-                "The last figure is the lowest of {count} deployments, which place tasks differently.\n"
-            ),
-        };
-        format!(
-            "{}\n{}{}\n{table}\nAvailability is that of the weakest service: the share of the time for which its replicas serve.\n\
-             {placements}{}\nEach host fails {often}, never two at once, and is back after an hour.\n{assumptions}",
-            self.nothing_to_size_line(index) + &self.headline(index),
-            self.other_services(index) + &self.race(index) + &self.updates(index),
-            remarks(shown, self.arguments.count_limits),
-            capacity::sentence(&shown.scenario.setup),
-        )
+        Block::table(["workers", "availability", "updates"].into_iter().take(columns), rows)
     }
 
-    /// The verdict on an attempt. It names the services that lack tasks, or the weakest one if that misses the target.
+    /// The verdict on an attempt. It names the weakest service if that misses the target.
     fn headline(&self, index: usize) -> String {
         let shown = &self.attempts[index];
         let target = self.arguments.keep;
@@ -62,13 +78,9 @@ impl Search<'_> {
         let workers = counted(shown.workers(), "worker");
         let Some(Sizing { availability: Availability { weakest, weakest_part, .. }, .. }) = &shown.sizing
         else {
-            let reasons: String =
-                shown.shortfalls.iter().map(|shortfall| format!("\n  {shortfall}")).collect();
             return match shown.race {
-                Some(_) => {
-                    format!("Even with {workers}, not all tasks run{}.{reasons}", placement_caveat(shown))
-                }
-                None => format!("Not even {workers} can run all tasks.{reasons}"),
+                Some(_) => format!("Even with {workers}, not all tasks run{}.", placement_caveat(shown)),
+                None => format!("Not even {workers} can run all tasks."),
             };
         };
         let weakest = format!("{weakest} is available only {} of the time", percent(*weakest_part));
@@ -94,42 +106,44 @@ impl Search<'_> {
                         <= shown.below(target).map(|below| below.len()))
     }
 
-    fn nothing_to_size_line(&self, index: usize) -> String {
-        let line = "There is nothing to size: no service reserves memory or CPU, so any node has room.\n";
-        if self.has_nothing_to_size(index) { line.to_owned() } else { String::new() }
+    /// A sentence if the target is missed, and the loss of a manager costs the weakest service most because it ends the quorum.
+    fn single_manager(&self, index: usize) -> Option<String> {
+        let shown = &self.attempts[index];
+        let managers = shown.scenario.setup.managers().count() as u64;
+        (managers <= 2 && !self.is_enough(shown) && shown.suffers_most_from_manager()).then(|| {
+            format!(
+                "With {}, the loss of one ends the quorum, and its tasks are not replaced. Try --managers 3.",
+                counted(managers, "manager")
+            )
+        })
     }
 
-    /// A line with the workers that the other services need, if some stay below the target with any number.
-    fn other_services(&self, index: usize) -> String {
+    /// A sentence with the workers that the other services need, if some stay below the target with any number.
+    fn other_services(&self, index: usize) -> Option<String> {
         let target = self.arguments.keep;
         let shown = &self.attempts[index];
         let all = shown.sizing.as_ref().map_or(0, |sizing| sizing.by_service.len());
-        let Some(hopeless) = shown.below(target).filter(|below| (1..all).contains(&below.len())) else {
-            return String::new();
-        };
+        let hopeless = shown.below(target).filter(|below| (1..all).contains(&below.len()))?;
         let suffices = |attempt: &&Attempt| {
             attempt.below(target).is_some_and(|below| below.iter().all(|name| hopeless.contains(name)))
         };
         let workers = counted(self.attempts.iter().find(suffices).unwrap_or(shown).workers(), "worker");
         let names: Vec<String> = hopeless.iter().map(|name| on_one_line(name)).collect();
-        format!("All services but {} reach the target with {workers}.\n", list(names))
+        Some(format!("All services but {} reach the target with {workers}.", list(names)))
     }
 
-    /// A line if the order of placement has decided whether all tasks run.
-    fn race(&self, index: usize) -> String {
-        let when = match self.attempts[..=index].iter().rposition(|attempt| attempt.race.is_some()) {
-            Some(last) if last == index => "Whether",
-            Some(_) => "With fewer workers, whether",
-            None => return String::new(),
-        };
-        format!(
-            "{when} all tasks fit depends on which are placed first. More workers may only make that rarer:\n  \
-             keep small tasks off the nodes that large ones need.\n"
-        )
+    /// Two sentences if the order of placement has decided whether all tasks run.
+    fn race(&self, index: usize) -> Option<String> {
+        let last = self.attempts[..=index].iter().rposition(|attempt| attempt.race.is_some())?;
+        let when = if last == index { "Whether" } else { "With fewer workers, whether" };
+        Some(format!(
+            "{when} all tasks fit depends on which are placed first. More workers may only make that rarer: \
+             keep small tasks off the nodes that large ones need."
+        ))
     }
 
-    /// A line for each update that does not finish.
-    fn updates(&self, index: usize) -> String {
+    /// A sentence for each update that does not finish.
+    fn updates(&self, index: usize) -> Vec<String> {
         let most = self.attempts.last().filter(|_| self.attempts.len() > index + 1).map(Attempt::workers);
         let more = most.map_or_else(
             || " (more workers were not tried)".to_owned(),
@@ -140,9 +154,9 @@ impl Search<'_> {
             match end {
                 UpdateEnd::Finishes(_) => None,
                 UpdateEnd::Waits(error) => {
-                    Some(format!("An update of {name} does not finish{more}: {error}.\n"))
+                    Some(format!("An update of {name} does not finish{more}: {error}."))
                 }
-                UpdateEnd::Fails => Some(format!("An update of {name} fails. `swarm-sim plan` says why.\n")),
+                UpdateEnd::Fails => Some(format!("An update of {name} fails. `swarm-sim plan` says why.")),
             }
         };
         self.attempts[index].updates.iter().filter_map(line).collect()
@@ -180,21 +194,20 @@ impl Search<'_> {
     }
 }
 
-/// A line for each thing that the number of workers does not show.
-fn remarks(last: &Attempt, counts_limits: bool) -> String {
+/// A paragraph for each thing that the number of workers does not show.
+fn remarks(last: &Attempt, counts_limits: bool) -> Vec<Block> {
     let Some(Sizing { without_data, without_some_data, without_proxy, .. }) = &last.sizing else {
-        return String::new();
+        return Vec::new();
     };
-    let mut text = String::new();
-    let mut add = |services: &[String], line: &dyn Fn(String) -> String| {
+    let mut blocks = Vec::new();
+    let mut add = |services: &[String], sentences: &dyn Fn(String) -> String| {
         if !services.is_empty() {
-            text += &line(on_one_line(&services.join(", ")));
-            text.push('\n');
+            blocks.push(Block::plain(sentences(on_one_line(&services.join(", ")))));
         }
     };
     add(without_data, &|names| {
         format!(
-            "Data is left behind if a host fails: {names}.\n  This counts as an hour of downtime, although the data does not \
+            "Data is left behind if a host fails: {names}. This counts as an hour of downtime, although the data does not \
              come back by itself. `swarm-sim audit` tries fixes."
         )
     });
@@ -202,7 +215,7 @@ fn remarks(last: &Attempt, counts_limits: bool) -> String {
         without_some_data.iter().filter(|name| !without_data.contains(name)).cloned().collect();
     add(&others, &|names| {
         format!(
-            "A replica can start without its data: {names}.\n  This does not count as downtime, because the service mounts no volume for it, or other replicas keep theirs."
+            "A replica can start without its data: {names}. This does not count as downtime, because the service mounts no volume for it, or other replicas keep theirs."
         )
     });
     add(without_proxy, &|names| format!("Unreachable whenever the host of the proxy fails: {names}."));
@@ -210,7 +223,7 @@ fn remarks(last: &Attempt, counts_limits: bool) -> String {
     let resources = |spec: &ServiceSpec| spec.task.resources.clone().unwrap_or_default();
     let unreserved: Vec<&ServiceSpec> = specs.iter().filter(|spec| reserves_nothing(spec)).collect();
     let offer = match !counts_limits && unreserved.iter().any(|spec| resources(spec).limits.is_some()) {
-        true => "\n  --count-limits reserves their limits instead.",
+        true => " --count-limits reserves their limits instead.",
         false => "",
     };
     let names: Vec<String> = unreserved.iter().map(|spec| spec.annotations.name.clone()).collect();
@@ -226,7 +239,7 @@ fn remarks(last: &Attempt, counts_limits: bool) -> String {
     let names: Vec<String> =
         specs.iter().filter(is_assumed).map(|spec| spec.annotations.name.clone()).collect();
     add(&names, &|names| format!("Further workers are assumed not to meet the constraints of {names}."));
-    text
+    blocks
 }
 
 /// True if the tasks of a service reserve neither memory nor CPU.

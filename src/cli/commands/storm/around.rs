@@ -100,7 +100,7 @@ pub(super) fn run(
         scenario_folder::write(out, ("storm", MARK), &files)?;
     }
     match arguments.format {
-        Format::Text => output::print(&answer.to_text())?,
+        Format::Text => output::print_blocks(&answer.to_blocks())?,
         Format::Json => output::print_plain(&format!("{:#}\n", answer.to_json()))?,
     }
     files

@@ -53,6 +53,8 @@ pub(super) struct ServiceFailure {
     /// Its replicas, if all run in the end, but the scenario alone leaves it with more.
     stays_at: Option<u64>,
     has_one_replica: bool,
+    /// True if the cluster was still busy when the run ended, so that missing replicas may yet come.
+    may_recover: bool,
 }
 
 impl Findings {
@@ -111,7 +113,7 @@ impl Finding {
             let failures = failed_expectations(base, &broken, &outcome);
             return Finding { failures, services: Vec::new(), lines, faults, causes };
         }
-        let services = ServiceFailure::all(base, &broken, &outcome);
+        let services = ServiceFailure::all(base, case, &broken, &outcome);
         let sentence =
             if faults.is_empty() { ServiceFailure::without_faults } else { ServiceFailure::sentence };
         Finding {
@@ -126,18 +128,18 @@ impl Finding {
 
 impl ServiceFailure {
     /// The services of the `broken` checks, in their order.
-    fn all(base: &Base, broken: &[usize], outcome: &RunOutcome) -> Vec<Self> {
+    fn all(base: &Base, case: &Case, broken: &[usize], outcome: &RunOutcome) -> Vec<Self> {
         let mut failures: Vec<Self> = Vec::new();
         for check in broken.iter().map(|index| &base.survival[*index]) {
             match failures.iter_mut().find(|failure| failure.name == check.service) {
                 Some(failure) => failure.needs.push(check.need),
-                None => failures.push(Self::of(base, &check.service, check.need, outcome)),
+                None => failures.push(Self::of(base, case, &check.service, check.need, outcome)),
             }
         }
         failures
     }
 
-    fn of(base: &Base, name: &str, need: Need, outcome: &RunOutcome) -> Self {
+    fn of(base: &Base, case: &Case, name: &str, need: Need, outcome: &RunOutcome) -> Self {
         let checks = || base.survival.iter().filter(|check| check.service == name);
         let check = checks().find(|check| check.need == Need::Replica).expect("each service needs a replica");
         let impact = check.impact(&outcome.recording);
@@ -150,6 +152,7 @@ impl ServiceFailure {
             is_unfinished: impact.recovery != Recovery::Recovered,
             stays_at: (last.lost == 0 && last.serving >= last.desired.max(1) && check.is_replicated)
                 .then_some(last.desired),
+            may_recover: case.is_unfinished,
             has_one_replica: base.bounds.are_repaired
                 && checks().any(|check| check.need == Need::Recovery(1)),
         }
@@ -167,9 +170,20 @@ impl ServiceFailure {
 
     /// `db, which has one replica, loses its data and is down for 23 s`
     fn sentence(&self) -> String {
-        let harms: Vec<String> = self.needs.iter().map(|need| self.harm(*need)).collect();
+        let mut needs = self.needs.clone();
+        if self.stays_down() {
+            needs.retain(|need| *need != Need::Replica);
+        }
+        let harms: Vec<String> = needs.into_iter().map(|need| self.harm(need)).collect();
         let remark = if self.has_one_replica { ", which has one replica," } else { "" };
         format!("{}{remark} {}", self.name, joined(&harms, "and"))
+    }
+
+    /// True if it is down in the end, and cannot recover.
+    fn stays_down(&self) -> bool {
+        self.is_unfinished
+            && !self.may_recover
+            && self.needs.iter().any(|need| matches!(need, Need::Recovery(_)))
     }
 
     /// How it has failed a need, as the predicate of a sentence: `is down for 12 s`.
@@ -179,7 +193,11 @@ impl ServiceFailure {
             (Need::Recovery(wanted), Some(replicas)) => {
                 format!("stays at {} instead of {wanted}", counted(replicas, "replica"))
             }
-            (Need::Recovery(_), None) => "still lacks replicas after an hour".to_owned(),
+            (Need::Recovery(_), None) if self.stays_down() => "stays down".to_owned(),
+            (Need::Recovery(_), None) if self.may_recover => {
+                "still lacks replicas when the run ends".to_owned()
+            }
+            (Need::Recovery(_), None) => "does not get all its replicas back".to_owned(),
             (Need::Replica, _) if self.downtime < SimDuration::from_secs(1) => {
                 "is down for less than a second".to_owned()
             }

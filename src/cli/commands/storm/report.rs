@@ -1,8 +1,9 @@
 //! What `swarm-sim storm FILE` prints: the verdict, each failure with its faults and its cause, and what was tried.
 use std::path::PathBuf;
 
-use reports::phrases::{list, wrap};
-use reports::{Text, Tone, counted, on_one_line, plural};
+use reports::document::{Block, Language};
+use reports::phrases::list;
+use reports::{Tone, counted, on_one_line, plural};
 use scenarios::Expectation;
 use scenarios::storm::internal::{Base, Found, Need, Report, coverage, noun};
 use serde_json::{Value, json};
@@ -11,7 +12,7 @@ use trials::internal::whole_seconds;
 
 use super::super::capacity;
 use super::finding::{Finding, Findings, ServiceFailure};
-use crate::output::{self, quoted};
+use crate::output::quoted;
 use crate::source::ScenarioSource;
 
 /// The result of a search, with all that is needed to tell it.
@@ -25,28 +26,24 @@ pub(super) struct Answer<'a> {
 }
 
 impl Answer<'_> {
-    pub(super) fn to_text(&self) -> Text {
+    pub(super) fn to_blocks(&self) -> Vec<Block> {
         let Answer { base, report, findings, source, paths } = self;
-        let mut text = Text::new();
-        paragraph(&mut text, Tone::Heading, "", &self.verdict());
+        let mut blocks = vec![Block::Paragraph(Tone::Heading, on_one_line(&self.verdict()))];
         if let Some(finding) = &findings.anyway {
-            text.end_line();
-            let introduction = "These fail without any added fault, and were left out of the search:";
-            paragraph(&mut text, Tone::Plain, "", introduction);
-            write_finding(&mut text, finding, "   ");
+            blocks.push(Block::Gap);
+            blocks.push(Block::plain("These fail without any added fault, and were left out of the search:"));
+            blocks.extend(finding_blocks(finding, "   "));
         }
         for (index, finding) in findings.found.iter().enumerate() {
-            text.end_line();
-            write_finding(&mut text, finding, &format!("{}. ", index + 1));
-            paragraph(&mut text, Tone::Faint, "   also:  ", &evidence(&report.found[index]));
-            text.push(Tone::Faint, format!("   swarm-sim run {}\n", quoted(&paths[index])));
+            blocks.push(Block::Gap);
+            blocks.extend(finding_blocks(finding, &format!("{}. ", index + 1)));
+            blocks.extend(labelled(Tone::Faint, "   also:  ", &[evidence(&report.found[index])]));
+            blocks.push(Block::Code(Language::Text, format!("   swarm-sim run {}", quoted(&paths[index]))));
         }
-        text.end_line();
-        write_what_held(&mut text, base, report, &coverage(&report.levels));
-        for line in assumptions(base, report, source) {
-            paragraph(&mut text, Tone::Faint, "", &line);
-        }
-        text
+        blocks.push(Block::Gap);
+        blocks.extend(what_held(base, report, &coverage(&report.levels)).into_iter().map(Block::plain));
+        blocks.extend(assumptions(base, report, source).iter().map(|line| Block::faint(on_one_line(line))));
+        blocks
     }
 
     /// `docs/reference/formats.md` lists the keys.
@@ -104,8 +101,8 @@ fn finding_json(finding: &Finding) -> Value {
     })
 }
 
-/// Appends how many properties no fault has broken, and how many were not tested. `tried` describes the cases.
-fn write_what_held(text: &mut Text, base: &Base, report: &Report, tried: &str) {
+/// Sentences on how many properties no fault has broken, and how many were not tested. `tried` describes the cases.
+fn what_held(base: &Base, report: &Report, tried: &str) -> Vec<String> {
     let broken =
         report.broken_anyway.len() + report.found.iter().map(|finding| finding.broken.len()).sum::<usize>();
     let is_early = |(index, expectation): &(usize, &Expectation)| {
@@ -122,17 +119,14 @@ fn write_what_held(text: &mut Text, base: &Base, report: &Report, tried: &str) {
         (false, _) if held == 0 => format!("Tried {tried}."),
         (false, _) => format!("Tried {tried}. {} held in all of them.", properties(base, held, "other ")),
     };
-    paragraph(text, Tone::Plain, "", &ending);
+    let mut sentences = vec![ending];
     if early > 0 {
         let count = counted(early as u64, "expectation");
         let verb = plural(early as u64, "ends", "end");
-        paragraph(
-            text,
-            Tone::Plain,
-            "",
-            &format!("Not tested: {count} that {verb} before the first faults, at {} s.", base.calm),
-        );
+        sentences
+            .push(format!("Not tested: {count} that {verb} before the first faults, at {} s.", base.calm));
     }
+    sentences
 }
 
 /// A sentence for each assumption and limit of the search.
@@ -173,28 +167,24 @@ fn properties(base: &Base, count: u64, other: &str) -> String {
     counted(count, &format!("{other}{}", if base.survival.is_empty() { "expectation" } else { "check" }))
 }
 
-/// Appends `words`, wrapped to the terminal, with `start` before the first line and the others indented.
-fn paragraph(text: &mut Text, tone: Tone, start: &str, words: &str) {
-    let indent = " ".repeat(start.chars().count() + if start.trim().is_empty() { 2 } else { 0 });
-    let lines = wrap(&on_one_line(words), output::width().saturating_sub(indent.len()).max(20));
-    for (number, line) in lines.into_iter().enumerate().filter(|(_, line)| !line.is_empty()) {
-        text.push(tone, format!("{}{line}", if number == 0 { start } else { &indent }));
-        text.end_line();
+/// A block for each of some lines, of which only the first has the label.
+fn labelled(tone: Tone, label: &str, lines: &[String]) -> Vec<Block> {
+    let mut blocks = Vec::new();
+    for line in lines {
+        let label = if blocks.is_empty() { label.to_owned() } else { " ".repeat(label.len()) };
+        blocks.push(Block::Labelled { tone, label, text: on_one_line(line) });
     }
+    blocks
 }
 
-/// Appends what a case breaks, its faults, and the causes. `number` begins the first line.
-fn write_finding(text: &mut Text, finding: &Finding, number: &str) {
-    let mut block = |tone, label: &str, lines: &[String]| {
-        for (index, line) in lines.iter().enumerate() {
-            paragraph(text, tone, &if index == 0 { label.to_owned() } else { " ".repeat(label.len()) }, line);
-        }
-    };
-    block(Tone::Bad, number, &finding.failures);
+/// What a case breaks, its faults, and the causes. `number` begins the first line.
+fn finding_blocks(finding: &Finding, number: &str) -> Vec<Block> {
+    let mut blocks = labelled(Tone::Bad, number, &finding.failures);
     for (index, fault) in finding.faults.chunks(1).enumerate() {
-        block(Tone::Fault, if index == 0 { "   if:    " } else { "   and:   " }, fault);
+        blocks.extend(labelled(Tone::Fault, if index == 0 { "   if:    " } else { "   and:   " }, fault));
     }
-    block(Tone::Plain, "   why:   ", &finding.causes);
+    blocks.extend(labelled(Tone::Plain, "   why:   ", &finding.causes));
+    blocks
 }
 
 /// What the other runs say about a finding.

@@ -16,6 +16,7 @@ use super::room::Shortage;
 use super::rows::{Family, Row};
 use super::sharing::has_only_shared_data;
 use super::trial::{self, Outcome};
+use crate::fixes::Fixer;
 use crate::specs::has_effective_check;
 use crate::trial::in_parallel;
 
@@ -339,10 +340,11 @@ fn candidate_fix(trials: &Trials<'_>, baseline: &[Case], row: &Row) -> (Fix, Sor
         let events = row.cases.iter().map(|case| case.event).collect();
         return (promotion(trials, baseline, &events).unwrap_or_default(), events);
     }
+    let fixer = Fixer::new(&trials.model.setup);
     let mut fix = Fix::default();
     let mut events = SortedSet::new();
     for (name, case) in row.services() {
-        fix.changes.extend(row.remedy.change(trials.model, name, &trials.events[case.event]));
+        fix.changes.extend(row.remedy.change(trials.model, &fixer, name, &trials.events[case.event]));
         // Both kinds of a bad release are tried, and otherwise the worst event of each service.
         let is_tried = |other: &&Case| other.event == case.event || row.family == Family::Release;
         events.extend(row.cases.iter().filter(is_tried).map(|case| case.event));
@@ -356,6 +358,7 @@ fn candidate_fix(trials: &Trials<'_>, baseline: &[Case], row: &Row) -> (Fix, Sor
 fn promotion(trials: &Trials<'_>, baseline: &[Case], events: &SortedSet<usize>) -> Option<Fix> {
     let model = trials.model;
     let workers = workers_to_promote(model, &trials.events)?;
+    let fixer = Fixer::new(&model.setup);
     let mut changes = Vec::new();
     for (name, service) in
         model.services.iter().filter(|(_, service)| service.has_data && service.hosts.len() == 1)
@@ -372,7 +375,7 @@ fn promotion(trials: &Trials<'_>, baseline: &[Case], events: &SortedSet<usize>) 
             if service.unclear_data.is_some() {
                 return None;
             }
-            changes.extend(Remedy::Pin.change(model, name, event));
+            changes.extend(Remedy::Pin.change(model, &fixer, name, event));
         }
     }
     let promoted = workers.iter().map(|host| host.argument.clone()).collect();

@@ -206,7 +206,11 @@ pub(super) fn cases(model: &Model, event_index: usize, event: &Event, outcome: &
             }
             (requests, replicas) => replicas.or(requests),
         };
-        let Some((observed, proof)) = worst else { continue };
+        let Some((mut observed, proof)) = worst else { continue };
+        // How many requests meet the broken replicas beside one that serves is chance.
+        if has_no_gap && event.kind == Kind::BrokenImage && !service.has_host_port() {
+            observed = observed.length().map_or(observed, Harm::Errors);
+        }
         // A program that is restarted again and again gets requests each time, unless a health check keeps them away.
         let is_looping = outcome.looping.contains(name);
         // The host does not come back in this event, so what waits for it outlasts the outage of the registry.
@@ -235,7 +239,8 @@ pub(super) fn cases(model: &Model, event_index: usize, event: &Event, outcome: &
         };
         let is_assumed_to_last = harm != observed && harm.length() == Some(Length::Forever);
         let is_short = harm.seconds().is_some();
-        // An update is what plans are for, and no setting keeps a service up while all hosts are off.
+        // An update is what plans are for, and no setting keeps a service up while all hosts are off. Whether the
+        // scheduler then first tries nodes without the image is chance, which the assumptions say.
         let is_locked_out =
             event.kind == Kind::Update && service.starts_first() && is_locked_out(name, outcome);
         let is_expected =
@@ -245,7 +250,7 @@ pub(super) fn cases(model: &Model, event_index: usize, event: &Event, outcome: &
             (false, true) => Cause::StartFirst,
             (false, false) => outage_cause(name, service, harm, event, outcome),
         };
-        if cause == Cause::NoImage || !is_expected && (data.is_none() || !is_short || service.is_proxy) {
+        if !is_expected && (cause == Cause::NoImage || data.is_none() || !is_short || service.is_proxy) {
             let is_part_of_harm = |outage: &Outage| {
                 let ends_by_itself = matches!(harm, Harm::Down(Length::Seconds(_) | Length::AtLeast(_)));
                 ends_by_itself && !has_no_gap || outage.harm.class() == harm.class()

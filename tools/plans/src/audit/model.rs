@@ -66,6 +66,8 @@ pub(super) struct Model {
     /// The second of the run until which tasks that end by themselves were watched.
     pub(super) watched_until: u64,
     pub(super) unreachable: Vec<ReachabilityProblem>,
+    /// Sentences about the health checks that are assumed to pass, or that ask a closed port.
+    pub(super) notes_on_checks: Vec<String>,
     /// The time that programs need to listen, and then proxies to find them, in whole seconds.
     pub(super) warm_up: SimDuration,
     /// The longest interval at which a proxy asks for the tasks of its routes.
@@ -164,7 +166,7 @@ impl Model {
     /// Brings the cluster up, and finds its sites and the services to judge. Fails if the swarm has no quorum, or if
     /// there is nothing to audit.
     pub(super) fn new(mut input: Input, images: Option<&ImagesFile>) -> Result<Self, PlanError> {
-        let (start, with_values) = Start::of(&input, images)?;
+        let (start, with_values) = Start::of(&mut input, images)?;
         let mut setup = start.setup()?;
         let is_large = setup.hosts.len() > NODES_WITH_REQUESTS;
         setup.until = SimTime::FAR_FUTURE;
@@ -185,7 +187,7 @@ impl Model {
         let mut real_services = existing_services(&with_values);
         real_services.retain(|create| !input.is_assumed_proxy(&create.spec.annotations.name));
         let real_specs = real_services.iter().map(|create| &create.spec);
-        input.assumptions.extend(checks::notes(real_specs, Names(input.stack.as_deref()), &setup));
+        let notes_on_checks = checks::notes(real_specs, Names(input.stack.as_deref()), &setup);
         let unreachable = reachability_problems(&real_services, &setup, &input);
         let long_run = LongRun::of(&cluster, &setup);
         let latest = long_run.as_ref().map_or(&cluster, |long_run| &long_run.cluster);
@@ -203,6 +205,7 @@ impl Model {
             repeating: Vec::new(),
             watched_until: latest.now().as_nanos() / 1_000_000_000,
             unreachable,
+            notes_on_checks,
             input,
             start,
             setup,

@@ -1,27 +1,29 @@
 //! What may help against a cause, as docker commands. Nothing here starts a second task of a service with data, or moves one.
 use scenarios::advice::internal::has_socket;
+use scenarios::advice::internal::named::{HEALTH_CHECK, ROLL_BACK_ON_FAILURE, SECOND_REPLICA, START_FIRST};
+use scenarios::advice::{Rule, ServiceOption, SettingValue};
 use scenarios::shell::quote;
 use sim_core::kernel::{SimDuration, SortedSet};
+use sim_core::model::command::{ClientWait, ServiceCreate};
 use sim_core::model::spec::MountKind;
 use sim_core::model::{Availability, HostId, ServiceMode, UpdateOrder};
 
 use super::events::{Event, Kind};
 use super::harm::{Case, Cause};
 use super::model::{Host, Model, Service};
+use crate::fixes::{Circumstances, Fixer, KnownCheck};
 use crate::specs::{asks_for_role, has_effective_check};
 
 /// The most managers that are advised.
 const MANAGERS_MAX: usize = 7;
 /// The flags that keep an old and a new task from running at once.
 const STOP_FIRST: &str = "--update-order stop-first --rollback-order stop-first";
-/// The flags that start each new task before the old one stops.
-const START_FIRST: &str = "--update-order start-first --rollback-order start-first";
-/// The health check of a trial. It passes once the program listens.
-const TRIED_CHECK: &str = "ask-the-program";
+/// The flag that goes with `start-first` for updates, so that a rollback does not stop the only working task either.
+const ROLL_BACK_START_FIRST: &str = "--rollback-order start-first";
+/// The health check of a trial, unless the image is known. It passes once the program listens.
+pub(super) const TRIED_CHECK: &str = "ask-the-program";
 /// What printed commands have instead, because only the user knows the real one. No image has that program.
 pub(super) const PLACEHOLDER_CHECK: &str = "your-check";
-/// The shortest start period of a health check, in seconds. The real time to start is not known.
-const START_PERIOD_MIN: u64 = 60;
 
 /// An update of a service.
 #[derive(Clone, Debug)]
@@ -41,7 +43,9 @@ impl Change {
     /// The `service update` command for this change. None if it changes nothing.
     pub(super) fn command(&self) -> Option<String> {
         let pin = self.pin.iter().map(|constraint| format!("--constraint-add {}", quote(constraint)));
-        let check = self.health_command.map(|command| format!("--health-cmd {command}"));
+        let check = self
+            .health_command
+            .map(|command| format!("{} {}", ServiceOption::HealthTest.flag(), quote(command)));
         let flags: Vec<String> = check.into_iter().chain(self.flags.iter().cloned()).chain(pin).collect();
         (!flags.is_empty())
             .then(|| format!("service update --detach {} {}", flags.join(" "), quote(&self.service)))
@@ -192,15 +196,62 @@ impl Remedy {
         !service.is_pinned() && (is_part || service.can_leave_data && service.hosts.len() == 1)
     }
 
+    /// The rules that it consists of. Empty for a remedy that only audits have.
+    fn rules(self) -> Vec<&'static Rule> {
+        match self {
+            Remedy::SecondReplica => vec![&SECOND_REPLICA],
+            Remedy::Rollback => vec![&ROLL_BACK_ON_FAILURE],
+            Remedy::RollbackStartFirst => vec![&ROLL_BACK_ON_FAILURE, &START_FIRST],
+            Remedy::StartFirst => vec![&START_FIRST],
+            Remedy::HealthCheck => vec![&HEALTH_CHECK],
+            Remedy::HealthCheckStartFirst => vec![&HEALTH_CHECK, &START_FIRST],
+            Remedy::Pin
+            | Remedy::Volume
+            | Remedy::Hostname
+            | Remedy::StopFirst
+            | Remedy::Loosen
+            | Remedy::Spread
+            | Remedy::Promote
+            | Remedy::Restart
+            | Remedy::Withheld(_) => Vec::new(),
+        }
+    }
+
+    /// The flags of its rules, but for the command of a health check. None if they are not safe for a service.
+    fn flags_of_rules(self, fixer: &Fixer<'_>, service: &Service) -> Option<String> {
+        let mut rules = self.rules();
+        // A service may roll back already, and only lack start-first.
+        rules.retain(|rule| **rule != ROLL_BACK_ON_FAILURE || !service.rolls_back());
+        let create = ServiceCreate {
+            spec: (*service.spec).clone(),
+            networks: Vec::new(),
+            wait: ClientWait::Detach,
+            resolve_image: false,
+        };
+        let mut flags = Vec::new();
+        for setting in fixer.apply(&create, &rules, Circumstances::default())?.settings {
+            if let SettingValue::Literal(value) = setting.value {
+                flags.push(format!("{} {value}", setting.option.flag()));
+            }
+        }
+        flags.extend(self.sets_start_first().then(|| ROLL_BACK_START_FIRST.to_owned()));
+        Some(flags.join(" "))
+    }
+
     /// The update that applies it to a service.
-    pub(super) fn change(self, model: &Model, name: &str, event: &Event) -> Option<Change> {
+    pub(super) fn change(
+        self,
+        model: &Model,
+        fixer: &Fixer<'_>,
+        name: &str,
+        event: &Event,
+    ) -> Option<Change> {
         let service = &model.services[name];
         let host = model.hosts.iter().find(|host| service.hosts.first() == Some(&host.name))?;
         let flags = match self {
             Remedy::Pin | Remedy::StopFirst => String::new(),
             Remedy::Volume => volume_flags(model, name, service)?,
             Remedy::Hostname => format!("--hostname {}", hostname(name)),
-            Remedy::SecondReplica => "--replicas 2".to_owned(),
             Remedy::Loosen => loosening_flags(service),
             Remedy::Spread => match &event.zone {
                 Some((label, _)) => {
@@ -209,11 +260,12 @@ impl Remedy {
                 None => "--force".to_owned(),
             },
             Remedy::Restart => "--restart-condition any --restart-max-attempts 0".to_owned(),
-            Remedy::Rollback => "--update-failure-action rollback".to_owned(),
-            Remedy::RollbackStartFirst => format!("--update-failure-action rollback {START_FIRST}"),
-            Remedy::StartFirst => START_FIRST.to_owned(),
-            Remedy::HealthCheck => health_flags(model, service),
-            Remedy::HealthCheckStartFirst => format!("{} {START_FIRST}", health_flags(model, service)),
+            Remedy::SecondReplica
+            | Remedy::Rollback
+            | Remedy::RollbackStartFirst
+            | Remedy::StartFirst
+            | Remedy::HealthCheck
+            | Remedy::HealthCheckStartFirst => self.flags_of_rules(fixer, service)?,
             Remedy::Promote | Remedy::Withheld(_) => return None,
         };
         let order = (self == Remedy::StopFirst || self.adds_stop_first(service)).then_some(STOP_FIRST);
@@ -223,8 +275,7 @@ impl Remedy {
             service: name.to_owned(),
             flags: flags.map(str::to_owned).collect(),
             pin,
-            health_command: matches!(self, Remedy::HealthCheck | Remedy::HealthCheckStartFirst)
-                .then_some(TRIED_CHECK),
+            health_command: self.rules().contains(&&HEALTH_CHECK).then(|| health_command(service)),
             sets_start_first: self.sets_start_first(),
             takes_room: matches!(self, Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread)
                 && service.reserves(),
@@ -238,10 +289,9 @@ impl Remedy {
     }
 }
 
-/// The flags for the times of a health check, which leave the program enough time to start.
-fn health_flags(model: &Model, service: &Service) -> String {
-    let start_period = service.time_to_listen(model).times(3).as_secs().max(START_PERIOD_MIN);
-    format!("--health-interval 5s --health-start-period {start_period}s")
+/// The command of a health check for a service.
+fn health_command(service: &Service) -> &'static str {
+    KnownCheck::of(&service.spec).filter(|check| check.is_certain).map_or(TRIED_CHECK, |check| check.command)
 }
 
 /// The flags that mount a named volume at each data path of the image that has none. None if the paths are not known.

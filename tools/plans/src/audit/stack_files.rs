@@ -19,7 +19,7 @@ use crate::inputs::assumed::dump::{add_proxies, complete, network, proxy_images,
 use crate::inputs::assumed::{self, is_same, provide_prerequisites};
 use crate::inputs::labels::stack_in_labels;
 use crate::inputs::stated::{ClusterFlags, StatedCluster};
-use crate::inputs::{NAME_MAX, ReadStack, checks, read_stack, required};
+use crate::inputs::{Assumptions, NAME_MAX, ReadStack, checks, read_stack, required};
 use crate::specs::check_never_passes;
 use crate::trial::{Refusal, deploy_stack};
 use crate::unknown::Unknown;
@@ -124,7 +124,7 @@ fn assumed_cluster(
     stated: &StatedCluster,
     unknown: &Unknown,
     options: &AuditOptions,
-) -> Result<(Arc<Setup>, Vec<String>), PlanError> {
+) -> Result<(Arc<Setup>, Assumptions), PlanError> {
     let mut setup = stated.setup()?;
     checks::evaluate_in(&mut setup);
     let Some(all) = merged(read) else {
@@ -152,7 +152,7 @@ fn assumed_cluster(
     assumptions.extend(assumed::proxy(&mut setup, &[&all]));
     setup.until = SimTime::FAR_FUTURE;
     setup.without_gossip = true;
-    Ok((Arc::new(setup), assumptions.into_iter().map(|assumption| assumption.text).collect()))
+    Ok((Arc::new(setup), assumptions.into()))
 }
 
 /// The cluster as a dump.

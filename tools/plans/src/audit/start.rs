@@ -25,8 +25,8 @@ use crate::findings::accept::Acceptance;
 use crate::inputs::assumed::{eligible, is_open};
 use crate::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
 use crate::inputs::stated::StatedCluster;
-use crate::inputs::{checks, required, shared_folders};
-use crate::specs::{existing, has_cluster_volume, time_of_exit};
+use crate::inputs::{Assumptions, checks, required};
+use crate::specs::{existing, has_cluster_volume, has_effective_check, replicas, starts_first, time_of_exit};
 use crate::unknown::Unknown;
 
 /// When the program of a broken release exits, unless a health check that always passes would not have run by then.
@@ -54,7 +54,7 @@ pub(super) struct Input {
     pub(super) refused: Vec<(String, String)>,
     /// The services that should run and have no running task in the dump.
     pub(super) without_tasks: Vec<String>,
-    pub(super) assumptions: Vec<String>,
+    pub(super) assumptions: Assumptions,
     /// What is wrong in the dump, but for routes, which the audit confirms with requests.
     pub(super) diagnoses: Vec<Diagnosis>,
     pub(super) accepted: AcceptedRisks,
@@ -136,20 +136,21 @@ pub(super) struct Start {
     images: Map<String, Value>,
     /// The images of bad releases.
     bad_images: Map<String, Value>,
-    /// The sentence about the folders that are only assumed to be shared.
-    pub(super) assumed_sharing: Option<String>,
     /// The references that known images describe.
     pub(super) known_images: Vec<String>,
 }
 
 impl Start {
-    /// Describes the cluster without values that may be secret. Also returns the set-up with all values.
-    pub(super) fn of(input: &Input, images_file: Option<&ImagesFile>) -> Result<(Self, Setup), PlanError> {
+    /// Describes the cluster without values that may be secret. Also returns the set-up with all values, and adds to the
+    /// assumptions of the input.
+    pub(super) fn of(
+        input: &mut Input,
+        images_file: Option<&ImagesFile>,
+    ) -> Result<(Self, Setup), PlanError> {
         let mut with_values = parse(&input.dump.to_scenario(Values::Keep).text)?;
         with_values.extensions_mut().shared_folders = input.stated.shared_folders();
         let specs: Vec<ServiceSpec> = existing(&with_values).map(|create| create.spec.clone()).collect();
-        let assumed_sharing =
-            shared_folders::assume(&mut with_values, &specs).map(|assumption| assumption.text);
+        input.assumptions.assume_shared_folders(&mut with_values, &specs);
         checks::evaluate_in(&mut with_values);
         let shared_folders = &with_values.extensions().shared_folders;
         let mut file = scenario_of(&concealed_dump(input, &with_values));
@@ -161,7 +162,6 @@ impl Start {
             cluster: file["cluster"].take(),
             images: Map::new(),
             bad_images: Map::new(),
-            assumed_sharing,
             known_images: Vec::new(),
         };
         let mut given_images =
@@ -187,8 +187,10 @@ impl Start {
         let known = required::known_entries(assumed.unwrap_or(setup), &specs);
         let mut hosts: SortedMap<&str, SortedSet<&str>> = SortedMap::new();
         let mut exit_times: SortedMap<&str, SimDuration> = SortedMap::new();
+        let mut racing_images = SortedSet::new();
         for service in services {
             let spec = &service.create.spec;
+            racing_images.extend(races_with_exits(setup, spec).then_some(spec.task.container.image.as_str()));
             let exit_time = exit_times.entry(&spec.task.container.image).or_insert(EARLY_EXIT);
             *exit_time = (*exit_time).max(time_of_exit(setup, spec).unwrap_or(EARLY_EXIT));
             let tasks = service
@@ -212,7 +214,10 @@ impl Start {
             } else {
                 json!(Vec::from_iter(hosts))
             });
-            let broken = broken_entry(&entry, exit_times.get(image).copied().unwrap_or(EARLY_EXIT));
+            let mut broken = broken_entry(&entry, exit_times.get(image).copied().unwrap_or(EARLY_EXIT));
+            if racing_images.contains(image) {
+                broken["cached"] = "all".into();
+            }
             self.bad_images.insert(bad_image(image, Kind::BrokenImage), broken);
             self.bad_images.insert(bad_image(image, Kind::MissingImage), json!({ "missing": true }));
             // Under a tag, `missing` would mean that the repository exists.
@@ -236,6 +241,12 @@ impl Start {
     pub(super) fn setup(&self) -> Result<Setup, PlanError> {
         parse(&format!("name: audit\n{}", self.text(&|_| true)))
     }
+}
+
+/// True if an update of a service replaces one replica after the other as fast as tasks start, until the first broken one exits. It
+/// gets furthest on nodes that need not pull the image, so its bad release is tried on such nodes.
+fn races_with_exits(setup: &Setup, spec: &ServiceSpec) -> bool {
+    starts_first(spec) && !has_effective_check(setup, spec) && replicas(spec) != Some(1)
 }
 
 /// The entry of `images` for a broken release of the image that `entry` describes. Its program exits after `exit_time`,

@@ -4,13 +4,14 @@ mod caveats;
 use reports::plural;
 use scenarios::dump::internal::node_names;
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
+use sim_core::model::ServiceMode;
 
 use self::caveats::{assumptions, caveats};
 use super::events::{Event, Kind};
 use super::fix::Fix;
-use super::harm::{self, Case, Harm, Length};
-use super::model::{Host, Model};
-use super::remedy::PLACEHOLDER_CHECK;
+use super::harm::{self, Case, Cause, Harm, Length};
+use super::model::{Host, Model, Service};
+use super::remedy::{PLACEHOLDER_CHECK, TRIED_CHECK};
 use super::rows::{self, Row};
 use super::trial::{self, Outcome};
 use super::wording::{self, Wording};
@@ -57,7 +58,7 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
         risks,
         fine: fine(trials, cases).iter().map(printable).collect(),
         caveats: caveats(trials, cases).iter().map(printable).collect(),
-        assumptions: assumptions(model).iter().map(printable).collect(),
+        assumptions: assumptions(trials, cases).iter().map(printable).collect(),
     }
 }
 
@@ -127,7 +128,9 @@ fn risk_fix(trials: &Trials<'_>, row: &Row, number: usize, earlier: &mut Earlier
     let (mut shown, earlier_rows) =
         if has_commands { earlier.deduplicate(fix, number) } else { Default::default() };
     for command in shown.changes.iter_mut().filter_map(|change| change.health_command.as_mut()) {
-        *command = PLACEHOLDER_CHECK;
+        if *command == TRIED_CHECK {
+            *command = PLACEHOLDER_CHECK;
+        }
     }
     if trials.model.is_assumed {
         for pin in shown.changes.iter_mut().filter_map(|change| change.pin.as_mut()) {
@@ -266,7 +269,9 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     phrases.extend(leader_election(trials));
     phrases.extend(ColdStart::of(trials, cases).and_then(|cold_start| cold_start.phrase(model)));
     if is_registry_outage_harmless(&trials.events, cases) {
-        phrases.push("a registry outage adds no downtime to a node failure or cold start".to_owned());
+        let or_cold_start =
+            if may_search_for_image(trials, cases).is_empty() { " or cold start" } else { "" };
+        phrases.push(format!("a registry outage adds no downtime to a node failure{or_cold_start}"));
     }
     phrases.extend(harmless_bad_releases(trials, cases));
     if let Some(first) = phrases.first_mut()
@@ -377,6 +382,24 @@ fn is_registry_outage_harmless(events: &[Event], cases: &[Case]) -> bool {
     // A service that moves without its data is not tried again without the registry.
     let is_untried = cases.iter().any(|case| case.harm == Harm::DataLost);
     !needs_registry && !is_untried
+}
+
+/// The services without a row about the registry whose tasks may get a node that lacks their image after a cold start.
+fn may_search_for_image<'a>(trials: &'a Trials<'_>, cases: &[Case]) -> Vec<&'a String> {
+    let model = trials.model;
+    let without_registry = cases.iter().filter(|case| case.cause == Cause::NoImage);
+    let with_row: SortedSet<&String> = without_registry.flat_map(|case| &case.service).collect();
+    let may_search = |(name, service): &(&String, &Service)| {
+        let image = &service.spec.task.container.image;
+        let lacks_image = |host: &String| {
+            model.setup.host(host).is_some_and(|host| !model.setup.images.profile(image, host).cached)
+        };
+        service.is_judged
+            && service.spec.mode != ServiceMode::Global
+            && !with_row.contains(name)
+            && service.eligible.iter().any(lacks_image)
+    };
+    model.services.iter().filter(may_search).map(|(name, _)| name).collect()
 }
 
 /// `a bad release of web`, and a second phrase for the services that it does not harm but leaves with a paused update.

@@ -6,7 +6,7 @@ use scenarios::cluster::{millis, secs};
 use sim_core::Store;
 use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
-use sim_core::model::{ServiceId, TaskId, TaskState, TrafficId, UpdateState};
+use sim_core::model::{PublishMode, ServiceId, TaskId, TaskState, TrafficId, UpdateState};
 use sim_core::record::Keep;
 use sim_core::traffic::Counts;
 use trials::internal::{
@@ -16,6 +16,7 @@ use trials::internal::{
 
 use super::events::{Event, Kind};
 use super::model::Model;
+use crate::inputs::Assumptions;
 use crate::specs::has_effective_check;
 use crate::trial::{Cause, failure_causes};
 
@@ -101,7 +102,8 @@ impl Outcome {
 /// A trial, and what the audit has noted about it so far.
 struct Run<'a> {
     model: &'a Model,
-    trial: Trial<'a>,
+    base: &'a Base,
+    trial: Trial,
     /// The newest task before the trial.
     newest: Option<TaskId>,
     outcome: Outcome,
@@ -171,21 +173,21 @@ pub(super) fn probe_time(model: &Model) -> SimDuration {
 impl<'a> Run<'a> {
     fn new(model: &'a Model, base: &'a Base) -> Self {
         let judged = model.services.values().filter(|service| service.is_judged);
-        let trial = Trial::new(base).watching(judged.map(|service| service.id));
+        let trial = Trial::new(base.fork()).watching(judged.map(|service| service.id));
         let outcome = Outcome { start: trial.start().since(SimTime::ZERO).as_secs(), ..Outcome::default() };
         let newest = trial.cluster().objects().tasks().map(|(id, _)| id).max();
-        Run { model, trial, newest, outcome }
+        Run { model, base, trial, newest, outcome }
     }
 
     /// Users avoid the hosts that are hit as long as another one has the port, as a load balancer would.
     fn start_users(&mut self, event: &Event) {
         let model = self.model;
         for (index, site) in model.sites.iter().enumerate().filter(|_| event.kind != Kind::Update) {
-            let mut through: Vec<String> = match site.is_host_port {
-                true => hosts_of(self.trial.cluster(), &site.entry),
-                false => model.hosts.iter().map(|host| host.name.clone()).collect(),
-            };
-            through.dedup();
+            let task_hosts =
+                if site.is_host_port { hosts_of(self.trial.cluster(), &site.entry) } else { Vec::new() };
+            let mode = if site.is_host_port { PublishMode::Host } else { PublishMode::Ingress };
+            let hosts = model.hosts.iter().map(|host| host.name.clone());
+            let mut through = Assumptions::entry_nodes(mode, hosts, |host| task_hosts.contains(host));
             if through.iter().any(|host| !event.hosts.contains(host)) {
                 through.retain(|host| !event.hosts.contains(host));
             }
@@ -220,8 +222,11 @@ impl<'a> Run<'a> {
     /// Notes what is down, ends the event, and waits again.
     fn repair(&mut self, repairs: &[Action]) {
         self.outcome.repaired_at = Some(self.elapsed_seconds());
-        let down =
-            self.trial.impacts().into_iter().filter(|(_, impact)| impact.recovery != Recovery::Recovered);
+        let down = self
+            .trial
+            .impacts(self.base)
+            .into_iter()
+            .filter(|(_, impact)| impact.recovery != Recovery::Recovered);
         self.outcome.down_at_repair = down.map(|(name, _)| name).collect();
         for repair in repairs {
             self.outcome.is_refused |= self.trial.repair(repair).is_err();
@@ -285,9 +290,9 @@ impl<'a> Run<'a> {
     /// Completes the outcome with the impacts, the requests of each second, the states of updates, and rejected tasks.
     fn finish(self) -> Outcome {
         let length = self.elapsed_seconds();
-        let Run { trial, newest, mut outcome, .. } = self;
+        let Run { base, trial, newest, mut outcome, .. } = self;
         outcome.length = length;
-        outcome.impacts = trial.impacts();
+        outcome.impacts = trial.impacts(base);
         outcome.timeline = trial.timeline().to_vec();
         outcome.leaderless = trial.leaderless().as_secs();
         let second = |(_, counts): (_, &Counts)| SecondCounts {

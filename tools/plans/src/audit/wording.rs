@@ -116,7 +116,11 @@ impl<'a> Wording<'a> {
         if has(Kind::Update, false) && (names_no_host || self.row.cause == Cause::InContainer) {
             let is_forced = events.iter().all(|event| event.kind != Kind::Update || !event.paused.is_empty());
             let meanwhile = if is_forced { " while no other node can take its task" } else { "" };
-            parts.push(format!("the service is updated{meanwhile}"));
+            let update = match self.services.as_slice() {
+                [(name, _)] => format!("{} is updated", self.names.of(name)),
+                _ => "an update replaces their tasks".to_owned(),
+            };
+            parts.push(format!("{update}{meanwhile}"));
         }
         let release = match self.services.as_slice() {
             [(proxy, _)] if self.sites_behind_proxy().is_some() => {
@@ -173,7 +177,9 @@ impl<'a> Wording<'a> {
     /// The worst harm of the row as a clause: `db starts without its data`.
     fn effect(&self) -> String {
         let harm = self.row.harm();
-        let is_named = self.services.len() == 1 && self.model.is_assumed && !self.hosts(None).is_empty();
+        let is_update = self.row.cases.iter().all(|case| self.events[case.event].kind == Kind::Update);
+        let is_named =
+            self.services.len() == 1 && (is_update || self.model.is_assumed && !self.hosts(None).is_empty());
         let names = if is_named { "it".to_owned() } else { self.subjects() };
         match harm {
             _ if self.row.cause == Cause::NoQuorum => {

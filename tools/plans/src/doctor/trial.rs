@@ -9,8 +9,8 @@ use scenarios::dump::internal::{Condition, ServiceHistory, TaskRecord, node_name
 use scenarios::shell::quote;
 use sim_core::internal::SetOperations;
 use sim_core::kernel::{SimDuration, SortedSet};
-use sim_core::model::{DataCertainty, NodeState, Setup, TaskState, UpdateOrder, UpdateState};
-use trials::internal::{STABLE_PERIOD, Sample, settle, through_nodes};
+use sim_core::model::{DataCertainty, ServiceId, Setup, TaskState, UpdateOrder, UpdateState};
+use trials::internal::{Action, Goal, STABLE_PERIOD, Trial, through_nodes};
 
 use super::case::Case;
 use super::copy::{self, allowed_hosts};
@@ -18,15 +18,12 @@ use super::doubts::{self, may_be_dropped, waits};
 use super::draft::{Candidate, Draft};
 use super::{Diagnosis, Repair, shell};
 use crate::inputs::users::Route;
-use crate::specs::{restart_delay, stop_grace_period};
-use crate::trial::exits::{WAIT_MAX, time_to_fail_check};
+use crate::trial::exits::WAIT_MAX;
 use crate::trial::{is_healthy, working};
 use crate::words::{distinct, list, plain, span};
 
 /// The most repairs that a row offers.
 const REPAIRS_MAX: usize = 2;
-/// How long a trial waits for a further task, besides the times in the specs. An update waits a minute for one that is pending.
-const PROGRESS_TIMEOUT: SimDuration = secs(70);
 
 /// Over how many polls a route is watched, since a proxy may draw a network at each.
 const POLLS: u64 = 6;
@@ -232,9 +229,40 @@ fn depends_on_order(case: &Case<'_>, services: &[String]) -> bool {
     })
 }
 
-/// The command line for the simulated docker client.
-fn line(words: impl Iterator<Item = String>) -> String {
-    words.fold("docker".to_owned(), |line, word| format!("{line} {}", quote(&word)))
+/// Runs the pins of a candidate, switches the `returning` hosts on, runs its commands, and waits until `services` are healthy.
+/// Returns the cluster then, and how long that took. None if docker refuses a command, or anything does not recover.
+fn repair(
+    case: &Case<'_>,
+    services: &[String],
+    candidate: &Candidate,
+    returning: &[String],
+    cluster: Cluster,
+) -> Option<(Cluster, SimDuration)> {
+    let names = node_names(&case.dump.nodes);
+    let simulated = |word: &String| {
+        names.get(word.as_str()).map_or_else(|| with_node_reference(word, &names), |host| format!("{host}#1"))
+    };
+    let command = |words: &Vec<String>| {
+        let words: Vec<String> = words.iter().map(|word| quote(&simulated(word)).to_string()).collect();
+        Action::Command(words.join(" "))
+    };
+    let mut trial = Trial::new(cluster);
+    for pin in &candidate.pins {
+        trial.apply(command(pin)).ok()?;
+    }
+    if !returning.is_empty() {
+        trial.bring_back(returning).ok()?;
+    }
+    for words in &candidate.commands {
+        trial.apply(command(words)).ok()?;
+    }
+    // A repair may create its service anew.
+    let stored = services.iter().filter_map(|name| copy::service(trial.cluster(), name));
+    let watched: Vec<ServiceId> = stored.map(|service| service.id).collect();
+    let mut trial = trial.watching(watched);
+    let settled = trial.wait_for(Goal::each_service(is_healthy)).ok()?;
+    let took = settled.reached.since(trial.start());
+    Some((trial.into_cluster(), took))
 }
 
 /// Applies a candidate to a fresh copy and waits until `services` are stable. Returns what it has achieved, as a
@@ -247,7 +275,7 @@ fn run(
     seed: u64,
 ) -> Option<Result<String, Rejection>> {
     let copy = case.copy.as_ref()?;
-    let mut cluster = match &candidate.change {
+    let cluster = match &candidate.change {
         None if seed == 0 => copy.base.fork(),
         change => {
             let mut setup = Setup::clone(&copy.setup);
@@ -255,52 +283,12 @@ fn run(
             copy::start_with_seed(setup, seed)
         }
     };
-    let (start, names) = (cluster.now(), node_names(&case.dump.nodes));
     let before = cluster.store()?.clone();
-    let returning: Vec<&String> = candidate.returning.iter().map(|node| &names[node.as_str()]).collect();
-    let simulated = |word: &String| {
-        names.get(word.as_str()).map_or_else(|| with_node_reference(word, &names), |host| format!("{host}#1"))
-    };
-    for command in &candidate.pins {
-        cluster.docker(&line(command.iter().map(simulated))).ok()?;
-    }
-    returning.iter().for_each(|host| cluster.restart(host));
-    let are_back =
-        |cluster: &Cluster| returning.iter().all(|host| cluster.node(host) == Some(NodeState::Ready));
-    cluster.run_until(are_back, PROGRESS_TIMEOUT).ok()?;
-    for command in &candidate.commands {
-        cluster.docker(&line(command.iter().map(simulated))).ok()?;
-    }
-    let delays = services.iter().filter_map(|name| copy::service(&cluster, name)).map(|service| {
-        let (spec, update) = (&service.spec, service.spec.update.unwrap_or_default());
-        let pull = copy.setup.images.profile(&spec.task.container.image, Default::default()).pull;
-        let check = time_to_fail_check(&copy.setup, spec).unwrap_or_default();
-        (restart_delay(spec)
-            + update.delay
-            + update.monitor.unwrap_or_default()
-            + stop_grace_period(&spec.task.container)
-            + pull
-            + check)
-            .min(WAIT_MAX)
-    });
-    let (timeout, mut best) = (PROGRESS_TIMEOUT + delays.max().unwrap_or_default(), 0);
-    let stored_services = |cluster: &Cluster| {
-        services.iter().filter_map(|name| copy::service(cluster, name).cloned()).collect::<Vec<_>>()
-    };
-    let look = || {
-        cluster.run_for(secs(1));
-        let stored = stored_services(&cluster);
-        let current = stored
-            .iter()
-            .map(|service| working(service, &cluster).filter(|task| task.spec == service.spec.task).count())
-            .sum();
-        let (is_healthy, has_progress) =
-            (stored.iter().all(|service| is_healthy(service, &cluster)), current > best);
-        best = best.max(current);
-        Sample { is_idle: is_healthy, is_healthy, has_progress, timeout }
-    };
-    let idle = settle(STABLE_PERIOD, std::iter::repeat_with(look)).ok()?;
-    let (took, store) = (span((cluster.now() - idle).since(start)), cluster.store()?);
+    let names = node_names(&case.dump.nodes);
+    let returning: Vec<String> =
+        candidate.returning.iter().map(|node| names[node.as_str()].clone()).collect();
+    let (cluster, took) = repair(case, services, candidate, &returning, cluster)?;
+    let (took, store) = (span(took), cluster.store()?);
     let mut others = before.tasks().filter(|task| {
         task.status.state == TaskState::Running && !services.contains(&task.service_annotations.name)
     });
@@ -325,8 +313,8 @@ fn run(
     if let Some(route) = &candidate.route {
         return check_route(route, &services[0], cluster).map(Ok);
     }
-    let count =
-        stored_services(&cluster).iter().map(|service| working(service, &cluster).count() as u64).sum();
+    let stored = services.iter().filter_map(|name| copy::service(&cluster, name));
+    let count = stored.map(|service| working(service, &cluster).count() as u64).sum();
     Some(Ok(match (count, returning.len() as u64) {
         (0, 0) => "docker accepts it".to_owned(),
         (0, nodes) => format!("{} {} Ready after {took}", list(&returning), plural(nodes, "is", "are")),

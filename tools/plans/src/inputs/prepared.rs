@@ -18,8 +18,7 @@ use super::nearby::NearbyFiles;
 use super::own_data::OwnData;
 use super::releases::Releases;
 use super::stated::StatedCluster;
-use super::{Gaps, Neighbour, assumed, checks};
-use crate::assumption::Assumption;
+use super::{Assumptions, Gaps, Neighbour, assumed, checks};
 use crate::unknown::Unknown;
 use crate::words::{Names, key};
 
@@ -51,7 +50,7 @@ pub(crate) struct Prepared {
     /// Further constraints for the first placement of the old tasks, by service.
     pub(crate) pins: SortedMap<String, Vec<String>>,
     /// What is taken for granted. Each part of a plan adds its own.
-    pub(crate) assumptions: Vec<Assumption>,
+    pub(crate) assumptions: Assumptions,
     /// The placeholders for unset variables, templates and missing files.
     pub(crate) unknown: Unknown,
     /// What is unset or missing. Unlike `unknown`, this is also filled if the files were read as docker does, for which an
@@ -72,11 +71,6 @@ pub(crate) struct Prepared {
 }
 
 impl Prepared {
-    /// The assumption that some folders are shared because of their names, if it was made.
-    pub(crate) fn assumed_sharing(&self) -> Option<&Assumption> {
-        self.assumptions.iter().find(|assumption| assumption.code == super::shared_folders::CODE)
-    }
-
     /// True if a dump, the files or the flags say how many nodes there are.
     pub(crate) fn knows_nodes(&self) -> bool {
         self.basis.cluster.is_some() || self.stated.has_count()

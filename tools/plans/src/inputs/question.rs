@@ -122,7 +122,8 @@ impl Question<'_> {
             add_images(&mut setup, images);
         }
         let specs = old_and_new_specs(&setup, was.as_ref(), &deploy);
-        assumptions.extend(inputs::shared_folders::assume(&mut setup, &specs));
+        let mut assumptions = inputs::Assumptions::from(assumptions);
+        assumptions.assume_shared_folders(&mut setup, &specs);
         if let Some(images) = images {
             images.add_to(&mut setup, &specs).map_err(PlanError::Cluster)?;
         }

@@ -29,7 +29,7 @@ pub(crate) const CODE: &str = "shared-folders";
 
 /// Makes the folders that look shared the same on all nodes, unless the set-up says which ones are. Returns the assumption, if it
 /// has made one that can matter.
-pub(crate) fn assume<'a>(
+pub(super) fn assume<'a>(
     setup: &mut Setup,
     specs: impl IntoIterator<Item = &'a ServiceSpec>,
 ) -> Option<Assumption> {

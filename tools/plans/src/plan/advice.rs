@@ -147,7 +147,9 @@ fn add_reasons(finding: &mut Finding, reasons: impl IntoIterator<Item = String>)
 fn explain_side_effect(remedy: &Remedy, goal: Goal<'_>, side_effect: &str) -> String {
     let settings = in_words(&remedy.settings());
     match goal {
-        Goal::Convergence => format!("Tried: with {settings}, it finishes, at a price. {side_effect}"),
+        Goal::Convergence => {
+            format!("Tried: with {settings}, it finishes, but with a drawback. {side_effect}")
+        }
         Goal::FewerFailures(_) | Goal::OneWriter | Goal::SurvivesBadRelease => {
             format!("Tried, and not advised: {settings}. {side_effect}")
         }

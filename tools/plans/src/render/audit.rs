@@ -4,11 +4,11 @@ mod json;
 use reports::{Tone, counted};
 use sim_core::kernel::SortedSet;
 
-use super::document::{Block, Document, Entry, Language, Span};
-use super::formats::terminal;
 use crate::audit::{Audit, Risk};
 use crate::findings::{Level, risks};
 use crate::words::{Names, grouped, plain};
+use reports::document::terminal;
+use reports::document::{Block, Document, Entry, Language, Span};
 
 /// The lines of one screen.
 const SCREEN_LINES: usize = 30;

@@ -2,11 +2,11 @@
 use reports::{Text, Tone, counted};
 use serde_json::{Value, json};
 
-use super::document::{Block, Document, Entry, Language};
-use super::formats::{markdown, terminal};
 use crate::doctor::{Checkup, Diagnosis, Repair};
 use crate::findings::Level;
 use crate::words::list;
+use reports::document::{Block, Document, Entry, Language};
+use reports::document::{markdown, terminal};
 
 /// The lines of one screen.
 const SCREEN_LINES: usize = 45;

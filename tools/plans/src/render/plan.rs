@@ -12,11 +12,11 @@ use std::cmp::Reverse;
 
 use sim_core::internal::SortIndirect;
 
-use super::document::{Block, Document, Language};
-use super::formats::terminal;
 use crate::findings::ReportedFinding;
 use crate::plan::PlanReport;
 use crate::words::shortened;
+use reports::document::terminal;
+use reports::document::{Block, Document, Language};
 
 /// The most sentences at the end of a comment.
 const SENTENCES_MAX: usize = 20;

@@ -9,13 +9,14 @@ use sim_core::metrics::keys;
 use sim_core::model::{Network, Service, ServiceId, ServiceSpec, Setup, TaskId, UpdateState};
 use sim_core::record::Recording;
 use sim_core::{DataNote, Store};
+use trials::internal::Progress;
 
 use super::exits::{
     Fate, differs_by_node, fates, is_periodic, is_slow_loop, lifetime, listens_for_a_while, memory_kill,
     missing_need, nodes_of_ends, profiles, restart_loop, time_to_hang,
 };
 use super::progress::{
-    Progress, TaskCountHistory, allowed_nodes, eligible_nodes, free_memory, is_healthy, last_end, recent_end,
+    TaskCountHistory, allowed_nodes, eligible_nodes, free_memory, is_healthy, last_end, recent_end,
     running_tasks, takes_tasks, time_to_converge,
 };
 use super::{End, Obstacle, Outcome, ServiceOutcome, TaskEnd, Trial};

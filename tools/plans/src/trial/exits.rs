@@ -5,12 +5,12 @@ use sim_core::Store;
 use sim_core::internal::{RestartLoop, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::setup::ImageProfile;
-use sim_core::model::spec::HealthConfig;
 use sim_core::model::{
     ContainerEvent, ExtendedFact, Fact, FactRecord, HostId, NeedFact, OomKill, ServiceId, ServiceSpec, Setup,
     TaskId, TaskState,
 };
 use sim_core::record::Recording;
+pub(crate) use trials::internal::{profiles, time_to_fail_check};
 
 use super::TaskEnd;
 use crate::inputs::users::published_ports;
@@ -153,18 +153,6 @@ pub(crate) fn lifetime(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration>
         .max()
 }
 
-/// The default profile of an image, followed by its profile on each node where that differs.
-pub(crate) fn profiles<'a>(setup: &'a Setup, image: &'a str) -> impl Iterator<Item = &'a ImageProfile> {
-    const NO_HOST: HostId = HostId(u32::MAX);
-    let usual = setup.images.profile(image, NO_HOST);
-    // Whether a node has the image already only matters if it cannot be pulled.
-    let differs = move |profile: &&ImageProfile| {
-        let cached = if usual.missing { profile.cached } else { usual.cached };
-        !std::ptr::eq(*profile, usual) && ImageProfile { cached, ..(*profile).clone() } != *usual
-    };
-    [usual].into_iter().chain(setup.hosts.ids().map(|host| setup.images.profile(image, host)).filter(differs))
-}
-
 /// True if the image of a service behaves differently on some nodes.
 pub(super) fn differs_by_node(setup: &Setup, spec: &ServiceSpec) -> bool {
     profiles(setup, &spec.task.container.image).nth(1).is_some()
@@ -249,18 +237,6 @@ pub(crate) fn time_to_fill_host<'a>(
 
 fn host_memories(setup: &Setup) -> impl Iterator<Item = i64> {
     setup.hosts.values().map(|host| host.resources.memory_bytes)
-}
-
-/// How long the health check of a service needs to give up a task. None if it has no check.
-pub(crate) fn time_to_fail_check(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration> {
-    let container = &spec.task.container;
-    let checks = profiles(setup, &container.image)
-        .filter_map(|profile| container.health.as_ref().or(profile.health.check.as_ref()));
-    let time = |check: &HealthConfig| {
-        let round = check.interval.unwrap_or(secs(30));
-        check.start_period.unwrap_or_default() + round.times(u64::from(check.retries.max(3)))
-    };
-    checks.map(time).max()
 }
 
 /// True if the tasks of a restart loop would serve for longer than they pause.

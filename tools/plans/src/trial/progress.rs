@@ -2,140 +2,20 @@
 use std::sync::Arc;
 
 use scenarios::Cluster;
+use sim_core::Store;
 use sim_core::internal::{FailureEnd, RestartLoop};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::{Label, METRICS};
 use sim_core::model::{
-    Availability, Node, NodeState, Service, ServiceId, ServiceMode, ServiceSpec, Task, TaskId, TaskState,
-    UpdateState, constraint,
+    Availability, Node, NodeState, Service, ServiceId, ServiceSpec, Task, TaskId, TaskState, UpdateState,
+    constraint,
 };
 use sim_core::record::Recording;
-use sim_core::{SlotWaits, Store, UpdatePhase};
-use trials::internal::{Activity, DELAY_MAX};
 
 use super::exits::has_ended_unhealthy;
 use super::quotations::task_error;
 use super::{Gap, NodeMemory, TaskEnd};
-use crate::specs::{replicas, restart_policy, runs_once};
-
-/// How many of its tasks a service has.
-pub(super) struct Progress {
-    /// Running tasks, and completed ones.
-    ready: u64,
-    /// The number of ready tasks that have the current spec.
-    pub(super) up_to_date: u64,
-    pub(super) desired: u64,
-    step: UpdateStep,
-    /// True if its update sits out its delay or its monitoring period.
-    awaits_timer: bool,
-    /// The longest restart delay that a task of a rollback may take over from one that has failed.
-    pub(super) inherited_delay: SimDuration,
-    /// True if a task is starting or stopping, or an update is in progress.
-    is_busy: bool,
-    /// True if an update waits for the user.
-    is_paused: bool,
-}
-
-impl Progress {
-    /// Counts the tasks of `service`, one for each slot, and notes how far its update is.
-    pub(super) fn of(service: &Service, store: &Store, cluster: &Cluster) -> Self {
-        let is_job = service.spec.mode.is_job();
-        let state = service.update_status.as_ref().map(|status| status.state);
-        let update = cluster.simulation().view().update_waits(service.id);
-        let is_rollback =
-            matches!(state, Some(UpdateState::RollbackStarted | UpdateState::RollbackCompleted));
-        let delays = store.tasks_of_service(service.id).filter(|_| is_rollback);
-        let delays =
-            delays.filter_map(|task| restart_policy(&task.spec).delay).filter(|delay| *delay <= DELAY_MAX);
-        let mut progress = Progress {
-            inherited_delay: delays.max().unwrap_or_default(),
-            step: UpdateStep {
-                service: service.id,
-                is_rollback,
-                slots: update.as_ref().map(|update| (update.slots_done, update.slots)),
-            },
-            awaits_timer: update.is_some_and(|update| {
-                matches!(update.phase, UpdatePhase::Monitoring { .. })
-                    || update.workers.iter().any(|worker| matches!(worker, SlotWaits::Delay { .. }))
-            }),
-            ready: 0,
-            up_to_date: 0,
-            desired: 0,
-            is_busy: Activity::of(service, store, cluster).is_unfinished(),
-            is_paused: matches!(state, Some(UpdateState::Paused | UpdateState::RollbackPaused)),
-        };
-        let mut slots: SortedMap<_, &Arc<Task>> = SortedMap::new();
-        let is_numbered = !matches!(service.spec.mode, ServiceMode::Global | ServiceMode::GlobalJob);
-        for task in store.tasks_of_service(service.id) {
-            let node = if is_numbered { None } else { task.node };
-            let newest = slots.entry((task.slot, node)).or_insert(task);
-            // An update that goes back keeps the older task.
-            if (task.is_active(), task.id) > (newest.is_active(), newest.id) {
-                *newest = task;
-            }
-        }
-        for task in slots.into_values() {
-            let runs = task.status.state == TaskState::Running && task.desired_state <= TaskState::Complete;
-            // A completed task is not replaced if its restart policy says so.
-            if runs || task.status.state == TaskState::Complete {
-                progress.ready += 1;
-                let is_same = Arc::ptr_eq(&task.spec, &service.spec.task) || task.spec == service.spec.task;
-                progress.up_to_date += u64::from(is_same);
-            }
-        }
-        let entry = cluster.objects().service(service.id);
-        progress.desired = if is_job { progress.ready } else { entry.map_or(0, |entry| entry.desired()) };
-        progress
-    }
-
-    /// True if there is nothing to wait for: the service has all its tasks and is idle, or its update has paused.
-    pub(super) fn has_converged(&self) -> bool {
-        self.is_paused || !self.is_busy && self.ready >= self.desired
-    }
-}
-
-/// How far the update of a service is.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct UpdateStep {
-    service: ServiceId,
-    is_rollback: bool,
-    /// The slots that the update has finished, whether or not their new tasks last, and its total number of slots.
-    slots: Option<(u64, u64)>,
-}
-
-/// Detects whether a deployment still makes progress. An update whose new tasks fail beside the old ones starts over
-/// forever, which is not progress.
-#[derive(Default)]
-pub(super) struct StallDetector {
-    /// The highest number of up-to-date tasks so far.
-    most_up_to_date: u64,
-    /// The update steps that were observed since `most_up_to_date` last rose.
-    seen: SortedSet<UpdateStep>,
-    /// The steps of the latest sample. The value is false for a step to which an update has returned.
-    current: SortedMap<UpdateStep, bool>,
-}
-
-impl StallDetector {
-    /// Takes the next sample of all services. Returns true if more tasks are up to date than ever, or if an update
-    /// has reached a new step or waits for a timer in one.
-    pub(super) fn observe(&mut self, services: &[Progress]) -> bool {
-        let up_to_date = services.iter().map(|progress| progress.up_to_date).sum();
-        let mut has_progress = up_to_date > self.most_up_to_date;
-        let mut earlier = std::mem::take(&mut self.current);
-        if has_progress {
-            self.most_up_to_date = up_to_date;
-            self.seen.clear();
-            earlier.clear();
-        }
-        for Progress { step, awaits_timer, .. } in services {
-            let is_first = self.seen.insert(*step);
-            let is_new = is_first || earlier.get(step) == Some(&true);
-            has_progress |= is_first || is_new && *awaits_timer;
-            self.current.insert(*step, is_new);
-        }
-        has_progress
-    }
-}
+use crate::specs::{replicas, runs_once};
 
 /// The ready nodes that meet the constraints of a service.
 pub(crate) fn eligible_nodes<'a>(

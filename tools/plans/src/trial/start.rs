@@ -10,7 +10,7 @@ use sim_core::record::Keep;
 use trials::internal::{Base, start_cluster};
 
 use super::exits::is_slow_loop;
-use super::{Refusal, Trial};
+use super::{Refusal, Trial, converge};
 use crate::inputs::Prepared;
 
 /// The most clusters that are kept.
@@ -81,11 +81,11 @@ fn deploy_old_stack(trial: &Trial<'_>, urls: &SortedMap<String, RequestUrl>) -> 
     let pinned = (!pins.is_empty()).then(|| pinned(was, pins));
     for deploy in pinned.iter().chain([was]) {
         trial.deploy(&mut cluster, deploy)?;
-        let watch = trial.time_to_end(&cluster, deploy);
-        let has_converged = trial.converge(&mut cluster, deploy, watch).is_some();
+        let ending;
+        (cluster, ending) = converge(cluster, deploy, None, trial.time_to_end(deploy));
         // Tasks that serve most of the time have just ended.
-        if !has_converged && deploy.services.iter().any(|create| is_slow_loop(&trial.setup, &create.spec)) {
-            trial.converge(&mut cluster, deploy, trial.time_to_listen());
+        if ending.is_err() && deploy.services.iter().any(|create| is_slow_loop(&trial.setup, &create.spec)) {
+            (cluster, _) = converge(cluster, deploy, None, trial.time_to_listen());
         }
     }
     Ok(cluster)

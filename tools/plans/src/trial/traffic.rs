@@ -9,6 +9,7 @@ use trials::internal::through_nodes;
 
 use super::Trial;
 use crate::calls::Call;
+use crate::inputs::Assumptions;
 use crate::inputs::users::{Port, Route, Source, Users, Way};
 use crate::specs::existing;
 use crate::words::belongs;
@@ -258,12 +259,9 @@ fn senders_for_dynamic_ports(cluster: &Cluster, trial: &Trial<'_>) -> Vec<Sender
 
 /// The ready nodes on which a port of a service answers. In host mode, these are the nodes of its tasks.
 fn entry_nodes(cluster: &Cluster, service: &str, port: Port, ready: &[String]) -> Vec<String> {
-    if port.mode == PublishMode::Ingress {
-        return ready.to_vec();
-    }
     let running = cluster.tasks(service).into_iter().filter(|task| task.state == TaskState::Running);
-    let task_nodes: Vec<String> = running.filter_map(|task| task.host).collect();
-    ready.iter().filter(|node| task_nodes.contains(node)).cloned().collect()
+    let task_nodes: SortedSet<String> = running.filter_map(|task| task.host).collect();
+    Assumptions::entry_nodes(port.mode, ready.iter().cloned(), |node| task_nodes.contains(node))
 }
 
 /// Requests from outside to `port` of `service`, through `nodes`. `None` without nodes. If the trial crashes a node,

@@ -48,7 +48,7 @@ fn no_room_is_made_for_a_second_task_beside_the_same_volume() {
     assert_eq!(settings, [""; 0]);
     assert!(
         reasons.contains(
-            "Tried: with deploy.update_config.order: stop-first, it finishes, at a price. db does not"
+            "Tried: with deploy.update_config.order: stop-first, it finishes, but with a drawback. db does not"
         ),
         "{reasons}"
     );

@@ -226,7 +226,7 @@ fn an_update_that_loses_requests() {
         ```text
           what if                                      running tasks   failed requests        the update
           shop/api:1.5 cannot be pulled                api: 0 of 1     98 %, never recovers   pauses
-          shop/api:1.5 exits with an error after 1 s   api: 0 of 1     98 %, never recovers   pauses
+          shop/api:1.5 exits with an error after 1 s   api: 0 of 1     99 %, never recovers   pauses
           w2 fails meanwhile                           api: 0 of 1     100 % for 34 s         never ends
 
         The run with seed 13, with the deployment at 10s:

@@ -1,6 +1,7 @@
 //! What a number of workers achieves, and the scenarios that show why one fewer is too few.
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use scenarios::cluster::SimDuration;
+use scenarios::shell::quote;
 use scenarios::{Scenario, known_images};
 use serde_json::{Value, json};
 
@@ -114,6 +115,20 @@ impl Attempt {
         Some(below.map(|(name, _)| name.as_str()).collect())
     }
 
+    /// True if the losses of managers cost the weakest service more than those of all workers together.
+    #[must_use]
+    pub fn suffers_most_from_manager(&self) -> bool {
+        let Some(sizing) = &self.sizing else { return false };
+        let setup = &self.scenario.setup;
+        let (mut of_managers, mut of_workers) = (0.0, 0.0);
+        let costs = self.costs.iter().filter(|cost| cost.service == sizing.availability.weakest);
+        for cost in costs {
+            let is_manager = setup.managers().any(|manager| setup.hosts[manager].name == cost.host);
+            *(if is_manager { &mut of_managers } else { &mut of_workers }) += cost.replica_seconds;
+        }
+        of_managers > of_workers
+    }
+
     /// The services whose update waits for ever, each with the error of the scheduler.
     pub fn waiting(&self) -> impl Iterator<Item = (&String, &String)> {
         self.updates.iter().filter_map(|(name, end)| match end {
@@ -182,8 +197,8 @@ impl Attempt {
             }
             Check::Update(service, took) => (
                 format!("Does an update of {service} finish"),
-                vec![json!({ "docker": updates::command(service) })],
-                start + UPDATE_WATCH_MIN.max(*took),
+                vec![json!({ "docker": format!("service update --detach --force {}", quote(service)) })],
+                start + UPDATE_WATCH_MIN.max(took.times(2)),
                 vec![json!({ "service": service, "update": "completed", "pending": 0 })],
             ),
             Check::Loss { service, host, least, .. } => (

@@ -2,16 +2,14 @@
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use scenarios::Scenario;
 use scenarios::cluster::{Cluster, SimDuration, TaskState};
-use scenarios::shell::quote;
 use sim_core::model::UpdateState;
+use trials::internal::{Action, Goal, Trial, Unsettled};
 
 use crate::end_state::run_to_end;
 use crate::format::printable;
 
-/// The time between two looks at an update.
-const STEP: SimDuration = SimDuration::from_secs(180);
-/// An update that is still making progress after so many steps counts as one that finishes.
-const STEPS_MAX: u64 = 480;
+/// An update that is still making progress after this time counts as one that finishes.
+const UPDATE_TIME_MAX: SimDuration = SimDuration::from_secs(86_400);
 
 /// What becomes of an update that replaces all tasks of a service, with its own `update_config`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,32 +34,24 @@ pub fn updates(scenario: &Scenario) -> Vec<(String, UpdateEnd)> {
     copies.into_par_iter().map(|(name, cluster)| (name.clone(), update(cluster, &name))).collect()
 }
 
-/// The docker command for such an update.
-pub(super) fn command(service: &str) -> String {
-    format!("service update --detach --force {}", quote(service))
-}
-
-fn update(mut cluster: Cluster, service: &str) -> UpdateEnd {
-    if cluster.docker(&command(service)).is_err() {
+fn update(cluster: Cluster, service: &str) -> UpdateEnd {
+    let id = cluster.store().and_then(|store| store.service_by_name(service)).map(|service| service.id);
+    let mut trial = Trial::new(cluster).watching(id);
+    if trial.apply(Action::ForceUpdate(service.to_owned())).is_err() {
         return UpdateEnd::Fails;
     }
-    let mut seen = Vec::new();
-    for steps in 1..STEPS_MAX {
-        cluster.run_for(STEP);
-        let status = cluster.service(service);
-        let tasks = cluster.tasks(service);
-        if !matches!(status.update(), None | Some(UpdateState::Updating | UpdateState::Completed)) {
-            return UpdateEnd::Fails;
+    let ending = trial.wait_for(Goal::CONVERGED.with_deadline(UPDATE_TIME_MAX));
+    let cluster = trial.cluster();
+    let tasks = cluster.tasks(service);
+    let pending = tasks.iter().find(|task| task.state == TaskState::Pending && !task.error.is_empty());
+    match (cluster.service(service).update(), pending) {
+        (None | Some(UpdateState::Updating | UpdateState::Completed), Some(task)) => {
+            UpdateEnd::Waits(printable(&task.error))
         }
-        // An old task that is slow to stop will free its room.
-        let rests = tasks == seen && status.alive() <= status.running();
-        match tasks.iter().find(|task| task.state == TaskState::Pending && !task.error.is_empty()) {
-            Some(task) if rests => return UpdateEnd::Waits(printable(&task.error)),
-            None if status.update() != Some(UpdateState::Updating) => {
-                return UpdateEnd::Finishes(STEP.times(steps + 1));
-            }
-            Some(_) | None => seen = tasks,
+        (Some(UpdateState::Updating), None) if ending == Err(Unsettled::Stalled) => UpdateEnd::Fails,
+        (None | Some(UpdateState::Updating | UpdateState::Completed), None) => {
+            UpdateEnd::Finishes(cluster.now().since(trial.start()))
         }
+        (Some(_), _) => UpdateEnd::Fails,
     }
-    UpdateEnd::Finishes(STEP.times(STEPS_MAX))
 }

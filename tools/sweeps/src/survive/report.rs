@@ -1,13 +1,13 @@
 //! What the services survive, as text and as JSON.
 use std::collections::BTreeMap;
 
+use reports::document::{Block, terminal};
 use reports::phrases::joined;
-use reports::{Table, counted, plural};
+use reports::{Tone, counted, plural};
 use serde_json::{Value, json};
 
 use super::orders::worse_at_most;
 use super::{FatalLoss, Orders, Service, Survival, Unit};
-use crate::format::COLUMN_GAP;
 use crate::loss::Effect;
 use crate::serving::{DownReason, Replicas};
 use crate::shortfall::Shortfall;
@@ -16,23 +16,37 @@ impl Survival {
     /// The answer, and a table of all services.
     #[must_use]
     pub fn text(&self) -> String {
-        let lacks = |(shortfall, seed): &(Shortfall, Option<u64>)| match seed {
-            Some(seed) => format!("  With seed {seed}, {shortfall}\n"),
-            None => format!("  {shortfall}\n"),
-        };
-        let lacking: String = self.shortfalls.values().map(lacks).collect();
-        let mut text = if lacking.is_empty() {
-            lacking
-        } else {
-            format!("Not all tasks run, even before any loss:\n{lacking}\n")
-        };
+        terminal::text(&self.to_blocks()).to_string()
+    }
+
+    /// The content of [`Self::text`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn to_blocks(&self) -> Vec<Block> {
+        let mut blocks = Vec::new();
+        if !self.shortfalls.is_empty() {
+            let lacks = |(shortfall, seed): &(Shortfall, Option<u64>)| match seed {
+                Some(seed) => Block::plain(format!("With seed {seed}, {shortfall}")),
+                None => Block::plain(shortfall.to_string()),
+            };
+            blocks.push(Block::plain("Not all tasks run, even before any loss:"));
+            blocks.extend([Block::Nested(self.shortfalls.values().map(lacks).collect()), Block::Gap]);
+        }
         let Some(weakest) = self.weakest() else {
             let what =
                 if self.keep == Replicas::Count(1) { "a running task" } else { "enough running tasks" };
-            return format!("{text}No service has {what} at the end of the scenario.\n");
+            blocks.push(Block::plain(format!("No service has {what} at the end of the scenario.")));
+            return blocks;
         };
-        text += &self.headline(weakest, &self.counted_domains(weakest.at_once.domains.len() - 1));
-        format!("{text}{}\n{}{}{}", self.table(), self.remarks(), self.what_was_tried(), self.definitions())
+        blocks.push(Block::Paragraph(Tone::Heading, self.headline(weakest)));
+        blocks.extend(self.aftermath(weakest).map(Block::plain));
+        blocks.extend([Block::Gap, self.table(), Block::Gap]);
+        let remarks = self.remarks();
+        if !remarks.is_empty() {
+            blocks.extend(remarks.into_iter().map(Block::plain).chain([Block::Gap]));
+        }
+        blocks.extend([Block::faint(self.what_was_tried()), Block::faint(self.definitions())]);
+        blocks
     }
 
     /// `2 hosts`, or `2 zones`.
@@ -44,16 +58,9 @@ impl Survival {
     }
 
     /// A row for each service, with the losses that it survives.
-    fn table(&self) -> String {
+    fn table(&self) -> Block {
         let domains = |count| self.counted_domains(count);
-        let mut table = Table::with_header([
-            "service",
-            "survives at once",
-            "one after the other",
-            "worst order tried",
-            "then",
-        ])
-        .gap(COLUMN_GAP);
+        let mut rows = Vec::new();
         for Service { name, at_once, in_turn, least, .. } in &self.services {
             let (in_turn, order, then) = match in_turn {
                 Some(FatalLoss { domains: lost, seed, reason }) => {
@@ -66,22 +73,26 @@ impl Survival {
                 }
                 None => (format!("all {}", domains(self.domains)), "-".to_owned(), "-"),
             };
-            table.row([name.clone(), domains(at_once.domains.len() - 1), in_turn, order, then.to_owned()]);
+            rows.push(vec![
+                name.clone(),
+                domains(at_once.domains.len() - 1),
+                in_turn,
+                order,
+                then.to_owned(),
+            ]);
         }
         for (shortfall, _) in self
             .shortfalls
             .values()
             .filter(|(shortfall, _)| self.services.iter().all(|other| other.name != shortfall.service))
         {
-            table.row([
-                &*shortfall.service,
-                if shortfall.running == 0 { "no task runs" } else { "too few run" },
-                "-",
-                "-",
-                "-",
-            ]);
+            let state = if shortfall.running == 0 { "no task runs" } else { "too few run" };
+            rows.push([&*shortfall.service, state, "-", "-", "-"].map(str::to_owned).to_vec());
         }
-        table.to_string()
+        Block::table(
+            ["service", "survives at once", "one after the other", "worst order tried", "then"],
+            rows,
+        )
     }
 
     /// The orders and seeds that were tried, and how far the answer can be trusted.
@@ -94,8 +105,8 @@ impl Survival {
             Orders::Sampled(orders) => {
                 let samples = (orders * self.seeds) as u64;
                 format!(
-                    "The figures are upper bounds: other orders and seeds may be fatal sooner.\n{} {} tried with {seeds}, \
-                     and for each service one that takes the managers first and one that takes its tasks first.\nWith 95 % \
+                    "The figures are upper bounds: other orders and seeds may be fatal sooner. {} {} tried with {seeds}, \
+                     and for each service one that takes the managers first and one that takes its tasks first. With 95 % \
                      confidence, at most {:.2} % of all orders are worse.",
                     counted(samples, "random order"),
                     plural(samples, "was", "were"),
@@ -113,14 +124,15 @@ impl Survival {
             Replicas::Percent(percent) => format!("{percent} % of the replicas run"),
         };
         format!(
-            "\nAt once: {enough} all the time. One after the other: the cluster has time after each loss to \
-             replace the tasks,\nwhich takes a quorum of managers. A service also needs its proxy, and the data in its mounts; anonymous\nvolumes do not count.\n"
+            "At once: {enough} all the time. One after the other: the cluster has time after each loss to \
+             replace the tasks, which takes a quorum of managers. A service also needs its proxy, and the data in its mounts; anonymous volumes do not count."
         )
     }
 
-    /// What the smallest fatal loss does to the weakest service. `fewer` is what that survives.
-    fn headline(&self, weakest: &Service, fewer: &str) -> String {
+    /// What the smallest fatal loss does to the weakest service.
+    fn headline(&self, weakest: &Service) -> String {
         let FatalLoss { domains, seed, reason } = &weakest.at_once;
+        let fewer = self.counted_domains(domains.len() - 1);
         let name = &weakest.name;
         let lost = joined(domains, "and");
         let least = weakest.least;
@@ -133,53 +145,58 @@ impl Survival {
         };
         let survives =
             if least > 1 { format!("keeps {least} replicas through") } else { "survives".to_owned() };
-        let first = match domains.len() {
+        match domains.len() {
             1 => format!("{name} {loses} if {lost} is lost (seed {seed})."),
             _ => format!(
                 "{name} {survives} the loss of any {fewer} at once, but not that of {lost} (seed {seed})."
             ),
-        };
-        let then = match self.effect {
-            Effect::Unharmed => String::new(),
-            Effect::Pause(seconds) => format!("\nIt is back after {seconds} s."),
-            Effect::Unfinished(seconds) => {
-                format!("\nIt was not back after {seconds} s, when the trial ended.")
-            }
-            Effect::Lasting(DownReason::DataLeft) => "\nIt starts elsewhere without its data.".to_owned(),
-            Effect::Lasting(DownReason::TasksDown) if least > 1 => {
-                "\nIt has fewer until a host is back.".to_owned()
-            }
-            Effect::Lasting(DownReason::ProxyDown | DownReason::TasksDown) => {
-                "\nIt stays down until a host is back.".to_owned()
-            }
-        };
-        format!("{first}{then}\n\n")
+        }
     }
 
-    /// The services that run without their data, and those that depend on a proxy.
-    fn remarks(&self) -> String {
+    /// What becomes of the weakest service after that loss. None if it stays unharmed.
+    fn aftermath(&self, weakest: &Service) -> Option<String> {
+        Some(match self.effect {
+            Effect::Unharmed => return None,
+            Effect::Pause(seconds) => format!("It is back after {seconds} s."),
+            Effect::Unfinished(seconds) => {
+                format!("It was not back after {seconds} s, when the trial ended.")
+            }
+            Effect::Lasting(DownReason::DataLeft) => "It starts elsewhere without its data.".to_owned(),
+            Effect::Lasting(DownReason::TasksDown) if weakest.least > 1 => {
+                "It has fewer until a host is back.".to_owned()
+            }
+            Effect::Lasting(DownReason::ProxyDown | DownReason::TasksDown) => {
+                "It stays down until a host is back.".to_owned()
+            }
+        })
+    }
+
+    /// Sentences on the services that run without their data, and on those that depend on a proxy.
+    fn remarks(&self) -> Vec<String> {
         let data = |service: &Service| {
             let FatalLoss { domains, seed, .. } = service.without_data.as_ref()?;
             let name = &service.name;
             let lost = joined(domains, "and");
-            Some(format!("{name} runs without its data after the loss of {lost} (seed {seed}).\n"))
+            Some(format!("{name} runs without its data after the loss of {lost} (seed {seed})."))
         };
-        let mut lines: String = self.services.iter().filter_map(data).collect();
-        if !lines.is_empty() {
-            lines += "Host paths are assumed not to be shared, unless `shared_folders` lists them.\n";
+        let mut sentences: Vec<String> = self.services.iter().filter_map(data).collect();
+        if !sentences.is_empty() {
+            sentences.push(
+                "Host paths are assumed not to be shared, unless `shared_folders` lists them.".to_owned(),
+            );
         }
         let mut behind: BTreeMap<&[String], Vec<String>> = BTreeMap::new();
         for service in self.services.iter().filter(|service| !service.proxies.is_empty()) {
             behind.entry(&service.proxies).or_default().push(service.name.clone());
         }
         for (proxies, services) in behind {
-            lines += &format!(
-                "Users reach {} only through {}.\n",
+            sentences.push(format!(
+                "Users reach {} only through {}.",
                 joined(&services, "and"),
                 joined(proxies, "or")
-            );
+            ));
         }
-        if lines.is_empty() { lines } else { lines + "\n" }
+        sentences
     }
 
     /// The answer as a JSON object. `docs/reference/formats.md` lists the keys.

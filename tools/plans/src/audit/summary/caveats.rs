@@ -4,7 +4,7 @@ use scenarios::known_images;
 use sim_core::internal::SortIndirect;
 use sim_core::model::{RestartCondition, ServiceSpec};
 
-use super::{ColdStart, unseen_loops};
+use super::{ColdStart, may_search_for_image, unseen_loops};
 use crate::audit::events::Kind;
 use crate::audit::harm::Case;
 use crate::audit::model::{Model, Service};
@@ -25,7 +25,7 @@ pub(super) fn caveats(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     caveats.extend(model.names().any(unseen_loops(trials, cases)).map(|names| {
         format!("A bad release leaves tasks of {names} in a crash loop. No request of the trial failed, but with more traffic some can.")
     }));
-    caveats.extend(model.start.assumed_sharing.clone());
+    caveats.extend(model.input.assumptions.shared_folders().map(|assumption| assumption.text.clone()));
     caveats.extend(unchecked_data(model));
     caveats.extend(untried_dangers(model));
     caveats.extend(ColdStart::of(trials, cases).and_then(|cold_start| cold_start.caveat(model)));
@@ -95,8 +95,13 @@ fn unknown_sentence(model: &Model) -> Option<String> {
 }
 
 /// Sentences about what the audit assumes of users, images and hosts.
-pub(super) fn assumptions(model: &Model) -> Vec<String> {
-    let mut assumptions = model.input.assumptions.clone();
+pub(super) fn assumptions(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
+    let model = trials.model;
+    let made = &model.input.assumptions;
+    // Shared folders are among the caveats.
+    let others = made.iter().filter(|assumption| Some(*assumption) != made.shared_folders());
+    let mut assumptions: Vec<String> = others.map(|assumption| assumption.text.clone()).collect();
+    assumptions.extend(model.notes_on_checks.iter().cloned());
     assumptions.extend(unknown_sentence(model).filter(|_| model.input.unknown.all().len() > UNKNOWN_MAX));
     if !model.sites.is_empty() {
         assumptions.push(format!(
@@ -104,6 +109,9 @@ pub(super) fn assumptions(model: &Model) -> Vec<String> {
         ));
     }
     assumptions.push("Nodes have only the images of their own tasks, and a pull takes 5 s unless the inputs say otherwise.".to_owned());
+    assumptions.extend(model.names().any(may_search_for_image(trials, cases)).map(|names| {
+        format!("After a cold start without the registry, tasks of {names} may be rejected for a while, until they get a node that has their image.")
+    }));
     assumptions.push("Hosts lose power, one fault at a time: `swarm-sim storm` also tries network partitions, orderly stops and faults that overlap.".to_owned());
     assumptions.push("The times of a fix are those of one run with that fix alone.".to_owned());
     let mut specs: Vec<ServiceSpec> =

@@ -1,5 +1,6 @@
 //! The sentences about the remedy of a row.
 use reports::counted;
+use scenarios::advice::internal::is_proxy;
 use sim_core::kernel::SortedSet;
 
 use super::Wording;
@@ -10,7 +11,6 @@ use crate::audit::model::Service;
 use crate::audit::remedy::{Reason, Remedy};
 use crate::audit::room::Shortage;
 use crate::audit::rows::Family;
-use crate::databases::is_proxy;
 use crate::inputs::data_nodes::CHECK_COPIES;
 use crate::words::list;
 

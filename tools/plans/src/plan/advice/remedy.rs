@@ -1,18 +1,15 @@
 //! Which rules of [`scenarios::advice`] are safe for a service, and the settings that they give it.
-use std::cell::RefCell;
 use std::sync::Arc;
 
-use scenarios::advice::{
-    Change, DataRisk, Draft, RULES, Rule, ServiceOption, SettingValue, Symptom, keeps_data,
-};
+use scenarios::advice::{DataRisk, RULES, Rule, ServiceOption, SettingValue, Symptom, keeps_data};
 use scenarios::edit::internal::quoted;
-use scenarios::known_images;
 use sim_core::internal::SortIndirect;
 use sim_core::model::command::{ServiceCreate, StackDeploy};
-use sim_core::model::{HostId, ServiceSpec, Setup};
+use sim_core::model::{HostId, ServiceSpec};
 
 use crate::databases::Databases;
 use crate::findings::Setting;
+use crate::fixes::{Circumstances, Fixed, Fixer, KnownCheck};
 use crate::inputs::users::{Route, Source, Users};
 use crate::specs::{existing, replicas, starts_first};
 use crate::trial::Runs;
@@ -106,12 +103,9 @@ pub(super) fn sets_label(rule: &Rule) -> bool {
 /// Applies rules to the services of a deployment.
 pub(super) struct Drafter<'a> {
     pub(super) runs: &'a Runs<'a>,
-    /// One copy of the cluster for all drafts, since it may be large.
-    setup: RefCell<Option<Setup>>,
+    fixer: Fixer<'a>,
     sources: Vec<Source>,
     databases: Databases<'a>,
-    /// The deployment without its objects.
-    empty: StackDeploy,
 }
 
 impl<'a> Drafter<'a> {
@@ -119,11 +113,9 @@ impl<'a> Drafter<'a> {
         let deploy = &runs.prepared.deploy;
         let setup = &runs.prepared.setup;
         let sources = Users::of(&deploy.stack, &deploy.services.iter().collect::<Vec<_>>(), setup).sources;
-        let empty =
-            StackDeploy { services: Vec::new(), networks: Vec::new(), files: Vec::new(), ..deploy.clone() };
         let databases =
             Databases::of(deploy.services.iter().chain(existing(setup)), setup, &runs.prepared.unknown);
-        Drafter { runs, setup: RefCell::new(None), sources, databases, empty }
+        Drafter { runs, fixer: Fixer::new(setup), sources, databases }
     }
 
     fn deployed_service(&self, service: &str) -> Option<&'a ServiceCreate> {
@@ -181,21 +173,14 @@ impl<'a> Drafter<'a> {
     pub(super) fn remedy(&self, service: &str, rules: &[&'static Rule]) -> Option<Remedy> {
         let prepared = self.runs.prepared;
         let create = self.deployed_service(service)?;
-        let deploy = StackDeploy { services: vec![create.clone()], ..self.empty.clone() };
-        let setup = self.setup.take().unwrap_or_else(|| (*prepared.setup).clone());
-        let free_memory = self.runs.of(service).find_map(|run| run.free_memory);
-        let mut draft = Draft::of_plan(setup, deploy, service, free_memory)
-            .replacing(self.runs.of(service).next().and_then(|run| run.before.as_deref()))
-            .behind(self.proxy_image(service));
-        let apply = |rule: &&Rule| {
-            if let Change::Settings(settings) = rule.apply(&mut draft)? { Some(settings) } else { None }
+        let circumstances = Circumstances {
+            free_memory: self.runs.of(service).find_map(|run| run.free_memory),
+            old_spec: self.runs.of(service).next().and_then(|run| run.before.as_deref()),
+            proxy_image: self.proxy_image(service),
         };
-        let settings: Option<Vec<_>> = rules.iter().map(apply).collect();
-        let (setup, deploy) = draft.into_parts();
-        self.setup.replace(Some(setup));
-        let mut spec = deploy?.services.pop()?.spec;
+        let Fixed { mut spec, settings } = self.fixer.apply(create, rules, circumstances)?;
         let mut steps = Vec::new();
-        for setting in settings?.concat() {
+        for setting in settings {
             let (value, remark) = setting.yaml();
             let [path, value, remark] =
                 [setting.option.stack_key(), value, remark.unwrap_or_default()].map(str::to_owned);
@@ -223,11 +208,9 @@ impl<'a> Drafter<'a> {
 
 /// Replaces the placeholder of a health check by the command for a known image.
 fn use_known_check(step: &mut RemedySetting, spec: &mut ServiceSpec) {
-    let image = &spec.task.container.image;
-    let Some(known) = known_images::of_reference(image) else { return };
-    let Some(command) = known.health_check(image) else { return };
+    let Some(KnownCheck { command, is_certain }) = KnownCheck::of(spec) else { return };
     step.setting.value = format!("[CMD-SHELL, {}]", quoted(&command.replace('$', "$$")));
-    step.command = known.has_usual_ports(spec).then_some(command);
+    step.command = is_certain.then_some(command);
     step.setting.remark = if step.command.is_some() { "" } else { "for its usual port" }.to_owned();
     if let Some(health) = &mut Arc::make_mut(&mut spec.task).container.health {
         health.test = vec!["CMD-SHELL".to_owned(), command.to_owned()];

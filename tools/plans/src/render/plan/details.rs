@@ -2,9 +2,9 @@
 use super::services::SERVICES_MAX;
 use super::{Detail, findings, fold};
 use crate::plan::PlanReport;
-use crate::render::document::{Block, Language};
 use crate::trial::what_if::{ENDS_AT_ONCE, WhatIf};
 use crate::words::span;
+use reports::document::{Block, Language};
 
 /// The details, each part after an empty line.
 pub(super) fn of(report: &PlanReport, with_story: bool) -> Vec<Block> {
@@ -22,7 +22,7 @@ pub(super) fn of(report: &PlanReport, with_story: bool) -> Vec<Block> {
     }
     let mut add_table = |header: &'static [&'static str], rows: Vec<Vec<String>>| {
         if !rows.is_empty() {
-            blocks.extend([Block::Gap, Block::Table { header, rows, more: None }]);
+            blocks.extend([Block::Gap, Block::table(header.iter().copied(), rows)]);
         }
     };
     add_table(

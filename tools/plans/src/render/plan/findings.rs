@@ -9,9 +9,10 @@ use super::Detail;
 use super::standing::by_kind;
 use crate::findings::{Advice, Kind, Level, ReportedFinding, Setting, Topic, in_words, kinds};
 use crate::plan::PlanReport;
-use crate::render::document::{Alert, Block, Document, Entry, Language, Rule, Span};
+use crate::render::sarif::Rule;
 use crate::trial::NodeReason;
 use crate::words::{grouped, list, plain, span};
+use reports::document::{Alert, Block, Document, Entry, Language, Region, Span};
 
 /// How many groups of findings are printed in full without details, and how many findings of each.
 const GROUPS_MAX: usize = 15;
@@ -219,7 +220,12 @@ fn entry(report: &PlanReport, finding: &ReportedFinding) -> Entry {
             identity: format!("{stack}/{}/{}/{}", service.unwrap_or_default(), finding.code, finding.subject),
             is_new: finding.is_new,
             is_accepted: finding.is_accepted,
-            at: finding.at.clone(),
+            at: finding.at.as_ref().map(|at| Region {
+                file: at.file.clone(),
+                line: at.line,
+                column: at.column,
+                width: at.width,
+            }),
             properties: json!({ "stack": stack, "service": service, "level": level.name() }),
         }),
     }
@@ -239,7 +245,7 @@ fn in_full(report: &PlanReport, group: &Group<'_>) -> Block {
         let rows = first.nodes.iter().take(NODES_MAX).map(row).collect();
         let more =
             (first.nodes.len() > NODES_MAX).then(|| format!("and {} more", first.nodes.len() - NODES_MAX));
-        body.extend([Block::Gap, Block::Table { header: &[], rows, more }]);
+        body.extend([Block::Gap, Block::Table { header: Vec::new(), rows, more }]);
         body.extend(first.advice.first().map(|_| Block::Gap));
     }
     body.extend(advice(report, group));
@@ -283,7 +289,7 @@ fn advice(report: &PlanReport, group: &Group<'_>) -> Vec<Block> {
             let either =
                 format!("Either of these under services.{} helps (tried):", service.unwrap_or_default());
             let table =
-                Block::Table { header: &[], rows: alternatives.iter().map(row).collect(), more: None };
+                Block::Table { header: Vec::new(), rows: alternatives.iter().map(row).collect(), more: None };
             let first = diff.map(|diff| [Block::Gap, Block::plain("The first of them:"), Block::Gap, diff]);
             [Block::plain(either), table].into_iter().chain(first.into_iter().flatten()).collect()
         }

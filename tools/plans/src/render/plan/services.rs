@@ -4,9 +4,9 @@ use reports::{Tone, counted, plural};
 use super::Detail;
 use crate::fields::{Change, Field, RENEWED};
 use crate::plan::PlanReport;
-use crate::render::document::{self, Block, Span};
 use crate::trial::{Action, End, Ending, ServicePlan};
 use crate::words::list;
+use reports::document::{self, Block, Span};
 
 /// How many settings of a service are listed without details.
 const FIELDS_MAX: usize = 6;

@@ -5,9 +5,9 @@ use super::{Detail, findings, standing};
 use crate::findings::{Level, ReportedFinding, Topic, kinds};
 use crate::inputs::stated::HOW_TO_STATE;
 use crate::plan::{PlanReport, is_calm};
-use crate::render::document::Block;
 use crate::trial::{Action, End, Ending, ServicePlan};
 use crate::words::{full_list, list, plain, shortened, span, spans};
+use reports::document::Block;
 
 /// What follows a figure that rests on times which no input gives.
 pub(super) const ASSUMED_TIMES: &str = "(assumed pull and start times)";

@@ -1,13 +1,13 @@
 //! Documents as pages that need no other file.
-use reports::Tone;
-
-use super::terminal;
-use crate::render::document::{Block, Document, Entry, words};
+use super::{Block, Document, Entry, terminal, words};
+use crate::text::Tone;
 
 /// The page, with places for its name and its content.
 const PAGE: &str = include_str!("page.html");
 
-pub(in crate::render) fn page(document: &Document) -> String {
+/// A document as a whole page.
+#[must_use]
+pub fn page(document: &Document) -> String {
     let page = PAGE.replace("<!-- name -->", &escape(&document.name));
     page.replacen("<!-- content -->", &write(&document.blocks, 0), 1)
 }
@@ -21,6 +21,8 @@ fn write(blocks: &[Block], row: usize) -> String {
         Block::Heading(text) => format!("<h1>{}</h1>\n", escape(text)),
         Block::Paragraph(Tone::Good, text) => format!("<p class=\"good\">{}</p>\n", escape(text)),
         Block::Paragraph(_, text) => format!("<p class=\"soft\">{}</p>\n", escape(text)),
+        Block::Labelled { label, text, .. } => format!("<p>{} {}</p>\n", escape(label.trim()), escape(text)),
+        Block::Nested(blocks) => write(blocks, row),
         Block::Gap => String::new(),
         Block::Footnote(sentences) => {
             format!("<p class=\"soft basis\">{}</p>\n", escape(&sentences.join(" ")))

@@ -1,12 +1,12 @@
 //! Documents as comments on a pull request or an issue.
-use crate::render::document::{Block, Change, Document, Entry, Language, Span};
-use crate::words::shortened;
+use super::{Block, Change, Document, Entry, Language, Span};
+use crate::phrases::shortened;
 
 /// The most bytes of a comment. GitHub refuses more than 65 536 characters, and a job may add some.
 const COMMENT_MAX: usize = 64_000;
 
 /// The first of ever shorter versions that fits into a comment, or else the last one.
-pub(in crate::render) fn comment(versions: impl Iterator<Item = Document>) -> String {
+pub fn comment(versions: impl Iterator<Item = Document>) -> String {
     let mut text = String::new();
     for Document { name, blocks } in versions {
         // Two dashes could end the HTML comment.
@@ -23,14 +23,20 @@ fn write(blocks: &[Block]) -> String {
     let write_block = |(index, block): (usize, &Block)| match block {
         Block::Heading(text) => format!("{} {}\n", if index == 0 { "###" } else { "####" }, escape(text)),
         Block::Paragraph(_, text) => format!("{}\n\n", escape(text)),
+        Block::Labelled { label, text, .. } => {
+            format!("{}\n\n", escape(format!("{} {text}", label.trim()).trim()))
+        }
+        Block::Nested(blocks) => write(blocks),
         Block::Gap | Block::File { .. } | Block::Frame { .. } => String::new(),
         Block::Footnote(sentences) => format!("<sub>{}</sub>\n", escape_and_join(sentences, " ")),
         Block::List(items) => list(items.iter().map(|item| line(item))),
-        Block::Table { header: [], rows, more } => {
+        Block::Table { header, rows, more } if header.is_empty() => {
             list(rows.iter().map(|row| escape_and_join(row, ": ")).chain(more.clone()))
         }
         Block::Table { header, rows, more } => {
-            table(header, rows.iter().map(|row| escape_and_join(row, " | ")).chain(more.clone()))
+            let header: Vec<String> = header.iter().map(|name| escape(name)).collect();
+            let header: Vec<&str> = header.iter().map(String::as_str).collect();
+            table(&header, rows.iter().map(|row| escape_and_join(row, " | ")).chain(more.clone()))
         }
         Block::Changes { header, rows, more } => table(header, rows.iter().map(change).chain(more.clone())),
         Block::Code(Language::Text, text) => fenced("text", text),

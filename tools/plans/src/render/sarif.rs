@@ -3,13 +3,20 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 use sim_core::kernel::SortedMap;
-use stacks::Location;
 use stacks::internal::path_text;
 
 use crate::findings::Level;
-use crate::render::document::{Alert, Block, Document, Entry, Rule};
+use reports::document::{Alert, Block, Document, Entry, Region};
 
-pub(in crate::render) fn log(rules: &[Rule], document: &Document) -> Value {
+/// A kind of alert.
+pub(super) struct Rule {
+    pub(super) id: &'static str,
+    pub(super) level: Level,
+    /// Its explanation: sentences without their full stops, of which the first can stand alone.
+    pub(super) sentences: Vec<String>,
+}
+
+pub(super) fn log(rules: &[Rule], document: &Document) -> Value {
     let mut results = Vec::new();
     for block in &document.blocks {
         let (Block::Entries(entries) | Block::Ranking { entries, .. }) = block else { continue };
@@ -81,7 +88,7 @@ fn result(entry: &Entry, alert: &Alert, count: u64, rules: &[Rule]) -> Value {
 
 /// Code scanning refuses a whole log if one result has no location, or a line or column below 1. So an alert without a
 /// file is put at the root of the repository.
-fn physical_location(at: Option<&Location>) -> Value {
+fn physical_location(at: Option<&Region>) -> Value {
     let Some(at) = at else {
         return json!({ "artifactLocation": { "uri": "." }, "region": { "startLine": 1 } });
     };
