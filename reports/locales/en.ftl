@@ -2677,6 +2677,7 @@ page-welcome-missions = New to Swarm? The missions explain it step by step.
 page-welcome-begin = Show the course
 page-story = What happened
 page-now = now
+page-incidents = Incidents, the worst first: { $count }
 page-summary = Whole run (to { $end }): { $summary }
 page-story-only = The story
 page-every-detail = Every detail
@@ -4023,3 +4024,44 @@ mission-unchecked = not checked yet
 mission-return = Back to the mission
 mission-open-file = Open a mission file
 mission-save = Save my lines
+
+## The report of a long run
+
+time-of-day = day { $day } { $clock }
+span-days = { $count } d
+span-hours = { $count } h
+span-minutes = { $count } min
+column-outages = outages
+column-longest = longest
+column-lost = lost requests
+column-incidents = incidents
+column-began = began
+column-cost = cost
+long-availability = Availability over { $length }, with { $faults ->
+    [one] 1 fault
+   *[other] { $faults } faults
+    }
+long-quorum-kept = The managers never lost their quorum.
+long-quorum-lost = Time without a quorum: { $count ->
+    [one] { $total }, from { $at }.
+   *[other] { $total } in { $count } periods, the longest from { $at }.
+    }
+long-leader = { $count ->
+    [0] No fault left the swarm without a leader.
+    [one] Time without a leader: { $total }, once.
+   *[other] Time without a leader, elections included: { $total } in { $count } periods.
+    }
+long-no-incident = No service was down, and no request was lost.
+long-causes = Harm by cause
+long-worst = { $count ->
+    [one] The only incident
+   *[other] The worst of { $count } incidents
+    }
+long-more = and { $count } more (--details)
+long-open = `swarm-sim why SCENARIO incident --at { $at }` tells the story of one, and checks its cause.
+long-one-sample = This is one seed. `swarm-sim sweep` runs many, and gives confidence intervals.
+long-fast-forward = Fast-forward skipped { $share } of the time. For an exact run, add `--set settings.fast_forward=false`.
+long-incident = Incident of { $at }
+long-in-force = Not yet repaired when it began: { $faults }.
+long-cause-none = no command or fault
+long-cause-traffic = traffic "{ $source }"

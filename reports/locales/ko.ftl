@@ -1911,6 +1911,7 @@ page-welcome-missions = Swarm이 처음이라면 미션을 따라 하나씩 배�
 page-welcome-begin = 학습 과정 보기
 page-story = 일어난 일
 page-now = 지금
+page-incidents = 장애 { $count }건 (심한 순서)
 page-summary = 실행 전체({ $end }까지) 기준: { $summary }
 page-story-only = 요약
 page-every-detail = 자세히
@@ -3832,3 +3833,34 @@ mission-a-disruption-budget = 중단 예산
     .hint-1 = 레플리카가 두 개여도 한꺼번에 축출되면 소용이 없습니다.
     .hint-2 = 예산이 요구하는 것보다 사용 가능한 파드가 하나라도 많으면 드레인이 진행됩니다.
     .hint-3 = `docker service scale`과 `kubernetes budget: ...`이 모두 필요합니다.
+
+## The report of a long run
+
+time-of-day = { $day }일째 { $clock }
+span-days = { $count }일
+span-hours = { $count }시간
+span-minutes = { $count }분
+column-outages = 중단 횟수
+column-longest = 최장
+column-lost = 잃은 요청
+column-incidents = 장애 수
+column-began = 시작
+column-cost = 피해
+long-availability = { $length } 동안의 가용성 (고장 { $faults }회)
+long-quorum-kept = 매니저는 쿼럼을 한 번도 잃지 않았습니다.
+long-quorum-lost = 쿼럼이 없던 시간: { $count }회, 모두 { $total }. 가장 긴 구간은 { $at }에 시작했습니다.
+long-leader = { $count ->
+    [0] 고장 때문에 리더가 없던 적은 없습니다.
+   *[other] 리더가 없던 시간(선거 포함): { $count }회, 모두 { $total }.
+    }
+long-no-incident = 중단된 서비스도, 잃은 요청도 없습니다.
+long-causes = 원인별 피해
+long-worst = 장애 { $count }건 중 가장 심한 것
+long-more = 그 밖에 { $count }개 (--details)
+long-open = `swarm-sim why SCENARIO incident --at { $at }` 명령은 장애 하나의 경과를 보여 주고 원인을 확인합니다.
+long-one-sample = 시드 하나의 결과입니다. `swarm-sim sweep` 명령은 여러 시드를 실행해 신뢰 구간을 구합니다.
+long-fast-forward = 빨리 감기로 전체 시간의 { $share }만큼 건너뛰었습니다. 정확한 실행에는 `--set settings.fast_forward=false` 옵션을 쓰세요.
+long-incident = { $at }의 장애
+long-in-force = 시작할 때 아직 복구되지 않은 고장: { $faults }.
+long-cause-none = 명령이나 고장 없음
+long-cause-traffic = 트래픽 "{ $source }"

@@ -11,7 +11,7 @@ use std::ops::Range;
 use serde_json::Value;
 use sim_core::internal::measure::{LatencyRise, RequestOutcomes};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::TrafficId;
+use sim_core::model::{FactId, TrafficId};
 
 use crate::Run;
 pub(crate) use crate::blame::Proof;
@@ -36,6 +36,10 @@ pub(crate) struct Incident {
     pub(crate) proof: Proof,
     /// `because of the crash of w2 at 30 s`, or `after the crash of w2 at 30 s (cause not checked)`.
     pub(crate) because: String,
+    /// The cause without its time: `crash of w2`.
+    pub(crate) cause: String,
+    /// The command or fault that is blamed.
+    pub(crate) entry: Option<FactId>,
     pub(crate) advice: Option<TestedAdvice>,
     /// The services of `sources`.
     requested: BTreeSet<String>,
@@ -185,6 +189,8 @@ impl Incident {
             cost,
             proof: cause.proof(),
             because: wording::because(parts, obstacle),
+            cause: cause.label(),
+            entry: cause.blame.entry,
             requested,
             experiment: cause.evidence_json(),
         }

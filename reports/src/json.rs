@@ -1,7 +1,7 @@
 //! A run as one JSON object, for programs (schema `swarm-sim/run/1`).
 //!
 //! States have SwarmKit's names, times are nanoseconds since the start, hashes are 16 hexadecimal digits. Every key is
-//! always present, except `script` in a run without one; missing values are `null` or an empty list.
+//! always present, except `script`, `fast_forward` and `long_run` in a run without them; missing values are `null` or an empty list.
 use std::collections::BTreeMap;
 
 use crate::harms::harms_json;
@@ -14,6 +14,7 @@ use sim_core::model::{Fact, NodeId, PortConfig, ServiceId, Task};
 use sim_core::progress::{ProgressEnd, ServiceProgress};
 
 use crate::locale::Locale;
+use crate::long_run::{is_long_run, long_run_json};
 use crate::losses::{Remedy, losses_json, remedies_json};
 use crate::overview::overview_json;
 use crate::placement::placement_json;
@@ -73,6 +74,12 @@ pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
             "states": states,
         },
     });
+    if let Some(skipped) = run.view.skipped_time(run.recording.ended) {
+        object["fast_forward"] = json!({ "skipped_ns": skipped.as_nanos() });
+    }
+    if is_long_run(run.view.setup()) {
+        object["long_run"] = long_run_json(run, &incidents);
+    }
     if let Some(lines) = crate::shell::transcript_json(run) {
         object["script"] = lines;
     }

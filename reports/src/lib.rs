@@ -25,6 +25,7 @@ mod incidents;
 mod json;
 mod latency_sources;
 pub mod locale;
+mod long_run;
 mod losses;
 mod metrics_json;
 mod open_metrics;
@@ -97,6 +98,7 @@ pub mod internal {
     pub use crate::data::fates_of_data;
     pub use crate::impact::Impact;
     pub use crate::latency_sources::has_latency_history;
+    pub use crate::long_run::{IncidentReport, Leadership, entry_of_incident, is_long_run};
     pub use crate::losses::{depends_on_polls, is_advised};
     pub use crate::open_metrics::{needed_lookback, write_open_metrics_from};
     pub use crate::overview::workload::{JobTimes, Utilization};
@@ -106,5 +108,6 @@ pub mod internal {
         DataTable, TABLES_JSON_HEADER, data_tables, impact_rows_json, series_width, write_tables_json,
     };
     pub use crate::text::{ReportStyle, Screen, wrapped};
+    pub use crate::time::rounded_span;
     pub use crate::traffic::traffic_json;
 }

@@ -27,6 +27,7 @@ mod terminal;
 mod view;
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use rustc_hash::FxHashMap;
 use serde_json::{Value, json};
@@ -42,8 +43,10 @@ use self::omitted::{omitted_loops, shown_tasks, with_omitted};
 use self::replay::Replay;
 use self::tasks::phase_words;
 pub use self::view::PageView;
+use crate::incidents::{Incident, incidents};
 use crate::json::{expectation, hash};
 use crate::locale::Locale;
+use crate::long_run::is_long_run;
 use crate::losses::losses_json;
 use crate::say;
 use crate::time::micros;
@@ -86,7 +89,7 @@ pub fn page_data(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Lo
         "name": scenario.name, "about": scenario.about, "file": scenario.file, "seed": scenario.seed,
         "params": scenario.params_json(),
     });
-    object! {
+    let mut data = object! {
         "schema": "swarm-sim/page/1",
         "lang": locale.code(),
         "scenario": about,
@@ -117,7 +120,15 @@ pub fn page_data(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Lo
         "raft": raft::raft(run),
         "traffic": traffic(run, &latencies, locale),
         "losses": json!(losses_json(run, remedies, locale)),
+    };
+    if is_long_run(run.view.setup()) {
+        let row = |incident: &Incident| {
+            let sentence = format!("{}: {}", incident.cause, incident.cost_text(locale));
+            json!([micros(incident.period.start), micros(incident.period.end), sentence])
+        };
+        data = data.with("incidents", incidents(run, remedies, locale).iter().map(row).collect::<Value>());
     }
+    data
 }
 
 /// The numbers that tasks and services have on the page.
@@ -211,25 +222,35 @@ fn traffic(run: &Run<'_>, latencies: &[SourceLatency<'_>], locale: Locale) -> Js
         let causes: Vec<FailureCause> =
             FailureCause::ALL.into_iter().filter(|cause| tally.total().failed_by(*cause) > 0).collect();
         let omitted = if tally.seconds().nth(SECONDS_MAX).is_some() { &loops[..] } else { &[] };
-        let shown = tally.seconds().filter(|(start, _)| {
+        let shown = tally.periods().filter(|(Range { start, .. }, _)| {
             omitted
                 .get(omitted.partition_point(|span| span.end <= *start))
                 .is_none_or(|span| *start < span.start)
         });
-        let seconds = shown.map(|(start, counts)| {
-            let lost = causes.iter().map(|cause| counts.failed_by(*cause));
-            let numbers = [start.as_nanos() / 1_000_000_000, counts.sent];
-            numbers.into_iter().chain(lost).collect::<Vec<u64>>()
+        // A period that fast-forward has counted in bulk is one row, with the mean of its seconds.
+        let mut ends = serde_json::Map::new();
+        let seconds = shown.map(|(period, counts)| {
+            let [start, end] = [period.start, period.end].map(|time| time.as_nanos() / 1_000_000_000);
+            if end > start + 1 {
+                ends.insert(start.to_string(), end.into());
+            }
+            let requests =
+                [counts.sent].into_iter().chain(causes.iter().map(|cause| counts.failed_by(*cause)));
+            [start].into_iter().chain(requests.map(|count| count.div_ceil(end - start))).collect::<Vec<u64>>()
         });
+        let seconds: Table = seconds.collect();
         let latency = latencies.iter().find(|latency| latency.source.index() == index);
-        let source = object! {
+        let mut source = object! {
             "name": plan.name.as_str(),
             "to": plan.service.as_str(),
             "is_call": plan.load == Load::OnDemand,
             "causes": causes.iter().map(|cause| symptom(*cause, locale)).collect::<Vec<_>>(),
-            "seconds": seconds.collect::<Table>(),
+            "seconds": seconds,
             "latency": latency.map_or(Value::Null.into(), SourceLatency::json),
         };
+        if !ends.is_empty() {
+            source = source.with("ends", Value::Object(ends));
+        }
         with_omitted(source, omitted.iter().cloned())
     });
     sources.collect()

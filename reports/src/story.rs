@@ -13,6 +13,7 @@ mod reachability;
 mod replacements;
 
 use sim_core::Recording;
+use sim_core::internal::Events;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::FactId;
 
@@ -22,6 +23,7 @@ use self::loops::CrashLoops;
 pub(crate) use self::narrator::Narrator;
 use crate::Run;
 use crate::locale::Locale;
+use crate::long_run::is_long_run;
 use crate::remarks::remarks;
 use crate::repeated_calls::repeated_calls;
 use crate::text::{ReportStyle, Text};
@@ -119,7 +121,9 @@ fn groups(narrator: &Narrator<'_>, abridgement: &Abridgement) -> Vec<Group> {
         StoryGroups::collect(narrator, &loops, abridgement, SimDuration::from_millis(window_ms), groups_max)
     };
     let [narrowest, between @ .., widest] = WINDOWS_MS;
-    if let Some(groups) = collect(narrowest, LINES_MAX) {
+    // Wider windows would join the incidents of a long run.
+    let is_long = narrator.recording.setup().is_some_and(is_long_run);
+    if let Some(groups) = collect(narrowest, if is_long { usize::MAX } else { LINES_MAX }) {
         return groups;
     }
     let fewest = collect(widest, usize::MAX).unwrap_or_default();

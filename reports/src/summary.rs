@@ -14,6 +14,7 @@ use self::tables::{TABLE_LINES_MAX, final_tables};
 use crate::harms::append_harms;
 use crate::json::hash;
 use crate::locale::Locale;
+use crate::long_run::{fast_forward_sentence, is_long_run, long_run_text};
 use crate::losses::{Remedy, abridged_losses_text, append_delays};
 use crate::overview::overview_text;
 use crate::placement::placement_text;
@@ -61,6 +62,9 @@ pub fn report_beginning(run: &Run<'_>, style: ReportStyle) -> Text {
     let locale = style.locale;
     let mut text = Text::new();
     heading(run, &mut text, locale);
+    if is_long_run(run.view.setup()) {
+        return style.fit(text);
+    }
     let transcript = crate::shell::transcript(run, style);
     if !transcript.is_empty() {
         text.section(&say!(locale, "shell-section"));
@@ -97,12 +101,17 @@ pub fn report_beginning(run: &Run<'_>, style: ReportStyle) -> Text {
 pub fn report_end(run: &Run<'_>, remedies: &[Remedy], caveat: Text, style: ReportStyle) -> Text {
     let locale = style.locale;
     let mut text = Text::new();
-    let omitted = if style.details { BTreeSet::new() } else { repeated_calls(run) };
-    if let Some(losses) = abridged_losses_text(run, None, remedies, &omitted, locale) {
-        text.section(&say!(locale, "report-losses"));
-        text.append(losses);
+    let is_long = is_long_run(run.view.setup());
+    if is_long {
+        text.append(long_run_text(run, style));
+    } else {
+        let omitted = if style.details { BTreeSet::new() } else { repeated_calls(run) };
+        if let Some(losses) = abridged_losses_text(run, None, remedies, &omitted, locale) {
+            text.section(&say!(locale, "report-losses"));
+            text.append(losses);
+        }
+        append_delays(&mut text, run, None, remedies, locale);
     }
-    append_delays(&mut text, run, None, remedies, locale);
     if let Some(placement) = &run.placement {
         text.section(&say!(locale, "report-placement", task = placement.task));
         text.append(placement_text(placement, run, style));
@@ -122,7 +131,9 @@ pub fn report_end(run: &Run<'_>, remedies: &[Remedy], caveat: Text, style: Repor
     ending.end_line();
     ending.append(caveat);
     verdict(run, &mut ending, locale);
-    text.append(overview_text(run, remedies, &ending, style));
+    if !is_long {
+        text.append(overview_text(run, remedies, &ending, style));
+    }
     text.append(ending);
     style.fit(text)
 }
@@ -141,6 +152,9 @@ pub(crate) fn heading(run: &Run<'_>, text: &mut Text, locale: Locale) {
         line.push_str(&format!(", {name}={value}"));
     }
     text.line(Tone::Faint, on_one_line(&line));
+    if let Some(sentence) = fast_forward_sentence(run, locale) {
+        text.line(Tone::Faint, sentence);
+    }
 }
 
 /// The hosts at the start of the run: `3 managers, 2 workers`, and hosts that are not in a swarm yet.

@@ -47,6 +47,8 @@ pub(crate) fn traffic_table(recording: &Recording, locale: Locale) -> Text {
 /// The second with the most failed requests: `31 s: 17 of 50 failed`.
 fn worst_second(tally: &Tally, locale: Locale) -> String {
     let failing = tally.seconds().filter(|(_, counts)| counts.failed() > 0);
+    // An entry of fast-forward stands for many seconds.
+    let failing = failing.map(|(start, _)| (start, tally.between(start, start + SimDuration::from_secs(1))));
     // Of equal seconds, the first counts.
     let worst = failing.reduce(|best, next| if next.1.failed() > best.1.failed() { next } else { best });
     let Some((start, counts)) = worst else { return "-".to_owned() };
@@ -71,9 +73,13 @@ pub fn traffic_json(run: &Run<'_>) -> Vec<Value> {
         let tasks = tally.answered_by().map(|(task, answered)| {
             json!({ "name": objects.task_name(task), "id": task.text(run.view.seed()), "ok": answered })
         });
-        let seconds = tally.seconds().map(|(start, counts)| {
+        let seconds = tally.periods().map(|(period, counts)| {
             let mut second = counts_json(counts);
-            second["time_ns"] = start.as_nanos().into();
+            second["time_ns"] = period.start.as_nanos().into();
+            // Fast-forward counts many seconds as one entry.
+            if period.end.since(period.start).as_secs() > 1 {
+                second["end_ns"] = period.end.as_nanos().into();
+            }
             second
         });
         let latency = |percent| tally.latency(percent).map(SimDuration::as_nanos);

@@ -71,7 +71,7 @@ fn hashes(scenario: &Scenario, options: RunOptions) -> (u64, u64) {
 
 #[test]
 fn looking_at_a_run_does_not_change_it() {
-    for name in effort::sample(library::names()) {
+    for name in effort::sample(library::short_runs()) {
         let whole = of_library(name);
         let bare = Scenario { expectations: Vec::new(), ..whole.clone() };
         let plain = hashes(&bare, RunOptions::default());
@@ -99,7 +99,7 @@ fn a_story_lacks_only_what_nodes_learn_of_the_backends_of_others() {
 
 #[test]
 fn the_library_keeps_its_promises_whatever_the_seed() {
-    for name in library::names() {
+    for name in library::short_runs() {
         for seed in effort::sample((0..5).rev()) {
             let outcome = run(
                 &Scenario { seed, ..of_library(name) },

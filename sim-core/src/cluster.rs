@@ -13,6 +13,7 @@ pub(crate) mod engine_api;
 pub(crate) mod engine_local;
 mod engine_view;
 mod engines;
+mod fast_forward;
 mod gossip;
 mod heartbeats;
 mod host;
@@ -37,6 +38,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 pub(crate) use self::clients::LeaderAnswer;
+pub(crate) use self::fast_forward::FastForward;
 use self::gossip::GossipBridge;
 pub(crate) use self::host::{Host, Power};
 use self::host_table::HostTable;
@@ -103,6 +105,8 @@ pub(crate) struct SimulatedCluster {
     /// The time from which other entries may be added.
     pub(crate) open_from: SimTime,
     quiet: Quiet,
+    /// None unless the run jumps over steady periods.
+    pub(crate) fast_forward: Option<Box<FastForward>>,
     /// The number of events that were handled ahead of their time, and are not counted yet.
     pub(crate) skipped_events: u64,
 }
@@ -118,6 +122,7 @@ impl SimulatedCluster {
             Event::Program { host, timer } => self.wake_program(host, timer, effects),
             Event::Traffic => self.end_second(effects),
             Event::Poll(task) => self.poll(task, effects),
+            Event::FastForward => return self.jump_if_steady(effects),
             Event::Stimulus(entry) => {
                 unreachable!("entry {entry} of the timeline is handled by `inject`")
             }
@@ -160,6 +165,7 @@ impl SimulatedCluster {
             | Event::Program { .. }
             | Event::Poll(_)
             | Event::Traffic
+            | Event::FastForward
             | Event::Stimulus(_) => None,
         });
         let prefetched: Vec<(HostId, NodeId, u64)> = senders

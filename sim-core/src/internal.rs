@@ -24,6 +24,7 @@ pub use crate::model::initial_state::{
 pub use crate::model::input::{CommandOptions, ImageBehaviour, RunInput};
 pub use crate::model::program::check::CheckVerdict;
 pub use crate::model::reserved::{escape_options, user_options};
+pub use crate::model::setup::rate_curve::{RATE_UNIT, RateCurve};
 pub use crate::model::setup::shell::prompt;
 pub use crate::protocol::FileError;
 pub use crate::record::counterfactuals::Omission;

@@ -226,6 +226,16 @@ impl Net {
         self.overlays.is_empty() && self.topology.is_constant()
     }
 
+    /// True if some link loses a part of its packets, but not all.
+    pub(crate) fn loses_at_random(&self) -> bool {
+        self.topology.loses_at_random() || self.overlays.lose_at_random()
+    }
+
+    /// Notes that the messages in flight at `now` arrive so much later, so that no new one overtakes them.
+    pub(crate) fn postpone_arrivals(&mut self, now: SimTime, by: SimDuration) {
+        self.last_arrival.values_mut().filter(|arrival| **arrival >= now).for_each(|arrival| *arrival += by);
+    }
+
     /// The fault that blocks all packets with this heading from one host to another.
     pub(crate) fn closed_by(&self, from: HostId, to: HostId, heading: Heading) -> Option<FactId> {
         if self.overlays.is_empty() || from == to {

@@ -66,6 +66,8 @@ pub(crate) enum Event {
     Poll(crate::model::TaskId),
     /// A second of traffic has ended.
     Traffic,
+    /// Fast-forward looks at whether the cluster is steady.
+    FastForward,
     /// Something comes from outside: a command, a fault or a note, given by its index in the timeline.
     Stimulus(u32),
 }

@@ -366,7 +366,8 @@ impl Simulation {
             | Event::Deliver(_)
             | Event::Program { .. }
             | Event::Poll(_)
-            | Event::Traffic) => {
+            | Event::Traffic
+            | Event::FastForward) => {
                 self.cluster.handle(event, &mut self.effects);
             }
         }
@@ -403,6 +404,9 @@ impl Simulation {
             if let Some((checks, event)) = self.checks.as_mut().zip(event_of(&extended)) {
                 checks.after_fact(&event, self.events);
             }
+            if let Some(fast_forward) = &mut self.cluster.fast_forward {
+                fast_forward.observe_extended(&extended);
+            }
             observer.extended_fact(&extended, self.view());
         }
         facts.for_each(|record| self.show_fact(record, observer));
@@ -412,6 +416,9 @@ impl Simulation {
     fn show_fact(&mut self, record: &FactRecord, observer: &mut dyn Observer) {
         if let Some(checks) = &mut self.checks {
             checks.after_fact(&self.cluster.faults.event(record), self.events);
+        }
+        if let Some(fast_forward) = &mut self.cluster.fast_forward {
+            fast_forward.observe(record);
         }
         observer.fact(record, self.view());
     }

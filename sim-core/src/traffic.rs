@@ -12,6 +12,7 @@
 //! Deliberately not modelled: bandwidth, packets and their sizes, SCTP, and clients that hang up when their own task
 //! ends. Their requests are counted separately, but the servers finish them.
 mod backoff;
+mod bulk;
 mod call_trees;
 mod client;
 mod cluster_view;
@@ -42,6 +43,7 @@ mod tests;
 
 use std::sync::Arc;
 
+use self::bulk::Bulk;
 pub use self::call_trees::CALLS_MAX;
 pub(crate) use self::cluster_view::{ClusterView, failure_of};
 use self::departures::Departure;
@@ -100,6 +102,10 @@ enum Step {
     GivesUp(RequestId),
     /// A frozen machine resumes.
     HostThaws(HostId),
+    /// Fast-forward looks at its sample of the requests.
+    Samples,
+    /// The sources go on after a period that was counted in bulk.
+    EndsPause,
 }
 
 /// All sources, the requests in flight, and the programs that serve them.
@@ -135,6 +141,8 @@ pub(crate) struct TrafficEngine {
     flows: Option<Shared<Flows>>,
     #[digest(skip = "it only observes")]
     meter: Option<Box<Meter>>,
+    #[digest(skip = "the tallies have its results")]
+    bulk: Bulk,
     #[digest(value = queue.len())]
     queue: EventQueue<Step>,
     now: SimTime,
@@ -160,6 +168,7 @@ impl TrafficEngine {
             losses: Losses::default(),
             flows: None,
             meter: None,
+            bulk: Bulk::default(),
             queue: EventQueue::new(),
             now: SimTime::ZERO,
         }
@@ -248,13 +257,12 @@ impl TrafficEngine {
     /// Starts a source. `begun` is the fact that recorded the start.
     pub(crate) fn begin(&mut self, now: SimTime, id: TrafficId, begun: FactId) {
         let source = self.source(id);
-        (source.begun, source.ends) = (begun, now + source.plan.lasts);
+        (source.begun, source.began, source.ends) = (begun, now, now + source.plan.lasts);
         let check = source.entries.check.map(|check| check.every);
         match source.plan.load {
-            Load::Constant(_) => self.later(now, Step::Arrival(id)),
-            Load::Poisson(mean) => {
-                let interval = source.rng.exponential(mean);
-                self.later(now + interval, Step::Arrival(id));
+            Load::Constant(_) | Load::Poisson(_) => {
+                let first = source.first_arrival();
+                self.later(first, Step::Arrival(id));
             }
             Load::Users { users, think } => {
                 for user in 0..users {
@@ -361,6 +369,11 @@ impl TrafficEngine {
 
     fn step(&mut self, step: Step, cluster: &mut impl ClusterView) {
         match step {
+            Step::Arrival(_) | Step::User(..) | Step::Check(_) if self.now < self.bulk.pause.end => {
+                self.later(self.now + self.bulk.pause_length(), step);
+            }
+            Step::Samples => self.look_at_sample(),
+            Step::EndsPause => self.end_pause(),
             Step::Arrival(source) => self.arrival(source, cluster),
             Step::User(source, user) => self.user_acts(source, user, cluster),
             Step::Check(source) => self.check_entries(source, cluster),

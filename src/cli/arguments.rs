@@ -204,7 +204,7 @@ pub(crate) struct RunArguments {
 pub(crate) struct WhyArguments {
     #[command(flatten)]
     pub(crate) selection: Selection,
-    /// What to explain: a task such as web.2, a service, a node, a traffic source, or the `id` of a command in the file; with `--also kubernetes`, also a pod such as web-2
+    /// What to explain: a task such as web.2, a service, a node, a traffic source, the `id` of a command in the file, or `incident` in a long run; with `--also kubernetes`, also a pod such as web-2
     #[arg(required_unless_present = "compose_file")]
     pub(crate) subject: Option<String>,
     #[command(flatten)]

@@ -44,7 +44,9 @@ fn simulate<R>(scenario: &Scenario, label: &str, run: impl FnOnce() -> R) -> Res
 /// Rejects a run that is too long for `--check`, which keeps a state hash for every virtual second.
 fn check_duration(scenario: &Scenario) -> Result<(), CliError> {
     const NANOS_PER_DAY: u64 = 86_400_000_000_000;
-    limits::CHECKED_DAYS.check(scenario.setup.until.as_nanos().div_ceil(NANOS_PER_DAY))?;
+    if scenario.setup.extensions().fast_forward.is_none() {
+        limits::CHECKED_DAYS.check(scenario.setup.until.as_nanos().div_ceil(NANOS_PER_DAY))?;
+    }
     Ok(())
 }
 

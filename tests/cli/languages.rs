@@ -100,7 +100,7 @@ fn english(sentence: &str) -> Vec<String> {
 #[test]
 fn the_english_in_korean_pages_is_known() {
     let mut left = BTreeSet::new();
-    for name in effort::sample(scenarios::library::names()) {
+    for name in effort::sample(scenarios::library::short_runs()) {
         let run = page(json!({ "ask": "run", "name": name, "lang": "ko" }));
         assert_eq!(run["lang"], "ko");
         for sentence in sentences(&run, scenarios::library::text(name).unwrap_or_default()) {

@@ -35,6 +35,7 @@ mod library;
 mod limits;
 mod list;
 mod live;
+mod long_runs;
 mod loop_and_placement;
 mod losses;
 mod mistakes;

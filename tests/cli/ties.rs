@@ -205,7 +205,7 @@ fn the_library_holds_with_seeded_ties_unless_a_scenario_is_about_a_tie() {
         let file = library::text(name).and_then(scenarios::edit::value).expect("it is YAML");
         file["cluster"]["settings"]["ties"] == "by-id"
     };
-    let (exceptions, others): (Vec<&str>, Vec<&str>) = library::names().partition(is_about_a_tie);
+    let (exceptions, others): (Vec<&str>, Vec<&str>) = library::short_runs().partition(is_about_a_tie);
     assert_eq!(exceptions, ["stale-backends", "udp-sticks", "update-stalls"]);
     let ran = run(
         &folder("ties-library"),

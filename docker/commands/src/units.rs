@@ -55,8 +55,9 @@ pub enum UnitFault {
 
 /// Maximum duration: that of Go, 292 years.
 const NANOS_MAX: u128 = i64::MAX as u128;
+const DAY: u128 = 86_400_000_000_000;
 
-/// A Go duration such as `1m30s`, `0.5s` or `100ms`. Fractions of a nanosecond are dropped, as in Go.
+/// A Go duration such as `1m30s`, `0.5s` or `100ms`, which may also have days (`d`) and weeks (`w`). Fractions of a nanosecond are dropped, as in Go.
 pub fn duration(text: &str) -> Result<SimDuration, UnitError> {
     let error = |fault| UnitError { quantity: Quantity::Duration, fault };
     let mut rest = unsigned(text).map_err(error)?;
@@ -72,7 +73,11 @@ pub fn duration(text: &str) -> Result<SimDuration, UnitError> {
         if unit.is_empty() {
             return Err(error(UnitFault::NoUnit));
         }
-        let factor = nanos_per(unit).ok_or_else(|| error(UnitFault::UnknownUnit(unit.to_owned())))?.into();
+        let factor = match unit {
+            "d" => DAY,
+            "w" => 7 * DAY,
+            _ => nanos_per(unit).ok_or_else(|| error(UnitFault::UnknownUnit(unit.to_owned())))?.into(),
+        };
         nanos += number.times(factor).filter(|part| *part <= NANOS_MAX).ok_or(error(UnitFault::TooLarge))?;
         rest = behind;
     }

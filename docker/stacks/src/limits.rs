@@ -88,6 +88,8 @@ limits! {
         "use fewer replicas; a global service counts once for each host";
     FAULTS: Count(2_000_000), "number of hosts and links that the faults of a scenario name",
         "name zones instead of their hosts";
+    REPEATED_ENTRIES: Count(100_000), "number of entries that `failures` and `every` add to a timeline",
+        "use longer intervals or an earlier `until`; for more failures, run more seeds with `swarm-sim sweep`";
     TRAFFIC_SOURCES: Count(2_500), "number of traffic sources and calls",
         "combine sources that have the same target";
     CLIENTS: Count(100_000), "number of users or clients of a traffic source", "use a `rate` without `clients`";
@@ -96,12 +98,15 @@ limits! {
     REQUESTS_PER_SECOND: Count(5_000_000), "number of requests in one second",
         "lower `rate`";
     REQUESTS: Count(10_000_000_000), "number of requests in a run", "lower `rate`, or shorten `for`";
+    FAST_FORWARD_REQUESTS: Count(1_000_000_000_000), "number of requests in a run with fast-forward",
+        "lower `rate`, or shorten `for`";
+    RATE_POINTS: Count(200_000), "number of `rates` of a traffic source", "use fewer rows, such as one per hour";
     DATA_FOLDERS: Count(100), "number of `paths` or `volumes` of an image, or of `shared_folders`",
         "name a folder that contains the others";
     RETRIES: Count(20), "number of retries", "use fewer retries";
     NEEDS: Count(100), "number of needs of an image", "list only what the program cannot do without";
     PROGRAM_MEMORY: Bytes(1024 * 1024 * MIB), "size in the `memory` of an image", "check the unit";
-    CHECKED_DAYS: Count(100), "number of virtual days of a run with `--check`",
+    CHECKED_DAYS: Count(100), "number of virtual days of an exact run with `--check`",
         "end the run earlier, or leave out `--check`";
     RUNS: Count(1_000_000), "number of runs of `test`, or seeds of `compare`, `survive` or `storm`",
         "use a shorter range of seeds, or `swarm-sim sweep`";

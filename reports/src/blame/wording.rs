@@ -2,7 +2,7 @@
 use serde_json::{Value, json};
 use sim_core::Recording;
 use sim_core::internal::Faults;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::SimDuration;
 use sim_core::model::{Fact, FactId, size_text};
 
 use super::{Blame, Checked, Evidence, Flaw, Harm, HarmKind, Measure};
@@ -106,15 +106,30 @@ impl Cause<'_> {
 
     fn blame_in_words(&self, is_unproven: bool) -> Option<String> {
         let locale = self.locale;
-        let objects = &self.recording.census;
         let entry = self.entry_name(self.blame.entry);
+        let Some(because) = self.flaw_in_words() else {
+            let key = match self.blame.flaw {
+                None | Some(Flaw::Access) if !is_unproven => "loss-because-of",
+                Some(Flaw::Overload) if !is_unproven => "loss-overload",
+                _ => "loss-after",
+            };
+            return Some(say!(locale, key, entry = entry?));
+        };
+        Some(
+            entry.map_or_else(
+                || because.clone(),
+                |entry| say!(locale, "loss-since", because, entry, is_unproven),
+            ),
+        )
+    }
+
+    /// `because the program of web exits`. None if the entry alone says what is to blame.
+    fn flaw_in_words(&self) -> Option<String> {
+        let locale = self.locale;
+        let objects = &self.recording.census;
         let name = |service| objects.service_name(service);
-        let because = match self.blame.flaw.unwrap_or(Flaw::Access) {
-            Flaw::Access if !is_unproven => return Some(say!(locale, "loss-because-of", entry = entry?)),
-            Flaw::Overload if !is_unproven => return Some(say!(locale, "loss-overload", entry = entry?)),
-            Flaw::Access | Flaw::Overload | Flaw::Unproven => {
-                return Some(say!(locale, "loss-after", entry = entry?));
-            }
+        Some(match self.blame.flaw? {
+            Flaw::Access | Flaw::Overload | Flaw::Unproven => return None,
             Flaw::Setup => say!(locale, "loss-setup"),
             Flaw::Exit(service) => say!(locale, "loss-exits", service = name(service)),
             Flaw::Errors(service) => say!(locale, "loss-program-errors", service = name(service)),
@@ -127,13 +142,23 @@ impl Cause<'_> {
                 say!(locale, "loss-memory-limit", service = name(service), limit)
             }
             Flaw::HostMemory(host) => say!(locale, "loss-memory-host", host = objects.names().host(host)),
+        })
+    }
+
+    /// What is to blame, without its time: `crash of w1`. Causes that recur have the same label.
+    pub(crate) fn label(&self) -> String {
+        let (locale, names) = (self.locale, self.recording.census.names());
+        let of_entry = || {
+            let record = self.recording.fact(self.blame.entry?)?;
+            Some(if let Fact::Command { command, line, .. } = &record.fact {
+                command_words(line, *command, names)
+            } else if let Fact::Traffic { traffic } = record.fact {
+                say!(locale, "long-cause-traffic", source = names.traffic(traffic))
+            } else {
+                self.faults.find(record.id)?.noun.clone()
+            })
         };
-        Some(
-            entry.map_or_else(
-                || because.clone(),
-                |entry| say!(locale, "loss-since", because, entry, is_unproven),
-            ),
-        )
+        self.flaw_in_words().or_else(of_entry).unwrap_or_else(|| say!(locale, "long-cause-none"))
     }
 
     /// `the crash of w1 at 30 s`, or a command with its time.
@@ -270,7 +295,7 @@ impl Cause<'_> {
     fn amount(&self, amount: u64) -> String {
         match self.unit {
             Unit::Requests(_) => say!(self.locale, "loss-amount-requests", amount),
-            Unit::MillisecondsDown => self.locale.time(SimTime::from_millis(amount)),
+            Unit::MillisecondsDown => self.locale.short_span(SimDuration::from_millis(amount)),
             Unit::DataLeft => say!(self.locale, "loss-amount-moves", amount),
             Unit::DataLost { is_permanent: false } => say!(self.locale, "loss-amount-data", amount),
             Unit::DataLost { is_permanent: true } => say!(self.locale, "loss-amount-destroyed", amount),

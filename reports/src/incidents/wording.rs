@@ -2,7 +2,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::SimDuration;
 
 use super::{Incident, Part, Proof};
 use crate::blame::{Measure, StartObstacle};
@@ -57,9 +57,14 @@ pub(super) fn because(parts: &[Part<'_>], obstacle: Option<StartObstacle>) -> St
 impl Incident {
     /// The cost, the cause and the advice in one sentence. `locale` must be that in which the incident was made.
     pub(crate) fn sentence(&self, locale: Locale) -> String {
-        let cost = locale.conjoin(&self.costs(locale));
+        let cost = self.cost_text(locale);
         let advice = self.advice.as_ref().map(|advice| advice_text(advice, locale));
         on_one_line(&say!(locale, "incident-sentence", cost, because = self.because, advice))
+    }
+
+    /// All its costs, such as `31 requests to web failed`.
+    pub(crate) fn cost_text(&self, locale: Locale) -> String {
+        locale.conjoin(&self.costs(locale))
     }
 
     /// A clause for each kind of cost. A rise in latency goes without saying beside failed requests.
@@ -93,7 +98,7 @@ impl Incident {
                     key,
                     services,
                     count = times.len(),
-                    time = locale.time(SimTime::ZERO + *longest)
+                    time = locale.short_span(*longest)
                 ));
             }
         }

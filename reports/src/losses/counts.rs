@@ -317,7 +317,7 @@ impl LossCounts {
         for (service, time) in &remedy.losses.unavailable {
             let longer = time.saturating_sub(self.unavailable.get(service).copied().unwrap_or_default());
             if *service != remedy.service && longer > DOWNTIME_NOISE {
-                let time = locale.time(SimTime::from_secs(longer.as_secs()));
+                let time = locale.short_span(SimDuration::from_secs(longer.as_secs()));
                 drawbacks.push(say!(locale, "loss-down-longer", service, time));
             }
         }

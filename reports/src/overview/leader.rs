@@ -9,7 +9,7 @@ use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
 use crate::{Run, say};
 
-const TIME_TO_LEAD: &str = "time_to_lead_ns";
+pub(crate) const TIME_TO_LEAD: &str = "time_to_lead_ns";
 
 /// The values of the metric "time without a leader", added up.
 #[derive(Default)]

@@ -19,8 +19,8 @@ use crate::{Run, say};
 const LONG_STARTUP: SimDuration = SimDuration::from_secs(30);
 
 /// What the summary knows about a service.
-pub(super) struct ServiceRow {
-    pub(super) impact: ServiceImpact,
+pub(crate) struct ServiceRow {
+    pub(crate) impact: ServiceImpact,
     /// `None` if users have sent requests to a service that never existed.
     pub(super) history: Option<ServiceHistory>,
     healing: Healing,
@@ -41,7 +41,7 @@ enum Healing {
 
 impl ServiceRow {
     /// All services, the least available first.
-    pub(super) fn all(run: &Run<'_>, incidents: &[Incident]) -> Vec<ServiceRow> {
+    pub(crate) fn all(run: &Run<'_>, incidents: &[Incident]) -> Vec<ServiceRow> {
         let recording = run.recording;
         let harmed: BTreeSet<&String> = incidents.iter().flat_map(|incident| &incident.services).collect();
         let healings = healings(recording);
@@ -72,7 +72,7 @@ impl ServiceRow {
     }
 
     /// Without requests, this is false for a job, which has a line of its own, and for a service that never existed.
-    pub(super) fn is_worth_a_row(&self) -> bool {
+    pub(crate) fn is_worth_a_row(&self) -> bool {
         self.has_users() || !self.impact.is_job && !self.impact.ids.is_empty()
     }
 
@@ -84,7 +84,7 @@ impl ServiceRow {
             || self.lacks_replicas()
     }
 
-    fn has_users(&self) -> bool {
+    pub(crate) fn has_users(&self) -> bool {
         self.impact.requests().total() > 0
     }
 
@@ -97,7 +97,7 @@ impl ServiceRow {
         !self.impact.is_job && self.final_replicas().serving < self.final_replicas().desired
     }
 
-    fn availability_cell(&self, locale: Locale) -> (Tone, String) {
+    pub(crate) fn availability_cell(&self, locale: Locale) -> (Tone, String) {
         let Some(availability) = self.impact.availability() else { return no_value() };
         let key = if self.has_users() { "overview-of-requests" } else { "overview-of-time" };
         let tone = if availability == Ratio::ONE { Tone::Good } else { Tone::Bad };
@@ -175,11 +175,20 @@ pub(super) fn table(rows: &[ServiceRow], locale: Locale) -> Table {
             let ReplicaCounts { serving, desired, .. } = row.final_replicas();
             cells.push((Tone::Plain, format!("{serving}/{desired}")));
         }
-        cells.extend(row.latency.into_iter().flatten().map(|time| (Tone::Plain, locale.latency(time))));
-        cells.resize(columns, no_value());
+        if shows_latency {
+            cells.extend(latency_cells(row, locale));
+        }
         table.toned_row(cells);
     }
     table
+}
+
+/// The median and the 99th percentile of the latency of a service's users.
+pub(crate) fn latency_cells(row: &ServiceRow, locale: Locale) -> [(Tone, String); 2] {
+    row.latency.map_or_else(
+        || [no_value(), no_value()],
+        |times| times.map(|time| (Tone::Plain, locale.latency(time))),
+    )
 }
 
 fn no_value() -> (Tone, String) {

@@ -178,8 +178,7 @@ fn periods_of_replicas(service: &ServiceRow, recording: &Recording) -> Vec<(Rang
 fn periods_of_users(service: &ServiceRow, recording: &Recording) -> Vec<(Range<SimTime>, State)> {
     let mut periods = Vec::new();
     for (source, outcomes) in &service.impact.sources {
-        for (start, counts) in recording.tallies[source.index()].seconds() {
-            let second = start..start + SimDuration::from_secs(1);
+        for (second, counts) in recording.tallies[source.index()].periods() {
             if counts.failed() > 0 {
                 periods.push((second, State::Failing));
             } else if counts.late() > 0 || counts.under_way() > 0 && outcomes.overdue > 0 {

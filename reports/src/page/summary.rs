@@ -54,9 +54,8 @@ fn shortage(impact: &ServiceImpact, recording: &Recording) -> SimDuration {
 }
 
 fn service_sentences(impact: &ServiceImpact, shortage: SimDuration, locale: Locale) -> Vec<String> {
-    let seconds = |span: SimDuration| {
-        locale.time(SimTime::ZERO + PRECISION.times(span.as_nanos() / PRECISION.as_nanos()))
-    };
+    let seconds =
+        |span: SimDuration| locale.short_span(PRECISION.times(span.as_nanos() / PRECISION.as_nanos()));
     let (name, downtime) = (impact.name.as_str(), impact.downtime());
     let (short, down) = (seconds(shortage), seconds(downtime));
     let mut sentences = Vec::new();

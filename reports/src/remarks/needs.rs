@@ -172,6 +172,6 @@ fn met_sentence(event: &NeedFact, recording: &Recording, locale: Locale) -> Stri
     };
     match waited.is_zero() {
         true => say!(locale, "need-met-at-start", task),
-        false => say!(locale, "need-met", task, waited = locale.time(SimTime::ZERO + *waited)),
+        false => say!(locale, "need-met", task, waited = locale.short_span(*waited)),
     }
 }

@@ -8,6 +8,7 @@
 mod cluster;
 mod data;
 mod expectations;
+mod failures;
 mod images;
 mod kubernetes;
 mod programs;
@@ -19,6 +20,7 @@ mod unknown_keys;
 pub(crate) use self::cluster::*;
 pub(crate) use self::data::*;
 pub use self::expectations::*;
+pub(crate) use self::failures::*;
 pub(crate) use self::images::*;
 pub(crate) use self::kubernetes::*;
 pub(crate) use self::programs::*;
@@ -60,6 +62,8 @@ tables! {
         kubernetes: Option<KubernetesFile>,
         /// Commands, faults, traffic and notes, in order of time.
         timeline: Vec<Spanned<EntryFile>>,
+        /// Faults that happen again and again at random times. They require `until`.
+        failures: Vec<Spanned<ProcessFile>>,
         /// The end of the run, such as `180s`. Default: the last time in the file plus 30 s.
         until: Option<YamlText>,
         /// What must be true. A run fails if an expectation does not hold.

@@ -17,6 +17,7 @@ mod expect;
 mod explain;
 #[doc(hidden)]
 mod file;
+mod generated;
 #[doc(hidden)]
 pub mod health_checks;
 #[doc(hidden)]
@@ -68,7 +69,7 @@ pub use stacks::limits;
 pub mod internal {
     pub use crate::cluster::{GENERATED, Trial};
     pub use crate::docker::ParsedCommand;
-    pub use crate::entries::WrittenEntry;
+    pub use crate::entries::{EntryKind, WrittenEntry};
     pub use crate::expect::extended_key;
     pub use crate::file::shapes::*;
     pub use crate::file::{BoundsFile, NameList, NumberOrBounds};

@@ -4,6 +4,7 @@ mod topics;
 
 #[doc(hidden)]
 pub use self::search::closest;
+use self::topics::LONG_RUNS;
 pub use self::topics::{TOPICS, Topic};
 
 /// Name and text of every scenario of the library, in order of names.
@@ -15,6 +16,12 @@ const ALIASES: [(&str, &str); 2] = [("drain", "drain-for-maintenance"), ("leader
 /// The names of all scenarios.
 pub fn names() -> impl Iterator<Item = &'static str> {
     LIBRARY.iter().map(|(name, _)| *name)
+}
+
+/// The names of the scenarios that last minutes or hours. The others need fast-forward.
+#[doc(hidden)]
+pub fn short_runs() -> impl Iterator<Item = &'static str> {
+    names().filter(|name| !LONG_RUNS.contains(name))
 }
 
 /// The scenario that an alias stands for. Any other name is returned as it is.

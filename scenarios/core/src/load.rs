@@ -9,6 +9,7 @@ use stacks::Client;
 
 pub(crate) use self::scripts::played_with;
 use self::scripts::resolve_and_play;
+use crate::generated::{self, FaultPlan};
 use crate::known_images::{self, ImagesFile};
 use crate::lab::Lab;
 use crate::source::SourceText;
@@ -66,7 +67,8 @@ impl Scenario {
     }
 }
 
-/// Reads a scenario as if its timeline lacked the entries with these indices. All other lines keep their numbers.
+/// Reads a scenario as if its timeline lacked the entries with these indices, which are those of
+/// [`WrittenEntry`](crate::entries::WrittenEntry). All other lines keep their numbers.
 ///
 /// # Errors
 /// As for [`Scenario::parse`], such as for an expectation about what a missing entry creates.
@@ -83,24 +85,31 @@ pub fn parse_without(
         let mut file = parse::parse(&text, &source, |root| {
             known_images::expand(root, &source, &options.sets, services)
         })?;
+        let written = file.timeline.len();
         let kept = file.timeline.into_iter().enumerate().filter(|(index, _)| !omitted.contains(index));
         file.timeline = kept.map(|(_, entry)| entry).collect();
-        Ok::<_, ScenarioErrors>(file)
+        Ok::<_, ScenarioErrors>((file, written))
     };
     let load = |file| {
         let mut scenario =
             client.with_file_budget(|client| resolve_and_play(file, &source, options, client))?;
         sim_core::internal::secure_extensions(&mut scenario.setup);
-        Ok(scenario)
+        Ok::<_, ScenarioErrors>(scenario)
     };
-    let file = read(&[])?;
-    let scenario = load(&file)?;
-    if file.images.0.iter().all(|(_, image)| image.value.like.is_none()) {
-        return Ok(scenario);
-    }
+    let (file, written) = read(&[])?;
+    let mut scenario = load(&file)?;
     // Known images depend on the tags and settings of their services, which only the timeline tells.
-    let fitted = read(&known_images::services_of(&scenario.setup))?;
-    load(&fitted)
+    let fitted;
+    if file.images.0.iter().any(|(_, image)| image.value.like.is_some()) {
+        (fitted, _) = read(&known_images::services_of(&scenario.setup))?;
+        scenario = load(&fitted)?;
+    }
+    if let Some(plan) = FaultPlan::of(&scenario.setup) {
+        let omitted = omitted.iter().filter_map(|index| index.checked_sub(written)).collect();
+        plan.without(omitted).store_in(&mut scenario.setup);
+        generated::generate(&mut scenario.setup, scenario.seed);
+    }
+    Ok(scenario)
 }
 
 impl Cluster {
@@ -110,6 +119,12 @@ impl Cluster {
     #[must_use]
     pub fn new(setup: Arc<Setup>, seed: u64, keep: Keep) -> Self {
         Cluster::around(Simulation::new(played_with(setup, seed), seed), keep)
+    }
+
+    /// See [`Simulation::allow_fast_forward`].
+    #[doc(hidden)]
+    pub fn allow_fast_forward(&mut self) {
+        self.parts_mut().0.allow_fast_forward();
     }
 }
 

@@ -19,6 +19,7 @@ mod names;
 mod needs;
 mod parameters;
 mod proxy;
+mod rates;
 mod reader;
 mod scripts;
 mod server;
@@ -28,8 +29,8 @@ mod traffic;
 
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::Setup;
 use sim_core::model::setup::{Extensions, Images, Initial, Origin, Traffic};
+use sim_core::model::{HostId, Setup};
 use stacks::Client;
 
 pub(crate) use self::cluster::FIRST_ADDRESS;
@@ -38,12 +39,13 @@ use self::names::PlaceNames;
 use self::reader::{Reader, number};
 pub(crate) use self::scripts::{Script, ScriptEntry, Scripts};
 pub(crate) use self::timeline::selected;
-use self::timeline::{KnownServices, ResolvedTimeline};
+use self::timeline::{KnownServices, PlannedRun, ResolvedTimeline};
 use crate::error::{NameKind, Problem, ScenarioErrors};
-use crate::file::ScenarioFile;
-use crate::parse;
+use crate::file::{ScenarioFile, TextOrList, TrafficFile};
+use crate::generated::leader;
 use crate::scenario::{Scenario, ScenarioOptions};
 use crate::source::SourceText;
+use crate::{Expectation, When, parse};
 
 /// Time between the last event in a file and the end of the run, if the file does not set the end.
 const TIME_AFTER_LAST_EVENT: SimDuration = SimDuration::from_secs(30);
@@ -86,7 +88,11 @@ pub(crate) fn resolve(
     let mut images = images::resolve(&mut reader, &file.images, settings.image, &cluster.names, &mut calls);
     let calls_count = calls.traffic.len();
     let known = KnownServices { at_start: &existing, of_scripts };
-    let timeline = timeline::resolve(&mut reader, &file.timeline, &cluster, &images, calls, client, known);
+    let file_seed = seed.unwrap_or(0);
+    let stated_end = reader.given(&file.until, "until", Reader::time);
+    let end = stated_end.max(options.until).or(file.until.as_ref().map(|_| SimTime::ZERO));
+    let run = PlannedRun { seed: options.seed.unwrap_or(file_seed), end, client };
+    let timeline = timeline::resolve(&mut reader, file, &cluster, &images, calls, run, known);
     infrastructure::check_data_path_ports(&mut reader);
     // Traffic sources of the timeline come before the calls of programs.
     images.put_calls_behind(timeline.traffic.len() - calls_count);
@@ -99,14 +105,21 @@ pub(crate) fn resolve(
     let expectations = expectations::resolve(&mut reader, expect, &cluster, &timeline);
     let last = expectations.iter().filter_map(|expectation| expectation.when.last()).max();
     let last = last.unwrap_or(SimTime::ZERO).max(timeline.last).max(end_of_scripts);
-    let until = reader
-        .given(&file.until, "until", Reader::time)
-        .unwrap_or(last + TIME_AFTER_LAST_EVENT)
-        .max(end_of_scripts);
+    let is_endless =
+        !file.failures.is_empty() || file.timeline.iter().any(|entry| entry.value.every.is_some());
+    let until =
+        stated_end.or(end.filter(|_| is_endless)).unwrap_or(last + TIME_AFTER_LAST_EVENT).max(end_of_scripts);
+    if settings.fast_forward.unwrap_or(!file.failures.is_empty()) {
+        reader.extensions.fast_forward = Some(times_of(&expectations));
+    }
+    check_scripts(&mut reader, &timeline);
     if matches!(scripts, Scripts::Played { .. }) {
         check_times(&mut reader, until, &timeline.times, &expectations);
     }
     load::check(&mut reader, &timeline, options.until.unwrap_or(until));
+    if !file.failures.is_empty() {
+        load::check_coverage(&mut reader, &timeline, options.until.unwrap_or(until));
+    }
     if !reader.errors.is_empty() {
         return Err(ScenarioErrors::new(reader.errors));
     }
@@ -129,7 +142,10 @@ pub(crate) fn resolve(
     setup.extensions_mut().host_changes = timeline.host_changes;
     setup.extensions_mut().tie_seed = settings.tie_seed;
     setup.extensions_mut().evaluates_checks = settings.evaluates_checks;
-    let file_seed = seed.unwrap_or(0);
+    setup.extensions_mut().has_failure_processes = !file.failures.is_empty();
+    if !timeline.plan.is_empty() {
+        timeline.plan.store_in(&mut setup);
+    }
     let settings = options.sets.iter().filter(|(name, _)| settings::is_setting(name));
     reader.parameters.extend(settings.cloned());
     let scenario = Scenario {
@@ -146,6 +162,30 @@ pub(crate) fn resolve(
         is_cut_short: options.until.is_some_and(|time| time < until),
     };
     Ok(Unplayed { scenario, scripts: timeline.scripts })
+}
+
+/// The times that expectations name, in order.
+fn times_of(expectations: &[Expectation]) -> Vec<SimTime> {
+    let mut times = Vec::new();
+    for expectation in expectations {
+        times.extend(crate::runner::progress::named_times(expectation.when));
+        if let When::Over(from, to) = expectation.when {
+            times.extend([from, to]);
+        }
+    }
+    times.sort();
+    times
+}
+
+/// Reports a script in a scenario whose run is not known while the script is played.
+fn check_scripts(reader: &mut Reader<'_>, timeline: &ResolvedTimeline) {
+    if let Some(script) = timeline.scripts.first()
+        && (!timeline.plan.is_empty() || reader.extensions.fast_forward.is_some())
+    {
+        let problem =
+            Problem::Contradiction("a script cannot be combined with `failures`, `leader` or fast-forward");
+        reader.fail(script.at.clone(), problem, "write its commands as `docker` entries");
+    }
 }
 
 /// Reads only the images of a file, and adds their properties to the extensions of another set-up.
@@ -169,14 +209,27 @@ pub(crate) fn only_images(
 }
 
 /// Reads a fault of a running cluster: what a timeline has between the braces after `fault:`.
-pub(crate) fn fault(text: &str, setup: &Setup) -> Result<ResolvedFaults, ScenarioErrors> {
+pub(crate) fn fault(
+    text: &str,
+    setup: &Setup,
+    leader: Option<HostId>,
+) -> Result<ResolvedFaults, ScenarioErrors> {
     let text = format!("{{ {text} }}");
     let source = SourceText::new("fault", &text);
     let file = parse::table(&text, &source)?;
     let mut reader = Reader::new(&source);
     reader.extensions.networking.clone_from(&setup.extensions().networking);
     reader.extensions.init_networking.clone_from(&setup.extensions().init_networking);
-    let faults = faults::resolve(&mut reader, &file, &PlaceNames::of(setup));
+    let mut faults = faults::resolve(&mut reader, &file, &PlaceNames::of(setup), None);
+    if let Some(faults) = faults.as_mut().filter(|resolved| leader::is_target(&resolved.faults)) {
+        match leader {
+            Some(leader) => faults.faults = leader::aimed_at(&faults.faults, leader),
+            None => {
+                let problem = Problem::Contradiction("no manager is the leader now");
+                reader.fail(reader.place(file.at, reader::HERE), problem, "name a host");
+            }
+        }
+    }
     infrastructure::check_data_path_ports(&mut reader);
     faults.filter(|_| reader.errors.is_empty()).ok_or_else(|| ScenarioErrors::new(reader.errors))
 }
@@ -191,10 +244,15 @@ pub(crate) fn traffic(
 ) -> Result<(Traffic, Extensions), ScenarioErrors> {
     let text = format!("{{ {text} }}");
     let source = SourceText::new("traffic", &text);
-    let file = parse::table(&text, &source)?;
+    let file = parse::table::<TrafficFile>(&text, &source)?;
     let mut reader = Reader::new(&source);
     reader.extensions.proxies.clone_from(&setup.extensions().proxies);
-    let read = traffic::source(&mut reader, &file, &PlaceNames::of(setup));
+    let rates = file.value.rates.as_ref().map(TextOrList::at);
+    reader.forbid("rates", rates, "it only applies in a scenario file", "use `rate`");
+    if rates.is_some() {
+        return Err(ScenarioErrors::new(reader.errors));
+    }
+    let read = traffic::source(&mut reader, &file, &PlaceNames::of(setup), &Client::without_files(), None);
     let Some((mut traffic, target)) = read else { return Err(ScenarioErrors::new(reader.errors)) };
     let services = || objects.services().map(|(_, service)| service);
     let known = services().map(|service| service.name.clone()).collect();
@@ -223,7 +281,7 @@ fn check_times(
     reader: &mut Reader<'_>,
     until: SimTime,
     entries: &[(SimTime, crate::error::Location)],
-    expectations: &[crate::Expectation],
+    expectations: &[Expectation],
 ) {
     let expected =
         expectations.iter().filter_map(|expectation| Some((expectation.when.last()?, &expectation.at)));

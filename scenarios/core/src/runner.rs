@@ -172,7 +172,11 @@ impl Harness {
     #[doc(hidden)]
     #[must_use]
     pub fn trial(&self, scenario: &Scenario) -> Trial {
-        let run = || Trial::of(self.start(scenario), &scenario.name, |cluster| run_on(cluster, scenario));
+        let run = || {
+            Trial::of(self.start_with(scenario, self.looks_at_every_instant()), &scenario.name, |cluster| {
+                run_on(cluster, scenario)
+            })
+        };
         let mut trial = run();
         if self.runs_twice
             && let Some(time) = trial.diverges_at(&run())
@@ -184,9 +188,20 @@ impl Harness {
     }
 
     /// The cluster of a scenario at time zero. Its timeline happens as you let time pass; its expectations are not checked.
+    /// It does not use fast-forward.
     #[must_use]
     pub fn start(&self, scenario: &Scenario) -> Cluster {
-        let setup = load::played_with(Arc::new(scenario.setup.clone()), scenario.seed);
+        self.start_with(scenario, true)
+    }
+
+    fn start_with(&self, scenario: &Scenario, is_exact: bool) -> Cluster {
+        let mut setup = scenario.setup.clone();
+        if is_exact && setup.extensions().fast_forward.is_some() {
+            setup.extensions_mut().fast_forward = None;
+            // Other managers lead in an exact run.
+            crate::generated::generate(&mut setup, scenario.seed);
+        }
+        let setup = load::played_with(Arc::new(setup), scenario.seed);
         let mut cluster = self.start_setup(setup, scenario.seed, Keep::Facts);
         cluster.adopt_replayed_commands(&scenario.command_names);
         cluster

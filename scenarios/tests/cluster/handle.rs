@@ -132,7 +132,8 @@ test_each_path! { for ["yaml"] in "./scenarios/library" as library => calls_give
 fn calls_give_the_same_facts_as_a_file([file]: [&Path; 1]) {
     let text = std::fs::read_to_string(file).expect("the file can be read");
     let scenario = Scenario::parse(&text, "library", &ScenarioOptions::default()).expect("a good scenario");
-    let (end, mut setup) = (scenario.setup.until, scenario.setup);
+    let (end, mut setup) = (scenario.setup.until.min(SimTime::from_secs(3 * 86_400)), scenario.setup);
+    setup.timeline.truncate(setup.timeline.partition_point(|entry| entry.at <= end));
     let mut whole = Simulation::new(Arc::new(setup.clone()), scenario.seed);
     whole.run_until(end, &mut NoObserver);
     let timeline = std::mem::take(&mut setup.timeline);
@@ -152,7 +153,7 @@ fn hashes_do_not_depend_on_where_a_run_pauses() {
     let shop = scenarios::library::text("shop").expect("it is in the library");
     let longer_shop = shop.replace("for: 290s", "for: 330s");
     assert_ne!(shop, longer_shop);
-    let library = effort::sample(scenarios::library::names())
+    let library = effort::sample(scenarios::library::short_runs())
         .map(|name| (name, scenarios::library::text(name).expect("it is in the library")));
     for (name, text) in library.chain([("longer shop", longer_shop.as_str())]) {
         let scenario = Scenario::parse(text, name, &ScenarioOptions::default()).expect("a good scenario");

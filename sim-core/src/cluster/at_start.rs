@@ -68,6 +68,7 @@ impl SimulatedCluster {
             command_details: Default::default(),
             open_from: SimTime::ZERO,
             quiet: super::quiet::Quiet::default(),
+            fast_forward: None,
             skipped_events: 0,
             gossip_bridge: super::gossip::GossipBridge::default(),
             traffic: TrafficEngine::new(&setup, &mut streams),

@@ -37,6 +37,7 @@ impl StateDigest for SimulatedCluster {
             open_from: _,
             // These only tell how far ahead the cluster may look.
             quiet: _,
+            fast_forward: _,
             skipped_events: _,
         } = self;
         hosts.digest(digest);

@@ -142,6 +142,16 @@ impl SimulatedCluster {
         gossip.as_mut()?.run_to_news(before, &mut GossipLinks(&mut self.net, disturbed))
     }
 
+    /// True unless gossip runs, and two of its processes know different things.
+    pub(super) fn is_gossip_agreed(&self) -> bool {
+        self.gossip_bridge.gossip.as_ref().is_none_or(Gossip::is_agreed)
+    }
+
+    /// Lets gossip pause for a jump of fast-forward.
+    pub(super) fn postpone_gossip(&mut self, by: SimDuration) {
+        self.gossip_bridge.gossip.iter_mut().for_each(|gossip| gossip.postpone(by));
+    }
+
     /// Applies the news that gossip has delivered to the nodes.
     pub(crate) fn apply_gossip(&mut self, effects: &mut Effects) {
         let Some(gossip) = &mut self.gossip_bridge.gossip else { return };

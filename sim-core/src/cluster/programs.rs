@@ -149,6 +149,17 @@ impl SimulatedCluster {
         self.programs().running.get(&task).expect("the timers of a program end with it")
     }
 
+    /// True if the image of a running program fails its health checks from some age on.
+    pub(super) fn turns_unhealthy(&self, task: TaskId) -> bool {
+        let program = self.program(task);
+        self.setup
+            .images
+            .profile(&program.task.spec.container.image, program.host)
+            .health
+            .unhealthy_after
+            .is_some()
+    }
+
     /// Learns from an order to the networks of a host that a program starts, is announced, or ends.
     pub(super) fn programs_follow(
         &mut self,

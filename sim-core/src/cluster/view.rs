@@ -10,7 +10,7 @@ pub use names::NamedAddress;
 pub use raft::RaftMember;
 
 use super::{LeaderAnswer, Power, SimulatedCluster};
-use crate::kernel::{SimTime, SortedMap};
+use crate::kernel::{SimDuration, SimTime, SortedMap};
 use crate::manager::Manager;
 use crate::manager::loops::LeaderLoops;
 use crate::manager::orchestrator::restart::{RestartRefusal, StartWaits};
@@ -132,6 +132,13 @@ impl<'a> View<'a> {
     pub fn leader(&self) -> Option<HostId> {
         let leading = self.managers().filter(|(_, manager)| manager.leads());
         leading.max_by_key(|(_, manager)| manager.raft().term()).map(|(id, _)| id)
+    }
+
+    /// The time that fast-forward has jumped over up to `now`. None if the run is exact.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn skipped_time(&self, now: SimTime) -> Option<SimDuration> {
+        self.cluster.fast_forward.as_ref().map(|fast_forward| fast_forward.skipped_until(now))
     }
 
     /// The running managers outside the shown swarm, grouped by swarm.

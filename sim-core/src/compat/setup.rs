@@ -41,6 +41,10 @@ static NONE: Extensions = Extensions {
     annex: UserData::EMPTY,
     evaluates_checks: false,
     initial_state: InitialState::NONE,
+    rate_curves: BTreeMap::new(),
+    fast_forward: None,
+    has_failure_processes: false,
+    generated: UserData::EMPTY,
 };
 
 impl Setup {
@@ -80,6 +84,7 @@ impl From<Arc<Setup>> for RunInput {
             commands: commands(extensions),
             client_networks: extensions.clients.clone(),
             urls: extensions.urls.clone(),
+            rate_curves: extensions.rate_curves.clone(),
             networking: extensions.networking.clone(),
             shared_folders: extensions.shared_folders.clone(),
             tie_seed: extensions.tie_seed,

@@ -347,6 +347,11 @@ impl<V: Payload> Peer<V> {
         !self.members.has_suspects() && known(self) == known(other)
     }
 
+    /// The number of processes that it considers members of its cluster, itself included.
+    pub(super) fn active_count(&self) -> usize {
+        self.nodes.active_count()
+    }
+
     /// True if it considers itself gone.
     pub(super) fn has_given_itself_up(&self) -> bool {
         self.nodes.contains(self.id) && self.nodes.active(self.id).is_none()

@@ -1,9 +1,11 @@
 //! Omits packets, probes and exchanges that have no news when they begin.
 //!
 //! Each shortcut needs healthy links and processes that react at once. The receiver would ignore whatever is omitted.
+use super::events::GossipEvent;
 use super::message::{Purpose, TableEvent, TableRecord};
-use super::peer::Recipients;
+use super::peer::{Peer, PeerTimer, Recipients};
 use super::{Gossip, Links, Payload, PeerId};
+use crate::kernel::{SimDuration, SortedMap};
 use crate::model::HostId;
 
 impl<V: Payload> Gossip<V> {
@@ -50,6 +52,29 @@ impl<V: Payload> Gossip<V> {
             && !probed.has_rumors()
             && links.is_smooth(prober.host, host)
             && links.is_smooth(host, prober.host)
+    }
+
+    /// True if all processes that run know each other and the same records, and know no other process to be alive.
+    pub(crate) fn is_agreed(&self) -> bool {
+        let peers: Vec<&Peer<V>> = self.sites.ids().filter_map(|host| self.ready_peer(host)).collect();
+        let mut sums = SortedMap::new();
+        peers.iter().all(|peer| {
+            peer.active_count() == peers.len()
+                && !peer.members.has_suspects()
+                && peer.tables.networks().all(|network| {
+                    let sum = peer.tables.sum(network);
+                    *sums.entry(network).or_insert(sum) == sum
+                })
+        })
+    }
+
+    /// Postpones all events but those that forget old tombstones and nodes.
+    pub(crate) fn postpone(&mut self, by: SimDuration) {
+        self.stop_deferring();
+        let forgets = |event: &GossipEvent<V>| {
+            matches!(event, GossipEvent::Timer { timer: PeerTimer::Reap | PeerTimer::ReapNodes, .. })
+        };
+        self.queue.postpone(by, |event| !forgets(event));
     }
 
     /// True if the process of another host reacts to each packet at once, and every packet gets through.

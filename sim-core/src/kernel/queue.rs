@@ -34,7 +34,7 @@ use std::collections::BinaryHeap;
 
 use self::slots::Slots;
 use self::wheel::{SMALL, Wheel};
-use super::SimTime;
+use super::{SimDuration, SimTime};
 
 /// Identifies a pushed event. Ids are never reused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -171,6 +171,19 @@ impl<T> EventQueue<T> {
     pub fn pending(&self) -> impl Iterator<Item = (SimTime, &T)> {
         let near = self.due.iter().chain(self.late.iter().map(|Reverse(key)| key));
         near.chain(self.wheel.keys()).filter_map(|key| Some((key.time(), self.slots.get(key.id())?)))
+    }
+
+    /// Moves the chosen events to a later time. They keep their ids, and their order among each other.
+    pub(crate) fn postpone(&mut self, by: SimDuration, is_chosen: impl Fn(&T) -> bool) {
+        let near = self.due.iter().chain(self.late.iter().map(|Reverse(key)| key));
+        let mut keys = Vec::with_capacity(self.len());
+        for key in near.chain(self.wheel.keys()) {
+            let Some(payload) = self.slots.get(key.id()) else { continue };
+            keys.push(Reverse(if is_chosen(payload) { Key::new(key.time() + by, key.id()) } else { *key }));
+        }
+        self.due.clear();
+        (self.late, self.wheel) = (keys.into(), Wheel::new());
+        (self.near_until, self.stale) = (SimTime::FAR_FUTURE, 0);
     }
 
     /// Sorts a near key into `due` if it is among the next few, as messages are. False if it is not.

@@ -240,6 +240,14 @@ impl Manager {
             && self.refusal(sender, PEER).is_none()
     }
 
+    /// Moves the times that belong to its periodic timers, which a jump of fast-forward postpones.
+    pub(crate) fn postpone_deadlines(&mut self, by: SimDuration) {
+        self.next_tick += by;
+        if let Some(leadership) = &mut self.leadership {
+            leadership.loops.postpone_expiries(by);
+        }
+    }
+
     /// Handles a heartbeat ahead of time, and all further ones of its agent that are answered before `quiet_until`.
     /// `None` if the first one comes too late.
     pub(crate) fn elide_heartbeats(

@@ -154,6 +154,18 @@ impl<'a> Conditions<'a> {
         self.faults.iter().rfind(is_ended)
     }
 
+    /// True if some manager runs and reaches a majority of the managers, itself included. The managers are those of the index.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn allows_quorum(self) -> bool {
+        let managers: Vec<HostId> = self.managers().collect();
+        let running: Vec<HostId> =
+            managers.iter().copied().filter(|host| self.of_host(*host).is_none()).collect();
+        let reached_by =
+            |host: HostId| running.iter().filter(|other| self.cut_between([host, **other]).is_none()).count();
+        managers.is_empty() || running.iter().any(|host| 2 * reached_by(*host) > managers.len())
+    }
+
     /// The cut that has taken the last other manager away from a host.
     fn isolating(self, host: HostId) -> Option<&'a AppliedFault> {
         let others = self.managers().filter(|manager| *manager != host);

@@ -168,6 +168,56 @@ impl FaultKind {
         })
     }
 
+    /// The same fault with host `new` in place of `old`. None if that makes it the fault of a link from a host to itself.
+    #[must_use]
+    pub fn replacing_host(&self, old: HostId, new: HostId) -> Option<FaultKind> {
+        let replace = |place: &mut Place| {
+            if *place == Place::Host(old) {
+                *place = Place::Host(new);
+            }
+        };
+        let mut fault = self.clone();
+        match &mut fault {
+            FaultKind::Crash { hosts }
+            | FaultKind::LoseDisk { hosts }
+            | FaultKind::Kill { hosts, .. }
+            | FaultKind::Stop { hosts }
+            | FaultKind::Restart { hosts }
+            | FaultKind::Freeze { hosts }
+            | FaultKind::Thaw { hosts }
+            | FaultKind::DiskFull { hosts, .. }
+            | FaultKind::FreeDisk { hosts }
+            | FaultKind::SlowDisk { hosts, .. } => {
+                let has_new = hosts.contains(&new);
+                hosts.retain(|host| *host != old || !has_new);
+                hosts.iter_mut().filter(|host| **host == old).for_each(|host| *host = new);
+            }
+            FaultKind::Cut { from, to, .. }
+            | FaultKind::Heal { from, to, .. }
+            | FaultKind::Slow { from, to, .. }
+            | FaultKind::Loss { from, to, .. }
+            | FaultKind::Block { from, to, .. }
+            | FaultKind::GossipLoss { from, to, .. } => {
+                replace(from);
+                replace(to);
+                if (*from, *to) == (Place::Host(new), Place::Host(new)) {
+                    return None;
+                }
+            }
+            FaultKind::BlockPackets(rule) | FaultKind::UnblockPackets(rule) => {
+                rule.links.iter_mut().flat_map(|(from, to)| [from, to]).for_each(replace);
+                rule.links.retain(|link| *link != (Place::Host(new), Place::Host(new)));
+            }
+            FaultKind::Readdress { host, .. } if *host == old => *host = new,
+            FaultKind::Readdress { .. }
+            | FaultKind::KillTask { .. }
+            | FaultKind::ByHand { .. }
+            | FaultKind::Registry { .. }
+            | FaultKind::Push { .. } => {}
+        }
+        Some(fault)
+    }
+
     /// The links that it affects, each as both ends and whether only this direction is meant.
     #[must_use]
     pub fn links(&self) -> Vec<(Place, Place, bool)> {

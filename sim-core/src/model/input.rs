@@ -28,6 +28,8 @@ pub struct RunInput {
     /// By the name of a source of requests: the network of its clients, and what they ask a proxy for.
     pub client_networks: BTreeMap<String, ClientNetwork>,
     pub(crate) urls: BTreeMap<String, RequestUrl>,
+    /// The rates that vary, by the name of their source.
+    pub(crate) rate_curves: BTreeMap<String, Arc<super::setup::rate_curve::RateCurve>>,
     /// The options of every swarm for its networks, unless the command that creates it has others.
     pub(crate) networking: SwarmNetworking,
     /// The folders in which all hosts see the same files.

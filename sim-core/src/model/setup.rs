@@ -16,6 +16,7 @@ mod needs;
 mod networking;
 pub(crate) mod own_images;
 mod proxy;
+pub(crate) mod rate_curve;
 mod registry;
 pub(crate) mod shell;
 mod timeline;

@@ -28,6 +28,11 @@ impl Link {
     }
 }
 
+/// True if it is chance whether a packet is lost at this rate.
+pub(super) fn is_random(loss: Ppm) -> bool {
+    (1..1_000_000).contains(&loss.0)
+}
+
 /// The zone of each host, and the links between them.
 #[derive(Clone, Debug)]
 pub(crate) struct Topology {
@@ -83,6 +88,12 @@ impl Topology {
     /// True if every link has a constant delay and loses nothing.
     pub(crate) fn is_constant(&self) -> bool {
         self.is_constant
+    }
+
+    /// True if some link loses a part of its packets, but not all.
+    pub(crate) fn loses_at_random(&self) -> bool {
+        let mut links = self.inside.iter().chain(self.zones.edge_weights()).chain([&self.between]);
+        links.any(|link| is_random(link.loss))
     }
 
     /// The link between two different hosts.

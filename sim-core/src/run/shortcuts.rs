@@ -1,13 +1,30 @@
 //! Work that a run can leave out if its question does not need it.
 use super::Simulation;
-use crate::kernel::SimTime;
+use crate::kernel::{SimDuration, SimTime};
 
 impl Simulation {
     /// Leaves out the heartbeats and Raft ticks once nothing else can happen before `end`. Facts and metrics stay the same, but the
     /// state hash and the number of events do not. The run must not go beyond `end`, and nothing may be added to its timeline.
     #[doc(hidden)]
     pub fn stop_when_settled(&mut self, end: SimTime) {
-        self.cluster.promise_end(end);
+        // Fast-forward is cheaper, and has to see the routine to decide as it does in the whole run.
+        if self.cluster.fast_forward.is_none() {
+            self.cluster.promise_end(end);
+        }
+    }
+
+    /// Jumps over steady periods until the end of the set-up, if that has the setting. Call this before the run. Until then, entries
+    /// may only be added to the timeline at the stops of the setting.
+    #[doc(hidden)]
+    pub fn allow_fast_forward(&mut self) {
+        self.cluster.begin_fast_forward(&mut self.effects);
+    }
+
+    /// The time that fast-forward has jumped over so far. None if the run is exact.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn skipped_time(&self) -> Option<SimDuration> {
+        self.view().skipped_time(self.now())
     }
 
     /// Ends all sources of requests now. Requests in flight go on.

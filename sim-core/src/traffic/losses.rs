@@ -2,9 +2,10 @@
 //!
 //! Requests are equal if they share source, failure, task, entry node and call. The fact names the cause of the first
 //! one, as the earliest sign of the problem.
+use std::ops::Range;
 
 use super::request::{FailedAttempt, TrafficRequest};
-use crate::kernel::{SimTime, SortedMap, StateDigest};
+use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest};
 use crate::model::{FactId, Failure, HostId, ProxyFailure, RequestsFailed, TaskId, TrafficId};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -56,6 +57,32 @@ impl Losses {
         group.count += 1;
         group.first_sent = group.first_sent.min(sent);
         group.last_sent = group.last_sent.max(sent);
+    }
+
+    /// The failures that were added after it was as `earlier`.
+    pub(super) fn since(&self, earlier: &Losses) -> Losses {
+        let mut added = Losses::default();
+        for (key, group) in self.0.iter() {
+            let count = group.count - earlier.0.get(key).map_or(0, |group| group.count);
+            added.0.extend((count > 0).then_some((*key, Group { count, ..*group })));
+        }
+        added
+    }
+
+    /// True if a request has failed in one of these ways.
+    pub(super) fn has_any(&self, failures: &[Failure]) -> bool {
+        self.0.keys().any(|key| failures.contains(&key.failure))
+    }
+
+    /// Adds the failures of a source in a `sample`, which was taken from these, as often as each of the `parts` of a pause says.
+    pub(super) fn add_copies(&mut self, sample: &Losses, source: TrafficId, parts: &[(Range<SimTime>, u64)]) {
+        let Some((last, _)) = parts.last() else { return };
+        let copies: u64 = parts.iter().map(|(_, copies)| copies).sum();
+        for (key, sampled) in sample.0.iter().filter(|(key, _)| key.traffic == source) {
+            let group = self.0.get_mut(key).expect("no fact records failures during a jump");
+            group.count += sampled.count * copies;
+            group.last_sent = last.end - SimDuration::from_millis(1);
+        }
     }
 
     /// The number of failures per source.

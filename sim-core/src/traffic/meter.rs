@@ -2,12 +2,14 @@
 //!
 //! Time series and objectives count a request when it was first sent, like the [`Tally`](super::Tally). Controllers act during
 //! the run, when the slowest recent requests have no result yet, so for them a request counts when it ends.
+mod bulk;
 mod histogram;
 mod load;
 mod steps;
 
 use std::ops::Range;
 
+pub(super) use self::bulk::LoadIntegrals;
 pub use self::histogram::LatencyHistogram;
 use self::load::Quantity;
 pub use self::load::ServiceLoad;

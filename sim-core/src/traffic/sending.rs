@@ -27,9 +27,9 @@ impl TrafficEngine {
         if now >= source.ends {
             return;
         }
-        let interval = source.interval().expect("only sources with a rate have arrivals");
+        let next = source.next_arrival(now);
         let turn = source.next_turn();
-        self.later(now + interval, Step::Arrival(id));
+        self.later(next, Step::Arrival(id));
         if let Some(client) = self.client_of_turn(id, turn, cluster) {
             self.send(id, client, None, cluster);
         }

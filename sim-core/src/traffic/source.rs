@@ -1,4 +1,5 @@
 //! A source of requests: when the next one is due, which client sends it, and through which node.
+use std::sync::Arc;
 
 use super::client::{Client, ClientKey};
 use super::departures::BackendPath;
@@ -8,6 +9,7 @@ use super::sockets::Sockets;
 use super::tally::Tally;
 use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest, Stream};
 use crate::model::RunInput;
+use crate::model::setup::rate_curve::RateCurve;
 use crate::model::setup::{ClientNetwork, Load, Origin, Traffic as Plan};
 use crate::model::{FactId, HostId, TaskId};
 
@@ -20,6 +22,11 @@ pub(super) struct RequestSource {
     pub(super) network: ClientNetwork,
     #[digest(skip = "follows from the plan")]
     pub(super) path: BackendPath,
+    /// Its rate, if that varies.
+    #[digest(skip = "never changes")]
+    pub(super) curve: Option<Arc<RateCurve>>,
+    #[digest(skip = "follows from the end and the plan")]
+    pub(super) began: SimTime,
     pub(super) rng: Stream,
     /// The fact that recorded its start, and the time at which it ends.
     pub(super) begun: FactId,
@@ -53,6 +60,8 @@ impl RequestSource {
             rng,
             plan: plan.clone(),
             network: setup.client_networks.get(&plan.name).copied().unwrap_or_default(),
+            curve: setup.rate_curves.get(&plan.name).cloned(),
+            began: SimTime::ZERO,
             sockets: Sockets::default(),
             path: BackendPath::of(plan),
             begun: FactId(0),
@@ -66,12 +75,55 @@ impl RequestSource {
         }
     }
 
-    /// The time until the next request, for sources whose rate does not depend on the answers.
-    pub(super) fn interval(&mut self) -> Option<SimDuration> {
-        match self.plan.load {
-            Load::Constant(interval) => Some(interval),
-            Load::Poisson(mean) => Some(self.rng.exponential(mean)),
-            Load::Users { .. } | Load::OnDemand => None,
+    /// When a source with a rate that has just begun sends its first request.
+    pub(super) fn first_arrival(&mut self) -> SimTime {
+        match (&self.plan.load, &self.curve) {
+            (Load::Constant(_), None) => self.began,
+            (Load::Constant(_), Some(curve)) => self.arrival_on(curve, self.began, SimDuration::ZERO),
+            _ => self.next_arrival(self.began),
+        }
+    }
+
+    /// When a source with a rate sends the request after the one at `now`.
+    #[inline]
+    pub(super) fn next_arrival(&mut self, now: SimTime) -> SimTime {
+        const SECOND: SimDuration = SimDuration::from_secs(1);
+        match (&self.plan.load, &self.curve) {
+            (Load::Constant(interval), None) => now + *interval,
+            (Load::Poisson(mean), None) => now + self.rng.exponential(*mean),
+            (Load::Constant(_), Some(curve)) => self.arrival_on(curve, now, SECOND),
+            (Load::Poisson(_), Some(curve)) => {
+                let gap = self.rng.exponential(SECOND);
+                self.arrival_on(curve, now, gap)
+            }
+            (Load::Users { .. } | Load::OnDemand, _) => {
+                unreachable!("only sources with a rate have arrivals")
+            }
+        }
+    }
+
+    /// See [`RateCurve::next_request`]. If the source sends no further request, it is its end.
+    fn arrival_on(&self, curve: &RateCurve, now: SimTime, gap: SimDuration) -> SimTime {
+        let next = curve.next_request(now.since(self.began), gap).map(|age| self.began + age);
+        next.map_or(self.ends, |next| next.min(self.ends))
+    }
+
+    /// The number of requests that a source with a rate is expected to send in a period. None for other sources.
+    pub(super) fn expected_requests(&self, from: SimTime, to: SimTime) -> Option<u64> {
+        match (&self.plan.load, &self.curve) {
+            (Load::Users { .. } | Load::OnDemand, _) => None,
+            (_, Some(curve)) => Some(curve.requests(from.since(self.began), to.since(self.began))),
+            (Load::Constant(interval) | Load::Poisson(interval), None) => {
+                Some(to.since(from).as_nanos() / interval.as_nanos().max(1))
+            }
+        }
+    }
+
+    /// Treats the connections of its clients as if they had been used so much later.
+    pub(super) fn postpone_connections(&mut self, by: SimDuration) {
+        for client in self.clients.values_mut() {
+            client.connection.iter_mut().for_each(|connection| connection.used += by);
+            client.untranslated.iter_mut().for_each(|(_, used)| *used += by);
         }
     }
 

@@ -1,8 +1,13 @@
 //! Counts the requests of one source by their outcome.
+mod bulk;
+
 use std::fmt;
+use std::ops::Range;
 
 use hdrhistogram::Histogram;
 
+use self::bulk::BulkEntry;
+pub(super) use self::bulk::share;
 use super::seconds::Seconds;
 use crate::kernel::{SimDuration, SimTime, StateDigest};
 use crate::model::{FailureCause, HostId, IdMap, TaskId};
@@ -84,6 +89,9 @@ pub struct Tally {
     #[digest(skip = "they add up to the total")]
     seconds: Seconds,
     first_second: u64,
+    /// The entries of `seconds` that stand for a longer period, in order.
+    #[digest(skip = "they add up to the total")]
+    bulk: Vec<BulkEntry>,
     retries: u64,
     #[digest(items)]
     answered_by: IdMap<TaskId, u64>,
@@ -105,6 +113,7 @@ impl Tally {
             total: Counts::default(),
             seconds: Seconds::default(),
             first_second: 0,
+            bulk: Vec::new(),
             retries: 0,
             answered_by: IdMap::new(),
             through: IdMap::new(),
@@ -125,24 +134,38 @@ impl Tally {
     }
 
     /// The requests of each second, starting with the first one in which a request was sent. Each entry has the start
-    /// of its second.
+    /// of its second. A period that fast-forward has counted in bulk is one entry.
     pub fn seconds(&self) -> impl Iterator<Item = (SimTime, &Counts)> {
-        (0..self.seconds.len()).map(|place| self.second_at(place))
+        self.periods().map(|(period, counts)| (period.start, counts))
     }
 
-    fn second_at(&self, place: usize) -> (SimTime, &Counts) {
-        (SimTime::from_secs(self.first_second + place as u64), self.seconds.get(place))
+    /// Like [`Self::seconds`], with the end of each entry.
+    #[doc(hidden)]
+    pub fn periods(&self) -> impl Iterator<Item = (Range<SimTime>, &Counts)> {
+        (0..self.seconds.len()).map(|place| {
+            let seconds = self.seconds_at(place);
+            (SimTime::from_secs(seconds.start)..SimTime::from_secs(seconds.end), self.seconds.get(place))
+        })
     }
 
     /// The requests sent in the seconds from `from` up to, but not including, `to`.
     #[must_use]
     pub fn between(&self, from: SimTime, to: SimTime) -> Counts {
         let mut sum = Counts::default();
-        let [first, end] = [from, to].map(|time| {
-            let place = time.as_nanos().div_ceil(1_000_000_000).saturating_sub(self.first_second);
-            place.min(self.seconds.len() as u64) as usize
-        });
-        (first..end).for_each(|place| sum.add(self.seconds.get(place)));
+        let [first, end] =
+            [from, to].map(|time| time.as_nanos().div_ceil(1_000_000_000).max(self.first_second));
+        if first >= end {
+            return sum;
+        }
+        let places = self.place_of(first)..(self.place_of(end - 1) + 1).min(self.seconds.len());
+        for place in places.clone() {
+            let counts = self.seconds.get(place);
+            // Only the first and the last entry can reach beyond the period.
+            match !self.bulk.is_empty() && (place == places.start || place + 1 == places.end) {
+                true => sum.add(&counts.part(self.seconds_at(place), first..end)),
+                false => sum.add(counts),
+            }
+        }
         sum
     }
 
@@ -217,7 +240,7 @@ impl Tally {
         if self.seconds.len() == 0 {
             self.first_second = second;
         }
-        let place = usize::try_from(second - self.first_second).expect("a run has fewer seconds");
+        let place = self.place_of(second);
         self.seconds.get_mut(place)
     }
 }

@@ -16,7 +16,8 @@ const HOW_TO: &str = "make one with `swarm-sim dump -o cluster.json`, and give t
 
 pub(crate) fn run(arguments: &ImportArguments) -> Result<ExitStatus, CliError> {
     let imported = import(&read_files(&arguments.files)?, arguments.values)?;
-    output::print_plain(&ties::written_into(&imported.text, "the scenario", Ties::Seeded)?)?;
+    let text = ties::written_into(&imported.text, "the scenario", Ties::Seeded)?;
+    output::print_plain(&(text + super::new::FAILURES_EXAMPLE))?;
     for remark in &imported.remarks {
         output::print_remark(remark);
     }

@@ -12,6 +12,13 @@ use crate::{ExitStatus, output, ties};
 /// A short scenario with comments.
 const TEMPLATE: &str = include_str!("new/template.yaml");
 
+/// Ends the scenario of a stack or a dump.
+pub(super) const FAILURES_EXAMPLE: &str = "\
+# To see how available it is, uncomment these lines and run it with `--until 365d`:
+# failures:
+#   - {fault: {crash: all}, between: {exponential: 30d}, repair: 1h}
+";
+
 pub(crate) fn run(arguments: &NewArguments) -> Result<ExitStatus, CliError> {
     let NewArguments { files, from, stack, stacks } = arguments;
     if let Some(name) = files.iter().find(|name| stacks.compose_file.is_empty() && is_only_in_library(name)) {
@@ -21,7 +28,7 @@ pub(crate) fn run(arguments: &NewArguments) -> Result<ExitStatus, CliError> {
     let has_stack = !(files.is_empty() && stack.is_empty() && stacks.compose_file.is_empty());
     let text = match from {
         Some(name) => library::text(name).ok_or_else(|| not_in_library(name))?.to_owned(),
-        None if has_stack => first_deployment(arguments)?,
+        None if has_stack => first_deployment(arguments)? + FAILURES_EXAMPLE,
         None if stacks.nodes.is_given() || !stacks.reading_flags().is_empty() => {
             let problem = "these options are for stack files, but there is none";
             return Err(CliError::refused(problem, "write `swarm-sim new STACK`"));

@@ -1,4 +1,6 @@
 //! `swarm-sim why`: explains the state of a task, node, service, command or traffic source, or of a pod.
+use reports::internal::{IncidentReport, ReportStyle, entry_of_incident, is_long_run};
+use reports::locale::Locale;
 use reports::{PlacementExplanation, Run, Text, Tone, UnknownSubject, on_one_line, task_name, why_in};
 use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::finished_run;
@@ -16,6 +18,9 @@ use crate::progress::{self, RunBar, WithLatency};
 use crate::source::{Input, parse_with_engine};
 use crate::{ExitStatus, advice, output, ties};
 
+/// The subject that stands for an incident of a long run.
+const INCIDENT: &str = "incident";
+
 /// The run ends at the time in question, so that the answer is about its end.
 pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
     let (file, Some(subject)) = arguments.file_and_subject() else {
@@ -24,6 +29,9 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
     };
     let (input, source, mut scenario) = load(file, &arguments.selection)?;
     let subject = &input.name_in(&scenario, subject);
+    if subject == INCIDENT && is_long_run(&scenario.setup) && !arguments.also.has_kubernetes() {
+        return incident(arguments, &scenario, &source.label);
+    }
     // A question about a dump is about its moment, unless it names a later one.
     let is_about_dump = arguments.at.or(arguments.selection.until).is_none_or(|time| time == SimTime::ZERO)
         && !arguments.also.has_kubernetes();
@@ -45,10 +53,7 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
     }
     let until = comparison.as_ref().map_or(scenario.setup.until, Comparison::ended);
     let at = arguments.at.unwrap_or(until);
-    if at > until {
-        let problem = format!("{at} is after the end of the run at {until}");
-        return Err(CliError::refused(problem, "use --until to extend the run"));
-    }
+    check_time(at, until)?;
     scenario.setup.until = at;
     if at < until {
         comparison = comparison.map(|whole| whole.rewound(at));
@@ -106,6 +111,39 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
         Format::Json => output::print_plain(&format!("{object:#}\n"))?,
     }
     Ok(ExitStatus::Passed)
+}
+
+/// Tells the incident that is nearest to `--at`, or else the worst one. The run goes on to its end, so that the incident is whole.
+fn incident(arguments: &WhyArguments, scenario: &Scenario, label: &str) -> Result<ExitStatus, CliError> {
+    let until = scenario.setup.until;
+    check_time(arguments.at.unwrap_or(until), until)?;
+    let info = describe(scenario, label);
+    let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
+    let mut outcome = simulate(scenario, label, || {
+        runner::run_for_story(scenario, options, &mut WithLatency(RunBar::new(until)))
+    })?;
+    if let Some(entry) = entry_of_incident(&finished_run(&info, &outcome, &[]), arguments.at) {
+        advice::check_cause(scenario, &mut outcome, entry);
+    }
+    let locale = if arguments.format == Format::Json { Locale::ENGLISH } else { arguments.lang };
+    let style = ReportStyle { locale, screen: output::screen(), ..ReportStyle::default() };
+    let Some(report) = IncidentReport::of(&finished_run(&info, &outcome, &[]), arguments.at, style) else {
+        let help = "no service was down, and no request was lost: try another `--seed`";
+        return Err(CliError::refused("this run has no incident", help));
+    };
+    match arguments.format {
+        Format::Text => output::print(&report.text)?,
+        Format::Json => output::print_plain(&format!("{:#}\n", report.json))?,
+    }
+    Ok(ExitStatus::Passed)
+}
+
+fn check_time(at: SimTime, until: SimTime) -> Result<(), CliError> {
+    if at > until {
+        let problem = format!("{at} is after the end of the run at {until}");
+        return Err(CliError::refused(problem, "use --until to extend the run"));
+    }
+    Ok(())
 }
 
 /// The answer as text and as JSON, unless Swarm has no such subject.

@@ -8,6 +8,7 @@ use reports::{Tone, counted, plural};
 use crate::data_harm;
 use crate::format::{Unit, percent, printable};
 use crate::headline::{Headline, OUTDATED};
+use crate::long_runs::{self, Setting};
 use crate::metrics::{
     DOWNTIME, FAILURE_RATE, IMPACTS, JOB_COLUMNS, Metric, REQUESTS_FAILED_THROUGH, TIME_TO_DETECT,
     TIME_TO_HEAL, UNAVAILABLE, UNHEALED, USER_REQUESTS, UTILIZATION_COLUMNS,
@@ -132,13 +133,21 @@ fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> Vec
         }
         blocks.extend(data_harms);
     }
+    let named = [0, 1].map(|side| Setting { name: names[side].clone(), rows: &settings[side] });
+    let of_long_runs = long_runs::blocks(&named);
+    let are_long = !of_long_runs.is_empty();
+    blocks.extend(are_long.then_some(Block::Gap));
+    blocks.extend(of_long_runs);
     if !has_no_table {
         let header = ["", &names[0], &names[1], "difference", "95 % confidence interval"];
         blocks.extend([Block::Gap, Block::table(header, table)]);
     }
     let mut remarks: Vec<String> =
         names.iter().zip(&settings).filter_map(|(name, rows)| headline.never_served(name, rows)).collect();
-    remarks.extend(describe_unhealed(&names, rows));
+    // Some long runs end during an outage, which says nothing about a design.
+    if !are_long {
+        remarks.extend(describe_unhealed(&names, rows));
+    }
     for (name, only) in names.iter().zip(&one_sided).filter(|(_, only)| !only.is_empty()) {
         remarks.push(format!("Only {name} has: {}.", printable(&only.join(", "))));
     }

@@ -19,6 +19,7 @@ pub(crate) fn run_to_end(scenario: &Scenario, seed: u64) -> Cluster {
         }
     }
     let mut cluster = Cluster::new(Arc::new(setup), seed, Keep::default());
+    cluster.allow_fast_forward();
     cluster.run_for(scenario.setup.until.since(cluster.now()));
     cluster
 }

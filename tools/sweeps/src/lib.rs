@@ -13,6 +13,7 @@ mod data_harm;
 mod end_state;
 mod format;
 mod headline;
+mod long_runs;
 mod loss;
 mod metrics;
 mod parquet;

@@ -60,6 +60,11 @@ pub(crate) const LATENCY_P90: &str = "request_latency_p90_seconds";
 /// The metrics of latency with their percentiles.
 pub(crate) const LATENCIES: [(&str, u8); 3] =
     [("request_latency_p50_seconds", 50), (LATENCY_P90, 90), ("request_latency_p99_seconds", 99)];
+/// The metrics that only long runs have.
+pub(crate) const OUTAGES: &str = "outages_total";
+pub(crate) const QUORUM_LOSSES: &str = "quorum_losses_total";
+pub(crate) const WITHOUT_QUORUM: &str = "time_without_quorum_seconds";
+pub(crate) const WITHOUT_LEADER: &str = "time_without_leader_seconds";
 const NODES_IN_USE: &str = "nodes_in_use";
 const RESERVED_CPU: &str = "reserved_cpu_ratio";
 const RESERVED_MEMORY: &str = "reserved_memory_ratio";
@@ -89,6 +94,10 @@ const DERIVED: &[(&str, &str, Unit)] = &[
     (USER_REQUESTS, "users' requests", Unit::Count),
     (FAILURE_RATE, "failure rate", Unit::Ratio),
     (OVERDUE, "requests overdue at the end", Unit::Count),
+    (OUTAGES, "outages", Unit::Count),
+    (QUORUM_LOSSES, "losses of the quorum", Unit::Count),
+    (WITHOUT_QUORUM, "time without a quorum", Unit::Seconds),
+    (WITHOUT_LEADER, "total time without a leader", Unit::Seconds),
     (NODES_IN_USE, "nodes in use", Unit::Count),
     (RESERVED_CPU, "CPU reserved", Unit::Ratio),
     (RESERVED_MEMORY, "memory reserved", Unit::Ratio),
@@ -144,7 +153,7 @@ fn stored_name(kind: &MetricKind) -> String {
     kind.name.strip_suffix("_ns").map_or(kind.name.to_owned(), |name| format!("{name}_seconds"))
 }
 
-fn seconds(span: SimDuration) -> f64 {
+pub(crate) fn seconds(span: SimDuration) -> f64 {
     span.as_nanos() as f64 / 1e9
 }
 
@@ -331,6 +340,7 @@ pub(crate) fn measure(outcome: &RunOutcome) -> Metrics {
     }
     workload::measure(outcome, &mut metrics);
     impact::measure(&outcome.recording, &mut metrics);
+    crate::long_runs::measure(outcome, &mut metrics);
     if !outcome.command_errors.is_empty() {
         metrics.insert(FAILED_COMMANDS.to_owned(), outcome.command_errors.len() as f64);
     }

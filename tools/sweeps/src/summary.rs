@@ -7,6 +7,7 @@ pub(crate) mod ties;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
+use reports::document::terminal;
 use reports::phrases::joined;
 use reports::{Table, counted, csv_cell};
 use scenarios::shell::quote_for_terminal;
@@ -17,6 +18,7 @@ use crate::assumptions::assumptions;
 use crate::data_harm;
 use crate::format::{COLUMN_GAP, percent, printable};
 use crate::headline::Headline;
+use crate::long_runs::{self, Setting};
 use crate::metrics::{FAILED_COMMANDS, IMPACTS, Metric, TIME_TO_DETECT};
 use crate::ranking::Ranking;
 use crate::results::Results;
@@ -75,6 +77,8 @@ pub struct Summary {
     never_served: Vec<String>,
     /// A line for each combination that harms data, by its index.
     data_harms: BTreeMap<usize, String>,
+    /// The tables and the chart of availability. Empty unless the runs are long.
+    of_long_runs: String,
     /// One for each combination of values.
     pub cells: Vec<Cell>,
 }
@@ -105,6 +109,10 @@ impl Summary {
             .iter()
             .enumerate()
             .filter_map(|(index, cell)| Some((index, data_harm::warning(&cell.name(), &settings[index])?)));
+        let name = |cell: &Cell| if cells.len() > 1 { cell.name() } else { String::new() };
+        let named: Vec<_> =
+            cells.iter().zip(&settings).map(|(cell, rows)| Setting { name: name(cell), rows }).collect();
+        let of_long_runs = terminal::text(&long_runs::blocks(&named)).to_string();
         let scenario = sweep.first_scenario();
         let has_fixed_placement = sweep.seeds().nth(1).is_some()
             && scenario.as_ref().is_some_and(|scenario| sweep.has_fixed_ties(scenario))
@@ -130,6 +138,7 @@ impl Summary {
             never_served: never_served.collect(),
             data_harms: data_harms.collect(),
             headline,
+            of_long_runs,
             cells,
         };
         summary.extremes = summary.find_extremes();
@@ -170,24 +179,8 @@ impl Summary {
             text += &format!("A service never served with {others} too.\n");
         }
         text += "\n";
-        let workloads = self.workload_columns();
-        let columns = self.impact_columns();
-        const MEDIANS: &str = "with their median and the middle 90 % of the runs";
-        let legend = match (self.has_pass_rate(), columns.is_empty() && workloads.is_empty()) {
-            (true, true) => "`passed` is shown with its 95 % confidence interval.".to_owned(),
-            (true, false) => {
-                format!("`passed` is shown with its 95 % confidence interval, the other columns {MEDIANS}.")
-            }
-            (false, true) => "The scenario has no expectations, and no metric of harm varies.".to_owned(),
-            (false, false) => format!("The scenario has no expectations. Metrics are shown {MEDIANS}."),
-        };
-        if self.has_pass_rate() || !columns.is_empty() {
-            text += &format!("{}\n", self.table(&columns, self.has_pass_rate()));
-        }
-        for columns in &workloads {
-            text += &format!("{}\n", self.table(columns, false));
-        }
-        text += &format!("{legend}\n{}", self.headline.legend());
+        text += &if self.of_long_runs.is_empty() { self.tables() } else { self.of_long_runs.clone() };
+        text += &self.headline.legend();
         text += &self.objective_hint().unwrap_or_default();
         let undetected = self.undetected();
         if !undetected.is_empty() {
@@ -208,6 +201,29 @@ impl Summary {
         text += &self.failures();
         text += &self.worst_runs();
         text
+    }
+
+    /// The tables of pass rates and metrics, with their legend.
+    fn tables(&self) -> String {
+        let mut text = String::new();
+        let workloads = self.workload_columns();
+        let columns = self.impact_columns();
+        const MEDIANS: &str = "with their median and the middle 90 % of the runs";
+        let legend = match (self.has_pass_rate(), columns.is_empty() && workloads.is_empty()) {
+            (true, true) => "`passed` is shown with its 95 % confidence interval.".to_owned(),
+            (true, false) => {
+                format!("`passed` is shown with its 95 % confidence interval, the other columns {MEDIANS}.")
+            }
+            (false, true) => "The scenario has no expectations, and no metric of harm varies.".to_owned(),
+            (false, false) => format!("The scenario has no expectations. Metrics are shown {MEDIANS}."),
+        };
+        if self.has_pass_rate() || !columns.is_empty() {
+            text += &format!("{}\n", self.table(&columns, self.has_pass_rate()));
+        }
+        for columns in &workloads {
+            text += &format!("{}\n", self.table(columns, false));
+        }
+        text + &legend + "\n"
     }
 
     /// How to ask which settings suffice, if users send requests and the scenario does not say what they need.

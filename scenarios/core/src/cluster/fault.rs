@@ -117,15 +117,32 @@ impl Cluster {
 
     /// Like [`Cluster::parse_fault`], including the extended faults.
     pub(crate) fn faults_in(&self, text: &str) -> Result<Vec<FaultKind>, ScenarioErrors> {
-        Ok(resolve::fault(text, self.simulation.view().setup())?.faults)
+        Ok(self.read_fault(text)?.faults)
     }
 
-    /// Like [`Cluster::fault`], after `span` has passed, for example while a command waits for its answer.
+    fn read_fault(&self, text: &str) -> Result<ResolvedFaults, ScenarioErrors> {
+        let view = self.simulation.view();
+        resolve::fault(text, view.setup(), view.leader())
+    }
+
+    /// Like [`Cluster::fault`], after `span` has passed, for example while a command waits for its answer. The target
+    /// `leader` is the manager that leads now.
     ///
     /// # Errors
     /// If the text is wrong.
     pub fn fault_after(&mut self, span: SimDuration, text: &str) -> Result<(), ScenarioErrors> {
-        let ResolvedFaults { faults, lasts } = resolve::fault(text, self.simulation.view().setup())?;
+        let ResolvedFaults { faults, lasts } = self.read_fault(text)?;
+        self.schedule_faults(span, faults, lasts);
+        Ok(())
+    }
+
+    /// Applies faults after `span` has passed, and repairs them after `lasts`.
+    pub(crate) fn schedule_faults(
+        &mut self,
+        span: SimDuration,
+        faults: Vec<FaultKind>,
+        lasts: Option<SimDuration>,
+    ) {
         for fault in faults {
             let beginning = fault_in(&mut self.simulation, fault);
             let entry_index = self.schedule(span, beginning);
@@ -135,7 +152,6 @@ impl Cluster {
                 self.schedule(span + lasts, end);
             }
         }
-        Ok(())
     }
 
     /// Any fault or repair by the ids of hosts, now.

@@ -232,7 +232,7 @@ impl Harness {
         if let Some(options) = series {
             cluster.record_series(options.unwrap_or_else(|error| panic!("{error}")));
         }
-        if !self.invariants.is_empty() || !self.controllers.is_empty() {
+        if self.looks_at_every_instant() {
             cluster.measure_recent();
         }
         cluster.is_checked = self.is_checked;
@@ -240,6 +240,11 @@ impl Harness {
         cluster.invariants.begin = self.begin;
         cluster.controllers.list.clone_from(&self.controllers);
         cluster
+    }
+
+    /// True if the user's own code watches the run, which therefore cannot jump.
+    pub(crate) fn looks_at_every_instant(&self) -> bool {
+        !self.invariants.is_empty() || !self.controllers.is_empty()
     }
 }
 

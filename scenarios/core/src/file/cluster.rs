@@ -163,6 +163,8 @@ tables! {
         image_store: Option<YamlText>,
         /// What decides when a health check passes: `by-image` (the default), or `by-command`, which evaluates its command.
         health_checks: Option<YamlText>,
+        /// `true`: the run jumps over the periods in which nothing changes. Default: `true` only with `failures`.
+        fast_forward: Option<YamlText>,
         /// The UDP port for packets between containers. Default: 4789.
         data_path_port: Option<YamlText>,
         /// The range from which overlay networks get their subnets, or a list of ranges. Default: `10.0.0.0/8`.

@@ -8,6 +8,8 @@ tables! {
     struct EntryFile like "{ at: 10s, docker: \"service scale web=5\" }" {
         /// The time since the start of the run, such as `30s`.
         at: YamlText,
+        /// Repeats the entry at this interval, such as `1d`. It requires `until`.
+        every: Option<YamlText>,
         /// A name by which expectations and `swarm-sim why` refer to the command.
         id: Option<YamlText>,
         /// The host of the docker client. Default: the first manager with a running engine. For a script: the host to which the shell moves first.
@@ -118,7 +120,11 @@ tables! {
         from: Option<YamlText>,
         /// Requests per time, such as `50/s`.
         rate: Option<YamlText>,
-        /// With `rate`: `constant` (the default) or `poisson`.
+        /// Instead of `rate`: points between which the rate changes linearly, or the name of a CSV file of times and rates.
+        rates: Option<TextOrList<Spanned<RatePointFile>>>,
+        /// With `rates`: the time after which they begin again, such as `1d`. Default: the last rate stays.
+        repeat: Option<YamlText>,
+        /// With `rate` or `rates`: `constant` (the default) or `poisson`.
         arrivals: Option<YamlText>,
         /// Instead of `rate`: the number of users, each of whom waits for an answer.
         users: Option<YamlText>,
@@ -146,8 +152,16 @@ tables! {
         retries: Option<YamlText>,
         /// With `retries`: the pause before the first retry, such as `100ms`. It doubles, and has full jitter. Default: none.
         backoff: Option<TextOrTable<BackoffFile>>,
-        /// How long the source sends.
-        lasts as "for": YamlText,
+        /// How long the source sends. Default: until the end of the run, if the scenario has `until`.
+        lasts as "for": Option<YamlText>,
+    }
+
+    /// The rate of a traffic source at one time.
+    struct RatePointFile like "{ at: 9h, rate: 50/s }" {
+        /// The time since the source began.
+        at: YamlText,
+        /// Requests per time, such as `50/s` or `0/s`.
+        rate: YamlText,
     }
 
     /// Exponential backoff between the attempts of a request.

@@ -10,6 +10,9 @@ pub struct Topic {
     pub scenarios: &'static [&'static str],
 }
 
+/// The scenarios with failure processes.
+pub(super) const LONG_RUNS: &[&str] = &["year-of-failures", "three-or-five-managers", "one-or-three-zones"];
+
 /// All topics. Every scenario of the library is in exactly one.
 pub const TOPICS: &[Topic] = &[
     Topic {
@@ -70,6 +73,7 @@ pub const TOPICS: &[Topic] = &[
             "disk-full",
         ],
     },
+    Topic { title: "Availability over months", scenarios: LONG_RUNS },
     Topic {
         title: "Managers, Raft and quorum",
         scenarios: &[

@@ -8,6 +8,7 @@ use stacks::Client;
 
 use crate::error::{Problem, ScenarioError, ScenarioErrors};
 use crate::file::ScenarioFile;
+use crate::generated;
 use crate::lab::{Player, Wording};
 use crate::resolve::{ScriptEntry, Scripts, Unplayed, kubernetes, resolve};
 use crate::scenario::{Scenario, ScenarioOptions};
@@ -45,8 +46,12 @@ pub(super) fn resolve_and_play(
     Ok(Scenario { setup, ..second.scenario })
 }
 
-/// A set-up whose scripts were played with this seed. Their ids, tokens and waiting times depend on it.
-pub(crate) fn played_with(setup: Arc<Setup>, seed: u64) -> Arc<Setup> {
+/// A set-up whose failures were drawn, and whose scripts were played, with this seed. The ids, tokens and waiting times of scripts
+/// depend on it.
+pub(crate) fn played_with(mut setup: Arc<Setup>, seed: u64) -> Arc<Setup> {
+    if generated::is_stale(&setup, seed) {
+        generated::generate(Arc::make_mut(&mut setup), seed);
+    }
     let fits = setup.extensions().shell.as_ref().is_none_or(|session| session.source.seed == seed);
     if fits {
         return setup;

@@ -247,6 +247,7 @@ impl ResolvedCluster {
             self.names.addresses.extend(addresses.map(|address| (address.to_string(), id)));
         }
         self.names.zone_of.push(host.zone);
+        self.names.part_of.push(host.part);
         self.hosts.insert(id, host);
     }
 

@@ -1,4 +1,6 @@
 //! `fault`: the kind of fault, its targets, its duration and its repair.
+use std::collections::BTreeSet;
+
 use sim_core::internal::FaultKind;
 use sim_core::kernel::SimDuration;
 use sim_core::model::image::ImageReference;
@@ -63,10 +65,44 @@ enum LinkKind {
     GossipLoss,
 }
 
+/// One of the targets that a fault names.
+pub(super) struct Target {
+    /// The key of the kind of fault.
+    pub(super) kind: &'static str,
+    pub(super) name: String,
+    /// None for a task, a registry or an image.
+    pub(super) place: Option<Place>,
+}
+
+/// The targets of a fault, without duplicates. Those of a fault of links are the places of its first side.
+pub(super) fn targets(reader: &mut Reader<'_>, file: &Spanned<FaultFile>, names: &PlaceNames) -> Vec<Target> {
+    let Some((key, kind)) = kind(reader, &file.value, &reader.place(file.at, HERE)) else {
+        return Vec::new();
+    };
+    let list = match kind {
+        Kind::Hosts(_, list) | Kind::DiskFull(list) | Kind::FreeDisk(list) => Some(list),
+        Kind::Links(_, sides) => sides.value.first(),
+        Kind::Task(_, text) | Kind::Registry(text) | Kind::Push(text) => {
+            let name = reader.given(text, key, Reader::text);
+            return name.map(|name| Target { kind: key, name, place: None }).into_iter().collect();
+        }
+    };
+    let Some(list) = list.filter(|list| !list.texts().is_empty()) else {
+        // Reading the whole fault says what is missing.
+        resolve(reader, file, names, None);
+        return Vec::new();
+    };
+    let mut seen = BTreeSet::new();
+    let places = places(reader, list, names, key).into_iter().filter(|place| seen.insert(*place));
+    places.map(|place| Target { kind: key, name: names.name(place), place: Some(place) }).collect()
+}
+
+/// Reads a fault. With `only`, it applies to that one of its [`targets`].
 pub(super) fn resolve(
     reader: &mut Reader<'_>,
     file: &Spanned<FaultFile>,
     names: &PlaceNames,
+    only: Option<Place>,
 ) -> Option<ResolvedFaults> {
     let errors = reader.errors.len();
     let at = reader.place(file.at, HERE);
@@ -75,16 +111,22 @@ pub(super) fn resolve(
     check_keys(reader, file, kind, &at);
     check_names(reader, file, kind, key);
     let lasts = reader.given(&file.lasts, "for", Reader::positive_duration);
+    let hosts_in = |reader: &mut Reader<'_>, list| {
+        let places = only.map_or_else(|| places(reader, list, names, key), |place| vec![place]);
+        let mut seen = BTreeSet::new();
+        let hosts = places.into_iter().flat_map(|place| names.hosts_of(place));
+        hosts.filter(|host| seen.insert(*host)).collect::<Vec<_>>()
+    };
     let faults = match kind {
         Kind::DiskFull(hosts) => {
-            let hosts = reader.hosts(names, hosts, key);
+            let hosts = hosts_in(reader, hosts);
             vec![FaultKind::DiskFull { hosts, log: log_on_full_disk(reader, file) }]
         }
         Kind::FreeDisk(hosts) => {
-            vec![FaultKind::FreeDisk { hosts: reader.hosts(names, hosts, key) }]
+            vec![FaultKind::FreeDisk { hosts: hosts_in(reader, hosts) }]
         }
         Kind::Hosts(kind, hosts) => {
-            let hosts = reader.hosts(names, hosts, key);
+            let hosts = hosts_in(reader, hosts);
             let moves = kind == HostKind::Restart;
             let moved = moves.then(|| new_address(reader, file, &hosts)).flatten();
             moved.into_iter().chain([host_fault(reader, file, kind, hosts)]).collect()
@@ -98,7 +140,7 @@ pub(super) fn resolve(
             vec![FaultKind::Push { image: reader.given(image, key, read_tag)? }]
         }
         Kind::Links(kind, sides) => {
-            let pairs = pairs(reader, sides, names, key).unwrap_or_default();
+            let pairs = pairs(reader, sides, names, key, only).unwrap_or_default();
             link_faults(reader, file, kind, pairs)
         }
     };
@@ -310,11 +352,19 @@ fn pairs(
     sides: &Spanned<Vec<NameList>>,
     names: &PlaceNames,
     key: &str,
+    only: Option<Place>,
 ) -> Option<Vec<(Place, Place)>> {
     let at = reader.place(sides.at, key);
     let help = "write two hosts or zones, such as `[az1, az2]`, or lists of them, or `all`";
     let [left, right] = reader.pair(sides, key, "sides", help)?;
     let (from, to) = (side(reader, left, names, key), side(reader, right, names, key));
+    let (from, to) = match only {
+        // One target is cut from the others, even if both sides name it.
+        Some(only) => {
+            (Some(vec![only]), to.map(|to| to.into_iter().filter(|place| *place != only).collect()))
+        }
+        None => (from, to),
+    };
     let rest = |others: &[Place]| -> Vec<Place> {
         let others: Vec<HostId> = others.iter().flat_map(|place| names.hosts_of(*place)).collect();
         names.all().filter(|host| !others.contains(host)).map(Place::Host).collect()
@@ -343,5 +393,9 @@ fn pairs(
 /// The places of one side; none for `all`.
 fn side(reader: &mut Reader<'_>, list: &NameList, names: &PlaceNames, key: &str) -> Option<Vec<Place>> {
     let is_all = matches!(list, TextOrList::Text(text) if text.value == ALL);
-    (!is_all).then(|| reader.each(list.texts(), key, names::place(names)))
+    (!is_all).then(|| places(reader, list, names, key))
+}
+
+fn places(reader: &mut Reader<'_>, list: &NameList, names: &PlaceNames, key: &str) -> Vec<Place> {
+    reader.each(list.texts(), key, names::fault_target(names)).concat()
 }

@@ -1,13 +1,21 @@
 //! The limits of all traffic sources together: their clients, their rates, and the requests of the whole run.
+use std::collections::BTreeMap;
+
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::{Load, Traffic};
 
 use super::reader::Reader;
 use super::timeline::ResolvedTimeline;
+use crate::error::{Location, Problem};
 use crate::limits;
 
 /// Reports the first source with which the total exceeds a limit. Requests after `until` are never sent.
 pub(super) fn check(reader: &mut Reader<'_>, timeline: &ResolvedTimeline, until: SimTime) {
+    let limit_of_run = if reader.extensions.fast_forward.is_some() {
+        &limits::FAST_FORWARD_REQUESTS
+    } else {
+        &limits::REQUESTS
+    };
     let mut clients = 0_u64;
     let mut requests = 0_u64;
     // The sources that send at the moment: when each ends, and its requests in one second.
@@ -18,13 +26,40 @@ pub(super) fn check(reader: &mut Reader<'_>, timeline: &ResolvedTimeline, until:
         sending.retain(|(end, _)| end > start);
         sending.push((end, requests_in(source, lasts.min(SimDuration::from_secs(1)))));
         clients += clients_of(source);
-        requests = requests.saturating_add(requests_in(source, lasts));
+        let curve = reader.extensions.rate_curves.get(&source.name);
+        let sent = curve.map_or(requests_in(source, lasts), |curve| curve.requests(SimDuration::ZERO, lasts));
+        requests = requests.saturating_add(sent);
         let checked = limits::REQUESTS_PER_SECOND
             .check(sending.iter().map(|(_, requests)| requests).sum())
-            .and(limits::REQUESTS.check(requests))
+            .and(limit_of_run.check(requests))
             .and(limits::ALL_CLIENTS.check(clients));
         if let Err(exceeded) = checked {
             return reader.exceed(at.clone(), exceeded);
+        }
+    }
+}
+
+/// Reports a service whose users stop in the first half of a run with failure processes. Its availability is the share of their
+/// requests, so it would miss most failures.
+pub(super) fn check_coverage(reader: &mut Reader<'_>, timeline: &ResolvedTimeline, until: SimTime) {
+    let mut last_sources: BTreeMap<&str, (SimTime, &Location)> = BTreeMap::new();
+    for (source, (start, at)) in timeline.traffic.iter().zip(&timeline.traffic_starts) {
+        let end = *start + source.lasts;
+        let last = last_sources.entry(&source.service).or_insert((end, at));
+        if end > last.0 {
+            *last = (end, at);
+        }
+    }
+    for (service, (end, at)) in last_sources {
+        if end.as_nanos() < until.as_nanos() / 2 {
+            let problem = format!(
+                "the requests to {service} end at {end}, so its availability would miss most failures"
+            );
+            reader.fail(
+                at.clone(),
+                Problem::Refused(problem),
+                "remove `for`, so that they last until the end of the run",
+            );
         }
     }
 }

@@ -1,11 +1,13 @@
 //! Looks up hosts and zones by name.
 use std::collections::BTreeMap;
 
+use sim_core::model::setup::SwarmPart;
 use sim_core::model::{HostId, Place, Setup, ZoneId};
 
 use super::reader::{Read, Reader};
 use crate::error::{Location, NameKind, Problem};
 use crate::file::NameList;
+use crate::generated::leader::LEADER;
 use crate::suggest;
 
 /// The word for all hosts.
@@ -19,6 +21,8 @@ pub(super) struct PlaceNames {
     pub(super) addresses: BTreeMap<String, HostId>,
     /// The zone of each host, in order.
     pub(super) zone_of: Vec<ZoneId>,
+    /// The role of each host at time zero, in order.
+    pub(super) part_of: Vec<SwarmPart>,
 }
 
 impl PlaceNames {
@@ -30,6 +34,7 @@ impl PlaceNames {
             zones: setup.zones.iter().map(|(id, name)| (name.clone(), id)).collect(),
             addresses: hosts().map(|(id, host)| (host.address.to_string(), id)).collect(),
             zone_of: hosts().map(|(_, host)| host.zone).collect(),
+            part_of: hosts().map(|(_, host)| host.part).collect(),
         }
     }
 
@@ -47,6 +52,7 @@ impl PlaceNames {
     /// The name of a host or zone.
     pub(super) fn name(&self, place: Place) -> String {
         let name = match place {
+            Place::Host(LEADER) => return "leader".to_owned(),
             Place::Host(host) => self.hosts.iter().find(|(_, other)| **other == host).map(|(name, _)| name),
             Place::Zone(zone) => self.zones.iter().find(|(_, other)| **other == zone).map(|(name, _)| name),
         };
@@ -90,6 +96,29 @@ pub(super) fn place(names: &PlaceNames) -> impl Read<Place> {
         let place = names.hosts.get(text).map(|host| Place::Host(*host)).or_else(zone);
         let known = names.hosts.keys().chain(names.zones.keys());
         place.or_else(|| reader.unknown(text, at, NameKind::Place, known, "hosts and zones"))
+    }
+}
+
+/// Reads a target of a fault: a host, a zone, or one of the words for several of them. A name takes precedence over a word.
+pub(super) fn fault_target(names: &PlaceNames) -> impl Read<Vec<Place>> {
+    move |reader, text, at| {
+        let with_part = |part| names.all().filter(move |host| names.part_of[host.0 as usize] == part);
+        let places: Vec<Place> = match text {
+            _ if names.hosts.contains_key(text) || names.zones.contains_key(text) => {
+                vec![place(names)(reader, text, at)?]
+            }
+            ALL => names.all().map(Place::Host).collect(),
+            "managers" => with_part(SwarmPart::Manager).map(Place::Host).collect(),
+            "workers" => with_part(SwarmPart::Worker).map(Place::Host).collect(),
+            "zones" => names.zones.values().copied().map(Place::Zone).collect(),
+            "leader" => vec![Place::Host(LEADER)],
+            _ => vec![place(names)(reader, text, at)?],
+        };
+        if places.is_empty() {
+            let problem = Problem::Refused(format!("the cluster has no {text} at the start"));
+            return reader.reject(at, problem, "name the hosts, or write `all`");
+        }
+        Some(places)
     }
 }
 

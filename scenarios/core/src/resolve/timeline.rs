@@ -1,19 +1,20 @@
 //! `timeline`: commands, faults, traffic and notes, in order of time.
 mod commands;
+mod failures;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::internal::{FaultKind, end_stimulus, fault_stimulus, note_stimulus};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::{NetworkReference, ServiceCreate};
 use sim_core::model::setup::{ExistingObjects, HostSetup, Images, Origin, Stimulus, TimelineEntry, Traffic};
 use sim_core::model::template::{self, TemplateValues};
-use sim_core::model::{CommandId, HostId, IdMap, Labels, ObjectId, TrafficId};
+use sim_core::model::{CommandId, HostId, IdMap, Labels, ObjectId, Place, TrafficId};
 use stacks::Client;
 
 use super::addresses::Addresses;
 use super::cluster::ResolvedCluster;
-use super::faults;
+use super::faults::{self, FaultFile, ResolvedFaults};
 use super::names::{self, PlaceNames};
 use super::reader::{HERE, Reader, position};
 use super::scripts::ScriptEntry;
@@ -21,7 +22,8 @@ use super::server::Calls;
 use super::traffic::{self, TrafficTarget};
 use crate::docker::ReplicaCount;
 use crate::error::{Location, NameKind, Problem};
-use crate::file::{EntryFile, TrafficFile, YamlText};
+use crate::file::{EntryFile, ScenarioFile, TrafficFile, YamlText};
+use crate::generated::{FaultPlan, Outage, leader};
 use crate::limits::{self, Budget};
 use crate::yaml::Spanned;
 
@@ -43,6 +45,8 @@ pub(super) struct ResolvedTimeline {
     pub(super) scripts: Vec<ScriptEntry>,
     /// The end of the last fault and the last traffic.
     pub(super) last: SimTime,
+    /// The faults that are not among the entries yet, because they depend on the seed.
+    pub(super) plan: FaultPlan,
 }
 
 /// The services that no `docker` entry creates.
@@ -50,6 +54,16 @@ pub(super) struct ResolvedTimeline {
 pub(super) struct KnownServices<'a> {
     pub(super) at_start: &'a ExistingObjects,
     pub(super) of_scripts: &'a [ServiceCreate],
+}
+
+/// The run for which a timeline is read.
+#[derive(Clone, Copy)]
+pub(super) struct PlannedRun<'a> {
+    pub(super) seed: u64,
+    /// The time up to which entries repeat. None if the scenario does not state its end.
+    pub(super) end: Option<SimTime>,
+    /// Has the files that entries refer to.
+    pub(super) client: &'a Client<'a>,
 }
 
 /// Reads the entries in order.
@@ -60,6 +74,12 @@ struct Timeline<'a> {
     images: &'a Images,
     /// Has the files that commands refer to.
     client: &'a Client<'a>,
+    seed: u64,
+    end: Option<SimTime>,
+    /// The entries that `every` and failure processes add.
+    repeated: Budget,
+    /// The number of failure processes so far, by their kind and target.
+    process_counts: BTreeMap<String, usize>,
     /// The indices of the entries that end a fault.
     repairs: BTreeSet<usize>,
     commands: u32,
@@ -85,11 +105,11 @@ struct Timeline<'a> {
 
 pub(super) fn resolve(
     reader: &mut Reader<'_>,
-    entries: &[Spanned<EntryFile>],
+    file: &ScenarioFile,
     cluster: &ResolvedCluster,
     images: &Images,
     calls: Calls,
-    client: &Client<'_>,
+    PlannedRun { seed, end, client }: PlannedRun<'_>,
     existing: KnownServices<'_>,
 ) -> ResolvedTimeline {
     let mut timeline = Timeline {
@@ -98,6 +118,10 @@ pub(super) fn resolve(
         addresses: Addresses::of(cluster),
         images,
         client,
+        seed,
+        end,
+        repeated: Budget::new(&limits::REPEATED_ENTRIES),
+        process_counts: BTreeMap::new(),
         repairs: BTreeSet::new(),
         commands: 0,
         resolved: ResolvedTimeline::default(),
@@ -116,13 +140,25 @@ pub(super) fn resolve(
     };
     let at_start = existing.at_start.services.iter().map(|service| &service.create);
     at_start.chain(existing.of_scripts).for_each(|create| timeline.add_service(create));
-    let timed = entries.iter().enumerate().map(|(index, entry)| {
-        (timeline.time(reader, &entry.value.at, &format!("timeline/{index}/at")), index, entry)
-    });
-    let mut timed: Vec<_> = timed.collect();
+    let mut timed = Vec::new();
+    for (index, entry) in file.timeline.iter().enumerate() {
+        let times = reader.within(format!("timeline/{index}"), |reader| timeline.times(reader, &entry.value));
+        timed.extend(times.into_iter().map(|time| (time, index, entry)));
+    }
     timed.sort_by_key(|(time, ..)| *time);
+    // The mistake of an entry that repeats is reported once.
+    let mut wrong = BTreeSet::new();
     for (time, index, entry) in timed {
-        reader.within(format!("timeline/{index}"), |reader| timeline.add(reader, time, entry));
+        let errors = reader.errors.len();
+        if !wrong.contains(&index) {
+            reader.within(format!("timeline/{index}"), |reader| timeline.add(reader, time, entry));
+        }
+        if reader.errors.len() > errors {
+            wrong.insert(index);
+        }
+    }
+    for (index, process) in file.failures.iter().enumerate() {
+        reader.within(format!("failures/{index}"), |reader| timeline.add_failures(reader, index, process));
     }
     timeline.addresses.check(reader);
     timeline.check_references(reader);
@@ -159,7 +195,11 @@ pub(crate) fn selected(timeline: &[TimelineEntry], order: &[usize]) -> Vec<Timel
 impl Timeline<'_> {
     /// Reports references to services that nothing creates, and requests with a URL whose target is no proxy.
     fn check_references(&mut self, reader: &mut Reader<'_>) {
+        let mut checked = BTreeSet::new();
         for (name, at) in std::mem::take(&mut self.mentioned) {
+            if !checked.insert((name.clone(), at.pointer.clone())) {
+                continue;
+            }
             service(reader, &self.resolved.services, &name, &at);
         }
         for TrafficTarget { service: name, at, .. } in &self.targets {
@@ -195,6 +235,7 @@ impl Timeline<'_> {
     fn add(&mut self, reader: &mut Reader<'_>, time: SimTime, entry: &Spanned<EntryFile>) {
         let EntryFile {
             at: _,
+            every: _,
             id,
             on,
             ip,
@@ -260,6 +301,36 @@ impl Timeline<'_> {
         }
     }
 
+    /// All times of an entry.
+    fn times(&mut self, reader: &mut Reader<'_>, entry: &EntryFile) -> Vec<SimTime> {
+        let mut times = vec![self.time(reader, &entry.at, "at")];
+        let Some(every) = &entry.every else { return times };
+        let at = reader.place(every.at, "every");
+        if entry.id.is_some() || entry.script.is_some() || entry.traffic.is_some() {
+            let reason = "an entry with `id`, `script` or `traffic` happens once";
+            reader.forbid("every", Some(every.at), reason, "for load that repeats, use `rates` and `repeat`");
+            return times;
+        }
+        let interval = reader.given(every, "every", Reader::positive_duration);
+        let Some((interval, end)) = interval.zip(self.end_of_repetitions(reader, &at)) else { return times };
+        let count = end.since(times[0]).as_nanos().saturating_sub(1) / interval.as_nanos();
+        match self.repeated.spend(usize::try_from(count).unwrap_or(usize::MAX)) {
+            Ok(()) => {
+                let first = times[0];
+                times.extend((1..=count).map(|number| first + interval.times(number)));
+            }
+            Err(exceeded) => reader.exceed(at, exceeded),
+        }
+        times
+    }
+
+    /// The time up to which something at this place repeats. It is an error if the scenario states none.
+    fn end_of_repetitions(&self, reader: &mut Reader<'_>, at: &Location) -> Option<SimTime> {
+        let help =
+            "this repeats until the end of the run: write the end at the top level, such as `until: 365d`";
+        self.end.or_else(|| reader.reject(at, Problem::MissingKey("until"), help))
+    }
+
     /// The time of an entry, which must not be earlier than the previous one. A time that depends on a parameter may be
     /// anywhere, so that a fault can come before, during or after an update.
     fn time(&mut self, reader: &mut Reader<'_>, at: &YamlText, key: &str) -> SimTime {
@@ -285,30 +356,49 @@ impl Timeline<'_> {
         self.resolved.entries.push(TimelineEntry { at, stimulus });
     }
 
-    /// Adds a fault. It can affect several pairs of places, each with its own repair.
-    fn add_faults(&mut self, reader: &mut Reader<'_>, time: SimTime, file: &Spanned<faults::FaultFile>) {
+    /// Reads a fault, for all of its targets or `only` one, and records the services that it names.
+    fn faults_of(
+        &mut self,
+        reader: &mut Reader<'_>,
+        file: &Spanned<FaultFile>,
+        only: Option<Place>,
+    ) -> Option<ResolvedFaults> {
         if self.faults.is_exceeded() {
-            return;
+            return None;
         }
-        let Some(resolved) = faults::resolve(reader, file, self.names) else { return };
+        let resolved = faults::resolve(reader, file, self.names, only)?;
+        let at = reader.place(file.at, HERE);
         if let Err(exceeded) =
             self.faults.spend(resolved.faults.iter().map(|fault| fault.links().len().max(1)).sum())
         {
-            return reader.exceed(reader.place(file.at, HERE), exceeded);
+            reader.exceed(at, exceeded);
+            return None;
+        }
+        for fault in &resolved.faults {
+            if let FaultKind::KillTask { task } | FaultKind::ByHand { task, .. } = fault {
+                let FaultFile { kill_task, stop_task, restart_task, .. } = &file.value;
+                let named = kill_task.as_ref().or(stop_task.as_ref()).or(restart_task.as_ref());
+                let at = named.map_or(at.clone(), |text| reader.place(text.at, HERE));
+                let name = super::expectations::task_name(reader, task, &at, self.names)?;
+                self.mentioned.push((name.service, at));
+            }
+        }
+        Some(resolved)
+    }
+
+    /// Adds a fault. It can affect several pairs of places, each with its own repair.
+    fn add_faults(&mut self, reader: &mut Reader<'_>, time: SimTime, file: &Spanned<FaultFile>) {
+        let Some(resolved) = self.faults_of(reader, file, None) else { return };
+        if leader::is_target(&resolved.faults) {
+            reader.forbid("ip", position(&file.value.ip), "it requires the name of a host", "");
+            let ResolvedFaults { faults, lasts } = resolved;
+            self.resolved.last = self.resolved.last.max(time + lasts.unwrap_or_default());
+            self.resolved.plan.of_leader.push(Outage { at: time, lasts, faults: faults.into() });
+            return;
         }
         for fault in resolved.faults {
             if let (FaultKind::Readdress { host, address }, Some(text)) = (&fault, &file.value.ip) {
                 self.addresses.change(time, *host, *address, reader.place(text.at, "ip"));
-            }
-            if let FaultKind::KillTask { task } | FaultKind::ByHand { task, .. } = &fault {
-                let at = reader.place(file.at, HERE);
-                let faults::FaultFile { kill_task, stop_task, restart_task, .. } = &file.value;
-                let named = kill_task.as_ref().or(stop_task.as_ref()).or(restart_task.as_ref());
-                let at = named.map_or(at, |text| reader.place(text.at, HERE));
-                match super::expectations::task_name(reader, task, &at, self.names) {
-                    Some(name) => self.mentioned.push((name.service, at)),
-                    None => return,
-                }
             }
             let names = self.names;
             let entry_index = self.resolved.entries.len();
@@ -329,7 +419,8 @@ impl Timeline<'_> {
         let at = reader.place(file.value.name.at, "name");
         // One source above the limit is enough to report it.
         let has_room = self.resolved.traffic.len() as u64 <= limits::TRAFFIC_SOURCES.max;
-        let source = has_room.then(|| traffic::source(reader, file, self.names));
+        let rest_of_run = self.end.map(|end| end.since(time).max(SimDuration::from_nanos(1)));
+        let source = has_room.then(|| traffic::source(reader, file, self.names, self.client, rest_of_run));
         let Some((traffic, target)) = source.flatten() else {
             reader.leave_undefined(&file.value.name.value);
             return;

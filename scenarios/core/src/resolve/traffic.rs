@@ -1,11 +1,14 @@
 //! `traffic` in the timeline, and the `calls` of programs: senders, targets and client behaviour.
+use std::sync::Arc;
+
 use sim_core::kernel::SimDuration;
 use sim_core::model::TransportProtocol;
 use sim_core::model::setup::{ClientBehaviour, EntryCheck, Load, Origin, Spread, Traffic};
+use stacks::Client;
 
-use super::client_network;
 use super::names::PlaceNames;
 use super::reader::{HERE, Reader, number, position, positive, unit, word};
+use super::{client_network, rates};
 use crate::error::{Location, Problem};
 use crate::file::{self, CallFile, CheckFile, TextOrTable, TrafficFile, YamlText};
 use crate::units;
@@ -33,11 +36,14 @@ pub(super) struct TrafficTarget {
     pub(super) url_at: Option<Location>,
 }
 
-/// A traffic source of the timeline. The caller checks its name and target, because it knows all of them.
+/// A traffic source of the timeline. The caller checks its name and target, because it knows all of them. Without
+/// `for`, it lasts for `rest_of_run`.
 pub(super) fn source(
     reader: &mut Reader<'_>,
     file: &Spanned<TrafficFile>,
     names: &PlaceNames,
+    files: &Client<'_>,
+    rest_of_run: Option<SimDuration>,
 ) -> Option<(Traffic, TrafficTarget)> {
     let at = reader.place(file.at, HERE);
     let file = &file.value;
@@ -45,8 +51,19 @@ pub(super) fn source(
     let target = target(reader, &file.to, file.protocol.as_ref());
     let protocol = target.as_ref().map_or(TransportProtocol::Tcp, |target| target.protocol);
     let origin = origin(reader, file, names, &at);
-    let load = load(reader, file, &at);
-    let lasts = reader.given(&file.lasts, "for", Reader::positive_duration);
+    let curve = rates::curve(reader, file, files);
+    let load = load(reader, file, curve.as_ref().map(rates::shortest_interval), &at);
+    reader.extensions.rate_curves.extend(name.clone().zip(curve.map(Arc::new)));
+    let lasts = match &file.lasts {
+        Some(text) => reader.given(text, "for", Reader::positive_duration),
+        None => rest_of_run.or_else(|| {
+            reader.reject(
+                &at,
+                Problem::MissingKey("for"),
+                "write how long the source sends, such as `for: 30s`",
+            )
+        }),
+    };
     let TrafficFile { keep_alive, dns, timeout, connect_timeout, retries, .. } = file;
     let keys = ClientFile { keep_alive, dns, timeout, connect_timeout, retries };
     let client = client(reader, keys, protocol);
@@ -229,17 +246,23 @@ fn check_of(reader: &mut Reader<'_>, file: &Spanned<CheckFile>) -> EntryCheck {
     }
 }
 
-/// A rate, or users who wait for answers.
-fn load(reader: &mut Reader<'_>, file: &TrafficFile, at: &Location) -> Option<Load> {
-    let keys = [("rate", file.rate.is_some()), ("users", file.users.is_some())];
-    let help = "use `rate` for requests at a given rate, or `users` for clients that wait for each answer";
+/// A rate, or users who wait for answers. `peak_interval` is that of the source's `rates`.
+fn load(
+    reader: &mut Reader<'_>,
+    file: &TrafficFile,
+    peak_interval: Option<SimDuration>,
+    at: &Location,
+) -> Option<Load> {
+    let keys =
+        [("rate", file.rate.is_some()), ("rates", file.rates.is_some()), ("users", file.users.is_some())];
+    let help = "use `rate` for a constant rate, `rates` for one that varies, or `users` for clients that wait for each answer";
     reader.exactly_one(&keys, at, help)?;
-    if file.rate.is_some() { rate(reader, file) } else { users(reader, file, at) }
+    if file.users.is_some() { users(reader, file, at) } else { rate(reader, file, peak_interval) }
 }
 
 /// Requests that do not wait for earlier ones.
-fn rate(reader: &mut Reader<'_>, file: &TrafficFile) -> Option<Load> {
-    let interval = reader.given(&file.rate, "rate", unit(units::rate));
+fn rate(reader: &mut Reader<'_>, file: &TrafficFile, peak_interval: Option<SimDuration>) -> Option<Load> {
+    let interval = reader.given(&file.rate, "rate", unit(units::rate)).or(peak_interval);
     let pattern = word("arrival pattern", &[("constant", false), ("poisson", true)]);
     let is_poisson = reader.given(&file.arrivals, "arrivals", pattern);
     let interval = interval?;
@@ -267,7 +290,13 @@ fn check_keys(reader: &mut Reader<'_>, file: &TrafficFile, protocol: TransportPr
         ("check", check, inside, "it requires `through`"),
         ("check", check, is_udp && !inside, "a UDP port cannot be checked by connecting to it"),
         ("dns", position(&file.dns), !inside, "it requires `from`"),
-        ("arrivals", position(&file.arrivals), file.rate.is_none(), "it requires `rate`"),
+        (
+            "arrivals",
+            position(&file.arrivals),
+            file.rate.is_none() && file.rates.is_none(),
+            "it requires `rate`",
+        ),
+        ("repeat", position(&file.repeat), file.rates.is_none(), "it requires `rates`"),
         ("think", think, file.users.is_none(), "it requires `users`"),
         ("clients", clients, file.users.is_some(), "`users` already sets the number of clients"),
         ("clients", clients, inside, "with `from`, the tasks are the clients"),

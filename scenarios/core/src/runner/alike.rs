@@ -9,6 +9,7 @@ use sim_core::model::setup::TimelineEntry;
 use super::progress::{JudgingWatcher, RunState};
 use super::{NoRunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
+use crate::generated::FaultPlan;
 
 /// A scenario with its index in the list.
 type Indexed<'a> = (usize, &'a Scenario);
@@ -58,6 +59,9 @@ fn differ_only_in_timeline(left: &Scenario, right: &Scenario) -> bool {
         && zones.iter().eq(other.zones.iter())
         // Scripts are played again for each seed, on their own timeline.
         && other.extensions().shell.is_none()
+        // Failures are drawn for each seed, and a jump needs to know the next entry.
+        && [&left.setup, other].iter().all(|setup| FaultPlan::of(setup).is_none())
+        && other.extensions().fast_forward.is_none()
         && left.setup.extensions() == other.extensions()
         && (&left.expectations, left.is_cut_short) == (&right.expectations, right.is_cut_short)
 }

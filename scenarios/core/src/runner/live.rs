@@ -18,6 +18,7 @@ use stacks::Client;
 use super::progress::RunState;
 use super::{RunObserver, RunOptions, RunOutcome};
 use crate::cluster::Cluster;
+use crate::generated::FaultPlan;
 use crate::lab::{AppliedAction, Player, Wording};
 use crate::{Scenario, edit, known_images};
 
@@ -68,7 +69,9 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
     /// Plays one more script, and returns its lines. `None` if the scenario has to be read again with it, because it is
     /// not the last one or may change a known image.
     pub fn play(&mut self, at: SimTime, script: &str, client: &Client<'_>) -> Option<Vec<Exchange>> {
-        if at < self.player.last_script().0 {
+        let setup = &self.read.setup;
+        let refuses_scripts = FaultPlan::of(setup).is_some() || setup.extensions().fast_forward.is_some();
+        if refuses_scripts || at < self.player.last_script().0 {
             return None;
         }
         let mut script = script.to_owned();

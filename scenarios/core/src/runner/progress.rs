@@ -19,6 +19,7 @@ use crate::{Scenario, When};
 const SLICES: u64 = 200;
 /// A longer run has more slices, so that its progress shows.
 const SLICE_MAX: SimDuration = SimDuration::from_secs(600);
+const FAST_FORWARD_SLICE_MAX: SimDuration = SimDuration::from_secs(86_400);
 
 /// Observes nothing, and lets a long run omit repetitions.
 pub struct WithoutRepetitions;
@@ -58,9 +59,9 @@ pub(super) fn run_on(cluster: &mut Cluster, scenario: &Scenario) -> Vec<Judgemen
     state.judge.finish(scenario, recorder, simulation.view(), Locale::ENGLISH)
 }
 
-/// The number of events and requests so far.
+/// The number of events and requests that were simulated so far.
 pub fn work(simulation: &Simulation) -> u64 {
-    let requests = simulation.view().tallies().map(|(_, tally)| tally.total().sent);
+    let requests = simulation.view().tallies().map(|(_, tally)| tally.total().sent - tally.counted_in_bulk());
     simulation.events() + requests.sum::<u64>()
 }
 
@@ -88,7 +89,9 @@ impl<'a> ScenarioRun<'a> {
 
     pub(super) fn resume(state: RunState<'a>, observer: &'a mut dyn RunObserver) -> Self {
         let until = state.scenario.setup.until;
-        let slice = SimDuration::from_nanos((until.as_nanos() / SLICES).max(1)).min(SLICE_MAX);
+        let jumps = state.cluster.simulation().skipped_time().is_some();
+        let slice_max = if jumps { FAST_FORWARD_SLICE_MAX } else { SLICE_MAX };
+        let slice = SimDuration::from_nanos((until.as_nanos() / SLICES).max(1)).min(slice_max);
         ScenarioRun { state, slice, observer, facts_after_omission: None }
     }
 
@@ -165,6 +168,7 @@ impl<'a> RunState<'a> {
     /// Prepares a run of the scenario on a cluster that has not started.
     pub(super) fn on(mut cluster: Cluster, scenario: &'a Scenario, options: RunOptions) -> Self {
         let (simulation, recorder) = cluster.parts_mut();
+        simulation.allow_fast_forward();
         if options.check {
             simulation.check_invariants();
         }
@@ -284,7 +288,7 @@ fn hashed_times(scenario: &Scenario, every_second: bool) -> BTreeSet<SimTime> {
 }
 
 /// The times at which the run must stop for an expectation. Empty if it is only checked at the end.
-pub(super) fn named_times(when: When) -> Vec<SimTime> {
+pub(crate) fn named_times(when: When) -> Vec<SimTime> {
     match when {
         When::At(time) | When::By(time) => vec![time],
         When::Between(first, last)

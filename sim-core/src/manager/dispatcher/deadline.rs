@@ -3,7 +3,7 @@
 //! Each of ten thousand heartbeats per second postpones the end of a session. A timer that is set for an
 //! earlier instant is kept: when it fires too early, it is set again for the current deadline.
 use crate::kernel::queue::TimerId;
-use crate::kernel::{SimTime, StateDigest};
+use crate::kernel::{SimDuration, SimTime, StateDigest};
 use crate::manager::loops::Context;
 use crate::protocol::LoopTimer;
 
@@ -109,6 +109,12 @@ impl Deadline {
         }
         self.arm(timer, context);
         false
+    }
+
+    /// Moves the deadline along with its timer, which the caller postpones.
+    pub(super) fn postpone(&mut self, by: SimDuration) {
+        self.due = self.due.map(|due| due + by);
+        self.armed = self.armed.map(|(at, timer)| (at + by, timer));
     }
 
     /// Clears the deadline. Its timer stays and will find nothing to do.

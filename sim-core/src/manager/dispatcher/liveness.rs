@@ -66,6 +66,11 @@ impl Dispatcher {
         }
     }
 
+    /// Moves the end of each session along with its timer, which the caller postpones.
+    pub(crate) fn postpone_expiries(&mut self, by: SimDuration) {
+        self.nodes.iter_mut().for_each(|node| node.expiry.postpone(by));
+    }
+
     /// True if the heartbeat belongs to a valid session.
     pub(crate) fn serves(&self, heartbeat: &DueHeartbeat) -> bool {
         let registered = self.nodes.get(heartbeat.node);

@@ -91,6 +91,11 @@ impl LeaderLoops {
         self.loops.dispatcher.as_ref()
     }
 
+    /// See [`Dispatcher::postpone_expiries`].
+    pub(crate) fn postpone_expiries(&mut self, by: SimDuration) {
+        self.loops.dispatcher.iter_mut().for_each(|dispatcher| dispatcher.postpone_expiries(by));
+    }
+
     /// The dispatcher, for use after the leadership.
     pub(crate) fn into_dispatcher(self) -> Option<Dispatcher> {
         self.loops.dispatcher

@@ -61,6 +61,19 @@ pub struct Extensions {
     pub evaluates_checks: bool,
     #[doc(hidden)]
     pub initial_state: crate::model::initial_state::InitialState,
+    /// The rates that vary, by the name of their source. They replace the interval in its [`Load`](super::Load).
+    #[doc(hidden)]
+    pub rate_curves: BTreeMap<String, Arc<super::rate_curve::RateCurve>>,
+    /// Set if a run of the scenario jumps over the periods in which nothing changes. It has the times that no jump may span,
+    /// besides those of the timeline, in order.
+    #[doc(hidden)]
+    pub fast_forward: Option<Vec<crate::kernel::SimTime>>,
+    /// True if failure processes have made entries of the timeline.
+    #[doc(hidden)]
+    pub has_failure_processes: bool,
+    /// How the entries of the timeline that depend on the seed were made.
+    #[doc(hidden)]
+    pub generated: super::UserData,
 }
 
 impl Extensions {

@@ -77,14 +77,27 @@ impl LoadHistory {
         integral.latest.weighted_times += i128::from(change).wrapping_mul(now.as_nanos().into());
     }
 
-    /// The load between two times. Each must be the boundary of a step, or not before the latest change.
-    pub(super) fn between(&self, from: SimTime, to: SimTime, step: SimDuration) -> ServiceLoad {
+    /// The load between two times. Each must be the boundary of a step, or not before the latest change. `bulk` has the integrals
+    /// of the queued and the busy requests that were not simulated.
+    pub(super) fn between(
+        &self,
+        from: SimTime,
+        to: SimTime,
+        step: SimDuration,
+        bulk: [u128; 2],
+    ) -> ServiceLoad {
         let [queued, busy, capacity] =
             self.0.each_ref().map(|integral| integral.until(to, step) - integral.until(from, step));
         ServiceLoad {
-            queue_length: Ratio::of_wide(queued, to.since(from).as_nanos().into()).unwrap_or_default(),
-            utilization: Ratio::of_wide(busy, capacity),
+            queue_length: Ratio::of_wide(queued + bulk[0], to.since(from).as_nanos().into())
+                .unwrap_or_default(),
+            utilization: Ratio::of_wide((busy + bulk[1]).min(capacity), capacity),
         }
+    }
+
+    /// The integrals of the queued and the busy requests up to `now`.
+    pub(super) fn integrals(&self, now: SimTime, step: SimDuration) -> [u128; 2] {
+        [Quantity::Queued, Quantity::Busy].map(|quantity| self.0[quantity as usize].until(now, step))
     }
 
     /// Frees what only periods before `time` need.

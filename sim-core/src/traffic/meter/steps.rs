@@ -1,6 +1,7 @@
 //! The requests of each source and the load of each service, in steps of equal length.
 use std::sync::Arc;
 
+use super::bulk::{BulkPeriods, LoadIntegrals};
 use super::histogram::{Batch, LatencyHistogram};
 use super::load::{LoadHistory, Quantity, ServiceLoad};
 use crate::kernel::{SimDuration, SimTime, SortedMap};
@@ -80,11 +81,18 @@ pub(crate) struct TrafficSteps {
     loads: Vec<LoadHistory>,
     /// That number for each name of a service.
     services: SortedMap<Arc<str>, usize>,
+    pub(super) bulk: BulkPeriods,
 }
 
 impl TrafficSteps {
     pub(super) fn new(step: SimDuration) -> Self {
-        TrafficSteps { step, sources: Vec::new(), loads: Vec::new(), services: SortedMap::new() }
+        TrafficSteps {
+            step,
+            sources: Vec::new(),
+            loads: Vec::new(),
+            services: SortedMap::new(),
+            bulk: BulkPeriods::default(),
+        }
     }
 
     /// The step of a source that contains `time`. It is added if it is new.
@@ -136,6 +144,7 @@ impl TrafficSteps {
             sum.merge(&step.stats);
             sum.latency.add_batch(&step.batch);
         }
+        self.bulk.add_requests_to(&mut sum, source, &(from..to));
         sum
     }
 
@@ -143,8 +152,15 @@ impl TrafficSteps {
     pub(crate) fn load(&self, service: &str, from: SimTime, to: SimTime) -> ServiceLoad {
         self.services
             .get(service)
-            .map(|number| self.loads[*number].between(from, to, self.step))
+            .map(|number| {
+                self.loads[*number].between(from, to, self.step, self.bulk.load(*number, &(from..to)))
+            })
             .unwrap_or_default()
+    }
+
+    /// The load of all services from the start up to `now`, as far as it was simulated.
+    pub(super) fn load_integrals(&self, now: SimTime) -> LoadIntegrals {
+        self.loads.iter().map(|load| load.integrals(now, self.step)).collect()
     }
 }
 

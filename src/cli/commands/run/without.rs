@@ -1,6 +1,6 @@
 //! `swarm-sim run --without`: how a run that lacks some entries of the timeline differs from the full one.
 use reports::{Text, Tone, say};
-use scenarios::internal::{Difference, WithoutRepetitions, WrittenEntry, parse_without};
+use scenarios::internal::{Difference, EntryKind, WithoutRepetitions, WrittenEntry, parse_without};
 use scenarios::runner::{self, RunOptions};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::json;
@@ -75,9 +75,13 @@ pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
 fn find<'a>(name: EntryName, all: &'a [WrittenEntry], label: &str) -> Result<&'a WrittenEntry, CliError> {
     let (found, place): (Vec<_>, _) = match name {
         EntryName::Line(line) => {
-            (all.iter().filter(|entry| entry.lines.contains(&line)).collect(), format!("in line {line}"))
+            let written = all.iter().filter(|entry| entry.kind != EntryKind::Failure);
+            (written.filter(|entry| entry.lines.contains(&line)).collect(), format!("in line {line}"))
         }
-        EntryName::Time(at) => (all.iter().filter(|entry| entry.at == at).collect(), format!("at {at}")),
+        EntryName::Time(at) => {
+            let timed = all.iter().filter(|entry| entry.kind != EntryKind::Process);
+            (timed.filter(|entry| entry.at == at).collect(), format!("at {at}"))
+        }
     };
     let (count, candidates) = match found[..] {
         [entry] => return Ok(entry),

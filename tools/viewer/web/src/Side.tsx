@@ -9,7 +9,7 @@ import { SYSTEMS } from './kubernetes/data';
 import { Command, Words } from './missions/parts';
 import { roaming } from './roam';
 import { describe, type Fact, type Line, type Run, stepAt, valueAt } from './run';
-import { duration, isSeen, isStoryOpen, jump, mission, now, other, pick, picked, seconds, titleOf, veil, view, why } from './state';
+import { duration, isSeen, isStoryOpen, jump, mission, now, openIncident, other, pick, picked, seconds, titleOf, veil, view, why } from './state';
 import { Sign } from './symbols';
 import { promptHost } from './terminal/transcript';
 import { PlacementNote } from './views/Placement';
@@ -110,6 +110,24 @@ function Expectations({ run }: { run: Run }) {
   );
 }
 
+/** The incidents of a long run. Each opens its part of the run. */
+function Incidents({ run }: { run: Run }) {
+  const { incidents = [] } = run.data;
+  if (!incidents.length) return null;
+  return (
+    <details class="expectations incidents" open>
+      <summary class="soft">{t('page-incidents', { count: incidents.length })}</summary>
+      <ul>
+        {incidents.map(([start, end, sentence], place) => (
+          <li key={place}>
+            <button onClick={() => openIncident(start, end)}>{seconds(start, 1)}</button> {sentence}
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
 /** Everything that happened, past and future, with the present between them. */
 function Story({ run }: { run: Run }) {
   const filter = useSignal('');
@@ -150,6 +168,7 @@ function Story({ run }: { run: Run }) {
         <p class="soft summary">{t('page-summary', { end: seconds(run.end, 1), summary: run.data.summary.join(' ') })}</p>
       )}
       {!isCompared && <Expectations run={run} />}
+      {!isCompared && <Incidents run={run} />}
       <ol ref={list} {...roaming}>
         {remembered === -1 && forgotten}
         {place < 0 && all.length > 0 && <li class="here">{t('page-now')}</li>}

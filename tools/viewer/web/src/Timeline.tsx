@@ -1,10 +1,18 @@
 /** The time axis with its buttons. */
 import type { Run } from './run';
-import { faster, hop, isSeen, jump, now, percent, picked, play, playing, range, seconds, shownCauses, speed, zoom } from './state';
+import { DAY, faster, hop, isSeen, jump, now, percent, picked, play, playing, range, seconds, shownCauses, speed, timeOfDay, zoom } from './state';
 import { Icon, Sign } from './symbols';
 import { t } from './words';
 
-const UNITS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21600, 86400];
+const UNITS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21600, ...[1, 2, 5, 10, 30, 60, 100, 365, 3650].map((days) => days * 86400)];
+
+/** The label of a tick: its seconds or, beyond the first day, its day or its time of day. */
+function tickLabel(tick: number, unit: number, to: number): string {
+  if (to <= DAY) return String(Number(tick.toFixed(1)));
+  const time = Math.round(tick * 1e6);
+  if (time % DAY === 0) return `${time / DAY}d`;
+  return timeOfDay(time).slice(unit < 1 ? 3 : 0, unit < 1 ? 10 : unit < 60 ? 8 : 5);
+}
 
 function Buttons({ run }: { run: Run }) {
   const isZoomed = range.value[1] - range.value[0] < run.end;
@@ -32,7 +40,7 @@ function Buttons({ run }: { run: Run }) {
 export function Axis({ run }: { run: Run }) {
   const [from, to] = range.value;
   const width = (to - from) / 1e6;
-  const unit = UNITS.find((one) => width / one <= (innerWidth > 900 ? 12 : 6)) ?? 86400;
+  const unit = UNITS.find((one) => width / one <= (innerWidth > 900 ? 12 : 6)) ?? width;
   const ticks: number[] = [];
   for (let tick = Math.ceil(from / 1e6 / unit - 1e-6); tick * unit <= to / 1e6 + 1e-6; tick++) ticks.push(tick * unit);
   const drag = (event: PointerEvent): void => {
@@ -63,7 +71,7 @@ export function Axis({ run }: { run: Run }) {
         <i class="base" />
         {ticks.map((tick) => (
           <span key={tick} class={`tick${tick * 1e6 >= to ? ' end' : tick * 1e6 <= from ? ' begin' : ''}`} style={{ left: `${percent(tick * 1e6)}%` }}>
-            {Number(tick.toFixed(1))}
+            {tickLabel(tick, unit, to)}
           </span>
         ))}
         {run.story

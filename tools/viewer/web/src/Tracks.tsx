@@ -4,7 +4,7 @@ import { Fragment } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { Chart, type Series } from './Chart';
 import { hueOf, LOOKS } from './Cluster';
-import { Phase, type Steps } from './data';
+import { endOfRow, Phase, type Steps } from './data';
 import { kubernetesRows } from './kubernetes/tracks';
 import { Latency } from './Latency';
 import { roaming } from './roam';
@@ -191,12 +191,13 @@ function Requests({ run, source }: { run: Run; source: number }) {
   const second = useComputed(() => Math.floor(now.value / 1e6)).value;
   const charts = useMemo(() => {
     const seconds = data?.seconds ?? [];
+    const endOf = (begin = 0): number => (data ? endOfRow(data, begin) : begin);
     const times = seconds.flatMap(([begin = 0], place) => {
-      const end = begin + 1;
+      const end = endOf(begin);
       return seconds[place + 1]?.[0] === end ? [begin * 1e6] : [begin * 1e6, end * 1e6];
     });
     const values = (of: (second: number[]) => number): number[] =>
-      seconds.flatMap((one, place) => (seconds[place + 1]?.[0] === (one[0] ?? 0) + 1 ? [of(one)] : [of(one), 0]));
+      seconds.flatMap((one, place) => (seconds[place + 1]?.[0] === endOf(one[0]) ? [of(one)] : [of(one), 0]));
     const lost = (one: number[]): number => one.slice(2).reduce((sum, count) => sum + count, 0);
     const series: Series[] = [
       { color: 'line', values: values((one) => one[1] ?? 0) },
@@ -207,7 +208,7 @@ function Requests({ run, source }: { run: Run; source: number }) {
   if (!data) return null;
   const numbers = data.seconds[stepAt(data.seconds as [number][], second)];
   const [begin, sent = 0, ...lost] = numbers ?? [];
-  const isNow = begin === second;
+  const isNow = begin !== undefined && second < endOfRow(data, begin);
   const causes = lost.flatMap((count, cause) => (count ? [t('page-lost-by', { count, cause: data.causes[cause] ?? '' })] : []));
   const failed = isNow ? lost.reduce((sum, count) => sum + count, 0) : 0;
   const note = failed ? causes.join(', ') : t('page-requests-to', { to: data.to });

@@ -46,6 +46,8 @@ export interface RunData {
   outline?: Outline;
   /** What the run cost the users of its services. */
   summary: string[];
+  /** Only of a long run: the start, end and sentence of its incidents, the worst first. */
+  incidents?: [number, number, string][];
   headlines: Steps<[string]>;
   /** Time since the fact before, distance to the cause, subject, phrase, line of the story. */
   facts: [number, number, string, number, number?][];
@@ -62,8 +64,26 @@ export interface RunData {
   backends: [number, number, boolean, number[] | null][] | null;
   loops: LoopData;
   placements: PlacementData | null;
-  traffic: { name: string; to: string; is_call?: boolean; causes: string[]; seconds: number[][]; latency?: LatencyData | null; omitted?: Omitted }[];
+  traffic: SourceData[];
   losses: { source: string; first_sent_ns: number; last_sent_ns: number; because: string | null; saved_by: string | null }[];
+}
+
+export interface SourceData {
+  name: string;
+  to: string;
+  is_call?: boolean;
+  causes: string[];
+  /** For each second: its number, the requests sent in it, and those lost by cause. */
+  seconds: number[][];
+  /** Where a row of `seconds` stands for a steady period: the second at which that ends, by the second of the row. */
+  ends?: Record<number, number>;
+  latency?: LatencyData | null;
+  omitted?: Omitted;
+}
+
+/** The second at which the row of a second ends. */
+export function endOfRow(source: SourceData, begin: number): number {
+  return source.ends?.[begin] ?? begin + 1;
 }
 
 export interface LatencyData {

@@ -1,6 +1,6 @@
 /** What the page shows now. Components read these signals and are drawn again when one of them changes. */
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { Entry } from './data';
+import { endOfRow, type Entry } from './data';
 import { type Fact, type Line, type Run, stepAt } from './run';
 import { t } from './words';
 
@@ -115,6 +115,16 @@ export function zoomToStory(): void {
   const width = Math.max(STORY_MIN, (last - first) * 1.25);
   const start = Math.max(0, Math.min(first - width / 10, shown.end - width));
   range.value = width * 4 < shown.end ? [start, start + width] : [0, Math.max(1, shown.end)];
+}
+
+/** Goes to the start of an incident, and lets the axis show only that. */
+export function openIncident(start: number, end: number): void {
+  const width = Math.max(STORY_MIN, (end - start) * 1.25);
+  const from = Math.max(0, start - width / 10);
+  batch(() => {
+    range.value = [from, Math.min(from + width, run.value?.end ?? 0)];
+    jump(start);
+  });
 }
 
 /** The same run, with more time. A zoom stays as it is. */
@@ -238,15 +248,24 @@ export function headline(shown: Run, time: number): string {
   let [sent, lost] = [0, 0];
   for (const source of shown.data.traffic.filter((one) => !one.is_call)) {
     const second = source.seconds[stepAt(source.seconds as [number][], Math.floor(time / 1_000_000))];
-    if (second?.[0] !== Math.floor(time / 1_000_000)) continue;
+    if (second?.[0] === undefined || time / 1_000_000 >= endOfRow(source, second[0])) continue;
     sent += second[1] ?? 0;
     lost += second.slice(2).reduce((sum, count) => sum + count, 0);
   }
   return lost ? `${said} ${t('page-requests-failed', { lost, sent })}` : said;
 }
 
-/** `42.0 s`, or with three decimals where the moment is exact. */
+/** A day in microseconds. */
+export const DAY = 86_400e6;
+
+/** `03:12:07.912` for a time on any day. */
+export function timeOfDay(time: number): string {
+  return new Date(Math.floor(time / 1_000)).toISOString().slice(11, 23);
+}
+
+/** `42.0 s`, or with three decimals where the moment is exact. From one day on: `41d 03:12:07`. */
 export function seconds(time: number, digits = 3): string {
+  if (time >= DAY) return `${Math.floor(time / DAY)}d ${timeOfDay(time).slice(0, digits === 3 ? 12 : 8)}`;
   const text = (Math.floor(time / 1_000) / 1_000).toFixed(digits);
   return `${text} s`;
 }

@@ -1,0 +1,204 @@
+//! The report of a long run, such as a year of random failures. Its story would fill pages, so it has totals and the worst incidents.
+mod incident;
+mod quorum;
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+use sim_core::Recording;
+use sim_core::internal::Faults;
+use sim_core::internal::measure::Ratio;
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::Setup;
+
+pub use self::incident::{IncidentReport, entry_of_incident};
+pub use self::quorum::Leadership;
+use crate::incidents::{Incident, incidents};
+use crate::locale::Locale;
+use crate::overview::{ServiceRow, latency_cells};
+use crate::table::Table;
+use crate::text::{ReportStyle, Text, Tone, on_one_line};
+use crate::time::{DAY, as_argument};
+use crate::{Run, say};
+
+/// The most rows of each table without `--details`.
+const SERVICES_MAX: usize = 10;
+const CAUSES_MAX: usize = 8;
+const INCIDENTS_MAX: usize = 5;
+
+/// True for the set-up of a long run: one with failure processes, or with fast-forward over a day or more.
+#[must_use]
+pub fn is_long_run(setup: &Setup) -> bool {
+    let extensions = setup.extensions();
+    extensions.has_failure_processes
+        || extensions.fast_forward.is_some() && setup.until >= SimTime::ZERO + DAY
+}
+
+/// What incidents have cost together.
+#[derive(Default)]
+struct Total {
+    incidents: u64,
+    /// Of each incident, the longest downtime of any service counts.
+    downtime: SimDuration,
+    /// The requests that were not answered in time.
+    requests: u64,
+    loses_data: bool,
+}
+
+/// The sections about services, managers, causes and incidents.
+pub(crate) fn long_run_text(run: &Run<'_>, style: ReportStyle) -> Text {
+    let locale = style.locale;
+    let incidents = incidents(run, &[], locale);
+    let mut services = ServiceRow::all(run, &incidents);
+    services.retain(ServiceRow::is_worth_a_row);
+    let mut text = Text::new();
+    let length = locale.rounded_span(run.recording.ended.since(SimTime::ZERO));
+    text.section(&say!(locale, "long-availability", length, faults = fault_count(run.recording)));
+    if !services.is_empty() {
+        text.append(services_table(&services, style).to_text());
+        text.end_line();
+    }
+    for sentence in Leadership::of(run.recording).sentences(locale) {
+        text.line(Tone::Plain, format!("  {sentence}"));
+    }
+    if incidents.is_empty() {
+        text.line(Tone::Plain, format!("  {}", say!(locale, "long-no-incident")));
+    } else {
+        text.section(&say!(locale, "long-causes"));
+        text.append(causes_table(&incidents, style).to_text());
+        text.section(&say!(locale, "long-worst", count = incidents.len()));
+        text.append(incidents_table(&incidents, style).to_text());
+        text.line(
+            Tone::Faint,
+            format!("  {}", say!(locale, "long-open", at = as_argument(incidents[0].period.start))),
+        );
+    }
+    text.end_line();
+    text.line(Tone::Faint, say!(locale, "long-one-sample"));
+    text
+}
+
+/// The figures that only the report of a long run has.
+pub(crate) fn long_run_json(run: &Run<'_>, incidents: &[Incident]) -> Value {
+    let cause = |(cause, total): (&str, Total)| {
+        json!({
+            "cause": cause, "incidents": total.incidents, "downtime_ns": total.downtime.as_nanos(),
+            "requests_not_in_time": total.requests,
+        })
+    };
+    let leadership = Leadership::of(run.recording);
+    json!({
+        "faults": fault_count(run.recording),
+        "quorum_losses": leadership.quorum_losses.len(),
+        "without_quorum_ns": leadership.without_quorum().as_nanos(),
+        "without_leader_ns": leadership.without_leader.as_nanos(),
+        "causes": by_cause(incidents).into_iter().map(cause).collect::<Value>(),
+    })
+}
+
+/// The sentence that says how much of a run was not simulated. None for an exact run.
+pub(crate) fn fast_forward_sentence(run: &Run<'_>, locale: Locale) -> Option<String> {
+    let skipped = run.view.skipped_time(run.recording.ended)?;
+    let share = Ratio::of(skipped.as_nanos(), run.recording.ended.as_nanos()).unwrap_or_default();
+    Some(say!(locale, "long-fast-forward", share = share.percent_text()))
+}
+
+/// The number of times at which a fault began.
+fn fault_count(recording: &Recording) -> usize {
+    let times = recording.census.faults().all().chunk_by(|first, second| first.time == second.time);
+    times.filter(|faults| faults.iter().any(|fault| !fault.kind.is_repair())).count()
+}
+
+fn services_table(services: &[ServiceRow], style: ReportStyle) -> Table {
+    let locale = style.locale;
+    let has_users = services.iter().any(ServiceRow::has_users);
+    let titles =
+        ["column-service", "column-availability", "column-downtime", "column-outages", "column-longest"];
+    let mut header = titles.map(|key| say!(locale, key)).to_vec();
+    if has_users {
+        header.extend([say!(locale, "column-lost"), "p50".to_owned(), "p99".to_owned()]);
+    }
+    let columns = header.len();
+    let mut table = Table::with_header(header).indent(2).align_right(2..columns);
+    let shown = services.len().min(style.limit(SERVICES_MAX));
+    for row in &services[..shown] {
+        let impact = &row.impact;
+        let longest = impact.outages.iter().map(|outage| outage.end.since(outage.start)).max();
+        let mut cells = vec![
+            (Tone::Plain, on_one_line(&impact.name)),
+            row.availability_cell(locale),
+            (Tone::Plain, span_cell(impact.unavailable_time(), locale)),
+            (Tone::Plain, impact.outages.len().to_string()),
+            (Tone::Plain, span_cell(longest.unwrap_or_default(), locale)),
+        ];
+        if has_users {
+            let lost = if row.has_users() { impact.requests().harmed().to_string() } else { "-".to_owned() };
+            cells.push((Tone::Plain, lost));
+            cells.extend(latency_cells(row, locale));
+        }
+        table.toned_row(cells);
+    }
+    add_rest(&mut table, services.len() - shown, locale);
+    table
+}
+
+fn causes_table(incidents: &[Incident], style: ReportStyle) -> Table {
+    let locale = style.locale;
+    let causes = by_cause(incidents);
+    let has_requests = causes.iter().any(|(_, total)| total.requests > 0);
+    let mut header =
+        ["column-cause", "column-incidents", "column-downtime"].map(|key| say!(locale, key)).to_vec();
+    header.extend(has_requests.then(|| say!(locale, "column-lost")));
+    let mut table = Table::with_header(header).indent(2).align_right(1..4);
+    let shown = causes.len().min(style.limit(CAUSES_MAX));
+    for (cause, total) in &causes[..shown] {
+        let cells = [on_one_line(cause), total.incidents.to_string(), span_cell(total.downtime, locale)];
+        table.row(cells.into_iter().chain(has_requests.then(|| total.requests.to_string())));
+    }
+    add_rest(&mut table, causes.len() - shown, locale);
+    table
+}
+
+fn incidents_table(incidents: &[Incident], style: ReportStyle) -> Table {
+    let locale = style.locale;
+    let header = ["column-began", "column-cause", "column-cost"].map(|key| say!(locale, key));
+    let mut table = Table::with_header(header).indent(2);
+    let shown = incidents.len().min(style.limit(INCIDENTS_MAX));
+    for incident in &incidents[..shown] {
+        let cells = [
+            locale.day_and_minute(incident.period.start),
+            incident.cause.clone(),
+            incident.cost_text(locale),
+        ];
+        table.row(cells.map(|cell| on_one_line(&cell)));
+    }
+    add_rest(&mut table, incidents.len() - shown, locale);
+    table
+}
+
+fn add_rest(table: &mut Table, count: usize, locale: Locale) {
+    if count > 0 {
+        table.line(format!("  {}", say!(locale, "long-more", count)));
+    }
+}
+
+fn span_cell(span: SimDuration, locale: Locale) -> String {
+    if span.is_zero() { "-".to_owned() } else { locale.rounded_span(span) }
+}
+
+/// The totals of the incidents that have the same cause at different times, the worst first.
+fn by_cause(incidents: &[Incident]) -> Vec<(&str, Total)> {
+    let mut totals = BTreeMap::<&str, Total>::new();
+    for Incident { cause, cost, .. } in incidents {
+        let total = totals.entry(cause).or_default();
+        let longest = cost.downtime.values().chain(cost.failed_starts.values()).max();
+        total.incidents += 1;
+        total.downtime = total.downtime + longest.copied().unwrap_or_default();
+        total.requests += cost.requests.harmed();
+        total.loses_data |= !cost.lost_data.is_empty();
+    }
+    let mut totals: Vec<_> = totals.into_iter().collect();
+    totals.sort_by_key(|(_, total)| Reverse((total.loses_data, total.requests, total.downtime)));
+    totals
+}

@@ -1,0 +1,290 @@
+//! Fast-forward against exact runs with the same failures, and against theory.
+//!
+//! With `--nocapture` and all cases, the tests print the errors that the manual gives.
+use std::collections::BTreeMap;
+
+use reports::internal::Leadership;
+use scenarios::runner::{NoRunObserver, RunOptions, RunOutcome, run};
+use scenarios::{Scenario, ScenarioOptions, library};
+use sim_core::kernel::{SimDuration, Stream};
+use sim_core::model::setup::UserData;
+
+const TIMES: [&str; 3] = ["time_to_detect_ns", "time_to_lead_ns", "time_to_heal_ns"];
+
+fn parse(text: &str, seed: u64, fast_forward: bool) -> Result<Scenario, scenarios::ScenarioErrors> {
+    let sets = vec![("settings.fast_forward".to_owned(), fast_forward.to_string())];
+    Scenario::parse(text, "test", &ScenarioOptions { seed: Some(seed), sets, until: None })
+}
+
+fn outcome(text: &str, seed: u64, fast_forward: bool) -> RunOutcome {
+    let scenario = parse(text, seed, fast_forward).unwrap_or_else(|errors| panic!("{errors}\n{text}"));
+    run(&scenario, RunOptions::default(), &mut NoRunObserver)
+}
+
+fn seconds(span: SimDuration) -> f64 {
+    span.as_nanos() as f64 / 1e9
+}
+
+/// Twelve hours of a cluster with some kinds of failures, and users of a service that calls another one.
+fn generated(seed: u64) -> String {
+    let mut random = Stream::named(seed, "scenario");
+    let mut one_of = |options: &[&'static str]| options[random.below(options.len() as u64) as usize];
+    let faults =
+        ["stop: all", "kill: all", "freeze: all", "cut: [all, all]", "crash: managers", "disk_full: workers"];
+    format!(
+        "name: generated
+cluster: {{ managers: {managers}, workers: {workers}, settings: {{ heartbeat: {heartbeat} }} }}
+images:
+  web: {{ server: {{ takes: {{ exponential: 40ms }}, at_once: 2, calls: [\"db:5432\"] }} }}
+  db: {{ server: {{ listens_after: 8s }} }}
+timeline:
+  - at: 0s
+    docker:
+      - network create -d overlay net
+      - service create --name db --network net {pinned} db
+      - service create --name web --network net --replicas {replicas} -p 80:80 web
+  - {{ at: 60s, traffic: {{ name: users, to: \"web:80\", through: all, {load}, {client} }} }}
+  - {{ at: 2h, every: 4h, docker: service update --detach --force web }}
+failures:
+  - {{ fault: {{ crash: all }}, between: {{ exponential: 8h }}, repair: {{ uniform: [5m, 40m] }} }}
+  - {{ fault: {{ {fault} }}, between: {{ exponential: 12h }}, repair: {{ exponential: 20m }} }}
+until: 12h",
+        managers = one_of(&["1", "3", "3", "5"]),
+        workers = one_of(&["2", "3", "4"]),
+        heartbeat = one_of(&["2s", "5s", "5s", "20s"]),
+        pinned = one_of(&["", "", "--constraint node.hostname==worker-1"]),
+        replicas = one_of(&["1", "2", "4"]),
+        load = one_of(&[
+            "rate: 3/s",
+            "rate: 3/s, arrivals: poisson",
+            "users: 6, think: { exponential: 2s }",
+            "rates: [{ at: 0s, rate: 1/s }, { at: 2h, rate: 6/s }], repeat: 4h",
+        ]),
+        client = one_of(&["check: {}", "check: {}, keep_alive: true", "retries: 1", "retries: 0"]),
+        fault = one_of(&faults),
+    )
+}
+
+/// What some runs have measured together.
+#[derive(Default)]
+struct Sample {
+    /// The values of each of [`TIMES`], in seconds.
+    times: BTreeMap<&'static str, Vec<f64>>,
+    totals: BTreeMap<&'static str, f64>,
+}
+
+impl Sample {
+    fn add(&mut self, outcome: &RunOutcome) {
+        for measurement in &outcome.recording.measurements {
+            if let Some(nanos) = measurement.value.filter(|_| TIMES.contains(&measurement.kind().name)) {
+                self.times.entry(measurement.kind().name).or_default().push(nanos as f64 / 1e9);
+            }
+        }
+        let mut add = |name, value: f64| *self.totals.entry(name).or_default() += value;
+        for impact in outcome.recording.impact() {
+            add("downtime", seconds(impact.downtime()));
+            add("requests", impact.requests().total() as f64);
+            add("lost requests", impact.requests().harmed() as f64);
+        }
+        for (name, percentile) in [("median latency", 50), ("90th percentile of latency", 90)] {
+            add(name, outcome.recording.tallies[0].latency(percentile).map_or(0.0, seconds));
+        }
+    }
+}
+
+/// The Kolmogorov-Smirnov distance of two samples, and the one that equal distributions exceed in one of a thousand cases.
+fn distance(left: &[f64], right: &[f64]) -> (f64, f64) {
+    let share = |sample: &[f64], limit: f64| {
+        sample.iter().filter(|value| **value <= limit).count() as f64 / sample.len() as f64
+    };
+    let gaps = left.iter().chain(right).map(|limit| (share(left, *limit) - share(right, *limit)).abs());
+    (gaps.fold(0.0, f64::max), 1.95 * (1.0 / left.len() as f64 + 1.0 / right.len() as f64).sqrt())
+}
+
+fn median(values: &[f64]) -> f64 {
+    let mut values = values.to_vec();
+    values.sort_by(f64::total_cmp);
+    values[values.len() / 2]
+}
+
+#[test]
+fn it_agrees_with_exact_runs_that_have_the_same_failures() {
+    let [mut exact, mut fast, mut reseeded] = [(); 3].map(|()| Sample::default());
+    let mut events = [0, 0];
+    for seed in effort::sample(0..if effort::runs_all() { 100 } else { 30 }) {
+        let text = generated(seed);
+        let outcomes = [false, true].map(|fast_forward| outcome(&text, seed, fast_forward));
+        exact.add(&outcomes[0]);
+        fast.add(&outcomes[1]);
+        events = [0, 1].map(|side| events[side] + outcomes[side].simulation.events());
+        if effort::runs_all() {
+            // The same failures with other delays and timers show how much two exact runs differ.
+            let mut other =
+                Scenario { seed: seed + 1_000, ..parse(&text, seed, false).expect("it is valid") };
+            other.setup.extensions_mut().generated = UserData::default();
+            reseeded.add(&run(&other, RunOptions::default(), &mut NoRunObserver));
+        }
+    }
+    assert!(events[1] < events[0] / 2, "it jumps: {events:?}");
+    for name in TIMES {
+        let (exact, fast) = (&exact.times[name], &fast.times[name]);
+        let (distance, critical) = distance(exact, fast);
+        let medians = format!("{:.2} s and {:.2} s", median(exact), median(fast));
+        println!(
+            "{name}: {} and {} values, medians {medians}, distance {distance:.3}",
+            exact.len(),
+            fast.len()
+        );
+        assert!(distance < critical, "{name}");
+    }
+    for (name, total) in &exact.totals {
+        let error =
+            |other: &Sample| other.totals.get(name).map_or(f64::NAN, |other| 100.0 * (other / total - 1.0));
+        println!(
+            "{name}: {total:.3}, with fast-forward {:+.2} %, with other timers {:+.2} %",
+            error(&fast),
+            error(&reseeded)
+        );
+        assert!(error(&fast).abs() < if effort::runs_all() { 3.0 } else { 10.0 }, "{name}");
+    }
+}
+
+/// Asserts that the mean of some runs is within four standard errors of what theory says.
+#[track_caller]
+fn assert_mean(what: &str, values: &[f64], expected: f64) {
+    let count = values.len() as f64;
+    let mean = values.iter().sum::<f64>() / count;
+    let error =
+        (values.iter().map(|value| (value - mean).powi(2)).sum::<f64>() / (count - 1.0) / count).sqrt();
+    println!(
+        "{what}: {:.3} % with a standard error of {:.3}, in theory {:.3} %",
+        100.0 * mean,
+        100.0 * error,
+        100.0 * expected
+    );
+    assert!((mean - expected).abs() < 4.0 * error && error < 0.15 * expected, "{what}");
+}
+
+fn seeds() -> std::ops::Range<u64> {
+    0..if effort::runs_all() { 200 } else { 12 }
+}
+
+#[test]
+fn a_pinned_replica_is_down_for_mttr_of_mtbf_plus_mttr() {
+    let text = "name: pinned
+cluster: { managers: 1, workers: 1 }
+timeline: [{ at: 0s, docker: service create --name db --constraint node.role==worker db }]
+failures: [{ fault: { crash: workers }, between: { weibull: { mean: 9d, shape: 1.5 } }, repair: { exponential: 1d } }]
+until: 365d";
+    let unavailable =
+        |seed| 1.0 - outcome(text, seed, true).recording.impact()[0].availability().expect("it ran").to_f64();
+    assert_mean("a pinned replica is down", &seeds().map(unavailable).collect::<Vec<_>>(), 0.1);
+}
+
+#[test]
+fn a_swarm_lacks_a_leader_while_fewer_than_k_of_n_managers_are_up() {
+    let (down, up) = (0.25_f64, 0.75_f64);
+    let of_three = down.powi(3) + 3.0 * down.powi(2) * up;
+    let of_five = down.powi(5) + 5.0 * down.powi(4) * up + 10.0 * down.powi(3) * up.powi(2);
+    for (managers, expected) in [(3, of_three), (5, of_five)] {
+        let text = format!(
+            "name: quorum
+cluster: {{ managers: {managers} }}
+failures: [{{ fault: {{ crash: managers }}, between: {{ exponential: 3d }}, repair: 1d }}]
+until: 100d"
+        );
+        let mut shares = Vec::new();
+        for seed in seeds() {
+            let leadership = Leadership::of(&outcome(&text, seed, true).recording);
+            // One comes from the elections of the run, the other from its faults.
+            let [without_leader, without_quorum] =
+                [leadership.without_leader, leadership.without_quorum()].map(seconds);
+            assert!(
+                (0.0..3_600.0).contains(&(without_leader - without_quorum)),
+                "seed {seed}: {leadership:?}"
+            );
+            shares.push(without_leader / (100.0 * 86_400.0));
+        }
+        assert_mean(&format!("{managers} managers have no leader"), &shares, expected);
+    }
+}
+
+#[test]
+fn long_timers_fire_as_in_an_exact_run() {
+    let text = "name: timers
+cluster: { managers: 1, workers: 2 }
+images:
+  leaky: { memory: { start: 100M, grows: 100M/h } }
+  private: { token_lasts: 5h, cached: none }
+  tired: { health: { until: 7h, interval: 30s } }
+timeline:
+  - { at: 0s, docker: service create -d --name leaky --constraint node.role==manager --limit-memory 500m leaky }
+  - { at: 0s, docker: service create -d --name tired --constraint node.role==manager tired }
+  - { at: 0s, docker: service create -d --name agent --mode global app }
+  - { at: 0s, docker: service create -d --name private --with-registry-auth --restart-max-attempts 1 --constraint node.hostname==worker-2 --replicas 0 private }
+  - { at: 1h, fault: { crash: worker-1 } }
+  - { at: 6h, docker: service scale -d private=1 }
+until: 26h";
+    let tasks = |fast_forward| {
+        let outcome = outcome(text, 1, fast_forward);
+        let objects = &outcome.recording.census;
+        let tasks = objects.tasks().map(|(id, task)| format!("{} {:?}", objects.task_name(id), task.state));
+        (tasks.collect::<Vec<_>>(), outcome.simulation.skipped_time())
+    };
+    let ((exact, _), (fast, skipped)) = (tasks(false), tasks(true));
+    assert_eq!(fast, exact);
+    assert!(skipped > Some(SimDuration::from_secs(22 * 3_600)), "{skipped:?}");
+    for state in ["Orphaned", "Rejected", "Failed"] {
+        assert!(exact.iter().any(|task| task.ends_with(state)), "no task is {state}: {exact:?}");
+    }
+}
+
+#[test]
+fn certificates_are_renewed_and_those_of_a_host_that_is_off_expire() {
+    let text = "name: certificates
+cluster: { managers: 3, workers: 2 }
+timeline: [{ at: 1d, fault: { crash: worker-1, for: 200d } }, { at: 2d, fault: { crash: worker-2, for: 20d } }]
+until: 365d
+expect:
+  - { at: 365d, node: worker-1, status: Down }
+  - { always: [23d, 365d], cluster: { ready: 4 } }";
+    let outcome = outcome(text, 1, true);
+    assert!(outcome.passed(), "{:?}", outcome.judgements);
+}
+
+#[test]
+fn an_overloaded_service_is_simulated_request_by_request() {
+    let text = "name: overload
+cluster: { managers: 1 }
+images: { web: { server: { takes: { exponential: 100ms }, at_once: 1, queue: 20 } } }
+timeline:
+  - { at: 0s, docker: service create --name web -p 80:80 web }
+  - at: 10s
+    traffic:
+      name: users
+      to: web:80
+      through: all
+      arrivals: poisson
+      rates: [{ at: 0s, rate: 1/s }, { at: 4h, rate: 1/s }, { at: 5h, rate: 14/s }, { at: 6h, rate: 1/s }]
+until: 12h";
+    let [exact, fast] = [false, true].map(|fast_forward| outcome(text, 1, fast_forward).recording);
+    let [lost, lost_fast] = [&exact, &fast].map(|recording| recording.impact()[0].requests().harmed());
+    assert!(lost > 1_000 && lost.abs_diff(lost_fast) < lost / 10, "{lost_fast} instead of {lost}");
+    assert!(fast.tallies[0].counted_in_bulk() > 20_000);
+}
+
+#[test]
+fn the_expectations_of_the_library_hold_with_it() {
+    for name in effort::sample(library::short_runs()) {
+        // Scripts cannot be combined with it.
+        let Ok(scenario) = parse(library::text(name).expect("the library has it"), 0, true) else { continue };
+        let seed = Scenario::parse(
+            library::text(name).expect("the library has it"),
+            name,
+            &ScenarioOptions::default(),
+        );
+        let scenario = Scenario { seed: seed.expect("it is valid").seed, ..scenario };
+        let outcome = run(&scenario, RunOptions::default(), &mut NoRunObserver);
+        assert!(outcome.passed(), "{name}: {:?}", outcome.judgements);
+    }
+}

@@ -1,0 +1,119 @@
+//! Long runs: their report, one incident in `why`, and what `sweep` and `compare` say about many of them.
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use expect_test::expect_file;
+use serde_json::Value;
+
+use crate::common::{folder, run};
+
+const MONTH: &str = r#"name: month
+params: { replicas: 1 }
+cluster: { managers: 3, workers: 2, settings: { ties: seeded } }
+timeline:
+  - { at: 0s, docker: "service create --name web --replicas ${replicas} -p 80:80 nginx" }
+  - { at: 0s, docker: "service create --name db --constraint node.hostname==worker-1 db" }
+  - { at: 30s, traffic: { name: users, to: "web:80", through: all, check: {}, rate: 2/s } }
+failures:
+  - { fault: { crash: all }, between: { exponential: 10d }, repair: { uniform: [1h, 1d] } }
+until: 30d
+expect:
+  - { service: web, availability: { min: 99.99% } }
+"#;
+
+fn with_scenario(name: &str) -> PathBuf {
+    let folder = folder(name);
+    fs::write(folder.join("month.yaml"), MONTH).expect("it can be written");
+    folder
+}
+
+fn transcript(folder: &Path, lines: &[&str]) -> String {
+    let section = |line: &&str| {
+        let ran = run(folder, &line.split(' ').collect::<Vec<_>>());
+        format!("$ swarm-sim {line}\n{}{}exit code {}\n\n", ran.stdout, ran.stderr, ran.code)
+    };
+    lines.iter().map(section).collect()
+}
+
+fn json(folder: &Path, line: &str) -> Value {
+    let ran = run(folder, &format!("{line} --format json").split(' ').collect::<Vec<_>>());
+    serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}{}", ran.stdout, ran.stderr))
+}
+
+#[test]
+fn a_report_has_totals_and_why_tells_one_incident() {
+    let lines = [
+        "run month.yaml",
+        "run month.yaml --lang ko",
+        "why month.yaml incident",
+        "why month.yaml incident --at 31d",
+        "why month.yaml incident --until 1m",
+    ];
+    expect_file!["../testdata/long-runs/report.txt"]
+        .assert_eq(&transcript(&with_scenario("long-report"), &lines));
+}
+
+#[test]
+fn many_runs_give_confidence_intervals_and_say_when_outages_were_too_few() {
+    let lines = [
+        "sweep month.yaml --seeds 0..8 --vary replicas=1,2 --out results",
+        "compare month.yaml replicas=2 --seeds 0..8",
+    ];
+    expect_file!["../testdata/long-runs/many.txt"]
+        .assert_eq(&transcript(&with_scenario("long-sweep"), &lines));
+}
+
+#[test]
+fn the_causes_add_up_to_the_totals_and_the_worst_goes_away_without_its_failure() {
+    let folder = with_scenario("long-totals");
+    let report = json(&folder, "run month.yaml");
+    let sum = |list: &Value, pointer: &str| -> u64 {
+        list.as_array().expect("a list").iter().filter_map(|item| item.pointer(pointer)?.as_u64()).sum()
+    };
+    let (services, causes) = (&report["summary"]["services"], &report["long_run"]["causes"]);
+    let lost: u64 =
+        ["failed", "late", "overdue"].iter().map(|key| sum(services, &format!("/requests/{key}"))).sum();
+    assert!(lost > 0 && sum(causes, "/requests_not_in_time") == lost, "{causes} for {lost}");
+    assert_eq!(
+        sum(&report["incidents"], "/downtime_ns/db"),
+        sum(services, "/downtime_ns") - sum(&report["incidents"], "/downtime_ns/web")
+    );
+    assert!(report["fast_forward"]["skipped_ns"].as_u64() > Some(29 * 86_400_000_000_000));
+
+    let worst = json(&folder, "why month.yaml incident");
+    assert_eq!(
+        (&worst["began_ns"], &worst["proof"]),
+        (&report["incidents"][0]["began_ns"], &"proven".into())
+    );
+    let without = json(&folder, "run month.yaml --without 9");
+    assert!(
+        without["differences"].as_array().is_some_and(|differences| !differences.is_empty()),
+        "{without}"
+    );
+}
+
+#[test]
+fn shards_give_the_results_of_one_sweep() {
+    let folder = with_scenario("long-shards");
+    run(&folder, &["sweep", "month.yaml", "--seeds", "0..4", "--out", "whole"]);
+    run(&folder, &["sweep", "month.yaml", "--seeds", "0..4", "--plan", "parts", "--shards", "2"]);
+    for shard in crate::common::files(&folder.join("parts")).iter().filter(|name| name.starts_with("shard")) {
+        run(&folder, &["sweep", "--shard", &format!("parts/{shard}")]);
+    }
+    run(&folder, &["sweep", "--merge", "parts"]);
+    let read =
+        |name: &str| fs::read_to_string(folder.join(name).join("summary.csv")).expect("it was written");
+    assert!(read("whole").contains("time_without_quorum_seconds"));
+    assert_eq!(read("parts"), read("whole"));
+}
+
+#[test]
+fn the_scenario_of_a_stack_has_failures_to_uncomment() {
+    let folder = folder("long-new");
+    fs::write(folder.join("stack.yml"), "services: { web: { image: nginx, deploy: { replicas: 2 } } }")
+        .expect("written");
+    let text = run(&folder, &["new", "stack.yml"]).stdout.replace("# failures:\n#", "failures:\n");
+    fs::write(folder.join("year.yaml"), text).expect("written");
+    let report = json(&folder, "run year.yaml --until 60d");
+    assert!(report["long_run"]["faults"].as_u64() > Some(5), "{}", report["long_run"]);
+}
