@@ -4052,7 +4052,7 @@ long-leader = { $count ->
    *[other] Time without a leader, elections included: { $total } in { $count } periods.
     }
 long-no-incident = No service was down, and no request was lost.
-long-causes = Harm by cause
+long-causes = Harm by likely cause
 long-worst = { $count ->
     [one] The only incident
    *[other] The worst of { $count } incidents
@@ -4062,6 +4062,11 @@ long-open = `swarm-sim why SCENARIO incident --at { $at }` tells the story of on
 long-one-sample = This is one seed. `swarm-sim sweep` runs many, and gives confidence intervals.
 long-fast-forward = Fast-forward skipped { $share } of the time. For an exact run, add `--set settings.fast_forward=false`.
 long-incident = Incident of { $at }
+long-incident-cost = { $cost }. Likely cause: { $cause }.
+long-unchecked = No run has checked that.
+long-without-fault = In a run without that fault, the same period has { $harm }.
+long-lost-instead = { $without } lost requests instead of { $with }
+long-down-instead = { $without } of downtime instead of { $with }
 long-in-force = Not yet repaired when it began: { $faults }.
 long-cause-none = no command or fault
 long-cause-traffic = traffic "{ $source }"

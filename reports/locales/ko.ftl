@@ -3854,13 +3854,18 @@ long-leader = { $count ->
    *[other] 리더가 없던 시간(선거 포함): { $count }회, 모두 { $total }.
     }
 long-no-incident = 중단된 서비스도, 잃은 요청도 없습니다.
-long-causes = 원인별 피해
+long-causes = 유력한 원인별 피해
 long-worst = 장애 { $count }건 중 가장 심한 것
 long-more = 그 밖에 { $count }개 (--details)
 long-open = `swarm-sim why SCENARIO incident --at { $at }` 명령은 장애 하나의 경과를 보여 주고 원인을 확인합니다.
 long-one-sample = 시드 하나의 결과입니다. `swarm-sim sweep` 명령은 여러 시드를 실행해 신뢰 구간을 구합니다.
 long-fast-forward = 빨리 감기로 전체 시간의 { $share }만큼 건너뛰었습니다. 정확한 실행에는 `--set settings.fast_forward=false` 옵션을 쓰세요.
 long-incident = { $at }의 장애
+long-incident-cost = { $cost }. 유력한 원인: { $cause }.
+long-unchecked = 이를 확인한 실행은 없습니다.
+long-without-fault = 그 고장이 없는 실행의 같은 기간: { $harm }.
+long-lost-instead = 잃은 요청 { $with }개 대신 { $without }개
+long-down-instead = 중단 시간 { $with } 대신 { $without }
 long-in-force = 시작할 때 아직 복구되지 않은 고장: { $faults }.
 long-cause-none = 명령이나 고장 없음
 long-cause-traffic = 트래픽 "{ $source }"

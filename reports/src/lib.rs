@@ -98,7 +98,7 @@ pub mod internal {
     pub use crate::data::fates_of_data;
     pub use crate::impact::Impact;
     pub use crate::latency_sources::has_latency_history;
-    pub use crate::long_run::{IncidentReport, Leadership, entry_of_incident, is_long_run};
+    pub use crate::long_run::{IncidentReport, Leadership, is_long_run};
     pub use crate::losses::{depends_on_polls, is_advised};
     pub use crate::open_metrics::{needed_lookback, write_open_metrics_from};
     pub use crate::overview::workload::{JobTimes, Utilization};

@@ -12,7 +12,7 @@ use sim_core::internal::measure::Ratio;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::Setup;
 
-pub use self::incident::{IncidentReport, entry_of_incident};
+pub use self::incident::IncidentReport;
 pub use self::quorum::Leadership;
 use crate::incidents::{Incident, incidents};
 use crate::locale::Locale;
@@ -179,7 +179,7 @@ fn incidents_table(incidents: &[Incident], style: ReportStyle) -> Table {
 
 fn add_rest(table: &mut Table, count: usize, locale: Locale) {
     if count > 0 {
-        table.line(format!("  {}", say!(locale, "long-more", count)));
+        table.line(say!(locale, "long-more", count));
     }
 }
 

@@ -226,6 +226,11 @@ impl Net {
         self.overlays.is_empty() && self.topology.is_constant()
     }
 
+    /// True if a fault of some link is in force.
+    pub(crate) fn has_faults(&self) -> bool {
+        !self.overlays.is_empty()
+    }
+
     /// True if some link loses a part of its packets, but not all.
     pub(crate) fn loses_at_random(&self) -> bool {
         self.topology.loses_at_random() || self.overlays.lose_at_random()

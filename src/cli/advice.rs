@@ -3,10 +3,7 @@ use reports::internal::{is_advised, is_long_run};
 use reports::{LossCounts, Remedy, Run, ScenarioInfo};
 use scenarios::Scenario;
 use scenarios::advice::{self, Trial};
-use scenarios::internal::Fork;
 use scenarios::runner::RunOutcome;
-use sim_core::internal::Counterfactual;
-use sim_core::model::FactId;
 
 use crate::{parallel, progress};
 
@@ -69,17 +66,12 @@ fn measure(runs: Vec<(&Trial, usize)>) -> Vec<Option<LossCounts>> {
 
 /// Adds the runs that check the causes of failed requests, outages and lost data.
 pub(crate) fn check_causes(scenario: &Scenario, outcome: &mut RunOutcome) {
-    advice::internal::check_causes(scenario, outcome, run_forks);
-}
-
-/// Adds the run that checks whether one command or fault is a cause.
-pub(crate) fn check_cause(scenario: &Scenario, outcome: &mut RunOutcome, entry: FactId) {
-    advice::internal::check_cause(scenario, outcome, entry, run_forks);
-}
-
-fn run_forks(forks: Vec<Fork>, finish: fn(Fork) -> Option<Counterfactual>) -> Vec<Counterfactual> {
-    let runs = run_all(forks, "runs that check causes", |_| "without a command or fault".to_owned(), finish);
-    runs.into_iter().flatten().collect()
+    advice::internal::check_causes(scenario, outcome, |forks, finish| {
+        run_all(forks, "runs that check causes", |_| "without a command or fault".to_owned(), finish)
+            .into_iter()
+            .flatten()
+            .collect()
+    });
 }
 
 fn remedy(trial: &Trial, losses: LossCounts) -> Remedy {

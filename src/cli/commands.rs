@@ -55,12 +55,19 @@ fn end_of_comparison(selection: &Selection) -> End {
     if selection.until.is_some() { End::AsPlanned } else { End::WhenSettled }
 }
 
-/// What both systems get instead of the first deployment of a stack: also an update, and the loss of a node.
+/// What both systems get instead of the first deployment of a stack: also an update, and the loss of a node. Refuses a long run.
 fn stack_for_both(
     source: &ScenarioSource,
     scenario: &Scenario,
     until: Option<SimTime>,
 ) -> Result<Option<Scenario>, CliError> {
+    if reports::internal::is_long_run(&scenario.setup) {
+        let problem = "a long run cannot be compared with Kubernetes, whose model has no fast-forward";
+        return Err(CliError::refused(
+            problem,
+            "write one of its faults into the timeline, without `failures`",
+        ));
+    }
     let extend = || {
         let mut extended = scenarios::internal::with_update_and_loss(scenario);
         extended.setup.until = until.unwrap_or(extended.setup.until);

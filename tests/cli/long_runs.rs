@@ -81,10 +81,8 @@ fn the_causes_add_up_to_the_totals_and_the_worst_goes_away_without_its_failure()
     assert!(report["fast_forward"]["skipped_ns"].as_u64() > Some(29 * 86_400_000_000_000));
 
     let worst = json(&folder, "why month.yaml incident");
-    assert_eq!(
-        (&worst["began_ns"], &worst["proof"]),
-        (&report["incidents"][0]["began_ns"], &"proven".into())
-    );
+    assert_eq!(worst["began_ns"], report["incidents"][0]["began_ns"]);
+    assert_eq!(worst["without_cause"]["requests_not_in_time"], 0);
     let without = json(&folder, "run month.yaml --without 9");
     assert!(
         without["differences"].as_array().is_some_and(|differences| !differences.is_empty()),

@@ -25,7 +25,8 @@ impl Leadership {
     /// Measures a run, which need not have kept its facts.
     #[must_use]
     pub fn of(recording: &Recording) -> Self {
-        let mut leadership = Leadership { quorum_losses: quorum_losses(recording), ..Leadership::default() };
+        let quorum_losses = Conditions::quorum_losses(&recording.census, recording.ended);
+        let mut leadership = Leadership { quorum_losses, ..Leadership::default() };
         let faults = recording.census.faults().all();
         for measurement in recording.measurements.iter().filter(|found| found.kind().name == TIME_TO_LEAD) {
             let until_end = || {
@@ -60,19 +61,4 @@ impl Leadership {
         let total = locale.rounded_span(self.without_leader);
         [quorum, say!(locale, "long-leader", total, count = self.leader_losses)]
     }
-}
-
-fn quorum_losses(recording: &Recording) -> Vec<Range<SimTime>> {
-    let mut losses = Vec::new();
-    let mut lost_at = None;
-    for faults in recording.census.faults().all().chunk_by(|first, second| first.time == second.time) {
-        let time = faults[0].time;
-        if Conditions::at(time, &recording.census).allows_quorum() {
-            losses.extend(lost_at.take().map(|start| start..time));
-        } else {
-            lost_at = lost_at.or(Some(time));
-        }
-    }
-    losses.extend(lost_at.map(|start| start..recording.ended));
-    losses
 }

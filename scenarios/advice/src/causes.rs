@@ -5,8 +5,7 @@ use reports::internal::{counterfactual, is_long_run, series_for_further_runs, wa
 use scenarios_core::Scenario;
 use scenarios_core::internal::{Fork, Purpose, work};
 use scenarios_core::runner::RunOutcome;
-use sim_core::internal::{Counterfactual, Omitted};
-use sim_core::model::FactId;
+use sim_core::internal::Counterfactual;
 
 /// Adds to a run, which must have kept its facts, the further runs that its reports need to check its causes. They take at most half
 /// of the budget, and [`search`](super::search()) gets the rest. `run` calls a function for each of
@@ -14,33 +13,13 @@ use sim_core::model::FactId;
 pub fn check_causes(
     scenario: &Scenario,
     outcome: &mut RunOutcome,
-    run: impl FnMut(Vec<Fork>, fn(Fork) -> Option<Counterfactual>) -> Vec<Counterfactual>,
+    mut run: impl FnMut(Vec<Fork>, fn(Fork) -> Option<Counterfactual>) -> Vec<Counterfactual>,
 ) {
     // A long run has too many incidents to check, and its report claims no proof.
     if is_long_run(&scenario.setup) {
         return;
     }
     let budget = Purpose::Causes.runs(work(&outcome.simulation));
-    check(scenario, outcome, budget, |_| true, run);
-}
-
-/// Like [`check_causes`], with one further run: that without this command or fault.
-pub fn check_cause(
-    scenario: &Scenario,
-    outcome: &mut RunOutcome,
-    entry: FactId,
-    run: impl FnMut(Vec<Fork>, fn(Fork) -> Option<Counterfactual>) -> Vec<Counterfactual>,
-) {
-    check(scenario, outcome, 1, |without| without.contains(&Omitted::Entry(entry)), run);
-}
-
-fn check(
-    scenario: &Scenario,
-    outcome: &mut RunOutcome,
-    budget: usize,
-    is_relevant: impl Fn(&[Omitted]) -> bool,
-    mut run: impl FnMut(Vec<Fork>, fn(Fork) -> Option<Counterfactual>) -> Vec<Counterfactual>,
-) {
     let series = series_for_further_runs(&outcome.recording);
     let mut tried = BTreeSet::new();
     let mut new_runs = Vec::new();
@@ -51,7 +30,7 @@ fn check(
             return;
         }
         let wanted = wanted_experiments(&outcome.recording, |without| {
-            tried.len() < budget && is_relevant(without) && tried.insert(without.clone())
+            tried.len() < budget && tried.insert(without.clone())
         });
         if wanted.is_empty() {
             return;

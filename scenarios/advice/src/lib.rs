@@ -21,7 +21,7 @@ pub use self::trial::{Trial, search};
 /// What only the program, plans and audits need. It is not a part of the stable API.
 #[doc(hidden)]
 pub mod internal {
-    pub use super::causes::{check_cause, check_causes};
+    pub use super::causes::check_causes;
     pub use super::rules::named;
     pub use super::safety::{
         data_notes, has_socket, has_word, is_harm, is_migration, is_proxy, must_run_once,

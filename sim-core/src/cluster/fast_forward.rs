@@ -6,9 +6,11 @@
 //! postpones all of them until shortly before the next fixed event, so they go on there in the phase that they had.
 //!
 //! The clock itself runs as usual, so whatever depends on the age of something is right after a jump.
-use super::SimulatedCluster;
+use super::{Power, SimulatedCluster};
 use crate::kernel::{SimDuration, SimTime};
-use crate::model::{ExtendedFact, ExtendedRecord, Fact, FactRecord, ProxyFact, RaftRole, SessionEvent};
+use crate::model::{
+    ExtendedFact, ExtendedRecord, Fact, FactRecord, HostId, ProxyFact, RaftRole, SessionEvent,
+};
 use crate::protocol::{AgentTimer, Effects, Event, LoopTimer, ManagerTimer, NodeTimer, ProgramTimer, Timer};
 
 /// How long nothing must have changed. By then, the pauses between attempts to reach a lost host are at their longest.
@@ -21,6 +23,8 @@ const ROUNDS: u8 = 2;
 const LEAD_TIME: SimDuration = SimDuration::from_secs(30);
 /// The shortest jump, and the pause between two looks at a cluster that cannot jump.
 const JUMP_MIN: SimDuration = SimDuration::from_secs(60);
+/// How long before and after a routine renewal of a certificate the cluster is simulated.
+const RENEWAL_TIME: SimDuration = SimDuration::from_secs(2);
 
 /// The state of fast-forward.
 #[derive(Clone, Debug)]
@@ -34,6 +38,16 @@ pub(crate) struct FastForward {
     resumes: SimTime,
     /// The length of all jumps, the latest one included.
     skipped: SimDuration,
+    /// The time of the routine renewal at which the latest jump has ended, if nothing has changed since.
+    renewal: Option<SimTime>,
+}
+
+/// The next times at which something happens to a steady cluster.
+struct Horizon {
+    /// When something may change.
+    change: SimTime,
+    /// When a certificate is renewed before that, if this is sure to succeed and to change nothing else.
+    renewal: Option<SimTime>,
 }
 
 impl FastForward {
@@ -46,7 +60,8 @@ impl FastForward {
                 | Fact::RaftRole { role: RaftRole::Candidate | RaftRole::Follower, leader: None, .. }
                 | Fact::Session { event: SessionEvent::Failed { .. }, .. }
         );
-        if !is_repeated {
+        let is_renewal = self.renewal.is_some() && matches!(record.fact, Fact::NodeUpdated { .. });
+        if !is_repeated && !is_renewal {
             self.changes_at(record.time);
         }
     }
@@ -66,6 +81,7 @@ impl FastForward {
     fn changes_at(&mut self, time: SimTime) {
         self.last_change = self.last_change.max(time);
         self.rounds = 0;
+        self.renewal = None;
     }
 }
 
@@ -81,27 +97,25 @@ impl SimulatedCluster {
         let stops = stops.iter().copied().filter(|stop| *stop < until).chain([until]).collect();
         let now = effects.now();
         let skipped = SimDuration::ZERO;
-        self.fast_forward =
-            Some(Box::new(FastForward { stops, last_change: now, rounds: 0, resumes: now, skipped }));
+        self.fast_forward = Some(Box::new(FastForward {
+            stops,
+            last_change: now,
+            rounds: 0,
+            resumes: now,
+            skipped,
+            renewal: None,
+        }));
         effects.queue.push(now + QUIET_TIME, Event::FastForward);
     }
 
     /// Jumps if the cluster is steady, and schedules the next look at it.
     pub(super) fn jump_if_steady(&mut self, effects: &mut Effects) {
-        let now = effects.now();
         let mut state = self.fast_forward.take().expect("only fast-forward has this event");
         let next_look = match self.next_look_if_unsteady(&mut state, effects) {
             Some(time) => Some(time),
-            None => self.next_fixed_time(&state, effects).map(|fixed| {
-                let length = SimDuration::from_secs(fixed.since(now).saturating_sub(LEAD_TIME).as_secs());
-                if length >= JUMP_MIN {
-                    self.jump(length, effects);
-                    (state.resumes, state.skipped) = (now + length, state.skipped + length);
-                }
-                // Not every change has a fact: a certificate expires without one.
-                state.changes_at(fixed);
-                fixed + QUIET_TIME
-            }),
+            None => {
+                self.horizon(&state, effects).map(|horizon| self.jump_towards(&horizon, &mut state, effects))
+            }
         };
         self.fast_forward = Some(state);
         if let Some(time) = next_look {
@@ -109,9 +123,37 @@ impl SimulatedCluster {
         }
     }
 
+    /// Jumps to shortly before the next renewal or change. Returns when to look at the cluster again.
+    fn jump_towards(&mut self, horizon: &Horizon, state: &mut FastForward, effects: &mut Effects) -> SimTime {
+        let now = effects.now();
+        let whole_seconds_before =
+            |time: SimTime, lead| SimDuration::from_secs(time.since(now).saturating_sub(lead).as_secs());
+        let steady_time = whole_seconds_before(horizon.change, LEAD_TIME);
+        // Requests are not affected by a renewal, so they are counted in bulk across it.
+        if state.renewal.is_none() && steady_time >= JUMP_MIN {
+            self.traffic.fast_forward(now, steady_time);
+        }
+        let renewal = horizon.renewal.filter(|time| *time + RENEWAL_TIME < now + steady_time);
+        let length = renewal.map_or(steady_time, |time| whole_seconds_before(time, RENEWAL_TIME));
+        if length >= JUMP_MIN {
+            self.jump(length, effects);
+            (state.resumes, state.skipped) = (now + length, state.skipped + length);
+        }
+        state.renewal = renewal;
+        if let Some(time) = renewal {
+            return time + RENEWAL_TIME;
+        }
+        // Not every change has a fact: a certificate expires without one.
+        state.changes_at(horizon.change);
+        horizon.change + QUIET_TIME
+    }
+
     /// When to look again at a cluster that is not known to be steady. None if it is steady.
     fn next_look_if_unsteady(&self, state: &mut FastForward, effects: &Effects) -> Option<SimTime> {
         let now = effects.now();
+        if state.renewal.is_some() {
+            return None;
+        }
         let quiet_time = now.since(state.last_change);
         if quiet_time < QUIET_TIME {
             return Some(state.last_change + QUIET_TIME);
@@ -129,15 +171,40 @@ impl SimulatedCluster {
         Some(periodic.map(|(time, _)| time).fold(now, Ord::max) + SimDuration::from_nanos(1))
     }
 
-    /// The next time at which something may change. None after the end of the run.
-    fn next_fixed_time(&self, state: &FastForward, effects: &Effects) -> Option<SimTime> {
+    /// None after the end of the run.
+    fn horizon(&self, state: &FastForward, effects: &Effects) -> Option<Horizon> {
         let now = effects.now();
         let stop = *state.stops.get(state.stops.partition_point(|stop| *stop < now))?;
-        let events =
-            effects.queue.pending().filter(|(_, event)| !self.is_periodic(event) && !self.is_obsolete(event));
-        let identities = self.hosts.values().filter_map(|host| host.node.identity());
-        let expiries = identities.map(|identity| identity.validity.ends()).filter(|end| *end >= now);
-        Some(events.map(|(time, _)| time).chain(expiries).fold(stop, Ord::min))
+        let mut horizon = Horizon { change: stop, renewal: None };
+        let renewals_are_routine = self.is_free_of_faults(effects);
+        for (time, event) in effects.queue.pending() {
+            if self.is_periodic(event) || self.is_obsolete(event) {
+                continue;
+            }
+            if renewals_are_routine
+                && matches!(event, Event::Fire { timer: Timer::Node(NodeTimer::CertificateAged), .. })
+            {
+                horizon.renewal = Some(horizon.renewal.map_or(time, |earliest| earliest.min(time)));
+            } else {
+                horizon.change = horizon.change.min(time);
+            }
+        }
+        if !renewals_are_routine {
+            let identities = self.hosts.values().filter_map(|host| host.node.identity());
+            let expiries = identities.map(|identity| identity.validity.ends()).filter(|end| *end >= now);
+            horizon.change = expiries.fold(horizon.change, Ord::min);
+        }
+        Some(horizon)
+    }
+
+    /// True if a manager leads, and no host, disk or link has a fault.
+    fn is_free_of_faults(&self, effects: &Effects) -> bool {
+        let leads = |id: &HostId| self.host(*id).node.manager.as_ref().is_some_and(|manager| manager.leads());
+        self.running_managers.iter().any(leads)
+            && self.hosts.values().all(|host| host.power == Power::On && host.frozen.is_none())
+            && self.slow_disks.values().all(Vec::is_empty)
+            && !effects.infrastructure.has_full_disk()
+            && !self.net.has_faults()
     }
 
     /// Postpones all periodic events, and the deadlines that they keep moving.
@@ -151,7 +218,7 @@ impl SimulatedCluster {
         }
         self.net.postpone_arrivals(now, length);
         self.postpone_gossip(length);
-        self.traffic.fast_forward(now, length);
+        self.traffic.postpone_polls(length);
         self.end_quiet(now);
     }
 

@@ -1,4 +1,6 @@
 //! The faults that are in force at some moment, and which of them is to blame for what follows from another one.
+use std::ops::Range;
+
 use super::ObjectIndex;
 use crate::kernel::SimTime;
 use crate::model::{AppliedFault, FactId, FaultKind, HostId, NodeRole, Place};
@@ -29,7 +31,7 @@ impl<'a> Conditions<'a> {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other faults leave the engine working")]
     pub fn of_host(self, host: HostId) -> Option<&'a AppliedFault> {
         let (mut frozen, mut ended) = (None, None);
-        for fault in self.faults.iter().filter(|fault| fault.kind.hosts().contains(&host)) {
+        for fault in self.since_last_start(host).iter().filter(|fault| fault.kind.hosts().contains(&host)) {
             match *fault.kind {
                 FaultKind::Freeze { .. } if ended.is_none() => frozen = frozen.or(Some(fault)),
                 FaultKind::Thaw { .. } => frozen = None,
@@ -41,6 +43,21 @@ impl<'a> Conditions<'a> {
             }
         }
         frozen.or(ended)
+    }
+
+    /// The faults after the last restart that has ended an outage of a host. Earlier ones no longer keep its engine from working.
+    fn since_last_start(self, host: HostId) -> &'a [AppliedFault] {
+        let mut restart = None;
+        for (index, fault) in
+            self.faults.iter().enumerate().rev().filter(|(_, fault)| fault.kind.hosts().contains(&host))
+        {
+            if matches!(*fault.kind, FaultKind::Restart { .. }) {
+                restart = Some(index);
+            } else if let (Some(restart), Some(FaultKind::Restart { .. })) = (restart, fault.kind.repair()) {
+                return &self.faults[restart + 1..];
+            }
+        }
+        self.faults
     }
 
     /// The faults of the link between two hosts, in either direction, the oldest first.
@@ -154,16 +171,37 @@ impl<'a> Conditions<'a> {
         self.faults.iter().rfind(is_ended)
     }
 
-    /// True if some manager runs and reaches a majority of the managers, itself included. The managers are those of the index.
+    /// The periods of a run in which no manager runs and reaches a majority of the managers, itself included. The managers are those
+    /// of the index, and the last period can last to `ended`.
     #[doc(hidden)]
     #[must_use]
-    pub fn allows_quorum(self) -> bool {
-        let managers: Vec<HostId> = self.managers().collect();
-        let running: Vec<HostId> =
-            managers.iter().copied().filter(|host| self.of_host(*host).is_none()).collect();
-        let reached_by =
-            |host: HostId| running.iter().filter(|other| self.cut_between([host, **other]).is_none()).count();
-        managers.is_empty() || running.iter().any(|host| 2 * reached_by(*host) > managers.len())
+    pub fn quorum_losses(objects: &ObjectIndex, ended: SimTime) -> Vec<Range<SimTime>> {
+        let all = objects.faults.all();
+        let managers: Vec<HostId> = Conditions { faults: all, objects }.managers().collect();
+        let (mut losses, mut lost_at) = (Vec::new(), None);
+        // The faults before the start of the window no longer affect any manager.
+        let mut window = 0..0;
+        for simultaneous in all.chunk_by(|first, second| first.time == second.time) {
+            window.end += simultaneous.len();
+            let conditions = Conditions { faults: &all[window.clone()], objects };
+            let running: Vec<HostId> =
+                managers.iter().copied().filter(|host| conditions.of_host(*host).is_none()).collect();
+            let reached_by = |host: &HostId| {
+                running.iter().filter(|other| conditions.cut_between([*host, **other]).is_none()).count()
+            };
+            if running.iter().any(|host| 2 * reached_by(host) > managers.len()) {
+                losses.extend(lost_at.take().map(|start| start..simultaneous[0].time));
+            } else if !managers.is_empty() {
+                lost_at = lost_at.or(Some(simultaneous[0].time));
+            }
+            if running.len() == managers.len()
+                && running.iter().all(|host| reached_by(host) == managers.len())
+            {
+                window.start = window.end;
+            }
+        }
+        losses.extend(lost_at.map(|start| start..ended));
+        losses
     }
 
     /// The cut that has taken the last other manager away from a host.

@@ -46,6 +46,10 @@ impl Infrastructure {
         self.full_disks.entry(host).or_default().push(full);
     }
 
+    pub(crate) fn has_full_disk(&self) -> bool {
+        self.full_disks.values().any(|faults| !faults.is_empty())
+    }
+
     /// Ends one fault of a disk, or else all. `fact` records the repair.
     pub(crate) fn free_disk(&mut self, host: HostId, ends: Option<FactId>, fact: FactId) {
         self.full_disks.entry(host).or_default().retain(|full| ends.is_some_and(|ended| ended != full.fact));

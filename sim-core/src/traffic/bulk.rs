@@ -74,11 +74,15 @@ struct Sample {
 }
 
 impl TrafficEngine {
-    /// The cluster does not change from `now` on for `length`, and its proxies do not poll.
-    pub(crate) fn fast_forward(&mut self, now: SimTime, length: SimDuration) {
+    /// The cluster jumps by `length`, and its proxies do not poll meanwhile.
+    pub(crate) fn postpone_polls(&mut self, length: SimDuration) {
         for proxy in self.proxies.values_mut() {
             proxy.next_poll = proxy.next_poll.map(|next| next + length);
         }
+    }
+
+    /// The cluster does not change from `now` on for `length`.
+    pub(crate) fn fast_forward(&mut self, now: SimTime, length: SimDuration) {
         self.bulk.until = now + length;
         self.bulk.start = None;
         if self.has_sources() {

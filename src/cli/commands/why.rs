@@ -1,7 +1,8 @@
 //! `swarm-sim why`: explains the state of a task, node, service, command or traffic source, or of a pod.
-use reports::internal::{IncidentReport, ReportStyle, entry_of_incident, is_long_run};
+use reports::internal::{IncidentReport, is_long_run};
 use reports::locale::Locale;
 use reports::{PlacementExplanation, Run, Text, Tone, UnknownSubject, on_one_line, task_name, why_in};
+use scenarios::internal::Fork;
 use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::finished_run;
 use scenarios::runner::{self, RunOptions};
@@ -119,21 +120,21 @@ fn incident(arguments: &WhyArguments, scenario: &Scenario, label: &str) -> Resul
     check_time(arguments.at.unwrap_or(until), until)?;
     let info = describe(scenario, label);
     let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-    let mut outcome = simulate(scenario, label, || {
+    let outcome = simulate(scenario, label, || {
         runner::run_for_story(scenario, options, &mut WithLatency(RunBar::new(until)))
     })?;
-    if let Some(entry) = entry_of_incident(&finished_run(&info, &outcome, &[]), arguments.at) {
-        advice::check_cause(scenario, &mut outcome, entry);
-    }
+    let run = finished_run(&info, &outcome, &[]);
     let locale = if arguments.format == Format::Json { Locale::ENGLISH } else { arguments.lang };
-    let style = ReportStyle { locale, screen: output::screen(), ..ReportStyle::default() };
-    let Some(report) = IncidentReport::of(&finished_run(&info, &outcome, &[]), arguments.at, style) else {
+    let Some(mut report) = IncidentReport::of(&run, arguments.at, locale) else {
         let help = "no service was down, and no request was lost: try another `--seed`";
         return Err(CliError::refused("this run has no incident", help));
     };
+    progress::during("running it without the cause", || {
+        report.check(|without| Some(Fork::all(vec![without], scenario, &outcome, None).pop()?.run()?.1));
+    });
     match arguments.format {
-        Format::Text => output::print(&report.text)?,
-        Format::Json => output::print_plain(&format!("{:#}\n", report.json))?,
+        Format::Text => output::print(&report.text(output::screen()))?,
+        Format::Json => output::print_plain(&format!("{:#}\n", report.json()))?,
     }
     Ok(ExitStatus::Passed)
 }

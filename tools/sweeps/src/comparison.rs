@@ -135,8 +135,7 @@ fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> Vec
     }
     let named = [0, 1].map(|side| Setting { name: names[side].clone(), rows: &settings[side] });
     let of_long_runs = long_runs::blocks(&named);
-    let are_long = !of_long_runs.is_empty();
-    blocks.extend(are_long.then_some(Block::Gap));
+    blocks.extend((!of_long_runs.is_empty()).then_some(Block::Gap));
     blocks.extend(of_long_runs);
     if !has_no_table {
         let header = ["", &names[0], &names[1], "difference", "95 % confidence interval"];
@@ -144,10 +143,7 @@ fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> Vec
     }
     let mut remarks: Vec<String> =
         names.iter().zip(&settings).filter_map(|(name, rows)| headline.never_served(name, rows)).collect();
-    // Some long runs end during an outage, which says nothing about a design.
-    if !are_long {
-        remarks.extend(describe_unhealed(&names, rows));
-    }
+    remarks.extend(describe_unhealed(&names, rows));
     for (name, only) in names.iter().zip(&one_sided).filter(|(_, only)| !only.is_empty()) {
         remarks.push(format!("Only {name} has: {}.", printable(&only.join(", "))));
     }

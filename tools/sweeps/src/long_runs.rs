@@ -11,7 +11,9 @@ use sim_core::kernel::SimDuration;
 
 use crate::format::{percent, printable};
 use crate::metrics::{
-    AVAILABILITY, Metric, Metrics, OUTAGES, QUORUM_LOSSES, Subject, WITHOUT_LEADER, WITHOUT_QUORUM, seconds,
+    AVAILABILITY, Metric, Metrics, OUTAGES, QUORUM_LOSSES, SHORT_OF_REPLICAS, Subject, TIME_TO_DETECT,
+    TIME_TO_HEAL, TIME_TO_LEAD, TIME_UNTIL_LISTED_AS_HEALED, UNHEALED, WITHOUT_LEADER, WITHOUT_QUORUM,
+    seconds,
 };
 use crate::rows::Row;
 use crate::statistics::{Mean, Share, float};
@@ -21,6 +23,10 @@ const ROWS_MAX: usize = 24;
 const LISTED_MAX: usize = 4;
 /// An estimate is too uncertain if its confidence interval reaches further than this fraction of the harm to either side.
 const RELATIVE_ERROR_MAX: f64 = 0.5;
+
+/// The metrics that stand for the one worst fault of a run, or for the moment at which it happens to end.
+const MISLEADING: [&str; 6] =
+    [TIME_TO_DETECT, TIME_TO_HEAL, TIME_UNTIL_LISTED_AS_HEALED, TIME_TO_LEAD, UNHEALED, SHORT_OF_REPLICAS];
 
 /// The runs with the same values of the parameters.
 pub(crate) struct Setting<'a> {
@@ -36,11 +42,12 @@ struct Estimate<'a> {
     mean: Mean,
 }
 
-/// Adds the metrics that only long runs have.
+/// Adds the metrics that only long runs have, and removes those that say nothing about them.
 pub(crate) fn measure(outcome: &RunOutcome, metrics: &mut Metrics) {
     if !is_long_run(outcome.simulation.view().setup()) {
         return;
     }
+    metrics.retain(|key, _| !MISLEADING.contains(&Metric::from_key(key).name));
     let leadership = Leadership::of(&outcome.recording);
     metrics.insert(QUORUM_LOSSES.to_owned(), float(leadership.quorum_losses.len()));
     metrics.insert(WITHOUT_QUORUM.to_owned(), seconds(leadership.without_quorum()));

@@ -26,7 +26,7 @@ pub(crate) const TIME_TO_DETECT: &str = "time_to_detect_seconds";
 pub(crate) const TIME_TO_HEAL: &str = "time_to_heal_seconds";
 pub(crate) const DOWNTIME: &str = "downtime_seconds";
 const TIME_LISTED_AS_MISSING: &str = "replica_time_listed_as_missing_seconds";
-const TIME_UNTIL_LISTED_AS_HEALED: &str = "time_until_listed_as_healed_seconds";
+pub(crate) const TIME_UNTIL_LISTED_AS_HEALED: &str = "time_until_listed_as_healed_seconds";
 pub(crate) const TIME_TO_LEAD: &str = "time_to_lead_seconds";
 /// The faults from which a service had not recovered at the end of the run.
 pub(crate) const UNHEALED: &str = "unhealed_total";
@@ -97,7 +97,7 @@ const DERIVED: &[(&str, &str, Unit)] = &[
     (OUTAGES, "outages", Unit::Count),
     (QUORUM_LOSSES, "losses of the quorum", Unit::Count),
     (WITHOUT_QUORUM, "time without a quorum", Unit::Seconds),
-    (WITHOUT_LEADER, "total time without a leader", Unit::Seconds),
+    (WITHOUT_LEADER, "time without a leader", Unit::Seconds),
     (NODES_IN_USE, "nodes in use", Unit::Count),
     (RESERVED_CPU, "CPU reserved", Unit::Ratio),
     (RESERVED_MEMORY, "memory reserved", Unit::Ratio),
@@ -110,7 +110,7 @@ const DERIVED: &[(&str, &str, Unit)] = &[
 ];
 
 /// The metrics of harm in the order in which they are shown. `ranking` says which of them make a setting better.
-pub(crate) const IMPACTS: [&str; 12] = [
+pub(crate) const IMPACTS: [&str; 13] = [
     AVAILABILITY,
     DOWNTIME,
     UNAVAILABLE,
@@ -119,6 +119,7 @@ pub(crate) const IMPACTS: [&str; 12] = [
     UNHEALED,
     NOT_STARTED,
     TIME_TO_HEAL,
+    WITHOUT_QUORUM,
     REPLICA_TIME_LOST,
     "task_failures_total",
     TIME_TO_LEAD,

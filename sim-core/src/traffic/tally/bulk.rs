@@ -143,7 +143,11 @@ impl Tally {
 
     #[inline(never)]
     fn place_among_bulk(&self, second: u64) -> usize {
-        match self.bulk[..self.bulk.partition_point(|entry| entry.seconds.start <= second)].last() {
+        // A run asks for its latest seconds.
+        let latest = self.bulk.last().filter(|entry| entry.seconds.start <= second);
+        match latest
+            .or_else(|| self.bulk[..self.bulk.partition_point(|entry| entry.seconds.start <= second)].last())
+        {
             Some(entry) => entry.place + (second + 1).saturating_sub(entry.seconds.end) as usize,
             None => (second - self.first_second) as usize,
         }

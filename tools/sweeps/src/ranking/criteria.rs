@@ -3,13 +3,20 @@ use crate::headline::{Headline, has_users};
 use crate::metrics::{
     AVAILABILITY, COMPLETIONS_WANTED, DATA_HARMS, FAILED_COMMANDS, FAILURE_RATE, JOB_COMPLETION_TIME,
     JOB_UNFINISHED, LATENCIES, Metric, NEVER_SERVED, OVERDUE, SHORT_OF_REPLICAS, TASKS_DESIRED, TIME_TO_HEAL,
-    TIME_TO_LEAD,
+    TIME_TO_LEAD, WITHOUT_LEADER, WITHOUT_QUORUM,
 };
 use crate::rows::Row;
 
 /// What decides if users notice no difference. These only compare runs with equally many replicas.
-const TIE_BREAKERS: [&str; 5] =
-    [JOB_UNFINISHED, SHORT_OF_REPLICAS, JOB_COMPLETION_TIME, TIME_TO_HEAL, TIME_TO_LEAD];
+const TIE_BREAKERS: [&str; 7] = [
+    JOB_UNFINISHED,
+    SHORT_OF_REPLICAS,
+    JOB_COMPLETION_TIME,
+    TIME_TO_HEAL,
+    TIME_TO_LEAD,
+    WITHOUT_QUORUM,
+    WITHOUT_LEADER,
+];
 
 /// One metric in all runs of all settings.
 #[derive(Clone, Debug, PartialEq)]
