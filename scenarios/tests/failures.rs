@@ -57,7 +57,14 @@ fn draws_are_the_same_on_every_platform() {
             .filter(|(_, is_repair, _)| !is_repair);
         format!("{distribution}: {:?}\n", failures.map(|(at, ..)| at).take(4).collect::<Vec<_>>())
     };
-    expect![[r#""#]].assert_eq(&distributions.map(first_times).concat());
+    expect![[r#"
+        10d: [624899, 1492499, 2360099, 3227699]
+        { uniform: [5d, 15d] }: [1002016, 2179434, 3335126, 4353109]
+        { exponential: 10d }: [279921, 383827, 519160, 680176]
+        { weibull: { mean: 10d, shape: 0.7 } }: [112751, 1047689, 1392850, 1882910]
+        { lognormal: { median: 10d, sigma: 1.2 } }: [6600474, 7223557, 9036022, 9177914]
+    "#]]
+    .assert_eq(&distributions.map(first_times).concat());
 }
 
 #[test]
@@ -200,5 +207,19 @@ fn mistakes_are_reported_once_with_their_fix() {
             .map(|error| format!("{}: {}; {}\n", error.at.pointer, error.problem, error.help))
             .collect::<String>()
     };
-    expect![[r#""#]].assert_eq(&mistakes.map(report).concat());
+    expect![[r#"
+        /failures/0: the maximum number of entries that `failures` and `every` add to a timeline is 100000; use longer intervals or an earlier `until`; for more failures, run more seeds with `swarm-sim sweep`
+        /failures/0: missing key `repair`; write how long a failure lasts, such as `repair: 1h`
+        /failures/0/fault/for: the key `for` cannot be used here: the time to repair is a key of the process; write `repair` beside `between`
+        /failures/0/fault: this is a repair, and not a fault; write the fault, such as `crash`: the process repairs it after the time in `repair`
+        /failures/0/fault/crash: the cluster has no workers at the start; name the hosts, or write `all`
+        /failures/0/fault: unknown service `web`; there are no services created in the timeline
+        /failures/0/between/weibull/shape: invalid shape `0`; write a number from 0.2 to 20, such as `0.7`
+        /failures/0/repair: failure processes count in whole seconds; write at least `1s`
+        /failures/0: missing key `until`; this repeats until the end of the run: write the end at the top level, such as `until: 365d`
+        /timeline/0/docker: docker has no command `service upgrade`; commands: create, update, scale, rollback, rm, ls, ps, logs, inspect
+        /timeline/0/every: the maximum number of entries that `failures` and `every` add to a timeline is 100000; use longer intervals or an earlier `until`; for more failures, run more seeds with `swarm-sim sweep`
+        /timeline/0/script: a script cannot be combined with `failures`, `leader` or fast-forward; write its commands as `docker` entries
+        /timeline/1/traffic: the requests to web end at 39s, so its availability would miss most failures; remove `for`, so that they last until the end of the run
+    "#]].assert_eq(&mistakes.map(report).concat());
 }

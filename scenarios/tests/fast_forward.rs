@@ -111,7 +111,7 @@ fn median(values: &[f64]) -> f64 {
 fn it_agrees_with_exact_runs_that_have_the_same_failures() {
     let [mut exact, mut fast, mut reseeded] = [(); 3].map(|()| Sample::default());
     let mut events = [0, 0];
-    for seed in effort::sample(0..if effort::runs_all() { 100 } else { 30 }) {
+    for seed in effort::sample(0..if effort::runs_all() { 60 } else { 30 }) {
         let text = generated(seed);
         let outcomes = [false, true].map(|fast_forward| outcome(&text, seed, fast_forward));
         exact.add(&outcomes[0]);

@@ -103,5 +103,19 @@ fn what_could_be_read_in_two_ways_is_refused_with_the_reason() {
         let errors = parse("rates: load.csv", file.as_bytes()).expect_err(file);
         errors.iter().map(|error| format!("{}; {}\n", error.problem, error.help)).collect::<String>()
     };
-    expect![[r#""#]].assert_eq(&files.map(report).concat());
+    expect![[r#"
+        load.csv: no row has a time and a rate; write a time and a rate in each row, such as `09:00,120`
+        load.csv, line 2: the time `0` has no unit; name the column `seconds`, `minutes`, `hours` or `days`, or write times such as `90s`
+        load.csv: the column `requests` could have requests per second, or per row; name it `requests per second`, `requests per minute` or `requests per hour`
+        load.csv, line 2: `1,500` could have a decimal mark or a thousands separator; save the numbers without thousands separators, or with two decimal places
+        load.csv, line 2: this row has 3 cells instead of 2; if a comma is a decimal mark here, put the number in quotes, or separate cells with `;`
+        load.csv, line 1: it is not clear which of these 3 columns are the time and the rate; name one `time` and one `rate` in a header, or remove the others; a number with a decimal comma needs quotes or the separator `;`
+        load.csv, line 3: `03/04/2026 10:00` is not a time; write durations (`90s`), times of day (`13:30`) or dates (`2026-03-31 13:30`) in all rows
+        load.csv, line 3: this time is before that of the previous row; sort the rows by time; after midnight, write the date too, or go on with `24:00`
+        load.csv, line 3: a number is missing; fill in the cell, or remove the row
+        load.csv, line 2: `-5` is not a number; write a number that is not negative, with the same decimal mark in all rows
+        load.csv, line 4: `Total` is not a time; write durations (`90s`), times of day (`13:30`) or dates (`2026-03-31 13:30`) in all rows
+        load.csv, line 2: `n/a` is not a rate; write all rates with a unit, such as `50/s`, or none of them
+        this source never sends a request; write a rate above zero, such as `[{ at: 0s, rate: 0/s }, { at: 1m, rate: 50/s }]`
+    "#]].assert_eq(&files.map(report).concat());
 }

@@ -1,5 +1,7 @@
 //! Formats the values of metrics, percentages, and text that users have written.
+use reports::internal::rounded_span;
 use sim_core::internal::measure::Ratio;
+use sim_core::kernel::SimDuration;
 
 /// The spaces between the columns of a table.
 pub(crate) const COLUMN_GAP: usize = 3;
@@ -20,7 +22,10 @@ pub(crate) fn value(value: f64, unit: Unit) -> String {
     match (unit, value.abs()) {
         (Unit::Seconds, size) if size < 1.0 => format!("{:.0} ms", value * 1_000.0),
         (Unit::Seconds, size) if size < 100.0 => format!("{value:.1} s"),
-        (Unit::Seconds, size) if size >= 3_600.0 => format!("{:.1} h", value / 3_600.0),
+        (Unit::Seconds, size) if size >= 3_600.0 => {
+            let sign = if value < 0.0 { "-" } else { "" };
+            format!("{sign}{}", rounded_span(SimDuration::from_secs(size as u64)))
+        }
         (Unit::Seconds, _) => format!("{value:.0} s"),
         (Unit::Count, size) if size >= 10.0 => format!("{value:.0}"),
         (Unit::Count, _) => round(value, 100.0).to_string(),

@@ -24,9 +24,17 @@ const LISTED_MAX: usize = 4;
 /// An estimate is too uncertain if its confidence interval reaches further than this fraction of the harm to either side.
 const RELATIVE_ERROR_MAX: f64 = 0.5;
 
-/// The metrics that stand for the one worst fault of a run, or for the moment at which it happens to end.
-const MISLEADING: [&str; 6] =
-    [TIME_TO_DETECT, TIME_TO_HEAL, TIME_UNTIL_LISTED_AS_HEALED, TIME_TO_LEAD, UNHEALED, SHORT_OF_REPLICAS];
+/// The metrics that stand for the one worst fault of a run, for the moment at which it happens to end, or for the part that
+/// fast-forward has simulated.
+const MISLEADING: [&str; 7] = [
+    TIME_TO_DETECT,
+    TIME_TO_HEAL,
+    TIME_UNTIL_LISTED_AS_HEALED,
+    TIME_TO_LEAD,
+    UNHEALED,
+    SHORT_OF_REPLICAS,
+    "messages_total",
+];
 
 /// The runs with the same values of the parameters.
 pub(crate) struct Setting<'a> {
@@ -82,8 +90,8 @@ pub(crate) fn blocks(settings: &[Setting<'_>]) -> Vec<Block> {
         blocks.extend([Block::Code(Language::Text, chart), Block::Gap]);
     }
     blocks.extend([settings_table(settings, &quorums), Block::Gap]);
-    blocks.extend(too_few("outages to tell the availability", &availabilities));
-    blocks.extend(too_few("losses of the quorum to tell the time without one", &quorums));
+    blocks.extend(too_few("outages to estimate the availability", &availabilities));
+    blocks.extend(too_few("losses of the quorum to estimate their total time", &quorums));
     blocks.push(Block::faint(
         "These are means with 95 % confidence intervals. An outage too rare for any of these runs is not in them.",
     ));

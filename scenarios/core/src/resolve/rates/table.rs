@@ -30,7 +30,10 @@ pub(super) fn points(text: &str) -> Result<Vec<RatePoint>, TableError> {
     let text = text.trim_start_matches('\u{feff}');
     let split = SEPARATORS.into_iter().map(|separator| (separator, rows(text, separator)));
     let mut tables = split.filter_map(|(separator, rows)| {
-        let first = rows.iter().position(Row::has_data)?;
+        let complete = rows.iter().position(|row| row.number_count() > 1)?;
+        // An incomplete row before it is a mistake, and not a header.
+        let first =
+            rows[..complete].iter().rposition(|row| row.number_count() == 0).map_or(0, |last| last + 1);
         Some((separator, rows, first))
     });
     let Some((separator, rows, first)) = tables.next() else {
@@ -113,9 +116,9 @@ impl Row {
         (0..self.cells.len()).filter(|index| !self.cells[*index].is_empty())
     }
 
-    /// True if two of its cells begin like a number, which those of a title or a header do not.
-    fn has_data(&self) -> bool {
+    /// How many of its cells begin like a number, which those of a title or a header do not.
+    fn number_count(&self) -> usize {
         let is_number = |cell: &&String| cell.starts_with(|c: char| c.is_ascii_digit() || ".,-".contains(c));
-        self.cells.iter().filter(is_number).count() > 1
+        self.cells.iter().filter(is_number).count()
     }
 }
