@@ -64,6 +64,14 @@ def nodes(count: int) -> Command:
     return run(scenario([docker("service create -d --name agent --mode global app"), crash], count))
 
 
+def failures(count: int) -> Command:
+    """Each of eight hosts fails every day, under a service with users."""
+    users = {"at": "20s", "traffic": {"name": "users", "to": "web:80", "through": "all", "check": {}, "rate": "1/s"}}
+    timeline = [docker("service create --name web --replicas 2 -p 80:80 app"), users]
+    process = {"fault": {"crash": "all"}, "between": "23h", "repair": "1h"}
+    return run(scenario(timeline, failures=[process], until=f"{count // 8}d"))
+
+
 def nodes_on_a_network(count: int) -> Command:
     network = "network create -d overlay --subnet 10.8.0.0/16 net"
     return run(scenario([docker([network, "service create --name agent --network net --mode global app"])], count))
@@ -224,6 +232,7 @@ LOADS = [
     Load("completions", 300, completions),
     Load("networks", 40, networks),
     Load("timeline-entries", 100, timeline_entries),
+    Load("failures", 48, failures),
     Load("expectations", 300, expectations),
     Load("crash-loop", 400, lambda seconds: run(crash_loop(seconds))),
     Load("requests", 20_000, requests),

@@ -4037,6 +4037,7 @@ column-lost = lost requests
 column-incidents = incidents
 column-began = began
 column-cost = cost
+column-likely-cause = cause
 long-availability = Availability over { $length }, with { $faults ->
     [one] 1 fault
    *[other] { $faults } faults
@@ -4058,7 +4059,7 @@ long-worst = { $count ->
    *[other] The worst of { $count } incidents
     }
 long-more = and { $count } more (--details)
-long-open = `swarm-sim why SCENARIO incident --at { $at }` tells the story of one, and checks its cause.
+long-open = `swarm-sim why SCENARIO incident --at { $at }` tells the story of one.
 long-one-sample = This is one seed. `swarm-sim sweep` runs many, and gives confidence intervals.
 long-fast-forward = Fast-forward skipped { $share } of the time. For an exact run, add `--set settings.fast_forward=false`.
 long-incident = Incident of { $at }
@@ -4068,5 +4069,8 @@ long-without-fault = In a run without that fault, the same period has { $harm }.
 long-lost-instead = { $without } lost requests instead of { $with }
 long-down-instead = { $without } of downtime instead of { $with }
 long-in-force = Not yet repaired when it began: { $faults }.
+long-commands-failed = Docker commands that failed: { $count }. The first, on { $at }: { $first }
+long-no-container = Faults that found no container: { $count }. The first, on { $at }, was meant for { $first }.
+long-cause-overload = overload
 long-cause-none = no command or fault
 long-cause-traffic = traffic "{ $source }"

@@ -3836,7 +3836,7 @@ mission-a-disruption-budget = 중단 예산
 
 ## The report of a long run
 
-time-of-day = { $day }일째 { $clock }
+time-of-day = { $day }일 { $clock }
 span-days = { $count }일
 span-hours = { $count }시간
 span-minutes = { $count }분
@@ -3846,6 +3846,7 @@ column-lost = 잃은 요청
 column-incidents = 장애 수
 column-began = 시작
 column-cost = 피해
+column-likely-cause = 원인
 long-availability = { $length } 동안의 가용성 (고장 { $faults }회)
 long-quorum-kept = 매니저는 쿼럼을 한 번도 잃지 않았습니다.
 long-quorum-lost = 쿼럼이 없던 시간: { $count }회, 모두 { $total }. 가장 긴 구간은 { $at }에 시작했습니다.
@@ -3857,7 +3858,7 @@ long-no-incident = 중단된 서비스도, 잃은 요청도 없습니다.
 long-causes = 유력한 원인별 피해
 long-worst = 장애 { $count }건 중 가장 심한 것
 long-more = 그 밖에 { $count }개 (--details)
-long-open = `swarm-sim why SCENARIO incident --at { $at }` 명령은 장애 하나의 경과를 보여 주고 원인을 확인합니다.
+long-open = `swarm-sim why SCENARIO incident --at { $at }` 명령은 장애 하나의 경과를 보여 줍니다.
 long-one-sample = 시드 하나의 결과입니다. `swarm-sim sweep` 명령은 여러 시드를 실행해 신뢰 구간을 구합니다.
 long-fast-forward = 빨리 감기로 전체 시간의 { $share }만큼 건너뛰었습니다. 정확한 실행에는 `--set settings.fast_forward=false` 옵션을 쓰세요.
 long-incident = { $at }의 장애
@@ -3867,5 +3868,8 @@ long-without-fault = 그 고장이 없는 실행의 같은 기간: { $harm }.
 long-lost-instead = 잃은 요청 { $with }개 대신 { $without }개
 long-down-instead = 중단 시간 { $with } 대신 { $without }
 long-in-force = 시작할 때 아직 복구되지 않은 고장: { $faults }.
+long-commands-failed = 실패한 docker 명령: { $count }개. 첫 번째({ $at }): { $first }
+long-no-container = 컨테이너를 찾지 못한 고장: { $count }회. 첫 번째({ $at })의 대상: { $first }.
+long-cause-overload = 과부하
 long-cause-none = 명령이나 고장 없음
 long-cause-traffic = 트래픽 "{ $source }"

@@ -13,7 +13,6 @@ use sim_core::internal::measure::{LatencyRise, RequestOutcomes};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{FactId, TrafficId};
 
-use crate::Run;
 pub(crate) use crate::blame::Proof;
 use crate::blame::{
     AffectedRequests, Blame, Cause, Harm, HarmKind, Measure, Selection, StartObstacle, Starts, Unit,
@@ -22,6 +21,7 @@ use crate::blame::{
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
 use crate::losses::{Losses, Remedy, TestedAdvice, UsersLoss};
+use crate::{Run, say};
 
 /// All the harm that has one cause.
 #[derive(Clone, Debug)]
@@ -189,12 +189,23 @@ impl Incident {
             cost,
             proof: cause.proof(),
             because: wording::because(parts, obstacle),
-            cause: cause.label(),
+            cause: label(&parts[0]),
             entry: cause.blame.entry,
             requested,
             experiment: cause.evidence_json(),
         }
     }
+}
+
+/// The cause of the worst part of an incident, without its time. Only further runs can blame load, so without them the rules blame
+/// the latest command for a full queue.
+fn label(part: &Part<'_>) -> String {
+    let Cause { blame, faults, locale, .. } = part.cause;
+    let is_fault = blame.entry.is_some_and(|entry| faults.find(entry).is_some());
+    if part.requests.has_overload_failure && blame.flaw.is_none() && !is_fault {
+        return say!(locale, "long-cause-overload");
+    }
+    part.cause.label()
 }
 
 /// What has kept all these services from starting, if they have that in common and the cause names no flaw.

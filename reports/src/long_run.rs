@@ -10,7 +10,7 @@ use sim_core::Recording;
 use sim_core::internal::Faults;
 use sim_core::internal::measure::Ratio;
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::Setup;
+use sim_core::model::{Fact, NoEffect, Setup};
 
 pub use self::incident::IncidentReport;
 pub use self::quorum::Leadership;
@@ -62,6 +62,9 @@ pub(crate) fn long_run_text(run: &Run<'_>, style: ReportStyle) -> Text {
     for sentence in Leadership::of(run.recording).sentences(locale) {
         text.line(Tone::Plain, format!("  {sentence}"));
     }
+    for warning in warnings(run.recording, locale) {
+        text.line(Tone::Bad, format!("  {}", on_one_line(&warning)));
+    }
     if incidents.is_empty() {
         text.line(Tone::Plain, format!("  {}", say!(locale, "long-no-incident")));
     } else {
@@ -102,6 +105,26 @@ pub(crate) fn fast_forward_sentence(run: &Run<'_>, locale: Locale) -> Option<Str
     let skipped = run.view.skipped_time(run.recording.ended)?;
     let share = Ratio::of(skipped.as_nanos(), run.recording.ended.as_nanos()).unwrap_or_default();
     Some(say!(locale, "long-fast-forward", share = share.percent_text()))
+}
+
+/// The sentences about commands that have failed, and about faults that have found no container. The story would show them.
+fn warnings(recording: &Recording, locale: Locale) -> Vec<String> {
+    let (mut errors, mut missed_tasks) = (Vec::new(), Vec::new());
+    for record in &recording.facts {
+        if let Fact::Answer { exit: 1.., stderr, .. } = &record.fact {
+            errors.push((record.time, stderr.lines().last().unwrap_or_default()));
+        } else if let Fact::WithoutEffect(NoEffect::NoContainer { task }) = &record.fact {
+            missed_tasks.push((record.time, &**task));
+        }
+    }
+    let sentence = |(key, cases): (&str, Vec<(SimTime, &str)>)| {
+        let (time, first) = *cases.first()?;
+        Some(say!(locale, key, count = cases.len(), at = locale.day_and_minute(time), first))
+    };
+    [("long-commands-failed", errors), ("long-no-container", missed_tasks)]
+        .into_iter()
+        .filter_map(sentence)
+        .collect()
 }
 
 /// The number of times at which a fault began.
@@ -148,7 +171,7 @@ fn causes_table(incidents: &[Incident], style: ReportStyle) -> Table {
     let causes = by_cause(incidents);
     let has_requests = causes.iter().any(|(_, total)| total.requests > 0);
     let mut header =
-        ["column-cause", "column-incidents", "column-downtime"].map(|key| say!(locale, key)).to_vec();
+        ["column-likely-cause", "column-incidents", "column-downtime"].map(|key| say!(locale, key)).to_vec();
     header.extend(has_requests.then(|| say!(locale, "column-lost")));
     let mut table = Table::with_header(header).indent(2).align_right(1..4);
     let shown = causes.len().min(style.limit(CAUSES_MAX));
@@ -162,7 +185,7 @@ fn causes_table(incidents: &[Incident], style: ReportStyle) -> Table {
 
 fn incidents_table(incidents: &[Incident], style: ReportStyle) -> Table {
     let locale = style.locale;
-    let header = ["column-began", "column-cause", "column-cost"].map(|key| say!(locale, key));
+    let header = ["column-began", "column-likely-cause", "column-cost"].map(|key| say!(locale, key));
     let mut table = Table::with_header(header).indent(2);
     let shown = incidents.len().min(style.limit(INCIDENTS_MAX));
     for incident in &incidents[..shown] {

@@ -229,6 +229,7 @@ fn traffic(run: &Run<'_>, latencies: &[SourceLatency<'_>], locale: Locale) -> Js
         });
         // A period that fast-forward has counted in bulk is one row, with the mean of its seconds.
         let mut ends = serde_json::Map::new();
+        let shown = shown.filter(|(_, counts)| counts.sent > 0 || !is_long_run(run.view.setup()));
         let seconds = shown.map(|(period, counts)| {
             let [start, end] = [period.start, period.end].map(|time| time.as_nanos() / 1_000_000_000);
             if end > start + 1 {

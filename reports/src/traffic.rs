@@ -7,6 +7,7 @@ use sim_core::traffic::{Counts, Tally};
 
 use crate::Run;
 use crate::locale::Locale;
+use crate::long_run::is_long_run;
 use crate::say;
 use crate::table::Table;
 use crate::text::Text;
@@ -73,7 +74,9 @@ pub fn traffic_json(run: &Run<'_>) -> Vec<Value> {
         let tasks = tally.answered_by().map(|(task, answered)| {
             json!({ "name": objects.task_name(task), "id": task.text(run.view.seed()), "ok": answered })
         });
-        let seconds = tally.periods().map(|(period, counts)| {
+        // A year has too many seconds without a request to list them.
+        let seconds = tally.periods().filter(|(_, counts)| counts.sent > 0 || !is_long_run(run.view.setup()));
+        let seconds = seconds.map(|(period, counts)| {
             let mut second = counts_json(counts);
             second["time_ns"] = period.start.as_nanos().into();
             // Fast-forward counts many seconds as one entry.

@@ -253,6 +253,27 @@ expect:
 }
 
 #[test]
+fn the_requests_that_are_counted_in_bulk_add_up_to_the_rate() {
+    for load in ["rate: 1/s", "rates: [{ at: 0s, rate: 0/s }, { at: 30m, rate: 2/s }], repeat: 1h"] {
+        let text = format!(
+            "name: count
+cluster: {{ managers: 1, workers: 1 }}
+timeline:
+  - {{ at: 0s, docker: service create --name web --constraint node.role==worker -p 80:80 web }}
+  - {{ at: 1h, traffic: {{ name: users, to: \"web:80\", through: manager-1, {load} }} }}
+failures: [{{ fault: {{ crash: workers }}, between: 2h, repair: 100m }}]
+until: 25h"
+        );
+        let tally = &outcome(&text, 1, true).recording.tallies[0];
+        assert!(
+            tally.counted_in_bulk() > 40_000 && tally.total().sent.abs_diff(86_400) < 30,
+            "{:?}",
+            tally.total()
+        );
+    }
+}
+
+#[test]
 fn an_overloaded_service_is_simulated_request_by_request() {
     let text = "name: overload
 cluster: { managers: 1 }

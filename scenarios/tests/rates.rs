@@ -55,7 +55,7 @@ fn all_ways_to_save_a_table_give_the_same_curve() {
         .encode_utf16()
         .flat_map(u16::to_le_bytes)
         .collect();
-    let files: [&[u8]; 12] = [
+    let files: [&[u8]; 14] = [
         b"0s,1.5\n90m,1250",
         b"\xef\xbb\xbftime,rate\r\n00:00,1.5\r\n01:30,\"1,250\"\r\n",
         b"Last f\xfcr 2026;;\n;;\n\nZeit;Rate;\n00:00:00;1,5;\n\n01:30:00;1.250;\n;;\n",
@@ -67,6 +67,8 @@ fn all_ways_to_save_a_table_give_the_same_curve() {
         b"Time,Value (req/s)\n1767225600000,1.5\n1767231000000,1.25e3\n",
         b"date,rate\n2028-02-28 23:00,90/m\n2028-02-29T00:30:00Z,1250/s\n",
         b"date|rate\n2026-03-29T01:00:00+01:00|1.5\n2026-03-29T03:30:00+02:00|1250\n",
+        b"Time,sum(rate(http_requests_total[5m]))\n0:00,1.5\n1:30,1250\n",
+        b"Time,web\n0:00,1.5 req/s\n1:30,1250 req/s\n",
         &utf16,
     ];
     let requests = |scenario: &Scenario| {
@@ -98,6 +100,10 @@ fn what_could_be_read_in_two_ways_is_refused_with_the_reason() {
         "time,rate\n0:00,5\n1:00,7\nTotal,12\n",
         "time,rate\n0:00,n/a\n1:00,7\n",
         "time,rate\n0:00,0\n",
+        "time,requests per 5 minutes\n0:00,5\n",
+        "time,rate (k/s)\n0:00,5\n",
+        "time (mm:ss),rate\n01:00,5\n",
+        "time,rate\n1.77492E+12,5\n1.77492E+12,6\n1.77492E+12,5\n",
     ];
     let report = |file: &str| {
         let errors = parse("rates: load.csv", file.as_bytes()).expect_err(file);

@@ -91,6 +91,28 @@ fn the_causes_add_up_to_the_totals_and_the_worst_goes_away_without_its_failure()
 }
 
 #[test]
+fn a_report_names_overload_failed_commands_and_faults_without_a_container() {
+    let folder = folder("long-warnings");
+    let text = r#"name: mistakes
+cluster: { managers: 1 }
+images: { web: { server: { takes: 100ms, at_once: 1, queue: 5 } } }
+timeline:
+  - { at: 0s, docker: "service create --name web -p 80:80 web" }
+  - at: 9s
+    traffic: { name: users, to: "web:80", through: all, rates: [{ at: 1h, rate: 1/s }, { at: 61m, rate: 30/s }, { at: 62m, rate: 1/s }] }
+  - { at: 3h, every: 1d, docker: "service update --force wbe" }
+failures: [{ fault: { kill_task: web.7 }, between: 1d }]
+until: 2d"#;
+    fs::write(folder.join("mistakes.yaml"), text).expect("written");
+    let report = run(&folder, &["run", "mistakes.yaml"]).stdout;
+    for part in
+        ["commands that failed: 2. The first, on day 0 03:00", "found no container: 2", "\n  overload "]
+    {
+        assert!(report.contains(part), "{report}");
+    }
+}
+
+#[test]
 fn shards_give_the_results_of_one_sweep() {
     let folder = with_scenario("long-shards");
     run(&folder, &["sweep", "month.yaml", "--seeds", "0..4", "--out", "whole"]);

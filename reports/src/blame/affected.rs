@@ -33,7 +33,7 @@ pub(crate) struct AffectedRequests {
     seconds: BTreeSet<(TrafficId, u64)>,
     /// The ways in which they have failed.
     causes: BTreeSet<FailureCause>,
-    has_overload_failure: bool,
+    pub(crate) has_overload_failure: bool,
 }
 
 /// True for the failures that a queue at a program can bring about.

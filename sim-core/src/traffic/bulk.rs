@@ -108,8 +108,8 @@ impl TrafficEngine {
             tallies: tallies.collect(),
             losses: self.losses.since(&start.losses),
         };
-        let end = self.end_of_validity(&sample).rounded_down(SECOND);
-        // A pause of a few samples would save little, and round their number badly.
+        let end = self.end_of_whole_copies(&sample, self.end_of_validity(&sample).rounded_down(SECOND));
+        // A pause of a few samples would save little.
         if end.since(now) < now.since(start.time).times(2) {
             return self.begin_sample();
         }
@@ -196,6 +196,28 @@ impl TrafficEngine {
             }
         }
         end
+    }
+
+    /// The latest whole second up to `end` by which the busiest source of users would have sent a whole number of samples.
+    fn end_of_whole_copies(&self, sample: &Sample, end: SimTime) -> SimTime {
+        let sending = self.sources.iter().zip(&sample.tallies).filter(|(source, _)| self.will_send(source));
+        let busiest =
+            sending.map(|(source, tally)| (source, tally.total().sent)).max_by_key(|(_, sent)| *sent);
+        let Some((source, sampled @ 1..)) = busiest.filter(|_| end > self.now) else { return end };
+        let sample_seconds = sample.period.end.since(sample.period.start).as_secs();
+        let copies_within =
+            |seconds: u64| match source.expected_requests(self.now, self.now + SECOND.times(seconds)) {
+                Some(expected) => expected / sampled,
+                None => seconds / sample_seconds,
+            };
+        // A binary search for the second in which the last copy is complete.
+        let (mut low, mut high) = (0, end.since(self.now).as_secs());
+        let copies = copies_within(high);
+        while low < high {
+            let middle = low.midpoint(high);
+            (low, high) = if copies_within(middle) < copies { (middle + 1, high) } else { (low, middle) };
+        }
+        self.now + SECOND.times(high)
     }
 
     /// The highest utilization during a sample among the programs that work on a limited number of requests, rounded up. A long

@@ -14,7 +14,7 @@ const TEMPLATE: &str = include_str!("new/template.yaml");
 
 /// Ends the scenario of a stack or a dump.
 pub(super) const FAILURES_EXAMPLE: &str = "\
-# To see how available it is, uncomment these lines and run it with `--until 365d`:
+# To see how available it is, uncomment these lines, remove any `for` from its traffic, and run it with `--until 365d`:
 # failures:
 #   - {fault: {crash: all}, between: {exponential: 30d}, repair: 1h}
 ";

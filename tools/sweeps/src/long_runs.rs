@@ -91,7 +91,14 @@ pub(crate) fn blocks(settings: &[Setting<'_>]) -> Vec<Block> {
     }
     blocks.extend([settings_table(settings, &quorums), Block::Gap]);
     blocks.extend(too_few("outages to estimate the availability", &availabilities));
-    blocks.extend(too_few("losses of the quorum to estimate their total time", &quorums));
+    // If no fault has ever hit a leader, more seeds would not help.
+    if settings
+        .iter()
+        .filter_map(|setting| setting.estimate(WITHOUT_LEADER))
+        .any(|time| time.mean.value > 0.0)
+    {
+        blocks.extend(too_few("losses of the quorum to estimate their total time", &quorums));
+    }
     blocks.push(Block::faint(
         "These are means with 95 % confidence intervals. An outage too rare for any of these runs is not in them.",
     ));

@@ -4,6 +4,7 @@ use scenarios::internal::{Difference, EntryKind, WithoutRepetitions, WrittenEntr
 use scenarios::runner::{self, RunOptions};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::json;
+use sim_core::kernel::SimDuration;
 use sim_core::record::Keep;
 
 use crate::arguments::{EntryName, Format, RunArguments};
@@ -13,6 +14,7 @@ use crate::{ExitStatus, output, progress};
 
 /// An error lists at most this many entries.
 const CANDIDATES_MAX: usize = 20;
+const MINUTE: SimDuration = SimDuration::from_secs(60);
 
 pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let (_, source, full) = load(arguments.selection.file.as_deref(), &arguments.selection)?;
@@ -80,7 +82,13 @@ fn find<'a>(name: EntryName, all: &'a [WrittenEntry], label: &str) -> Result<&'a
         }
         EntryName::Time(at) => {
             let timed = all.iter().filter(|entry| entry.kind != EntryKind::Process);
-            (timed.filter(|entry| entry.at == at).collect(), format!("at {at}"))
+            // Reports give the times of random failures in whole minutes.
+            let is_then = |entry: &&WrittenEntry| {
+                let is_rounded =
+                    entry.kind == EntryKind::Failure && at.as_nanos().is_multiple_of(MINUTE.as_nanos());
+                if is_rounded { (at..at + MINUTE).contains(&entry.at) } else { entry.at == at }
+            };
+            (timed.filter(is_then).collect(), format!("at {at}"))
         }
     };
     let (count, candidates) = match found[..] {

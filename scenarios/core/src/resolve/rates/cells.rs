@@ -12,6 +12,12 @@ const DAY: u64 = 24 * HOUR;
 /// A number of seconds from this one on is a Unix timestamp: a date in 2001 or later.
 const TIMESTAMP_MIN: f64 = 1e9;
 
+/// The words of a header that do not change what its numbers mean. Any other word or digit might, as `thousand` or `5 minutes` do.
+const PLAIN_WORDS: [&str; 20] = [
+    "time", "elapsed", "offset", "since", "start", "in", "of", "rate", "request", "requests", "req", "reqs",
+    "per", "load", "traffic", "value", "http", "mean", "average", "avg",
+];
+
 /// A column of a table.
 pub(super) struct Column<'a> {
     /// Its cell in the header, in lower case.
@@ -46,6 +52,12 @@ pub(super) fn times(column: &Column<'_>) -> Result<Vec<SimDuration>, TableError>
         }
     } else if date(first).is_some() {
         since_first(column.each("a date", HELP, date)?)
+    } else if column.words().any(|word| word == "ss") && first.matches(':').count() == 1 {
+        return Err(error(
+            line,
+            format!("`{first}` could be hours and minutes, or minutes and seconds"),
+            HELP,
+        ));
     } else {
         let duration = |cell: &str| units::duration(cell).ok().map(SimDuration::as_nanos);
         column.each("a time", HELP, |cell| time_of_day(cell).or_else(|| duration(cell)))?
@@ -56,16 +68,29 @@ pub(super) fn times(column: &Column<'_>) -> Result<Vec<SimDuration>, TableError>
 /// The rates, in [`RATE_UNIT`]s.
 pub(super) fn rates(column: &Column<'_>) -> Result<Vec<u64>, TableError> {
     if column.cells.iter().any(|(_, cell)| cell.contains('/')) {
-        let help = "write all rates with a unit, such as `50/s`, or none of them";
-        return column.each("a rate", help, |cell| super::rate(cell).ok());
+        let help = "write all rates like `50/s`, or all as plain numbers";
+        return column.each("a rate", help, |cell| super::rate(&cell.replace("req/", "/")).ok());
     }
     let per = match (column.unit(), &column.name) {
         (Some(unit), _) => unit,
         (None, None) => SECOND,
-        (None, Some(_)) if column.words().any(|word| word == "rate") => SECOND,
+        // The function `rate` of Prometheus gives values per second, whatever its window is.
+        (None, Some(name))
+            if name.trim_start_matches("sum(").starts_with("rate(") && name.ends_with("]))") =>
+        {
+            SECOND
+        }
+        (None, Some(_))
+            if column.has_plain_name()
+                && column.words().any(|word| word == "rate")
+                && column.words().all(|word| nanos_in(word).is_none()) =>
+        {
+            SECOND
+        }
         (None, Some(name)) => {
-            let problem = format!("the column `{name}` could have requests per second, or per row");
-            let help = "name it `requests per second`, `requests per minute` or `requests per hour`";
+            let problem =
+                format!("the name `{name:.60}` does not say how many requests per second its numbers are");
+            let help = "name the column `requests per second`, `requests per minute` or `requests per hour`";
             return Err(TableError { line: None, problem, help });
         }
     };
@@ -90,20 +115,21 @@ impl Column<'_> {
     }
 
     fn words(&self) -> impl Iterator<Item = &str> {
-        self.name.iter().flat_map(|name| name.split(|c: char| !c.is_alphabetic()))
+        self.name
+            .iter()
+            .flat_map(|name| name.split(|c: char| !c.is_alphanumeric()))
+            .filter(|word| !word.is_empty())
     }
 
-    /// The unit of time in its name, in nanoseconds.
+    /// True if its name has no digit, and only units and [`PLAIN_WORDS`].
+    fn has_plain_name(&self) -> bool {
+        self.words().all(|word| PLAIN_WORDS.contains(&word) || nanos_in(word).is_some())
+    }
+
+    /// The only unit of time in its name, in nanoseconds. None unless the name is plain.
     fn unit(&self) -> Option<u64> {
-        let unit = |word| match word {
-            "ms" | "millisecond" | "milliseconds" => Some(SECOND / 1000),
-            "s" | "sec" | "second" | "seconds" | "rps" | "qps" => Some(SECOND),
-            "m" | "min" | "minute" | "minutes" | "rpm" => Some(MINUTE),
-            "h" | "hour" | "hours" => Some(HOUR),
-            "d" | "day" | "days" => Some(DAY),
-            _ => None,
-        };
-        self.words().find_map(unit)
+        let units: Vec<u64> = self.words().filter_map(nanos_in).collect();
+        units.first().copied().filter(|_| units.len() == 1 && self.has_plain_name())
     }
 
     fn numbers(&self) -> Result<Vec<f64>, TableError> {
@@ -130,6 +156,18 @@ impl Column<'_> {
         let Some((line, cell)) = ambiguous else { return Ok('.') };
         let problem = format!("`{cell}` could have a decimal mark or a thousands separator");
         Err(error(line, problem, "save the numbers without thousands separators, or with two decimal places"))
+    }
+}
+
+/// The length of a unit of time, or of the one to which an abbreviation such as `rps` refers.
+fn nanos_in(unit: &str) -> Option<u64> {
+    match unit {
+        "ms" | "millisecond" | "milliseconds" => Some(SECOND / 1000),
+        "s" | "sec" | "second" | "seconds" | "rps" | "qps" => Some(SECOND),
+        "m" | "min" | "minute" | "minutes" | "rpm" => Some(MINUTE),
+        "h" | "hour" | "hours" => Some(HOUR),
+        "d" | "day" | "days" => Some(DAY),
+        _ => None,
     }
 }
 

@@ -60,6 +60,11 @@ pub(super) fn points(text: &str) -> Result<Vec<RatePoint>, TableError> {
         let help = "sort the rows by time; after midnight, write the date too, or go on with `24:00`";
         return Err(TableError { line: Some(data[index + 1].line), problem, help });
     }
+    if let Some(index) = times.windows(3).position(|three| three[0] == three[2]) {
+        let problem = "this is the third row with the same time".to_owned();
+        let help = "save times with all their digits, and only one series of rates";
+        return Err(TableError { line: Some(data[index + 2].line), problem, help });
+    }
     Ok(times.into_iter().zip(rates).map(|(at, rate)| RatePoint { at, rate }).collect())
 }
 
