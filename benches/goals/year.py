@@ -14,7 +14,6 @@ import statistics
 import subprocess
 import sys
 import tempfile
-import time
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -64,17 +63,15 @@ GOALS = [
 
 
 def measure(program: Path, case: Case) -> tuple[float, float]:
-    """The wall time of a run in seconds, and its peak memory in MB."""
+    """The processor time of a run in seconds, and its peak memory in MB."""
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder) / "year.yaml"
         file.write_text(json.dumps(case.scenario()))
-        start = time.perf_counter()
         process = subprocess.Popen([program, "run", file], stdout=subprocess.DEVNULL)
         _, status, usage = os.wait4(process.pid, 0)
-        elapsed = time.perf_counter() - start
     if status != 0:
         raise RuntimeError(f"{case} failed")
-    return elapsed, usage.ru_maxrss / 1000
+    return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1000
 
 
 def main(program: str, turns: str = "3") -> int:

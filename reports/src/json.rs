@@ -14,10 +14,11 @@ use sim_core::model::{Fact, NodeId, PortConfig, ServiceId, Task};
 use sim_core::progress::{ProgressEnd, ServiceProgress};
 
 use crate::locale::Locale;
-use crate::long_run::{is_long_run, long_run_json};
+use crate::long_run::long_run_json;
 use crate::losses::{Remedy, losses_json, remedies_json};
 use crate::overview::overview_json;
 use crate::placement::placement_json;
+use crate::run::is_long_run;
 use crate::traffic::traffic_json;
 use crate::words::typed;
 use crate::{ExpectationResult, ExpectationStatus, Run};

@@ -98,11 +98,12 @@ pub mod internal {
     pub use crate::data::fates_of_data;
     pub use crate::impact::Impact;
     pub use crate::latency_sources::has_latency_history;
-    pub use crate::long_run::{IncidentReport, Leadership, is_long_run};
+    pub use crate::long_run::{IncidentReport, Leadership};
     pub use crate::losses::{depends_on_polls, is_advised};
     pub use crate::open_metrics::{needed_lookback, write_open_metrics_from};
     pub use crate::overview::workload::{JobTimes, Utilization};
     pub use crate::page::{Json, Table, page_data};
+    pub use crate::run::is_long_run;
     pub use crate::summary::{report_beginning, report_end};
     pub use crate::tables::{
         DataTable, TABLES_JSON_HEADER, data_tables, impact_rows_json, series_width, write_tables_json,

@@ -10,7 +10,7 @@ use sim_core::Recording;
 use sim_core::internal::Faults;
 use sim_core::internal::measure::Ratio;
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{Fact, NoEffect, Setup};
+use sim_core::model::{Fact, NoEffect};
 
 pub use self::incident::IncidentReport;
 pub use self::quorum::Leadership;
@@ -19,21 +19,13 @@ use crate::locale::Locale;
 use crate::overview::{ServiceRow, latency_cells};
 use crate::table::Table;
 use crate::text::{ReportStyle, Text, Tone, on_one_line};
-use crate::time::{DAY, as_argument};
+use crate::time::as_argument;
 use crate::{Run, say};
 
 /// The most rows of each table without `--details`.
 const SERVICES_MAX: usize = 10;
 const CAUSES_MAX: usize = 8;
 const INCIDENTS_MAX: usize = 5;
-
-/// True for the set-up of a long run: one with failure processes, or with fast-forward over a day or more.
-#[must_use]
-pub fn is_long_run(setup: &Setup) -> bool {
-    let extensions = setup.extensions();
-    extensions.has_failure_processes
-        || extensions.fast_forward.is_some() && setup.until >= SimTime::ZERO + DAY
-}
 
 /// What incidents have cost together.
 #[derive(Default)]

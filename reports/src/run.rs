@@ -1,9 +1,10 @@
 //! The input of a report.
 use sim_core::kernel::SimTime;
-use sim_core::model::{CommandId, Explanation};
+use sim_core::model::{CommandId, Explanation, Setup};
 use sim_core::{Recording, Simulation, View, Violation};
 
 use crate::RaftHistory;
+use crate::time::DAY;
 
 /// A finished run with everything that reports need.
 #[derive(Clone, Copy)]
@@ -26,6 +27,14 @@ pub struct Run<'a> {
     pub placement: Option<PlacementExplanation<'a>>,
     /// The Raft states of the managers over time, if requested.
     pub raft: Option<&'a RaftHistory>,
+}
+
+/// True for the set-up of a long run: one with failure processes, or with fast-forward over a day or more.
+#[must_use]
+pub fn is_long_run(setup: &Setup) -> bool {
+    let extensions = setup.extensions();
+    extensions.has_failure_processes
+        || extensions.fast_forward.is_some() && setup.until >= SimTime::ZERO + DAY
 }
 
 /// The scenario.

@@ -23,9 +23,9 @@ use self::loops::CrashLoops;
 pub(crate) use self::narrator::Narrator;
 use crate::Run;
 use crate::locale::Locale;
-use crate::long_run::is_long_run;
 use crate::remarks::remarks;
 use crate::repeated_calls::repeated_calls;
+use crate::run::is_long_run;
 use crate::text::{ReportStyle, Text};
 use crate::words::{FactKind, Weight, typed};
 

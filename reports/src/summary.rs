@@ -14,11 +14,12 @@ use self::tables::{TABLE_LINES_MAX, final_tables};
 use crate::harms::append_harms;
 use crate::json::hash;
 use crate::locale::Locale;
-use crate::long_run::{fast_forward_sentence, is_long_run, long_run_text};
+use crate::long_run::{fast_forward_sentence, long_run_text};
 use crate::losses::{Remedy, abridged_losses_text, append_delays};
 use crate::overview::overview_text;
 use crate::placement::placement_text;
 use crate::repeated_calls::repeated_calls;
+use crate::run::is_long_run;
 use crate::say;
 
 use crate::story::{Narrator, story_of_report};

@@ -7,7 +7,7 @@ use sim_core::traffic::{Counts, Tally};
 
 use crate::Run;
 use crate::locale::Locale;
-use crate::long_run::is_long_run;
+use crate::run::is_long_run;
 use crate::say;
 use crate::table::Table;
 use crate::text::Text;

@@ -112,7 +112,7 @@ fn what_could_be_read_in_two_ways_is_refused_with_the_reason() {
     expect![[r#"
         load.csv: no row has a time and a rate; write a time and a rate in each row, such as `09:00,120`
         load.csv, line 2: the time `0` has no unit; name the column `seconds`, `minutes`, `hours` or `days`, or write times such as `90s`
-        load.csv: the column `requests` could have requests per second, or per row; name it `requests per second`, `requests per minute` or `requests per hour`
+        load.csv: the name `requests` does not say how many requests per second its numbers are; name the column `requests per second`, `requests per minute` or `requests per hour`
         load.csv, line 2: `1,500` could have a decimal mark or a thousands separator; save the numbers without thousands separators, or with two decimal places
         load.csv, line 2: this row has 3 cells instead of 2; if a comma is a decimal mark here, put the number in quotes, or separate cells with `;`
         load.csv, line 1: it is not clear which of these 3 columns are the time and the rate; name one `time` and one `rate` in a header, or remove the others; a number with a decimal comma needs quotes or the separator `;`
@@ -121,7 +121,11 @@ fn what_could_be_read_in_two_ways_is_refused_with_the_reason() {
         load.csv, line 3: a number is missing; fill in the cell, or remove the row
         load.csv, line 2: `-5` is not a number; write a number that is not negative, with the same decimal mark in all rows
         load.csv, line 4: `Total` is not a time; write durations (`90s`), times of day (`13:30`) or dates (`2026-03-31 13:30`) in all rows
-        load.csv, line 2: `n/a` is not a rate; write all rates with a unit, such as `50/s`, or none of them
+        load.csv, line 2: `n/a` is not a rate; write all rates like `50/s`, or all as plain numbers
         this source never sends a request; write a rate above zero, such as `[{ at: 0s, rate: 0/s }, { at: 1m, rate: 50/s }]`
+        load.csv: the name `requests per 5 minutes` does not say how many requests per second its numbers are; name the column `requests per second`, `requests per minute` or `requests per hour`
+        load.csv: the name `rate (k/s)` does not say how many requests per second its numbers are; name the column `requests per second`, `requests per minute` or `requests per hour`
+        load.csv, line 2: `01:00` could be hours and minutes, or minutes and seconds; write durations (`90s`), times of day (`13:30`) or dates (`2026-03-31 13:30`) in all rows
+        load.csv, line 4: this is the third row with the same time; save times with all their digits, and only one series of rates
     "#]].assert_eq(&files.map(report).concat());
 }

@@ -395,5 +395,11 @@ fn plans_and_audits_advise_the_same_health_check() {
         let lines = ran.stdout.lines().filter(|line| keys.iter().any(|key| line.contains(key)));
         advice.extend(lines.map(|line| format!("{}\n", line.trim())));
     }
-    expect![[r#""#]].assert_eq(&advice);
+    expect![[r#"
+        docker service update --detach --health-cmd 'curl -so /dev/null http://127.0.0.1/' --health-interval 5s --health-start-period 90s old_web
+        docker service update --detach --health-cmd 'curl -so /dev/null http://127.0.0.1/' --health-interval 5s --health-start-period 90s old_web
+        +      test: [CMD-SHELL, "curl -so /dev/null http://127.0.0.1/"]
+        +      interval: 5s
+        +      start_period: 90s
+    "#]].assert_eq(&advice);
 }

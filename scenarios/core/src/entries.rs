@@ -7,7 +7,7 @@ use sim_core::kernel::SimTime;
 use sim_core::model::CommandId;
 use sim_core::model::setup::Stimulus;
 
-use crate::generated::FaultPlan;
+use crate::fault_plan::FaultPlan;
 use crate::{Scenario, edit, units};
 
 /// Maximum length of [`WrittenEntry::text`], in characters.

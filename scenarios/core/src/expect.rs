@@ -338,6 +338,18 @@ impl Bounds {
     }
 }
 
+/// The times at which the run must stop for an expectation. Empty if it is only checked at the end.
+pub(crate) fn named_times(when: When) -> Vec<SimTime> {
+    match when {
+        When::At(time) | When::By(time) => vec![time],
+        When::Between(first, last)
+        | When::Always(first, last)
+        | When::Never(first, last)
+        | When::Sometimes(first, last) => vec![first, last],
+        When::Over(..) | When::AtEnd => Vec::new(),
+    }
+}
+
 impl When {
     /// The latest instant at which it is decided; none for the end of the run.
     #[must_use]

@@ -1,134 +1,21 @@
 //! The entries of a timeline that depend on the seed: those of failure processes, and faults of the leader.
 //!
 //! A set-up keeps the plan from which they were made, so that a run with another seed can replace them.
-mod distribution;
-pub(crate) mod leader;
-
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use sim_core::internal::{FaultKind, end_stimulus, fault_stimulus, secure_extensions};
-use sim_core::kernel::{SimDuration, SimTime, Stream};
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::{Stimulus, TimelineEntry, UserData};
 use sim_core::model::{HostId, Place, Setup};
+use sim_core::{Keep, Simulation};
 
-pub(crate) use self::distribution::Distribution;
+use crate::Cluster;
+use crate::fault_plan::{Generated, Outage, leader};
 use crate::resolve::selected;
 
 /// What stands in the timeline instead of a fault of the leader, if there is none.
 const NO_LEADER: &str = "no manager is the leader now, so the fault of the leader does not happen";
-
-/// The failures of one target.
-#[derive(Clone, Debug)]
-pub(crate) struct FailureProcess {
-    /// The index of its entry under `failures`, which it shares with the other targets of that entry.
-    pub(crate) entry: usize,
-    /// The line of that entry.
-    pub(crate) line: usize,
-    /// Its kind and its target, such as `crash: worker-1`.
-    pub(crate) label: String,
-    /// The name of its random stream. It does not depend on other hosts, so two designs meet the same failures.
-    pub(crate) stream: String,
-    pub(crate) faults: Arc<[FaultKind]>,
-    pub(crate) between: Distribution,
-    pub(crate) repair: Option<Distribution>,
-}
-
-/// Faults that begin together, and end together.
-#[derive(Clone, Debug)]
-pub(crate) struct Outage {
-    pub(crate) at: SimTime,
-    pub(crate) lasts: Option<SimDuration>,
-    pub(crate) faults: Arc<[FaultKind]>,
-}
-
-/// What the entries are made from.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct FaultPlan {
-    pub(crate) processes: Vec<FailureProcess>,
-    /// The faults of the leader that the timeline has.
-    pub(crate) of_leader: Vec<Outage>,
-    /// No process fails from this time on.
-    pub(crate) end: SimTime,
-    /// What a run leaves out: indices of entries under `failures`, followed by those of [`FaultPlan::failures`].
-    omitted: Vec<usize>,
-}
-
-/// What a set-up remembers.
-struct Generated {
-    plan: Arc<FaultPlan>,
-    /// None until the entries are made.
-    seed: Option<u64>,
-    entries: BTreeMap<SimTime, Vec<Stimulus>>,
-}
-
-impl FailureProcess {
-    /// Its failures before a time, in order.
-    pub(crate) fn outages(&self, seed: u64, end: SimTime) -> impl Iterator<Item = Outage> {
-        // With a stream of their own, other times to repair leave the times between failures as they are.
-        let mut failures = Stream::named(seed, &format!("failures/{}", self.stream));
-        let mut repairs = Stream::named(seed, &format!("repairs/{}", self.stream));
-        let mut at = SimTime::ZERO + self.between.draw_first(&mut failures);
-        std::iter::from_fn(move || {
-            if at >= end {
-                return None;
-            }
-            let lasts = self.repair.map(|repair| repair.draw(&mut repairs));
-            let outage = Outage { at, lasts, faults: Arc::clone(&self.faults) };
-            at = at + lasts.unwrap_or_default() + self.between.draw(&mut failures);
-            Some(outage)
-        })
-    }
-}
-
-impl FaultPlan {
-    /// The plan of a set-up, if it has one.
-    pub(crate) fn of(setup: &Setup) -> Option<&FaultPlan> {
-        setup.extensions().generated.get::<Generated>().map(|generated| &*generated.plan)
-    }
-
-    pub(crate) fn is_empty(&self) -> bool {
-        self.processes.is_empty() && self.of_leader.is_empty()
-    }
-
-    /// Stores the plan in a set-up that has none. [`generate`] makes its entries.
-    pub(crate) fn store_in(self, setup: &mut Setup) {
-        let generated = Generated { plan: Arc::new(self), seed: None, entries: BTreeMap::new() };
-        setup.extensions_mut().generated = UserData::new(generated);
-    }
-
-    /// The same plan without some entries under `failures`, or some of their failures.
-    pub(crate) fn without(&self, omitted: Vec<usize>) -> Self {
-        FaultPlan { omitted, ..self.clone() }
-    }
-
-    /// The number of entries under `failures`.
-    pub(crate) fn entry_count(&self) -> usize {
-        self.processes.last().map_or(0, |process| process.entry + 1)
-    }
-
-    /// The failures of all processes, in order of time.
-    pub(crate) fn failures(&self, seed: u64) -> Vec<(&FailureProcess, Outage)> {
-        let mut failures = Vec::new();
-        for process in &self.processes {
-            failures.extend(process.outages(seed, self.end).map(|outage| (process, outage)));
-        }
-        failures.sort_by_key(|(_, outage)| outage.at);
-        failures
-    }
-
-    /// All outages that are not omitted, in order of time.
-    fn outages(&self, seed: u64) -> Vec<Outage> {
-        let mut outages = self.of_leader.clone();
-        for (index, (process, outage)) in (self.entry_count()..).zip(self.failures(seed)) {
-            if !self.omitted.contains(&index) && !self.omitted.contains(&process.entry) {
-                outages.push(outage);
-            }
-        }
-        outages.sort_by_key(|outage| outage.at);
-        outages
-    }
-}
 
 /// True if a set-up has entries that were made for another seed.
 pub(crate) fn is_stale(setup: &Setup, seed: u64) -> bool {
@@ -151,12 +38,29 @@ pub(crate) fn generate(setup: &mut Setup, seed: u64) {
             stops.sort();
         }
         of_leader.retain(|outage| outage.at <= setup.until);
-        leader::aim(&mut of_leader, &probe, seed);
+        aim_at_leaders(&mut of_leader, &probe, seed);
         add(setup, &of_leader, &mut entries);
     }
     let generated = Generated { plan: Arc::clone(plan), seed: Some(seed), entries };
     setup.extensions_mut().generated = UserData::new(generated);
     secure_extensions(setup);
+}
+
+/// Runs a set-up, and aims each of the outages at the leader of its time. They must be in order of time. One that finds no
+/// leader has no faults afterwards.
+fn aim_at_leaders(outages: &mut [Outage], setup: &Setup, seed: u64) {
+    const INSTANT: SimDuration = SimDuration::from_nanos(1);
+    let mut cluster = Cluster::around(Simulation::new(Arc::new(setup.clone()), seed), Keep::Nothing);
+    cluster.allow_fast_forward();
+    for outage in outages {
+        let just_before = SimTime::ZERO + outage.at.since(SimTime::ZERO).saturating_sub(INSTANT);
+        if just_before > cluster.now() {
+            cluster.run_for(just_before.since(cluster.now()));
+        }
+        let host = cluster.simulation().view().leader();
+        outage.faults = host.map(|host| leader::aimed_at(&outage.faults, host)).unwrap_or_default().into();
+        cluster.schedule_faults(outage.at.since(cluster.now()), outage.faults.to_vec(), outage.lasts);
+    }
 }
 
 /// Removes these entries from the timeline, wherever they are by now.
@@ -183,6 +87,7 @@ fn add(setup: &mut Setup, outages: &[Outage], entries: &mut BTreeMap<SimTime, Ve
     let mut timeline = std::mem::take(&mut setup.timeline);
     let (written, extensions) = (timeline.len(), setup.extensions_mut());
     let downtimes = Downtimes::of(outages);
+    let mut repairs = BTreeSet::new();
     for outage in outages {
         if outage.faults.is_empty() {
             timeline.push(TimelineEntry { at: outage.at, stimulus: Stimulus::Note(NO_LEADER.into()) });
@@ -196,6 +101,7 @@ fn add(setup: &mut Setup, outages: &[Outage], entries: &mut BTreeMap<SimTime, Ve
                 let part = part.map(|part| fault_stimulus(part, extensions, &name));
                 let end =
                     end_stimulus((of, part.as_ref().unwrap_or(&timeline[of].stimulus)), extensions, &name);
+                repairs.extend(end.as_ref().map(|_| timeline.len()));
                 timeline.extend(end.map(|stimulus| TimelineEntry { at, stimulus }));
             }
         }
@@ -204,11 +110,8 @@ fn add(setup: &mut Setup, outages: &[Outage], entries: &mut BTreeMap<SimTime, Ve
         entries.entry(entry.at).or_default().push(entry.stimulus.clone());
     }
     // At the same time, repairs come before new faults.
-    let is_repair = |entry: &TimelineEntry| {
-        matches!(entry.stimulus, Stimulus::Healing { .. }) || extensions.is_end_of_fault(&entry.stimulus)
-    };
     let mut order: Vec<usize> = (0..timeline.len()).collect();
-    order.sort_by_key(|index| (timeline[*index].at, !is_repair(&timeline[*index])));
+    order.sort_by_key(|index| (timeline[*index].at, !repairs.contains(index)));
     setup.timeline = selected(&timeline, &order);
 }
 

@@ -15,6 +15,7 @@ mod entries;
 mod error;
 mod expect;
 mod explain;
+mod fault_plan;
 #[doc(hidden)]
 mod file;
 mod generated;

@@ -9,7 +9,8 @@ use stacks::Client;
 
 pub(crate) use self::scripts::played_with;
 use self::scripts::resolve_and_play;
-use crate::generated::{self, FaultPlan};
+use crate::fault_plan::FaultPlan;
+use crate::generated;
 use crate::known_images::{self, ImagesFile};
 use crate::lab::Lab;
 use crate::source::SourceText;

@@ -41,8 +41,9 @@ pub(crate) use self::scripts::{Script, ScriptEntry, Scripts};
 pub(crate) use self::timeline::selected;
 use self::timeline::{KnownServices, PlannedRun, ResolvedTimeline};
 use crate::error::{NameKind, Problem, ScenarioErrors};
+use crate::expect::named_times;
+use crate::fault_plan::leader;
 use crate::file::{ScenarioFile, TextOrList, TrafficFile};
-use crate::generated::leader;
 use crate::scenario::{Scenario, ScenarioOptions};
 use crate::source::SourceText;
 use crate::{Expectation, When, parse};
@@ -168,7 +169,7 @@ pub(crate) fn resolve(
 fn times_of(expectations: &[Expectation]) -> Vec<SimTime> {
     let mut times = Vec::new();
     for expectation in expectations {
-        times.extend(crate::runner::progress::named_times(expectation.when));
+        times.extend(named_times(expectation.when));
         if let When::Over(from, to) = expectation.when {
             times.extend([from, to]);
         }

@@ -8,6 +8,17 @@ use crate::progress::Progress;
 
 /// The longest restart delay, or start of a program, that a trial sits out.
 pub const DELAY_MAX: SimDuration = secs(3_600);
+/// How long a cluster must stay calm before it has settled, besides the time that its programs need.
+pub const STABLE_PERIOD: SimDuration = secs(3);
+
+/// Why a wait has ended without its goal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unsettled {
+    /// Nothing more happens.
+    Stalled,
+    /// The time was up while things were still happening.
+    TimedOut,
+}
 
 /// The state that each watched service of a trial should reach. The rule by which the trial waits for it is the same for all goals.
 #[derive(Clone, Copy)]

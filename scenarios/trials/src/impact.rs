@@ -8,7 +8,7 @@ use sim_core::internal::measure::ReplicaCounts;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::record::Recording;
 
-use crate::patience::STABLE_PERIOD;
+use crate::goal::STABLE_PERIOD;
 
 /// How a service is at the end of a trial, the worst last.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

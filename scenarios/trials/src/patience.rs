@@ -6,13 +6,11 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::{Service, constraint};
 
 use crate::activity::is_updating;
-use crate::goal::{DELAY_MAX, Goal};
+use crate::goal::{DELAY_MAX, Goal, STABLE_PERIOD};
 use crate::progress::is_rolled_back;
 use crate::specs::{restart_delay, restart_policy, time_to_replace_task};
 use crate::trial::Trial;
 
-/// How long a cluster must stay calm before it has settled, besides the time that its programs need.
-pub const STABLE_PERIOD: SimDuration = secs(3);
 /// How long an outage is watched once the cluster is idle, besides the time that programs and proxies need.
 pub const PATIENCE: SimDuration = secs(20);
 /// How long an outage is watched if it may still end by itself. Nodes can take minutes to find each other again by

@@ -8,8 +8,8 @@ use sim_core::run::HostState;
 use crate::action::Action;
 use crate::activity::{Outlook, serving_replicas};
 use crate::base::Base;
+use crate::goal::Unsettled;
 use crate::impact::{Impact, Recovery, impacts};
-use crate::wait::Unsettled;
 
 /// How often a repair is tried.
 const REPAIR_ATTEMPTS: usize = 6;

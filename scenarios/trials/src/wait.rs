@@ -10,8 +10,8 @@ use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::{DataEvent, NodeRole, NodeState, Service, ServiceId, TrafficId};
 
 use crate::activity::{Outlook, Work, is_updating, newest_task, serving_replicas};
-use crate::goal::{DELAY_MAX, Goal};
-use crate::patience::{BUSY_MAX, LONG_PATIENCE, PATIENCE, STABLE_PERIOD};
+use crate::goal::{DELAY_MAX, Goal, STABLE_PERIOD, Unsettled};
+use crate::patience::{BUSY_MAX, LONG_PATIENCE, PATIENCE};
 use crate::progress::StallDetector;
 use crate::trial::Trial;
 
@@ -25,15 +25,6 @@ pub struct Settled {
     pub reached: SimTime,
     /// Since when no task has started or stopped, and no program was about to listen.
     pub calm: SimTime,
-}
-
-/// Why a wait has ended without its goal.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unsettled {
-    /// Nothing more happens.
-    Stalled,
-    /// The time was up while things were still happening.
-    TimedOut,
 }
 
 /// What a wait remembers from one second to the next.

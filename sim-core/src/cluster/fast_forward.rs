@@ -88,9 +88,7 @@ impl FastForward {
 impl SimulatedCluster {
     /// Starts to look for steady periods, if the set-up has the setting.
     pub(crate) fn begin_fast_forward(&mut self, effects: &mut Effects) {
-        let Some(stops) =
-            self.setup.extensions().fast_forward.as_ref().filter(|_| self.fast_forward.is_none())
-        else {
+        let Some(stops) = self.setup.fast_forward.as_ref().filter(|_| self.fast_forward.is_none()) else {
             return;
         };
         let until = self.setup.until;

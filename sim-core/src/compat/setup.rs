@@ -85,6 +85,7 @@ impl From<Arc<Setup>> for RunInput {
             client_networks: extensions.clients.clone(),
             urls: extensions.urls.clone(),
             rate_curves: extensions.rate_curves.clone(),
+            fast_forward: extensions.fast_forward.clone(),
             networking: extensions.networking.clone(),
             shared_folders: extensions.shared_folders.clone(),
             tie_seed: extensions.tie_seed,

@@ -21,7 +21,7 @@ fn a_pin_comes_with_stop_first_and_only_once() {
     let text = dump(&NODES, &[("db", db, &["w1"]), ("other", database(), &["w2"])]);
     let audit = audited(&with_file("pin", "dump.json", &text), &["dump.json"]);
     let writers = risk(&audit, "start-first-with-data", "db");
-    assert_has(&writers["text"], "while no other node can take its task, two tasks of db write");
+    assert_has(&writers["text"], "while no other node can take its task, two tasks of it write");
     assert_has(&risk(&audit, "local-volume", "db")["fix"]["text"], "with order: stop-first for db");
     assert_has(&risk(&audit, "no-rollback", "other")["why_no_fix"], "a rollback is not advised");
     let pins: Vec<&str> =

@@ -4,37 +4,20 @@ mod nines;
 use std::collections::BTreeSet;
 
 use reports::document::{Block, Language};
-use reports::internal::{Leadership, is_long_run, rounded_span};
+use reports::internal::rounded_span;
 use reports::phrases::joined;
-use scenarios::runner::RunOutcome;
 use sim_core::kernel::SimDuration;
 
 use crate::format::{percent, printable};
-use crate::metrics::{
-    AVAILABILITY, Metric, Metrics, OUTAGES, QUORUM_LOSSES, SHORT_OF_REPLICAS, Subject, TIME_TO_DETECT,
-    TIME_TO_HEAL, TIME_TO_LEAD, TIME_UNTIL_LISTED_AS_HEALED, UNHEALED, WITHOUT_LEADER, WITHOUT_QUORUM,
-    seconds,
-};
+use crate::metrics::{AVAILABILITY, Metric, Subject, WITHOUT_LEADER, WITHOUT_QUORUM};
 use crate::rows::Row;
-use crate::statistics::{Mean, Share, float};
+use crate::statistics::{Mean, Share};
 
 /// The most rows of a table, and the most that a sentence names.
 const ROWS_MAX: usize = 24;
 const LISTED_MAX: usize = 4;
 /// An estimate is too uncertain if its confidence interval reaches further than this fraction of the harm to either side.
 const RELATIVE_ERROR_MAX: f64 = 0.5;
-
-/// The metrics that stand for the one worst fault of a run, for the moment at which it happens to end, or for the part that
-/// fast-forward has simulated.
-const MISLEADING: [&str; 7] = [
-    TIME_TO_DETECT,
-    TIME_TO_HEAL,
-    TIME_UNTIL_LISTED_AS_HEALED,
-    TIME_TO_LEAD,
-    UNHEALED,
-    SHORT_OF_REPLICAS,
-    "messages_total",
-];
 
 /// The runs with the same values of the parameters.
 pub(crate) struct Setting<'a> {
@@ -50,24 +33,8 @@ struct Estimate<'a> {
     mean: Mean,
 }
 
-/// Adds the metrics that only long runs have, and removes those that say nothing about them.
-pub(crate) fn measure(outcome: &RunOutcome, metrics: &mut Metrics) {
-    if !is_long_run(outcome.simulation.view().setup()) {
-        return;
-    }
-    metrics.retain(|key, _| !MISLEADING.contains(&Metric::from_key(key).name));
-    let leadership = Leadership::of(&outcome.recording);
-    metrics.insert(QUORUM_LOSSES.to_owned(), float(leadership.quorum_losses.len()));
-    metrics.insert(WITHOUT_QUORUM.to_owned(), seconds(leadership.without_quorum()));
-    metrics.insert(WITHOUT_LEADER.to_owned(), seconds(leadership.without_leader));
-    for impact in outcome.recording.impact().iter().filter(|impact| !impact.is_job) {
-        let metric = Metric { name: OUTAGES, subject: Some(Subject::Service(&impact.name)) };
-        metrics.insert(metric.key(), float(impact.outages.len()));
-    }
-}
-
 /// True for the row of a long run.
-pub(crate) fn is_long(row: &Row) -> bool {
+fn is_long(row: &Row) -> bool {
     row.figures.contains_key(WITHOUT_QUORUM)
 }
 

@@ -3,6 +3,7 @@
 //! A key is part of the file format: `requests_failed_total{traffic=users}`. Only this module writes and reads it. Labels
 //! and units come from the definition of the metric.
 mod impact;
+mod long_run;
 pub(crate) mod workload;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,7 +27,7 @@ pub(crate) const TIME_TO_DETECT: &str = "time_to_detect_seconds";
 pub(crate) const TIME_TO_HEAL: &str = "time_to_heal_seconds";
 pub(crate) const DOWNTIME: &str = "downtime_seconds";
 const TIME_LISTED_AS_MISSING: &str = "replica_time_listed_as_missing_seconds";
-pub(crate) const TIME_UNTIL_LISTED_AS_HEALED: &str = "time_until_listed_as_healed_seconds";
+const TIME_UNTIL_LISTED_AS_HEALED: &str = "time_until_listed_as_healed_seconds";
 pub(crate) const TIME_TO_LEAD: &str = "time_to_lead_seconds";
 /// The faults from which a service had not recovered at the end of the run.
 pub(crate) const UNHEALED: &str = "unhealed_total";
@@ -61,8 +62,8 @@ pub(crate) const LATENCY_P90: &str = "request_latency_p90_seconds";
 pub(crate) const LATENCIES: [(&str, u8); 3] =
     [("request_latency_p50_seconds", 50), (LATENCY_P90, 90), ("request_latency_p99_seconds", 99)];
 /// The metrics that only long runs have.
-pub(crate) const OUTAGES: &str = "outages_total";
-pub(crate) const QUORUM_LOSSES: &str = "quorum_losses_total";
+const OUTAGES: &str = "outages_total";
+const QUORUM_LOSSES: &str = "quorum_losses_total";
 pub(crate) const WITHOUT_QUORUM: &str = "time_without_quorum_seconds";
 pub(crate) const WITHOUT_LEADER: &str = "time_without_leader_seconds";
 const NODES_IN_USE: &str = "nodes_in_use";
@@ -154,7 +155,7 @@ fn stored_name(kind: &MetricKind) -> String {
     kind.name.strip_suffix("_ns").map_or(kind.name.to_owned(), |name| format!("{name}_seconds"))
 }
 
-pub(crate) fn seconds(span: SimDuration) -> f64 {
+fn seconds(span: SimDuration) -> f64 {
     span.as_nanos() as f64 / 1e9
 }
 
@@ -341,7 +342,7 @@ pub(crate) fn measure(outcome: &RunOutcome) -> Metrics {
     }
     workload::measure(outcome, &mut metrics);
     impact::measure(&outcome.recording, &mut metrics);
-    crate::long_runs::measure(outcome, &mut metrics);
+    long_run::measure(outcome, &mut metrics);
     if !outcome.command_errors.is_empty() {
         metrics.insert(FAILED_COMMANDS.to_owned(), outcome.command_errors.len() as f64);
     }

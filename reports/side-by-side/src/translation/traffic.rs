@@ -20,6 +20,7 @@ impl Translator<'_> {
     pub(super) fn traffic(&mut self, id: TrafficId) {
         let Some(source) = self.swarm.traffic.get(id.0 as usize) else { return };
         let load = match source.load {
+            _ if self.has_varying_rate(source) => "requests".to_owned(),
             Load::Constant(interval) | Load::Poisson(interval) if interval.as_nanos() <= 1_000_000_000 => {
                 format!(
                     "{} requests a second",
@@ -61,6 +62,10 @@ impl Translator<'_> {
             self.swarm.client_networks.get(&source.name).copied().unwrap_or_default().retransmission;
         self.output.setup.traffic.push(traffic);
         self.output.sources.push(source.name.clone());
+    }
+
+    fn has_varying_rate(&self, source: &setup::Traffic) -> bool {
+        self.swarm.extensions().rate_curves.contains_key(&source.name)
     }
 
     /// True unless a single replica could serve all sources of a service in time, even four standard deviations above their mean.
@@ -122,6 +127,7 @@ impl Translator<'_> {
                 images().any(|image| self.swarm.program(image).error_rate != setup::ErrorRate::default()),
                 "requests to a program that answers with errors",
             ),
+            (self.has_varying_rate(source), "a rate of requests that varies"),
             (source.sends_datagrams(), "requests over UDP"),
             (images().any(|image| self.swarm.program(image).proxy.is_some()), "requests through a proxy"),
             (servers().any(|server| !server.calls.is_empty()), "requests that cause further calls"),

@@ -6,8 +6,8 @@ use sim_core::model::{HostId, Place, Setup, ZoneId};
 
 use super::reader::{Read, Reader};
 use crate::error::{Location, NameKind, Problem};
+use crate::fault_plan::leader::LEADER;
 use crate::file::NameList;
-use crate::generated::leader::LEADER;
 use crate::suggest;
 
 /// The word for all hosts.

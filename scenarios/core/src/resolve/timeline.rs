@@ -22,8 +22,8 @@ use super::server::Calls;
 use super::traffic::{self, TrafficTarget};
 use crate::docker::ReplicaCount;
 use crate::error::{Location, NameKind, Problem};
+use crate::fault_plan::{FaultPlan, Outage, leader};
 use crate::file::{EntryFile, ScenarioFile, TrafficFile, YamlText};
-use crate::generated::{FaultPlan, Outage, leader};
 use crate::limits::{self, Budget};
 use crate::yaml::Spanned;
 

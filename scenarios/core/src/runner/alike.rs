@@ -9,7 +9,7 @@ use sim_core::model::setup::TimelineEntry;
 use super::progress::{JudgingWatcher, RunState};
 use super::{NoRunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
-use crate::generated::FaultPlan;
+use crate::fault_plan::FaultPlan;
 
 /// A scenario with its index in the list.
 type Indexed<'a> = (usize, &'a Scenario);

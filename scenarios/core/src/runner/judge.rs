@@ -11,9 +11,10 @@ use sim_core::record::Recorder;
 
 use super::condition::objectives::Impacts;
 use super::condition::{Changes, ConditionContext};
-use super::progress::{Unmet, named_times};
+use super::progress::Unmet;
 use super::text;
 use super::tracker::{Tracker, is_checked_once};
+use crate::expect::named_times;
 use crate::scenario::Judgement;
 use crate::{ExpectationSubject, Scenario};
 

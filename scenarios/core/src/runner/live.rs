@@ -18,7 +18,7 @@ use stacks::Client;
 use super::progress::RunState;
 use super::{RunObserver, RunOptions, RunOutcome};
 use crate::cluster::Cluster;
-use crate::generated::FaultPlan;
+use crate::fault_plan::FaultPlan;
 use crate::lab::{AppliedAction, Player, Wording};
 use crate::{Scenario, edit, known_images};
 

@@ -12,8 +12,9 @@ use sim_core::{Simulation, View};
 use super::condition::objectives;
 use super::judge::Judge;
 use super::{ALL_FACTS_MAX, Judgement, NoRunObserver, RunObserver, RunOptions, RunOutcome};
+use crate::Scenario;
 use crate::cluster::{Cluster, Watcher};
-use crate::{Scenario, When};
+use crate::expect::named_times;
 
 /// Number of slices of a run. Observers learn after each how far the run is.
 const SLICES: u64 = 200;
@@ -285,18 +286,6 @@ fn hashed_times(scenario: &Scenario, every_second: bool) -> BTreeSet<SimTime> {
     times.retain(|time| *time <= until);
     times.insert(until);
     times
-}
-
-/// The times at which the run must stop for an expectation. Empty if it is only checked at the end.
-pub(crate) fn named_times(when: When) -> Vec<SimTime> {
-    match when {
-        When::At(time) | When::By(time) => vec![time],
-        When::Between(first, last)
-        | When::Always(first, last)
-        | When::Never(first, last)
-        | When::Sometimes(first, last) => vec![first, last],
-        When::Over(..) | When::AtEnd => Vec::new(),
-    }
 }
 
 /// Checks the expectations, and passes everything on to the observer of the run.

@@ -8,8 +8,8 @@ use super::super::faults::{self, Target};
 use super::super::reader::{HERE, Read, Reader, position};
 use super::Timeline;
 use crate::error::{Location, Problem};
+use crate::fault_plan::{Distribution, FailureProcess};
 use crate::file::{DistributionFile, ProcessFile, TextOrTable};
-use crate::generated::{Distribution, FailureProcess};
 use crate::yaml::Spanned;
 
 impl Timeline<'_> {

@@ -1,0 +1,37 @@
+//! The metrics of a long run.
+use reports::internal::{Leadership, is_long_run};
+use scenarios::runner::RunOutcome;
+
+use super::{
+    Metric, Metrics, OUTAGES, QUORUM_LOSSES, SHORT_OF_REPLICAS, Subject, TIME_TO_DETECT, TIME_TO_HEAL,
+    TIME_TO_LEAD, TIME_UNTIL_LISTED_AS_HEALED, UNHEALED, WITHOUT_LEADER, WITHOUT_QUORUM, seconds,
+};
+use crate::statistics::float;
+
+/// The metrics that stand for the one worst fault of a run, for the moment at which it happens to end, or for the part that
+/// fast-forward has simulated.
+const MISLEADING: [&str; 7] = [
+    TIME_TO_DETECT,
+    TIME_TO_HEAL,
+    TIME_UNTIL_LISTED_AS_HEALED,
+    TIME_TO_LEAD,
+    UNHEALED,
+    SHORT_OF_REPLICAS,
+    "messages_total",
+];
+
+/// Adds the metrics that only long runs have, and removes those that say nothing about them.
+pub(super) fn measure(outcome: &RunOutcome, metrics: &mut Metrics) {
+    if !is_long_run(outcome.simulation.view().setup()) {
+        return;
+    }
+    metrics.retain(|key, _| !MISLEADING.contains(&Metric::from_key(key).name));
+    let leadership = Leadership::of(&outcome.recording);
+    metrics.insert(QUORUM_LOSSES.to_owned(), float(leadership.quorum_losses.len()));
+    metrics.insert(WITHOUT_QUORUM.to_owned(), seconds(leadership.without_quorum()));
+    metrics.insert(WITHOUT_LEADER.to_owned(), seconds(leadership.without_leader));
+    for impact in outcome.recording.impact().iter().filter(|impact| !impact.is_job) {
+        let metric = Metric { name: OUTAGES, subject: Some(Subject::Service(&impact.name)) };
+        metrics.insert(metric.key(), float(impact.outages.len()));
+    }
+}
