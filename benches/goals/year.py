@@ -27,7 +27,9 @@ class Case:
     is_exact: bool = False
 
     def scenario(self) -> dict[str, Any]:
-        timeline: list[dict[str, Any]] = [{"at": "0s", "docker": "service create --name web --replicas 2 -p 8080:80 app"}]
+        timeline: list[dict[str, Any]] = [
+            {"at": "0s", "docker": "service create --name web --replicas 2 -p 8080:80 app"}
+        ]
         if self.has_users:
             users = {"name": "users", "to": "web:8080", "through": "all", "check": {}, "rate": "10/s"}
             timeline.append({"at": "30s", "traffic": users})
