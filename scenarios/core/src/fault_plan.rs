@@ -92,7 +92,7 @@ impl FaultPlan {
         setup.extensions_mut().generated = UserData::new(generated);
     }
 
-    /// The same plan without some entries under `failures`, or some of their failures.
+    /// A copy of the plan that leaves out the processes and the single failures with these indices.
     pub(crate) fn without(&self, omitted: Vec<usize>) -> Self {
         FaultPlan { omitted, ..self.clone() }
     }

@@ -15,7 +15,7 @@ use crate::protocol::{AgentTimer, Effects, Event, LoopTimer, ManagerTimer, NodeT
 
 /// How long nothing must have changed. By then, the pauses between attempts to reach a lost host are at their longest.
 const QUIET_TIME: SimDuration = SimDuration::from_secs(180);
-/// The same time while nodes disagree in gossip. It can take them minutes to find each other, and behind a partition they never do.
+/// How long nothing must have changed while nodes disagree in gossip. They can take minutes to agree, and behind a partition never do.
 const QUIET_TIME_WITHOUT_AGREEMENT: SimDuration = SimDuration::from_secs(900);
 /// How often all periodic events must come round after that. The timer of a deadline first fires too early.
 const ROUNDS: u8 = 2;

@@ -168,7 +168,7 @@ impl FaultKind {
         })
     }
 
-    /// The same fault with host `new` in place of `old`. None if that makes it the fault of a link from a host to itself.
+    /// A copy of the fault that targets host `new` instead of `old`. None if it would then affect a link from a host to itself.
     #[must_use]
     pub fn replacing_host(&self, old: HostId, new: HostId) -> Option<FaultKind> {
         let replace = |place: &mut Place| {
