@@ -5,6 +5,7 @@ use std::process::Command;
 
 use serde_json::Value;
 
+mod fields;
 mod fix;
 
 const DATABASE: &str = "image: postgres:16, environment: {POSTGRES_PASSWORD: x, V: VERSION}, volumes: ['data:/var/lib/postgresql/data']";

@@ -183,13 +183,12 @@ fn readable_path(path: &str, values: [Option<&Secret>; 2]) -> String {
 }
 
 /// Changes of these do not replace tasks that still fit their nodes.
-const KEEPS_TASKS: [&str; 6] = [
+const KEEPS_TASKS: [&str; 5] = [
     "deploy.replicas",
     "deploy.labels",
     "deploy.update_config",
     "deploy.rollback_config",
     "deploy.placement",
-    "deploy.endpoint_mode",
 ];
 
 impl Settings {
