@@ -118,7 +118,7 @@ tables! {
         time_to_update: Option<NumberOrBounds>,
         /// The time in which none of its replicas served.
         downtime: Option<NumberOrBounds>,
-        /// The fewest replicas that served while one was lacking.
+        /// The fewest replicas that served at any time after the service had come up.
         fewest_serving: Option<NumberOrBounds>,
         /// The replicas that serve at the end.
         serving_at_end: Option<NumberOrBounds>,

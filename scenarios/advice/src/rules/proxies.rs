@@ -170,7 +170,7 @@ pub(super) const SHORTER_POLL: Rule = Rule {
 
 pub(super) const SHORTER_POLL_START_FIRST: Rule = Rule {
     name: "poll",
-    explanation: "The same, and an update starts each new task first, so that every poll finds one.",
+    explanation: "A proxy polls every 2 s, and an update starts each new task first, so that every poll finds a task.",
     options: &[ServiceOption::UpdateOrder],
     prevents: OUTDATED,
     weight: 2,

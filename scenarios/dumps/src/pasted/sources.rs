@@ -22,10 +22,14 @@ const CLIENT_STARTS: [&str; 7] = [
     "error: ",
     "docker: ",
     "failed to ",
-    "rpc error",
+    RPC_ERROR,
     "error during connect",
     "error from daemon",
 ];
+/// How gRPC begins an error. Of the programs on a node, only docker is taken to print it.
+const RPC_ERROR: &str = "rpc error";
+/// What the client says of an error that it passes on from the engine.
+const FROM_DAEMON: &str = "from daemon";
 /// What only the lines of an engine's log have.
 const ENGINE_MARKS: [&str; 6] = ["dockerd[", "dockerd:", "docker[", " module=", "node.id=", "task.id="];
 /// What shows that such a line is about a task.
@@ -48,10 +52,10 @@ const OF_SWARM_ONLY: [ErrorClass; 9] = [
 impl Source {
     /// The class of an error, if this source can mean it.
     pub(super) fn class_of(self, error: &str) -> Option<ErrorClass> {
-        let is_of_docker = error.contains("rpc error") || ErrorClass::has_phrase_of_docker(error);
+        let is_of_docker = error.contains(RPC_ERROR) || ErrorClass::has_phrase_of_docker(error);
         // Node.js begins its errors as the client does.
         let is_of_program = !is_of_docker
-            && !error.contains("from daemon")
+            && !error.contains(FROM_DAEMON)
             && ErrorClass::all_of(error).any(ErrorClass::is_of_program);
         let counts = |class: &ErrorClass| match self {
             Source::Client | Source::Unknown if is_of_program => class.is_of_program(),
