@@ -9,6 +9,7 @@ mod late;
 mod lines;
 mod loops;
 mod narrator;
+mod postponed;
 mod reachability;
 mod replacements;
 

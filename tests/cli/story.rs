@@ -18,6 +18,17 @@ fn a_task_can_end_after_the_one_that_replaces_it_was_created() {
     assert!(story.contains(" is complete"), "{story}");
 }
 
+#[test]
+fn a_manager_does_not_join_again_because_it_was_removed() {
+    let file = folder("story-rejoin").join("rejoin.yaml");
+    let scenario = "name: rejoin\ncluster: { managers: 3, workers: 2 }\nuntil: 100s
+timeline: [{ at: 20s, on: manager-1, docker: swarm init --force-new-cluster }]";
+    std::fs::write(&file, scenario).expect("the folder is writable");
+    let story = section("Story", &file);
+    let joins: Vec<&str> = story.lines().filter(|line| line.contains("is now a Raft member")).collect();
+    assert!(!joins.is_empty() && joins.iter().all(|line| !line.contains("because")), "{story}");
+}
+
 /// The cut is two faults, one for each link. The second election follows from its repair.
 #[test]
 fn a_cut_has_one_name_and_only_time_without_a_leader_counts() {

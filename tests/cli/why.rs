@@ -27,6 +27,31 @@ fn a_task_names_the_fault_behind_the_fault_of_its_predecessor() {
 }
 
 #[test]
+fn a_task_that_loses_its_node_during_the_restart_delay_is_replaced_because_of_that_node() {
+    let folder = folder("why-postponed");
+    let losses = [
+        ("{ at: 33s, fault: { crash: w2 } }", "the crash of w2"),
+        ("{ at: 44s, docker: node update --availability drain w2 }", "--availability drain w2"),
+    ];
+    for (loss, reason) in losses {
+        let text = format!(
+            "name: two\nseed: 3\ncluster: {{ managers: [m1], workers: [w1, w2, w3] }}\nuntil: 120s\ntimeline:
+  - {{ at: 0s, docker: service create --name web --constraint node.role==worker nginx }}
+  - {{ at: 30s, fault: {{ crash: w1 }} }}
+  - {loss}\n"
+        );
+        fs::write(folder.join("two.yaml"), text).expect("the file can be written");
+        let why = |task| run(&folder, &["why", "two.yaml", task]).stdout;
+        let line = |text: &str, start| text.lines().find(|line| line.contains(start)).expect(text).to_owned();
+        let (second, third) = (why("web.1#2"), why("web.1#3"));
+        assert!(line(&second, "web.1#2 was created at 42.").contains("the crash of w1"), "{second}");
+        assert!(line(&second, "web.1#2 was told to stop at 47.").contains(reason), "{second}");
+        assert!(line(&third, "web.1#3 was created at 47.").contains(reason), "{third}");
+        assert!(!third.contains("the crash of w1"), "{third}");
+    }
+}
+
+#[test]
 fn a_task_that_never_ran_did_not_stop() {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/testdata/story/never-ran.yaml");
     // The name refers to the newer task; the older one is found by its id.

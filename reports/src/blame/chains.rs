@@ -19,6 +19,11 @@ pub(crate) fn misleads(record: &FactRecord, explanation: FactId, recording: &Rec
         // After a fault, the next leader or the node itself brings it back.
         return named_fault().is_some_and(|fault| !fault.is_repair());
     }
+    if matches!(record.fact, Fact::RaftMember { is_member: true, .. }) {
+        // A manager joins again in spite of its removal.
+        let cause = recording.fact(explanation);
+        return cause.is_some_and(|cause| matches!(cause.fact, Fact::RaftMember { is_member: false, .. }));
+    }
     if let Fact::TaskState { task, to: TaskState::Running, .. } = record.fact {
         return misleads_about_start(record, task, explanation, recording);
     }

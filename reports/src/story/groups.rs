@@ -140,13 +140,13 @@ impl StoryGroups {
                 return None;
             }
             let explanation = if is_omitted(record, &exits) || abridgement.omitted.contains(&record.id) {
-                story_groups.explanation_of(record, recording)
+                story_groups.explanation_of(record, narrator)
             } else {
                 story_groups.place(record, narrator, loops, &merged, window)
             };
             story_groups.explanations.push(explanation);
         }
-        story_groups.add_unallocated(recording, window);
+        story_groups.add_unallocated(narrator, window);
         Some(story_groups.groups).filter(|groups| groups.len() <= groups_max)
     }
 
@@ -198,7 +198,7 @@ impl StoryGroups {
     /// The explanation that the chain of causes gives. For a new task, it is the end of its predecessor if the chain skips that.
     fn explanation_by_causes(&self, record: &FactRecord, narrator: &Narrator<'_>) -> Option<GroupRef> {
         let recording = narrator.recording;
-        let named = self.explanation_of(record, recording)?;
+        let named = self.explanation_of(record, narrator)?;
         if let Fact::TaskCreated { task, .. } = record.fact
             && let Some(end) = latest_end((task, record.id), named.fact, recording, &narrator.replacements)
         {
@@ -208,7 +208,8 @@ impl StoryGroups {
     }
 
     /// Adds tasks that stay NEW for long, which no fact records.
-    fn add_unallocated(&mut self, recording: &Recording, window: SimDuration) {
+    fn add_unallocated(&mut self, narrator: &Narrator<'_>, window: SimDuration) {
+        let recording = narrator.recording;
         for created in unallocated(recording) {
             let wording = Wording {
                 kind: FactKind::TaskUnallocated,
@@ -217,17 +218,14 @@ impl StoryGroups {
                 detail: String::new(),
             };
             let overdue = FactRecord { time: created.time + ALLOCATION_LONG, ..created.clone() };
-            self.join(wording, &overdue, self.explanation_of(created, recording), &recording.census, window);
+            self.join(wording, &overdue, self.explanation_of(created, narrator), &recording.census, window);
         }
     }
 
     /// The explanation that a fact inherits from its direct cause.
-    fn explanation_of(&self, record: &FactRecord, recording: &Recording) -> Option<GroupRef> {
-        if record.cause == record.id {
-            None
-        } else {
-            *self.explanations.get(recording.place(record.cause)?)?
-        }
+    fn explanation_of(&self, record: &FactRecord, narrator: &Narrator<'_>) -> Option<GroupRef> {
+        let cause = narrator.postponed.cause(record);
+        if cause == record.id { None } else { *self.explanations.get(narrator.recording.place(cause)?)? }
     }
 
     /// Adds the end of a later task of a loop to that of the first one. Nothing else about such a task is mentioned.

@@ -14,6 +14,7 @@ use sim_core::model::{
 use sim_core::record::Existence;
 
 use super::groups::{Group, GroupMember};
+use super::postponed::PostponedReplacements;
 use super::replacements::Replacements;
 use crate::blame::{Blames, unpublished};
 use crate::changes::changes_at;
@@ -59,6 +60,7 @@ pub(crate) struct Narrator<'a> {
     pub(crate) recording: &'a Recording,
     pub(crate) locale: Locale,
     pub(super) replacements: Replacements,
+    pub(super) postponed: PostponedReplacements,
     pub(crate) faults: FaultIndex,
     /// The exact names of tasks.
     pub(crate) tasks: TaskNames<'a>,
@@ -77,10 +79,12 @@ impl<'a> Narrator<'a> {
     }
 
     pub(crate) fn new(recording: &'a Recording, locale: Locale) -> Self {
+        let replacements = Replacements::of(recording);
         Narrator {
             recording,
             locale,
-            replacements: Replacements::of(recording),
+            postponed: PostponedReplacements::of(recording, &replacements),
+            replacements,
             faults: FaultIndex::of(recording, locale),
             tasks: TaskNames::new(&recording.census),
             numbers_tasks: false,
@@ -93,6 +97,14 @@ impl<'a> Narrator<'a> {
     /// misleads and no reason is known, and `None` if the chain is right.
     pub(crate) fn correction(&self, record: &FactRecord) -> Option<Option<&'a FactRecord>> {
         Some(self.blames.correction(record, self.recording)?.and_then(|entry| self.recording.fact(entry)))
+    }
+
+    /// Like [`Recording::causes`], but a postponed replacement leads to the loss of the node that made it necessary.
+    pub(crate) fn causes(&self, record: &FactRecord) -> impl Iterator<Item = &'a FactRecord> {
+        let cause_of = |record: &FactRecord| {
+            self.recording.fact(self.postponed.cause(record)).filter(|cause| cause.id != record.id)
+        };
+        std::iter::successors(cause_of(record), move |record| cause_of(record)).filter(|cause| cause.id.0 > 0)
     }
 
     /// The spec that the service of a task had when the task was created.

@@ -66,6 +66,11 @@ impl Replacements {
         self.predecessors.get(&task).copied()
     }
 
+    /// The fact that created a task, if that task replaced another one.
+    pub(super) fn creation_as_successor(&self, task: TaskId) -> Option<FactId> {
+        Some(self.replaced.get(&self.predecessor(task)?)?.creation)
+    }
+
     /// True if another task replaced this one at exactly this time.
     pub(super) fn is_replaced_at(&self, task: TaskId, time: SimTime) -> bool {
         self.replaced.get(&task).is_some_and(|successor| successor.created_at == time)

@@ -23,7 +23,7 @@ impl Answer<'_> {
             json!({ "sentence": reason.sentence, "fact": reason.fact.id.0, "because": links })
         };
         let last = self.facts.last();
-        let causes = last.map(|last| self.recording().causes(last.id).map(object).collect::<Vec<Value>>());
+        let causes = last.map(|last| self.narrator.causes(last).map(object).collect::<Vec<Value>>());
         json!({
             "schema": "swarm-sim/why/1",
             "scenario": self.run.scenario.name,

@@ -332,13 +332,13 @@ fn links<'a>(fact: &'a FactRecord, narrator: &Narrator<'a>) -> Vec<&'a FactRecor
     let mut links = Vec::new();
     let mut last = fact;
     if let Fact::TaskCreated { task, .. } = fact.fact
-        && let Some(named) = recording.causes(fact.id).find(|cause| explains(&cause.fact))
+        && let Some(named) = narrator.causes(fact).find(|cause| explains(&cause.fact))
         && let Some(end) = narrator.end_of_predecessor((task, fact.id), named.id)
     {
         links.push(end);
         last = end;
     }
-    for cause in recording.causes(last.id).filter(|cause| explains(&cause.fact)) {
+    for cause in narrator.causes(last).filter(|cause| explains(&cause.fact)) {
         if narrator.correction(last).is_some() {
             break;
         }
