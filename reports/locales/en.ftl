@@ -1092,6 +1092,7 @@ loss-drawback = { $drawback ->
    *[other] { $line }, but { $drawback }
   }
 loss-more-sent = { $line } (of { $after } instead of { $before } sent)
+loss-others-fail = { $after } instead of { $before } requests of "{ $source }" failed
 loss-down-longer = { $service } was down { $time } longer
 loss-ends-incomplete = { $service } ended with { $running } of { $desired } replicas
 report-delays = Slow answers

@@ -618,6 +618,7 @@ loss-drawback = { $drawback ->
    *[other] { $line }. 단, { $drawback }
   }
 loss-more-sent = { $line }(보낸 요청 { $before }건 → { $after }건)
+loss-others-fail = "{ $source }"의 실패한 요청이 { $before }건에서 { $after }건으로 늘어남
 loss-down-longer = { $service } 서비스가 { $time } 더 중단됨
 loss-ends-incomplete = { $service } 서비스의 레플리카가 끝에 { $desired }개 중 { $running }개만 실행됨
 report-delays = 느린 응답

@@ -45,6 +45,38 @@ fn losses(name: &str, scenario: &str) -> String {
 }
 
 #[test]
+fn advice_for_one_source_names_what_it_costs_the_others() {
+    let scenario = r#"
+name: zones
+seed: 7
+cluster:
+  managers: [{ name: m1, zone: east }, { name: m2, zone: east }, { name: m3, zone: west }]
+  workers:
+    - { name: e1, zone: east, labels: { zone: east } }
+    - { name: e2, zone: east, labels: { zone: east } }
+    - { name: w1, zone: west, labels: { zone: west } }
+    - { name: w2, zone: west, labels: { zone: west } }
+images:
+  acme/api: { pull: 4s, server: { listens_after: 3s, takes: 20ms } }
+timeline:
+  - at: 0s
+    docker: service create --name api --replicas 6 -p 80:3000 --constraint node.role==worker --placement-pref spread=node.labels.zone --update-delay 5s --health-cmd "curl -f localhost:3000" --health-interval 5s acme/api:1
+  - { at: 30s, traffic: { name: east-users, to: "api:80", through: [e1, e2], rate: 20/s, for: 200s } }
+  - { at: 30s, traffic: { name: west-users, to: "api:80", through: [w1, w2], rate: 20/s, for: 200s } }
+  - { at: 40s, docker: "service update --image acme/api:2 api" }
+  - { at: 60s, fault: { cut: [east, west], for: 60s } }
+until: 240s
+"#;
+    let text = losses("zones", scenario);
+    let advice = "\"east-users\": avoidable with --update-parallelism 3: 0 instead of 65 failed, \
+                  but 142 instead of 81 requests of \"west-users\" failed";
+    assert!(text.contains(advice), "{text}");
+    let followed =
+        losses("zones", &scenario.replace("service update", "service update --update-parallelism 3"));
+    assert!(followed.contains(" 142 of ") && !followed.contains("east-users"), "{followed}");
+}
+
+#[test]
 fn run_and_plan_agree_on_what_is_safe_for_the_same_files() {
     for (name, mount, is_safe) in [
         ("volume", "data:/data", false),

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::Recording;
 use sim_core::internal::{AppliedFault, FaultKind, Faults, StepLatencies};
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::metrics::Names;
 use sim_core::model::setup::{Load, Origin};
 use sim_core::model::{ContainerEvent, Fact, ObjectId, TaskState, TrafficId};
 
@@ -287,8 +288,7 @@ impl LossCounts {
             run.counts.iter().filter(|(second, _)| requests.is_near(**second)).map(|(_, count)| count).sum()
         };
         let before = nearby(self);
-        // Which requests meet a fault differs with every change: allow two standard deviations of the difference.
-        let tolerance = requests.count / 100 + 2 * (2 * before).isqrt();
+        let tolerance = requests.count / 100 + random_variation(before);
         nearby(&remedy.losses) > before + tolerance || remedy.losses.total() > self.total() + tolerance
     }
 
@@ -311,9 +311,34 @@ impl LossCounts {
         }
     }
 
-    /// The price of a remedy in words: another service is down for longer, or replicas find no node.
-    pub(super) fn drawback(&self, remedy: &Remedy, locale: Locale) -> Option<String> {
+    fn failed_by_source(&self) -> BTreeMap<TrafficId, u64> {
+        let mut failed = BTreeMap::new();
+        for ((source, _), count) in &self.counts {
+            *failed.entry(*source).or_default() += count;
+        }
+        failed
+    }
+
+    /// The price of a remedy in words: another service is down for longer, or replicas find no node. If the advice counts
+    /// only the requests of `only_source`, further failures of the other sources are part of the price.
+    pub(super) fn drawback(
+        &self,
+        remedy: &Remedy,
+        only_source: Option<TrafficId>,
+        names: &Names,
+        locale: Locale,
+    ) -> Option<String> {
         let mut drawbacks = Vec::new();
+        if let Some(advised) = only_source {
+            let failed_before = self.failed_by_source();
+            for (source, after) in remedy.losses.failed_by_source() {
+                let before = failed_before.get(&source).copied().unwrap_or(0);
+                if source != advised && after > before + random_variation(before) {
+                    let source = names.traffic(source);
+                    drawbacks.push(say!(locale, "loss-others-fail", source, after, before));
+                }
+            }
+        }
         for (service, time) in &remedy.losses.unavailable {
             let longer = time.saturating_sub(self.unavailable.get(service).copied().unwrap_or_default());
             if *service != remedy.service && longer > DOWNTIME_NOISE {
@@ -394,6 +419,12 @@ impl LossCounts {
         }
         total
     }
+}
+
+/// How much a number of failed requests can rise by chance, because each change moves which requests meet a fault: two
+/// standard deviations of the difference between two runs.
+fn random_variation(failed: u64) -> u64 {
+    2 * (2 * failed).isqrt()
 }
 
 /// How many requests of `only_source`, or of all sources, were lost in the seconds of `sent`, and in all others.

@@ -116,7 +116,7 @@ impl Losses<'_> {
                 before: saving.without,
                 sent: sent_with(remedy),
                 after: saving.with + saving.added,
-                drawback: self.counts().drawback(remedy, self.locale),
+                drawback: self.counts().drawback(remedy, None, objects.names(), self.locale),
             };
             advice.push((remedy, tested));
         }
@@ -228,18 +228,17 @@ impl Losses<'_> {
         remedies: &[Remedy],
         text: &mut Text,
     ) {
+        let names = self.run.recording.census.names();
         let advice = self.advice(reason, only_source, remedies);
         for of_source in advice.chunk_by(|left, right| left.source == right.source) {
             for Advice { source, with, saving: Saving { without, with: left, added, delayed, .. }, remedy } in
                 of_source.iter().take(SHOWN_MAX)
             {
-                let name = source
-                    .filter(|_| only_source.is_none())
-                    .map(|id| self.run.recording.census.names().traffic(id));
+                let name = source.filter(|_| only_source.is_none()).map(|id| names.traffic(id));
                 let name = name.map_or_else(String::new, |name| format!("\"{name}\": "));
                 let key = if *delayed > 0 { "loss-avoidable-but-late" } else { "loss-avoidable" };
                 let line = say!(self.locale, key, with, left, without, added, delayed);
-                let drawback = self.counts().drawback(remedy, self.locale);
+                let drawback = self.counts().drawback(remedy, *source, names, self.locale);
                 let mut line = say!(self.locale, "loss-drawback", line, drawback);
                 if left + added > 0 && depends_on_polls(self.run.recording) {
                     line = say!(self.locale, "loss-at-worst", line);
