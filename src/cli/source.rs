@@ -6,6 +6,7 @@ mod env_files;
 mod folder;
 mod input;
 mod loader;
+mod misspelt_images;
 pub(crate) mod names;
 pub(crate) mod render;
 mod service_names;

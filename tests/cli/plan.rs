@@ -53,6 +53,32 @@ fn a_file_of_images_has_their_key_and_no_calls() {
 }
 
 #[test]
+fn an_image_that_is_described_under_a_wrong_name_gets_a_warning() {
+    let folder = folder("plan-misspelt-image");
+    let stack =
+        "services:\n  api: { image: 'shop/api:${TAG:-2}' }\n  web: { image: 'localhost:5000/shop/web:1' }\n";
+    fs::write(folder.join("stack.yml"), stack).expect("it can be written");
+    let cases = [
+        ("shop/apy: {}", Some(("shop/apy", "shop/api"))),
+        ("'shop/web:1': {}", Some(("shop/web", "localhost:5000/shop/web"))),
+        // The file may also describe other versions, and the images of other stacks.
+        ("'shop/api:1': {}, blog/editor: {}", None),
+        ("shop/api: {}, shop/app: {}", None),
+    ];
+    for (entries, mistake) in cases {
+        fs::write(folder.join("images.yml"), format!("images: {{ {entries} }}")).expect("it can be written");
+        let expected = mistake.map(|(entry, image)| {
+            format!("warning: --images describes `{entry}`, which no service of stack.yml uses. Did you mean `{image}`?")
+        });
+        for command in ["plan", "audit", "run"] {
+            let ran = run(&folder, &[command, "-c", "stack.yml", "--images", "images.yml"]);
+            let warnings: Vec<&str> = ran.stderr.lines().filter(|line| line.contains("--images")).collect();
+            assert_eq!(warnings, expected.as_slice(), "{command} with {entries}: {ran:?}");
+        }
+    }
+}
+
+#[test]
 fn requests_need_a_published_port_and_constraints_two_equals_signs() {
     let folder = folder("plan-load");
     let stack = "services:\n  web: { image: w, ports: ['80:80'] }\n  db: { image: d, deploy: { placement: { constraints: [node.role = manager] } } }\n";

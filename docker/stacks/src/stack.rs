@@ -78,6 +78,13 @@ impl Stack {
         warnings
     }
 
+    /// The image of each service, with its variables replaced.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn images(&self) -> Vec<String> {
+        self.compose.services.values().map(|service| service.image.clone()).collect()
+    }
+
     /// The keys of all services as the files have them, each with its service: `("web", "depends_on")`.
     #[must_use]
     pub fn service_keys(&self) -> Vec<(String, String)> {

@@ -6,11 +6,13 @@ use scenarios::known_images::ImagesFile;
 use scenarios::limits::{self, Budget};
 use stacks::{Client, StackFile};
 
+use super::misspelt_images::misspelt_images;
 use super::names::{self, NamedStack};
 use super::{EnvFiles, Variables, check_not_pasted, render};
 use crate::arguments::{ClusterArguments, StackArguments};
 use crate::failure::CliError;
 use crate::files::{STANDARD, client_in, label, read_input};
+use crate::output::print_remark;
 
 /// What the options of a command give to all its stacks.
 pub(crate) struct Loader<'a> {
@@ -98,6 +100,7 @@ impl<'a> Loader<'a> {
             stack.name = plans::internal::stated_name(&stack.files, &stack.client());
             stack.is_guessed &= stack.name.is_none();
         }
+        stack.warn_of_misspelt_images();
         Ok(stack)
     }
 
@@ -120,6 +123,17 @@ impl LoadedStack {
     /// The docker client that reads its files.
     pub(crate) fn client(&self) -> Client<'static> {
         Client { variables: self.variables.clone(), ..client(&self.paths[0]) }
+    }
+
+    fn warn_of_misspelt_images(&self) {
+        let Some(file) = &self.images else { return };
+        let used = plans::internal::service_images(&self.files, &self.client());
+        for (entry, image) in misspelt_images(file, &used) {
+            print_remark(&format!(
+                "warning: --images describes `{entry}`, which no service of {} uses. Did you mean `{image}`?",
+                label(&self.paths[0])
+            ));
+        }
     }
 
     /// The name of its folder, as the name of a stack.
@@ -165,8 +179,10 @@ fn read_images(path: &str) -> Result<ImagesFile, CliError> {
     match ImagesFile::parse(&text, name) {
         Ok(images) => Ok(images),
         Err(errors) if errors.iter().all(is_call) => {
-            let problem = format!("{name}: a plan does not follow the calls between services");
-            Err(CliError::refused(problem, "leave out `calls`"))
+            let problem = format!("{name}: --images does not follow the calls between services");
+            let help =
+                "leave out `calls`, and list what a program must reach under `needs`; or use a scenario";
+            Err(CliError::refused(problem, help))
         }
         Err(errors) => Err(errors.into()),
     }

@@ -46,7 +46,7 @@ pub mod internal {
     pub use crate::doctor::{Cause, Checkup, Diagnosis, Repair, page as diagnoses_page};
     pub use crate::dump::conceal_with_engine;
     pub use crate::findings::ScenarioFile;
-    pub use crate::inputs::outline::{service_keys, stated_name};
+    pub use crate::inputs::outline::{service_images, service_keys, stated_name};
     pub use crate::inputs::stated::{ClusterFlags, is_stack_name, resolve_image};
     pub use crate::scenario::{Deployment, FirstOptions, STATED_NODES, SavedVariables, first_deployment};
     pub use crate::words::{cpus, memory, shortened};

@@ -1,4 +1,4 @@
-//! What a command needs to know about a stack before it is deployed: its stated name, and its services.
+//! What a command needs to know about a stack before it is deployed: its stated name, its services and their images.
 use sim_core::kernel::SortedSet;
 use stacks::{Client, Stack, StackFile};
 
@@ -21,6 +21,12 @@ pub fn service_keys(files: &[StackFile], client: &Client<'_>) -> Vec<String> {
     let keys = read(files, client).map(|stack| stack.service_keys()).unwrap_or_default();
     let services: SortedSet<String> = keys.into_iter().map(|(service, _)| service).collect();
     services.into_iter().collect()
+}
+
+/// The images of the services. Empty if docker refuses the files.
+#[must_use]
+pub fn service_images(files: &[StackFile], client: &Client<'_>) -> Vec<String> {
+    read(files, client).map(|stack| stack.images()).unwrap_or_default()
 }
 
 /// A text in which the ASCII words of a file can be found, also if it is in UTF-16.
