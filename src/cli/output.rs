@@ -127,7 +127,10 @@ pub(crate) fn print_failure(failure: &CliError) {
         CliError::File { path, action, error } => {
             let example =
                 crate::examples::hint(path).filter(|_| error.kind() == std::io::ErrorKind::NotFound);
-            let help = example.or(Exceeded::cause_of(error).map(Exceeded::help)).unwrap_or_default();
+            let folder =
+                (error.kind() == std::io::ErrorKind::IsADirectory).then_some("name a file in that folder");
+            let limit = Exceeded::cause_of(error).map(Exceeded::help);
+            let help = example.or(folder).or(limit).unwrap_or_default();
             (format!("cannot {action} {}: {error}", path.display()), help)
         }
         CliError::Refused { problem, help } => (problem.clone(), help.as_str()),

@@ -226,11 +226,11 @@ fn many_replicas_of_one_service_do_not_hide_another_from_size() {
         $ size two.yml --keep 99.99% (exit 1)
         There is nothing to size: no service reserves memory or CPU, so any node has room
         More workers do not help: home_db is available only 99.8611 % of the time
-        All services but home_db reach the target with 1 worker
+        All services but home_db reach the target of 99.9900 % with 1 worker
         $ size twenty.yml --keep 99.99% (exit 1)
         There is nothing to size: no service reserves memory or CPU, so any node has room
         More workers do not help: home_db is available only 99.8611 % of the time
-        All services but home_db reach the target with 1 worker
+        All services but home_db reach the target of 99.9900 % with 1 worker
     "#]]
     .assert_eq(&sentences(
         &folder,

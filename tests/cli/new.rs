@@ -50,6 +50,7 @@ fn the_examples_are_written_once_and_replace_no_file() {
     let first = run(&folder, &["new", "--examples"]);
     assert_eq!((first.code, first.stdout.as_str()), (0, "Wrote 19 example files to the folder examples.\n"));
     assert_eq!(run(&folder, &doctor).code, 1);
+    assert!(run(&folder, &["plan", "examples/shop"]).stderr.contains("help: name a file in that folder"));
 
     fs::write(folder.join("examples/update.yaml"), "mine").expect("written");
     fs::remove_file(folder.join("examples/shop/images.yml")).expect("removed");

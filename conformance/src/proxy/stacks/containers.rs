@@ -149,7 +149,7 @@ impl Replay<'_> {
 
     /// A container outside the swarm that puts files into folders of the host: `run -v /srv:/a IMAGE touch /a/file`.
     fn run_container(&mut self, arguments: &[&str]) -> StepVerdict {
-        const REASON: &str = "containers outside the swarm are not simulated";
+        const REASON: &str = "the replay does not start containers outside the swarm";
         let mounts = arguments.windows(2).filter(|pair| matches!(pair[0], "-v" | "--volume"));
         let mounts: Vec<(&str, &str)> = mounts.filter_map(|pair| pair[1].split_once(':')).collect();
         let mut files = arguments.iter().skip_while(|word| **word != "touch").skip(1).peekable();

@@ -129,7 +129,11 @@ impl Search<'_> {
         };
         let workers = counted(self.attempts.iter().find(suffices).unwrap_or(shown).workers(), "worker");
         let names: Vec<String> = hopeless.iter().map(|name| on_one_line(name)).collect();
-        Some(format!("All services but {} reach the target with {workers}.", list(names)))
+        Some(format!(
+            "All services but {} reach the target of {} with {workers}.",
+            list(names),
+            percent(target)
+        ))
     }
 
     /// Two sentences if the order of placement has decided whether all tasks run.
