@@ -73,6 +73,7 @@
 //! | describe machines, services and traffic | [`Machine`], [`Service`], [`Requests`] |
 //! | ask why something is as it is, or why a task got its node | [`Cluster::try_why`], [`Cluster::explain`] |
 //! | read scenario and stack files, and judge their expectations | [`scenario::read`], [`Scenario`], [`Harness`] |
+//! | find out what a scenario has not tested | [`Cluster::untested`], [`scenario::Untested`] |
 //! | place tasks by your own rules | [`policy`] |
 //! | claim that something recovers, or always, eventually or sometimes holds | [`Harness`], [`Cluster::add_invariant`] |
 //! | run your own autoscaler or rebalancer | [`Harness::controller`] |
@@ -120,6 +121,8 @@ pub mod metrics {
 /// The parts of a [`Scenario`], its errors, the built-in library, and the runner behind `swarm-sim run`.
 pub mod scenario {
     pub use reports::ScenarioInfo;
+    #[doc(inline)]
+    pub use reports::internal::{Untested, UntestedKind};
     pub use reports::locale::{Locale, Value};
     pub use scenarios::internal::ParsedCommand;
     pub use scenarios::runner::{

@@ -2454,6 +2454,95 @@ seen-waiting = its client is waiting
 seen-no-data = none: it has no volume of its own, and its image has no `data`
 seen-no-data-yet = none yet
 
+## What a run has not tested
+
+untested-section = Not tested
+untested-count = { $count ->
+    [one] 1 item was not tested
+   *[other] { $count } items were not tested
+    }
+untested-more = and { $count } more: `run --details` lists all
+untested-did-you-mean = Did you mean `{ $similar }`?
+untested-image = no service or container used the image `{ $image }`
+    .fix = Write the image as a service names it, or remove the entry.
+    .others = Correct or remove the entry. The run used: { $images }.
+untested-image-shadowed = the entry for `{ $image }` never applied, because another entry takes precedence
+    .fix = Move its keys to the other entry for this image, which does not inherit them.
+untested-image-on-host = { $host } never used the image `{ $image }`
+    .fix = Name a host that gets a task, or put a task on { $host } with a constraint or more replicas.
+untested-fault = this fault had no effect: { $reason }
+    .reboot = `restart` only starts a host that is down. To reboot it, write `{ $fault }`.
+    .task = Name a replica that exists, at a time when its container runs.
+    .manager = Name a manager: only the Raft log waits for the disk.
+    .repair = A repair needs an earlier fault of the same target: check its target and its time.
+    .link = Check its two sides and its amount, or end the earlier fault of this link first.
+    .overlap = Name another host, or end the earlier fault first.
+untested-no-leader = no manager was the leader
+    .fix = Move it to a time after the election, or name a host.
+untested-disk-not-full = the disk was not full
+untested-push = nothing asked for `{ $image }` after the push
+    .fix = Push a tag that a service uses, before an update or a restart of that service.
+untested-registry = no image comes from the registry `{ $registry }`
+    .fix = Name a registry that the images come from: { $registries }.
+untested-registry-idle = no image of `{ $registry }` was needed while it lasted
+    .fix = Let it overlap a deployment or the start of a task.
+untested-registry-well = the registry `{ $registry }` had no fault
+untested-process = this failure process caused no failure before the end of the run
+    .fix = Increase `until`, or try many seeds with `sweep`.
+untested-command = a docker command failed: { $error }
+    .fix = Correct the command. If it is meant to fail, give it an `id` and expect that it `fails`.
+    .script = Correct the command. If it is meant to fail, add `|| true`.
+untested-spread = { $service } is spread over `{ $key }`, but no node had such a label
+    .fix = Swarm only spreads over `node.labels.NAME` and `engine.labels.NAME`.
+untested-constraint = the constraint `{ $constraint }` of { $service } excluded no node
+    .fix = Correct the value, or add such a node. The nodes have: { $values }.
+untested-label = no constraint or preference read `{ $key }` of { $host }
+    .fix = Did you mean `{ $key }`, which a service asks for?
+    .add = Give hosts the label: `{ $example }`. The `zone` of a host is not a label.
+untested-platform = { $host } has the unknown platform `{ $platform }`
+    .fix = Write it as `docker node inspect` does, such as `linux/x86_64` or `linux/aarch64`.
+untested-parameter = nothing in the run depends on the parameter `{ $name }`
+    .fix = Write `{ $reference }` where its value belongs, or remove it.
+untested-undefined = `{ $reference }` is neither a parameter nor a variable, so it was empty
+    .fix = Add it to `params`.
+untested-silent = the traffic source { $source } sent no request
+    .fix = Start it earlier, let it last longer, or raise its rate.
+    .sender = Only running tasks of { $service } send: check that it has some in that time.
+untested-other-service = the requests of { $source } to port { $port } were answered by { $other }, and not by { $service }
+    .fix = In `to`, write a port that { $service } publishes.
+untested-curve = { $source } sent for { $played }, so { $count } of the { $all } points of its `rates` were not reached
+    .fix = Times count from the start of the source: let it send for { $last }, or move the points.
+untested-missed-faults = the requests to { $service } ended at { $at }, so its availability misses { $count ->
+    [one] 1 later fault
+   *[other] { $count } later faults
+    }
+untested-expectation = this expectation passed without evidence: { $reason }
+untested-not-reached = the run ended at { $at }, before this expectation{ $count ->
+    [0] {""}
+   *[other] {" "}and { $count } more
+    }
+    .fix = Leave out `--until`.
+untested-before-faults = the requests to { $service } ended at { $at }, before the first fault at { $first }
+untested-downtime = { $service } was down for { $time } in which no request was sent to it
+    .fix = Send requests during the whole period, or expect a `downtime` instead.
+untested-empty-window = no request was sent in its window
+untested-hanging = { $count ->
+    [one] 1 request was
+   *[other] { $count } requests were
+    } late and still in flight at the end
+untested-no-data = no data of { $name } is known
+untested-no-job = { $name } is not a job, so `completed` is always 0
+    .fix = Create it with `--mode replicated-job`, or expect the `state` of a task.
+untested-no-update = { $name } had no update in that time
+    .fix = Let the window cover an update that replaces tasks.
+untested-fix-traffic = Let the traffic cover that time: check its `at` and `for`.
+untested-fix-in-flight = Let the run last beyond the `timeout` of the requests, or expect an `availability`.
+untested-fix-service = Check that the service is created before that time. For one that was removed, expect `alive: 0`.
+untested-fix-task = Name a replica that the service has in that time.
+untested-fix-node = Name a node that is in the swarm in that time, or expect `status: none`.
+untested-fix-data = Mount a volume or give its image the key `data`, and check that a task has run by then.
+untested-fix-time = Check the time of the expectation.
+
 ## Ties
 
 tie-decided = A tie decided this

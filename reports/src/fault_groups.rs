@@ -10,7 +10,7 @@ use sim_core::kernel::SimTime;
 use sim_core::metrics::Names;
 use sim_core::model::{FactId, HostId, Place};
 
-pub(crate) use self::nouns::no_effect;
+pub use self::nouns::no_effect;
 use self::nouns::{Target, noun, packets_name, port_name};
 use crate::locale::Locale;
 use crate::say;

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use crate::harms::harms_json;
 use crate::incidents::{Incident, incidents};
+use crate::untested::{Untested, UntestedList};
 use serde_json::{Map, Value, json};
 use sim_core::Recording;
 use sim_core::internal::Faults;
@@ -55,6 +56,7 @@ pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
         "ended_ns": run.recording.ended.as_nanos(),
         "passed": run.passed(),
         "expectations": run.expectations.iter().map(expectation).collect::<Vec<_>>(),
+        "untested": UntestedList::of(run.recording).entries.iter().map(Untested::json).collect::<Vec<_>>(),
         "violations": violations(run),
         "commands": commands(run),
         "nodes": nodes(run),

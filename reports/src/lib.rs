@@ -53,6 +53,7 @@ mod text;
 mod time;
 mod trace;
 mod traffic;
+mod untested;
 mod updates;
 mod why;
 mod words;
@@ -96,6 +97,7 @@ pub use {
 pub mod internal {
     pub use crate::blame::{counterfactual, series_for_further_runs, wanted_experiments};
     pub use crate::data::fates_of_data;
+    pub use crate::fault_groups::no_effect;
     pub use crate::impact::Impact;
     pub use crate::latency_sources::has_latency_history;
     pub use crate::long_run::{IncidentReport, Leadership};
@@ -111,4 +113,7 @@ pub mod internal {
     pub use crate::text::{ReportStyle, Screen, wrapped};
     pub use crate::time::{rounded_span, time_as_written};
     pub use crate::traffic::traffic_json;
+    pub use crate::untested::{
+        UNTESTED_MAX, Untested, UntestedKind, UntestedList, untested_lines, untested_section,
+    };
 }

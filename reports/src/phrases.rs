@@ -4,6 +4,7 @@ use sim_core::kernel::SimTime;
 
 use crate::locale::Locale;
 use crate::text::is_unit;
+use crate::untested::{UNTESTED_MAX, UntestedList, untested_section};
 pub use crate::words::typed;
 use crate::{ExpectationStatus, Run, Text, expectation_lines, summary};
 
@@ -42,6 +43,7 @@ pub fn heading(run: &Run<'_>) -> Text {
 pub fn ending(run: &Run<'_>, caveat: Text) -> Text {
     let failed = run.expectations.iter().filter(|result| result.verdict == ExpectationStatus::Failed);
     let mut text = expectation_lines(&failed.cloned().collect::<Vec<_>>());
+    text.append(untested_section(&UntestedList::of(run.recording).entries, UNTESTED_MAX, Locale::ENGLISH));
     if !caveat.is_empty() {
         text.plain("Swarm: ");
         text.append(caveat);

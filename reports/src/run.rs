@@ -5,6 +5,7 @@ use sim_core::{Recording, Simulation, View, Violation};
 
 use crate::RaftHistory;
 use crate::time::DAY;
+use crate::untested::UntestedList;
 
 /// A finished run with everything that reports need.
 #[derive(Clone, Copy)]
@@ -116,10 +117,11 @@ impl<'a> Run<'a> {
         self.state_hashes.last().expect("the state is hashed at the end").1
     }
 
-    /// True if no expectation failed and no invariant was violated.
+    /// True if no expectation failed and no invariant was violated. With `--strict`, everything must also have been tested.
     #[must_use]
     pub fn passed(&self) -> bool {
         self.violations.is_empty()
+            && !UntestedList::of(self.recording).fails()
             && self.expectations.iter().all(|result| result.verdict != ExpectationStatus::Failed)
     }
 }

@@ -21,6 +21,7 @@ use crate::placement::placement_text;
 use crate::repeated_calls::repeated_calls;
 use crate::run::is_long_run;
 use crate::say;
+use crate::untested::{UNTESTED_MAX, UntestedList, untested_section};
 
 use crate::story::{Narrator, story_of_report};
 use crate::text::{ReportStyle, Text, Tone, on_one_line};
@@ -135,6 +136,11 @@ pub fn report_end(run: &Run<'_>, remedies: &[Remedy], caveat: Text, style: Repor
     if !is_long {
         text.append(overview_text(run, remedies, &ending, style));
     }
+    text.append(untested_section(
+        &UntestedList::of(run.recording).entries,
+        style.limit(UNTESTED_MAX),
+        locale,
+    ));
     text.append(ending);
     style.fit(text)
 }
@@ -252,6 +258,11 @@ pub(crate) fn verdict(run: &Run<'_>, text: &mut Text, locale: Locale) {
         line.push_str(&format!(", {}", say!(locale, "report-violations", count = run.violations.len())));
     }
     text.plain(line);
+    let untested = UntestedList::of(run.recording).entries.len();
+    if untested > 0 {
+        text.plain("; ");
+        text.push(Tone::Fault, say!(locale, "untested-count", count = untested));
+    }
     if let Some(verdicts) = data::verdicts(&data::troubles(run.recording), locale) {
         text.plain("; ");
         text.push(Tone::Bad, verdicts);

@@ -24,5 +24,6 @@ mod runner;
 mod shell;
 mod storm;
 mod traffic;
+mod untested;
 mod update_flags;
 mod wedge;

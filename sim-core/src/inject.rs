@@ -97,7 +97,8 @@ fn apply_fault(
             }
         }
         FaultKind::Registry { .. } | FaultKind::Push { .. } => {
-            Arc::make_mut(&mut effects.registries).apply(fault)
+            Arc::make_mut(&mut effects.registries).apply(fault);
+            effects.image_usage.add_fault(fault, fact);
         }
         FaultKind::KillTask { task } => kill_task(cluster, task, effects),
         FaultKind::ByHand { task, action } => act_on_container(cluster, task, *action, effects),

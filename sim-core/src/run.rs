@@ -136,6 +136,13 @@ impl Simulation {
         self.effects.explanations.request_all();
     }
 
+    /// The images that hosts and clients have asked for so far.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn image_usage(&self) -> &crate::protocol::usage::ImageUsage {
+        &self.effects.image_usage
+    }
+
     /// All explanations so far, unless a placement policy decides.
     #[must_use]
     pub fn explanations(&self) -> &[Explanation] {

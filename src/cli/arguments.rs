@@ -147,8 +147,10 @@ pub(crate) enum EntryName {
 }
 
 /// The flags of `run` that are about the report of a single run, or about stack files.
-const NOT_WITH_WITHOUT: [&str; 11] =
-    ["stack", "images", "also", "json", "trace", "perfetto", "report", "explain", "raft", "check", "force"];
+const NOT_WITH_WITHOUT: [&str; 12] = [
+    "strict", "stack", "images", "also", "json", "trace", "perfetto", "report", "explain", "raft", "check",
+    "force",
+];
 
 #[derive(Args, Debug)]
 #[command(mut_arg("details", also::details_of_run))]
@@ -186,6 +188,9 @@ pub(crate) struct RunArguments {
     /// Check all invariants of the simulator after every event
     #[arg(long)]
     pub(crate) check: bool,
+    /// Fail if an input had no effect, or an expectation passed without evidence
+    #[arg(long)]
+    pub(crate) strict: bool,
     /// Language of the events, the expectations and the HTML page; docker's output is not translated
     #[arg(long, value_parser = crate::language::parser(), default_value = "en")]
     pub(crate) lang: reports::locale::Locale,
@@ -258,6 +263,9 @@ pub(crate) struct TestArguments {
     /// Check all invariants of the simulator after every event
     #[arg(long)]
     pub(crate) check: bool,
+    /// Fail if an input had no effect, or an expectation passed without evidence
+    #[arg(long)]
+    pub(crate) strict: bool,
 }
 
 #[derive(Args, Debug)]

@@ -6,7 +6,6 @@ mod env_files;
 mod folder;
 mod input;
 mod loader;
-mod misspelt_images;
 pub(crate) mod names;
 pub(crate) mod render;
 mod service_names;
@@ -16,6 +15,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 pub(crate) use plans::internal::STATED_NODES;
+use scenarios::internal::{generated_label, rename_file};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, lab, library};
 use sim_core::model::setup::Ties;
 use stacks::{Client, FileError};
@@ -91,9 +91,11 @@ impl ScenarioSource {
 
     pub(crate) fn parse(&self, options: &ScenarioOptions) -> Result<Scenario, ScenarioErrors> {
         let mut scenario = Scenario::parse_bytes_beside(&self.bytes, &self.label, options, &self.client())?;
-        // Their lines are not those of the stack file.
-        for expectation in scenario.expectations.iter_mut().filter(|_| self.is_stack) {
-            expectation.at.file = format!("<scenario generated from {}>", self.label);
+        // Its lines are not those of the stack file.
+        if self.is_stack {
+            let label = generated_label(&self.label);
+            scenario.expectations.iter_mut().for_each(|expectation| expectation.at.file.clone_from(&label));
+            rename_file(&mut scenario.setup, label);
         }
         Ok(scenario)
     }

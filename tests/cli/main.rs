@@ -69,6 +69,7 @@ mod terminal;
 mod test;
 mod ties;
 mod traefik;
+mod untested;
 mod unusual_dumps;
 mod verdicts;
 mod why;

@@ -60,19 +60,20 @@ fn an_image_that_is_described_under_a_wrong_name_gets_a_warning() {
     fs::write(folder.join("stack.yml"), stack).expect("it can be written");
     let cases = [
         ("shop/apy: {}", Some(("shop/apy", "shop/api"))),
-        ("'shop/web:1': {}", Some(("shop/web", "localhost:5000/shop/web"))),
+        ("'shop/web:1': {}", Some(("shop/web:1", "localhost:5000/shop/web:1"))),
+        ("'shop/api:1': {}", Some(("shop/api:1", "shop/api:2"))),
         // The file may also describe other versions, and the images of other stacks.
-        ("'shop/api:1': {}, blog/editor: {}", None),
+        ("'shop/api:1': {}, 'docker.io/shop/api:2': {}, blog/editor: {}", None),
         ("shop/api: {}, shop/app: {}", None),
     ];
     for (entries, mistake) in cases {
         fs::write(folder.join("images.yml"), format!("images: {{ {entries} }}")).expect("it can be written");
         let expected = mistake.map(|(entry, image)| {
-            format!("warning: --images describes `{entry}`, which no service of stack.yml uses. Did you mean `{image}`?")
+            format!("warning: images.yml:1: no service or container used the image `{entry}`. Did you mean `{image}`?")
         });
         for command in ["plan", "audit", "run"] {
             let ran = run(&folder, &[command, "-c", "stack.yml", "--images", "images.yml"]);
-            let warnings: Vec<&str> = ran.stderr.lines().filter(|line| line.contains("--images")).collect();
+            let warnings: Vec<&str> = ran.stderr.lines().filter(|line| line.contains("images.yml")).collect();
             assert_eq!(warnings, expected.as_slice(), "{command} with {entries}: {ran:?}");
         }
     }

@@ -23,6 +23,14 @@ pub fn closest<'a>(wrong: &str, known: &[&'a str]) -> Option<&'a str> {
     candidates.filter(|(distance, _)| *distance <= tolerated).min().map(|(_, name)| name)
 }
 
+/// True if two names differ in case, or by a single edit that leaves most of them as it is.
+#[doc(hidden)]
+#[must_use]
+pub fn is_typo(left: &str, right: &str) -> bool {
+    let tolerated = usize::from(left.len().max(right.len()) > 2);
+    distance(&left.to_lowercase(), &right.to_lowercase(), tolerated) <= tolerated
+}
+
 /// The only known name with this suffix: services of a stack have the stack's name as a prefix.
 fn with_prefix<'a>(short: &str, known: &[&'a str]) -> Option<&'a str> {
     let is_long = |name: &&&str| name.strip_suffix(short).is_some_and(|prefix| prefix.ends_with('_'));

@@ -1,6 +1,7 @@
 //! Clients that cannot reach a service because of its ports or networks.
 use sim_core::Recording;
 use sim_core::internal::Events;
+use sim_core::internal::has_image_key;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::{Origin, Traffic, image_name};
 use sim_core::model::{Fact, FactRecord, Failure, ObjectId, PortConfig, RequestsFailed, ServiceSpec};
@@ -16,7 +17,7 @@ pub(crate) fn is_client(spec: &ServiceSpec, source: &Traffic) -> bool {
     match &source.origin {
         Origin::Outside { .. } => false,
         Origin::Tasks { service } => spec.annotations.name == *service,
-        Origin::Calls { image } => used == image || image_name(used) == image,
+        Origin::Calls { image } => has_image_key(used, &mut |key| key == image),
     }
 }
 

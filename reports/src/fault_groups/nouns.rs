@@ -92,7 +92,7 @@ pub(super) fn packets_name(packets: Packets, locale: Locale) -> String {
 }
 
 /// Why a fault has no effect: `worker-2 is already running`.
-pub(crate) fn no_effect(reason: &NoEffect, names: &Names, locale: Locale) -> String {
+pub fn no_effect(reason: &NoEffect, names: &Names, locale: Locale) -> String {
     match reason {
         NoEffect::HasNoPower(host) => say!(locale, "fault-in-vain-off", host = names.host(*host)),
         NoEffect::EngineDown(host) => say!(locale, "fault-in-vain-no-engine", host = names.host(*host)),

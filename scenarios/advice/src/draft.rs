@@ -3,6 +3,7 @@ use std::collections::BTreeMap;
 use std::mem::discriminant;
 use std::sync::Arc;
 
+use sim_core::internal::{find_by_image, image_key};
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{
     DockerCommand, ServiceCommand, ServiceCreate, SpecChange, StackCommand, StackDeploy,
@@ -337,7 +338,7 @@ impl Draft {
     /// Sets what the programs of all images of the service do after the stop signal.
     pub(super) fn set_on_stop(&mut self, on_stop: OnStop) {
         for reference in self.image_references() {
-            self.setup.extensions_mut().on_stop.insert(reference, on_stop);
+            self.setup.extensions_mut().on_stop.insert(image_key(&reference).into_owned(), on_stop);
         }
     }
 
@@ -356,11 +357,11 @@ impl Draft {
         let references = self.image_references();
         let images = &mut self.setup.images;
         for reference in references {
-            let listed = images.listed.get(&reference).or_else(|| images.listed.get(image_name(&reference)));
+            let listed = find_by_image(&reference, |key| images.listed.get(key));
             let unlisted = || ImageSetup { profile: images.unlisted.clone(), ..ImageSetup::default() };
             let mut image = listed.cloned().unwrap_or_else(unlisted);
             std::iter::once(&mut image.profile).chain(image.on.values_mut()).for_each(&edit);
-            images.listed.insert(reference, image);
+            images.listed.insert(image_key(&reference).into_owned(), image);
         }
     }
 }

@@ -31,6 +31,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::{Arc, Mutex};
 
+use reports::internal::Untested;
 use sim_core::internal::measure::SeriesOptions;
 use sim_core::metrics::{Measurement, ObjectIndex};
 use sim_core::model::setup::{Stimulus, TimelineEntry, Traffic};
@@ -88,6 +89,7 @@ pub struct Cluster {
     senders: Vec<(TrafficId, String)>,
     /// When [`Cluster::converge`] has last returned.
     converged: SimTime,
+    pub(crate) untested: Vec<Untested>,
 }
 
 /// Only its time and seed, which is what `unwrap_err` prints of a run that has passed.
@@ -209,6 +211,7 @@ impl Cluster {
             missed: None,
             senders: Vec::new(),
             converged: SimTime::ZERO,
+            untested: Vec::new(),
         }
     }
 

@@ -15,8 +15,8 @@ use sim_core::model::image::ImageReference;
 
 pub use self::fit::last_check;
 pub(crate) use self::like::expand;
-pub use self::like::services_of;
 pub use self::stack::{ImagesFile, describe, entries, entries_for, sentence};
+pub use crate::specs::services_of;
 use crate::{edit, units};
 
 /// Registries that have the images of Docker Hub under their own names.

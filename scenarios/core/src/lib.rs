@@ -9,6 +9,7 @@
 
 pub mod cluster;
 mod compat;
+mod declared;
 #[doc(hidden)]
 pub mod edit;
 mod entries;
@@ -39,8 +40,10 @@ mod scenario;
 mod schema;
 #[doc(hidden)]
 mod source;
+mod specs;
 #[doc(hidden)]
 pub mod ties;
+mod untested;
 mod words;
 #[doc(hidden)]
 mod yaml;
@@ -69,6 +72,7 @@ pub use stacks::limits;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::cluster::{GENERATED, Trial};
+    pub use crate::declared::{generated_label, rename_file};
     pub use crate::docker::ParsedCommand;
     pub use crate::entries::{EntryKind, WrittenEntry};
     pub use crate::expect::extended_key;

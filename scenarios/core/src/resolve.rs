@@ -17,7 +17,7 @@ mod load;
 mod memory;
 mod names;
 mod needs;
-mod parameters;
+pub(crate) mod parameters;
 mod proxy;
 mod rates;
 mod reader;
@@ -118,9 +118,6 @@ pub(crate) fn resolve(
         check_times(&mut reader, until, &timeline.times, &expectations);
     }
     load::check(&mut reader, &timeline, options.until.unwrap_or(until));
-    if !file.failures.is_empty() {
-        load::check_coverage(&mut reader, &timeline, options.until.unwrap_or(until));
-    }
     if !reader.errors.is_empty() {
         return Err(ScenarioErrors::new(reader.errors));
     }
@@ -145,6 +142,8 @@ pub(crate) fn resolve(
     setup.extensions_mut().evaluates_checks = settings.evaluates_checks;
     setup.extensions_mut().hosts_have_own_files = settings.hosts_have_own_files;
     setup.extensions_mut().has_failure_processes = !file.failures.is_empty();
+    parameters::declare_unused(&mut reader, &file.params);
+    reader.declared.store_in(&mut setup);
     if !timeline.plan.is_empty() {
         timeline.plan.store_in(&mut setup);
     }

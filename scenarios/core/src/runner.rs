@@ -6,10 +6,12 @@
 //! span.
 mod alike;
 mod condition;
+mod coverage;
 mod data;
 pub(crate) mod further;
 mod judge;
 pub(crate) mod live;
+mod observation;
 pub(crate) mod progress;
 mod text;
 mod tracker;
@@ -18,6 +20,7 @@ pub(crate) mod without;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use reports::internal::{Untested, UntestedList};
 use reports::locale::Locale;
 use sim_core::internal::measure::SeriesOptions;
 use sim_core::kernel::SimTime;
@@ -133,6 +136,13 @@ impl RunOutcome {
     pub fn passed(&self) -> bool {
         let failed = self.judgements.iter().any(|judgement| judgement.verdict == Verdict::Failed);
         !failed && self.simulation.violations().is_empty()
+    }
+
+    /// The inputs that had no effect, and the expectations that passed without evidence, in the order of their lines. They do not
+    /// affect [`RunOutcome::passed`].
+    #[must_use]
+    pub fn untested(&self) -> &[Untested] {
+        &UntestedList::of(&self.recording).entries
     }
 }
 

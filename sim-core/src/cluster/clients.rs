@@ -87,6 +87,9 @@ impl SimulatedCluster {
         effects.because(effects.cause(), |effects| {
             let host = self.host_mut(id);
             act(&mut host.clients, &engine_state, effects);
+            for image in engine_state.looked_up.take() {
+                effects.image_usage.add_use(&image, None);
+            }
             // A frozen engine handles requests after it resumes.
             let asked = if host.frozen.is_none() { host.clients.take_asked() } else { Vec::new() };
             for (call, request) in asked {
@@ -168,6 +171,7 @@ impl SimulatedCluster {
                 .networking(host.node.identity().map(|identity| identity.cluster))
                 .clone(),
             registries: Arc::clone(&effects.registries),
+            looked_up: Default::default(),
         };
         if host.clients.reads_logs() {
             self.add_for_logs(&mut state);

@@ -75,7 +75,7 @@ pub fn is_fault_or_note(fact: &Fact) -> bool {
 }
 
 /// The event that an extended fact records. None for a fault, whose event is the note before it.
-pub(crate) fn event_of(record: &ExtendedRecord) -> Option<EventRecord<'_>> {
+pub fn event_of(record: &ExtendedRecord) -> Option<EventRecord<'_>> {
     let event = match &record.fact {
         ExtendedFact::Infrastructure { event } => match *event {
             InfrastructureEvent::Fault { .. } => return None,

@@ -8,6 +8,7 @@ use super::notes::{Meaning, Notes, end_stimulus, fault_stimulus};
 use crate::kernel::SortedMap;
 use crate::model::command::ExtendedCommand;
 use crate::model::initial_state::InitialState;
+use crate::model::setup::image_name;
 use crate::model::setup::{
     ClientNetwork, Extensions, RequestUrl, Setup, Stimulus, SwarmNetworking, TimelineEntry, Traffic,
     UserData, by_image,
@@ -46,6 +47,7 @@ static NONE: Extensions = Extensions {
     fast_forward: None,
     has_failure_processes: false,
     generated: UserData::EMPTY,
+    declared: UserData::EMPTY,
 };
 
 impl Setup {
@@ -138,11 +140,13 @@ pub(crate) fn programs(setup: &Setup) -> BTreeMap<String, ImageBehaviour> {
         proxy: extensions.proxy_of(image).cloned(),
         token_lifetime: by_image(token_lifetimes, image).copied(),
     };
+    // As a reference, a name would mean the tag `latest`. As a key, it stands for every tag without an entry.
+    let reference = |key: &String| if image_name(key) == key { format!("{key}:*") } else { key.clone() };
     images
         .chain(error_rates.keys())
         .chain(proxies.keys())
         .chain(token_lifetimes.keys())
-        .map(|image| (image.clone(), behaviour(image)))
+        .map(|image| (image.clone(), behaviour(&reference(image))))
         .collect()
 }
 

@@ -82,6 +82,9 @@ pub struct ObjectIndex {
     pub(crate) series: Option<Arc<super::time_series::SeriesData>>,
     /// The runs that have checked the causes of this one.
     pub(crate) counterfactuals: Option<Vec<super::counterfactual::Counterfactual>>,
+    /// What the run has not tested, if the runner of a scenario has listed that.
+    #[doc(hidden)]
+    pub untested: crate::model::setup::UserData,
     /// The zone of each host.
     zones: Arc<[Place]>,
     horizon: Option<SimTime>,
@@ -121,6 +124,7 @@ impl ObjectIndex {
             impact_details: Default::default(),
             series: None,
             counterfactuals: None,
+            untested: Default::default(),
             zones: setup.hosts.values().map(|host| Place::Zone(host.zone)).collect(),
             horizon: None,
         }

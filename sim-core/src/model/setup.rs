@@ -2,7 +2,7 @@
 //!
 //! All names are resolved, all units are integers, and everything has been checked. Only the seed is not part of it.
 //! Where a scenario leaves something out, the defaults of this module apply (decisions: default numbers).
-mod by_image;
+pub(crate) mod by_image;
 mod data;
 mod existing;
 mod extensions;

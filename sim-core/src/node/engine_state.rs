@@ -1,4 +1,5 @@
 //! What a docker client knows of its host.
+use std::cell::RefCell;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
@@ -40,6 +41,8 @@ pub(crate) struct EngineState {
     pub(crate) services: Vec<Arc<Service>>,
     /// What has happened to the registries.
     pub(crate) registries: Arc<Registries>,
+    /// The images that clients have looked up in them since this state was read.
+    pub(crate) looked_up: RefCell<Vec<String>>,
     pub(crate) host: HostId,
     /// The networks that users have created on it.
     pub(crate) bridges: Vec<Arc<Bridge>>,
@@ -72,6 +75,7 @@ impl OwnHost for EngineState {
     }
 
     fn ask_registry(&self, image: &str, has_credentials: bool) -> (Option<u32>, SimDuration) {
+        self.looked_up.borrow_mut().push(image.to_owned());
         let usual = self.setup.images.usual(image);
         let answer = self.setup.ask_registry(image, self.host, usual, has_credentials, &self.registries);
         // The engine tries a registry that does not answer a second time (recorded).

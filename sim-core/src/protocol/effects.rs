@@ -40,6 +40,7 @@ pub(crate) struct Effects {
     pub(crate) addresses: AddressBook,
     /// What has happened to the registries. Docker clients take a copy.
     pub(crate) registries: Arc<Registries>,
+    pub(crate) image_usage: Shared<super::usage::ImageUsage>,
     /// The volumes of all hosts.
     pub(crate) volumes: Shared<Volumes>,
     /// The flags of the tasks that exist from the start. A control loop removes those that it has acted on.

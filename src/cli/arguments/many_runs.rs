@@ -52,6 +52,9 @@ pub(crate) struct SweepArguments {
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
+    /// Fail if an input had no effect, or an expectation passed without evidence
+    #[arg(long, conflicts_with_all = ["storms", "plan", "shard"])]
+    pub(crate) strict: bool,
     /// Use the output folder even if it contains other files. The results of another sweep there are replaced
     #[arg(long)]
     pub(crate) force: bool,
@@ -80,6 +83,9 @@ pub(crate) struct CompareArguments {
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
+    /// Fail if an input had no effect, or an expectation passed without evidence
+    #[arg(long)]
+    pub(crate) strict: bool,
 }
 
 #[derive(Args, Debug)]

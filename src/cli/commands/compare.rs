@@ -6,7 +6,7 @@ use std::path::Path;
 use reports::document::Block;
 use scenarios::ScenarioOptions;
 use sim_core::model::setup::Ties;
-use sweeps::internal::{assumption_lines, loss_comparison, results_comparison};
+use sweeps::internal::{UntestedRuns, assumption_lines, loss_comparison, results_comparison};
 use sweeps::{MIN_SAMPLES, Runner, Varied};
 
 use super::sweep::{new_sweep, run_seeds};
@@ -30,8 +30,7 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
     let file = file.as_str();
     if arguments.also.has_kubernetes() {
         let changes = changes_for_both(&others)?;
-        systems::run(arguments, &read_inputs(arguments, [file, file])?[0], changes)?;
-        return Ok(ExitStatus::Passed);
+        return systems::run(arguments, &read_inputs(arguments, [file, file])?[0], changes);
     }
     if seeds.end - seeds.start < MIN_SAMPLES as u64 {
         let problem = "there are too few seeds for a significance test";
@@ -74,7 +73,16 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
     let runners = [first_runner, second_runner];
     let run = |runner| run_seeds(runner, seeds.clone(), *jobs, &mut |_| Ok(()));
     let names = sides.each_ref().map(|side| side.changes.unwrap_or(side.file));
-    output::print_blocks(&results_comparison(names, [&run(&runners[0])?, &run(&runners[1])?]))?;
+    let results = [run(&runners[0])?, run(&runners[1])?];
+    output::print_blocks(&results_comparison(names, results.each_ref()))?;
+    let mut lists: Vec<(String, UntestedRuns)> = Vec::new();
+    for (runner, side) in runners.iter().zip(results) {
+        let label = runner.sweep().scenario_label();
+        match lists.last_mut().filter(|(same_file, _)| *same_file == label) {
+            Some((_, list)) => list.append(side.untested),
+            None => lists.push((label, side.untested)),
+        }
+    }
     let mut blocks = Vec::new();
     if let (true, [Some(first), Some(second)]) = (stack, runners.each_ref().map(Runner::first_scenario)) {
         blocks.push(Block::faint(
@@ -91,7 +99,16 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
             "Only first deployments were compared. `plan -c NEW --was OLD` runs the update from one to the other.",
         );
     }
-    Ok(ExitStatus::Passed)
+    print_untested(&lists, arguments.strict)
+}
+
+/// Prints what the runs of each file have not tested, and returns the status of the command.
+fn print_untested(lists: &[(String, UntestedRuns)], is_strict: bool) -> Result<ExitStatus, CliError> {
+    for (file, list) in lists {
+        output::print(&list.text(file))?;
+    }
+    let fails = is_strict && lists.iter().any(|(_, list)| !list.is_empty());
+    Ok(if fails { ExitStatus::Failed } else { ExitStatus::Passed })
 }
 
 /// Reads the files of both sides. The same file is read once, because it may be a pipe.

@@ -5,7 +5,7 @@ mod without;
 
 use std::path::PathBuf;
 
-use reports::internal::{ReportStyle, report_beginning, report_end};
+use reports::internal::{ReportStyle, UntestedList, report_beginning, report_end};
 use reports::locale::Locale;
 use reports::{
     PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo, extended_trace_line,
@@ -33,9 +33,6 @@ use crate::progress::{self, RunBar};
 use crate::source::ScenarioSource;
 use crate::ties::Wanted;
 use crate::{ExitStatus, advice, output, ties};
-
-/// How many failed docker commands are repeated on standard error. The story has all.
-const COMMAND_ERRORS_MAX: usize = 5;
 
 pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     if !arguments.without.is_empty() {
@@ -69,6 +66,8 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
             true => runner::run_in(&scenario, options, &mut observer, arguments.lang),
             false => runner::run_for_story(&scenario, options, &mut observer),
         })?;
+    UntestedList { entries: outcome.untested().to_vec(), is_strict: arguments.strict }
+        .store_in(&mut outcome.recording);
     let mut files = Transaction::default();
     let (raft, page) = observer.finish(&mut files)?;
     advice::check_causes(&scenario, &mut outcome);
@@ -105,12 +104,8 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
         &Findings { raft, page, remedies, ties, comparison, extended, explained_task },
         files,
     )?;
-    if arguments.format == Format::Text {
-        for error in outcome.command_errors.iter().take(COMMAND_ERRORS_MAX) {
-            output::print_remark(&format!("a docker command failed: {error}"));
-        }
-    }
-    let status = if outcome.passed() { ExitStatus::Passed } else { ExitStatus::Failed };
+    let passed = outcome.passed() && !UntestedList::of(&outcome.recording).fails();
+    let status = if passed { ExitStatus::Passed } else { ExitStatus::Failed };
     // The process is about to end. Dropping a million tasks one by one would take seconds.
     std::mem::forget(outcome);
     Ok(status)

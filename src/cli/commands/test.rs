@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use indicatif::ProgressBar;
 use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
-use reports::{Text, Tone, expectation_lines};
+use reports::internal::{UNTESTED_MAX, untested_lines};
+use reports::locale::Locale;
+use reports::{Text, Tone, counted, expectation_lines};
 use scenarios::runner::{self, RunOptions, RunOutcome};
 use scenarios::ties::{Scope, TieCheck};
 use scenarios::{Scenario, ScenarioOptions, limits};
@@ -39,6 +41,7 @@ struct Job {
 /// The result of a run.
 struct Finished {
     passed: bool,
+    has_untested: bool,
     /// The lines that report the run.
     text: Text,
     trace_hash: Option<u64>,
@@ -60,6 +63,14 @@ pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
         update(&jobs, &finished, pins)?;
     }
     let failed = finished.iter().filter(|run| !run.passed).count();
+    let untested = finished.iter().filter(|run| run.has_untested).count() as u64;
+    if untested > 0 {
+        let effect = if arguments.strict { "fails" } else { "would fail" };
+        output::print_plain(&format!(
+            "Something was not tested in {}, which {effect} with --strict.\n",
+            counted(untested, "run")
+        ))?;
+    }
     output::print(&summary(finished.len(), failed))?;
     Ok(if failed == 0 { ExitStatus::Passed } else { ExitStatus::Failed })
 }
@@ -184,21 +195,19 @@ fn run_one(
         let mut text = heading(scenario, false);
         text.push(Tone::Bad, "  internal error: an assertion in the simulator failed");
         text.end_line();
-        return Finished { passed: false, text, trace_hash: None };
+        return Finished { passed: false, has_untested: false, text, trace_hash: None };
     };
     let trace_hash = outcome.simulation.trace_hash();
     let pins = job.folder.as_ref().and_then(|folder| pins.get(folder));
     let pinned = pins.and_then(|pins| pins.get(scenario)).filter(|_| !arguments.update);
     let moved = pinned.filter(|pinned| pinned.hash != trace_hash);
-    let passed = outcome.passed() && moved.is_none();
+    let has_untested = !outcome.untested().is_empty();
+    let passed = outcome.passed() && moved.is_none() && !(arguments.strict && has_untested);
     let mut text = heading(scenario, passed);
     if !passed {
         text.append(failures(&outcome));
     }
-    for error in &outcome.command_errors {
-        text.push(Tone::Faint, format!("  a docker command failed: {error}"));
-        text.end_line();
-    }
+    text.append(untested_lines(outcome.untested(), UNTESTED_MAX, Locale::ENGLISH));
     if let Some(pinned) = moved {
         text.push(
             Tone::Bad,
@@ -219,7 +228,7 @@ fn run_one(
             text.append(line);
         }
     }
-    Finished { passed, text, trace_hash: Some(trace_hash) }
+    Finished { passed, has_untested, text, trace_hash: Some(trace_hash) }
 }
 
 fn heading(scenario: &Scenario, passed: bool) -> Text {

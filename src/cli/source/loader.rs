@@ -6,7 +6,6 @@ use scenarios::known_images::ImagesFile;
 use scenarios::limits::{self, Budget};
 use stacks::{Client, StackFile};
 
-use super::misspelt_images::misspelt_images;
 use super::names::{self, NamedStack};
 use super::{EnvFiles, Variables, check_not_pasted, render};
 use crate::arguments::{ClusterArguments, StackArguments};
@@ -128,11 +127,8 @@ impl LoadedStack {
     fn warn_of_misspelt_images(&self) {
         let Some(file) = &self.images else { return };
         let used = plans::internal::service_images(&self.files, &self.client());
-        for (entry, image) in misspelt_images(file, &used) {
-            print_remark(&format!(
-                "warning: --images describes `{entry}`, which no service of {} uses. Did you mean `{image}`?",
-                label(&self.paths[0])
-            ));
+        for entry in file.untested(&used) {
+            print_remark(&format!("warning: {entry}"));
         }
     }
 

@@ -12,6 +12,7 @@ use std::sync::Arc;
 
 use scenarios::health_checks;
 use scenarios::known_images::{self, ImagesFile};
+use sim_core::internal::{has_image_key, image_key};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::HostId;
 use sim_core::model::setup::{OnStop, Ties, image_name};
@@ -392,8 +393,8 @@ fn slow_pulls(
     let slow = |service: &ServicePlan| {
         let name = image_name(&service.image);
         let pull = prepared.setup.images.profile(&service.image, HostId(0)).pull;
-        let is_dumped =
-            prepared.described_images.contains(name) && !is_given(name) && !is_given(&service.image);
+        let is_dumped = prepared.described_images.contains(&*image_key(name))
+            && !has_image_key(&service.image, &mut |key| is_given(key));
         (is_dumped && pull > SLOW_PULL).then(|| format!("{} for {}", span(pull), plain(name)))
     };
     let started = services.iter().filter(|service| service.new + service.replaced > 0);

@@ -8,6 +8,8 @@ use std::fmt::Write;
 use scenarios::edit::yaml::{inline, scalar};
 use scenarios::known_images::ImagesFile;
 use serde_json::Value;
+use sim_core::internal::find_by_image;
+use sim_core::internal::local::tagged;
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 use sim_core::model::setup::{HostSetup, SwarmPart, image_name};
 use sim_core::model::spec::ServiceMode;
@@ -301,19 +303,28 @@ fn time_to_fail(service: &ServiceOutcome, setup: &Setup) -> Option<SimDuration> 
 fn write_images(prepared: &Prepared, given: Option<&ImagesFile>, text: &mut String) {
     text.push_str("# No host has these images yet. Write how long yours take: {cached: none, pull: 20s, start: 2s}.\nimages:\n");
     let specs = prepared.specs();
+    let images: SortedSet<&String> = specs.iter().map(|spec| &spec.task.container.image).collect();
+    let images: Vec<String> = images.into_iter().cloned().collect();
+    let misspelt = given.map(|file| file.untested(&images)).unwrap_or_default();
     let given = given.map(ImagesFile::entries).unwrap_or_default();
     let known = required::known_entries(&prepared.setup, &specs);
-    let images: SortedSet<&String> = specs.iter().map(|spec| &spec.task.container.image).collect();
-    for image in images
-        .into_iter()
-        .filter(|image| !given.contains_key(*image) && !given.contains_key(image_name(image)))
-    {
-        let keys = known.get(image).and_then(Value::as_object).into_iter().flatten();
-        let keys: String = keys.map(|(key, value)| format!("{key}: {}, ", inline(value))).collect();
-        let _ = writeln!(text, "  {}: {{{keys}cached: none}}", scalar(image));
+    let mut used_keys = SortedSet::new();
+    let mut written = SortedSet::new();
+    for image in &images {
+        if let Some(key) = find_by_image(image, |key| given.contains_key(key).then(|| key.to_owned())) {
+            used_keys.insert(key);
+        } else if written.insert(tagged(image)) {
+            let keys = known.get(image).and_then(Value::as_object).into_iter().flatten();
+            let keys: String = keys.map(|(key, value)| format!("{key}: {}, ", inline(value))).collect();
+            let _ = writeln!(text, "  {}: {{{keys}cached: none}}", scalar(image));
+        }
     }
-    for (image, keys) in &given {
-        let _ = writeln!(text, "  {}: {}", scalar(image), inline(keys));
+    for (image, mut keys) in given {
+        // The file may also describe other stacks, and the releases that later commands deploy.
+        if !used_keys.contains(&image) && misspelt.iter().all(|entry| entry.subject != image) {
+            keys["allow_no_effect"] = true.into();
+        }
+        let _ = writeln!(text, "  {}: {}", scalar(&image), inline(&keys));
     }
 }
 

@@ -19,6 +19,7 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::cluster::secs;
+use sim_core::internal::image_key;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::{Fact, HostId, ServiceId, Setup};
@@ -179,7 +180,7 @@ impl Trial<'_> {
                 profiles.map(|profile| profile.server.listens_after).max().unwrap_or_default();
             let needs = &self.setup.extensions().needs_of(name).start;
             match needs.iter().filter_map(|need| need.retry_every).max() {
-                _ if self.prepared.uncalled_images.contains(name) => {}
+                _ if self.prepared.uncalled_images.iter().any(|image| image_key(image) == *name) => {}
                 Some(retry_interval) => chained = chained + retry_interval + listens_after,
                 None => longest = longest.max(listens_after),
             }

@@ -14,6 +14,7 @@ from swarm_sim._program import Problem, SwarmSimError
 from swarm_sim._run import Options, Run, run
 from swarm_sim._series import Series
 from swarm_sim._sweep import Sweep, sweep
+from swarm_sim._untested import Untested
 
 __all__ = [
     "Answer",
@@ -29,6 +30,7 @@ __all__ = [
     "Survival",
     "SwarmSimError",
     "Sweep",
+    "Untested",
     "doctor",
     "plan",
     "run",

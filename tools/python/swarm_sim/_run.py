@@ -11,6 +11,7 @@ from typing import Any, Literal
 
 from swarm_sim._program import Source, SwarmSimError, call, set_flags, source
 from swarm_sim._series import Series
+from swarm_sim._untested import Untested, read_untested
 
 
 @dataclass(frozen=True)
@@ -27,6 +28,8 @@ class Run:
     """The page as HTML."""
     series: Series = field(default_factory=Series, repr=False)
     """The time series, tasks and jobs as tables: `series["traffic"]`, or `series.data_frame("traffic")`."""
+    untested: list[Untested] = field(default_factory=list)
+    """The inputs that had no effect, and the expectations that passed without evidence."""
 
     def _repr_html_(self) -> str:
         return f'<iframe srcdoc="{html.escape(self.page)}" width="100%" height="640" style="border:0"></iframe>'
@@ -65,4 +68,5 @@ def run(scenario: Source, *options: Options, seed: int | None = None, **paramete
         data = json.loads(result.read_text(encoding="utf-8"))
         page = (report / "report.html").read_text(encoding="utf-8")
         series = Series((report / "series.json").read_text(encoding="utf-8"))
-    return Run(passed=data["passed"], story=story, data=data, page=page, series=series)
+    untested = read_untested(data["untested"])
+    return Run(passed=data["passed"], story=story, data=data, page=page, series=series, untested=untested)

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import json
 import tempfile
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -12,6 +13,7 @@ import pyarrow as pa
 import pyarrow.ipc
 
 from swarm_sim._program import Source, call, seed_range, source
+from swarm_sim._untested import Untested, read_untested
 
 if TYPE_CHECKING:
     import pandas
@@ -27,6 +29,8 @@ class Sweep:
     """A row for each run: seed, parameters, expectations and metrics."""
     charts: dict[str, str]
     """Charts as SVG, by name."""
+    untested: list[Untested] = field(default_factory=list)
+    """The inputs that had no effect, and the expectations that passed without evidence."""
 
     def data_frame(self) -> pandas.DataFrame:
         """The table for pandas, which must be installed."""
@@ -61,4 +65,5 @@ def sweep(
         # The table is memory-mapped: nothing is copied, and the mapping outlives the folder.
         table = pa.ipc.open_file(pa.memory_map(str(Path(folder) / "runs.arrow"))).read_all()
         charts = {svg.stem: svg.read_text(encoding="utf-8") for svg in sorted(Path(folder).glob("*.svg"))}
-    return Sweep(summary=summary, table=table, charts=charts)
+        untested = read_untested(json.loads((Path(folder) / "untested.json").read_text(encoding="utf-8")))
+    return Sweep(summary=summary, table=table, charts=charts, untested=untested)

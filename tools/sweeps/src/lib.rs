@@ -30,6 +30,7 @@ mod summary;
 mod survive;
 mod sweep;
 mod trouble;
+mod untested;
 mod witness;
 
 #[doc(hidden)]
@@ -65,5 +66,6 @@ pub mod internal {
     pub use crate::serving::Replicas;
     pub use crate::size::attempt::Attempt;
     pub use crate::size::updates::UpdateEnd;
+    pub use crate::untested::UntestedRuns;
     pub use crate::witness::{WITNESS_MARK, Witnesses};
 }

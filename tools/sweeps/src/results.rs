@@ -2,12 +2,14 @@
 use std::fmt;
 use std::ops::Range;
 
+use reports::internal::Untested;
 use serde::Deserialize;
-use serde_json::json;
+use serde_json::{Value, json};
 use sim_core::kernel::Digest;
 
 use crate::format::printable;
 use crate::rows::Row;
+use crate::untested::UntestedRuns;
 
 /// The version of the program that writes results.
 pub(crate) const PROGRAM: &str = env!("CARGO_PKG_VERSION");
@@ -24,11 +26,16 @@ pub struct Results {
     pub seeded_ties: Vec<Row>,
     /// Both as the lines of `runs.jsonl`.
     pub text: String,
+    /// What the runs of `rows` have not tested.
+    #[doc(hidden)]
+    pub untested: UntestedRuns,
 }
 
 /// What a line has besides its row.
 #[derive(Deserialize)]
 struct Stamp {
+    #[serde(default)]
+    untested: Vec<Value>,
     seeded_ties: Option<Row>,
     sweep: Option<String>,
     program: Option<String>,
@@ -36,12 +43,20 @@ struct Stamp {
 }
 
 impl Results {
-    /// `seeded_ties` is empty, or has a row for each of `rows`.
-    pub(crate) fn of_seed(digest: &str, rows: &[Row], seeded_ties: &[Row]) -> Self {
+    /// `untested` and `seeded_ties` are empty, or have an item for each of `rows`.
+    pub(crate) fn of_seed(
+        digest: &str,
+        rows: &[Row],
+        untested: &[Vec<Untested>],
+        seeded_ties: &[Row],
+    ) -> Self {
         let mut results = Results::default();
         for (index, row) in rows.iter().enumerate() {
             let mut line = row.json();
             line.truncate(line.len() - "}\n".len());
+            if let Some(list) = untested.get(index).filter(|list| !list.is_empty()) {
+                line += &format!(",\"untested\":{}", list.iter().map(Untested::json).collect::<Value>());
+            }
             if let Some(seeded) = seeded_ties.get(index) {
                 line += &format!(",\"seeded_ties\":{}", seeded.json().trim_end());
             }
@@ -49,7 +64,7 @@ impl Results {
             line += &ending(&line);
             // Parsing may round the last digit of a number, and new results must equal stored ones.
             let (row, stamp) = parse(&line).expect("a row can be read back");
-            results.push(&line, row, stamp.seeded_ties);
+            results.push(&line, row, stamp);
         }
         results
     }
@@ -58,12 +73,15 @@ impl Results {
     pub fn append(&mut self, later: Results) {
         self.rows.extend(later.rows);
         self.seeded_ties.extend(later.seeded_ties);
+        self.untested.append(later.untested);
         self.text += &later.text;
     }
 
-    fn push(&mut self, line: &str, row: Row, seeded_ties: Option<Row>) {
+    fn push(&mut self, line: &str, row: Row, stamp: Stamp) {
         self.rows.push(row);
-        self.seeded_ties.extend(seeded_ties);
+        self.seeded_ties.extend(stamp.seeded_ties);
+        self.untested
+            .append(UntestedRuns::of_run(stamp.untested.iter().filter_map(Untested::from_json).collect()));
         self.text.extend([line, "\n"]);
     }
 }
@@ -160,7 +178,7 @@ impl CheckedResults {
                 checked.other_version.get_or_insert_with(|| printable(version));
             }
             if checked.other_version.is_none() {
-                current_seed.push(text, row, stamp.seeded_ties);
+                current_seed.push(text, row, stamp);
                 if current_seed.rows.len() == cells.len() {
                     checked.usable.append(std::mem::take(&mut current_seed));
                 }
@@ -212,7 +230,7 @@ mod tests {
     }
 
     fn text(digest: &str, seeds: Range<u64>) -> String {
-        seeds.map(|seed| Results::of_seed(digest, &rows(seed), &rows(seed)).text).collect()
+        seeds.map(|seed| Results::of_seed(digest, &rows(seed), &[], &rows(seed)).text).collect()
     }
 
     fn read(text: impl AsRef<[u8]>) -> CheckedResults {

@@ -4,6 +4,7 @@ use std::ops::{ControlFlow, Range};
 use std::sync::{Mutex, PoisonError};
 
 use rayon::iter::{ParallelBridge, ParallelIterator};
+use reports::internal::Untested;
 use scenarios::runner::{Alike, families};
 use scenarios::{Scenario, storm};
 use sim_core::model::Sabotage;
@@ -93,11 +94,11 @@ impl Runner {
         let seeded = families(&self.seeded);
         let tie_seeds = self.sweep.tie_seeds();
         let run = |seed| {
-            let (rows, has_tasks) = self.rows(seed, &plain);
+            let SeedRuns { rows, untested, has_tasks } = self.rows(seed, &plain);
             // Ties are only ever broken between tasks, or between the nodes for one.
             let needs_draw = has_tasks && !seeded.is_empty() && tie_seeds.contains(&seed);
-            let seeded_rows = if needs_draw { self.rows(seed, &seeded).0 } else { Vec::new() };
-            Results::of_seed(&self.digest, &rows, &seeded_rows)
+            let seeded_rows = if needs_draw { self.rows(seed, &seeded).rows } else { Vec::new() };
+            Results::of_seed(&self.digest, &rows, &untested, &seeded_rows)
         };
         in_order(seeds, &run, done);
     }
@@ -113,11 +114,11 @@ impl Runner {
     #[must_use]
     pub fn reproduces(&self, results: &Results) -> bool {
         let Some(first) = results.rows.first() else { return true };
-        let (rows, _) = self.rows(first.seed, &families(&self.scenarios));
-        results.rows.starts_with(&Results::of_seed(&self.digest, &rows, &[]).rows)
+        let SeedRuns { rows, .. } = self.rows(first.seed, &families(&self.scenarios));
+        results.rows.starts_with(&Results::of_seed(&self.digest, &rows, &[], &[]).rows)
     }
 
-    fn rows(&self, seed: u64, families: &[Alike<'_>]) -> (Vec<Row>, bool) {
+    fn rows(&self, seed: u64, families: &[Alike<'_>]) -> SeedRuns {
         rows_of_seed(&self.sweep, &self.cells, families, seed)
     }
 }
@@ -133,7 +134,7 @@ impl Sweep {
         let families = families(&scenarios);
         let cells = self.cells();
         let run =
-            |seed| Results { rows: rows_of_seed(self, &cells, &families, seed).0, ..Results::default() };
+            |seed| Results { rows: rows_of_seed(self, &cells, &families, seed).rows, ..Results::default() };
         in_order(self.seeds(), &run, &mut |results| {
             done(results.rows);
             ControlFlow::Continue(())
@@ -142,21 +143,31 @@ impl Sweep {
     }
 }
 
-/// The row of each cell, and whether any of the runs had a task.
-fn rows_of_seed(sweep: &Sweep, cells: &[Values], families: &[Alike<'_>], seed: u64) -> (Vec<Row>, bool) {
+/// The runs of all cells with one seed.
+struct SeedRuns {
+    rows: Vec<Row>,
+    /// What each run has not tested. Empty for a storm.
+    untested: Vec<Vec<Untested>>,
+    /// True if any of the runs had a task.
+    has_tasks: bool,
+}
+
+fn rows_of_seed(sweep: &Sweep, cells: &[Values], families: &[Alike<'_>], seed: u64) -> SeedRuns {
     if let Some(minutes) = sweep.storm_minutes() {
         let report = storm::report_of(storm::StormPlan::with_application(seed, minutes), Sabotage::default());
-        return (vec![Row::of_storm(seed, &report)], true);
+        return SeedRuns { rows: vec![Row::of_storm(seed, &report)], untested: Vec::new(), has_tasks: true };
     }
     let mut rows: Vec<Option<Row>> = vec![None; cells.len()];
+    let mut untested = vec![Vec::new(); cells.len()];
     let mut has_tasks = false;
     for family in families {
         family.run_for_figures(seed, workload::series, &mut |index, outcome| {
             has_tasks |= outcome.recording.census.tasks().next().is_some();
+            untested[index] = outcome.untested().to_vec();
             rows[index] = Some(Row::new(seed, &cells[index], outcome));
         });
     }
-    (rows.into_iter().flatten().collect(), has_tasks)
+    SeedRuns { rows: rows.into_iter().flatten().collect(), untested, has_tasks }
 }
 
 /// Runs seeds in parallel, and passes their results on in order until `done` breaks.

@@ -19,7 +19,7 @@ use crate::data_harm;
 use crate::format::{COLUMN_GAP, percent, printable};
 use crate::headline::Headline;
 use crate::long_runs::{self, Setting};
-use crate::metrics::{FAILED_COMMANDS, IMPACTS, Metric, TIME_TO_DETECT};
+use crate::metrics::{IMPACTS, Metric, TIME_TO_DETECT};
 use crate::ranking::Ranking;
 use crate::results::Results;
 use crate::rows::Row;
@@ -79,6 +79,8 @@ pub struct Summary {
     data_harms: BTreeMap<usize, String>,
     /// The tables and the chart of availability. Empty unless the runs are long.
     of_long_runs: String,
+    /// The section on what the runs have not tested.
+    untested: String,
     /// One for each combination of values.
     pub cells: Vec<Cell>,
 }
@@ -139,6 +141,7 @@ impl Summary {
             data_harms: data_harms.collect(),
             headline,
             of_long_runs,
+            untested: String::new(),
             cells,
         };
         summary.extremes = summary.find_extremes();
@@ -161,7 +164,8 @@ impl Summary {
             is_sample: seeded.len() < results.rows.len(),
         });
         let rows = data_harm::with_random_ties(&results.rows, seeded);
-        Summary { random_ties: random_ties.map(Box::new), ..Summary::new(sweep, &rows) }
+        let untested = results.untested.text(&sweep.scenario_label()).to_string();
+        Summary { random_ties: random_ties.map(Box::new), untested, ..Summary::new(sweep, &rows) }
     }
 
     /// The mean of a metric in a combination. None if no run has the metric.
@@ -178,6 +182,7 @@ impl Summary {
             let others = counted((self.never_served.len() - LISTED_MAX) as u64, "other combination");
             text += &format!("A service never served with {others} too.\n");
         }
+        text += &self.untested;
         text += "\n";
         text += &if self.of_long_runs.is_empty() { self.tables() } else { self.of_long_runs.clone() };
         text += &self.headline.legend();
@@ -197,7 +202,6 @@ impl Summary {
         for name in &self.without_effect {
             text += &format!("{name} makes no difference: the runs are the same with all its values.\n");
         }
-        text += &self.failed_commands();
         text += &self.failures();
         text += &self.worst_runs();
         text
@@ -267,18 +271,6 @@ impl Summary {
         let (detected, undetected): (Vec<_>, Vec<_>) =
             self.cells.iter().partition(|cell| cell.figures.contains_key(TIME_TO_DETECT));
         if detected.is_empty() { Vec::new() } else { undetected }
-    }
-
-    /// How many runs have docker commands that fail, which is easy to overlook.
-    fn failed_commands(&self) -> String {
-        let failed = self.cells.iter().filter_map(|cell| cell.figures.get(FAILED_COMMANDS));
-        let some: usize = failed.map(|failed| failed.count).sum();
-        let all: usize = self.cells.iter().map(|cell| cell.runs).sum();
-        match some {
-            0 => String::new(),
-            _ if some == all => "A docker command fails in every run. `run` shows which.\n".to_owned(),
-            _ => format!("A docker command fails in {some} of {all} runs. `run` shows which.\n"),
-        }
     }
 
     /// The expectations that do not always hold, with the cells in which they do not, by ascending pass rate.

@@ -364,6 +364,13 @@ impl Sweep {
         Ok((scenarios, digest.as_ref()[..16].iter().map(|byte| format!("{byte:02x}")).collect()))
     }
 
+    /// The name of the file to which the lines of its scenario refer.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn scenario_label(&self) -> String {
+        if self.is_stack { scenarios::internal::generated_label(&self.label) } else { self.label.clone() }
+    }
+
     /// The scenario of the first cell.
     pub(crate) fn first_scenario(&self) -> Option<Scenario> {
         let first =

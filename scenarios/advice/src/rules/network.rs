@@ -1,6 +1,7 @@
 //! Advice on the path of a request: firewalls, load balancers, published ports and networks.
 use std::sync::Arc;
 
+use sim_core::internal::has_image_key;
 use sim_core::internal::{FaultKind, fault_of};
 use sim_core::kernel::{Ppm, SimDuration};
 use sim_core::model::command::NetworkReference;
@@ -193,7 +194,7 @@ fn common_network(draft: &mut Draft) -> Option<Change> {
         Origin::Tasks { service } => service.clone(),
         Origin::Calls { image } => draft.setup.traffic.iter().find_map(|other| {
             let used = &draft.definitions_of(&other.service).next()?.spec.task.container.image;
-            (used == image || image_name(used) == image).then(|| other.service.clone())
+            has_image_key(used, &mut |key| key == image).then(|| other.service.clone())
         })?,
     };
     let networks = |service: &str| {

@@ -1,4 +1,5 @@
 //! Advice for a service behind a proxy, which sends requests to a task until its next poll.
+use sim_core::internal::image_key;
 use sim_core::internal::traefik::{Section, Spelling, TraefikLabels, Version};
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{SpecChange, UpdateConfigChange};
@@ -48,7 +49,7 @@ impl Proxy {
 
     /// Puts the edited proxy into a draft, and describes that beside the settings of the service behind it.
     fn edit(self, draft: &mut Draft, settings: Vec<Setting>, what: &str) -> Change {
-        draft.setup.extensions_mut().proxies.insert(self.image, self.setup);
+        draft.setup.extensions_mut().proxies.insert(image_key(&self.image).into_owned(), self.setup);
         Change::BehindProxy { settings, what: format!("{what} for {}", self.service) }
     }
 }

@@ -3,6 +3,7 @@ use std::fmt;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
+use sim_core::internal::image_key;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::{DockerCommand, StackCommand};
 use sim_core::model::setup::{
@@ -121,7 +122,7 @@ impl ClusterBuilder {
     #[must_use]
     pub fn image(mut self, name: &str, profile: ImageProfile) -> Self {
         let image = ImageSetup { profile, ..ImageSetup::default() };
-        self.setup.images.listed.insert(name.to_owned(), image);
+        self.setup.images.listed.insert(image_key(name).into_owned(), image);
         self
     }
 

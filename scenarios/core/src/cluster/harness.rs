@@ -3,6 +3,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 
+use reports::internal::Untested;
 use serde_json::Value;
 use sim_core::Simulation;
 use sim_core::internal::measure::SeriesOptions;
@@ -245,6 +246,15 @@ impl Harness {
     /// True if the user's own code watches the run, which therefore cannot jump.
     pub(crate) fn looks_at_every_instant(&self) -> bool {
         !self.invariants.is_empty() || !self.controllers.is_empty()
+    }
+}
+
+impl Cluster {
+    /// For the cluster that [`Harness::run`] returns: the inputs of the scenario that had no effect, and the expectations that passed
+    /// without evidence. Empty for any other cluster.
+    #[must_use]
+    pub fn untested(&self) -> &[Untested] {
+        &self.untested
     }
 }
 

@@ -11,6 +11,8 @@ tables! {
     struct ImageFile {
         /// A known image whose keys this entry takes, such as `postgres` or `postgres:16`. Keys beside it override them.
         like: Option<YamlText>,
+        /// `true`: the entry is not listed as untested if no container uses it.
+        allow_no_effect: Option<YamlText>,
         /// The hosts that have the image at the start: `all`, `none`, or a list.
         cached: Option<NameList>,
         /// `true`: the registry does not have the image, so every pull fails.

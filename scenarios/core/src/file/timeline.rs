@@ -26,6 +26,8 @@ tables! {
         script: Option<YamlText>,
         /// With `script`: `true` lets the script go on after a line that the shell does not understand.
         allow_mistakes: Option<YamlText>,
+        /// `true`: the entry is not listed as untested if it has no effect.
+        allow_no_effect: Option<YamlText>,
         /// A fault or a repair.
         fault: Option<Spanned<FaultFile>>,
         /// Clients begin to send requests.

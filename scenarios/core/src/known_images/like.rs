@@ -2,20 +2,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
-use sim_core::model::command::{ServiceCommand, StackCommand};
+use sim_core::internal::{find_by_image, image_key};
+use sim_core::model::ServiceSpec;
 use sim_core::model::setup::image_name;
-use sim_core::model::{DockerCommand, ServiceSpec, Setup};
 
 use super::fit::Usage;
 use super::{KnownImage, all, of_reference, tag_of};
 use crate::error::{Location, Problem, ScenarioError};
-use crate::scenario::commands_of;
 use crate::source::SourceText;
 use crate::suggest;
 use crate::yaml::{Spanned, YamlEntries, YamlNode, YamlPosition, YamlValue};
 
-/// Completes the entries that have `like`, fitted to the services that run their images. An entry for a name gets a copy for
-/// each tag that needs other keys. `sets` are the parameters of the command line.
+/// Normalizes the keys of `images`, and completes the entries that have `like`, fitted to the services that run their images. An
+/// entry for a name gets a copy for each tag that needs other keys. `sets` are the parameters of the command line.
 pub(crate) fn expand(
     root: &mut YamlNode,
     source: &SourceText<'_>,
@@ -27,6 +26,7 @@ pub(crate) fn expand(
     let YamlValue::Table(top) = &mut root.value else { return errors };
     let images = top.iter_mut().find(|(key, _)| key.value == "images").map(|(_, images)| &mut images.value);
     let Some(YamlValue::Table(entries)) = images else { return errors };
+    normalize_keys(entries.iter_mut().map(|(key, _)| &mut key.value).collect());
     if entries.iter().all(|(_, entry)| entry.get("like").is_none()) {
         return errors;
     }
@@ -60,11 +60,11 @@ pub(crate) fn expand(
         };
         let usual = keys(&key.value, &users.remove(key.value.as_str()).unwrap_or_default());
         for (reference, services) in users {
-            let keys = keys(reference, &services);
+            let keys = keys(&reference, &services);
             if keys != usual {
                 let mut copy = entry.clone();
                 add_defaults(&mut copy, &keys, at);
-                copies.push((Spanned { value: reference.to_owned(), at: key.at }, copy));
+                copies.push((Spanned { value: reference, at: key.at }, copy));
             }
         }
         add_defaults(entry, &usual, at);
@@ -73,19 +73,31 @@ pub(crate) fn expand(
     errors
 }
 
-/// Groups services by the key of `images` that describes their image, and then by their image reference. The key is the
-/// whole reference if that is `listed`, and else the name without a tag.
+/// Gives each key docker's short form. Of several spellings of one reference, the short one or else the first one counts.
+pub(super) fn normalize_keys(keys: Vec<&mut String>) {
+    let mut taken: BTreeSet<String> = keys.iter().map(|key| (**key).clone()).collect();
+    for key in keys {
+        let short = image_key(key).into_owned();
+        if taken.insert(short.clone()) {
+            *key = short;
+        }
+    }
+}
+
+/// Groups services by the key of `images` that describes their image, and then by their image reference.
 fn services_by_entry<'a>(
     services: &'a [ServiceSpec],
     listed: &BTreeSet<String>,
-) -> BTreeMap<&'a str, BTreeMap<&'a str, Vec<&'a ServiceSpec>>> {
-    let mut groups: BTreeMap<&str, BTreeMap<&str, Vec<&ServiceSpec>>> = BTreeMap::new();
+) -> BTreeMap<String, BTreeMap<String, Vec<&'a ServiceSpec>>> {
+    let mut groups: BTreeMap<String, BTreeMap<String, Vec<&ServiceSpec>>> = BTreeMap::new();
     for service in services {
-        let reference = service.task.container.image.as_str();
-        let key = if listed.contains(reference) { reference } else { image_name(reference) };
+        let reference = image_key(&service.task.container.image);
+        let Some(key) = find_by_image(&reference, |key| listed.contains(key).then(|| key.to_owned())) else {
+            continue;
+        };
         // The client adds the default tag.
-        let has_default_tag = key == image_name(reference) && reference == format!("{key}:latest");
-        let reference = if has_default_tag { key } else { reference };
+        let has_default_tag = reference == format!("{key}:latest") || key == format!("{reference}:latest");
+        let reference = if has_default_tag { key.clone() } else { reference.into_owned() };
         groups.entry(key).or_default().entry(reference).or_default().push(service);
     }
     groups
@@ -96,48 +108,6 @@ fn unknown_image(like: String, at: Location) -> ScenarioError {
     let mut help = suggest::help(image_name(&like), all().iter().map(KnownImage::name), "known images");
     help.push_str(". For another image, leave out `like` and write its keys");
     ScenarioError { at, problem: Problem::Invalid { what: "known image", text: like }, help }
-}
-
-/// Every spec that a service of a scenario has at the start or gets from a command.
-#[must_use]
-pub fn services_of(setup: &Setup) -> Vec<ServiceSpec> {
-    let mut specs = Vec::new();
-    for service in &setup.initial.existing.services {
-        let older = service.tasks.iter().filter_map(|task| task.older.as_deref());
-        specs.extend(
-            older.chain(&service.previous).chain([&service.create]).map(|create| create.spec.clone()),
-        );
-    }
-    let position = |(index, spec): (usize, &ServiceSpec)| (spec.annotations.name.clone(), index);
-    let mut latest: BTreeMap<String, usize> = specs.iter().enumerate().map(position).collect();
-    for command in commands_of(&setup.timeline) {
-        for spec in specs_after(command, &|name| latest.get(name).map(|index| specs[*index].clone())) {
-            latest.insert(spec.annotations.name.clone(), specs.len());
-            specs.push(spec);
-        }
-    }
-    specs
-}
-
-/// The services that a command creates or changes. `before` finds a service by its name.
-fn specs_after(command: &DockerCommand, before: &dyn Fn(&str) -> Option<ServiceSpec>) -> Vec<ServiceSpec> {
-    if let DockerCommand::Stack(StackCommand::Deploy(deploy)) = command {
-        deploy.services.iter().map(|create| create.spec.clone()).collect()
-    } else if let DockerCommand::Service(ServiceCommand::Create(create) | ServiceCommand::Replace(create)) =
-        command
-    {
-        vec![create.spec.clone()]
-    } else if let DockerCommand::Service(ServiceCommand::Update { service, changes, .. }) = command
-        && let Some(mut spec) = before(service)
-    {
-        for change in changes {
-            // Networks do not matter here, and the run reports what else is refused.
-            let _ = change.apply(&mut spec, &|_| None);
-        }
-        vec![spec]
-    } else {
-        Vec::new()
-    }
 }
 
 /// The text with its first `${name}` replaced by the value from `sets`, or else from `parameters`.

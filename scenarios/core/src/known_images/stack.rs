@@ -1,17 +1,21 @@
 //! Known images for the services of a stack, which get them without asking.
 use std::collections::BTreeMap;
 
+use reports::internal::Untested;
+use reports::locale::Locale;
 use serde_json::{Map, Value, json};
-use sim_core::internal::CheckVerdict;
+use sim_core::internal::{CheckVerdict, has_image_key, image_key};
 use sim_core::model::image::ImageReference;
-use sim_core::model::setup::image_name;
 use sim_core::model::{ContainerSpec, HostId, ServiceSpec, Setup, TransportProtocol};
 
 use super::fit::{Usage, data_paths, last_check};
+use super::like::normalize_keys;
 use super::{KnownImage, expand, of_reference, tag_of, texts};
+use crate::declared::{Declared, DeclaredImage};
 use crate::error::ScenarioErrors;
 use crate::source::SourceText;
-use crate::{edit, parse, resolve};
+use crate::yaml::{self, YamlValue};
+use crate::{edit, parse, resolve, untested};
 
 /// The most images that the sentence about them names.
 const NAMED_MAX: usize = 12;
@@ -24,11 +28,31 @@ pub struct ImagesFile {
 }
 
 impl ImagesFile {
-    /// Its entries as they are written.
+    /// Its entries as they are written, with their keys in docker's short form.
     #[must_use]
     pub fn entries(&self) -> Map<String, Value> {
         let images = edit::value(&self.text).and_then(|mut file| file.get_mut("images").map(Value::take));
-        if let Some(Value::Object(entries)) = images { entries } else { Map::new() }
+        let Some(Value::Object(entries)) = images else { return Map::new() };
+        let mut entries: Vec<(String, Value)> = entries.into_iter().collect();
+        normalize_keys(entries.iter_mut().map(|(key, _)| key).collect());
+        entries.into_iter().collect()
+    }
+
+    /// The entries that apply to none of the `used` references, but resemble one that has no entry. The file may describe the images
+    /// of many stacks, so its other unused entries are no mistakes.
+    #[must_use]
+    pub fn untested(&self, used: &[String]) -> Vec<Untested> {
+        let root = yaml::load(&self.text).unwrap_or_default();
+        let Some(YamlValue::Table(written)) = root.get("images").map(|images| &images.value) else {
+            return Vec::new();
+        };
+        let mut declared = Declared { file: self.name.clone(), ..Declared::default() };
+        for ((key, entry), (written, _)) in self.entries().into_iter().zip(written) {
+            let is_optional = entry["allow_no_effect"] == "true";
+            declared.images.push(DeclaredImage { key, position: written.at, is_optional, hosts: Vec::new() });
+        }
+        let used: Vec<&str> = used.iter().map(String::as_str).collect();
+        declared.worded(untested::images::misspelt(&declared, &used), Locale::ENGLISH)
     }
 
     /// Gives a set-up the images of the file, with all that they add to its extensions. `like` is fitted to the services.
@@ -124,7 +148,7 @@ pub fn describe(
     is_described: &dyn Fn(&str) -> bool,
 ) -> Vec<String> {
     let mut entries = entries_for(setup, services);
-    entries.retain(|reference, _| !is_described(reference) && !is_described(image_name(reference)));
+    entries.retain(|reference, _| !has_image_key(reference, &mut |key| is_described(key)));
     if entries.is_empty() {
         return Vec::new();
     }
@@ -134,7 +158,7 @@ pub fn describe(
     file.add_to(setup, services).expect("known images are valid however they are used");
     for reference in entries.keys() {
         let usual = before.profile(reference, HostId(0));
-        let image = setup.images.listed.get_mut(reference);
+        let image = setup.images.listed.get_mut(&*image_key(reference));
         let profile = &mut image.expect("it has been added").profile;
         profile.cached = usual.cached;
         profile.pull = usual.pull;

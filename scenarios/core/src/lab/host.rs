@@ -66,7 +66,10 @@ impl Host for Job<'_> {
             (None, "UID" | "EUID") => "0".to_owned(),
             (None, "HOME") => "/root".to_owned(),
             (None, "PWD") => self.working_directory(),
-            (None, _) => return None,
+            (None, _) => {
+                self.shell.unset_variables.insert(name.to_owned());
+                return None;
+            }
         })
     }
 

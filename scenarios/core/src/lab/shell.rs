@@ -67,6 +67,8 @@ pub struct Shell {
     pub(super) last_token: NodeRole,
     /// The services that its commands have tried to create.
     pub(crate) created: Vec<ServiceCreate>,
+    /// The variables that lines have read while they were not set.
+    pub(super) unset_variables: BTreeSet<String>,
     /// The settings of Kubernetes, if a line has changed them.
     pub(crate) kubernetes: Option<Settings>,
     pub(super) has_ended: bool,
@@ -93,6 +95,7 @@ impl Default for Shell {
             came_from: Vec::new(),
             host_count: None,
             added_hosts: 0,
+            unset_variables: BTreeSet::new(),
             placeholders: BTreeMap::new(),
             aliases: BTreeMap::new(),
             hostnames: BTreeMap::new(),
@@ -122,6 +125,15 @@ impl Default for Shell {
 }
 
 impl Shell {
+    /// The variables that lines have read, and that are still not set.
+    pub(crate) fn never_set_variables(&self) -> BTreeSet<String> {
+        self.unset_variables
+            .iter()
+            .filter(|name| !self.scope.variables.contains_key(*name))
+            .cloned()
+            .collect()
+    }
+
     /// The host on which the next line runs.
     #[must_use]
     pub fn host(&self) -> HostId {

@@ -6,11 +6,12 @@ use sim_core::model::setup::{Exchange, Printed};
 use sim_core::model::{HostId, Setup};
 use stacks::Client;
 
+use crate::declared::Declared;
 use crate::error::{Problem, ScenarioError, ScenarioErrors};
 use crate::file::ScenarioFile;
 use crate::generated;
 use crate::lab::{Player, Wording};
-use crate::resolve::{ScriptEntry, Scripts, Unplayed, kubernetes, resolve};
+use crate::resolve::{ScriptEntry, Scripts, Unplayed, kubernetes, parameters, resolve};
 use crate::scenario::{Scenario, ScenarioOptions};
 use crate::source::SourceText;
 
@@ -43,7 +44,37 @@ pub(super) fn resolve_and_play(
     if let Some(settings) = player.shell.kubernetes {
         kubernetes::with_flags(settings, source, &options.sets).override_in(&mut setup);
     }
+    declared_with_scripts(&second, &player, source).store_in(&mut setup);
     Ok(Scenario { setup, ..second.scenario })
+}
+
+/// The inputs of a file, with the lines that the shell has played and the parameters that they have not found.
+fn declared_with_scripts(
+    Unplayed { scenario, scripts }: &Unplayed,
+    player: &Player,
+    source: &SourceText<'_>,
+) -> Declared {
+    let mut declared = Declared::of(&scenario.setup).cloned().unwrap_or_default();
+    let first_line =
+        |entry: &ScriptEntry| if entry.is_block { source.row(&entry.at, 0).line } else { entry.at.line };
+    let first_lines: Vec<usize> = scripts.iter().map(first_line).collect();
+    let line = |index: usize, row: usize| first_lines[index] + if scripts[index].is_block { row } else { 0 };
+    for (exchange, &(index, row)) in player.places.iter().enumerate() {
+        if scripts[index].expects_effect {
+            declared.script_lines.insert(exchange, line(index, row));
+        }
+    }
+    // A script may test a variable before it sets it.
+    let mut undefined = player.shell.never_set_variables();
+    for (index, entry) in scripts.iter().enumerate().filter(|(_, entry)| entry.expects_effect) {
+        let (_, _, script) = &entry.script;
+        for (row, text) in script.trim_start_matches('\n').lines().enumerate() {
+            for name in parameters::references(text).into_iter().filter(|name| undefined.remove(*name)) {
+                declared.gaps.push(parameters::undefined(name, line(index, row), &scenario.parameters));
+            }
+        }
+    }
+    declared
 }
 
 /// A set-up whose failures were drawn, and whose scripts were played, with this seed. The ids, tokens and waiting times of scripts

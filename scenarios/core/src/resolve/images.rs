@@ -14,6 +14,7 @@ use super::names::{self, PlaceNames};
 use super::reader::{HERE, Reader, number};
 use super::server::{self, Calls};
 use super::{memory, needs};
+use crate::declared::DeclaredImage;
 use crate::error::Problem;
 use crate::file::{
     ExitFile, HealthFile, ImageFile, ListOrTable, LogsFile, NameList, NamedTable, RepeatedLineFile,
@@ -32,8 +33,17 @@ pub(super) fn resolve(
     calls: &mut Calls,
 ) -> Images {
     let mut images = Images { listed: BTreeMap::new(), unlisted };
-    for (Spanned { value: name, .. }, Spanned { value: file, at }) in &table.0 {
+    for (Spanned { value: name, at: position }, Spanned { value: file, at }) in &table.0 {
         reader.within(format!("images/{name}"), |reader| {
+            let is_optional =
+                reader.given(&file.allow_no_effect, "allow_no_effect", Reader::boolean) == Some(true);
+            reader.declared.images.push(DeclaredImage {
+                key: name.clone(),
+                position: *position,
+                is_optional,
+                hosts: Vec::new(),
+            });
+            file.like.iter().for_each(|like| reader.note_parameters(&like.value));
             let image = image(reader, name, file, &images.unlisted, names, calls);
             images.listed.insert(name.clone(), image);
             let needs = needs::of_image(reader, file, *at);
@@ -94,7 +104,11 @@ fn image(
     }
     for (host, host_entry) in &file.on.0 {
         reader.within(format!("on/{}", host.value), |reader| {
+            let line = host.at.line;
             let host = reader.given(host, HERE, names::host(names));
+            if let Some((declared, host)) = reader.declared.images.last_mut().zip(host) {
+                declared.hosts.push((host, line));
+            }
             check_keys_of_host(reader, host_entry);
             server::read_error_rate(reader, name, &host_entry.value, host);
             let usual = image.profile.clone();
@@ -119,6 +133,7 @@ fn check_keys_of_host(reader: &mut Reader<'_>, Spanned { value: file, at }: &Spa
     let check_has_needs = file.health.as_ref().is_some_and(|health| !health.needs.is_empty());
     for (key, is_given, (reason, help)) in [
         ("like", file.like.is_some(), of_image),
+        ("allow_no_effect", file.allow_no_effect.is_some(), of_image),
         ("cached", file.cached.is_some(), of_image),
         ("data", file.data.is_some(), of_image),
         ("on_stop", file.on_stop.is_some(), of_image),

@@ -1,12 +1,9 @@
 //! The limits of all traffic sources together: their clients, their rates, and the requests of the whole run.
-use std::collections::BTreeMap;
-
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::{Load, Traffic};
 
 use super::reader::Reader;
 use super::timeline::ResolvedTimeline;
-use crate::error::{Location, Problem};
 use crate::limits;
 
 /// Reports the first source with which the total exceeds a limit. Requests after `until` are never sent.
@@ -35,31 +32,6 @@ pub(super) fn check(reader: &mut Reader<'_>, timeline: &ResolvedTimeline, until:
             .and(limits::ALL_CLIENTS.check(clients));
         if let Err(exceeded) = checked {
             return reader.exceed(at.clone(), exceeded);
-        }
-    }
-}
-
-/// Reports a service whose users stop in the first half of a run with failure processes. Its availability is the share of their
-/// requests, so it would miss most failures.
-pub(super) fn check_coverage(reader: &mut Reader<'_>, timeline: &ResolvedTimeline, until: SimTime) {
-    let mut last_sources: BTreeMap<&str, (SimTime, &Location)> = BTreeMap::new();
-    for (source, (start, at)) in timeline.traffic.iter().zip(&timeline.traffic_starts) {
-        let end = *start + source.lasts;
-        let last = last_sources.entry(&source.service).or_insert((end, at));
-        if end > last.0 {
-            *last = (end, at);
-        }
-    }
-    for (service, (end, at)) in last_sources {
-        if end.as_nanos() < until.as_nanos() / 2 {
-            let problem = format!(
-                "the requests to {service} end at {end}, so its availability would miss most failures"
-            );
-            reader.fail(
-                at.clone(),
-                Problem::Refused(problem),
-                "remove `for`, so that they last until the end of the run",
-            );
         }
     }
 }

@@ -1,12 +1,17 @@
 //! `params`, `--set`, and the substitution of `${name}`.
 use std::collections::BTreeMap;
 
+use reports::internal::UntestedKind;
+use sim_core::kernel::SortedMap;
+
 use super::reader::Reader;
 use super::settings;
+use crate::declared::{Gap, Reason};
 use crate::error::{Location, NameKind, Problem};
 use crate::file::{NamedTable, YamlText};
 use crate::limits::{self, Budget, Exceeded};
 use crate::suggest;
+use crate::words::{Words, words};
 
 /// An error in a substitution.
 #[derive(Debug)]
@@ -121,6 +126,46 @@ fn fill_parameter(
     }
     filled.insert(name.to_owned(), text);
     Ok(())
+}
+
+/// The names in a text that are written as `${name}`. Two dollar signs begin none.
+pub(crate) fn references(text: &str) -> Vec<&str> {
+    let mut names = Vec::new();
+    for part in text.split("$$") {
+        let candidates = part.split("${").skip(1).filter_map(|rest| rest.split_once('}'));
+        names.extend(candidates.map(|(name, _)| name).filter(|name| is_name(name)));
+    }
+    names
+}
+
+/// Declares the parameters that no value uses, not even through other parameters. Call it when all values are read.
+pub(super) fn declare_unused(reader: &mut Reader<'_>, params: &NamedTable<YamlText>) {
+    let mut unused: SortedMap<&str, &YamlText> =
+        params.0.iter().map(|(name, value)| (name.value.as_str(), value)).collect();
+    let mut used: Vec<&str> = reader.used_parameters.iter().map(String::as_str).collect();
+    while let Some(name) = used.pop() {
+        if let Some(value) = unused.remove(name)
+            && reader.sets.iter().all(|(changed, _)| changed != name)
+        {
+            used.extend(references(&value.value));
+        }
+    }
+    for (name, value) in unused {
+        let fix = words!("untested-parameter.fix", reference = format!("${{{name}}}"));
+        let reason = Reason::new(words!("untested-parameter", name), fix);
+        reader.declared.gaps.push(reason.about(UntestedKind::Parameter, name, value.at.line));
+    }
+}
+
+/// The gap for a `${name}` in a script or a stack file that is neither one of the `parameters` nor a variable.
+pub(crate) fn undefined(name: &str, line: usize, parameters: &BTreeMap<String, String>) -> Gap {
+    let known: Vec<&str> = parameters.keys().map(String::as_str).collect();
+    let fix = match suggest::closest(name, &known) {
+        Some(similar) => words!("untested-did-you-mean", similar),
+        None => words!("untested-undefined.fix"),
+    };
+    let problem = words!("untested-undefined", reference = format!("${{{name}}}"));
+    Reason::new(problem, fix).about(UntestedKind::Parameter, name, line)
 }
 
 fn is_name(text: &str) -> bool {

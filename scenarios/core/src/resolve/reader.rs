@@ -6,6 +6,7 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::Extensions;
 
 use super::parameters;
+use crate::declared::Declared;
 use crate::error::{Location, NameKind, Problem, ScenarioError, ScenarioErrors};
 use crate::file::YamlText;
 use crate::limits::{self, Budget, Exceeded};
@@ -31,6 +32,10 @@ pub(super) struct Reader<'a> {
     pub(super) errors: Vec<ScenarioError>,
     /// The values read so far that have no field in the released types.
     pub(super) extensions: Extensions,
+    /// The inputs read so far, with their lines.
+    pub(super) declared: Declared,
+    /// The parameters that values read so far refer to.
+    pub(super) used_parameters: BTreeSet<String>,
     /// The blocked ports that have to be data path ports, each with its place.
     pub(super) blocked_ports: Vec<(u16, Location)>,
     /// Names that a wrong entry would have defined. Whatever refers to them is not reported as well.
@@ -49,6 +54,8 @@ impl<'a> Reader<'a> {
             sets: Vec::new(),
             errors: Vec::new(),
             extensions: Extensions::default(),
+            declared: Declared { file: source.whole().file, ..Declared::default() },
+            used_parameters: BTreeSet::new(),
             blocked_ports: Vec::new(),
             undefined: BTreeSet::new(),
             hides_services: false,
@@ -220,17 +227,31 @@ impl<'a> Reader<'a> {
 
     /// The text with its parameters substituted.
     pub(super) fn filled(&mut self, text: &str, at: &Location) -> Option<String> {
+        // A parameter that is only printed changes nothing in a run.
+        let is_printed = ["/name", "/about"].contains(&at.pointer.as_str())
+            || at.pointer.starts_with("/timeline/") && at.pointer.ends_with("/note")
+            || at.pointer.starts_with("/expect/") && at.pointer.ends_with("/because");
+        if !is_printed {
+            self.note_parameters(text);
+        }
         match parameters::fill(text, &self.parameters, &mut self.expansion) {
             Ok(text) => Some(text),
             Err(error) => self.reject(&self.narrowed(at, &error.part), error.problem, error.help),
         }
     }
 
+    /// Records that the parameters in a text are used.
+    pub(super) fn note_parameters(&mut self, text: &str) {
+        self.used_parameters.extend(parameters::references(text).into_iter().map(str::to_owned));
+    }
+
     /// The text with the parameters of the scenario substituted. Other variables, such as those of a stack file, stay.
     pub(super) fn with_known_parameters(&mut self, text: &YamlText, key: &str) -> String {
         let filled = self.parameters.iter().try_fold(text.value.clone(), |text, (name, value)| {
             let placeholder = format!("${{{name}}}");
-            self.expansion.spend(text.matches(&placeholder).count().saturating_mul(value.len()))?;
+            let count = text.matches(&placeholder).count();
+            self.used_parameters.extend((count > 0).then(|| name.clone()));
+            self.expansion.spend(count.saturating_mul(value.len()))?;
             Ok(text.replace(&placeholder, value))
         });
         filled.unwrap_or_else(|exceeded| {

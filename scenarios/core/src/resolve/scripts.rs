@@ -15,6 +15,8 @@ pub(crate) struct ScriptEntry {
     pub(crate) at: Location,
     pub(crate) is_block: bool,
     pub(crate) allows_mistakes: bool,
+    /// True if lines without effect are listed as untested.
+    pub(crate) expects_effect: bool,
 }
 
 /// What the rest of a file knows of its scripts.

@@ -20,6 +20,7 @@ use super::reader::{HERE, Reader, position};
 use super::scripts::ScriptEntry;
 use super::server::Calls;
 use super::traffic::{self, TrafficTarget};
+use crate::declared::DeclaredFault;
 use crate::docker::ReplicaCount;
 use crate::error::{Location, NameKind, Problem};
 use crate::fault_plan::{FaultPlan, Outage, leader};
@@ -101,6 +102,8 @@ struct Timeline<'a> {
     last_fixed_time: SimTime,
     /// References to services, checked when all services are known.
     mentioned: Vec<(String, Location)>,
+    /// False while an entry with `allow_no_effect` is read.
+    expects_effect: bool,
 }
 
 pub(super) fn resolve(
@@ -137,6 +140,7 @@ pub(super) fn resolve(
         targets: calls.targets,
         last_fixed_time: SimTime::ZERO,
         mentioned: Vec::new(),
+        expects_effect: true,
     };
     let at_start = existing.at_start.services.iter().map(|service| &service.create);
     at_start.chain(existing.of_scripts).for_each(|create| timeline.add_service(create));
@@ -244,6 +248,7 @@ impl Timeline<'_> {
             placeholders,
             script,
             allow_mistakes,
+            allow_no_effect,
             fault,
             traffic,
             note,
@@ -278,6 +283,7 @@ impl Timeline<'_> {
         for (key, text, is_allowed, reason) in dependent {
             reader.forbid(key, position(text).filter(|_| !is_allowed), reason, "");
         }
+        self.expects_effect = reader.given(allow_no_effect, "allow_no_effect", Reader::boolean) != Some(true);
         if let Some(lines) = docker {
             self.add_commands(reader, time, lines, &entry.value);
         }
@@ -288,7 +294,8 @@ impl Timeline<'_> {
             let script = (time, host, reader.with_known_parameters(text, "script"));
             let at = reader.place(text.at, "script");
             let is_block = text.at.is_block;
-            self.resolved.scripts.push(ScriptEntry { script, at, is_block, allows_mistakes });
+            let expects_effect = self.expects_effect && !allows_mistakes;
+            self.resolved.scripts.push(ScriptEntry { script, at, is_block, allows_mistakes, expects_effect });
         }
         if let Some(fault) = fault {
             reader.within("fault", |reader| self.add_faults(reader, time, fault));
@@ -389,6 +396,13 @@ impl Timeline<'_> {
     /// Adds a fault. It can affect several pairs of places, each with its own repair.
     fn add_faults(&mut self, reader: &mut Reader<'_>, time: SimTime, file: &Spanned<FaultFile>) {
         let Some(resolved) = self.faults_of(reader, file, None) else { return };
+        if self.expects_effect {
+            reader.declared.faults.push(DeclaredFault {
+                position: file.at,
+                time,
+                faults: resolved.faults.clone(),
+            });
+        }
         if leader::is_target(&resolved.faults) {
             reader.forbid("ip", position(&file.value.ip), "it requires the name of a host", "");
             let ResolvedFaults { faults, lasts } = resolved;
@@ -436,6 +450,8 @@ impl Timeline<'_> {
         self.targets.push(target);
         self.resolved.last = self.resolved.last.max(time + traffic.lasts);
         let id = TrafficId::from_index(self.resolved.traffic.len());
+        reader.declared.sending.push(time..time + traffic.lasts);
+        reader.declared.traffic.extend(self.expects_effect.then_some((id.index(), file.at.line)));
         self.resolved.traffic.push(traffic);
         self.resolved.traffic_starts.push((time, reader.place(file.at, HERE)));
         self.push(time, Stimulus::Traffic(id));

@@ -1,4 +1,5 @@
 //! Scenarios that only differ in when something happens, or in what happens late. Their common prefix is simulated once.
+use std::borrow::Cow;
 use std::sync::Arc;
 
 use reports::locale::Locale;
@@ -104,7 +105,7 @@ impl Alike<'_> {
 
     fn run_from(&self, state: RunState<'_>, finished: &mut dyn FnMut(usize, &RunOutcome)) {
         match self.scenarios[..] {
-            [(index, _)] => finish_group(state, &[index], finished),
+            [only] => finish_group(state, &[only], finished),
             _ => branch(state, self.scenarios.clone(), 0, finished),
         }
     }
@@ -121,8 +122,7 @@ fn branch(
     loop {
         let times = scenarios.iter().filter_map(|(_, scenario)| Some(scenario.setup.timeline.get(entry)?.at));
         let Some(time) = times.min() else {
-            let indices: Vec<usize> = scenarios.iter().map(|(index, _)| *index).collect();
-            return finish_group(state, &indices, finished);
+            return finish_group(state, &scenarios, finished);
         };
         state.reach(time, &mut NoRunObserver);
         // The scenarios grouped by their entry at this time; None for those that have none.
@@ -154,11 +154,16 @@ fn apply_entry(state: &mut RunState<'_>, entry: Option<&TimelineEntry>) -> usize
     1
 }
 
-/// Runs to the end, and reports the outcome for each of `indices`, whose scenarios have equal timelines.
-fn finish_group(mut state: RunState<'_>, indices: &[usize], finished: &mut dyn FnMut(usize, &RunOutcome)) {
+/// Runs to the end, and reports the outcome for each of `scenarios`, which have equal timelines.
+fn finish_group<'a>(
+    mut state: RunState<'a>,
+    scenarios: &[Indexed<'a>],
+    finished: &mut dyn FnMut(usize, &RunOutcome),
+) {
+    state.scenario = Cow::Borrowed(scenarios[0].1);
     state.run_to_end(&mut NoRunObserver);
     let outcome = state.finish(Locale::ENGLISH);
-    indices.iter().for_each(|index| finished(*index, &outcome));
+    scenarios.iter().for_each(|(index, _)| finished(*index, &outcome));
 }
 
 #[cfg(test)]

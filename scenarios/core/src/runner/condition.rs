@@ -1,27 +1,27 @@
 //! Checks conditions at one instant.
 pub(super) mod objectives;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use reports::locale::Locale;
 use sim_core::View;
 use sim_core::client::pretty;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{NodeEntry, ObjectIndex, ServiceEntry};
-use sim_core::model::{CommandId, HostId, NodeId, ServiceId, Task, TaskState, TrafficId};
+use sim_core::model::{CommandId, HostId, NodeId, ServiceId, Task, TaskState, TrafficId, UpdateState};
 use sim_core::progress::{ClientState, Clients};
 use sim_core::record::Recorder;
 use sim_core::traffic::{Counts, Tally};
 
-use super::judge::Answered;
+use super::judge::{Answered, Begun};
+use super::observation::{Check, Observation, combine};
 use super::text;
+use crate::declared::Reason;
 use crate::expect::latency_key;
 use crate::words::{Words, words};
 use crate::{
-    Bounds, ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ExtendedCondition,
-    ManagerCondition, NodeCondition, Replica, RequestCount, ServiceCondition, TaskCondition, TaskName,
-    TrafficCondition,
+    ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ExtendedCondition, ManagerCondition,
+    NodeCondition, Replica, RequestCount, ServiceCondition, TaskCondition, TaskName, TrafficCondition,
 };
 
 /// `running` counts what the managers believe, as `docker service ls` does.
@@ -34,8 +34,7 @@ pub(super) struct ConditionContext<'a> {
     pub(super) objects: &'a ObjectIndex,
     pub(super) view: View<'a>,
     pub(super) answers: &'a BTreeMap<CommandId, Answered>,
-    /// The commands that have been run.
-    pub(super) begun: &'a BTreeSet<CommandId>,
+    pub(super) begun: &'a Begun,
     /// The waiting clients, if there is an expectation about a command.
     pub(super) clients: Option<&'a Clients>,
     pub(super) now: SimTime,
@@ -44,95 +43,10 @@ pub(super) struct ConditionContext<'a> {
 }
 
 impl ConditionContext<'_> {
-    fn tally(&self, source: TrafficId) -> &Tally {
+    pub(super) fn tally(&self, source: TrafficId) -> &Tally {
         let (_, tally) =
             self.view.tallies().find(|(id, _)| *id == source).expect("traffic has a tally from the start");
         tally
-    }
-}
-
-/// The observation at one instant.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Observation {
-    pub(super) holds: bool,
-    /// The observed values in words: `5 tasks listed as running`.
-    pub(super) seen: Words,
-    /// The conditions that do not hold, in the same words. Empty if there was nothing to compare them with.
-    pub(super) unmet: Vec<Words>,
-    /// True if there is no result yet: the command has no answer, or its client is still waiting.
-    pub(super) undecided: bool,
-    /// The index of the first condition that does not hold, and the value that it saw. Extended conditions come last.
-    pub(super) first_unmet: Option<(usize, String)>,
-}
-
-impl Observation {
-    /// A result that does not come from comparing conditions.
-    fn new(holds: bool, seen: Words) -> Self {
-        Observation { holds, seen, unmet: Vec::new(), undecided: false, first_unmet: None }
-    }
-
-    /// A provisional result, for a command that has not ended.
-    fn undecided(holds: bool, seen: Words) -> Self {
-        Observation { undecided: true, ..Observation::new(holds, seen) }
-    }
-
-    /// `expected no failed request, saw 131`
-    pub(super) fn mismatch(&self) -> Words {
-        if self.unmet.is_empty() { self.seen.clone() } else { Words::Joined("; ", self.unmet.clone()) }
-    }
-}
-
-/// The result of one condition.
-struct Check {
-    seen: Words,
-    /// What was expected and what was seen, if the condition does not hold.
-    mismatch: Option<Words>,
-    /// The value alone, if the condition does not hold.
-    value: Option<String>,
-}
-
-impl Check {
-    /// Compares one property, such as the `status` of a node.
-    fn property<E: Into<Words>>(
-        holds: bool,
-        name: Words,
-        expected: impl FnOnce() -> E,
-        seen: impl Into<Words>,
-    ) -> Self {
-        let value: Words = seen.into();
-        let mismatch = (!holds).then(|| {
-            words!(
-                "seen-other-property",
-                name = name.clone(),
-                expected = expected().into(),
-                value = value.clone()
-            )
-        });
-        let unmet_value = (!holds).then(|| value.say(Locale::ENGLISH));
-        Check { seen: words!("seen-property", name, value), mismatch, value: unmet_value }
-    }
-
-    /// Compares a property that must have one value. `name` is the key of its name, and `say` puts a value into words.
-    fn equal<T: PartialEq, W: Into<Words>>(
-        name: &'static str,
-        wanted: T,
-        seen: T,
-        say: impl Fn(T) -> W,
-    ) -> Self {
-        Check::property(wanted == seen, words!(name), || say(wanted), say(seen))
-    }
-
-    /// Compares a count of things. `noun` is the key of their name.
-    fn count(bounds: Bounds, noun: &'static str, count: u64) -> Self {
-        let mismatch = (!bounds.contain(count))
-            .then(|| words!("seen-other-count", expected = text::amount(bounds, noun), count));
-        let value = mismatch.is_some().then(|| count.to_string());
-        Check { seen: text::amount(Bounds::exactly(count), noun), mismatch, value }
-    }
-
-    /// The condition does not hold because there is nothing to compare.
-    fn missing(seen: Words) -> Self {
-        Check { mismatch: Some(seen.clone()), seen, value: None }
     }
 }
 
@@ -207,10 +121,15 @@ fn observe_subject(expectation: &Expectation, context: &ConditionContext<'_>) ->
         extended.iter().map(move |condition| match condition {
             ExtendedCondition::Data(condition) => {
                 let ExpectationSubject::Service { name, .. } = &expectation.subject else {
-                    return Check::missing(words!("seen-only-services"));
+                    return Check::missing(words!("seen-only-services"), words!("untested-fix-data"));
                 };
                 let (holds, seen) = super::data::check(*condition, name, count > 0, context.view);
+                let is_unknown = context.view.volumes().state_of(name).is_none();
+                let reason = is_unknown.then(|| {
+                    Reason::new(words!("untested-no-data", name = &**name), words!("untested-fix-data"))
+                });
                 Check::property(holds, words!("property-data"), || condition.word().to_owned(), seen)
+                    .without_evidence(reason)
             }
             ExtendedCondition::Alive(bounds) => Check::count(*bounds, LIVE_TASKS, count),
             ExtendedCondition::Late(bounds) => Check::count(*bounds, "count-late", count),
@@ -223,8 +142,17 @@ fn observe_subject(expectation: &Expectation, context: &ConditionContext<'_>) ->
             let namesakes = objects.services().filter(|(_, service)| service.name == *name);
             let alive = check_extended(namesakes.map(|(id, _)| objects.alive_of_service(id)).sum());
             match service(name, objects) {
-                None if conditions.is_empty() && !extended.is_empty() => combine(alive),
-                None => Observation::new(false, words!("seen-no-service", name = &**name)),
+                None => {
+                    let reason = Reason::new(
+                        words!("seen-no-service", name = &**name),
+                        words!("untested-fix-service"),
+                    );
+                    if !conditions.is_empty() || extended.is_empty() {
+                        return Observation::missing(reason.problem, reason.fix);
+                    }
+                    let has_existed = objects.services().any(|(_, service)| service.name == *name);
+                    combine(alive.map(|check| check.without_evidence((!has_existed).then(|| reason.clone()))))
+                }
                 Some((id, entry)) => {
                     let check = |condition| check_service(condition, id, entry, context);
                     combine(conditions.iter().map(check).chain(alive))
@@ -237,39 +165,28 @@ fn observe_subject(expectation: &Expectation, context: &ConditionContext<'_>) ->
             combine(checks.chain(check_extended(objects.alive_on_host(*host))))
         }
         ExpectationSubject::Task { task, conditions } => match newest_task(task, context) {
-            None => Observation::new(false, words!("seen-no-task")),
+            None => Observation::missing(words!("seen-no-task"), words!("untested-fix-task")),
             Some(task) => combine(conditions.iter().map(|condition| check_task(condition, &task, context))),
         },
         ExpectationSubject::Cluster { conditions } => {
             combine(conditions.iter().map(|condition| check_cluster(condition, context)))
         }
-        ExpectationSubject::Command { commands, outcome, .. } => observe_commands(commands, outcome, context),
+        ExpectationSubject::Command { commands, outcome, .. } => {
+            let mut observation = observe_commands(commands, outcome, context);
+            if !commands.iter().any(|command| context.begun.commands.contains(command)) {
+                observation.truth =
+                    Observation::missing(words!("seen-not-started"), words!("untested-fix-time")).truth;
+            }
+            observation
+        }
         ExpectationSubject::Traffic { traffic, over, conditions, .. } => {
             let tally = context.tally(*traffic);
             let counts = over.map_or(*tally.total(), |(from, to)| tally.between(from, to));
             let checks = conditions.iter().map(|condition| check_traffic(condition, &counts, tally));
-            combine(checks.chain(check_extended(counts.late())))
+            combine(checks.chain(
+                check_extended(counts.late()).map(|check| check.without_evidence(no_outcome(&counts))),
+            ))
         }
-    }
-}
-
-/// Combines conditions: all must hold, and the observed value of each is shown.
-fn combine(checks: impl Iterator<Item = Check>) -> Observation {
-    let mut seen = Vec::new();
-    let mut unmet = Vec::new();
-    let mut first_unmet = None;
-    for (index, check) in checks.enumerate() {
-        first_unmet = first_unmet.or(check.value.map(|value| (index, value)));
-        seen.push(check.seen);
-        unmet.extend(check.mismatch);
-    }
-    unmet.dedup();
-    Observation {
-        holds: unmet.is_empty(),
-        seen: Words::Joined(", ", seen),
-        unmet,
-        undecided: false,
-        first_unmet,
     }
 }
 
@@ -288,7 +205,11 @@ fn check_service(
     match condition {
         ServiceCondition::Running(bounds) => Check::count(*bounds, RUNNING_TASKS, counts.running),
         ServiceCondition::Completed(bounds) => {
+            let reason = (!entry.mode.is_job()).then(|| {
+                Reason::new(words!("untested-no-job", name = &*entry.name), words!("untested-no-job.fix"))
+            });
             Check::count(*bounds, "count-completed", context.view.completed_of_job(id).unwrap_or(0))
+                .without_evidence(reason)
         }
         ServiceCondition::Pending(bounds) => Check::count(*bounds, "count-pending", counts.pending),
         ServiceCondition::Tasks(bounds) => Check::count(*bounds, "count-tasks", counts.tasks),
@@ -296,11 +217,20 @@ fn check_service(
             let say = |(running, desired)| format!("{running}/{desired}");
             match entry.replicas().or_else(|| context.view.service_replicas(id)) {
                 Some(replicas) => Check::equal("property-replicas", (*running, *desired), replicas, say),
-                None => Check::missing(words!("seen-no-manager")),
+                None => Check::missing(words!("seen-no-manager"), words!("untested-fix-time")),
             }
         }
         ServiceCondition::Update(state) => {
+            // That no update began can be the point of a test. That none went wrong says nothing then.
+            let needs_update = !matches!(state, None | Some(UpdateState::Updating | UpdateState::Completed));
+            let reason = (needs_update && entry.update.is_none()).then(|| {
+                Reason::new(
+                    words!("untested-no-update", name = &*entry.name),
+                    words!("untested-no-update.fix"),
+                )
+            });
             Check::equal("property-update-status", *state, entry.update, text::update)
+                .without_evidence(reason)
         }
     }
 }
@@ -324,9 +254,12 @@ fn check_node(
 ) -> Check {
     match (condition, node) {
         (NodeCondition::Status(wanted), _) => {
+            let reason = (wanted.is_some() && node.is_none())
+                .then(|| Reason::new(words!("seen-no-node"), words!("untested-fix-node")));
             Check::equal("property-status", *wanted, node.map(|(_, entry)| entry.state), text::status)
+                .without_evidence(reason)
         }
-        (_, None) => Check::missing(words!("seen-no-node")),
+        (_, None) => Check::missing(words!("seen-no-node"), words!("untested-fix-node")),
         (NodeCondition::Availability(wanted), Some((_, entry))) => {
             Check::equal("property-availability", wanted.name(), entry.availability.name(), pretty)
         }
@@ -415,7 +348,12 @@ fn check_traffic(condition: &TrafficCondition, counts: &Counts, tally: &Tally) -
                 RequestCount::Retries => ("count-retries", tally.retries()),
                 RequestCount::Tasks => ("count-answering", tally.answered_by().count() as u64),
             };
-            Check::count(*bounds, noun, seen)
+            let is_evident = match count {
+                RequestCount::Sent => true,
+                RequestCount::Answered | RequestCount::Tasks => counts.sent > 0,
+                RequestCount::Failed | RequestCount::FailedBy(_) | RequestCount::Retries => seen > 0,
+            };
+            Check::count(*bounds, noun, seen).without_evidence(no_outcome(counts).filter(|_| !is_evident))
         }
         TrafficCondition::Latency { percent, min, max } => {
             let name = words!("seen-latency", key = latency_key(*percent));
@@ -424,10 +362,21 @@ fn check_traffic(condition: &TrafficCondition, counts: &Counts, tally: &Tally) -
                     let expected = || text::duration_range(*min, *max);
                     Check::property((*min..=*max).contains(&latency), name, expected, latency.to_string())
                 }
-                None => Check::missing(words!("seen-no-latency", latency = name)),
+                None => {
+                    Check::missing(words!("seen-no-latency", latency = name), words!("untested-fix-traffic"))
+                }
             }
         }
     }
+}
+
+/// The reason if none of these requests has been answered or has failed.
+fn no_outcome(counts: &Counts) -> Option<Reason> {
+    if counts.sent == 0 {
+        return Some(Reason::new(words!("seen-no-request"), words!("untested-fix-traffic")));
+    }
+    (counts.under_way() == counts.sent)
+        .then(|| Reason::new(words!("seen-all-in-flight"), words!("untested-fix-in-flight")))
 }
 
 /// Every command must end as expected. The first one that does not is shown.
@@ -481,7 +430,7 @@ fn observe_commands(
 fn observe_waiting(commands: &[CommandId], context: &ConditionContext<'_>) -> Observation {
     let clients = context.clients.expect("clients are followed if an expectation needs them");
     let mut seen = words!("seen-not-started");
-    for command in commands.iter().filter(|command| context.begun.contains(command)) {
+    for command in commands.iter().filter(|command| context.begun.commands.contains(command)) {
         let state = context.answers.get(command).map(|answer| (answer.exit, clients.state(*command)));
         seen = match state {
             None => return Observation::undecided(true, words!("seen-no-answer")),

@@ -2,20 +2,24 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use reports::internal::{Untested, UntestedKind, time_as_written};
 use reports::locale::Locale;
-use sim_core::View;
 use sim_core::kernel::SimTime;
 use sim_core::model::details::ErrorKind;
-use sim_core::model::{CommandId, Fact, FactRecord};
+use sim_core::model::{CommandId, Fact, FactRecord, TrafficId};
 use sim_core::record::Recorder;
+use sim_core::{Simulation, View};
 
 use super::condition::objectives::Impacts;
 use super::condition::{Changes, ConditionContext};
 use super::progress::Unmet;
 use super::text;
 use super::tracker::{Tracker, is_checked_once};
+use crate::declared::{Gap, Reason};
 use crate::expect::named_times;
-use crate::scenario::Judgement;
+use crate::scenario::{Judgement, Verdict};
+use crate::untested::Usage;
+use crate::words::{Words, words};
 use crate::{ExpectationSubject, Scenario};
 
 /// The answer of a command.
@@ -24,6 +28,14 @@ pub(super) struct Answered {
     pub(super) exit: u8,
     /// The output, with errors last.
     pub(super) output: String,
+}
+
+/// What the timeline has started so far.
+#[derive(Clone, Default)]
+pub(super) struct Begun {
+    pub(super) commands: BTreeSet<CommandId>,
+    /// Each traffic source, with its start.
+    pub(super) sources: BTreeMap<TrafficId, SimTime>,
 }
 
 /// All expectations of a run.
@@ -38,8 +50,10 @@ pub(super) struct Judge {
     /// Indices of the trackers that must also be checked at instants without facts. Decided ones stay until the next pause.
     polled: Vec<usize>,
     answers: BTreeMap<CommandId, Answered>,
-    begun: BTreeSet<CommandId>,
+    begun: Begun,
     changes: Changes,
+    /// None in a further run, whose list of what was not tested nobody reads.
+    pub(super) usage: Option<Usage>,
 }
 
 impl Judge {
@@ -63,14 +77,18 @@ impl Judge {
             by_time: Arc::new(by_time),
             polled: Vec::new(),
             answers: BTreeMap::new(),
-            begun: BTreeSet::new(),
+            begun: Begun::default(),
             changes: Changes::default(),
+            usage: Some(Usage::default()),
         }
     }
 
     /// A fact was recorded.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the index knows what other facts change")]
     pub(super) fn fact(&mut self, record: &FactRecord) {
+        if let Some(usage) = &mut self.usage {
+            usage.fact(record);
+        }
         match &record.fact {
             Fact::Answer { command, exit, stdout, stderr, .. } => {
                 let output = format!("{stdout}{stderr}");
@@ -78,7 +96,7 @@ impl Judge {
                 self.changes.answers = true;
             }
             Fact::Command { command, .. } => {
-                self.begun.insert(*command);
+                self.begun.commands.insert(*command);
                 self.changes.answers = true;
             }
             Fact::RaftRole { .. } | Fact::Leadership { .. } | Fact::Manager { .. } => {
@@ -89,13 +107,20 @@ impl Judge {
                 self.changes.leaders = true;
                 self.changes.answers = true;
             }
-            Fact::Traffic { .. } | Fact::RequestsFailed(_) => self.changes.traffic = true,
+            Fact::Traffic { traffic, .. } => {
+                self.begun.sources.entry(*traffic).or_insert(record.time);
+                self.changes.traffic = true;
+            }
+            Fact::RequestsFailed(_) => self.changes.traffic = true,
             _ => {}
         }
     }
 
     /// Nothing more happens at this instant: checks the expectations that it may concern.
     pub(super) fn instant_over(&mut self, time: SimTime, recorder: &Recorder, view: View<'_>) {
+        if let Some(usage) = &mut self.usage {
+            usage.instant_over(view);
+        }
         let changes = std::mem::take(&mut self.changes);
         let objects = recorder.objects();
         let context = condition_context(&self.answers, &self.begun, time, recorder, view);
@@ -125,7 +150,7 @@ impl Judge {
             let tracker = &mut self.trackers[*index];
             if tracker.is_open() {
                 tracker.check(time, &context);
-                tracker.decide(time);
+                tracker.decide(time, &context);
                 self.polled.push(*index);
             }
         }
@@ -148,25 +173,33 @@ impl Judge {
         self.trackers.iter().map(Tracker::unmet).collect()
     }
 
-    /// The run is over.
+    /// The run is over. Returns the result of each expectation, and what was not tested.
     pub(super) fn finish(
         self,
         scenario: &Scenario,
         recorder: &Recorder,
-        view: View<'_>,
+        simulation: &Simulation,
         locale: Locale,
-    ) -> Vec<Judgement> {
-        let objects = recorder.objects();
-        let context = condition_context(&self.answers, &self.begun, scenario.setup.until, recorder, view);
-        let judgement = |mut tracker: Tracker| {
-            tracker.run_over(scenario.setup.until, scenario.is_cut_short, &context);
+    ) -> (Vec<Judgement>, Vec<Untested>) {
+        let (objects, until) = (recorder.objects(), scenario.setup.until);
+        let context = condition_context(&self.answers, &self.begun, until, recorder, simulation.view());
+        let mut judgements = Vec::new();
+        let mut gaps = Vec::new();
+        for mut tracker in self.trackers {
+            tracker.run_over(until, scenario.is_cut_short, &context);
             let expectation = tracker.expectation();
             let expected = text::expectation(expectation, objects.names()).say(locale);
             let (at, because) = (expectation.at.clone(), expectation.because.clone());
+            if let Some(Reason { problem, fix }) = tracker.missing_evidence().cloned() {
+                let reason = Reason::new(words!("untested-expectation", reason = problem), fix);
+                gaps.push(reason.about(UntestedKind::Expectation, "", at.line));
+            }
             let (verdict, seen) = tracker.verdict();
-            Judgement { at, expected, seen: seen.say(locale), because, verdict }
-        };
-        self.trackers.into_iter().map(judgement).collect()
+            judgements.push(Judgement { at, expected, seen: seen.say(locale), because, verdict });
+        }
+        gaps.extend(not_reached(&judgements, until));
+        let untested = self.usage.map(|usage| usage.list(gaps, scenario, simulation, objects, locale));
+        (judgements, untested.unwrap_or_default())
     }
 
     /// The client of a command stopped waiting.
@@ -180,9 +213,17 @@ impl Judge {
     }
 }
 
+/// One gap for all expectations that the run has not reached, at the first of them.
+fn not_reached(judgements: &[Judgement], until: SimTime) -> Option<Gap> {
+    let mut skipped = judgements.iter().filter(|judgement| judgement.verdict == Verdict::NotReached);
+    let line = skipped.next()?.at.line;
+    let problem = words!("untested-not-reached", at = time_as_written(until), count = skipped.count() as u64);
+    Some(Reason::new(problem, words!("untested-not-reached.fix")).about(UntestedKind::Expectation, "", line))
+}
+
 fn condition_context<'a>(
     answers: &'a BTreeMap<CommandId, Answered>,
-    begun: &'a BTreeSet<CommandId>,
+    begun: &'a Begun,
     now: SimTime,
     recorder: &'a Recorder,
     view: View<'a>,

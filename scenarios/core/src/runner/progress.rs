@@ -3,6 +3,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use reports::internal::UntestedList;
 use reports::locale::Locale;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{ExtendedRecord, FactRecord, Setup};
@@ -57,7 +58,9 @@ pub(super) fn run_on(cluster: &mut Cluster, scenario: &Scenario) -> Vec<Judgemen
     state.run_to_end(&mut NoRunObserver);
     *cluster = state.cluster;
     let (simulation, recorder) = cluster.parts_mut();
-    state.judge.finish(scenario, recorder, simulation.view(), Locale::ENGLISH)
+    let (judgements, untested) = state.judge.finish(scenario, recorder, simulation, Locale::ENGLISH);
+    cluster.untested = untested;
+    judgements
 }
 
 /// The number of events and requests that were simulated so far.
@@ -198,6 +201,7 @@ impl<'a> RunState<'a> {
     /// Makes the run cheaper: it hashes no state, and ends once the cluster has settled for good.
     pub(super) fn abridged(mut self) -> Self {
         self.cluster.parts_mut().0.stop_when_settled(self.scenario.setup.until);
+        self.judge.usage = None;
         self.without_state_hashes()
     }
 
@@ -253,8 +257,9 @@ impl<'a> RunState<'a> {
         let RunState { scenario, cluster, judge, state_hashes, .. } = self;
         let (simulation, recorder) = cluster.into_parts();
         let command_errors = judge.command_errors(&scenario, simulation.view());
-        let judgements = judge.finish(&scenario, &recorder, simulation.view(), locale);
-        let recording = recorder.finish(&simulation);
+        let (judgements, entries) = judge.finish(&scenario, &recorder, &simulation, locale);
+        let mut recording = recorder.finish(&simulation);
+        UntestedList { entries, is_strict: false }.store_in(&mut recording);
         RunOutcome { recording, judgements, state_hashes, simulation, command_errors }
     }
 }
@@ -301,6 +306,9 @@ impl Watcher for JudgingWatcher<'_> {
     }
 
     fn extended_fact(&mut self, record: &ExtendedRecord, recorder: &Recorder) {
+        if let Some(usage) = &mut self.judge.usage {
+            usage.extended_fact(record);
+        }
         self.observer.extended_fact(record, recorder.objects());
     }
 

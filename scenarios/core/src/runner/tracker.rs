@@ -3,8 +3,11 @@ use std::sync::Arc;
 
 use sim_core::kernel::SimTime;
 
-use super::condition::{ConditionContext, Observation, changes_silently, observe};
+use super::condition::{ConditionContext, changes_silently, observe};
+use super::coverage;
+use super::observation::{Observation, Truth};
 use super::progress::Unmet;
+use crate::declared::Reason;
 use crate::scenario::Verdict;
 use crate::words::{Words, words};
 use crate::{Expectation, ExpectationSubject, When};
@@ -26,6 +29,10 @@ pub(super) struct Tracker {
     /// True once its span has begun, if it has one.
     has_begun: bool,
     decided: Option<(Verdict, Words)>,
+    /// True once an instant in the span of `always` or `never` had something to observe.
+    has_evidence: bool,
+    /// Why it has passed without evidence, if it has.
+    missing_evidence: Option<Reason>,
 }
 
 /// An observation with its time, and how long its parts have been unchanged.
@@ -44,8 +51,8 @@ struct Sample {
 impl Sample {
     /// A sample at `time`. Whatever is unchanged since the previous sample keeps its starting time.
     fn new(time: SimTime, observation: Observation, previous: Option<&Sample>) -> Self {
-        let same_result = previous.filter(|sample| sample.observation.holds == observation.holds);
-        let same_observation = previous.filter(|sample| sample.observation == observation);
+        let same_result = previous.filter(|sample| sample.observation.holds() == observation.holds());
+        let same_observation = previous.filter(|sample| sample.observation.seen == observation.seen);
         let began = |mismatch| previous.and_then(|sample| sample.start_of(mismatch)).unwrap_or(time);
         Sample {
             time,
@@ -65,7 +72,14 @@ impl Sample {
 
 impl Tracker {
     pub(super) fn new(expectation: &Expectation) -> Self {
-        Tracker { expectation: Arc::new(expectation.clone()), last: None, has_begun: false, decided: None }
+        Tracker {
+            expectation: Arc::new(expectation.clone()),
+            last: None,
+            has_begun: false,
+            decided: None,
+            has_evidence: false,
+            missing_evidence: None,
+        }
     }
 
     pub(super) fn expectation(&self) -> &Expectation {
@@ -93,11 +107,14 @@ impl Tracker {
     /// Checks the cluster after all events of this instant.
     pub(super) fn check(&mut self, time: SimTime, context: &ConditionContext<'_>) {
         let observation = observe(&self.expectation, context);
-        let holds = observation.holds;
+        let holds = observation.holds();
+        if let When::Always(first, _) | When::Never(first, _) = self.expectation.when {
+            self.has_evidence |= time >= first && matches!(observation.truth, Truth::True | Truth::False);
+        }
         self.last = Some(Sample::new(time, observation, self.last.as_ref()));
         match self.expectation.when {
             When::Between(first, last) if time > first && time <= last && holds => {
-                self.pass(words!("seen-since", at = time))
+                self.pass(words!("seen-since", at = time), context)
             }
             When::Always(first, last) if (first..=last).contains(&time) && !holds => {
                 let seen = words!("seen-at", seen = self.mismatch(), at = time);
@@ -108,7 +125,7 @@ impl Tracker {
                 self.fail(seen);
             }
             When::Sometimes(first, last) if (first..=last).contains(&time) && holds => {
-                self.pass(words!("seen-first", at = time));
+                self.pass(words!("seen-first", at = time), context);
             }
             When::At(_)
             | When::By(_)
@@ -122,19 +139,22 @@ impl Tracker {
     }
 
     /// Decides the expectation, if its time form requires that at this time.
-    pub(super) fn decide(&mut self, time: SimTime) {
+    pub(super) fn decide(&mut self, time: SimTime, context: &ConditionContext<'_>) {
         self.has_begun = true;
-        let Some(Sample { observation: Observation { holds, .. }, since, seen_since, .. }) = self.last else {
-            return;
-        };
+        let Some(Sample { ref observation, since, seen_since, .. }) = self.last else { return };
+        let holds = observation.holds();
         if !self.is_open() {
             return;
         }
         if is_checked_once(&self.expectation) {
-            return if holds { self.pass(self.seen()) } else { self.fail(self.mismatch()) };
+            return if holds { self.pass(self.seen(), context) } else { self.fail(self.mismatch()) };
         }
         match self.expectation.when {
-            When::At(_) | When::By(_) if holds => self.pass(words!("seen-since", at = since)),
+            When::At(_) | When::By(_) if holds => self.pass(words!("seen-since", at = since), context),
+            // A count of requests covers the whole run, and its last change is the end of what it counts.
+            When::At(_) | When::By(_) if matches!(self.subject(), ExpectationSubject::Traffic { .. }) => {
+                self.fail(self.mismatch())
+            }
             When::At(_) | When::By(_) => {
                 let unmet = self.last.iter().flat_map(|sample| sample.unmet_since.iter().copied()).max();
                 self.fail(words!("seen-ever-since", seen = self.mismatch(), at = unmet.unwrap_or(seen_since)))
@@ -145,8 +165,8 @@ impl Tracker {
             When::Between(_, last) | When::Sometimes(_, last) if time == last => {
                 self.fail(words!("seen-at", seen = self.mismatch(), at = time))
             }
-            When::Always(_, last) if time == last => self.pass(words!("seen-always")),
-            When::Never(_, last) if time == last => self.pass(words!("seen-never")),
+            When::Always(_, last) if time == last => self.pass(words!("seen-always"), context),
+            When::Never(_, last) if time == last => self.pass(words!("seen-never"), context),
             When::Between(..)
             | When::Always(..)
             | When::Never(..)
@@ -163,21 +183,33 @@ impl Tracker {
             return;
         }
         let observation = observe(&self.expectation, context);
-        let mismatch = observation.mismatch();
+        let (holds, is_undecided) = (observation.holds(), observation.undecided);
+        self.last = Some(Sample::new(until, observation, None));
         let is_command = matches!(self.subject(), ExpectationSubject::Command { .. });
-        match (self.expectation.when, observation) {
-            (When::AtEnd, _) if is_cut_short && !is_command => {
-                self.decided = Some((Verdict::NotReached, words!("seen-ended", at = until)));
-            }
-            (When::AtEnd, Observation { undecided: true, seen, .. }) if is_cut_short => {
-                self.decided = Some((Verdict::NotReached, seen));
-            }
-            (When::AtEnd, Observation { holds: true, seen, .. }) => self.pass(seen),
-            (When::AtEnd, Observation { holds: false, .. }) => self.fail(mismatch),
-            (When::Over(_, last), Observation { holds: true, seen, .. }) if last <= until => self.pass(seen),
-            (When::Over(_, last), Observation { holds: false, .. }) if last <= until => self.fail(mismatch),
-            _ => self.decided = Some((Verdict::NotReached, words!("seen-ended", at = until))),
+        let is_due = match self.expectation.when {
+            When::AtEnd => !is_cut_short || is_command,
+            When::Over(_, last) => last <= until,
+            When::At(_)
+            | When::By(_)
+            | When::Between(..)
+            | When::Always(..)
+            | When::Never(..)
+            | When::Sometimes(..) => false,
+        };
+        if !is_due {
+            self.decided = Some((Verdict::NotReached, words!("seen-ended", at = until)));
+        } else if is_cut_short && is_undecided {
+            self.decided = Some((Verdict::NotReached, self.seen()));
+        } else if holds {
+            self.pass(self.seen(), context);
+        } else {
+            self.fail(self.mismatch());
         }
+    }
+
+    /// Why it has passed without evidence, if it has.
+    pub(super) fn missing_evidence(&self) -> Option<&Reason> {
+        self.missing_evidence.as_ref()
     }
 
     /// The result, and the observed state.
@@ -202,7 +234,11 @@ impl Tracker {
         self.last.as_ref().map_or_else(|| "".into(), |sample| sample.observation.mismatch())
     }
 
-    fn pass(&mut self, seen: Words) {
+    fn pass(&mut self, seen: Words, context: &ConditionContext<'_>) {
+        self.missing_evidence = match self.last.as_ref().map(|sample| &sample.observation.truth) {
+            Some(Truth::WithoutEvidence { reason, .. }) if !self.has_evidence => Some(Reason::clone(reason)),
+            Some(_) | None => coverage::missing(&self.expectation, context),
+        };
         self.decided = Some((Verdict::Passed, seen));
     }
 

@@ -7,6 +7,7 @@ use crate::cluster::probe::Reach;
 use crate::kernel::{SimDuration, SimTime, SortIndirect};
 use crate::model::details::ErrorKind;
 use crate::model::image::ImageReference;
+use crate::model::setup::by_image::{has_image_key, image_key};
 use crate::model::setup::{HostImage, OwnImages, PullRefusal, image_name, tagged};
 use crate::model::spec::{MountKind, hex_id, with_digest};
 use crate::model::standalone::ImageCommand;
@@ -110,6 +111,7 @@ impl SimulatedCluster {
         reference: &str,
         effects: &mut Effects,
     ) -> Option<HostImage> {
+        effects.image_usage.add_use(reference, Some(host));
         self.find_image(host, reference, effects).or_else(|| {
             let is_cached = self.setup.images.profile(reference, host).cached
                 && !effects.registries.own.is_own(reference);
@@ -140,6 +142,7 @@ impl SimulatedCluster {
         image: &str,
         effects: &mut Effects,
     ) -> Result<String, EngineError> {
+        effects.image_usage.add_use(image, Some(host));
         let profile = self.setup.images.profile(image, host);
         let answer = self.setup.ask_registry(image, host, profile, true, &effects.registries);
         if let Some(refusal) = answer.refusal {
@@ -190,8 +193,12 @@ impl SimulatedCluster {
             }
             ImageCommand::Tag { source, target } => {
                 // A host that is only assumed to have every image would hide a misspelt name.
-                let is_listed =
-                    self.setup.images.listed.keys().any(|listed| image_name(listed) == image_name(source));
+                let is_listed = self
+                    .setup
+                    .images
+                    .listed
+                    .keys()
+                    .any(|listed| image_name(listed) == image_name(&image_key(source)));
                 let image = if is_listed {
                     self.present_image(host, source, effects)
                 } else {
@@ -240,12 +247,7 @@ impl SimulatedCluster {
     fn name_image(&self, host: HostId, image: &HostImage, name: &str, effects: &mut Effects) {
         let Some(reference) = ImageReference::parse(name) else { return };
         let (registries, short) = (&effects.registries.own, tagged(name));
-        let is_known = self
-            .setup
-            .images
-            .listed
-            .keys()
-            .any(|listed| [name, &short, image_name(name)].contains(&listed.as_str()))
+        let is_known = has_image_key(name, &mut |key| self.setup.images.listed.contains_key(key))
             || !full_command(name, &[], &[]).is_empty() && reference.tagged().version() == "latest"
             || registries.on_hosts.values().any(|other| other.name == short && other.id == usual_id(name));
         if !is_known {
@@ -260,7 +262,8 @@ impl SimulatedCluster {
     pub(super) fn learn_registry(&self, host: HostId, image: &str, effects: &mut Effects) {
         let Some(reference) = ImageReference::parse(image) else { return };
         let domain = reference.registry();
-        let is_listed = self.setup.images.listed.keys().any(|listed| image_name(listed) == image_name(image));
+        let is_listed =
+            self.setup.images.listed.keys().any(|listed| image_name(listed) == image_name(&image_key(image)));
         if !is_listed && self.registry_address(host, domain, effects).is_some() {
             let port = domain.rsplit_once(':').map_or(String::new(), |(_, port)| format!(":{port}"));
             own_images_mut(effects).domains.extend([
@@ -285,6 +288,7 @@ impl SimulatedCluster {
             ));
         }
         self.follow_registries(host, effects);
+        effects.image_usage.add_use(name, None);
         let answer = self.setup.ask_registry(
             name,
             host,

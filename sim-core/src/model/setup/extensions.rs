@@ -77,6 +77,9 @@ pub struct Extensions {
     /// How the entries of the timeline that depend on the seed were made.
     #[doc(hidden)]
     pub generated: super::UserData,
+    /// The inputs that the file of the scenario declares, with their lines.
+    #[doc(hidden)]
+    pub declared: super::UserData,
 }
 
 impl Extensions {

@@ -1,6 +1,7 @@
 //! How containers of an image behave on a host.
 use std::collections::BTreeMap;
 
+use super::by_image::has_image_key;
 use super::{ImageLogs, ServerBehaviour, by_image};
 use crate::kernel::SimDuration;
 use crate::model::image::ImageReference;
@@ -250,7 +251,7 @@ impl Images {
 
     /// True if there is an entry for this tag, and not only for the image.
     pub(crate) fn lists_tag(&self, reference: &str) -> bool {
-        image_name(reference) != reference && self.listed.contains_key(reference)
+        has_image_key(reference, &mut |key| image_name(key) != key && self.listed.contains_key(key))
     }
 
     /// True if the program of a container has nothing to do, and ends as soon as it runs: a well-known image that has no

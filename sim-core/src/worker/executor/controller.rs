@@ -124,6 +124,7 @@ impl Controller {
         }
         self.stop_awaiting_registry(context.effects);
         let Owner { task, site } = owner;
+        context.effects.image_usage.add_use(&task.spec.container.image, Some(site.host));
         if context.images.is_coming(task) {
             return Ok(());
         }

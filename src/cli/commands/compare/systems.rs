@@ -4,14 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use rayon::prelude::*;
 use reports::{Table, Text, Tone, counted, on_one_line, plural};
 use scenarios::kubernetes::{self, Comparison, End, Measure, Metric, Value};
+use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions};
 use sweeps::Spread;
+use sweeps::internal::UntestedRuns;
 
 use super::super::{simulate, stack_for_both, take_cluster_values};
 use crate::arguments::CompareArguments;
 use crate::failure::CliError;
 use crate::source::{Input, StackOptions};
-use crate::{output, parallel, progress};
+use crate::{ExitStatus, output, parallel, progress};
 
 /// The metrics of this many runs are kept at a time.
 const BATCH: u64 = 1_024;
@@ -23,7 +25,7 @@ pub(super) fn run(
     arguments: &CompareArguments,
     input: &Input,
     mut changes: Vec<(String, String)>,
-) -> Result<(), CliError> {
+) -> Result<ExitStatus, CliError> {
     let CompareArguments { stacks, seeds, jobs, ties, .. } = arguments;
     let count = seeds.end - seeds.start;
     let nodes = take_cluster_values(input, stacks.nodes, &mut changes)?;
@@ -71,7 +73,14 @@ pub(super) fn run(
     }
     let first = compare(seeds.start)?.with_details(arguments.also.details);
     text.append(first.assumptions(output::width()));
-    output::print(&text)
+    output::print(&text)?;
+    // Like the assumptions, the list is that of the first seed.
+    let scenario = Scenario { seed: seeds.start, ..scenario.clone() };
+    let outcome = simulate(&scenario, &source.label, || {
+        runner::run(&scenario, RunOptions::default(), &mut NoRunObserver)
+    })?;
+    let file = outcome.untested().first().map(|entry| entry.file.clone()).unwrap_or_default();
+    super::print_untested(&[(file, UntestedRuns::of_run(outcome.untested().to_vec()))], arguments.strict)
 }
 
 /// The metrics of a run that compare the systems, and sentences about those that are left out or that chance decides.

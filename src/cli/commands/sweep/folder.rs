@@ -20,6 +20,7 @@ const RUNS: &str = "runs.jsonl";
 const CSV: &str = "runs.csv";
 const PARQUET: &str = "runs.parquet";
 const ARROW: &str = "runs.arrow";
+const UNTESTED: &str = "untested.json";
 const SUMMARY: &str = "summary.csv";
 const DISTRIBUTION: &str = "distribution.svg";
 const HEAT_MAP: &str = "heat-map.svg";
@@ -139,10 +140,10 @@ impl Folder {
     /// Removes the tables and charts of the previous sweep, so that they are not taken for those of the new runs.
     pub(super) fn remove_tables(&self, transaction: &mut Transaction) -> Result<(), CliError> {
         let Some(previous) = &self.previous else { return Ok(()) };
-        let summary = previous.storm_minutes().is_none().then_some(SUMMARY);
+        let summary = previous.storm_minutes().is_none().then_some([SUMMARY, UNTESTED]);
         [CSV, PARQUET, ARROW]
             .into_iter()
-            .chain(summary)
+            .chain(summary.into_iter().flatten())
             .try_for_each(|name| transaction.remove(&self.path.join(name)))?;
         [DISTRIBUTION, HEAT_MAP].iter().try_for_each(|name| transaction.remove_chart(&self.path.join(name)))
     }
@@ -152,6 +153,7 @@ impl Folder {
         &self,
         sweep: &Sweep,
         results: &Results,
+        is_strict: bool,
         mut transaction: Transaction,
     ) -> Result<ExitStatus, CliError> {
         let rows = &results.rows;
@@ -169,6 +171,7 @@ impl Folder {
         }
         let summary = Summary::of_results(sweep, results);
         transaction.write(&self.path.join(SUMMARY), &summary.csv())?;
+        transaction.write(&self.path.join(UNTESTED), &results.untested.json())?;
         for (name, chart) in [(DISTRIBUTION, distribution(&summary)), (HEAT_MAP, heat_map(&summary))] {
             match chart {
                 Some(svg) => transaction.write(&self.path.join(name), &svg)?,
@@ -178,6 +181,9 @@ impl Folder {
         transaction.commit()?;
         output::print_plain(&summary.text())?;
         output::print_remark(&format!("All runs, tables and charts are in {}", quoted(&self.path)));
+        if is_strict && !results.untested.is_empty() {
+            return Ok(ExitStatus::Failed);
+        }
         Ok(if rows.iter().all(|row| row.passed) { ExitStatus::Passed } else { ExitStatus::Failed })
     }
 }

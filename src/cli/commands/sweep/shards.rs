@@ -62,7 +62,7 @@ pub(super) fn run(path: &Path, jobs: Option<u16>) -> Result<ExitStatus, CliError
 }
 
 /// Checks and merges the results of all shards.
-pub(super) fn merge(path: &Path, jobs: Option<u16>) -> Result<ExitStatus, CliError> {
+pub(super) fn merge(path: &Path, jobs: Option<u16>, is_strict: bool) -> Result<ExitStatus, CliError> {
     // A folder that is not ours does not get a lock.
     read_sweep(&path.join(MANIFEST))?;
     let folder = Folder::lock(path)?;
@@ -91,7 +91,7 @@ pub(super) fn merge(path: &Path, jobs: Option<u16>) -> Result<ExitStatus, CliErr
         results.append(if outdated.is_some() { shard.run(&runner, jobs)? } else { checked.usable });
     }
     transaction.write(&folder.runs(), &results.text)?;
-    let status = folder.publish(runner.sweep(), &results, transaction)?;
+    let status = folder.publish(runner.sweep(), &results, is_strict, transaction)?;
     if runner.sweep().may_contain_secrets() {
         output::print_remark(&format!("warning: {SECRETS}. Remove them before you share the folder."));
     }

@@ -9,6 +9,7 @@ use scenarios::known_images::ImagesFile;
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
 use sim_core::internal::SortIndirect;
+use sim_core::internal::{find_by_image, has_image_key};
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::setup::image_name;
@@ -201,7 +202,7 @@ impl Start {
             hosts.entry(&spec.task.container.image).or_default().extend(names);
         }
         for (image, hosts) in hosts {
-            let written = given_images.get(image).or(given_images.get(image_name(image)));
+            let written = find_by_image(image, |key| given_images.get(key));
             self.known_images
                 .extend((written.is_none() && known.contains_key(image)).then(|| image.to_owned()));
             let mut entry =
@@ -221,8 +222,9 @@ impl Start {
             self.bad_images.insert(bad_image(image, Kind::BrokenImage), broken);
             self.bad_images.insert(bad_image(image, Kind::MissingImage), json!({ "missing": true }));
             // Under a tag, `missing` would mean that the repository exists.
-            let lacks_repository = given_images.get(image).is_none()
-                && entry.get("missing").is_some_and(|missing| *missing == "true");
+            let lacks_repository =
+                !has_image_key(image, &mut |key| image_name(key) != key && given_images.get(key).is_some())
+                    && entry.get("missing").is_some_and(|missing| *missing == "true");
             self.images
                 .insert(if lacks_repository { image_name(image) } else { image }.to_owned(), entry.into());
         }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use scenarios::advice::keeps_data;
 use sim_core::internal::SortIndirect;
+use sim_core::internal::image_key;
 use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::command::{ResolveImage, STACK_IMAGE_LABEL, StackDeploy};
 use sim_core::model::setup::{ImageProfile, ImageSetup};
@@ -219,11 +220,13 @@ fn assume_same_times(prepared: &mut Prepared, old: &ServiceSpec) {
     let new = &new.task.container.image;
     let [mut profile, assumed] =
         [old, new].map(|image| prepared.setup.images.profile(image, HostId(0)).clone());
-    if !prepared.described_images.contains(new) && startup_times(&profile) != startup_times(&assumed) {
+    if !prepared.described_images.contains(&*image_key(new))
+        && startup_times(&profile) != startup_times(&assumed)
+    {
         [profile.pull, profile.start, profile.server.listens_after, profile.health.healthy_after] =
             startup_times(&assumed);
         let images = &mut Arc::make_mut(&mut prepared.setup).images;
-        images.listed.insert(old.clone(), ImageSetup { profile, ..ImageSetup::default() });
+        images.listed.insert(image_key(old).into_owned(), ImageSetup { profile, ..ImageSetup::default() });
     }
 }
 

@@ -7,6 +7,7 @@ use scenarios::advice::keeps_data;
 use scenarios::dump::Dump;
 use scenarios::known_images;
 use sim_core::internal::TaskFlag;
+use sim_core::internal::has_image_key;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::{ExistingTask, image_name};
@@ -83,7 +84,7 @@ impl Prepared {
 
     /// True if `--images` or the dump says how an image behaves.
     pub(crate) fn is_described(&self, image: &str) -> bool {
-        self.described_images.contains(image) || self.described_images.contains(image_name(image))
+        has_image_key(image, &mut |key| self.described_images.contains(key))
     }
 
     /// True if the service with this full name has a variable from an env file that other services load too. Such a

@@ -1,6 +1,7 @@
 //! Lets known images exit that lack a variable to create their data, where it is certain that they have none.
 use scenarios::known_images;
 use serde_json::{Map, Value};
+use sim_core::internal::image_key;
 use sim_core::model::command::{STACK_LABEL, StackDeploy};
 use sim_core::model::setup::DataBehaviour;
 use sim_core::model::{ServiceSpec, Setup, Storage};
@@ -57,7 +58,7 @@ pub(crate) fn apply(
         if !lacking_specs.iter().any(|spec| has_run(spec) || may_find_data(setup, spec, &data))
             && others.all(|spec| data.missing_variable(&spec.task.container).is_none())
         {
-            setup.extensions_mut().data.insert(image.clone(), data);
+            setup.extensions_mut().data.insert(image_key(image).into_owned(), data);
         }
     }
 }

@@ -11,6 +11,7 @@ use scenarios::known_images::ImagesFile;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
+use sim_core::internal::{has_image_key, image_key};
 use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::ObjectId;
 use sim_core::model::command::{StackCommand, StackDeploy};
@@ -177,8 +178,7 @@ impl<'a> Replay<'a> {
             let image = &container.image;
             let name = image_name(&container.image);
             // An entry would give a bare system a program of its own.
-            if !images.contains_key(image)
-                && !images.contains_key(name)
+            if !has_image_key(image, &mut |key| images.contains_key(key))
                 && !self.setup.images.ends_at_once(container)
             {
                 let mut entry = known.get(image).cloned().unwrap_or_default();
@@ -186,7 +186,7 @@ impl<'a> Replay<'a> {
                 for (key, value) in dumped[name].as_object().into_iter().flatten() {
                     entry[key] = value.clone();
                 }
-                images.insert(image.clone(), entry);
+                images.insert(image_key(image).into_owned(), entry);
             }
         }
         images

@@ -1,6 +1,7 @@
 //! What happens to a deployment if something else goes wrong at the same time.
 use std::sync::Arc;
 
+use sim_core::internal::image_key;
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 use sim_core::model::setup::{Exit, ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec, UpdateState};
@@ -158,10 +159,13 @@ fn with_broken_images<'a>(
     for &name in images {
         let mut profile = setup.images.profile(name, HostId(0)).clone();
         fault(name, &mut profile);
-        setup.images.listed.insert(name.to_owned(), ImageSetup { profile, ..ImageSetup::default() });
+        setup
+            .images
+            .listed
+            .insert(image_key(name).into_owned(), ImageSetup { profile, ..ImageSetup::default() });
         // A broken program fails whether or not it finds what it needs.
         if !setup.extensions().needs_of(name).is_empty() {
-            setup.extensions_mut().needs.insert(name.to_owned(), Default::default());
+            setup.extensions_mut().needs.insert(image_key(name).into_owned(), Default::default());
         }
     }
     trial

@@ -2,6 +2,7 @@
 use shell::internal::script_at;
 use sim_core::client::full_command;
 use sim_core::internal::created_services;
+use sim_core::internal::image_key;
 use sim_core::internal::local::{
     ImageCommand, LocalCommand, StandaloneSpec, is_known_program, is_listener, lacks_stop_handler,
     usual_ports,
@@ -302,7 +303,8 @@ impl Job<'_> {
     fn note_unknown_image(&mut self, image: &str, key: &'static str) {
         self.note_plain_registry(image);
         let name = image_name(image);
-        let is_listed = self.view().setup().images.listed.keys().any(|listed| image_name(listed) == name);
+        let is_listed =
+            self.view().setup().images.listed.keys().any(|listed| image_name(listed) == image_key(name));
         let tag = image[name.len()..].trim_start_matches(':');
         let is_usual = tag.contains(|c: char| c.is_ascii_digit()) || USUAL_TAGS.contains(&tag);
         let is_known =

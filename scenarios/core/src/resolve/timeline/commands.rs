@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use sim_core::internal::created_services;
 use sim_core::kernel::SimTime;
-use sim_core::model::command::{JoinToken, ServiceCommand, SpecChange, SwarmCommand};
+use sim_core::model::command::{JoinToken, ServiceCommand, SpecChange, StackCommand, SwarmCommand};
 use sim_core::model::setup::{ClientCommand, Stimulus};
 use sim_core::model::{CommandId, DockerCommand, HostId};
 
 use super::super::cluster::read_address;
-use super::super::names;
 use super::super::reader::Reader;
+use super::super::{names, parameters};
 use super::Timeline;
 use crate::docker::{self, CommandError, PastedText, Surroundings};
 use crate::error::{Location, NameKind, Problem};
@@ -101,6 +101,9 @@ impl Timeline<'_> {
         }
         if let Some(input) = input {
             supply_input(reader, &mut commands, input, typed.is_read.get());
+            if self.expects_effect && !has_placeholders {
+                self.declare_undefined(reader, input, &commands);
+            }
         }
         let ids: Vec<CommandId> = commands.iter().map(|command| command.id).collect();
         self.push(time, Stimulus::Commands { host, commands });
@@ -110,6 +113,31 @@ impl Timeline<'_> {
         if self.resolved.command_names.insert(name.clone(), ids).is_some() {
             let problem = Problem::DuplicateName { kind: NameKind::Command, name };
             reader.fail(at, problem, "every `id` must be unique");
+        }
+    }
+
+    /// Declares each `${name}` in the stack file of `input` that neither a parameter nor a variable fills.
+    fn declare_undefined(&self, reader: &mut Reader<'_>, input: &YamlText, commands: &[ClientCommand]) {
+        let deploys = |command: &ClientCommand| {
+            matches!(*command.command, DockerCommand::Stack(StackCommand::Deploy(_)))
+        };
+        if !commands.iter().any(deploys) {
+            return;
+        }
+        let place = reader.place(input.at, "input");
+        let first_line = if input.at.is_block { reader.row(&place, 0).line } else { place.line };
+        for (row, text) in input.value.trim_start_matches('\n').lines().enumerate() {
+            let code = if text.starts_with('#') { "" } else { text.split(" #").next().unwrap_or_default() };
+            for name in parameters::references(code) {
+                let assignment = format!("{name}=");
+                let mut words = commands.iter().flat_map(|command| command.line.split_whitespace());
+                let is_variable = self.client.variables.contains_key(name)
+                    || words.any(|word| word.starts_with(&assignment));
+                if !is_variable && !reader.parameters.contains_key(name) {
+                    let line = first_line + if input.at.is_block { row } else { 0 };
+                    reader.declared.gaps.push(parameters::undefined(name, line, &reader.parameters));
+                }
+            }
         }
     }
 
@@ -132,6 +160,7 @@ impl Timeline<'_> {
             reader.fail(place.clone(), Problem::Command(error.problem), error.help);
         }
         let mut commands = Vec::new();
+        let first_line = if text.at.is_block { reader.row(&place, 0).line } else { place.line };
         for pasted_command in &pasted.commands {
             // Only an error needs the place of a single line, which takes time in a long block.
             let place = |reader: &Reader<'_>| match text.at.is_block {
@@ -151,6 +180,8 @@ impl Timeline<'_> {
                         self.push(time, Stimulus::Note(note.into()));
                     }
                     self.note_pitfalls(time, &command);
+                    let line = first_line + if text.at.is_block { pasted_command.row } else { 0 };
+                    reader.declared.commands.extend(self.expects_effect.then_some((command.id.0, line)));
                     commands.push((host, command));
                 }
                 // The host of this name or address has been refused.

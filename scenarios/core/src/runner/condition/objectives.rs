@@ -53,11 +53,12 @@ pub(super) fn check(
             let seen = Words::Joined(", ", [value].into_iter().chain(details).collect());
             Check::property(holds, objective.key().into(), || text::objective_range(objective), seen)
         }
-        Err(reason) => Check::missing(reason),
+        Err(reason) => Check::missing(reason, words!("untested-fix-traffic")),
     }
 }
 
-fn period(expectation: &Expectation) -> Range<SimTime> {
+/// The period that the objectives of an expectation measure.
+pub(in crate::runner) fn period(expectation: &Expectation) -> Range<SimTime> {
     if let When::Over(from, to) = expectation.when { from..to } else { WHOLE_RUN }
 }
 
@@ -161,11 +162,20 @@ impl Window<'_> {
     }
 
     fn find_impact<T>(&self, find: impl FnMut(&ServiceImpact) -> Option<T>) -> Option<T> {
-        let ConditionContext { recorder, now, view, impacts, .. } = self.context;
-        let mut by_period = impacts.0.borrow_mut();
-        let measure = || recorder.impact_during(self.period.clone(), *now, *view);
-        by_period.entry((self.period.start, self.period.end)).or_insert_with(measure).iter().find_map(find)
+        find_impact(&self.period, self.context, find)
     }
+}
+
+/// Searches the impact of a period on all services.
+pub(in crate::runner) fn find_impact<T>(
+    period: &Range<SimTime>,
+    context: &ConditionContext<'_>,
+    find: impl FnMut(&ServiceImpact) -> Option<T>,
+) -> Option<T> {
+    let ConditionContext { recorder, now, view, impacts, .. } = context;
+    let mut by_period = impacts.0.borrow_mut();
+    let measure = || recorder.impact_during(period.clone(), *now, *view);
+    by_period.entry((period.start, period.end)).or_insert_with(measure).iter().find_map(find)
 }
 
 /// Whether a share counts what users want, or what uses up their error budget.

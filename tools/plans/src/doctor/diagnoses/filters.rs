@@ -2,6 +2,7 @@
 use scenarios::Cluster;
 use scenarios::advice::keeps_data;
 use scenarios::dump::internal::{ErrorClass, ServiceHistory, TaskRecord, is_away};
+use sim_core::internal::image_key;
 use sim_core::model::{HostId, PortConfig, PublishMode, Task, TaskState};
 
 use super::nearest::Nearest;
@@ -259,7 +260,14 @@ fn push_for_platform(group: &Group<'_, '_>, hostname: &str) -> Option<Candidate>
         &["--image", &image],
     );
     Some(push.assuming("it can be built for that").changing(move |setup| {
-        setup.images.listed.entry(image.clone()).or_default().profile.platforms.clone_from(&platforms)
+        setup
+            .images
+            .listed
+            .entry(image_key(image).into_owned())
+            .or_default()
+            .profile
+            .platforms
+            .clone_from(&platforms)
     }))
 }
 

@@ -1,0 +1,125 @@
+//! The inputs that a scenario file declares, with their lines. After a run, `untested` lists those that had no effect.
+use std::ops::Range;
+
+use reports::internal::{Untested, UntestedKind};
+use reports::locale::Locale;
+use sim_core::internal::{FaultKind, SortIndirect};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::model::setup::UserData;
+use sim_core::model::{HostId, Setup};
+
+use crate::words::Words;
+use crate::yaml::YamlPosition;
+
+/// The inputs of one file. Entries of the timeline with `allow_no_effect` are left out.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Declared {
+    pub(crate) file: String,
+    pub(crate) images: Vec<DeclaredImage>,
+    /// In order of time.
+    pub(crate) faults: Vec<DeclaredFault>,
+    /// The line of each docker command, by its number.
+    pub(crate) commands: SortedMap<u32, usize>,
+    /// The line of each exchange of the shell, by its index.
+    pub(crate) script_lines: SortedMap<usize, usize>,
+    /// When each traffic source of the timeline is meant to send, in the order of their ids.
+    pub(crate) sending: Vec<Range<SimTime>>,
+    /// The line of each source, by its index.
+    pub(crate) traffic: SortedMap<usize, usize>,
+    /// The times of the points of each load curve, by the name of its source.
+    pub(crate) curves: SortedMap<String, Vec<SimDuration>>,
+    /// The line of each host that is written as a table, by its name.
+    pub(crate) hosts: SortedMap<String, usize>,
+    /// What cannot have an effect in any run.
+    pub(crate) gaps: Vec<Gap>,
+}
+
+/// An entry of `images`. The copies that `like` makes for single tags have the position of their original.
+#[derive(Clone, Debug)]
+pub(crate) struct DeclaredImage {
+    pub(crate) key: String,
+    pub(crate) position: YamlPosition,
+    /// True with `allow_no_effect`.
+    pub(crate) is_optional: bool,
+    /// The hosts under `on`, each with its line.
+    pub(crate) hosts: Vec<(HostId, usize)>,
+}
+
+/// One occurrence of an entry with a fault or a repair.
+#[derive(Clone, Debug)]
+pub(crate) struct DeclaredFault {
+    pub(crate) position: YamlPosition,
+    pub(crate) time: SimTime,
+    pub(crate) faults: Vec<FaultKind>,
+}
+
+/// An entry of the list of what was not tested, before it is put into a language.
+#[derive(Clone, Debug)]
+pub(crate) struct Gap {
+    pub(crate) kind: UntestedKind,
+    pub(crate) subject: String,
+    pub(crate) line: usize,
+    pub(crate) reason: Reason,
+}
+
+/// Why something was not tested, and the likely fix.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Reason {
+    pub(crate) problem: Words,
+    pub(crate) fix: Words,
+}
+
+impl Reason {
+    pub(crate) fn new(problem: Words, fix: Words) -> Self {
+        Reason { problem, fix }
+    }
+
+    pub(crate) fn about(self, kind: UntestedKind, subject: &str, line: usize) -> Gap {
+        Gap { kind, subject: subject.to_owned(), line, reason: self }
+    }
+}
+
+impl Declared {
+    /// None for a set-up that was not read from a file.
+    pub(crate) fn of(setup: &Setup) -> Option<&Self> {
+        setup.extensions().declared.get()
+    }
+
+    pub(crate) fn store_in(self, setup: &mut Setup) {
+        setup.extensions_mut().declared = UserData::new(self);
+    }
+
+    /// The gaps in a language and in the order of their lines, each once.
+    pub(crate) fn worded(&self, mut gaps: Vec<Gap>, locale: Locale) -> Vec<Untested> {
+        gaps.sort_indirect_by_key(|gap| gap.line);
+        let mut said = SortedSet::new();
+        let mut entries = Vec::new();
+        for Gap { kind, subject, line, reason } in gaps {
+            let problem = reason.problem.say(locale);
+            if said.insert((line, problem.clone())) {
+                entries.push(Untested::new(
+                    kind,
+                    subject,
+                    self.file.clone(),
+                    line,
+                    problem,
+                    reason.fix.say(locale),
+                ));
+            }
+        }
+        entries
+    }
+}
+
+/// The name of the scenario that is generated from a stack file. Its lines are those that `swarm-sim new` prints.
+#[must_use]
+pub fn generated_label(stack_file: &str) -> String {
+    format!("<scenario generated from {stack_file}>")
+}
+
+/// Changes the name of the file in the list of what runs of a set-up have not tested.
+pub fn rename_file(setup: &mut Setup, file: String) {
+    if let Some(declared) = Declared::of(setup) {
+        Declared { file, ..declared.clone() }.store_in(setup);
+    }
+}

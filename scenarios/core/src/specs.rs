@@ -1,0 +1,52 @@
+//! The specs that the commands of a timeline ask for, without a run.
+use std::collections::BTreeMap;
+
+use sim_core::model::command::{ServiceCommand, StackCommand};
+use sim_core::model::{DockerCommand, ServiceSpec, Setup};
+
+use crate::scenario::commands_of;
+
+/// Every spec that a service of a scenario has at the start or gets from a command.
+#[must_use]
+pub fn services_of(setup: &Setup) -> Vec<ServiceSpec> {
+    let mut specs = Vec::new();
+    for service in &setup.initial.existing.services {
+        let older = service.tasks.iter().filter_map(|task| task.older.as_deref());
+        specs.extend(
+            older.chain(&service.previous).chain([&service.create]).map(|create| create.spec.clone()),
+        );
+    }
+    let position = |(index, spec): (usize, &ServiceSpec)| (spec.annotations.name.clone(), index);
+    let mut latest: BTreeMap<String, usize> = specs.iter().enumerate().map(position).collect();
+    for command in commands_of(&setup.timeline) {
+        for spec in specs_after(command, &|name| latest.get(name).map(|index| specs[*index].clone())) {
+            latest.insert(spec.annotations.name.clone(), specs.len());
+            specs.push(spec);
+        }
+    }
+    specs
+}
+
+/// The services that a command creates or changes. `before` finds a service by its name.
+pub(crate) fn specs_after(
+    command: &DockerCommand,
+    before: &dyn Fn(&str) -> Option<ServiceSpec>,
+) -> Vec<ServiceSpec> {
+    if let DockerCommand::Stack(StackCommand::Deploy(deploy)) = command {
+        deploy.services.iter().map(|create| create.spec.clone()).collect()
+    } else if let DockerCommand::Service(ServiceCommand::Create(create) | ServiceCommand::Replace(create)) =
+        command
+    {
+        vec![create.spec.clone()]
+    } else if let DockerCommand::Service(ServiceCommand::Update { service, changes, .. }) = command
+        && let Some(mut spec) = before(service)
+    {
+        for change in changes {
+            // Networks do not matter here, and the run reports what else is refused.
+            let _ = change.apply(&mut spec, &|_| None);
+        }
+        vec![spec]
+    } else {
+        Vec::new()
+    }
+}

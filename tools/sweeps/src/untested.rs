@@ -1,0 +1,75 @@
+//! What the runs of a sweep have not tested, as one list.
+use reports::Text;
+use reports::internal::{UNTESTED_MAX, Untested, UntestedKind, untested_section};
+use reports::locale::Locale;
+use serde_json::Value;
+use sim_core::kernel::SortedMap;
+
+/// The lists of several runs of one file. An entry is worded as in the first run that has it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct UntestedRuns {
+    runs: usize,
+    /// Each entry with the number of its runs, by line, kind, subject, and its place among the entries of a run that share these.
+    entries: SortedMap<(usize, UntestedKind, String, usize), (Untested, usize)>,
+}
+
+impl UntestedRuns {
+    /// The list of a single run.
+    #[must_use]
+    pub fn of_run(list: Vec<Untested>) -> Self {
+        let mut places: SortedMap<_, usize> = SortedMap::new();
+        let mut entries = SortedMap::new();
+        for entry in list {
+            let place = places.entry((entry.line, entry.kind, entry.subject.clone())).or_default();
+            *place += 1;
+            entries.insert((entry.line, entry.kind, entry.subject.clone(), *place), (entry, 1));
+        }
+        UntestedRuns { runs: 1, entries }
+    }
+
+    /// Adds further runs of the same file.
+    pub fn append(&mut self, later: UntestedRuns) {
+        self.runs += later.runs;
+        for (key, (entry, runs)) in later.entries {
+            self.entries.entry(key).or_insert((entry, 0)).1 += runs;
+        }
+    }
+
+    /// A sweep may choose among images, and draws rare failures only with some seeds. So these are tested if any run has used them.
+    fn listed(&self) -> impl Iterator<Item = &(Untested, usize)> {
+        let may_vary = |kind| matches!(kind, UntestedKind::Image | UntestedKind::FailureProcess);
+        self.entries.values().filter(move |(entry, runs)| *runs == self.runs || !may_vary(entry.kind))
+    }
+
+    /// True if everything was tested.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.listed().next().is_none()
+    }
+
+    /// The section `Not tested`, for the file with this name. Empty if the list is.
+    #[must_use]
+    pub fn text(&self, file: &str) -> Text {
+        let mut entries = Vec::new();
+        for (mut entry, runs) in self.listed().cloned() {
+            file.clone_into(&mut entry.file);
+            if runs < self.runs {
+                entry.problem += &format!(" (in {runs} of {} runs)", self.runs);
+            }
+            entries.push(entry);
+        }
+        untested_section(&entries, UNTESTED_MAX, Locale::ENGLISH)
+    }
+
+    /// The text of `untested.json`.
+    #[must_use]
+    pub fn json(&self) -> String {
+        let mut objects = Vec::new();
+        for (entry, runs) in self.listed() {
+            let mut object = entry.json();
+            object["runs"] = (*runs).into();
+            objects.push(object);
+        }
+        format!("{:#}\n", Value::Array(objects))
+    }
+}
