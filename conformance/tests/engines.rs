@@ -138,13 +138,13 @@ fn a_planted_difference_is_found() {
 
 #[test]
 fn recordings_are_read_and_known_differences_still_occur() {
-    let files: Vec<PathBuf> = effort::sample(effort::files(data(), "jsonl")).collect();
+    let files: Vec<PathBuf> = effort::named(effort::files(data(), "jsonl")).collect();
     let report = run(&files, &EngineOptions::default()).expect("the recordings are readable");
     let unknown = report.variants.iter().filter(
         |variant| matches!(&variant.verdict, Verdict::NotCompared(reason) if reason.starts_with("unknown")),
     );
     assert_eq!(unknown.count(), 0, "{}", report.text());
-    if effort::runs_all() {
+    if effort::runs_all_named() {
         let differences = report.differences();
         for known in KNOWN_DIFFERENCES {
             assert!(differences.iter().any(|name| name == known.figure), "{} agrees now", known.figure);

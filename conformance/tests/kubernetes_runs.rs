@@ -43,10 +43,10 @@ fn differences(id: &str, changes: &[(&str, &str)]) -> String {
 
 #[test]
 fn the_recordings_agree() {
-    let files: Vec<PathBuf> = effort::sample(effort::files(data(), "jsonl")).collect();
+    let files: Vec<PathBuf> = effort::named(effort::files(data(), "jsonl")).collect();
     let report = run(&files, &KubernetesOptions::default()).unwrap();
     assert!(report.passed(), "{}", report.text());
-    if !effort::runs_all() {
+    if !effort::runs_all_named() {
         return;
     }
     expect![[r#"

@@ -296,7 +296,7 @@ until: 12h";
 
 #[test]
 fn the_expectations_of_the_library_hold_with_it() {
-    for name in effort::sample(library::short_runs()) {
+    for name in effort::named(library::short_runs()) {
         // Scripts cannot be combined with it.
         let Ok(scenario) = parse(library::text(name).expect("the library has it"), 0, true) else { continue };
         let seed = Scenario::parse(

@@ -49,7 +49,7 @@ fn under_kubernetes(comparison: &Comparison, measure: Measure, subject: &str) ->
 #[test]
 fn the_side_of_swarm_has_the_metrics_of_its_own_run() {
     let mut compared = 0;
-    for name in effort::sample(library::short_runs().filter(|name| !name.starts_with("hundred"))) {
+    for name in effort::named(library::short_runs().filter(|name| !name.starts_with("hundred"))) {
         let scenario = parse(library::text(name).expect("it is in the library"));
         let run = runner::run(
             &scenario,
@@ -88,7 +88,7 @@ fn the_side_of_swarm_has_the_metrics_of_its_own_run() {
             }
         }
     }
-    assert!(compared > effort::share(50), "{compared}");
+    assert!(compared > effort::share_of_named(50), "{compared}");
 }
 
 #[test]

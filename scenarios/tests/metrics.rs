@@ -62,7 +62,7 @@ fn all_metrics_of_the_library_follow_from_their_traces() {
         let scenario = parse(library::text(name).expect("it is listed"), name);
         scenario.setup.hosts.len() <= 10 && oracle::check(name, &run(&scenario))
     };
-    assert!(effort::sample(library::short_runs()).filter(check).count() > effort::share(60));
+    assert!(effort::named(library::short_runs()).filter(check).count() > effort::share_of_named(60));
 }
 
 #[test]

@@ -71,7 +71,7 @@ fn hashes(scenario: &Scenario, options: RunOptions) -> (u64, u64) {
 
 #[test]
 fn looking_at_a_run_does_not_change_it() {
-    for name in effort::sample(library::short_runs()) {
+    for name in effort::named(library::short_runs()) {
         let whole = of_library(name);
         let bare = Scenario { expectations: Vec::new(), ..whole.clone() };
         let plain = hashes(&bare, RunOptions::default());

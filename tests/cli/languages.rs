@@ -100,7 +100,7 @@ fn english(sentence: &str) -> Vec<String> {
 #[test]
 fn the_english_in_korean_pages_is_known() {
     let mut left = BTreeSet::new();
-    for name in effort::sample(scenarios::library::short_runs()) {
+    for name in effort::named(scenarios::library::short_runs()) {
         let run = page(json!({ "ask": "run", "name": name, "lang": "ko" }));
         assert_eq!(run["lang"], "ko");
         for sentence in sentences(&run, scenarios::library::text(name).unwrap_or_default()) {
@@ -109,7 +109,7 @@ fn the_english_in_korean_pages_is_known() {
         }
     }
     let known = expect_file!["../testdata/languages/english-in-korean.txt"];
-    if !effort::runs_all() {
+    if !effort::runs_all_named() {
         // A sample can show new English, but not that a line of the file is obsolete.
         left.extend(known.data().lines().map(str::to_owned));
     }

@@ -46,11 +46,11 @@ fn each_mission_proves_its_answer_and_only_its_solution_reaches_the_goal() {
         let ran = learn(&folder("learn-verify"), arguments, "");
         assert_eq!((ran.code, ran.stdout.lines().count()), (0, missions), "{}{}", ran.stdout, ran.stderr);
     };
-    if effort::runs_all() {
+    if effort::runs_all_named() {
         verify(&["--verify"], course::entries().count());
     } else {
-        for entry in effort::sample(course::entries()) {
-            verify(&[entry.name, "--verify"], 1);
+        for name in effort::named(course::entries().map(|entry| entry.name)) {
+            verify(&[name, "--verify"], 1);
         }
     }
 }

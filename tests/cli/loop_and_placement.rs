@@ -111,7 +111,7 @@ fn micros(time: SimTime) -> i64 {
 
 #[test]
 fn the_rows_agree_with_the_facts_in_the_whole_library() {
-    for name in effort::sample(library::short_runs().filter(|name| !name.starts_with("hundred-nodes"))) {
+    for name in effort::named(library::short_runs().filter(|name| !name.starts_with("hundred-nodes"))) {
         let (outcome, page) = play(known(name), "");
         let (recording, loops) = (&outcome.recording, &page["loops"]);
         // The log, applied to the tasks of the start, gives the record of the end.

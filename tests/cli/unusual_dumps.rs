@@ -128,7 +128,7 @@ fn values_that_cannot_be_simulated_are_adjusted_with_a_remark() {
     ];
     for (dump, remark) in cases {
         let folder = folder_with("adjusted", &dump);
-        for command in [DOCTOR, PLAN].into_iter().chain(effort::sample(COMMANDS.into_iter().skip(2))) {
+        for command in COMMANDS.into_iter().take(if effort::runs_all_named() { COMMANDS.len() } else { 3 }) {
             let output = accepted(&folder, command);
             assert!(output.contains(remark), "{command:?} lacks `{remark}`: {output}");
         }

@@ -153,7 +153,7 @@ fn hashes_do_not_depend_on_where_a_run_pauses() {
     let shop = scenarios::library::text("shop").expect("it is in the library");
     let longer_shop = shop.replace("for: 290s", "for: 330s");
     assert_ne!(shop, longer_shop);
-    let library = effort::sample(scenarios::library::short_runs())
+    let library = effort::named(scenarios::library::short_runs())
         .map(|name| (name, scenarios::library::text(name).expect("it is in the library")));
     for (name, text) in library.chain([("longer shop", longer_shop.as_str())]) {
         let scenario = Scenario::parse(text, name, &ScenarioOptions::default()).expect("a good scenario");

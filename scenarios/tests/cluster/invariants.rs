@@ -120,7 +120,7 @@ fn invariants_change_no_hash() -> Played {
         (swarm.simulation().trace_hash(), swarm.simulation().state_hash(), swarm.simulation().events())
     };
     assert_eq!(play(Cluster::builder()), play(Cluster::builder().invariant("true", always_holds)));
-    for name in library::short_runs().step_by(10) {
+    for name in effort::named(library::short_runs()) {
         let scenario =
             Scenario::parse(library::text(name).expect("it is listed"), name, &ScenarioOptions::default())?;
         let plain = run(&scenario, RunOptions::default(), &mut NoRunObserver).simulation;

@@ -520,7 +520,7 @@ fn both_stories_tell_of_a_lost_quorum() {
 /// The program adds two lines above, and two below.
 #[test]
 fn most_comparisons_of_the_library_fit_on_one_screen() {
-    let names = effort::sample(library::short_runs().filter(|name| !name.starts_with("hundred")));
+    let names = effort::named(library::short_runs().filter(|name| !name.starts_with("hundred")));
     let mut heights: Vec<usize> =
         names.map(|name| of_library(name).text(100).to_string().lines().count() + 4).collect();
     heights.sort_unstable();

@@ -34,7 +34,7 @@ proptest! {
 /// The library has jobs, proxies, calls, queues and reservations.
 #[test]
 fn the_series_of_the_library_add_up_and_change_no_hash() {
-    for (name, step) in effort::sample(library::short_runs()).zip([1, 7, 10].into_iter().cycle()) {
+    for (name, step) in effort::named(library::short_runs()).zip([1, 7, 10].into_iter().cycle()) {
         let scenario = parse(library::text(name).expect("it is listed"), name);
         if scenario.setup.hosts.len() <= 10 && scenario.setup.until <= SimTime::from_secs(3_600) {
             println!("{name}, step {step}");

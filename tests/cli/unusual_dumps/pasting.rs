@@ -84,7 +84,11 @@ fn names_in_a_dump_are_neither_run_nor_taken_for_options() {
         (missing_folder, "Name"),
     ];
     for (dump, key) in places {
-        for name in effort::sample(QUOTABLE).chain(UNQUOTABLE) {
+        for name in QUOTABLE
+            .into_iter()
+            .take(if effort::runs_all_named() { QUOTABLE.len() } else { 1 })
+            .chain(UNQUOTABLE)
+        {
             // The name goes in front of each value, so that values which differ still do.
             let quoted = json!(name).to_string();
             let renamed =

@@ -1,7 +1,13 @@
-//! How many of its cases a test runs: a sample in `cargo test`, and all with `ALL_CASES=1`, which `.ci/full` sets.
+//! How many of its cases a test runs.
+//!
+//! | | case files and other named cases | generated seeds |
+//! |---|---|---|
+//! | `cargo test` | a sample | a sample |
+//! | `ALL_FILES=1`, which `.ci/run` sets | all | a sample |
+//! | `ALL_CASES=1`, which `.ci/full` sets | all | all |
 mod files;
 
-pub use self::files::{check_files, files};
+pub use self::files::{check_files, files, named, runs_all_named, share_of_named};
 
 /// A sample has one of this many cases.
 const STEP: usize = 5;
@@ -16,12 +22,12 @@ fn step() -> usize {
     if runs_all() { 1 } else { STEP }
 }
 
-/// The cases to run, of seeds or names. The first one is always among them.
-pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
-    cases.into_iter().step_by(step())
+/// The seeds to run. The first one is always among them.
+pub fn sample<T: TryInto<u64>>(seeds: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    seeds.into_iter().step_by(step())
 }
 
-/// The part of a count over all cases that a sample can be expected to reach.
+/// The part of a count over all seeds that a sample can be expected to reach.
 #[must_use]
 pub fn share(count: usize) -> usize {
     count / step()

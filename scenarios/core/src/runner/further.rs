@@ -102,7 +102,7 @@ mod tests {
     #[test]
     fn a_further_run_ends_as_the_whole_run_does() {
         let mut shortened = 0;
-        for name in effort::sample(library::short_runs()) {
+        for name in effort::named(library::short_runs()) {
             let text = library::text(name).expect("the library has it");
             let mut scenario = Scenario::parse(text, name, &ScenarioOptions::default()).expect("it is valid");
             scenario.setup.until += SimDuration::from_secs(300);
@@ -116,7 +116,7 @@ mod tests {
             shortened += usize::from(further.simulation.events() < whole.simulation.events());
         }
         assert!(
-            2 * shortened > effort::share(library::short_runs().count()),
+            2 * shortened > effort::share_of_named(library::short_runs().count()),
             "only {shortened} runs have settled"
         );
     }
