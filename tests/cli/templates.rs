@@ -33,3 +33,33 @@ fn a_template_that_would_run_for_very_long_is_stopped() {
     let limit = stacks::limits::TEMPLATE_STEPS.max.to_string();
     assert!(ran.code != 0 && ran.stderr.contains(&limit), "{}", ran.stderr);
 }
+
+#[test]
+fn a_field_that_the_json_leaves_out_has_its_zero_value() {
+    const OBJECTS: &str = "docker swarm init >/dev/null\n\
+        docker service create -d --name bare --constraint node.labels.a==b \
+        --mount type=volume,target=/data nginx >/dev/null\n\
+        docker network create -d overlay back >/dev/null\nsleep 1\n";
+    let service = "service inspect bare";
+    let mounts = "{{range .Spec.TaskTemplate.ContainerSpec.Mounts}}\
+        {{if .BindOptions}}bind{{end}} {{json .VolumeOptions}} {{.TmpfsOptions}}{{end}}";
+    let pools = "{{range .IPAM.Config}}[{{.IPRange}}] {{len .AuxAddress}}{{end}} {{.Peers}}";
+    let folder = folder("templates-zero");
+    for (command, template, expected) in [
+        (service, "{{range .Endpoint.Ports}}{{.PublishedPort}}{{else}}none{{end}}", "none"),
+        (
+            service,
+            "{{len .Endpoint.VirtualIPs}} {{json .Endpoint.Ports}} {{.Endpoint.Spec.Ports}}",
+            "0 null []",
+        ),
+        (service, "[{{.Endpoint.Spec.Mode}}] {{json .Endpoint}}", r#"[] {"Spec":{}}"#),
+        (service, "{{if .Spec.TaskTemplate.ContainerSpec.Privileges}}yes{{else}}no{{end}}", "no"),
+        (service, mounts, " null <nil>"),
+        ("network inspect back", pools, "[] 0 []"),
+        ("network inspect bridge", pools, "[] 0 []"),
+        ("inspect $(docker service ps -q bare)", "[{{.NodeID}}]", "[]"),
+    ] {
+        let ran = shell(&folder, &[], &format!("{OBJECTS}docker {command} -f '{template}'\n"));
+        assert_eq!((ran.code, ran.stdout.trim_end()), (0, expected), "{template}: {}", ran.stderr);
+    }
+}

@@ -154,7 +154,7 @@ pub(super) fn network_json(network: &Network, engine: &EngineNetworks, view: Dis
         .set("ConfigOnly", extras.config_only)
         .set("Options", options)
         .set("Labels", labels)
-        .set_unless_empty("Peers", joined.map_or(Json::Null, |joined| peers(joined, view.seed)))
+        .set_unless_empty("Peers", joined.map_or(Json::List(Vec::new()), |joined| peers(joined, view.seed)))
         .set("Containers", containers_json(&attached, network.name(), view.seed))
         .set_some("Status", (!in_use.is_empty()).then(|| status_json(&in_use)))
         .into()
@@ -250,14 +250,18 @@ pub(super) fn local_network_json(
         .set("ConfigOnly", false)
         .set("Options", labels_json(&spec.options))
         .set("Labels", labels_json(&spec.labels))
-        .alias("Peers", Json::Null)
+        .alias("Peers", Json::List(Vec::new()))
         .set("Containers", containers_json(&attached, name, view.seed))
         .set_some("Status", in_use.map(|in_use| status_json(&[in_use])))
         .into()
 }
 
 fn subnet_json(subnet: Subnet, gateway: Ipv4Addr) -> Object {
-    Object::new().set("Subnet", subnet.to_string()).set("Gateway", gateway.to_string())
+    Object::new()
+        .set("Subnet", subnet.to_string())
+        .set_unless_empty("IPRange", "")
+        .set("Gateway", gateway.to_string())
+        .alias("AuxAddress", Object::map())
 }
 
 /// The subnets of a network of the swarm, in the order of its request.
@@ -269,15 +273,13 @@ fn pools_json(network: &Network, extras: &NetworkExtras) -> Json {
         pools.insert(pools.len().min(*index), pool.clone());
     }
     let pool_json = |(index, (subnet, gateway)): (usize, (String, String))| {
-        let mut pool = Object::new().set("Subnet", subnet);
-        if let Some(range) = extras.ip_ranges.get(&index) {
-            pool = pool.set("IPRange", range);
-        }
-        pool = pool.set("Gateway", gateway);
-        if let Some(addresses) = extras.auxiliary_addresses.get(&index) {
-            pool = pool.set("AuxiliaryAddresses", labels_json(addresses));
-        }
-        pool
+        let reserved = extras.auxiliary_addresses.get(&index).map(labels_json);
+        Object::new()
+            .set("Subnet", subnet)
+            .set_unless_empty("IPRange", extras.ip_ranges.get(&index).map_or("", String::as_str))
+            .set("Gateway", gateway)
+            .set_some("AuxiliaryAddresses", reserved.clone())
+            .alias("AuxAddress", reserved.unwrap_or_else(Object::map))
     };
     pools.into_iter().enumerate().map(pool_json).collect()
 }

@@ -19,7 +19,7 @@ pub(super) fn node_json(listed: &NodeListing, root: &RootCertificate, view: Disp
     let status = Object::new()
         .set("State", state.name().to_lowercase())
         .set_unless_empty("Message", message.as_ref())
-        .set_some("Addr", address.map(|address| address.to_string()));
+        .set_unless_empty("Addr", address.map(|address| address.to_string()).unwrap_or_default());
     let manager = manager.map(|ManagerStatus { leader, reachable }| {
         Object::new()
             .set_unless_empty("Leader", leader)

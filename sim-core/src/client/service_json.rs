@@ -35,7 +35,7 @@ pub(super) fn service_json_with(
     let endpoint = service
         .endpoint
         .as_deref()
-        .map_or(Object::new().set("Spec", Object::new()), |endpoint| endpoint_json(endpoint, networks, view));
+        .map_or_else(empty_endpoint, |endpoint| endpoint_json(endpoint, networks, view));
     meta(service.id.text(view.seed), service.meta)
         .set("Spec", spec_json(&service.spec, defaults, view))
         .set_some("PreviousSpec", service.previous_spec.as_ref().map(|spec| spec_json(spec, false, view)))
@@ -129,7 +129,7 @@ fn container_json(
         .set_unless_empty("Dir", &container.directory)
         .set_unless_empty("User", &container.user)
         .set_list("Groups", &options.groups)
-        .set_unless_empty("Privileges", privileges_json(options, blocks))
+        .set_block("Privileges", privileges_json(options, blocks), false)
         .set_some("Init", options.init)
         .set_unless_empty("StopSignal", &container.stop_signal)
         .set_unless_empty("TTY", options.tty)
@@ -173,8 +173,8 @@ fn privileges_json(options: &ContainerOptions, blocks: ContainerBlocks) -> Objec
     Object::new()
         .set("CredentialSpec", credential_spec)
         .set("SELinuxContext", if blocks.selinux_context { context.into() } else { Json::Null })
-        .set_unless_empty("Seccomp", seccomp)
-        .set_unless_empty("AppArmor", mode(&profiles.apparmor_mode))
+        .set_block("Seccomp", seccomp, false)
+        .set_block("AppArmor", mode(&profiles.apparmor_mode), false)
         .set("NoNewPrivileges", options.no_new_privileges)
 }
 
@@ -186,7 +186,7 @@ fn reference_json(reference: &FileReference, kind: &str, view: DisplayContext) -
             let file = Object::new().set("Name", name).set("UID", uid).set("GID", gid);
             Object::new().set("File", file.set("Mode", u64::from(*mode)))
         }
-        None => Object::new().set("Runtime", Object::new()),
+        None => Object::new().set_unless_empty("File", Json::Null).set("Runtime", Object::new()),
     };
     let id = file.map_or(String::new(), |file| file.text(view.seed));
     object.set(&format!("{kind}ID"), id).set(&format!("{kind}Name"), name)
@@ -228,7 +228,7 @@ fn mount_json(mount: &Mount) -> Object {
         .set_unless_empty("Target", target)
         .set_unless_empty("ReadOnly", *read_only)
         .set_unless_empty("Consistency", other("consistency"))
-        .set_unless_empty("BindOptions", bind)
+        .set_block("BindOptions", bind, false)
         .set_block("VolumeOptions", volume, options.has_empty_block(MountBlock::Volume))
         .set_block("TmpfsOptions", tmpfs, options.has_empty_block(MountBlock::Tmpfs))
 }
@@ -343,12 +343,21 @@ fn endpoint_json(
         let known = networks.get(network);
         let address = address
             .map(|address| known.map_or_else(|| address.to_string(), |network| network.with_prefix(address)));
-        Object::new().set("NetworkID", network.text(view.seed)).set_some("Addr", address)
+        Object::new()
+            .set("NetworkID", network.text(view.seed))
+            .set_unless_empty("Addr", address.unwrap_or_default())
     });
     Object::new()
         .set("Spec", endpoint_spec(&endpoint.spec))
         .set_list("Ports", endpoint.ports.iter().map(port_json))
         .set_list("VirtualIPs", addresses)
+}
+
+/// The endpoint of a service without ports and networks. Templates still see all its fields.
+fn empty_endpoint() -> Object {
+    let none = || Json::List(Vec::new());
+    let spec = Object::new().set_unless_empty("Mode", "").set_unless_empty("Ports", none());
+    Object::new().set("Spec", spec).set_unless_empty("Ports", none()).set_unless_empty("VirtualIPs", none())
 }
 
 fn endpoint_spec(endpoint: &EndpointSpec) -> Object {

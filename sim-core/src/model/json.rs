@@ -115,9 +115,10 @@ impl Object {
         self.set_unless_empty(name, Json::from_iter(items))
     }
 
-    /// Sets an object unless it is empty and need not be shown.
+    /// Sets an object unless it is empty and need not be shown. Docker's client then has a `nil` pointer.
     pub(crate) fn set_block(self, name: &str, block: Object, shows_empty: bool) -> Self {
-        if shows_empty { self.set(name, block) } else { self.set_unless_empty(name, block) }
+        let is_shown = shows_empty || block.printed().next().is_some();
+        self.set_some(name, is_shown.then_some(block))
     }
 
     /// Sets a field if there is a value, even an empty one.
