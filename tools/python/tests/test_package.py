@@ -255,9 +255,9 @@ def test_a_failed_save_keeps_the_old_file(tmp_path: Path, monkeypatch: pytest.Mo
 
 def test_a_run_and_a_sweep_list_what_they_have_not_tested() -> None:
     scenario = "name: idle\ncluster: { managers: 1 }\ntimeline:\n  - { at: 5s, fault: { restart: manager-1 } }\n"
-    result = swarm_sim.run(scenario)
+    result = run(scenario)
     [entry] = result.untested
     assert (result.passed, entry.kind, entry.line) == (True, "fault", 4)
     assert "reboot: manager-1" in entry.fix
-    [of_sweep] = swarm_sim.sweep(scenario, 3).untested
+    [of_sweep] = sweep(scenario, 3).untested
     assert (of_sweep.problem, of_sweep.runs) == (entry.problem, 3)
