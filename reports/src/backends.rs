@@ -1,9 +1,8 @@
 //! How long nodes kept sending connections to backends at which requests failed.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
 use sim_core::internal::{FaultKind, Faults};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::{BackendEvent, Fact, FactRecord, Failure, HostId, RequestsFailed, TaskId, TrafficId};
 
 /// A backend in the load balancer of one node.
@@ -14,15 +13,15 @@ pub(crate) type NodeBackend = (HostId, TaskId);
 #[derive(Debug, Default)]
 pub(crate) struct StaleBackends {
     /// For each backend, when the requests that failed there were sent.
-    failures: BTreeMap<NodeBackend, BTreeSet<SimTime>>,
+    failures: SortedMap<NodeBackend, SortedSet<SimTime>>,
     /// The times at which the node stopped sending there.
-    ends: BTreeMap<NodeBackend, BTreeSet<SimTime>>,
+    ends: SortedMap<NodeBackend, SortedSet<SimTime>>,
 }
 
 impl StaleBackends {
     /// The backends that cost requests of all sources or of one.
     pub(crate) fn of(recording: &Recording, traffic: Option<TrafficId>) -> Self {
-        let mut failures = BTreeMap::<NodeBackend, BTreeSet<SimTime>>::new();
+        let mut failures = SortedMap::<NodeBackend, SortedSet<SimTime>>::new();
         for record in &recording.facts {
             let Fact::RequestsFailed(failed) = &record.fact else { continue };
             let is_asked_for = traffic.is_none_or(|traffic| failed.traffic == traffic);
@@ -32,7 +31,7 @@ impl StaleBackends {
                 failures.entry(backend).or_default().insert(failed.first_sent);
             }
         }
-        let mut ends = BTreeMap::<NodeBackend, BTreeSet<SimTime>>::new();
+        let mut ends = SortedMap::<NodeBackend, SortedSet<SimTime>>::new();
         for record in &recording.facts {
             for backend in dropped_backends(record, &failures, recording) {
                 ends.entry(backend).or_default().insert(record.time);
@@ -53,7 +52,7 @@ impl StaleBackends {
 
     /// The backends to which nodes still send.
     pub(crate) fn remaining(&self) -> impl Iterator<Item = NodeBackend> {
-        let goes_on = |(backend, sent): &(&NodeBackend, &BTreeSet<SimTime>)| {
+        let goes_on = |(backend, sent): &(&NodeBackend, &SortedSet<SimTime>)| {
             sent.last().is_some_and(|last| self.end(**backend, *last).is_none())
         };
         self.failures.iter().filter(goes_on).map(|(backend, _)| *backend)
@@ -61,7 +60,7 @@ impl StaleBackends {
 
     /// When the last of these nodes stopped sending to its backend. None if one of them still sends, or if there are
     /// none.
-    pub(crate) fn last_end(&self, failures: &BTreeMap<NodeBackend, SimTime>) -> Option<SimTime> {
+    pub(crate) fn last_end(&self, failures: &SortedMap<NodeBackend, SimTime>) -> Option<SimTime> {
         let ends: Option<Vec<SimTime>> =
             failures.iter().map(|(backend, sent)| self.end(*backend, *sent)).collect();
         ends?.into_iter().max()
@@ -82,7 +81,7 @@ pub(crate) fn stale(failed: &RequestsFailed) -> Option<NodeBackend> {
 /// The backends to which a node sends no new connections after a fact.
 fn dropped_backends(
     record: &FactRecord,
-    failures: &BTreeMap<NodeBackend, BTreeSet<SimTime>>,
+    failures: &SortedMap<NodeBackend, SortedSet<SimTime>>,
     recording: &Recording,
 ) -> Vec<NodeBackend> {
     // A host has no backends after it has lost power, or when a new engine starts.

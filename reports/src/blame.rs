@@ -25,10 +25,9 @@ mod start;
 mod tasks;
 mod wording;
 
-use std::collections::BTreeMap;
-
 use sim_core::Recording;
 use sim_core::internal::{Conditions, Events, Faults};
+use sim_core::kernel::SortedMap;
 use sim_core::model::{Fact, FactId, FactRecord, HostId, ServiceId, TaskState};
 
 pub(crate) use self::access::{has_route, is_client, is_misconfigured, unpublished, without_common_network};
@@ -101,7 +100,7 @@ impl Blame {
 /// The blame for the failed requests and the rejected tasks of a run.
 #[derive(Default)]
 pub(crate) struct Blames {
-    by_fact: BTreeMap<FactId, Blamed>,
+    by_fact: SortedMap<FactId, Blamed>,
 }
 
 #[derive(Clone, Copy)]

@@ -1,10 +1,9 @@
 //! What a new spec of a service changes in its tasks. Only these changes make an update replace them.
 use crate::locale::Locale;
 use crate::say;
-use std::collections::BTreeSet;
 
 use sim_core::Recording;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::command::{DockerCommand, ServiceCommand};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{
@@ -111,7 +110,7 @@ fn changes(before: &ServiceSpec, after: &ServiceSpec, locale: Locale) -> Option<
 
 /// The names of the settings in which two container specs differ.
 fn container_changes(old: &ContainerSpec, new: &ContainerSpec, locale: Locale) -> Vec<String> {
-    let sorted = |env: &[String]| env.iter().cloned().collect::<BTreeSet<_>>();
+    let sorted = |env: &[String]| env.iter().cloned().collect::<SortedSet<_>>();
     let has_other_entries = sorted(&old.env) != sorted(&new.env);
     let parts = [
         ("change-image", old.image != new.image),

@@ -1,15 +1,16 @@
 //! Finds cycles in the graph of who needs whom.
-use std::collections::BTreeMap;
 
 use petgraph::algo::{astar, kosaraju_scc};
 use petgraph::graph::{DiGraph, NodeIndex};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedMap;
 use sim_core::model::ServiceId;
 
 /// One cycle for each group of services that need each other, without the repeated service at its end. It is the shortest
 /// through the oldest service of its group.
 pub(crate) fn cycles(needs: impl Iterator<Item = (ServiceId, ServiceId)>) -> Vec<Vec<ServiceId>> {
     let mut graph = DiGraph::<ServiceId, ()>::new();
-    let mut nodes = BTreeMap::new();
+    let mut nodes = SortedMap::new();
     for (client, provider) in needs {
         let [from, to] = [client, provider].map(|id| *nodes.entry(id).or_insert_with(|| graph.add_node(id)));
         graph.update_edge(from, to, ());
@@ -23,7 +24,7 @@ pub(crate) fn cycles(needs: impl Iterator<Item = (ServiceId, ServiceId)>) -> Vec
         Some(path.into_iter().map(|node| graph[node]).collect())
     };
     let mut cycles: Vec<Vec<ServiceId>> = kosaraju_scc(&graph).into_iter().filter_map(shortest).collect();
-    cycles.sort();
+    cycles.sort_indirect();
     cycles
 }
 

@@ -1,8 +1,7 @@
 //! Where the data of services is at the end of a run, if they do not have all of it.
 use std::cell::LazyCell;
-use std::collections::{BTreeMap, BTreeSet};
 
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::{DataCertainty, DataCopy, DataEvent, DataState, Storage};
@@ -30,17 +29,17 @@ pub(crate) struct DataTrouble<'a> {
 /// The services that exist at the end of a run and lack data, by name.
 pub(crate) fn troubles(recording: &Recording) -> Vec<DataTrouble<'_>> {
     let present = recording.census.services().filter(|(_, service)| !service.removed);
-    let present: BTreeSet<&str> = present.map(|(_, service)| service.name.as_str()).collect();
+    let present: SortedSet<&str> = present.map(|(_, service)| service.name.as_str()).collect();
     let mut troubles = all_troubles(recording);
     troubles.retain(|trouble| present.contains(trouble.service));
     troubles
 }
 
 /// The replicas that lack data which is likely to matter and is still wanted, by the names of their services.
-fn replicas_lacking_data(recording: &Recording) -> BTreeMap<&str, Vec<ReplicaData<'_>>> {
+fn replicas_lacking_data(recording: &Recording) -> SortedMap<&str, Vec<ReplicaData<'_>>> {
     let objects = &recording.census;
     let wanted = objects.tasks().filter(|(_, task)| task.ended.is_none() && !task.removed);
-    let wanted: LazyCell<BTreeSet<&str>, _> = LazyCell::new(|| {
+    let wanted: LazyCell<SortedSet<&str>, _> = LazyCell::new(|| {
         wanted.filter_map(|(_, task)| Some(objects.service(task.service?)?.name.as_str())).collect()
     });
     // The data of a replica that is no longer wanted may end with it. That of a service which is scaled to 0 must stay.
@@ -50,7 +49,7 @@ fn replicas_lacking_data(recording: &Recording) -> BTreeMap<&str, Vec<ReplicaDat
             && objects.task(replica.task).is_none_or(|task| task.removed)
             && (is_temporary || wanted.contains(replica.service))
     };
-    let mut by_service = BTreeMap::<&str, Vec<ReplicaData<'_>>>::new();
+    let mut by_service = SortedMap::<&str, Vec<ReplicaData<'_>>>::new();
     for replica in recording.volumes().replicas() {
         if replica.state != DataState::Kept
             && replica.certainty > DataCertainty::Possible
@@ -65,7 +64,7 @@ fn replicas_lacking_data(recording: &Recording) -> BTreeMap<&str, Vec<ReplicaDat
 /// The services that lack data at the end of a run, including removed ones, by name.
 fn all_troubles(recording: &Recording) -> Vec<DataTrouble<'_>> {
     let all_damages = recording.volumes().notes().iter().filter(|note| is_damage(note));
-    let all_damages: BTreeMap<_, _> = all_damages.map(|note| (&note.fact.copy, note)).collect();
+    let all_damages: SortedMap<_, _> = all_damages.map(|note| (&note.fact.copy, note)).collect();
     let mut troubles = Vec::new();
     for (service, replicas) in replicas_lacking_data(recording) {
         let damage = |copy: &&DataCopy| all_damages.get(*copy).copied();
@@ -178,7 +177,7 @@ impl DataTrouble<'_> {
 
 /// What has become of the data of the services that lack some at the end of a run, by their names.
 #[must_use]
-pub fn fates_of_data(recording: &Recording) -> BTreeMap<String, DataState> {
+pub fn fates_of_data(recording: &Recording) -> SortedMap<String, DataState> {
     all_troubles(recording)
         .iter()
         .map(|trouble| (trouble.service.to_owned(), trouble.fate(recording)))

@@ -1,9 +1,8 @@
 //! Services that cannot start because each needs the next one first.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
 use sim_core::internal::{Event, EventRecord, Events};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::{
     Absence, Fact, FactId, MissingNeed, NeedFact, NeedReaction, ServiceId, TaskId, TaskState,
 };
@@ -32,9 +31,9 @@ pub(crate) struct Deadlock<'a> {
 pub(crate) struct Deadlocks<'a> {
     pub(crate) all: Vec<Deadlock<'a>>,
     /// What each service has missed last, unless one of its tasks has got further since.
-    pub(crate) blocked: BTreeMap<ServiceId, &'a MissingNeed>,
+    pub(crate) blocked: SortedMap<ServiceId, &'a MissingNeed>,
     /// The tasks that lack something.
-    lacking: BTreeSet<TaskId>,
+    lacking: SortedSet<TaskId>,
     /// The latest creation, update or removal of any service.
     last_change: Option<FactId>,
 }

@@ -2,11 +2,9 @@
 //! name. Traces, JSON and CSV list each fault by itself.
 mod nouns;
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use sim_core::Recording;
-use sim_core::internal::{AppliedFault, FaultKind, Faults};
-use sim_core::kernel::SimTime;
+use sim_core::internal::{AppliedFault, FaultKind, Faults, SortIndirect};
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::Names;
 use sim_core::model::{FactId, HostId, Place};
 
@@ -41,7 +39,7 @@ impl FaultGroup {
 #[derive(Debug, Default)]
 pub(crate) struct FaultIndex {
     groups: Vec<FaultGroup>,
-    group_of: BTreeMap<FactId, usize>,
+    group_of: SortedMap<FactId, usize>,
 }
 
 impl FaultIndex {
@@ -81,7 +79,7 @@ pub(crate) fn fault_groups(recording: &Recording, locale: Locale) -> Vec<FaultGr
         let events = kinds.into_iter().flat_map(|(_, members)| split_by_far_end(members));
         groups.extend(events.map(|members| describe(&members, records, recording.census.names(), locale)));
     }
-    groups.sort_by_key(|group| group.facts[0]);
+    groups.sort_indirect_by_key(|group| group.facts[0]);
     groups
 }
 
@@ -117,11 +115,11 @@ fn without_target(fault: &FaultKind) -> FaultKind {
 
 /// Splits faults of links into sets that each connect every place of one side with every place of the other.
 fn split_by_far_end(members: Vec<&AppliedFault>) -> Vec<Vec<&AppliedFault>> {
-    let mut far_ends = BTreeMap::<Place, BTreeSet<Place>>::new();
+    let mut far_ends = SortedMap::<Place, SortedSet<Place>>::new();
     for (from, to, _) in members.iter().filter_map(|record| record.kind.link()) {
         far_ends.entry(from).or_default().insert(to);
     }
-    let mut sets = BTreeMap::<Option<&BTreeSet<Place>>, Vec<&AppliedFault>>::new();
+    let mut sets = SortedMap::<Option<&SortedSet<Place>>, Vec<&AppliedFault>>::new();
     for record in members {
         sets.entry(record.kind.link().and_then(|(from, ..)| far_ends.get(&from))).or_default().push(record);
     }
@@ -230,7 +228,7 @@ fn heal_headline(
 /// overlap with any place. `all` has the faults of the whole run.
 fn other_fault_remains(repairs: &[&AppliedFault], earlier: &[AppliedFault], all: &[AppliedFault]) -> bool {
     let so_far = all.iter().take_while(|fault| fault.time <= repairs[0].time);
-    let ended: BTreeSet<FactId> = so_far.filter_map(|fault| fault.ends).collect();
+    let ended: SortedSet<FactId> = so_far.filter_map(|fault| fault.ends).collect();
     let links = repairs.iter().filter_map(|repair| repair.kind.link());
     let places: Vec<Place> = links.flat_map(|(near, far, _)| [near, far]).collect();
     let is_zone = |place: &Place| matches!(place, Place::Zone(_));
@@ -257,8 +255,8 @@ impl Links {
         names: &Names,
         locale: Locale,
     ) -> Option<Self> {
-        let mut near = BTreeSet::new();
-        let mut far = BTreeSet::new();
+        let mut near = SortedSet::new();
+        let mut far = SortedSet::new();
         let mut one_way = None;
         for (from, to, is_one_way) in links {
             near.insert(from);

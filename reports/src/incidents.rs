@@ -5,12 +5,12 @@
 mod wording;
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use serde_json::Value;
+use sim_core::internal::SortIndirect;
 use sim_core::internal::measure::{LatencyRise, RequestOutcomes};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{FactId, TrafficId};
 
 pub(crate) use crate::blame::Proof;
@@ -42,7 +42,7 @@ pub(crate) struct Incident {
     pub(crate) entry: Option<FactId>,
     pub(crate) advice: Option<TestedAdvice>,
     /// The services of `sources`.
-    requested: BTreeSet<String>,
+    requested: SortedSet<String>,
     /// What further runs show about its worst harm, as JSON.
     experiment: Option<Value>,
 }
@@ -52,12 +52,12 @@ pub(crate) struct Incident {
 pub(crate) struct Cost {
     /// The requests of users that were not answered in time.
     pub(crate) requests: RequestOutcomes,
-    pub(crate) downtime: BTreeMap<String, SimDuration>,
-    pub(crate) failed_starts: BTreeMap<String, SimDuration>,
+    pub(crate) downtime: SortedMap<String, SimDuration>,
+    pub(crate) failed_starts: SortedMap<String, SimDuration>,
     /// The highest rise among its slow periods.
     pub(crate) latency: Option<LatencyRise>,
     /// The services whose data is left behind, destroyed or damaged.
-    pub(crate) lost_data: BTreeSet<String>,
+    pub(crate) lost_data: SortedSet<String>,
 }
 
 /// One kind of harm with one cause.
@@ -109,14 +109,14 @@ pub(crate) fn incidents(run: &Run<'_>, remedies: &[Remedy], locale: Locale) -> V
     let starts = Starts::of(recording);
     let mut incidents: Vec<Incident> =
         by_cause(parts).iter().map(|parts| Incident::of(parts, &losses, &starts)).collect();
-    incidents.sort_by_key(|incident| (Reverse(incident.cost.severity()), incident.period.start));
+    incidents.sort_indirect_by_key(|incident| (Reverse(incident.cost.severity()), incident.period.start));
     incidents
 }
 
 /// Groups the parts by cause, each group with its worst part first. One command can bring several flaws, which are separate causes.
 fn by_cause(mut parts: Vec<Part<'_>>) -> Vec<Vec<Part<'_>>> {
-    parts.sort_by_key(|part| Reverse(part.cost.severity()));
-    let mut by_entry = BTreeMap::<_, Vec<Vec<Part<'_>>>>::new();
+    parts.sort_indirect_by_key(|part| Reverse(part.cost.severity()));
+    let mut by_entry = SortedMap::<_, Vec<Vec<Part<'_>>>>::new();
     for part in parts {
         let Blame { entry, flaw } = part.cause.blame;
         let groups = by_entry.entry((entry, part.cause.proof())).or_default();
@@ -167,7 +167,7 @@ impl Incident {
         let cause = &parts[0].cause;
         let mut period = parts[0].period.clone();
         let mut cost = Cost::default();
-        let mut sources = BTreeSet::new();
+        let mut sources = SortedSet::new();
         for part in parts {
             period = period.start.min(part.period.start)
                 ..period.end.max(part.period.end).min(cause.recording.ended);
@@ -175,7 +175,7 @@ impl Incident {
             sources.extend(part.requests.spans().into_keys());
         }
         let names = cause.recording.census.names();
-        let requested: BTreeSet<String> =
+        let requested: SortedSet<String> =
             sources.iter().map(|source| names.traffic_service(*source).to_owned()).collect();
         let mut services = requested.clone();
         services
@@ -211,7 +211,7 @@ fn label(part: &Part<'_>) -> String {
 /// What has kept all these services from starting, if they have that in common and the cause names no flaw.
 fn common_obstacle(
     cause: &Cause<'_>,
-    services: &BTreeSet<String>,
+    services: &SortedSet<String>,
     period: &Range<SimTime>,
     starts: &Starts<'_>,
 ) -> Option<StartObstacle> {

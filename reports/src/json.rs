@@ -2,7 +2,6 @@
 //!
 //! States have SwarmKit's names, times are nanoseconds since the start, hashes are 16 hexadecimal digits. Every key is
 //! always present, except `script`, `fast_forward` and `long_run` in a run without them; missing values are `null` or an empty list.
-use std::collections::BTreeMap;
 
 use crate::harms::harms_json;
 use crate::incidents::{Incident, incidents};
@@ -10,6 +9,7 @@ use crate::untested::{Untested, UntestedList};
 use serde_json::{Map, Value, json};
 use sim_core::Recording;
 use sim_core::internal::Faults;
+use sim_core::kernel::SortedMap;
 use sim_core::metrics::{Label, Measurement};
 use sim_core::model::{Fact, NodeId, PortConfig, ServiceId, Task};
 use sim_core::progress::{ProgressEnd, ServiceProgress};
@@ -121,7 +121,7 @@ fn violations(run: &Run<'_>) -> Vec<Value> {
 /// waited for the service.
 fn commands(run: &Run<'_>) -> Vec<Value> {
     let mut commands = Vec::new();
-    let mut places = BTreeMap::new();
+    let mut places = SortedMap::new();
     for record in &run.recording.facts {
         if let Fact::Command { command, host, line } = &record.fact {
             let name = run.scenario.command_names.iter().find(|(id, _)| id == command);
@@ -199,7 +199,7 @@ fn manager_status(run: &Run<'_>, node: NodeId) -> Option<&'static str> {
 fn services(run: &Run<'_>) -> Vec<Value> {
     let objects = &run.recording.census;
     let seed = run.view.seed();
-    let listings: BTreeMap<ServiceId, (u64, u64)> = run
+    let listings: SortedMap<ServiceId, (u64, u64)> = run
         .view
         .service_listings()
         .iter()

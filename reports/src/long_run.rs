@@ -3,13 +3,12 @@ mod incident;
 mod quorum;
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::internal::Faults;
 use sim_core::internal::measure::Ratio;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::{Faults, SortIndirect};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::{Fact, NoEffect};
 
 pub use self::incident::IncidentReport;
@@ -218,7 +217,7 @@ fn span_cell(span: SimDuration, locale: Locale) -> String {
 
 /// The totals of the incidents that have the same cause at different times, the worst first.
 fn by_cause(incidents: &[Incident]) -> Vec<(&str, Total)> {
-    let mut totals = BTreeMap::<&str, Total>::new();
+    let mut totals = SortedMap::<&str, Total>::new();
     for Incident { cause, cost, .. } in incidents {
         let total = totals.entry(cause).or_default();
         total.incidents += 1;
@@ -227,6 +226,6 @@ fn by_cause(incidents: &[Incident]) -> Vec<(&str, Total)> {
         total.loses_data |= !cost.lost_data.is_empty();
     }
     let mut totals: Vec<_> = totals.into_iter().collect();
-    totals.sort_by_key(|(_, total)| Reverse((total.loses_data, total.requests, total.downtime)));
+    totals.sort_indirect_by_key(|(_, total)| Reverse((total.loses_data, total.requests, total.downtime)));
     totals
 }

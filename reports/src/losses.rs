@@ -12,10 +12,10 @@ mod remedy;
 mod scene;
 
 use std::cell::OnceCell;
-use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::{Load, Traffic};
 use sim_core::model::{
     Fact, FactId, FactRecord, Failure, FailureDetail, HostId, ObjectId, RequestsFailed, ServiceId, TaskId,
@@ -88,10 +88,10 @@ struct LostRequests {
     target: Option<ServiceId>,
     first_sent: SimTime,
     last_sent: SimTime,
-    tasks: BTreeSet<TaskId>,
-    entries: BTreeSet<HostId>,
+    tasks: SortedSet<TaskId>,
+    entries: SortedSet<HostId>,
     /// The outdated backends of nodes, each with the time of the last request sent to it.
-    stale: BTreeMap<NodeBackend, SimTime>,
+    stale: SortedMap<NodeBackend, SimTime>,
     /// The last fact about these requests.
     last: FactId,
     /// All facts about them.
@@ -129,7 +129,7 @@ pub(crate) fn losses_text(
     remedies: &[Remedy],
     locale: Locale,
 ) -> Option<Text> {
-    abridged_losses_text(run, only_source, remedies, &BTreeSet::new(), locale)
+    abridged_losses_text(run, only_source, remedies, &SortedSet::new(), locale)
 }
 
 /// Like [`losses_text`], without the rows whose facts are all `omitted`, unless a table would have no others.
@@ -137,7 +137,7 @@ pub(crate) fn abridged_losses_text(
     run: &Run<'_>,
     only_source: Option<TrafficId>,
     remedies: &[Remedy],
-    omitted: &BTreeSet<FactId>,
+    omitted: &SortedSet<FactId>,
     locale: Locale,
 ) -> Option<Text> {
     let is_told =
@@ -283,7 +283,7 @@ impl<'a> Losses<'a> {
         let updates = updates(run.recording);
         let faults = FaultIndex::of(run.recording, locale);
         let blames = Blames::of(run.recording);
-        let mut by_key = BTreeMap::<LossKey, LostRequests>::new();
+        let mut by_key = SortedMap::<LossKey, LostRequests>::new();
         let with_reason = |record: &'a FactRecord| {
             let Fact::RequestsFailed(failed) = &record.fact else { return None };
             let blame = blames.of_requests(record.id);
@@ -296,7 +296,7 @@ impl<'a> Losses<'a> {
         };
         let failures: Vec<_> = run.recording.facts.iter().filter_map(with_reason).collect();
         // A command whose losses outlast its update has one heading for them all.
-        let outlasting: BTreeSet<Blame> = failures
+        let outlasting: SortedSet<Blame> = failures
             .iter()
             .filter(|(.., reason)| reason.update.is_none())
             .map(|(.., reason)| reason.blame)
@@ -307,10 +307,11 @@ impl<'a> Losses<'a> {
             let new = || LostRequests { target, first_sent: failed.first_sent, ..LostRequests::default() };
             let lost = by_key.entry(key).or_insert_with(new);
             lost.add(record, failed);
-            lost.tasks.extend(run.recording.repetitions().merged_into(record.id).into_iter().flatten());
+            lost.tasks
+                .extend(run.recording.repetitions().merged_into(record.id).into_iter().flatten().copied());
         }
         let mut by_key: Vec<(LossKey, LostRequests)> = by_key.into_iter().collect();
-        by_key.sort_by_key(|(key, loss)| (loss.first_sent, *key));
+        by_key.sort_indirect_by_key(|(key, loss)| (loss.first_sent, *key));
         let stale = StaleBackends::of(run.recording, None);
         let experiments = blames.experiments(run.recording);
         Losses { run, locale, updates, stale, faults, experiments, by_key, counts: OnceCell::new() }
@@ -320,7 +321,7 @@ impl<'a> Losses<'a> {
     /// their source if that was still going on. The others are returned beside the losses.
     pub(crate) fn of_users<'s>(&'s self, remedies: &'s [Remedy]) -> (Vec<UsersLoss<'s>>, AffectedRequests) {
         let recording = self.run.recording;
-        let mut by_reason = BTreeMap::<Reason, AffectedRequests>::new();
+        let mut by_reason = SortedMap::<Reason, AffectedRequests>::new();
         let mut unexplained = AffectedRequests::default();
         for (index, tally) in recording.tallies.iter().enumerate() {
             let source = TrafficId::from_index(index);
@@ -357,7 +358,7 @@ impl<'a> Losses<'a> {
 
     /// What led to the losses, in order of the first lost request.
     fn reasons(&self) -> Vec<Reason> {
-        let mut seen = BTreeSet::new();
+        let mut seen = SortedSet::new();
         self.by_key.iter().map(|(key, _)| key.reason).filter(|reason| seen.insert(*reason)).collect()
     }
 

@@ -26,12 +26,12 @@ mod tasks;
 mod terminal;
 mod view;
 
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 use rustc_hash::FxHashMap;
 use serde_json::{Value, json};
 use sim_core::internal::{FaultKind, Faults};
+use sim_core::kernel::SortedMap;
 use sim_core::model::setup::Load;
 use sim_core::model::{BackendEvent, Fact, FactRecord, FailureCause, HostId, ObjectId, ServiceId, TaskId};
 
@@ -134,7 +134,7 @@ pub fn page_data(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Lo
 /// The numbers that tasks and services have on the page.
 struct Indices {
     tasks: FxHashMap<TaskId, usize>,
-    services: BTreeMap<ServiceId, usize>,
+    services: SortedMap<ServiceId, usize>,
 }
 
 impl Indices {
@@ -150,7 +150,7 @@ impl Indices {
 /// What was typed, and what docker printed.
 fn commands(run: &Run<'_>) -> Json {
     let mut commands = Vec::new();
-    let mut answers = BTreeMap::new();
+    let mut answers = SortedMap::new();
     for record in &run.recording.facts {
         if let Fact::Command { command, host, line } = &record.fact {
             commands.push((command, record.time, host, line));

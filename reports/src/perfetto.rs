@@ -2,12 +2,11 @@
 //! does a slice. Arrows lead from a command or fault to the containers that started because of it.
 //!
 //! The format is the JSON of Chrome's trace viewer, with times in microseconds.
-use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 use sim_core::Recording;
 use sim_core::internal::Faults;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::{ContainerEvent, Fact, FactId, FactRecord, HostId, ObjectId, TaskId};
 
 use crate::time::micros;
@@ -25,13 +24,13 @@ const INSTANT_US: u64 = 1_000;
 #[must_use]
 pub fn perfetto_json(recording: &Recording) -> String {
     let names = recording.census.names();
-    let mut trace = Trace { recording, events: Vec::new(), open: BTreeMap::new() };
+    let mut trace = Trace { recording, events: Vec::new(), open: SortedMap::new() };
     trace.name("process_name", TIMELINE, None, "commands and faults");
     for (host, name) in names.hosts() {
         trace.name("process_name", process(host), None, name);
         trace.name("thread_name", process(host), Some(MANAGER), "manager");
     }
-    let mut answers = BTreeMap::new();
+    let mut answers = SortedMap::new();
     for record in &recording.facts {
         if let Fact::Answer { command, took, .. } = &record.fact {
             answers.insert(*command, took.as_nanos() / 1_000);
@@ -67,7 +66,7 @@ struct Trace<'a> {
     recording: &'a Recording,
     events: Vec<Value>,
     /// The open span of each track, and its start time.
-    open: BTreeMap<Track, (&'static str, SimTime)>,
+    open: SortedMap<Track, (&'static str, SimTime)>,
 }
 
 fn process(host: HostId) -> usize {

@@ -1,7 +1,7 @@
 //! Explains the placement of a task: the decisions about it as tables, or as JSON.
-use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
+use sim_core::kernel::SortedSet;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::explanation::{NodeExplanation, PlacementOutcome, WonBy};
 use sim_core::model::{Explanation, Subject, TaskId, TaskState};
@@ -114,7 +114,7 @@ fn without_decision(task: &str, objects: &ObjectIndex) -> String {
     let service = task.split_once('.').map_or(task, |(service, _)| service);
     let is_named_service = |id| objects.service_name(id) == service;
     let tasks = objects.tasks().filter(|(_, entry)| entry.service.is_some_and(is_named_service));
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     let mut names: Vec<String> = tasks.map(|(id, _)| objects.task_name(id)).collect();
     names.retain(|name| seen.insert(name.clone()));
     if names.is_empty() {

@@ -12,7 +12,7 @@ mod series;
 mod standalone;
 
 use sim_core::Recording;
-use sim_core::internal::{Event, Events};
+use sim_core::internal::{Event, Events, SortIndirect};
 use sim_core::kernel::SimTime;
 use sim_core::model::Subject;
 
@@ -77,7 +77,7 @@ pub(crate) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
         standalone::remarks(&events(Topic::Standalone), recording, locale),
     ]
     .concat();
-    remarks.sort_by_key(|remark| remark.at);
+    remarks.sort_indirect_by_key(|remark| remark.at);
     remarks
 }
 

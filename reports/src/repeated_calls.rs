@@ -1,8 +1,7 @@
 //! Finds the failed calls between programs that a report need not tell, because it tells the users' requests that failed with them.
-use std::collections::BTreeSet;
 
 use sim_core::internal::measure::is_from_users;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::{Fact, FactId, Failure, ObjectId, RequestsFailed, TaskId, TrafficId};
 
 use crate::Run;
@@ -33,12 +32,12 @@ impl Place {
 }
 
 /// The facts about calls that failed at the same place and time as a user's request. Calls that no user noticed are not among them.
-pub(crate) fn repeated_calls(run: &Run<'_>) -> BTreeSet<FactId> {
+pub(crate) fn repeated_calls(run: &Run<'_>) -> SortedSet<FactId> {
     let sources = &run.view.setup().traffic;
     if sources.iter().all(is_from_users) {
-        return BTreeSet::new();
+        return SortedSet::new();
     }
-    let (mut of_users, mut calls) = (BTreeSet::new(), Vec::new());
+    let (mut of_users, mut calls) = (SortedSet::new(), Vec::new());
     for record in &run.recording.facts {
         let Fact::RequestsFailed(failed) = &record.fact else { continue };
         if is_from_users(&sources[failed.traffic.index()]) {

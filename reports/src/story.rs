@@ -14,7 +14,7 @@ mod reachability;
 mod replacements;
 
 use sim_core::Recording;
-use sim_core::internal::Events;
+use sim_core::internal::{Events, SortIndirect};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::FactId;
 
@@ -111,7 +111,7 @@ pub(crate) fn events(narrator: &Narrator<'_>) -> Vec<Event> {
     });
     let mut events: Vec<Event> =
         groups(narrator, &Abridgement::default()).iter().map(event).chain(remarks).collect();
-    events.sort_by_key(|event| event.first);
+    events.sort_indirect_by_key(|event| event.first);
     events
 }
 

@@ -2,10 +2,8 @@
 mod metrics;
 mod tables;
 
-use std::collections::BTreeSet;
-
 use sim_core::Recording;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::FactRecord;
 use sim_core::model::setup::{Setup, SwarmPart};
 
@@ -107,7 +105,7 @@ pub fn report_end(run: &Run<'_>, remedies: &[Remedy], caveat: Text, style: Repor
     if is_long {
         text.append(long_run_text(run, style));
     } else {
-        let omitted = if style.details { BTreeSet::new() } else { repeated_calls(run) };
+        let omitted = if style.details { SortedSet::new() } else { repeated_calls(run) };
         if let Some(losses) = abridged_losses_text(run, None, remedies, &omitted, locale) {
             text.section(&say!(locale, "report-losses"));
             text.append(losses);

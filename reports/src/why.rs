@@ -35,7 +35,7 @@ pub(crate) mod waits;
 use std::ops::RangeInclusive;
 
 use sim_core::Recording;
-use sim_core::internal::Faults;
+use sim_core::internal::{Faults, SortIndirect};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
@@ -378,10 +378,10 @@ impl<'a> Answer<'a> {
             facts.extend(unrequested_ends(service, self.recording()));
         }
         facts.extend(link_faults(self.subject, self.run).into_iter().flatten());
-        facts.sort_by_key(|record| record.id);
+        facts.sort_indirect_by_key(|record| record.id);
         text.section(&say!(locale, "why-history"));
         let mut entries = history(&facts, &self.narrator);
-        entries.sort_by_key(|entry| entry.group.first);
+        entries.sort_indirect_by_key(|entry| entry.group.first);
         let hidden = entries.len().saturating_sub(LINES_MAX);
         if hidden > 0 {
             text.line(Tone::Faint, format!("{INDENT}{}", say!(locale, "why-earlier-lines", hidden)));

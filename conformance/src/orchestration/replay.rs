@@ -1,12 +1,11 @@
 //! Replays a case on a bench with all control loops and the model agents.
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use sim_core::bench::{
     ApiError, Bench, CONTROL_LOOPS, LoopSettings, MemberList, Transaction, create_service, remove_node,
     remove_service, rollback_service, update_node, update_service,
 };
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::{
     Cluster, ClusterId, ClusterSpec, Node, NodeId, NodeSpec, NodeStatus, ServiceId, Slot, TaskId, TaskState,
 };
@@ -47,8 +46,8 @@ struct Replay {
     bench: Bench,
     agents: Agents,
     seed: u64,
-    nodes: BTreeMap<String, NodeId>,
-    services: BTreeMap<String, ServiceId>,
+    nodes: SortedMap<String, NodeId>,
+    services: SortedMap<String, ServiceId>,
     api_errors: Vec<String>,
 }
 
@@ -57,7 +56,7 @@ impl Replay {
         let added = given.timeline.iter().filter_map(|event| event.op.new_node());
         // Ids are assigned in order of creation, so those of later nodes are known in advance.
         let names = given.nodes.iter().chain(added).map(|node| node.id.clone());
-        let node_names: BTreeMap<NodeId, String> =
+        let node_names: SortedMap<NodeId, String> =
             names.enumerate().map(|(number, name)| (NodeId(number as u32), name)).collect();
         let nodes = node_names.iter().map(|(id, name)| (name.clone(), *id)).collect();
         let mut replay = Replay {
@@ -65,7 +64,7 @@ impl Replay {
             agents: Agents::new(given.agent.clone(), Journal::new(node_names)),
             seed: settings.seed,
             nodes,
-            services: BTreeMap::new(),
+            services: SortedMap::new(),
             api_errors: Vec::new(),
         };
         replay.set_up(given);

@@ -3,6 +3,7 @@ use std::ops::Range;
 
 use rayon::prelude::*;
 use serde_json::Value;
+use sim_core::internal::SortIndirect;
 
 use super::changes::{self, ChangeRun};
 use super::labels::{self, LabelCase};
@@ -24,7 +25,7 @@ pub(super) fn compare(lines: &[&RecordedLine], seeds: &Range<u64>) -> Result<Rep
             report.classes.entry(name).or_default().add(class);
         }
     }
-    report.sort();
+    report.sort_indirect();
     Ok(report)
 }
 

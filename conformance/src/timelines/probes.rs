@@ -6,6 +6,7 @@
 use std::sync::Arc;
 
 use serde_json::Value;
+use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::{
     ClientWait, DockerCommand, Listing, NodeCommand, ServiceCommand, ServiceCreate,
@@ -51,7 +52,7 @@ pub(super) fn entries(setup: &Setup, recording: &TimelineRecording, lead: SimDur
             });
         }
     }
-    entries.sort_by_key(|entry| entry.at);
+    entries.sort_indirect_by_key(|entry| entry.at);
     entries
 }
 

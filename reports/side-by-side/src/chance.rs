@@ -1,9 +1,9 @@
 //! What chance has decided, and not a rule of either system: where a replica was, who had to pull, how far a rollout got.
-use std::collections::BTreeSet;
 
 use kubernetes::setup::Kind;
 use reports::{on_one_line, phrases};
-use sim_core::kernel::SimTime;
+use sim_core::internal::SetOperations;
+use sim_core::kernel::{SimTime, SortedSet};
 
 use crate::sides::ServiceRun;
 use crate::words::System;
@@ -18,7 +18,7 @@ impl Comparison {
             .metrics
             .iter()
             .filter(|metric| depends_on_placement(metric.measure) && self.is_significant(metric));
-        let services: BTreeSet<&str> = differing.map(|metric| self.service_of(metric)).collect();
+        let services: SortedSet<&str> = differing.map(|metric| self.service_of(metric)).collect();
         let mut sentences = Vec::new();
         sentences.extend(self.spared_sentence(&services));
         sentences.extend(self.unequal_hits_sentence(&services));
@@ -28,7 +28,7 @@ impl Comparison {
     }
 
     /// A sentence about the `services` that had replicas on the affected hosts in only one system.
-    fn spared_sentence(&self, services: &BTreeSet<&str>) -> Option<String> {
+    fn spared_sentence(&self, services: &SortedSet<&str>) -> Option<String> {
         let mut clauses = Vec::new();
         for system in System::BOTH {
             let hit =
@@ -43,7 +43,7 @@ impl Comparison {
     }
 
     /// A sentence about the `services` that neither system was spared for, but that some fault hit in only one of them.
-    fn unequal_hits_sentence(&self, services: &BTreeSet<&str>) -> Option<String> {
+    fn unequal_hits_sentence(&self, services: &SortedSet<&str>) -> Option<String> {
         let mut clauses = Vec::new();
         for system in System::BOTH {
             let has_extra_hit = |name: &str| {
@@ -80,7 +80,7 @@ impl Comparison {
                 .metrics
                 .iter()
                 .filter(|metric| self.is_significant(metric) && self.slowed_by_pull(metric) == Some(system));
-            let services: BTreeSet<&str> = slowed.map(|metric| self.service_of(metric)).collect();
+            let services: SortedSet<&str> = slowed.map(|metric| self.service_of(metric)).collect();
             if let Some(names) = list_if_any(services) {
                 let system = system.name();
                 let sentence =
@@ -144,7 +144,7 @@ impl Comparison {
 
     /// The times at which a fault or a drain hit a replica of `service` under `system`. A host on which its program
     /// fails counts as a hit at time zero. `None` if it never ran, or if its placement is no matter of chance.
-    fn hit_times(&self, service: &str, system: System) -> Option<BTreeSet<SimTime>> {
+    fn hit_times(&self, service: &str, system: System) -> Option<SortedSet<SimTime>> {
         // Nothing chooses the nodes of a global service, and a pod that a budget keeps on its node is not there by chance.
         let store = &self.outcome.store;
         if store.find(service).is_some_and(|id| store[id].spec.kind == Kind::DaemonSet)

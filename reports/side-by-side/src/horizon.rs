@@ -1,12 +1,11 @@
 //! How long both systems run. Most scenarios are written for Swarm, and end before the timers of Kubernetes do.
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kubernetes::Fact;
 use kubernetes::fact::{NodeEvent, PodEvent, Progress, WorkloadEvent};
 use sim_core::Recording;
 use sim_core::internal::RunInput;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::metrics::{ServiceEntry, keys};
 use sim_core::model::{self, Setup, TaskId, UpdateState};
 
@@ -49,7 +48,7 @@ impl End {
 }
 
 /// True if Swarm still lacks replicas, runs a job or updates a service at the end of the recording.
-fn is_swarm_busy(recording: &Recording, run_once: &BTreeSet<String>) -> bool {
+fn is_swarm_busy(recording: &Recording, run_once: &SortedSet<String>) -> bool {
     let census = &recording.census;
     let is_updating = |service: &ServiceEntry| {
         !service.removed
@@ -61,7 +60,7 @@ fn is_swarm_busy(recording: &Recording, run_once: &BTreeSet<String>) -> bool {
 }
 
 /// When Swarm last healed a service for good, changed the status of an update, or completed a task of a job.
-fn last_swarm_reaction(recording: &Recording, run_once: &BTreeSet<String>, limit: SimTime) -> SimTime {
+fn last_swarm_reaction(recording: &Recording, run_once: &SortedSet<String>, limit: SimTime) -> SimTime {
     let is_progress = |fact: &model::Fact| {
         if let model::Fact::Container { task, event: model::ContainerEvent::Exited { code: 0 }, .. } = fact {
             is_job(recording, run_once, *task)
@@ -80,7 +79,7 @@ fn last_swarm_reaction(recording: &Recording, run_once: &BTreeSet<String>, limit
 }
 
 /// True if `task` belongs to a job, or to one of the services that `run_once`.
-fn is_job(recording: &Recording, run_once: &BTreeSet<String>, task: TaskId) -> bool {
+fn is_job(recording: &Recording, run_once: &SortedSet<String>, task: TaskId) -> bool {
     let service = recording.census.task(task).and_then(|task| recording.census.service(task.service?));
     service.is_some_and(|service| service.mode.is_job() || run_once.contains(&service.name))
 }
@@ -107,7 +106,7 @@ pub(crate) fn last_reaction(mut setup: kubernetes::Setup, seed: u64, limit: SimT
     setup.traffic.clear();
     let outcome = kubernetes::run(&setup, seed, limit);
     let mut last = SimTime::ZERO;
-    let mut were_ready = BTreeSet::new();
+    let mut were_ready = SortedSet::new();
     for record in &outcome.facts {
         let is_reaction = match &record.fact {
             Fact::Node(node, NodeEvent::Ready(true)) => {

@@ -1,8 +1,8 @@
 //! The same metrics for both systems, computed by the same code.
-use std::collections::BTreeSet;
 use std::fmt;
 
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 
 use crate::sides::{Interval, ServiceRun, Side, Update};
 use crate::translation::Gaps;
@@ -97,7 +97,7 @@ impl Value {
     pub fn regardless_of_order(&self) -> Value {
         let mut value = self.clone();
         if let Value::PerNode(counts) = &mut value {
-            counts.sort_unstable();
+            counts.sort_indirect();
         }
         value
     }
@@ -174,7 +174,7 @@ impl Metric {
 }
 
 /// The hosts that have run a container of a service in either system.
-pub(crate) fn hosts_of(sides: [&Side; 2], name: &str) -> BTreeSet<usize> {
+pub(crate) fn hosts_of(sides: [&Side; 2], name: &str) -> SortedSet<usize> {
     sides
         .iter()
         .filter_map(|side| side.services.get(name))
@@ -191,7 +191,7 @@ pub(crate) fn of(swarm: &Side, kubernetes: &Side, gaps: &Gaps) -> Vec<Metric> {
         metrics.push(Metric { measure, subject: subject.to_owned(), swarm, kubernetes });
     };
     let never_created = ServiceRun::default();
-    let services: BTreeSet<&String> = swarm.services.keys().chain(kubernetes.services.keys()).collect();
+    let services: SortedSet<&String> = swarm.services.keys().chain(kubernetes.services.keys()).collect();
     for name in services {
         let hosts = hosts_of([swarm, kubernetes], name);
         let swarm_run = swarm.services.get(name).unwrap_or(&never_created);
@@ -279,7 +279,7 @@ impl ServiceRun {
     }
 
     /// The value of `measure` for a run up to `end`. `None` for the measures of requests, which belong to a source.
-    fn measure(&self, measure: Measure, end: SimTime, hosts: &BTreeSet<usize>) -> Option<Value> {
+    fn measure(&self, measure: Measure, end: SimTime, hosts: &SortedSet<usize>) -> Option<Value> {
         let has_never_served = self.serving.0.is_empty() && !self.desired.0.is_empty();
         Some(match measure {
             Measure::TimeToHeal | Measure::Downtime | Measure::ReplicaTimeLost if has_never_served => {

@@ -1,10 +1,9 @@
 //! Gives both systems the same chance to answer. A scenario sends its requests when and where Swarm has replicas.
-use std::collections::BTreeSet;
 
 use kubernetes::NodeId;
 use kubernetes::setup::{Action, Command};
 use kubernetes::traffic::{Origin, Traffic};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 
 use crate::sides::{ServiceRun, Side};
 use crate::translation::Translation;
@@ -31,7 +30,7 @@ impl Translation {
     /// a change. Returns true if it was delayed.
     fn wait_for_both(&mut self, traffic: &mut Traffic, name: &str, runs: [&ServiceRun; 2]) -> bool {
         let [Some(swarm), Some(kubernetes)] = runs.map(ServiceRun::first_fully_serving) else { return false };
-        let mut created = BTreeSet::new();
+        let mut created = SortedSet::new();
         let change = self.setup.steps.iter().find(|(at, action)| {
             let is_creation =
                 matches!(action, Action::Kubectl(Command::Apply(workload)) if created.insert(&workload.name));

@@ -3,10 +3,9 @@ mod kubernetes;
 mod sentences;
 mod swarm;
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use reports::phrases;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 
 pub(crate) use self::sentences::Narrator;
 use crate::words::{HAS, IS, Sentence, Verb, Weight};
@@ -21,8 +20,8 @@ const NODES_NAMED_MAX: usize = 4;
 /// The run of one system, with its services and sources of requests by name.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Side {
-    pub(crate) services: BTreeMap<String, ServiceRun>,
-    pub(crate) sources: BTreeMap<String, SourceRun>,
+    pub(crate) services: SortedMap<String, ServiceRun>,
+    pub(crate) sources: SortedMap<String, SourceRun>,
     /// What the story tells, in order.
     pub(crate) events: Vec<(SimTime, Sentence)>,
     pub(crate) ended: SimTime,
@@ -96,7 +95,7 @@ pub(crate) struct ServiceRun {
     /// True if a container has ended by itself, or for its probe, while an update went on.
     pub(crate) fails_in_update: bool,
     /// The running containers on each host that has had one, by the index of the host.
-    pub(crate) containers: BTreeMap<usize, u64>,
+    pub(crate) containers: SortedMap<usize, u64>,
     /// Its latest update.
     pub(crate) update: Option<Update>,
     /// Every start and end of a container, in order of time.
@@ -141,9 +140,9 @@ pub(crate) struct SourceRun {
     pub(crate) service: String,
     pub(crate) sent: u64,
     /// How many requests were lost, by the second in which they were sent.
-    pub(crate) lost: BTreeMap<u64, u64>,
+    pub(crate) lost: SortedMap<u64, u64>,
     /// How many requests were lost, by second and reason. The reason is empty if other lines of the story give it.
-    pub(crate) reasons: BTreeMap<(u64, &'static str), u64>,
+    pub(crate) reasons: SortedMap<(u64, &'static str), u64>,
     /// When the source stops sending.
     pub(crate) ends: SimTime,
 }
@@ -151,7 +150,7 @@ pub(crate) struct SourceRun {
 impl SourceRun {
     /// The most frequent reason for losses in the seconds `from..to`.
     fn main_reason(&self, from: u64, to: u64) -> &'static str {
-        let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
+        let mut counts: SortedMap<&str, u64> = SortedMap::new();
         for ((_, reason), lost) in self.reasons.range((from, "")..(to, "")) {
             *counts.entry(reason).or_default() += lost;
         }
@@ -213,8 +212,8 @@ impl ServiceRun {
     }
 
     /// The most containers that each host has run at once.
-    pub(crate) fn peak_containers(&self) -> BTreeMap<usize, u64> {
-        let mut counts = BTreeMap::<usize, (u64, u64)>::new();
+    pub(crate) fn peak_containers(&self) -> SortedMap<usize, u64> {
+        let mut counts = SortedMap::<usize, (u64, u64)>::new();
         for change in &self.changes {
             let (count, peak) = counts.entry(change.host).or_default();
             change.apply(count);
@@ -224,8 +223,8 @@ impl ServiceRun {
     }
 
     /// The hosts that run a container just before a time.
-    pub(crate) fn hosts_at(&self, time: SimTime) -> BTreeSet<usize> {
-        let mut counts = BTreeMap::<usize, i64>::new();
+    pub(crate) fn hosts_at(&self, time: SimTime) -> SortedSet<usize> {
+        let mut counts = SortedMap::<usize, i64>::new();
         for change in self.changes.iter().take_while(|change| change.time < time) {
             *counts.entry(change.host).or_default() += change.delta();
         }
@@ -233,10 +232,13 @@ impl ServiceRun {
     }
 
     /// The times of the `disruptions` whose host ran a container of this service. They must come in order of time.
-    pub(crate) fn hit_times(&self, disruptions: impl Iterator<Item = (SimTime, usize)>) -> BTreeSet<SimTime> {
+    pub(crate) fn hit_times(
+        &self,
+        disruptions: impl Iterator<Item = (SimTime, usize)>,
+    ) -> SortedSet<SimTime> {
         let mut changes = self.changes.iter().peekable();
-        let mut counts = BTreeMap::<usize, i64>::new();
-        let mut times = BTreeSet::new();
+        let mut counts = SortedMap::<usize, i64>::new();
+        let mut times = SortedSet::new();
         for (time, host) in disruptions {
             while let Some(change) = changes.next_if(|change| change.time < time) {
                 *counts.entry(change.host).or_default() += change.delta();
@@ -280,7 +282,7 @@ impl ServiceRun {
         host_name: &dyn Fn(usize) -> String,
     ) -> Vec<(SimTime, Sentence)> {
         let mut changes = self.changes.iter().peekable();
-        let mut hosts = BTreeMap::<usize, u64>::new();
+        let mut hosts = SortedMap::<usize, u64>::new();
         let mut events = Vec::new();
         let mut before = 0;
         for (time, serving) in self.serving.0.iter().copied() {
@@ -336,7 +338,7 @@ impl Side {
         for (name, source) in &self.sources {
             self.events.extend(source.loss_events(name, self.ended));
         }
-        self.events.sort_by_key(|(time, _)| *time);
+        self.events.sort_indirect_by_key(|(time, _)| *time);
         self
     }
 }

@@ -1,9 +1,9 @@
 //! Both stories on one clock. Between two inputs, whatever happens in the same way to several things or again and again is one
 //! line.
-use std::collections::{BTreeMap, BTreeSet};
 
 use reports::{Tone, on_one_line, phrases};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 
 use crate::Comparison;
 use crate::sides::Side;
@@ -35,13 +35,13 @@ impl Comparison {
         let is_modelled =
             |service: &str| is_included(service) && !self.translation.gaps.has_reason_for(service);
         lines.extend(lines_of(&self.kubernetes, System::Kubernetes, &input_times, &is_modelled));
-        lines.sort_by_key(|line| line.at);
+        lines.sort_indirect_by_key(|line| line.at);
         lines
     }
 
     /// The main lines about some services, or about all if none is given. The first deployment is left out if nothing went
     /// wrong in it, and commands that follow each other at once are one line.
-    pub(crate) fn brief_story(&self, services: &BTreeSet<&str>, min_weight: Weight) -> Vec<Line> {
+    pub(crate) fn brief_story(&self, services: &SortedSet<&str>, min_weight: Weight) -> Vec<Line> {
         let gaps = &self.translation.gaps;
         let mut lines = self
             .story_of(|name| !gaps.has_reason_for(name) && (services.is_empty() || services.contains(name)));
@@ -82,7 +82,7 @@ fn move_commands_together(lines: &mut [Line]) {
 }
 
 /// One line for a batch of commands. It quotes the first that names one of `services`, or else the very first.
-fn summarize_batch(batch: &[Line], services: &BTreeSet<&str>) -> Line {
+fn summarize_batch(batch: &[Line], services: &SortedSet<&str>) -> Line {
     let names_service = |line: &&Line| line.text.split(' ').any(|word| services.contains(word));
     let mut line = Line { at: batch[0].at, ..batch.iter().find(names_service).unwrap_or(&batch[0]).clone() };
     if batch.len() > 1 {
@@ -99,7 +99,7 @@ fn lines_of(
     is_included: &dyn Fn(&str) -> bool,
 ) -> Vec<Line> {
     let mut groups = Vec::<Vec<&(SimTime, Sentence)>>::new();
-    let mut group_indices = BTreeMap::new();
+    let mut group_indices = SortedMap::new();
     for event @ (at, sentence) in &side.events {
         let service = side.service_of(&sentence.subject);
         let target = side.sources.get(&sentence.subject).map(|source| source.service.as_str());
@@ -131,7 +131,7 @@ fn lines_of(
 fn join(group: &[&(SimTime, Sentence)]) -> String {
     let (first, sentence) = group[0];
     let (last, _) = group[group.len() - 1];
-    let subjects: BTreeSet<&String> = group.iter().map(|(_, sentence)| &sentence.subject).collect();
+    let subjects: SortedSet<&String> = group.iter().map(|(_, sentence)| &sentence.subject).collect();
     let text = match subjects.len() {
         1 if group.iter().all(|(_, other)| other == sentence) => sentence.to_string(),
         1 => Sentence { alone: None, ..sentence.clone() }.to_string(),

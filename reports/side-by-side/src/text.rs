@@ -3,6 +3,7 @@ mod story;
 
 use reports::phrases::wrap;
 use reports::{Table, Text, Tone, on_one_line};
+use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SimTime};
 
 use crate::trials::Trial;
@@ -197,7 +198,7 @@ impl Comparison {
             self.main_metrics()
         };
         // Where replicas run matters least.
-        shown.sort_by_key(|metric| !is_single && metric.measure == Measure::PerNode);
+        shown.sort_indirect_by_key(|metric| !is_single && metric.measure == Measure::PerNode);
         let rows_max = if self.has_details { METRICS_MAX } else { BRIEF_METRICS_MAX };
         let mut table = Table::new().indent(2).gap(GAP).align_right(2..4);
         table.toned_row(["", "", "Swarm", "Kubernetes"].map(|cell| (Tone::Heading, cell.to_owned())).into());

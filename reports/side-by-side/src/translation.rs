@@ -13,15 +13,14 @@ mod ties;
 mod traffic;
 mod workload;
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 use kubernetes::setup::{Action, NodeSpec};
 use reports::{Tone, on_one_line, phrases};
 use sim_core::Recording;
-use sim_core::internal::{Faults, RunInput};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::{Faults, RunInput, SortIndirect};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::{Start, Stimulus};
 use sim_core::model::{Availability, CommandId, Fact, HostId, NodeId, NodeRole, Setup};
 
@@ -49,7 +48,7 @@ pub(crate) struct Translation {
     /// The commands, faults and sources that the story shows, in order.
     pub(crate) inputs: Vec<Line>,
     /// The commands that have become steps.
-    pub(crate) commands: BTreeSet<CommandId>,
+    pub(crate) commands: SortedSet<CommandId>,
     /// What the translation had to assume.
     pub(crate) assumed: Notes,
     /// What the scenario has and the translation lacks.
@@ -57,19 +56,19 @@ pub(crate) struct Translation {
     /// What gets no figures.
     pub(crate) gaps: Gaps,
     /// The services that write to a volume or to a folder of their host.
-    pub(crate) writers: BTreeSet<String>,
+    pub(crate) writers: SortedSet<String>,
     /// The Deployments whose data cannot simply follow a pod to another node.
-    pub(crate) bound_to_node: BTreeSet<String>,
+    pub(crate) bound_to_node: SortedSet<String>,
     /// The services that run once, and have become Jobs.
-    pub(crate) run_once: BTreeSet<String>,
+    pub(crate) run_once: SortedSet<String>,
     /// Each host that fails or is drained: when, and its index under Swarm and under Kubernetes.
     pub(crate) disruptions: Vec<(SimTime, [usize; 2])>,
     /// True if each step has waited until both systems had settled, as for a stack file.
     pub(crate) is_paced: bool,
     /// The hosts on which the program of a service fails, unlike on the others.
-    pub(crate) bad_hosts: BTreeMap<String, BTreeSet<usize>>,
+    pub(crate) bad_hosts: SortedMap<String, SortedSet<usize>>,
     /// The second from which the requests of a source count, if that is after its start.
-    pub(crate) counted_from: BTreeMap<String, u64>,
+    pub(crate) counted_from: SortedMap<String, u64>,
 }
 
 /// Replays the inputs of a recording, and appends their counterparts to `output`.
@@ -86,24 +85,24 @@ struct Translator<'a> {
     /// True if control-plane nodes have their taint.
     has_taints: bool,
     /// The first role and availability of each node that joins during the run.
-    joiners: BTreeMap<NodeId, (NodeRole, Availability)>,
+    joiners: SortedMap<NodeId, (NodeRole, Availability)>,
     /// The hosts that have had more than one node.
-    rejoined: BTreeSet<HostId>,
+    rejoined: SortedSet<HostId>,
     /// The hosts whose engine does not run.
-    down: BTreeSet<HostId>,
+    down: SortedSet<HostId>,
     /// The hosts that have been Down since the start. Their nodes are cordoned until they come up.
-    never_up: BTreeSet<HostId>,
+    never_up: SortedSet<HostId>,
     /// The addresses that hosts have adopted during the run.
-    addresses: BTreeMap<HostId, Ipv4Addr>,
+    addresses: SortedMap<HostId, Ipv4Addr>,
     /// The hosts that have left the swarm.
-    left: BTreeSet<HostId>,
+    left: SortedSet<HostId>,
     /// True once a swarm exists.
     has_swarm: bool,
     /// True if managers are locked after a restart.
     has_autolock: bool,
-    services: BTreeMap<String, Service>,
+    services: SortedMap<String, Service>,
     /// The services with data on the disk of their node.
-    has_local_data: BTreeSet<String>,
+    has_local_data: SortedSet<String>,
     /// Where the steps up to a time have put the pods.
     placement: Option<(SimTime, kubernetes::Store)>,
     output: Translation,
@@ -125,15 +124,15 @@ impl Translation {
             choices,
             has_taints: false,
             joiners: nodes::joiners(recording),
-            rejoined: BTreeSet::new(),
-            down: BTreeSet::new(),
-            never_up: BTreeSet::new(),
-            addresses: BTreeMap::new(),
-            left: BTreeSet::new(),
+            rejoined: SortedSet::new(),
+            down: SortedSet::new(),
+            never_up: SortedSet::new(),
+            addresses: SortedMap::new(),
+            left: SortedSet::new(),
             has_swarm: swarm.start != Start::Empty,
             has_autolock: swarm.settings.cluster.auto_lock,
-            services: BTreeMap::new(),
-            has_local_data: BTreeSet::new(),
+            services: SortedMap::new(),
+            has_local_data: SortedSet::new(),
             placement: None,
             output: Translation::default(),
         };
@@ -145,7 +144,7 @@ impl Translation {
         translator.translate_facts();
         translator.note_remaining_inputs();
         translator.highlight_taints();
-        translator.output.inputs.sort_by_key(|input| input.at);
+        translator.output.inputs.sort_indirect_by_key(|input| input.at);
         translator.output
     }
 }

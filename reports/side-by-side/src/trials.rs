@@ -1,5 +1,4 @@
 //! Settings that would change the outcome under Kubernetes. Each is reported only if a further run confirms it.
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kubernetes::Fact;
@@ -7,7 +6,7 @@ use kubernetes::fact::{ContainerEvent, Deletion, NodeEvent, PodEvent};
 use kubernetes::setup::{Action, Amount, Budget, Command, Kind, Workload};
 use kubernetes::traffic::Loss;
 use reports::phrases;
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedSet};
 
 use crate::horizon;
 use crate::sides::{Narrator, ServiceRun, Side};
@@ -169,7 +168,7 @@ impl Comparison {
             .workloads()
             .filter(|workload| workload.kind != Kind::DaemonSet)
             .map(|workload| workload.name.clone());
-        let writers: BTreeSet<String> =
+        let writers: SortedSet<String> =
             evicted.filter(|name| self.translation.writers.contains(name)).collect();
         if !writers.is_empty() {
             let writers = phrases::list(writers);

@@ -1,14 +1,13 @@
 //! Finds features that affected a run but are missing from the model of Kubernetes, such as volumes.
 //!
 //! The affected services get no figures, because a failure that is not modelled would look like a merit of Kubernetes.
-use std::collections::{BTreeMap, BTreeSet};
 
 use kubernetes::Outcome;
 use kubernetes::fact::{ContainerEvent, Deletion, PodEvent};
 use kubernetes::setup::{Action, Command};
 use sim_core::Recording;
-use sim_core::internal::{Event, Events, RunInput};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::{Event, Events, RunInput, SortIndirect};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::{Origin, SecondWriter};
 use sim_core::model::{
     DataCertainty, DataEvent, Fact, NeedFact, OomScope, ServiceMode, ServiceSpec, TaskId, TaskState,
@@ -80,7 +79,7 @@ impl<'a> GapFinder<'a> {
     fn check_task_data(&self, gaps: &mut Gaps) {
         let mut notes: Vec<_> = self.recording.volumes().notes().iter().collect();
         // A program that fails says more than the moves that follow.
-        notes.sort_by_key(|note| matches!(note.fact.event, DataEvent::Empty { .. }));
+        notes.sort_indirect_by_key(|note| matches!(note.fact.event, DataEvent::Empty { .. }));
         for note in notes {
             let problem = match note.fact.event {
                 DataEvent::Empty { .. } | DataEvent::Older { .. } | DataEvent::Foreign { .. }
@@ -105,7 +104,7 @@ impl<'a> GapFinder<'a> {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts move no pod")]
     fn check_moved_pods(&self, gaps: &mut Gaps) {
         let store = &self.outcome.store;
-        let mut evicted_from = BTreeMap::new();
+        let mut evicted_from = SortedMap::new();
         for record in &self.outcome.facts {
             match record.fact {
                 kubernetes::Fact::Pod(
@@ -148,7 +147,7 @@ impl<'a> GapFinder<'a> {
 
     /// Withholds services whose pods may together need more memory than their node has.
     fn check_node_memory(&self, gaps: &mut Gaps) {
-        let mut usage_by_host = BTreeMap::<usize, Vec<(&str, u64)>>::new();
+        let mut usage_by_host = SortedMap::<usize, Vec<(&str, u64)>>::new();
         for (name, run) in &self.kubernetes.services {
             let bytes = self.specs(name).map(|spec| self.most_memory(spec)).max().unwrap_or(0);
             for (host, count) in run.peak_containers().into_iter().filter(|_| bytes > 0) {
@@ -179,7 +178,7 @@ impl<'a> GapFinder<'a> {
 
     /// Withholds services with a task that Swarm has rejected, unless Kubernetes cannot pull their image either.
     fn check_rejected_tasks(&self, gaps: &mut Gaps) {
-        let mut cannot_start = BTreeSet::new();
+        let mut cannot_start = SortedSet::new();
         for (_, action) in &self.translation.setup.steps {
             let Action::Kubectl(Command::Apply(workload)) = action else { continue };
             let mut programs = workload.template.program_on.values().chain([&workload.template.program]);
@@ -203,7 +202,7 @@ impl<'a> GapFinder<'a> {
 
     /// Withholds services with a task that stayed New for longer than [`ALLOCATION_MAX`].
     fn check_address_waits(&self, gaps: &mut Gaps) {
-        let mut new_since = BTreeMap::new();
+        let mut new_since = SortedMap::new();
         for record in &self.recording.facts {
             if let Fact::TaskCreated { task, .. } = record.fact {
                 new_since.insert(task, record.time);
@@ -228,8 +227,8 @@ impl<'a> GapFinder<'a> {
             let task = self.recording.census.task(id)?;
             Some((task.service?, task.slot, task.node.filter(|_| task.slot.0 == 0)))
         };
-        let mut latest_tasks = BTreeMap::new();
-        let mut vacancies = BTreeMap::new();
+        let mut latest_tasks = SortedMap::new();
+        let mut vacancies = SortedMap::new();
         let mut unreplaced = Vec::new();
         for record in &self.recording.facts {
             if let Fact::TaskCreated { task, .. } = record.fact {
@@ -293,7 +292,7 @@ impl<'a> GapFinder<'a> {
             }
         }
         let services = &self.kubernetes.services;
-        let down: BTreeSet<&String> = services
+        let down: SortedSet<&String> = services
             .iter()
             .filter(|(name, run)| gaps.has_reason_for(name) || run.was_down())
             .map(|(name, _)| name)
@@ -315,7 +314,7 @@ impl<'a> GapFinder<'a> {
     }
 
     /// True if `dns_name`, which the service `client` looks up, may stand for one of `services`.
-    fn may_resolve_to(&self, dns_name: &str, client: &str, services: &BTreeSet<&String>) -> bool {
+    fn may_resolve_to(&self, dns_name: &str, client: &str, services: &SortedSet<&String>) -> bool {
         let short_name = dns_name.trim_start_matches("tasks.");
         let has_name = |service: &String| {
             service.strip_suffix(short_name).is_some_and(|stack| stack.is_empty() || stack.ends_with('_'))

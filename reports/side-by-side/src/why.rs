@@ -1,5 +1,4 @@
 //! Why a pod, a workload or a node of Kubernetes is as it is at the end of a comparison.
-use std::collections::{BTreeMap, BTreeSet};
 
 use kubernetes::fact::{ContainerEvent, Deletion, PodEvent, Progress, SetEvent, WorkloadEvent};
 use kubernetes::setup::Kind;
@@ -8,8 +7,8 @@ use kubernetes::{Fact, FactRecord, NodeId, PodId, WorkloadId};
 use reports::phrases::{self, wrap};
 use reports::{Table, Text, Tone, counted, on_one_line};
 use serde_json::{Value as Json, json};
-use sim_core::kernel::SimTime;
 use sim_core::kernel::trace::FactId;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 
 use crate::Comparison;
 use crate::sides::Narrator;
@@ -111,7 +110,7 @@ impl Comparison {
 
     /// Some facts with their causes, in words.
     fn history(&self, facts: &[&FactRecord]) -> Vec<(SimTime, String)> {
-        let mut all = BTreeSet::new();
+        let mut all = SortedSet::new();
         for fact in facts {
             for record in self.outcome.chain(fact.id) {
                 if !all.insert(record.id) {
@@ -280,14 +279,14 @@ impl Comparison {
     /// A sentence for each group of a workload's pods that are in the same state. Ready pods come last.
     fn pod_states(&self, id: WorkloadId) -> Vec<String> {
         let store = &self.outcome.store;
-        let mut containers: BTreeMap<PodId, Vec<&FactRecord>> =
+        let mut containers: SortedMap<PodId, Vec<&FactRecord>> =
             store.pods_of(id).map(|pod| (pod, Vec::new())).collect();
         for record in &self.outcome.facts {
             if let Fact::Container(pod, _) = record.fact {
                 containers.entry(pod).and_modify(|facts| facts.push(record));
             }
         }
-        let mut groups: BTreeMap<(bool, String), Vec<String>> = BTreeMap::new();
+        let mut groups: SortedMap<(bool, String), Vec<String>> = SortedMap::new();
         for (pod, facts) in &containers {
             let is_ready = store[*pod].is_active() && store[*pod].ready_since.is_some();
             groups.entry((is_ready, self.state(*pod, facts))).or_default().push(store.pod_name(*pod));

@@ -3,7 +3,7 @@ use sim_core::Recording;
 use sim_core::internal::Events;
 use sim_core::internal::has_image_key;
 use sim_core::kernel::SimTime;
-use sim_core::model::setup::{Origin, Traffic, image_name};
+use sim_core::model::setup::{Origin, Traffic};
 use sim_core::model::{Fact, FactRecord, Failure, ObjectId, PortConfig, RequestsFailed, ServiceSpec};
 use sim_core::proxy::Reviewer;
 use sim_core::record::Existence;

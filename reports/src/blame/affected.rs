@@ -1,10 +1,9 @@
 //! Requests that have failed, or were answered late or slowly, as an effect that can be measured in other runs.
-use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use sim_core::internal::Counterfactual;
 use sim_core::internal::measure::LatencyHistogram;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{Failure, FailureCause, ObjectId, RequestsFailed, TrafficId};
 use sim_core::traffic::Counts;
 
@@ -14,7 +13,7 @@ use super::experiment::{Amount, Effect, SHIFT_MAX};
 const LARGE_LOSS_MIN: u64 = 20;
 
 /// Numbers of requests by their source and the second in which they were sent.
-pub(crate) type BySecond = BTreeMap<(TrafficId, u64), u64>;
+pub(crate) type BySecond = SortedMap<(TrafficId, u64), u64>;
 
 /// Which requests count. Failed ones always do, so that no run does better by not answering.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,9 +29,9 @@ pub(crate) enum Measure {
 pub(crate) struct AffectedRequests {
     pub(crate) count: u64,
     pub(crate) measure: Measure,
-    seconds: BTreeSet<(TrafficId, u64)>,
+    seconds: SortedSet<(TrafficId, u64)>,
     /// The ways in which they have failed.
-    causes: BTreeSet<FailureCause>,
+    causes: SortedSet<FailureCause>,
     pub(crate) has_overload_failure: bool,
 }
 
@@ -74,8 +73,8 @@ impl AffectedRequests {
     /// Adds other requests, and keeps the measure.
     pub(crate) fn join(mut self, other: &AffectedRequests) -> Self {
         self.count += other.count;
-        self.seconds.extend(&other.seconds);
-        self.causes.extend(&other.causes);
+        self.seconds.extend(other.seconds.iter().copied());
+        self.causes.extend(other.causes.iter().copied());
         self.has_overload_failure |= other.has_overload_failure;
         self
     }
@@ -92,8 +91,8 @@ impl AffectedRequests {
     }
 
     /// For each source, the seconds from its first to its last affected one.
-    pub(crate) fn spans(&self) -> BTreeMap<TrafficId, Range<u64>> {
-        let mut spans = BTreeMap::new();
+    pub(crate) fn spans(&self) -> SortedMap<TrafficId, Range<u64>> {
+        let mut spans = SortedMap::new();
         for &(source, second) in &self.seconds {
             spans.entry(source).or_insert(second..second).end = second + 1;
         }

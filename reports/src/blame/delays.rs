@@ -2,12 +2,11 @@
 //!
 //! No fact says why an answer was late. So the suspect is what requests failed for at that time, or else the latest command or
 //! fault, and the experiments decide.
-use std::collections::BTreeMap;
 
 use sim_core::Recording;
 use sim_core::internal::measure::{LatencyRise, RequestOutcomes, SeriesOptions, is_from_users};
-use sim_core::internal::{Events, StepLatencies};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::{Events, SortIndirect, StepLatencies};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::{Fact, ObjectId, TrafficId};
 
 use super::affected::{AffectedRequests, Measure, count_slower, second_of};
@@ -51,7 +50,7 @@ fn with_suspects(recording: &Recording) -> Vec<Delay> {
         return Vec::new();
     }
     let suspects = Suspects::of(recording);
-    let mut by_phase = BTreeMap::<_, Delay>::new();
+    let mut by_phase = SortedMap::<_, Delay>::new();
     for ((source, second), outcomes) in late {
         let delay = by_phase.entry((source, suspects.phase(second))).or_insert_with(|| Delay {
             blame: suspects.at(source, second),
@@ -73,7 +72,7 @@ fn with_suspects(recording: &Recording) -> Vec<Delay> {
 
 /// Joins the late requests that have the same blame, and sorts all delays by their start.
 fn merged(mut delays: Vec<Delay>) -> Vec<Delay> {
-    delays.sort_by_key(|delay| (delay.rise.is_some(), delay.blame));
+    delays.sort_indirect_by_key(|delay| (delay.rise.is_some(), delay.blame));
     delays.dedup_by(|next, delay| {
         let is_alike = next.rise.is_none() && next.blame == delay.blame;
         if is_alike {
@@ -91,21 +90,21 @@ struct Suspects {
     /// The first second of each phase, in order.
     phases: Vec<u64>,
     /// The commands and faults, by their seconds.
-    entries: BTreeMap<u64, Blame>,
+    entries: SortedMap<u64, Blame>,
     /// The blame for the first failed requests of each source in each phase.
-    failures: BTreeMap<(TrafficId, usize), Blame>,
+    failures: SortedMap<(TrafficId, usize), Blame>,
 }
 
 impl Suspects {
     fn of(recording: &Recording) -> Self {
         let entries = entries(recording, &[]).into_iter();
-        let entries: BTreeMap<_, _> =
+        let entries: SortedMap<_, _> =
             entries.map(|(id, entry)| (second_of(entry.time), Blame::on(id))).collect();
         let mut phases: Vec<u64> =
             traffic_starts(recording).iter().map(|start| second_of(start.time)).collect();
         phases.extend(entries.keys());
-        phases.sort_unstable();
-        let mut suspects = Suspects { phases, entries, failures: BTreeMap::new() };
+        phases.sort_indirect();
+        let mut suspects = Suspects { phases, entries, failures: SortedMap::new() };
         let blames = Blames::of(recording);
         for record in &recording.facts {
             if let Fact::RequestsFailed(failed) = &record.fact {
@@ -127,8 +126,8 @@ impl Suspects {
 }
 
 /// The late and the overdue requests of users, by their source and the second in which they were sent.
-pub(crate) fn late_requests(recording: &Recording) -> BTreeMap<(TrafficId, u64), RequestOutcomes> {
-    let mut late = BTreeMap::new();
+pub(crate) fn late_requests(recording: &Recording) -> SortedMap<(TrafficId, u64), RequestOutcomes> {
+    let mut late = SortedMap::new();
     if recording.tallies.iter().all(|tally| tally.total().late() + tally.total().under_way() == 0) {
         return late;
     }

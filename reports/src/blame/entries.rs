@@ -1,10 +1,9 @@
 //! The commands and faults that an experiment can leave out. The others set the cluster up.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
 use sim_core::internal::measure::is_from_users;
-use sim_core::internal::{Events, Faults};
-use sim_core::kernel::SimTime;
+use sim_core::internal::{Events, Faults, SortIndirect};
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::command::{NodeChange, NodeCommand, ServiceCommand, StackCommand, SwarmCommand};
 use sim_core::model::{
     Availability, CommandId, DockerCommand, Fact, FactId, FactRecord, ObjectId, Subject, TaskState, TrafficId,
@@ -25,7 +24,7 @@ pub(super) struct Entry {
 }
 
 /// The entries of a run, each under the id of its first fact.
-pub(super) type Entries = BTreeMap<FactId, Entry>;
+pub(super) type Entries = SortedMap<FactId, Entry>;
 
 /// The start of a source of users' requests.
 #[derive(Clone, Copy)]
@@ -36,7 +35,7 @@ pub(super) struct TrafficStart {
 }
 
 /// The objects that each command has created.
-type Creations = BTreeMap<FactId, BTreeSet<Subject>>;
+type Creations = SortedMap<FactId, SortedSet<Subject>>;
 
 /// The entries that an experiment can leave out: faults, commands that change existing objects or are blamed, and
 /// commands that add unrelated services ("neighbours") to a cluster that is in use.
@@ -83,13 +82,13 @@ pub(super) fn traffic_starts(recording: &Recording) -> Vec<TrafficStart> {
             starts.push(TrafficStart { fact: record.id, time: record.time, source: traffic });
         }
     }
-    starts.sort_by_key(|start| (start.time, recording.tallies[start.source.index()].total().sent));
+    starts.sort_indirect_by_key(|start| (start.time, recording.tallies[start.source.index()].total().sent));
     starts
 }
 
 /// The commands that change objects which they have not created, and what each command has created.
-fn changes_and_creations(recording: &Recording) -> (BTreeSet<FactId>, Creations) {
-    let mut changes = BTreeSet::new();
+fn changes_and_creations(recording: &Recording) -> (SortedSet<FactId>, Creations) {
+    let mut changes = SortedSet::new();
     let mut creations = Creations::new();
     for record in &recording.facts {
         if may_change_without_fact(record, recording) {
@@ -150,7 +149,11 @@ fn first_use(entries: &Entries, blames: &[Blame], recording: &Recording) -> Opti
 }
 
 /// True if the `created` objects include services, and none of these is `requested` by traffic.
-fn are_neighbours(created: &BTreeSet<Subject>, requested: &BTreeSet<String>, recording: &Recording) -> bool {
+fn are_neighbours(
+    created: &SortedSet<Subject>,
+    requested: &SortedSet<String>,
+    recording: &Recording,
+) -> bool {
     let mut services = Vec::new();
     for subject in created {
         if let Subject::Service(service) = subject {
@@ -187,7 +190,7 @@ pub(super) fn node_change<'a>(record: &FactRecord, recording: &'a Recording) -> 
 }
 
 /// The names of the services that requests are meant for. Without these, requests would fail anyway.
-fn requested_services(recording: &Recording) -> BTreeSet<String> {
+fn requested_services(recording: &Recording) -> SortedSet<String> {
     let behind_proxy = |record: &FactRecord| {
         let Fact::RequestsFailed(failed) = &record.fact else { return None };
         Some(recording.census.service_name(target(record, failed, recording)?))

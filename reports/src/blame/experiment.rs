@@ -5,11 +5,10 @@ mod comparison;
 mod load;
 
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::internal::{Counterfactual, Faults, Omitted};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::{Counterfactual, Faults, Omitted, SortIndirect};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{Fact, FactId, FactRecord, Failure, TrafficId};
 use sim_core::record::Existence;
 
@@ -200,7 +199,7 @@ fn wanted_for_requests(recording: &Recording) -> Wanted {
     let Some(experiments) = blames.experiments(recording) else { return Vec::new() };
     experiments.correct(&mut blames);
     // Reports ask about the requests of one source, and about those of all.
-    let mut headings = BTreeMap::<(Blame, Option<TrafficId>), AffectedRequests>::new();
+    let mut headings = SortedMap::<(Blame, Option<TrafficId>), AffectedRequests>::new();
     for (Row { blame, source, .. }, (sent, _)) in experiments.rows(&blames) {
         for key in [(blame, None), (blame, Some(source))] {
             let joined = headings.remove(&key).unwrap_or_default().join(&sent);
@@ -259,11 +258,11 @@ impl<'a> Experiments<'a> {
     /// Moves the blame for each row of requests whose entry makes no difference.
     pub(super) fn correct(&self, blames: &mut Blames) {
         let mut rows: Vec<_> = self.rows(blames).into_iter().collect();
-        rows.sort_by_key(|(_, (sent, _))| std::cmp::Reverse(sent.count));
+        rows.sort_indirect_by_key(|(_, (sent, _))| std::cmp::Reverse(sent.count));
         // The blamed entries are tried before any other.
         self.request_runs_without(rows.iter().filter_map(|(row, _)| row.blame.entry));
-        let mut entries_with_large_loss = BTreeSet::new();
-        let mut overloaded_calls = BTreeMap::new();
+        let mut entries_with_large_loss = SortedSet::new();
+        let mut overloaded_calls = SortedMap::new();
         for (row, (sent, facts)) in &rows {
             let Row { blame: old, failure, .. } = *row;
             let is_large = sent.count >= REQUESTS_MIN;
@@ -355,8 +354,8 @@ impl<'a> Experiments<'a> {
     }
 
     /// Groups the failed requests, and lists the facts of each group.
-    fn rows(&self, blames: &Blames) -> BTreeMap<Row, (AffectedRequests, Vec<FactId>)> {
-        let mut rows = BTreeMap::<Row, (AffectedRequests, Vec<FactId>)>::new();
+    fn rows(&self, blames: &Blames) -> SortedMap<Row, (AffectedRequests, Vec<FactId>)> {
+        let mut rows = SortedMap::<Row, (AffectedRequests, Vec<FactId>)>::new();
         for (id, Blamed { blame, .. }) in &blames.by_fact {
             if let Some(Fact::RequestsFailed(failed)) = self.recording.fact(*id).map(|record| &record.fact) {
                 let sources_begun = is_overload_failure(failed.failure)
@@ -448,7 +447,7 @@ impl<'a> Experiments<'a> {
     fn run(&self, without: &[FactId]) -> Option<&Counterfactual> {
         let entries = without.iter().filter_map(|entry| self.entries.get(entry));
         let mut facts: Vec<FactId> = entries.flat_map(|entry| entry.facts.iter().copied()).collect();
-        facts.sort_unstable();
+        facts.sort_indirect();
         if facts.is_empty() {
             return Some(&self.baseline);
         }

@@ -1,10 +1,9 @@
 //! Outages and lost data of services, and the blame for them. They need no traffic to show.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
 use sim_core::internal::measure::ServiceImpact;
-use sim_core::internal::{Conditions, Counterfactual, Events, Faults, Omitted};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::{Conditions, Counterfactual, Events, Faults, Omitted, SortIndirect};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{DataEvent, DataState, Fact, ServiceId};
 
 use super::Blame;
@@ -74,7 +73,7 @@ impl Harm {
             return false;
         }
         spans.extend(more);
-        spans.sort_unstable();
+        spans.sort_indirect();
         spans.dedup_by(|next, span| {
             let goes_on = span[1] == next[0];
             if goes_on {
@@ -122,7 +121,7 @@ pub(super) fn by_rules(recording: &Recording, selection: Selection) -> Vec<Harm>
 }
 
 /// The tasks of each service that has had any, oldest first.
-type LivesByService<'t, 'a> = BTreeMap<ServiceId, Vec<&'t TaskLife<'a>>>;
+type LivesByService<'t, 'a> = SortedMap<ServiceId, Vec<&'t TaskLife<'a>>>;
 
 /// The failed start of a service, blamed on what keeps its replicas from serving, or else on what has asked for them.
 fn failed_start_harm(
@@ -144,12 +143,12 @@ fn failed_start_harm(
 /// The outages of a service as one harm for each blame, the earliest first.
 fn outage_harms(service: &ServiceImpact, lives: &LivesByService<'_, '_>, tasks: &Tasks<'_>) -> Vec<Harm> {
     // What can prolong an outage: a task that ends by a flaw of its release, or that a fault keeps from getting a node.
-    let mut setbacks = BTreeSet::new();
+    let mut setbacks = SortedSet::new();
     for life in service.ids.iter().filter_map(|id| lives.get(id)).flatten() {
         let bad_release = life.retired.filter(|(_, blame)| blame.flaw.is_some() && blame.entry.is_some());
         setbacks.extend(bad_release.or(life.scheduling_blocked_by));
     }
-    let mut by_blame = BTreeMap::<Blame, Vec<[SimTime; 2]>>::new();
+    let mut by_blame = SortedMap::<Blame, Vec<[SimTime; 2]>>::new();
     for outage in &service.outages {
         let had_tasks =
             |id: &&ServiceId| lives.get(*id).is_some_and(|lives| lives[0].created.0 <= outage.start);
@@ -159,7 +158,7 @@ fn outage_harms(service: &ServiceImpact, lives: &LivesByService<'_, '_>, tasks: 
         }
     }
     let mut by_start: Vec<_> = by_blame.into_iter().collect();
-    by_start.sort_by_key(|(_, spans)| spans[0]);
+    by_start.sort_indirect_by_key(|(_, spans)| spans[0]);
     let harm = |(blame, spans)| Harm { service: service.name.clone(), blame, kind: HarmKind::Outages(spans) };
     by_start.into_iter().map(harm).collect()
 }
@@ -191,7 +190,7 @@ fn later_data_harm(trouble: &DataTrouble<'_>, tasks: &Tasks<'_>) -> Option<Harm>
 fn phases(
     service: ServiceId,
     [start, end]: [SimTime; 2],
-    setbacks: &BTreeSet<(SimTime, Blame)>,
+    setbacks: &SortedSet<(SimTime, Blame)>,
     tasks: &Tasks<'_>,
 ) -> Vec<(Blame, [SimTime; 2])> {
     let blame_at = |time| tasks.blame_for_outage(service, None, time, 0);
@@ -204,7 +203,7 @@ fn phases(
         .map(|fault| (fault.time, Blame::on(fault.id)))
         .chain(setbacks.range((start, Blame::default())..(end, Blame::default())).copied());
     for (time, next) in
-        turning_points.filter(|(time, _)| start < *time && *time + SHIFT_MAX < end).collect::<BTreeSet<_>>()
+        turning_points.filter(|(time, _)| start < *time && *time + SHIFT_MAX < end).collect::<SortedSet<_>>()
     {
         if let Some((last, span)) = phases.last_mut()
             && span[0] < time
@@ -241,7 +240,7 @@ fn blame_for_data(trouble: &DataTrouble<'_>, tasks: &Tasks<'_>) -> Option<Blame>
 /// Measures the harm in `run`, which lacks some parts of the recorded run.
 #[must_use]
 pub fn counterfactual(without: Vec<Omitted>, run: &Recording) -> Counterfactual {
-    let mut by_name = BTreeMap::<String, Vec<_>>::new();
+    let mut by_name = SortedMap::<String, Vec<_>>::new();
     for service in run.impact().iter().filter(|service| !service.unavailable_time().is_zero()) {
         let outages = service.outages.iter().map(|outage| [outage.start, outage.end]);
         by_name.insert(service.name.clone(), outages.chain(failed_start(service, run)).collect());

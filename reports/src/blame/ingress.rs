@@ -1,10 +1,9 @@
 //! Nodes without an address on an ingress network that was created anew (spec networking 3.6).
 //!
 //! No fact records the address. A node gets it with its next event, so it certainly has none until then.
-use std::collections::BTreeMap;
 
 use sim_core::Recording;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::{
     Fact, FactId, FactRecord, Failure, HostId, NetworkId, PublishMode, RequestsFailed, Subject,
 };
@@ -20,7 +19,7 @@ struct Replacement {
     /// When all nodes may have got their address, or the network was removed.
     over: Option<SimTime>,
     /// When each host may have got its address.
-    first_events: BTreeMap<HostId, SimTime>,
+    first_events: SortedMap<HostId, SimTime>,
 }
 
 /// All replacements of the ingress network in a run.
@@ -63,7 +62,7 @@ impl<'a> NewIngress<'a> {
                     origin,
                     since: record.time,
                     over: None,
-                    first_events: BTreeMap::new(),
+                    first_events: SortedMap::new(),
                 });
             }
         }

@@ -1,9 +1,8 @@
 //! The blame for failed requests.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::internal::{Conditions, FaultKind, Faults};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::{Conditions, FaultKind, Faults, SortIndirect};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::Origin;
 use sim_core::model::{
     Fact, FactId, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyProblem, PublishMode,
@@ -39,13 +38,13 @@ struct RequestBlamer<'a, 't> {
     changes: Vec<&'a FactRecord>,
     ingress: NewIngress<'a>,
     /// The failures of each source that it has waited for, in the order of sending.
-    waits: BTreeMap<TrafficId, Vec<Loss<'a>>>,
+    waits: SortedMap<TrafficId, Vec<Loss<'a>>>,
     /// For each host, the faults of links that have kept it from learning of any backend.
-    gossip_faults: BTreeMap<HostId, BTreeSet<FactId>>,
+    gossip_faults: SortedMap<HostId, SortedSet<FactId>>,
     /// For each source and lasting failure: the blame, and when the last request was sent.
-    streaks: BTreeMap<(TrafficId, Failure), (Blame, SimTime)>,
+    streaks: SortedMap<(TrafficId, Failure), (Blame, SimTime)>,
     /// The command that has left too few tasks: by source, number of running tasks, and number of changes of services so far.
-    shortages: BTreeMap<(TrafficId, usize, usize), Blame>,
+    shortages: SortedMap<(TrafficId, usize, usize), Blame>,
 }
 
 /// The blame for each fact about failed requests.
@@ -64,16 +63,16 @@ pub(super) fn blames<'a>(tasks: &Tasks<'a>) -> Vec<(&'a FactRecord, Blame)> {
         changes,
         updates: updates(recording),
         ingress: NewIngress::of(recording),
-        waits: BTreeMap::new(),
-        gossip_faults: BTreeMap::new(),
-        streaks: BTreeMap::new(),
-        shortages: BTreeMap::new(),
+        waits: SortedMap::new(),
+        gossip_faults: SortedMap::new(),
+        streaks: SortedMap::new(),
+        shortages: SortedMap::new(),
     };
     for loss in losses.clone().filter(has_waited) {
         requests.waits.entry(loss.1.traffic).or_default().push(loss);
     }
     for waits in requests.waits.values_mut() {
-        waits.sort_by_key(|(_, failed)| failed.first_sent);
+        waits.sort_indirect_by_key(|(_, failed)| failed.first_sent);
     }
     losses.map(|loss| (loss.0, requests.assign_blame(loss))).collect()
 }

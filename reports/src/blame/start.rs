@@ -1,11 +1,10 @@
 //! Why a new service does not serve yet, if only the command that has created it is blamed.
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 use sim_core::Recording;
 use sim_core::internal::Events;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::{TaskId, TaskState};
 
 use super::Blame;
@@ -26,7 +25,7 @@ pub(crate) enum StartObstacle {
 /// The tasks of each service by its name, oldest first. They are read on first use.
 pub(crate) struct Starts<'a> {
     recording: &'a Recording,
-    by_service: OnceCell<BTreeMap<String, Vec<(TaskId, TaskLife<'a>)>>>,
+    by_service: OnceCell<SortedMap<String, Vec<(TaskId, TaskLife<'a>)>>>,
 }
 
 impl<'a> Starts<'a> {
@@ -61,8 +60,8 @@ impl<'a> Starts<'a> {
         first.filter(|_| obstacles.all(|other| other == first))
     }
 
-    fn read(&self) -> BTreeMap<String, Vec<(TaskId, TaskLife<'a>)>> {
-        let mut by_service = BTreeMap::<_, Vec<_>>::new();
+    fn read(&self) -> SortedMap<String, Vec<(TaskId, TaskLife<'a>)>> {
+        let mut by_service = SortedMap::<_, Vec<_>>::new();
         let Some(setup) = self.recording.setup() else { return by_service };
         for (task, life) in Tasks::of(self.recording, setup).lives {
             by_service

@@ -1,9 +1,8 @@
 //! Passes the blame along the chains of causes, and notes for each task when it served and what ended that.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
 use sim_core::internal::{Conditions, Event, Events, FaultKind, Faults, Replica, replica};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::image::ImageReference;
 use sim_core::model::{
     Absence, Availability, ContainerEvent, DataEvent, Fact, FactId, FactRecord, HostId, MissingNeed,
@@ -25,20 +24,20 @@ const UPDATE_STEPS_MAX: usize = 24;
 pub(super) struct Tasks<'a> {
     pub(super) recording: &'a Recording,
     pub(super) setup: &'a Setup,
-    pub(super) lives: BTreeMap<TaskId, TaskLife<'a>>,
+    pub(super) lives: SortedMap<TaskId, TaskLife<'a>>,
     /// The tasks of each replica, oldest first.
-    pub(super) replicas: BTreeMap<Replica, Vec<TaskId>>,
+    pub(super) replicas: SortedMap<Replica, Vec<TaskId>>,
     /// The rejections for lack of an image.
     pub(super) failed_pulls: Vec<(&'a FactRecord, Blame)>,
     /// The blame for each kept fact, in their order.
     blames: Vec<Blame>,
-    versions: BTreeMap<ServiceId, Vec<Version<'a>>>,
+    versions: SortedMap<ServiceId, Vec<Version<'a>>>,
     /// The images that hosts have used.
-    images: BTreeSet<(HostId, &'a str)>,
+    images: SortedSet<(HostId, &'a str)>,
     /// The last change that took each node out of service.
-    drains: BTreeMap<NodeId, Blame>,
+    drains: SortedMap<NodeId, Blame>,
     /// For each change in `drains`, the change of labels that takes effect when the node is active again.
-    relabels: BTreeMap<Blame, Blame>,
+    relabels: SortedMap<Blame, Blame>,
     /// The time of the last `node update`.
     node_updated: SimTime,
 }
@@ -52,14 +51,14 @@ impl<'a> Tasks<'a> {
         let mut tasks = Tasks {
             recording,
             setup,
-            lives: BTreeMap::new(),
-            replicas: BTreeMap::new(),
+            lives: SortedMap::new(),
+            replicas: SortedMap::new(),
             failed_pulls: Vec::new(),
             blames: Vec::new(),
-            versions: BTreeMap::new(),
-            images: BTreeSet::new(),
-            drains: BTreeMap::new(),
-            relabels: BTreeMap::new(),
+            versions: SortedMap::new(),
+            images: SortedSet::new(),
+            drains: SortedMap::new(),
+            relabels: SortedMap::new(),
             node_updated: SimTime::ZERO,
         };
         for task in initial_tasks(recording) {

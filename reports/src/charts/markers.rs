@@ -1,5 +1,6 @@
 //! Events that explain a chart: faults, leader changes and drained nodes.
 use sim_core::Recording;
+use sim_core::internal::SortIndirect;
 use sim_core::kernel::SimTime;
 use sim_core::model::Fact;
 
@@ -67,7 +68,7 @@ pub(super) fn markers(recording: &Recording) -> Vec<Marker> {
             markers.push(Marker { time: record.time, kind: MarkerKind::Leader, text });
         }
     }
-    markers.sort_by_key(|marker| marker.time);
+    markers.sort_indirect_by_key(|marker| marker.time);
     markers
 }
 

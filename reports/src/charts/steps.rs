@@ -2,6 +2,7 @@
 use std::ops::Range;
 
 use sim_core::Recording;
+use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SimTime};
 
 /// Divides a run into at most `max` periods. Each has whole steps of its time series, or whole seconds if it has none.
@@ -58,7 +59,7 @@ fn thin(history: &[(SimTime, u64)], end: SimTime, columns: u64) -> Vec<(SimTime,
         let lowest = (0..column.len()).min_by_key(by_value).expect("a column has changes");
         let highest = (0..column.len()).max_by_key(by_value).expect("a column has changes");
         let mut indices = vec![0, lowest, highest, column.len() - 1];
-        indices.sort_unstable();
+        indices.sort_indirect();
         indices.dedup();
         kept.extend(indices.into_iter().map(|index| column[index]));
     }

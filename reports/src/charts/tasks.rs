@@ -1,11 +1,11 @@
 //! The tasks of each service over time: desired, alive and listed as running, with the events that explain them. One panel
 //! per service. A task on a dead node is listed as running until the node is Down, so the two lines differ.
-use std::collections::BTreeMap;
 
 use plotters::prelude::*;
 use sim_core::Recording;
+use sim_core::internal::SortIndirect;
 use sim_core::internal::measure::{ReplicaCounts, ServiceHistory};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 
 use super::ChartKind;
 use super::canvas::{HARM, INK, LINE, RUN, RUN_PALE, SOFT, Swatch};
@@ -125,7 +125,7 @@ struct Outage {
 fn outages(service: &Service, end: SimTime) -> Vec<Outage> {
     let mut changes: Vec<SimTime> =
         service.serving.iter().chain(&service.lost).map(|(time, _)| *time).collect();
-    changes.sort_unstable();
+    changes.sort_indirect();
     changes.dedup();
     changes.push(end);
     let column = (end.as_nanos() / COLUMNS).max(1);
@@ -134,7 +134,7 @@ fn outages(service: &Service, end: SimTime) -> Vec<Outage> {
     let band = column * BAND_COLUMNS;
     let row = service.desired.iter().map(|(_, count)| count / BAND_ROWS).max().unwrap_or(0).max(1);
     // The time for which the replica at each height was lost, by band.
-    let mut brief = BTreeMap::<(u64, u64), u64>::new();
+    let mut brief = SortedMap::<(u64, u64), u64>::new();
     for pair in changes.windows(2) {
         let (from, to) = (pair[0], pair[1]);
         let serving = value_at(&service.serving, from);

@@ -1,8 +1,7 @@
 //! An incident as a sentence, and as JSON.
-use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedMap};
 
 use super::{Incident, Part, Proof};
 use crate::blame::{Measure, StartObstacle};
@@ -108,7 +107,7 @@ impl Incident {
     /// The incident as JSON. It must have been made in English.
     pub(crate) fn json(&self) -> Value {
         let cost = &self.cost;
-        let nanoseconds = |times: &BTreeMap<String, SimDuration>| -> Value {
+        let nanoseconds = |times: &SortedMap<String, SimDuration>| -> Value {
             times.iter().map(|(service, time)| (service.clone(), time.as_nanos())).collect()
         };
         let proof = match self.proof {
@@ -120,7 +119,7 @@ impl Incident {
             "summary": self.sentence(Locale::ENGLISH),
             "began_ns": self.period.start.as_nanos(),
             "ended_ns": self.period.end.as_nanos(),
-            "services": self.services,
+            "services": Vec::from_iter(&self.services),
             "failed": cost.requests.failed,
             "late": cost.requests.late,
             "overdue": cost.requests.overdue,

@@ -1,12 +1,11 @@
 //! One incident of a run in full: its cost and cause, the faults that came before, and its part of the story.
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use serde_json::{Value, json};
 use sim_core::Recording;
 use sim_core::internal::measure::ServiceImpact;
 use sim_core::internal::{Conditions, Omitted};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 
 use crate::fault_groups::FaultIndex;
 use crate::incidents::{Incident, incidents};
@@ -141,7 +140,7 @@ impl<'a> IncidentReport<'a> {
         let index = FaultIndex::of(recording, locale);
         let faults = self.run.view.setup().hosts.ids().flat_map(|host| conditions.around(host));
         let groups = faults.filter(|fault| fault.time < time).map(|fault| index.group(fault.id));
-        let distinct: BTreeSet<_> = groups.map(|group| (group.time, &group.noun)).collect();
+        let distinct: SortedSet<_> = groups.map(|group| (group.time, &group.noun)).collect();
         distinct
             .into_iter()
             .map(|(time, fault)| say!(locale, "loss-fault", fault, at = locale.time(time)))

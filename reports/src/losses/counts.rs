@@ -1,10 +1,9 @@
 //! The harm in a run, in a form that can be compared with a run that tries a remedy.
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
 use sim_core::internal::{AppliedFault, FaultKind, Faults, StepLatencies};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::Names;
 use sim_core::model::setup::{Load, Origin};
 use sim_core::model::{ContainerEvent, Fact, ObjectId, TaskState, TrafficId};
@@ -34,19 +33,19 @@ pub struct LossCounts {
     /// The slow answers of each slow period.
     slow: Vec<AffectedRequests>,
     /// How long each service was unavailable.
-    unavailable: BTreeMap<String, SimDuration>,
+    unavailable: SortedMap<String, SimDuration>,
     /// For each service with tasks that have no node at the end, its running and its desired replicas.
-    incomplete: BTreeMap<String, (u64, u64)>,
+    incomplete: SortedMap<String, (u64, u64)>,
     /// The retries that the clients of all sources may make for a request, added up.
     pub(super) retries: u64,
     /// The part of `counts` that is blamed on each command or fault, by the time of that entry.
-    blamed: BTreeMap<SimTime, BySecond>,
+    blamed: SortedMap<SimTime, BySecond>,
     /// The number of faults that close a port.
     closed_ports: usize,
     /// The number of sources whose load balancer checks the nodes.
     pub(super) health_checked_sources: usize,
     /// The times of faults of hosts, each with the services that had a container there.
-    struck: BTreeSet<(SimTime, String)>,
+    struck: SortedSet<(SimTime, String)>,
     /// Runs of the same change with the polls of proxies at other times.
     others: Vec<LossCounts>,
 }
@@ -68,11 +67,11 @@ fn sent_in_closed_loop(run: &Run<'_>) -> BySecond {
 
 /// The services that faults have hit, each with the time: a host with one of its containers failed, or a task was
 /// killed.
-fn struck_services(recording: &Recording) -> BTreeSet<(SimTime, String)> {
+fn struck_services(recording: &Recording) -> SortedSet<(SimTime, String)> {
     let objects = &recording.census;
-    let mut containers = BTreeMap::new();
-    let mut struck = BTreeSet::new();
-    let mut stopping = BTreeSet::new();
+    let mut containers = SortedMap::new();
+    let mut struck = SortedSet::new();
+    let mut stopping = SortedSet::new();
     let mut killed_at = None;
     for record in &recording.facts {
         if let Fact::TaskDesired { task, to: TaskState::Shutdown | TaskState::Remove, .. } = record.fact {
@@ -171,7 +170,7 @@ impl LossCounts {
         let closed_ports =
             run.recording.census.faults().all().iter().filter(|fault| closes_port(fault)).count();
         let blames = Blames::of(run.recording);
-        let mut blamed = BTreeMap::<_, BTreeMap<_, u64>>::new();
+        let mut blamed = SortedMap::<_, SortedMap<_, u64>>::new();
         for record in &run.recording.facts {
             if let Fact::RequestsFailed(failed) = &record.fact
                 && let Some(entry) = blames.of_requests(record.id).entry.and_then(|id| run.recording.fact(id))
@@ -237,7 +236,7 @@ impl LossCounts {
     fn with_neighbours_of(&self, usual: &LossCounts, sent: &AffectedRequests) -> LossCounts {
         let mut copy = self.clone();
         let neighbours = usual.blamed.iter().filter(|(_, lost)| !lost.keys().any(|second| sent.has(second)));
-        for second in neighbours.filter_map(|(entry, _)| self.blamed.get(entry)).flat_map(BTreeMap::keys) {
+        for second in neighbours.filter_map(|(entry, _)| self.blamed.get(entry)).flat_map(SortedMap::keys) {
             copy.counts.insert(*second, usual.counts.get(second).copied().unwrap_or(0));
             copy.not_in_time.insert(*second, usual.not_in_time.get(second).copied().unwrap_or(0));
         }
@@ -311,8 +310,8 @@ impl LossCounts {
         }
     }
 
-    fn failed_by_source(&self) -> BTreeMap<TrafficId, u64> {
-        let mut failed = BTreeMap::new();
+    fn failed_by_source(&self) -> SortedMap<TrafficId, u64> {
+        let mut failed = SortedMap::new();
         for ((source, _), count) in &self.counts {
             *failed.entry(*source).or_default() += count;
         }

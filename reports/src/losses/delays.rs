@@ -1,6 +1,6 @@
 //! The section on late answers and slow periods: their causes, and what prevents them.
-use sim_core::internal::Counterfactual;
 use sim_core::internal::measure::LatencyRise;
+use sim_core::internal::{Counterfactual, SortIndirect};
 use sim_core::model::TrafficId;
 
 use super::remedy::SHOWN_MAX;
@@ -31,7 +31,7 @@ pub(crate) fn append_delays(
     let losses = Losses::collect(run, locale);
     let mut listed: Vec<&Delay> =
         delays.iter().filter(|delay| !is_side_effect(delay, &delays, &losses)).collect();
-    listed.sort_by_key(|delay| std::cmp::Reverse(delay.requests.count));
+    listed.sort_indirect_by_key(|delay| std::cmp::Reverse(delay.requests.count));
     if !listed.is_empty() {
         text.section(&say!(locale, "report-delays"));
     }

@@ -1,8 +1,7 @@
 //! What becomes of the requests of a subject at the end of a run.
-use std::collections::BTreeSet;
 
-use sim_core::internal::{Event, Events, Faults};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::{Event, Events, Faults, SortIndirect};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::{
     Fact, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyFact, PublishMode, RequestsFailed,
     ServiceId, ServiceSpec, Subject, TrafficId,
@@ -42,12 +41,12 @@ pub(crate) fn ongoing_losses(
         }
     }
     // The requests of users come first, and among them the latest and largest losses.
-    ongoing.sort_by_key(|(key, loss)| {
+    ongoing.sort_indirect_by_key(|(key, loss)| {
         let last_second = loss.last_sent.since(SimTime::ZERO).as_secs();
         (is_call(key.traffic, run), std::cmp::Reverse((last_second, loss.sent.count)))
     });
     let only_calls = ongoing.first().is_some_and(|(key, _)| is_call(key.traffic, run));
-    let mut listed = BTreeSet::new();
+    let mut listed = SortedSet::new();
     ongoing.retain(|(key, _)| {
         is_call(key.traffic, run) == only_calls && listed.insert((key.traffic, key.reason))
     });
@@ -70,7 +69,7 @@ struct Scope<'a> {
     /// The last spec of `service`.
     spec: Option<&'a ServiceSpec>,
     /// The sources whose requests are meant for `service`.
-    sources: BTreeSet<TrafficId>,
+    sources: SortedSet<TrafficId>,
 }
 
 impl<'a> Scope<'a> {
@@ -168,8 +167,8 @@ fn at_latest_places(loss: &LostRequests, run: &Run<'_>) -> LostRequests {
     let facts = run.recording.place(loss.last).map_or(&[][..], |place| &run.recording.facts[..=place]);
     let latest_facts =
         facts.iter().rev().take_while(|record| facts[facts.len() - 1].time <= record.time + ONGOING);
-    let mut tasks = BTreeSet::new();
-    let mut entries = BTreeSet::new();
+    let mut tasks = SortedSet::new();
+    let mut entries = SortedSet::new();
     let mut last_kind = None;
     for record in latest_facts {
         let Fact::RequestsFailed(failed) = &record.fact else { continue };

@@ -1,9 +1,9 @@
 //! What would have prevented lost and late requests, measured in further runs of the scenario.
-use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::internal::{AppliedFault, Faults};
+use sim_core::internal::{AppliedFault, Faults, SortIndirect};
+use sim_core::kernel::SortedSet;
 use sim_core::model::{Failure, FailureCause, ObjectId, PublishMode, TrafficId};
 
 use super::counts::{LossCounts, Saving, closes_port};
@@ -146,7 +146,7 @@ impl Losses<'_> {
     }
 
     /// The sources whose own requests have failed for a reason.
-    fn sources_of(&self, reason: Reason) -> BTreeSet<TrafficId> {
+    fn sources_of(&self, reason: Reason) -> SortedSet<TrafficId> {
         let lost =
             self.by_key.iter().map(|(key, _)| key).filter(|key| key.reason == reason && key.via.is_none());
         lost.map(|key| key.traffic).collect()
@@ -174,7 +174,7 @@ impl Losses<'_> {
             .map(|remedy| (remedy, counts.worst_saving(remedy, entry, &sent, source)))
             .collect();
         let mut advice = Vec::new();
-        let mut listed = BTreeSet::new();
+        let mut listed = SortedSet::new();
         let mut worthwhile = worthwhile_remedies(&tried, fault);
         // More capacity only raises the load at which a retry storm begins, so fewer retries are named beside it.
         let fewer_retries: Vec<_> =
@@ -256,10 +256,10 @@ impl Losses<'_> {
 
     /// A note for each service with data whose requests failed in an update or a fault, where another task might have
     /// answered them.
-    fn withheld_advice(&self, reason: Reason) -> BTreeSet<String> {
+    fn withheld_advice(&self, reason: Reason) -> SortedSet<String> {
         let applies =
             reason.update.is_some() || reason.blame.entry.is_some_and(|id| self.faults.find(id).is_some());
-        let mut notes = BTreeSet::new();
+        let mut notes = SortedSet::new();
         for (key, loss) in self.by_key.iter().filter(|(key, _)| applies && key.reason == reason) {
             let service = self.service(key);
             if key.failure.cause() == FailureCause::EntryDown {
@@ -302,14 +302,14 @@ fn worthwhile_remedies<'r>(
             worthwhile.push((remedy, saving));
         }
     }
-    worthwhile.sort_by_key(|(_, saving)| saving.with + saving.added + saving.delayed);
+    worthwhile.sort_indirect_by_key(|(_, saving)| saving.with + saving.added + saving.delayed);
     if let Some(&(best, _)) = worthwhile.first().filter(|(_, saving)| saving.remaining() == 0) {
         // What saves only a part is still worth a line if it is simpler.
         worthwhile.retain(|(remedy, saving)| saving.remaining() == 0 || remedy.changes < best.changes);
     }
     if fault.is_some_and(closes_port) {
         // Opening the ports comes before whatever else is then worth doing.
-        worthwhile.sort_by_key(|(remedy, _)| remedy.changes);
+        worthwhile.sort_indirect_by_key(|(remedy, _)| remedy.changes);
     }
     worthwhile
 }
@@ -325,7 +325,7 @@ pub fn depends_on_polls(recording: &Recording) -> bool {
 pub fn is_advised(run: &Run<'_>, remedies: &[Remedy]) -> Vec<bool> {
     let losses = Losses::collect(run, Locale::ENGLISH);
     let keys = losses.by_key.iter().map(|(key, _)| key);
-    let cases: BTreeSet<_> =
+    let cases: SortedSet<_> =
         keys.flat_map(|key| [(key.reason, None), (key.reason, Some(key.traffic))]).collect();
     let advice = cases.into_iter().flat_map(|(reason, source)| losses.advice_for(reason, source, remedies));
     let mut advised: Vec<&Remedy> = advice.map(|advice| advice.remedy).collect();

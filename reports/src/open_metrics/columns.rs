@@ -1,10 +1,9 @@
 //! Writes the columns of the time series as counters, gauges and a histogram, with a sample at the end of each step.
-use std::collections::BTreeSet;
 use std::{io, iter};
 
 use sim_core::Recording;
 use sim_core::internal::measure::LatencyHistogram;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 
 use super::writer::{Family, Writer, seconds};
 use crate::tables::schema::{Cell, Column, Export, Schema};
@@ -50,7 +49,7 @@ fn write_column<'a, Row>(
             writer.series(family, &labels, &running_totals(samples))
         }
         Some(Export::States(_)) => {
-            let states: BTreeSet<&str> = samples.iter().filter_map(|(_, cell)| text(cell)).collect();
+            let states: SortedSet<&str> = samples.iter().filter_map(|(_, cell)| text(cell)).collect();
             for state in states {
                 let flags =
                     samples.iter().map(|(time, cell)| (*time, Cell::Boolean(text(cell) == Some(state))));
@@ -87,8 +86,8 @@ pub(super) fn write_histogram(recording: &Recording, writer: &mut Writer<'_>) ->
 }
 
 /// The bounds of all sources, so that their buckets can be added up. A bound between two empty buckets changes no quantile.
-fn bucket_bounds(recording: &Recording) -> BTreeSet<SimDuration> {
-    let mut bounds = BTreeSet::from(DEFAULT_BOUNDS_MILLIS.map(SimDuration::from_millis));
+fn bucket_bounds(recording: &Recording) -> SortedSet<SimDuration> {
+    let mut bounds = SortedSet::from(DEFAULT_BOUNDS_MILLIS.map(SimDuration::from_millis));
     for row in (steps::latency().rows)(recording) {
         bounds.insert(row.sample.above);
         bounds.extend(row.sample.up_to);
@@ -98,7 +97,7 @@ fn bucket_bounds(recording: &Recording) -> BTreeSet<SimDuration> {
 }
 
 /// The series of one histogram: its buckets, its count and its sum.
-fn histogram_series(family: &Family, source: &str, bounds: &BTreeSet<SimDuration>) -> Vec<String> {
+fn histogram_series(family: &Family, source: &str, bounds: &SortedSet<SimDuration>) -> Vec<String> {
     let traffic = || ("traffic", source.to_owned());
     // The canonical form of a whole bound is `1.0`.
     let finite = bounds.iter().map(|bound| format!("{:?}", bound.as_nanos() as f64 / 1e9));
@@ -108,7 +107,7 @@ fn histogram_series(family: &Family, source: &str, bounds: &BTreeSet<SimDuration
 }
 
 /// A value for each of [`histogram_series`].
-fn histogram_values(histogram: &LatencyHistogram, bounds: &BTreeSet<SimDuration>) -> Vec<String> {
+fn histogram_values(histogram: &LatencyHistogram, bounds: &SortedSet<SimDuration>) -> Vec<String> {
     let counts = bounds.iter().map(|bound| histogram.count_within(*bound)).chain([histogram.count(); 2]);
     counts.map(|count| count.to_string()).chain([seconds(histogram.sum_nanos())]).collect()
 }

@@ -1,9 +1,9 @@
 //! Writes the metrics of the engine: those with a history at every step, and the results of the whole run at its end.
-use std::collections::BTreeMap;
 use std::io;
 
 use sim_core::Recording;
-use sim_core::kernel::SimTime;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::{Label, METRICS, Measurement, keys};
 use sim_core::model::{Fact, TaskState};
 
@@ -11,7 +11,7 @@ use super::writer::{Family, Writer};
 use crate::tables::schema::Cell;
 
 /// The times at which counters rose by one, by metric and label.
-type Increments = BTreeMap<(&'static str, Option<Label>), Vec<SimTime>>;
+type Increments = SortedMap<(&'static str, Option<Label>), Vec<SimTime>>;
 
 /// Writes all metrics that the tables have not provided.
 pub(super) fn write_remaining(recording: &Recording, writer: &mut Writer<'_>) -> io::Result<()> {
@@ -67,7 +67,7 @@ fn increments(recording: &Recording) -> Increments {
 
 /// The value of a counter at the start, and at the end of each step.
 fn counts(mut increments: Vec<SimTime>, step_ends: &[SimTime]) -> Vec<(SimTime, u64)> {
-    increments.sort_unstable();
+    increments.sort_indirect();
     let count = |end: &SimTime| (*end, increments.partition_point(|time| time <= end) as u64);
     [(SimTime::ZERO, 0)].into_iter().chain(step_ends.iter().map(count)).collect()
 }
@@ -83,7 +83,7 @@ fn values(measurement: &Measurement, ended: SimTime, step_ends: &[SimTime]) -> V
         let earlier = &history[..history.partition_point(|(changed, _)| changed <= end)];
         values.extend(earlier.last().map(|(_, value)| (*end, *value)));
     }
-    values.sort_by_key(|(time, _)| *time);
+    values.sort_indirect_by_key(|(time, _)| *time);
     values
 }
 

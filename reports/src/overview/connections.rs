@@ -2,12 +2,11 @@
 //!
 //! The skew counts connections and not answers, because an older task has answered more even if the load is even.
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
-use sim_core::internal::decimal;
 use sim_core::internal::measure::Ratio;
-use sim_core::kernel::SimTime;
+use sim_core::internal::{SortIndirect, decimal};
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::{ObjectId, TaskId, TrafficId};
 
 use crate::locale::Locale;
@@ -36,13 +35,13 @@ impl Connections {
             }
             let id = TrafficId::from_index(index);
             let tasks = running.get_or_insert_with(|| running_tasks(run)).get(source.service.as_str());
-            let mut by_task: BTreeMap<TaskId, u64> =
+            let mut by_task: SortedMap<TaskId, u64> =
                 tasks.into_iter().flatten().map(|task| (*task, 0)).collect();
             for task in run.view.connected_tasks(id) {
                 by_task.entry(task).and_modify(|count| *count += 1);
             }
             let mut open: Vec<u64> = by_task.into_values().collect();
-            open.sort_unstable();
+            open.sort_indirect();
             let closed = series.traffic_during(id, SimTime::ZERO..run.recording.ended).closed_connections;
             all.push(Connections {
                 source: source.name.clone(),
@@ -51,7 +50,7 @@ impl Connections {
                 open,
             });
         }
-        all.sort_by_key(|connections| Reverse((connections.skew(), connections.closed)));
+        all.sort_indirect_by_key(|connections| Reverse((connections.skew(), connections.closed)));
         all
     }
 
@@ -90,9 +89,9 @@ pub(super) fn sentences(all: &[Connections], style: ReportStyle) -> Vec<String> 
 }
 
 /// The tasks whose containers run at the end, by the name of their service.
-fn running_tasks<'a>(run: &Run<'a>) -> BTreeMap<&'a str, Vec<TaskId>> {
+fn running_tasks<'a>(run: &Run<'a>) -> SortedMap<&'a str, Vec<TaskId>> {
     let objects = &run.recording.census;
-    let mut running = BTreeMap::<&str, Vec<TaskId>>::new();
+    let mut running = SortedMap::<&str, Vec<TaskId>>::new();
     for (id, task) in objects.tasks().filter(|(id, _)| objects.host_of_container(*id).is_some()) {
         if let Some(service) = task.service.and_then(|service| objects.service(service)) {
             running.entry(&service.name).or_default().push(id);

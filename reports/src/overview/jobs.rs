@@ -1,6 +1,7 @@
 //! How long jobs took, and how long their tasks waited to start.
 use serde_json::{Value, json};
 use sim_core::Recording;
+use sim_core::internal::SortIndirect;
 use sim_core::internal::measure::{JobRun, TimeSeries};
 use sim_core::kernel::SimDuration;
 
@@ -79,7 +80,7 @@ impl Progress {
         let tasks = jobs.iter().flat_map(|job| &job.tasks);
         let mut waits: Vec<SimDuration> =
             tasks.clone().filter_map(|task| series.task(*task)?.waiting_time()).collect();
-        waits.sort_unstable();
+        waits.sort_indirect();
         let is_complete = jobs.iter().all(|job| job.completed.is_some());
         let start = jobs.iter().map(|job| job.started).min();
         let end = jobs.iter().filter_map(|job| job.completed).max().filter(|_| is_complete);

@@ -1,11 +1,10 @@
 //! One row per service: its availability, downtime, time to heal and the latency of its users.
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 use sim_core::Recording;
 use sim_core::internal::measure::{LatencyHistogram, Ratio, ReplicaCounts, ServiceHistory, ServiceImpact};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::{Label, keys};
 use sim_core::model::{ObjectId, ServiceId};
 
@@ -43,9 +42,9 @@ impl ServiceRow {
     /// All services, the least available first.
     pub(crate) fn all(run: &Run<'_>, incidents: &[Incident]) -> Vec<ServiceRow> {
         let recording = run.recording;
-        let harmed: BTreeSet<&String> = incidents.iter().flat_map(|incident| &incident.services).collect();
+        let harmed: SortedSet<&String> = incidents.iter().flat_map(|incident| &incident.services).collect();
         let healings = healings(recording);
-        let mut histories: BTreeMap<String, ServiceHistory> = recording
+        let mut histories: SortedMap<String, ServiceHistory> = recording
             .service_histories()
             .into_iter()
             .map(|history| (history.name.clone(), history))
@@ -195,8 +194,8 @@ fn no_value() -> (Tone, String) {
     (Tone::Faint, "-".to_owned())
 }
 
-fn healings(recording: &Recording) -> BTreeMap<ServiceId, Healing> {
-    let mut healings = BTreeMap::<ServiceId, Healing>::new();
+fn healings(recording: &Recording) -> SortedMap<ServiceId, Healing> {
+    let mut healings = SortedMap::<ServiceId, Healing>::new();
     for measurement in recording.measurements.iter().filter(|found| found.kind().name == keys::TIME_TO_HEAL) {
         let Some(Label::Service(service)) = measurement.labels.last() else { continue };
         let healing =

@@ -1,11 +1,10 @@
 //! One line of characters per service that shows its state over the run. Each one stands for the worst state in its slice of time.
 //!
 //! The characters are ASCII, because terminals in East Asia draw block characters twice as wide.
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::ObjectId;
 
 use super::services::ServiceRow;
@@ -100,7 +99,7 @@ impl Timelines {
     /// Writes the axis, the first `count` timelines, and the legend of their symbols.
     pub(super) fn write(&self, count: usize, locale: Locale, text: &mut Text) {
         let lines = &self.lines[..count];
-        let used: BTreeSet<State> = lines.iter().flat_map(|(_, states)| states).flatten().copied().collect();
+        let used: SortedSet<State> = lines.iter().flat_map(|(_, states)| states).flatten().copied().collect();
         if used.is_empty() {
             return;
         }
@@ -138,7 +137,7 @@ impl Timelines {
     }
 
     /// The legend stands below the timelines, or further left if it needs the room.
-    fn write_legend(&self, states: &BTreeSet<State>, locale: Locale, text: &mut Text) {
+    fn write_legend(&self, states: &SortedSet<State>, locale: Locale, text: &mut Text) {
         let entry_width = |state: &State| "  = ".len() + width(&state.meaning(locale));
         let spare = self.columns.saturating_sub(states.iter().map(entry_width).sum());
         let mut column = spare.min(self.name_width + 2);

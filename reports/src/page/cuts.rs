@@ -1,7 +1,7 @@
 //! Which places cannot reach each other.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::internal::FaultKind;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::metrics::Names;
 use sim_core::model::setup::Setup;
 use sim_core::model::{HostId, Place};
@@ -11,7 +11,7 @@ use crate::say;
 
 /// The links that are cut at a moment.
 #[derive(Debug, Default)]
-pub(super) struct Cuts(BTreeSet<(Place, Place)>);
+pub(super) struct Cuts(SortedSet<(Place, Place)>);
 
 impl Cuts {
     /// Applies a fault. Returns true if it changes which links are cut.
@@ -29,8 +29,8 @@ impl Cuts {
     }
 
     /// The places that have lost more links than the other side, each with what it cannot reach.
-    pub(super) fn places(&self) -> BTreeMap<Place, Vec<Place>> {
-        let mut partners: BTreeMap<Place, Vec<Place>> = BTreeMap::new();
+    pub(super) fn places(&self) -> SortedMap<Place, Vec<Place>> {
+        let mut partners: SortedMap<Place, Vec<Place>> = SortedMap::new();
         for (near, far) in &self.0 {
             partners.entry(*near).or_default().push(*far);
             partners.entry(*far).or_default().push(*near);
@@ -60,7 +60,7 @@ impl Cuts {
 }
 
 /// True if a host that is cut off from these places reaches at most half of the managers.
-pub(super) fn lacks_majority(others: &[Place], members: &BTreeSet<HostId>, setup: &Setup) -> bool {
+pub(super) fn lacks_majority(others: &[Place], members: &SortedSet<HostId>, setup: &Setup) -> bool {
     let is_reached =
         |member: &&HostId| !others.iter().any(|other| lies_in(Place::Host(**member), *other, setup));
     members.iter().filter(is_reached).count() * 2 <= members.len()

@@ -1,8 +1,8 @@
 //! What a host is at a moment, and what the managers think of it.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::client::pretty;
 use sim_core::internal::{FaultKind, Faults};
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::Start;
 use sim_core::model::{Availability, Fact, FactRecord, HostId, ManagerEvent, NodeId, NodeState, RaftRole};
@@ -60,15 +60,15 @@ pub(super) struct HostLine {
 /// All hosts while the run is replayed.
 pub(super) struct Hosts<'a> {
     objects: &'a ObjectIndex,
-    pub(super) tracks: BTreeMap<HostId, HostTrack>,
+    pub(super) tracks: SortedMap<HostId, HostTrack>,
     /// The latest node of each host.
-    nodes: BTreeMap<HostId, NodeId>,
+    nodes: SortedMap<HostId, NodeId>,
     /// The availability with which each node was created.
-    joined_as: BTreeMap<NodeId, Availability>,
+    joined_as: SortedMap<NodeId, Availability>,
     /// The hosts that vote in the Raft cluster.
-    pub(super) members: BTreeSet<HostId>,
+    pub(super) members: SortedSet<HostId>,
     /// The hosts that may have changed since this set was last emptied.
-    pub(super) touched: BTreeSet<HostId>,
+    pub(super) touched: SortedSet<HostId>,
 }
 
 impl<'a> Hosts<'a> {

@@ -7,11 +7,9 @@ mod nodes;
 mod requests;
 mod waits;
 
-use std::collections::BTreeMap;
-
 use serde::Serialize;
 use serde_json::{Value, json};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::spec::EndpointMode;
 use sim_core::model::{
     ContainerEvent, Fact, FactRecord, HostId, NodeId, PublishMode, ServiceId, ServiceMode, ServiceSpec,
@@ -53,8 +51,8 @@ struct TaskTrack {
 /// The services and tasks of a run.
 struct Objects<'a> {
     run: &'a Run<'a>,
-    services: BTreeMap<ServiceId, ServiceTrack<'a>>,
-    tasks: BTreeMap<TaskId, TaskTrack>,
+    services: SortedMap<ServiceId, ServiceTrack<'a>>,
+    tasks: SortedMap<TaskId, TaskTrack>,
     conditions: Distinct<Condition>,
     /// Time, task, and the condition of its container from then on.
     containers: Vec<(SimTime, TaskId, i64)>,
@@ -109,7 +107,7 @@ impl<'a> Objects<'a> {
         let mut objects = Objects {
             run,
             services,
-            tasks: BTreeMap::new(),
+            tasks: SortedMap::new(),
             conditions: Distinct::default(),
             containers: Vec::new(),
         };

@@ -2,10 +2,9 @@
 //! `views/NetworkData.ts` of the page reads it.
 mod flows;
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use serde_json::{Value, json};
 use sim_core::capture::{Capture, HostCondition, LinkFaults, ListedRoute, ServiceAccess};
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::setup::Origin;
 use sim_core::model::spec::PublishMode;
 use sim_core::model::{BackendEvent, Fact, HostId, Packets, Place, ServiceId, ServiceSpec, TaskId};
@@ -134,7 +133,7 @@ fn access(access: &ServiceAccess) -> Value {
 /// For each host the changes of its load balancers: task, time, event and network. Null for a host that is left out.
 /// Hosts at which requests entered are the last to be left out.
 fn balancers(run: &Run<'_>, flows: &Flows, indices: &Indices) -> Json {
-    let mut changes: BTreeMap<HostId, Vec<[i64; 4]>> = BTreeMap::new();
+    let mut changes: SortedMap<HostId, Vec<[i64; 4]>> = SortedMap::new();
     for record in &run.recording.facts {
         let Fact::Backends { host, network, event, tasks, .. } = &record.fact else { continue };
         let event = match event {
@@ -146,7 +145,7 @@ fn balancers(run: &Run<'_>, flows: &Flows, indices: &Indices) -> Json {
         let rows = tasks.map(|task| [number(*task), time(record.time), event, id(*network)]);
         changes.entry(*host).or_default().extend(rows);
     }
-    let entries: BTreeSet<HostId> = flows.counts.keys().filter_map(|(_, flow)| flow.entry).collect();
+    let entries: SortedSet<HostId> = flows.counts.keys().filter_map(|(_, flow)| flow.entry).collect();
     let hosts = &run.view.setup().hosts;
     let mut budget = BACKEND_CHANGES_MAX;
     let mut kept = Vec::from_iter(hosts.ids().map(|_| Value::Null.into()));
@@ -177,7 +176,7 @@ fn routes(capture: &Capture, indices: &Indices) -> (Vec<Value>, u64) {
     let mut budget = ROUTE_PARTS_MAX;
     let mut since = capture.routes.since();
     let mut kept = Vec::new();
-    let mut has_initial_routes = BTreeSet::new();
+    let mut has_initial_routes = SortedSet::new();
     for (at, task, routes) in changes.into_iter().rev() {
         let routes = routes.map_or(&[][..], Vec::as_slice);
         if budget == 0 {
@@ -221,14 +220,14 @@ fn needs(run: &Run<'_>, indices: &Indices) -> Vec<Value> {
         .services()
         .filter_map(|(id, entry)| Some((id, recording.specs.until(&entry.name, recording.ended).last()?)))
         .collect();
-    let mut named = BTreeMap::new();
+    let mut named = SortedMap::new();
     for (service, spec) in &specs {
         for attachment in &spec.task.networks {
             let names = attachment.aliases.iter().chain([&spec.annotations.name]);
             named.extend(names.map(|name| ((attachment.network, name.as_str()), *service)));
         }
     }
-    let mut found = BTreeSet::new();
+    let mut found = SortedSet::new();
     for (service, spec) in &specs {
         let needs = run.view.setup().extensions().needs_of(&spec.task.container.image);
         for need in needs.start.iter().map(|start| &start.need).chain(&needs.health) {

@@ -1,9 +1,9 @@
 //! What the page lacks of a long crash loop, and how it is told so.
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use serde_json::{Value, json};
-use sim_core::kernel::SimTime;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::metrics::TaskEntry;
 use sim_core::model::{ServiceId, TaskId};
 
@@ -25,7 +25,7 @@ pub(super) fn with_omitted(track: Json, spans: impl Iterator<Item = Range<SimTim
 }
 
 /// The times from which and until which tasks of a service are left out. No fact need remain of them.
-pub(super) fn edges_of_loops(run: &Run<'_>) -> BTreeSet<SimTime> {
+pub(super) fn edges_of_loops(run: &Run<'_>) -> SortedSet<SimTime> {
     let repetitions = run.recording.repetitions();
     let spans = repetitions.services().flat_map(|service| repetitions.spans(service));
     spans.flat_map(|span| [span.start, span.end]).collect()
@@ -35,7 +35,7 @@ pub(super) fn edges_of_loops(run: &Run<'_>) -> BTreeSet<SimTime> {
 pub(super) fn omitted_loops(run: &Run<'_>) -> Vec<Range<SimTime>> {
     let repetitions = run.recording.repetitions();
     let mut spans: Vec<_> = repetitions.services().flat_map(|service| repetitions.spans(service)).collect();
-    spans.sort_unstable_by_key(|span| span.start);
+    spans.sort_indirect_by_key(|span| span.start);
     spans.dedup_by(|later, earlier| {
         let overlaps = later.start <= earlier.end;
         if overlaps {

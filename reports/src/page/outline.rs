@@ -1,9 +1,8 @@
 //! What the page needs to arrange hosts, services and tasks: who has which role, and what exists when.
-use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 use sim_core::internal::{FaultKind, Faults};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::command::SwarmCommand;
 use sim_core::model::setup::{Start, Stimulus, SwarmPart};
 use sim_core::model::{
@@ -34,13 +33,13 @@ pub(super) fn outline(run: &Run<'_>, indices: &Indices) -> Value {
 /// The part of each host in a swarm, while the facts are replayed.
 struct Roles<'a> {
     run: &'a Run<'a>,
-    steps: BTreeMap<HostId, (SwarmPart, Steps<SwarmPart>)>,
+    steps: SortedMap<HostId, (SwarmPart, Steps<SwarmPart>)>,
     /// The latest node of each host that has joined during the run.
-    nodes: BTreeMap<HostId, NodeId>,
+    nodes: SortedMap<HostId, NodeId>,
     /// The commands `docker swarm leave`. Managers are not told, so no fact says that a host has left.
-    leaves: BTreeSet<CommandId>,
+    leaves: SortedSet<CommandId>,
     /// The host of each `docker swarm leave` that has begun and has not succeeded yet.
-    leaving: BTreeMap<CommandId, HostId>,
+    leaving: SortedMap<CommandId, HostId>,
 }
 
 impl<'a> Roles<'a> {
@@ -55,8 +54,13 @@ impl<'a> Roles<'a> {
             })
             .map(|scheduled| scheduled.id)
             .collect();
-        let mut roles =
-            Roles { run, steps: BTreeMap::new(), nodes: BTreeMap::new(), leaves, leaving: BTreeMap::new() };
+        let mut roles = Roles {
+            run,
+            steps: SortedMap::new(),
+            nodes: SortedMap::new(),
+            leaves,
+            leaving: SortedMap::new(),
+        };
         for (id, host) in setup.hosts.iter() {
             roles.set(
                 id,
@@ -128,7 +132,7 @@ impl<'a> Roles<'a> {
 fn services(run: &Run<'_>) -> Vec<Value> {
     let census = &run.recording.census;
     let specs = &run.recording.specs;
-    let mut images: BTreeMap<ServiceId, Steps<Option<&str>>> = BTreeMap::new();
+    let mut images: SortedMap<ServiceId, Steps<Option<&str>>> = SortedMap::new();
     for (service, spec) in specs.present_with_ids(SimTime::ZERO) {
         images.entry(service).or_default().set(SimTime::ZERO, Some(&spec.task.container.image));
     }

@@ -3,9 +3,11 @@
 //! It has numbers and codes only. `tools/viewer/web/src/views/PlacementData.ts` names the columns of each table. Decisions about
 //! one service differ in few nodes, so each lists only those that differ from the next one.
 use std::collections::BTreeMap;
+
 use std::sync::Arc;
 
 use serde_json::{Value, json};
+use sim_core::kernel::SortedMap;
 use sim_core::model::explanation::WonBy;
 use sim_core::model::journal::{NodeStanding, PlacementDecision, Verdict};
 use sim_core::model::setup::Ties;
@@ -43,10 +45,10 @@ pub(super) fn placements_json(run: &Run<'_>, indices: &Indices) -> Json {
     let mut details = Distinct::default();
     let mut standings = Vec::new();
     // For each service, the decision after this one.
-    let mut later: BTreeMap<Option<ServiceId>, Listed<'_>> = BTreeMap::new();
+    let mut later: SortedMap<Option<ServiceId>, Listed<'_>> = SortedMap::new();
     // The number of each version of a node, for each of the needs.
     let mut rows = 0;
-    let mut described = BTreeMap::new();
+    let mut described = SortedMap::new();
     for decision in journal.decisions().rev() {
         let (verdict, chosen, rival) = match decision.verdict {
             Verdict::Placed(node, won_by) => (reason(won_by), Some(node), won_by.rival()),

@@ -2,11 +2,10 @@
 mod detail;
 mod entries;
 
-use std::collections::BTreeMap;
-
 use serde_json::Value;
 use sim_core::capture::{Fate, LogState, ManagerState, MessageBody, RaftCapture, RaftMessage, TimerRun};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::HostId;
 
 use self::detail::Detail;
@@ -64,7 +63,7 @@ fn timers(capture: &RaftCapture) -> Table {
     let span = |span: SimDuration| number(span.as_nanos() / 1_000);
     let mut runs: Vec<&TimerRun> = capture.timers().collect();
     runs.drain(..runs.len().saturating_sub(LATEST_MAX));
-    runs.sort_by_key(|run| run.set);
+    runs.sort_indirect_by_key(|run| run.set);
     differences(runs.iter().map(|run| {
         let set = time(run.set);
         let fires = time(run.fires);
@@ -75,7 +74,7 @@ fn timers(capture: &RaftCapture) -> Table {
 /// For each host: time, the last index in memory and on the disk, the commit index, the terms of the first two, the
 /// snapshot, and the history (none without a log).
 fn logs(capture: &RaftCapture, detail: &Detail) -> Json {
-    let mut by_host: BTreeMap<HostId, Vec<(SimTime, Option<&LogState>)>> = BTreeMap::new();
+    let mut by_host: SortedMap<HostId, Vec<(SimTime, Option<&LogState>)>> = SortedMap::new();
     for (at, host, state) in capture.logs.iter() {
         by_host.entry(host).or_default().push((at, state));
     }
@@ -100,7 +99,7 @@ fn messages(capture: &RaftCapture, detail: &Detail) -> (Table, SimTime) {
     let dropped = votes.drain(..votes.len().saturating_sub(LATEST_MAX)).map(|message| message.sent).max();
     let since = dropped.unwrap_or_default().max(capture.messages_since()[0]);
     votes.extend(others.into_iter().filter(|message| detail.covers(message.sent)));
-    votes.sort_by_key(|message| message.sent);
+    votes.sort_indirect_by_key(|message| message.sent);
     (differences(votes.into_iter().map(message)), since)
 }
 

@@ -1,11 +1,10 @@
 //! Replays the facts of a run, and records what the page shows at each moment.
 mod output;
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 
 use sim_core::internal::{FaultKind, Faults};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::keys;
 use sim_core::model::setup::{Start, SwarmPart};
 use sim_core::model::{
@@ -33,21 +32,21 @@ pub(super) struct Replay<'a> {
     locale: Locale,
     swarm: SwarmTrack<'a>,
     hosts: Hosts<'a>,
-    services: BTreeMap<ServiceId, ServiceTrack<'a>>,
+    services: SortedMap<ServiceId, ServiceTrack<'a>>,
     /// The services that each instant looks at, by the time from which it does. The others have and want no task.
-    active: BTreeSet<(SimTime, ServiceId)>,
-    tasks: BTreeMap<TaskId, ShownTask>,
+    active: SortedSet<(SimTime, ServiceId)>,
+    tasks: SortedMap<TaskId, ShownTask>,
     /// Tasks whose health is checked.
-    checked: BTreeSet<TaskId>,
+    checked: SortedSet<TaskId>,
     /// Tasks whose containers are gone without any manager knowing it.
-    lost: BTreeSet<TaskId>,
+    lost: SortedSet<TaskId>,
     cuts: Cuts,
-    zones: BTreeMap<Place, Steps<String>>,
+    zones: SortedMap<Place, Steps<String>>,
     has_swarm: bool,
     /// Unless a fact changes something that is shown, nothing does before this time.
     unchanged_until: SimTime,
     /// The times at which the headline changes without a fact.
-    edges: BTreeSet<SimTime>,
+    edges: SortedSet<SimTime>,
     headlines: Steps<String>,
     /// The last headline without what is added to it, and all that it was made from.
     cached_headline: Option<(Situation<'a>, String)>,
@@ -127,13 +126,13 @@ impl<'a> Replay<'a> {
             locale,
             swarm: SwarmTrack::new(run.view.setup(), &view.initial_state, &run.recording.census),
             hosts: Hosts::at_start(run, &view.initial_state),
-            services: BTreeMap::new(),
-            active: BTreeSet::new(),
-            tasks: BTreeMap::new(),
+            services: SortedMap::new(),
+            active: SortedSet::new(),
+            tasks: SortedMap::new(),
             checked,
-            lost: BTreeSet::new(),
+            lost: SortedSet::new(),
             cuts: Cuts::default(),
-            zones: BTreeMap::new(),
+            zones: SortedMap::new(),
             has_swarm: false,
             unchanged_until: SimTime::ZERO,
             edges: edges_of_loops(run),
@@ -347,8 +346,8 @@ impl<'a> Replay<'a> {
 
     /// Records the numbers of the services that are active at `now`, and returns their ids. A service that neither has
     /// nor wants tasks then rests until its wanted number changes.
-    fn advance_services(&mut self, now: SimTime) -> BTreeSet<ServiceId> {
-        let mut active = BTreeSet::new();
+    fn advance_services(&mut self, now: SimTime) -> SortedSet<ServiceId> {
+        let mut active = SortedSet::new();
         while self.active.first().is_some_and(|(since, _)| *since <= now) {
             active.extend(self.active.pop_first().map(|(_, id)| id));
         }
@@ -374,14 +373,14 @@ impl<'a> Replay<'a> {
     }
 
     /// The next time at which something that is shown can change without a fact.
-    fn next_change(&self, active: &BTreeSet<ServiceId>, now: SimTime) -> SimTime {
+    fn next_change(&self, active: &SortedSet<ServiceId>, now: SimTime) -> SimTime {
         let wanted = active.iter().filter_map(|id| Some(self.services[id].changes.first()?.0));
         let wakes = self.active.range((now, ServiceId::from_index(0))..).next().map(|(since, _)| *since);
         let edge = self.edges.range(now..).next().copied();
         wanted.chain(wakes).chain(edge).min().unwrap_or(self.run.recording.ended)
     }
 
-    fn situation(&self, active: BTreeSet<ServiceId>, now: SimTime) -> Situation<'a> {
+    fn situation(&self, active: SortedSet<ServiceId>, now: SimTime) -> Situation<'a> {
         let unnoticed = self.services_with_unnoticed_loss();
         let mut looping = Vec::new();
         let mut services = Vec::with_capacity(active.len());
@@ -406,8 +405,8 @@ impl<'a> Replay<'a> {
     }
 
     /// The services that have lost a task on a host which the managers still list as Ready.
-    fn services_with_unnoticed_loss(&self) -> BTreeSet<ServiceId> {
-        let mut unnoticed = BTreeSet::new();
+    fn services_with_unnoticed_loss(&self) -> SortedSet<ServiceId> {
+        let mut unnoticed = SortedSet::new();
         for task in &self.lost {
             let task = &self.tasks[task];
             let host = task.track.host.and_then(|host| self.hosts.tracks.get(&host));

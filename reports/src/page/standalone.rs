@@ -1,9 +1,9 @@
 //! The containers that belong to no service.
-use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 use sim_core::Recording;
 use sim_core::internal::{Event, Events};
+use sim_core::kernel::SortedMap;
 use sim_core::model::{ObjectId, StandaloneEvent};
 
 use super::micros;
@@ -11,7 +11,7 @@ use super::micros;
 /// `[host, name, from, to]` for each process of such a container, and each name that it has. `to` is null if it still runs at the end.
 pub(super) fn processes(recording: &Recording) -> Vec<Value> {
     let mut all = Vec::<Value>::new();
-    let mut running = BTreeMap::<_, usize>::new();
+    let mut running = SortedMap::<_, usize>::new();
     for record in recording.further_events() {
         let Event::Standalone(fact) = record.fact else { continue };
         if let Some(place) = running.remove(&fact.number) {

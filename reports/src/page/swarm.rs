@@ -1,6 +1,6 @@
 //! Whether there is a swarm at a moment, who belongs to it, and which services it has or is asked for.
-use std::collections::{BTreeMap, BTreeSet};
 
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::command::{ServiceCommand, StackCommand, SwarmCommand};
 use sim_core::model::setup::{Setup, Start, SwarmPart};
@@ -44,11 +44,11 @@ struct Member {
 /// Follows the facts of a run.
 pub(super) struct SwarmTrack<'a> {
     objects: &'a ObjectIndex,
-    members: BTreeMap<HostId, Member>,
+    members: SortedMap<HostId, Member>,
     has_existed: bool,
-    services: BTreeSet<ServiceId>,
+    services: SortedSet<ServiceId>,
     /// The commands without an answer, each with its host.
-    open: BTreeMap<CommandId, HostId>,
+    open: SortedMap<CommandId, HostId>,
 }
 
 impl<'a> SwarmTrack<'a> {
@@ -58,9 +58,9 @@ impl<'a> SwarmTrack<'a> {
             .iter()
             .filter(|(_, host)| setup.start != Start::Empty && host.part != SwarmPart::None);
         let member = |part| Member { number: 1, is_manager: part == SwarmPart::Manager, has_arrived: true };
-        let members: BTreeMap<HostId, Member> = hosts.map(|(id, host)| (id, member(host.part))).collect();
+        let members: SortedMap<HostId, Member> = hosts.map(|(id, host)| (id, member(host.part))).collect();
         let services = initial_state.services.iter().copied().collect();
-        SwarmTrack { objects, has_existed: !members.is_empty(), members, services, open: BTreeMap::new() }
+        SwarmTrack { objects, has_existed: !members.is_empty(), members, services, open: SortedMap::new() }
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change neither members nor services")]

@@ -1,10 +1,9 @@
 //! The lines of the lab shell for the page's terminal.
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 use sim_core::internal::Faults;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::setup::{Exchange, Printed, ShellSession};
 use sim_core::model::{Fact, FactId, ObjectId};
 
@@ -67,7 +66,7 @@ fn note(piece: &Printed) -> Option<Value> {
 fn last_consequence(run: &Run<'_>, line: &Exchange) -> SimTime {
     let facts = &run.recording.facts;
     let later = facts[facts.partition_point(|record| record.time < line.at)..].iter();
-    let mut caused = BTreeSet::<FactId>::new();
+    let mut caused = SortedSet::<FactId>::new();
     let mut last = line.ended;
     for record in later.take_while(|record| record.time <= line.ended + CONSEQUENCES_MAX) {
         let is_action_of_line = record.time <= line.ended

@@ -1,11 +1,10 @@
 //! Health checks whose commands ask for each other's names. Commands are not carried out, so such checks pass here unless
 //! the image has `health.needs`, but they never do in a real swarm.
-use std::collections::{BTreeMap, BTreeSet};
 
 use shell::internal::{Call, outline, outline_of_check, script_at};
 use sim_core::Recording;
 use sim_core::internal::{Event, Events};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{Fact, NeedFact, NeedReaction, NetworkId, ServiceId, ServiceSpec, Subject};
 
 use super::Remark;
@@ -39,7 +38,7 @@ pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
         }
         for cycle in cycles(needs(&asking, at, recording).into_iter()) {
             if !cycle.iter().all(|service| covered.contains(service)) {
-                covered.extend(&cycle);
+                covered.extend(cycle.iter().copied());
                 remarks.push(remark(at, &cycle, recording, locale));
             }
         }
@@ -48,7 +47,7 @@ pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
 }
 
 /// The services whose checks have needs in this run.
-fn simulated(recording: &Recording) -> BTreeSet<ServiceId> {
+fn simulated(recording: &Recording) -> SortedSet<ServiceId> {
     let of_checks = recording.further_events().filter_map(|record| {
         let Event::Need(event) = record.fact else { return None };
         let is_of_check = matches!(event, NeedFact::MetInCheck { .. })
@@ -64,7 +63,7 @@ fn needs(
     at: SimTime,
     recording: &Recording,
 ) -> Vec<(ServiceId, ServiceId)> {
-    let mut services_by_name = BTreeMap::<(NetworkId, String), BTreeSet<ServiceId>>::new();
+    let mut services_by_name = SortedMap::<(NetworkId, String), SortedSet<ServiceId>>::new();
     for (service, spec) in recording.specs.present_with_ids(at) {
         for attachment in &spec.task.networks {
             for name in attachment.aliases.iter().chain([&spec.annotations.name]) {
@@ -83,7 +82,7 @@ fn needs(
                 .networks
                 .iter()
                 .filter_map(|attachment| services_by_name.get(&(attachment.network, name.clone())));
-            let providers: BTreeSet<ServiceId> = on_networks.flatten().copied().collect();
+            let providers: SortedSet<ServiceId> = on_networks.flatten().copied().collect();
             needs.extend(
                 providers.first().filter(|_| providers.len() == 1).map(|provider| (*client, *provider)),
             );

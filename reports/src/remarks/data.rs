@@ -1,8 +1,7 @@
 //! What tasks find in their volumes, from the notes of the ledger of volumes.
-use std::collections::BTreeMap;
 use std::mem::discriminant;
 
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::{
@@ -33,7 +32,7 @@ struct Line<'a> {
 pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
     let objects = &recording.census;
     let mut lines: Vec<Line<'_>> = Vec::new();
-    let mut lines_of_service = BTreeMap::<_, Vec<(_, usize)>>::new();
+    let mut lines_of_service = SortedMap::<_, Vec<(_, usize)>>::new();
     for note in recording.volumes().notes() {
         let task = note.fact.task;
         let sentence = sentence(note, recording, locale);

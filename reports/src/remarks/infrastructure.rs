@@ -1,9 +1,8 @@
 //! Full disks, expired registry tokens, and overlay networks that are in the way of hosts or firewalls.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
 use sim_core::internal::{Event, EventRecord, Events, FaultKind, Faults};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::AllocatedNetwork;
 use sim_core::model::{FactId, HostId, Packets, ServiceId, ServiceMode, Subject, Subnet, SwarmPort, TaskId};
 
@@ -19,7 +18,7 @@ struct FailedTasks {
     first: SimTime,
     last: SimTime,
     tasks: Vec<TaskId>,
-    hosts: BTreeSet<HostId>,
+    hosts: SortedSet<HostId>,
 }
 
 /// The registry token of a service.
@@ -36,8 +35,8 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
         .iter()
         .flat_map(|network| of_network(network, recording, locale))
         .collect();
-    let mut without_space = BTreeMap::<(FactId, HostId), FailedTasks>::new();
-    let mut without_token = BTreeMap::<Token, FailedTasks>::new();
+    let mut without_space = SortedMap::<(FactId, HostId), FailedTasks>::new();
+    let mut without_token = SortedMap::<Token, FailedTasks>::new();
     for record in events {
         if let Event::NoSpace { task, host } = record.fact {
             FailedTasks::add(&mut without_space, (record.cause, host), record.time, task, host);
@@ -56,8 +55,8 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
 }
 
 impl FailedTasks {
-    fn add<K: Ord>(all: &mut BTreeMap<K, FailedTasks>, key: K, at: SimTime, task: TaskId, host: HostId) {
-        let new = || FailedTasks { first: at, last: at, tasks: Vec::new(), hosts: BTreeSet::new() };
+    fn add<K: Ord>(all: &mut SortedMap<K, FailedTasks>, key: K, at: SimTime, task: TaskId, host: HostId) {
+        let new = || FailedTasks { first: at, last: at, tasks: Vec::new(), hosts: SortedSet::new() };
         let failed = all.entry(key).or_insert_with(new);
         failed.last = at;
         failed.tasks.push(task);

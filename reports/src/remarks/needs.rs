@@ -1,10 +1,9 @@
 //! What programs and health checks miss, when they find it, and who waits for each other.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::internal::Conditions;
+use sim_core::internal::{Conditions, SetOperations};
 use sim_core::internal::{Event, EventRecord, FaultKind};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{
     Absence, FactId, MissingNeed, NeedFact, NeedReaction, ServiceId, Subject, SwarmPort, TaskId,
 };
@@ -27,11 +26,11 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
     let mut merger = Merger::new();
     let mut remarks = Vec::new();
     // By service, and by whether it is about the health check: when the needs were last met, and if that is news.
-    let mut last_met = BTreeMap::<(Option<ServiceId>, bool), SimTime>::new();
-    let mut missed = BTreeSet::new();
-    let mut lacking = BTreeSet::new();
+    let mut last_met = SortedMap::<(Option<ServiceId>, bool), SimTime>::new();
+    let mut missed = SortedSet::new();
+    let mut lacking = SortedSet::new();
     // By the name of a replica: why it has last missed something.
-    let mut last_reason = BTreeMap::new();
+    let mut last_reason = SortedMap::new();
     for record in events {
         let Event::Need(event) = record.fact else { continue };
         let at = record.time;
@@ -87,8 +86,8 @@ type Misses<'a> = Series<(&'a MissingNeed, Option<FactId>)>;
 /// each replica, by its name, has last missed something.
 fn remark_on_misses(
     series: &Misses<'_>,
-    lacking: &BTreeSet<TaskId>,
-    last_reason: &BTreeMap<String, Absence>,
+    lacking: &SortedSet<TaskId>,
+    last_reason: &SortedMap<String, Absence>,
     faults: &FaultIndex,
     recording: &Recording,
     locale: Locale,
@@ -127,7 +126,7 @@ fn obstacle(
     let host = |task: TaskId| Some(objects.node(objects.task(task)?.node?)?.host);
     let client_host = host(missing.task)?;
     let providers = objects.tasks().filter(|(_, task)| task.service == Some(provider));
-    let hosts: BTreeSet<_> = providers.filter_map(|(task, _)| host(task)).collect();
+    let hosts: SortedSet<_> = providers.filter_map(|(task, _)| host(task)).collect();
     let record = hosts.into_iter().flat_map(|other| links.between([client_host, other])).find(|fault| {
         matches!(
             *fault.kind,

@@ -1,10 +1,9 @@
 //! What proxies learn at their polls, and what they complain about. The tasks of one proxy say each thing once.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
 use sim_core::internal::traefik::{TraefikLabels, Version};
 use sim_core::internal::{Event, EventRecord, Events, has_proxy_notice};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ProxyFact, ProxyProblem, ServiceId, Subject, TaskId};
 use sim_core::proxy::Reviewer;
@@ -26,12 +25,12 @@ struct ProxyRemarks<'a> {
     names: TaskNames<'a>,
     remarks: Vec<Remark>,
     /// The latest list for each service, and how many there were.
-    lists: BTreeMap<(String, ServiceId), (&'a [TaskId], usize)>,
+    lists: SortedMap<(String, ServiceId), (&'a [TaskId], usize)>,
     /// The services that a proxy listed for the first time at one instant.
-    found: BTreeMap<(SimTime, String), Vec<ServiceId>>,
+    found: SortedMap<(SimTime, String), Vec<ServiceId>>,
     /// Why the polls of a proxy fail, the task that was named, and how often they have begun to.
-    failing: BTreeMap<String, (Option<(ProxyProblem, TaskId)>, usize)>,
-    notices: BTreeSet<String>,
+    failing: SortedMap<String, (Option<(ProxyProblem, TaskId)>, usize)>,
+    notices: SortedSet<String>,
 }
 
 pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
@@ -42,10 +41,10 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
         locale,
         names: TaskNames::new(objects),
         remarks: Vec::new(),
-        lists: BTreeMap::new(),
-        found: BTreeMap::new(),
-        failing: BTreeMap::new(),
-        notices: BTreeSet::new(),
+        lists: SortedMap::new(),
+        found: SortedMap::new(),
+        failing: SortedMap::new(),
+        notices: SortedSet::new(),
     };
     for record in events {
         if let Event::Proxy(fact) = record.fact {

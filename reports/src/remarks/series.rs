@@ -1,8 +1,7 @@
 //! Merges what happens again and again into one remark.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::{Subject, TaskId};
 
 use crate::locale::Locale;
@@ -17,18 +16,18 @@ pub(super) struct Series<T> {
     count: usize,
     /// The number of earlier series with its key.
     pub(super) earlier: usize,
-    pub(super) tasks: BTreeSet<TaskId>,
+    pub(super) tasks: SortedSet<TaskId>,
 }
 
 /// Sorts events into series by a key.
 pub(super) struct Merger<K, T> {
     pub(super) series: Vec<Series<T>>,
-    latest: BTreeMap<K, usize>,
+    latest: SortedMap<K, usize>,
 }
 
 impl<K: Ord, T> Merger<K, T> {
     pub(super) fn new() -> Self {
-        Merger { series: Vec::new(), latest: BTreeMap::new() }
+        Merger { series: Vec::new(), latest: SortedMap::new() }
     }
 
     /// Adds an event to the latest series with its key, if `goes_on` says so. True if it begins a series instead.
@@ -48,7 +47,7 @@ impl<K: Ord, T> Merger<K, T> {
                 until: at,
                 count: 0,
                 earlier,
-                tasks: BTreeSet::new(),
+                tasks: SortedSet::new(),
             });
         }
         let series = &mut self.series[index];

@@ -1,8 +1,8 @@
 //! Containers that belong to no service. No manager knows them, so nothing replaces them.
-use std::collections::BTreeMap;
 
 use sim_core::Recording;
 use sim_core::internal::{Event, EventRecord};
+use sim_core::kernel::SortedMap;
 use sim_core::model::{StandaloneEvent, Subject};
 
 use super::Remark;
@@ -13,7 +13,7 @@ use crate::say;
 const RESTARTS_SHOWN_MAX: u32 = 2;
 
 pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
-    let mut restarts = BTreeMap::new();
+    let mut restarts = SortedMap::new();
     let mut remarks = Vec::new();
     for record in events {
         let Event::Standalone(fact) = record.fact else { continue };

@@ -1,11 +1,10 @@
 //! Groups facts. Each group becomes one line of the story.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 use sim_core::Recording;
-use sim_core::internal::{Event, EventRecord, Events};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::{Event, EventRecord, Events, SortIndirect};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
     CommandId, Fact, FactId, FactRecord, Failure, HostId, NeedFact, NeedReaction, NoEffect, NodeId, ObjectId,
@@ -53,7 +52,7 @@ pub(crate) struct GroupMember {
 #[derive(Clone, Debug)]
 pub(crate) struct Reason {
     pub(super) group: usize,
-    pub(super) facts: BTreeSet<FactId>,
+    pub(super) facts: SortedSet<FactId>,
 }
 
 /// A fact that can be named as a reason, and its group.
@@ -99,7 +98,7 @@ struct GroupKey {
 #[derive(Debug, Default)]
 pub(super) struct Abridgement {
     /// Facts that get no line.
-    pub(super) omitted: BTreeSet<FactId>,
+    pub(super) omitted: SortedSet<FactId>,
     /// True if tasks of several services share a line when they start for the same reason.
     pub(super) joins_services: bool,
 }
@@ -113,9 +112,9 @@ pub(super) struct StoryGroups {
     /// For every kept fact, the reason of the facts that it leads to.
     explanations: Vec<Option<GroupRef>>,
     /// The group of each command, to which its answer is added.
-    commands: BTreeMap<CommandId, usize>,
+    commands: SortedMap<CommandId, usize>,
     /// The group with the end of the first task of each loop.
-    loops: BTreeMap<TaskId, usize>,
+    loops: SortedMap<TaskId, usize>,
     joins_services: bool,
 }
 
@@ -157,7 +156,7 @@ impl StoryGroups {
         record: &FactRecord,
         narrator: &Narrator<'_>,
         loops: &CrashLoops,
-        merged: &BTreeSet<LossKind>,
+        merged: &SortedSet<LossKind>,
         window: SimDuration,
     ) -> Option<GroupRef> {
         let recording = narrator.recording;
@@ -330,7 +329,7 @@ impl StoryGroups {
 }
 
 /// True for facts that no story mentions. `exits` has the times at which programs gave up for a missing need.
-fn is_omitted(record: &FactRecord, exits: &BTreeMap<TaskId, SimTime>) -> bool {
+fn is_omitted(record: &FactRecord, exits: &SortedMap<TaskId, SimTime>) -> bool {
     if let Fact::TaskState { task, to: TaskState::Running, .. } = record.fact {
         // The managers may only hear of the start after the program has given up.
         return exits.get(&task).is_some_and(|exit| *exit <= record.time);
@@ -374,7 +373,7 @@ fn loss(record: &FactRecord) -> Option<LossKind> {
 }
 
 /// The losses of which the recording has merged facts. The distance between these is no longer known, so they share one line.
-fn merged_losses(recording: &Recording) -> BTreeSet<LossKind> {
+fn merged_losses(recording: &Recording) -> SortedSet<LossKind> {
     let repetitions = recording.repetitions();
     let facts = if repetitions.is_empty() { &[] } else { &recording.facts[..] };
     facts.iter().filter(|record| repetitions.merged_into(record.id).is_some()).filter_map(loss).collect()
@@ -400,12 +399,12 @@ fn unallocated(recording: &Recording) -> Vec<&FactRecord> {
         }
     }
     overdue.extend(still_new.into_iter().flatten().filter(|created| is_long(created, recording.ended)));
-    overdue.sort_by_key(|created| created.id);
+    overdue.sort_indirect_by_key(|created| created.id);
     overdue
 }
 
 /// When the program of each task has given up for lack of what it needs.
-fn exits_for_missing_need(recording: &Recording) -> BTreeMap<TaskId, SimTime> {
+fn exits_for_missing_need(recording: &Recording) -> SortedMap<TaskId, SimTime> {
     let exit = |record: EventRecord<'_>| {
         let Event::Need(NeedFact::Missing(need)) = record.fact else { return None };
         (need.reaction == NeedReaction::Exits).then_some((need.task, record.time))
@@ -495,7 +494,7 @@ impl Group {
     }
 
     /// The group reduced to these facts.
-    pub(super) fn only(&self, facts: &BTreeSet<FactId>) -> Group {
+    pub(super) fn only(&self, facts: &SortedSet<FactId>) -> Group {
         let members: Vec<GroupMember> =
             self.members.iter().filter(|member| facts.contains(&member.fact)).cloned().collect();
         let first = members.first().map_or(self.first, |member| member.time);

@@ -1,9 +1,9 @@
 //! Writes groups as lines: time, what happened, why.
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::details::{Action, ErrorReason};
 use sim_core::model::{CommandId, Fact};
@@ -46,18 +46,18 @@ pub(super) fn print(
         output_lines_max,
         text: Text::new(),
         known_reason: None,
-        last_lines: BTreeMap::new(),
+        last_lines: SortedMap::new(),
         unindexed: Vec::new(),
     };
     let is_shown = |time: SimTime| excerpt.as_ref().is_none_or(|times| times.contains(&time));
     let mut order: Vec<usize> = (0..groups.len()).filter(|index| is_shown(groups[*index].first)).collect();
     // The removal of a node and the end of its tasks are one commit, which lists the tasks first.
-    order.sort_by_key(|index| (groups[*index].first, groups[*index].kind != FactKind::NodeRemoved));
+    order.sort_indirect_by_key(|index| (groups[*index].first, groups[*index].kind != FactKind::NodeRemoved));
     let asides =
         [super::reachability::lines(recording, locale), super::late::lines(recording, locale)].concat();
     let mut remarks: Vec<Remark> =
         asides.into_iter().map(Remark::aside).chain(remarks(recording, locale)).collect();
-    remarks.sort_by_key(|remark| remark.at);
+    remarks.sort_indirect_by_key(|remark| remark.at);
     let mut remarks = remarks.into_iter().filter(|remark| is_shown(remark.at)).peekable();
     for index in order {
         while let Some(line) = remarks.next_if(|remark| remark.at < groups[index].first) {
@@ -81,7 +81,7 @@ struct Printer<'a> {
     /// The last group that was printed, or named as a reason.
     known_reason: Option<usize>,
     /// The last line about each name under the key `false`, and the last headline under `true`.
-    last_lines: BTreeMap<(bool, StoryName), LastLine>,
+    last_lines: SortedMap<(bool, StoryName), LastLine>,
     /// The printed groups that are not in `last_lines` yet. They are added on demand: there may be a million names.
     unindexed: Vec<usize>,
 }
@@ -135,7 +135,7 @@ impl Printer<'_> {
     }
 
     /// The last line about each name.
-    fn last_lines(&mut self) -> &BTreeMap<(bool, StoryName), LastLine> {
+    fn last_lines(&mut self) -> &SortedMap<(bool, StoryName), LastLine> {
         for index in std::mem::take(&mut self.unindexed) {
             let group = &self.groups[index];
             let line = LastLine { group: index, reason: group.reason.as_ref().map(|reason| reason.group) };

@@ -1,8 +1,8 @@
 //! Finds tasks that end in the same way again and again, so that the story can tell it once.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
 use sim_core::internal::{own_end, uniform_loops};
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{Fact, FactId, TaskId};
 
 use super::replacements::Replacements;
@@ -11,9 +11,9 @@ use super::replacements::Replacements;
 #[derive(Debug, Default)]
 pub(super) struct CrashLoops {
     /// Each successor with the first task of its loop.
-    first: BTreeMap<TaskId, TaskId>,
+    first: SortedMap<TaskId, TaskId>,
     /// The first tasks.
-    heads: BTreeSet<TaskId>,
+    heads: SortedSet<TaskId>,
 }
 
 impl CrashLoops {

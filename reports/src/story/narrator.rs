@@ -1,11 +1,10 @@
 //! Turns a fact or a group of facts into a sentence: the subjects, what happened to them, how often and until when.
-use std::collections::{BTreeMap, BTreeSet};
 
 use std::sync::OnceLock;
 
 use sim_core::Recording;
-use sim_core::internal::{Events, Faults};
-use sim_core::kernel::SimTime;
+use sim_core::internal::{Events, Faults, SortIndirect};
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
     Fact, FactId, FactRecord, Failure, FileKind, NoEffect, NodeId, ObjectId, ServiceId, ServiceMode,
@@ -68,7 +67,7 @@ pub(crate) struct Narrator<'a> {
     numbers_tasks: bool,
     blames: Blames,
     /// When each task was created.
-    creations: OnceLock<BTreeMap<TaskId, SimTime>>,
+    creations: OnceLock<SortedMap<TaskId, SimTime>>,
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "most kinds are told by their phrase alone")]
@@ -235,7 +234,7 @@ impl<'a> Narrator<'a> {
         // A task that does not listen yet is still new to its clients.
         let is_starting =
             matches!(&record.fact, Fact::RequestsFailed(failed) if failed.failure == Failure::NotListening);
-        let mut by_age = BTreeMap::<Age, Vec<TaskId>>::new();
+        let mut by_age = SortedMap::<Age, Vec<TaskId>>::new();
         for task in tasks {
             let age = match self.replacements.age(*task, record.id, self.objects()) {
                 Age::Current if is_starting && self.replacements.is_successor(*task) => Age::New,
@@ -364,7 +363,7 @@ impl<'a> Narrator<'a> {
     fn names_without_numbers(&self, group: &Group) -> Enumeration {
         if let Some((service, mut slots)) = self.replicas(group) {
             let prefix = format!("{}.", self.objects().service_name(service));
-            slots.sort_unstable();
+            slots.sort_indirect();
             return self
                 .locale
                 .enumerate_split(slots.into_iter().map(|slot| (&*prefix, Some(slot))).collect());
@@ -469,7 +468,7 @@ impl<'a> Narrator<'a> {
 
     /// `web.1 and web.4 go to worker-1, web.2 to worker-2`
     fn single_assignments(&self, group: &Group) -> String {
-        let mut tasks_of_node = BTreeMap::<NodeId, Vec<String>>::new();
+        let mut tasks_of_node = SortedMap::<NodeId, Vec<String>>::new();
         for member in &group.members {
             if let Some(node) = member.node {
                 tasks_of_node.entry(node).or_default().push(self.name(member.subject));
@@ -499,7 +498,7 @@ impl<'a> Narrator<'a> {
 
     /// `worker-1 (2), worker-2 (2) and worker-3 (1)`
     fn tasks_per_node(&self, group: &Group) -> String {
-        let mut counts = BTreeMap::<NodeId, u64>::new();
+        let mut counts = SortedMap::<NodeId, u64>::new();
         for node in group.members.iter().filter_map(|member| member.node) {
             *counts.entry(node).or_default() += 1;
         }
@@ -521,6 +520,6 @@ impl<'a> Narrator<'a> {
 
 /// The value that all items have, if there is one.
 fn common_value<T: Ord>(items: impl Iterator<Item = T>) -> Option<T> {
-    let mut distinct: BTreeSet<T> = items.collect();
+    let mut distinct: SortedSet<T> = items.collect();
     distinct.pop_first().filter(|_| distinct.is_empty())
 }

@@ -2,9 +2,9 @@
 //!
 //! Swarm replaces such a task only when the delay is over (spec orchestration 6.6). The recorded cause of the replacement
 //! is therefore whatever began the delay, which is older than the task itself. Its reason is the loss of the node.
-use std::collections::BTreeMap;
 
 use sim_core::Recording;
+use sim_core::kernel::SortedMap;
 use sim_core::model::{Availability, Fact, FactId, FactRecord, NodeState, Subject, TaskId, TaskState};
 
 use super::replacements::Replacements;
@@ -20,14 +20,14 @@ struct Causes {
 /// The postponed replacements of a run.
 #[derive(Debug, Default)]
 pub(super) struct PostponedReplacements {
-    by_old_task: BTreeMap<TaskId, Causes>,
-    by_new_task: BTreeMap<TaskId, Causes>,
+    by_old_task: SortedMap<TaskId, Causes>,
+    by_new_task: SortedMap<TaskId, Causes>,
 }
 
 impl PostponedReplacements {
     pub(super) fn of(recording: &Recording, replacements: &Replacements) -> Self {
         let mut postponed = PostponedReplacements::default();
-        let mut node_losses = BTreeMap::new();
+        let mut node_losses = SortedMap::new();
         for record in &recording.facts {
             if let Fact::NodeStatus { node, to: NodeState::Down, .. }
             | Fact::NodeAvailability { node, to: Availability::Drain, .. }

@@ -1,8 +1,7 @@
 //! The lines of the story that say when a manager turns Unreachable, and Reachable again. No fact records this.
-use std::collections::BTreeMap;
 
 use sim_core::Recording;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::NodeId;
 
 use crate::locale::Locale;
@@ -15,7 +14,7 @@ const INTERRUPTIONS_MAX: usize = 3;
 
 /// Each line with its time, manager by manager.
 pub(super) fn lines(recording: &Recording, locale: Locale) -> Vec<(SimTime, String)> {
-    let mut interruptions: BTreeMap<NodeId, Vec<(SimTime, Option<SimTime>)>> = BTreeMap::new();
+    let mut interruptions: SortedMap<NodeId, Vec<(SimTime, Option<SimTime>)>> = SortedMap::new();
     for change in recording.reachability_changes() {
         let of_node = interruptions.entry(change.node).or_default();
         if !change.is_reachable {

@@ -1,8 +1,7 @@
 //! Finds out which tasks replace others.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, FactId, FactRecord, NodeId, NodeState, ServiceId, TaskId, TaskState};
 
@@ -26,19 +25,19 @@ pub(super) struct Replacements {
     /// The latest task of every desired replica.
     latest: SortedMap<Replica, TaskId>,
     /// The latest task of every replica that the user has removed, under the first service of its name.
-    removed: BTreeMap<Replica, TaskId>,
+    removed: SortedMap<Replica, TaskId>,
     /// Tasks of a replica that came back while its removed task was still running, with that task.
-    overlapped: BTreeMap<TaskId, TaskId>,
+    overlapped: SortedMap<TaskId, TaskId>,
     /// The task that each successor replaced.
-    predecessors: BTreeMap<TaskId, TaskId>,
+    predecessors: SortedMap<TaskId, TaskId>,
     /// The successor of each replaced task.
-    replaced: BTreeMap<TaskId, Successor>,
+    replaced: SortedMap<TaskId, Successor>,
     /// The fact with which each successor reached `Running`.
-    started: BTreeMap<TaskId, FactId>,
+    started: SortedMap<TaskId, FactId>,
     /// The facts that told a task to start because its predecessor took too long to stop.
-    timeouts: BTreeSet<FactId>,
+    timeouts: SortedSet<FactId>,
     /// The nodes that are Down or removed. Nothing waits for their tasks.
-    lost_nodes: BTreeSet<NodeId>,
+    lost_nodes: SortedSet<NodeId>,
 }
 
 impl Replacements {
@@ -121,7 +120,7 @@ impl Replacements {
     }
 
     /// Notes the creation, start or removal of a task. `first` maps each service to the first one that had its name.
-    fn note(&mut self, record: &FactRecord, objects: &ObjectIndex, first: &BTreeMap<ServiceId, ServiceId>) {
+    fn note(&mut self, record: &FactRecord, objects: &ObjectIndex, first: &SortedMap<ServiceId, ServiceId>) {
         let by_name = |(service, slot, node): Replica| (first[&service], slot, node);
         if let Fact::TaskCreated { task, .. } = record.fact
             && let Some(replica) = replica(task, objects)

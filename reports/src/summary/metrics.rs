@@ -1,7 +1,7 @@
 //! The table of metrics in the report of a run.
-use std::collections::BTreeMap;
 
 use sim_core::Recording;
+use sim_core::kernel::SortedMap;
 use sim_core::metrics::{Label, METRICS, Measurement, keys};
 use sim_core::model::ServiceId;
 
@@ -27,7 +27,7 @@ const COMPANIONS: [(&str, &str); 9] = [
 ];
 
 /// The values of a run by the name of their metric and their labels.
-type Values<'a> = BTreeMap<(&'a str, &'a [Label]), Option<u64>>;
+type Values<'a> = SortedMap<(&'a str, &'a [Label]), Option<u64>>;
 
 /// One line per value: name, labels, value. Values that add nothing to another line are left out.
 #[must_use]
@@ -52,7 +52,7 @@ pub(super) fn metrics_text(recording: &Recording, style: ReportStyle) -> Text {
 fn rows_of_services(shown: &[&Measurement], recording: &Recording, locale: Locale) -> Text {
     let mut columns = shown.to_vec();
     columns.dedup_by_key(|measurement| measurement.metric);
-    let mut rows = BTreeMap::<ServiceId, BTreeMap<usize, &Measurement>>::new();
+    let mut rows = SortedMap::<ServiceId, SortedMap<usize, &Measurement>>::new();
     for measurement in &recording.measurements {
         let Some(service) = service_of(measurement) else { continue };
         let known = rows.entry(service).or_default().entry(measurement.metric).or_insert(measurement);

@@ -1,5 +1,4 @@
 //! The tables with rows for each step: traffic, latency, services, nodes and the cluster.
-use std::collections::BTreeSet;
 use std::iter;
 use std::ops::Range;
 use std::rc::Rc;
@@ -8,7 +7,7 @@ use sim_core::Recording;
 use sim_core::internal::measure::{
     ClusterSample, LatencyHistogram, NodeSample, Ratio, ServiceSample, TimeSeries, TrafficSample,
 };
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::{FailureCause, ObjectId, TrafficId};
 
 use super::schema::Export::{Counter, CounterByCause, Gauge, Label, States};
@@ -177,7 +176,7 @@ fn with_period<Sample: 'static>(
 fn traffic_rows(recording: &Recording) -> Rows<'_, Step<Source>> {
     let Some(series) = recording.series() else { return Box::new(iter::empty()) };
     let names = recording.census.names();
-    let users: BTreeSet<TrafficId> =
+    let users: SortedSet<TrafficId> =
         recording.impact().into_iter().flat_map(|impact| impact.sources).map(|(id, _)| id).collect();
     Box::new((0..recording.tallies.len()).map(TrafficId::from_index).flat_map(move |id| {
         let is_from_users = users.contains(&id);

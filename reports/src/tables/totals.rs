@@ -1,10 +1,9 @@
 //! The tables that cover the whole run: a row for each task, each execution of a job, and each service.
-use std::collections::BTreeMap;
 use std::iter;
 
 use sim_core::Recording;
 use sim_core::internal::measure::{JobRun, ServiceImpact, TaskTimes};
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::model::{ServiceMode, TaskId, TaskState};
 
 use super::schema::{Rows, Schema};
@@ -81,7 +80,7 @@ pub(super) fn impact() -> Schema<ServiceImpact> {
 fn task_rows(recording: &Recording) -> Rows<'_, TaskRow> {
     let Some(series) = recording.series() else { return Box::new(iter::empty()) };
     let objects = &recording.census;
-    let mut answered: BTreeMap<TaskId, u64> = BTreeMap::new();
+    let mut answered: SortedMap<TaskId, u64> = SortedMap::new();
     for (task, count) in recording.tallies.iter().flat_map(|tally| tally.answered_by()) {
         *answered.entry(task).or_default() += count;
     }

@@ -1,8 +1,7 @@
 //! Names that lead to several services, because they share a network and an alias.
-use std::collections::BTreeMap;
 
 use sim_core::Recording;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::{Fact, NetworkId, ObjectId, ServiceId, ServiceSpec, TrafficId};
 use sim_core::record::Existence;
 
@@ -41,7 +40,7 @@ pub(super) fn of_traffic(traffic: TrafficId, run: &Run<'_>, locale: Locale) -> V
     let last =
         SimTime::from_nanos(start.as_nanos().saturating_add(source.lasts.as_nanos())).min(recording.ended);
     let Some(sentence) = shared_at(last).or_else(|| shared_at(start)) else { return Vec::new() };
-    let mut answers = BTreeMap::<String, u64>::new();
+    let mut answers = SortedMap::<String, u64>::new();
     for (task, count) in recording.tallies[traffic.index()].answered_by() {
         if let Some(service) = objects.task(task).and_then(|task| task.service) {
             *answers.entry(objects.service_name(service)).or_default() += count;

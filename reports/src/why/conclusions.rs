@@ -1,11 +1,10 @@
 //! What the topics say about a subject, and whether that still holds.
 //!
 //! Each topic has a file. It says nothing unless the run shows its case.
-use std::collections::BTreeMap;
 
 use sim_core::Recording;
 use sim_core::internal::{Event, Events, FaultKind, Faults};
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::model::{
     Availability, CommandId, Fact, FactRecord, NodeId, NodeState, ProxyFact, ServiceId, ServiceMode, Subject,
     TaskId, UpdateState, constraint,
@@ -245,7 +244,7 @@ impl Conclusions {
 
 /// The services whose present spec goes back to a command.
 fn last_changed_by(command: CommandId, recording: &Recording) -> Vec<ServiceId> {
-    let mut changes = BTreeMap::new();
+    let mut changes = SortedMap::new();
     for record in &recording.facts {
         if let Fact::ServiceCreated { service } | Fact::ServiceUpdated { service } = record.fact {
             changes.insert(service, record.id);

@@ -1,7 +1,6 @@
 //! Programs that hang. No fact says so: it follows from the start of a container and `hangs_after` of its image.
-use std::collections::BTreeMap;
 
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::{TaskId, TaskSpec, TaskState};
 
 use super::history::{Lifetime, lifetimes};
@@ -45,7 +44,7 @@ pub(super) fn hangs(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) ->
             (HangKind { is_over: end.is_some(), image: image.clone(), hangs_after, has_health_check }, since)
         })
     };
-    let mut kinds = BTreeMap::<HangKind, (SimTime, Vec<TaskId>)>::new();
+    let mut kinds = SortedMap::<HangKind, (SimTime, Vec<TaskId>)>::new();
     for &task in tasks {
         let Some((kind, since)) = hang(task) else { continue };
         let (first, members) = kinds.entry(kind).or_insert((since, Vec::new()));

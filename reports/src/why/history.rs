@@ -1,9 +1,8 @@
 //! The history of the subject: one line per event; events that repeat soon share a line.
-use std::collections::BTreeMap;
 
 use sim_core::Recording;
 use sim_core::internal::{Faults, RestartLoop};
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::model::{ContainerEvent, Fact, FactRecord, Place, ServiceId, Subject, TaskId, TaskState};
 
 use crate::Run;
@@ -71,8 +70,8 @@ pub(super) struct Lifetime<'a> {
 }
 
 /// The lifetime of the container of each task.
-pub(super) fn lifetimes(recording: &Recording) -> BTreeMap<TaskId, Lifetime<'_>> {
-    let mut lifetimes = BTreeMap::<TaskId, Lifetime<'_>>::new();
+pub(super) fn lifetimes(recording: &Recording) -> SortedMap<TaskId, Lifetime<'_>> {
+    let mut lifetimes = SortedMap::<TaskId, Lifetime<'_>>::new();
     for record in &recording.facts {
         let Fact::Container { task, event, .. } = record.fact else { continue };
         if event == ContainerEvent::Started {

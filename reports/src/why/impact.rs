@@ -1,6 +1,7 @@
 //! What the run has cost the users of a service or of a traffic source so far.
 use serde_json::{Value, json};
 use sim_core::Recording;
+use sim_core::internal::SortIndirect;
 use sim_core::internal::measure::{Ratio, RequestOutcomes, ServiceImpact, SlowPeriod};
 use sim_core::model::{Subject, TrafficId};
 
@@ -29,7 +30,7 @@ impl SubjectImpact {
         let impact = impacts.iter().find(|impact| impact.ids.contains(&service) && !impact.is_job)?;
         let mut slow_periods: Vec<_> =
             impact.sources.iter().flat_map(|(source, _)| periods_of(*source)).collect();
-        slow_periods.sort_by_key(|slow| slow.period.start);
+        slow_periods.sort_indirect_by_key(|slow| slow.period.start);
         Some(SubjectImpact::Service { impact: impact.clone(), slow_periods })
     }
 

@@ -1,7 +1,7 @@
 //! Explains services that cannot start because of a cycle of needs.
-use std::collections::BTreeSet;
 
 use sim_core::Recording;
+use sim_core::kernel::SortedSet;
 use sim_core::model::ServiceId;
 
 use crate::deadlocks::{Deadlock, Deadlocks, awaited};
@@ -23,7 +23,7 @@ pub(super) fn of_run(recording: &Recording, locale: Locale) -> Vec<String> {
 /// The cycle that a service is part of, or that holds back what it needs.
 pub(super) fn of_service(service: ServiceId, recording: &Recording, locale: Locale) -> Vec<String> {
     let deadlocks = Deadlocks::of(recording);
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     let chain = std::iter::successors(Some(service), |client| awaited(deadlocks.blocked.get(client)?));
     let found = chain.take_while(|link| seen.insert(*link)).find_map(|link| {
         let deadlock = deadlocks.all.iter().find(|known| known.contains(link) && lasts(known, recording))?;

@@ -1,8 +1,8 @@
 //! Faults and repairs that changed nothing, and so are no reason for anything.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
 use sim_core::internal::{Event, Events, Faults};
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{Fact, FactId, FactRecord, HostId, Subject};
 
 use crate::locale::Locale;
@@ -11,12 +11,12 @@ use crate::say;
 /// For each fault, the hosts that it left as they were.
 pub(super) struct Unaffected<'a> {
     recording: &'a Recording,
-    hosts: BTreeMap<FactId, BTreeSet<HostId>>,
+    hosts: SortedMap<FactId, SortedSet<HostId>>,
 }
 
 impl<'a> Unaffected<'a> {
     pub(super) fn of(recording: &'a Recording) -> Self {
-        let mut hosts = BTreeMap::<FactId, BTreeSet<HostId>>::new();
+        let mut hosts = SortedMap::<FactId, SortedSet<HostId>>::new();
         for record in &recording.facts {
             if let Fact::WithoutEffect(reason) = &record.fact {
                 hosts.entry(record.cause).or_default().extend(reason.host());

@@ -1,7 +1,8 @@
 //! What keeps tasks from getting a node or from starting: a removed secret, a filter, an image that cannot be pulled.
-use std::collections::BTreeMap;
 
 use sim_core::Recording;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedMap;
 use sim_core::model::details::ObjectKind;
 use sim_core::model::explanation::PlacementOutcome;
 use sim_core::model::spec::MountKind;
@@ -119,7 +120,7 @@ pub(super) fn rejections(
     recording: &Recording,
     locale: Locale,
 ) -> Option<String> {
-    let mut by_filter = BTreeMap::<usize, Vec<(String, &str)>>::new();
+    let mut by_filter = SortedMap::<usize, Vec<(String, &str)>>::new();
     for node in decision.nodes.iter().filter(|node| only.is_none_or(|only| only == node.node)) {
         if let Some((filter, verdict)) = node.verdicts.iter().enumerate().find(|(_, verdict)| !verdict.passes)
         {
@@ -166,7 +167,7 @@ pub(super) fn failed_starts(
     let locale = narrator.locale;
     let recording = run.recording;
     let objects = &run.recording.census;
-    let mut by_error = BTreeMap::<(ServiceId, String), Vec<(TaskId, &FactRecord)>>::new();
+    let mut by_error = SortedMap::<(ServiceId, String), Vec<(TaskId, &FactRecord)>>::new();
     for (task, end) in tasks.filter_map(|task| Some((task, failed_start(task, recording)?))) {
         if let Some(service) = objects.task(task).and_then(|task| task.service) {
             by_error.entry((service, narrator.describe(end).detail)).or_default().push((task, end));
@@ -175,7 +176,7 @@ pub(super) fn failed_starts(
     // An error that the present spec still has is counted from its beginning.
     by_error.retain(|_, ends| ends.iter().any(|(task, _)| is_current(*task, run, narrator)));
     let mut errors: Vec<_> = by_error.into_iter().collect();
-    errors.sort_by_key(|(_, ends)| ends.iter().map(|(_, end)| end.id).max());
+    errors.sort_indirect_by_key(|(_, ends)| ends.iter().map(|(_, end)| end.id).max());
     let mut sentences = Vec::new();
     for ((service, error), ends) in &errors[errors.len().saturating_sub(ERRORS_MAX)..] {
         let Some(&(task, last)) = ends.iter().max_by_key(|(_, end)| end.id) else { continue };

@@ -1,7 +1,7 @@
 //! Two tasks of one slot whose containers ran at the same time, although the service did not ask for that.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::internal::{FaultKind, Faults};
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{DataEvent, Fact, FactRecord, NodeId, NodeState, Subject, TaskId};
 
 use super::history::{Lifetime, lifetimes};
@@ -20,17 +20,17 @@ pub(super) fn overlap(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) 
 
 /// What a run shows about the starts of tasks, and about why they have not waited for their predecessors.
 struct StartHistory<'a> {
-    lifetimes: BTreeMap<TaskId, Lifetime<'a>>,
+    lifetimes: SortedMap<TaskId, Lifetime<'a>>,
     /// The tasks that started because the wait for their predecessor timed out.
-    timed_out: BTreeSet<TaskId>,
+    timed_out: SortedSet<TaskId>,
     /// The facts with which each node went Down.
-    downs: BTreeMap<NodeId, Vec<&'a FactRecord>>,
+    downs: SortedMap<NodeId, Vec<&'a FactRecord>>,
 }
 
 impl<'a> StartHistory<'a> {
     fn of(run: &Run<'a>, narrator: &Narrator<'_>) -> Self {
-        let mut timed_out = BTreeSet::new();
-        let mut downs = BTreeMap::<NodeId, Vec<&FactRecord>>::new();
+        let mut timed_out = SortedSet::new();
+        let mut downs = SortedMap::<NodeId, Vec<&FactRecord>>::new();
         for record in &run.recording.facts {
             if let Fact::TaskDesired { task, .. } = record.fact
                 && narrator.describe(record).kind == FactKind::TaskStartsAnyway

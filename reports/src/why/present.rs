@@ -1,7 +1,7 @@
 //! What is wrong with a service, a task or a host at the end of the run, whatever the managers believe.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::internal::{Conditions, Event, Events, FaultKind, Faults};
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::image::ImageReference;
 use sim_core::model::{
     Availability, ContainerEvent, Fact, FactId, HostId, Place, ProxyFact, ServiceId, ServiceMode, Subject,
@@ -40,7 +40,7 @@ pub(super) struct Troubles {
 pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Troubles {
     let subject_host = host_of(subject, run);
     let mut listed_tasks = Vec::new();
-    let mut hosts = BTreeSet::from_iter(subject_host);
+    let mut hosts = SortedSet::from_iter(subject_host);
     for task in tasks_of(subject, run) {
         let is_listed = task.status.state == TaskState::Running
             && (task.desired_state <= TaskState::Running || subject == Subject::Task(task.id));
@@ -87,7 +87,7 @@ fn tasks_of<'a>(subject: Subject, run: &Run<'a>) -> Vec<&'a Task> {
 /// that only do so because they hit all links of another host.
 fn faults_in_force(
     subject: Subject,
-    hosts: &BTreeSet<HostId>,
+    hosts: &SortedSet<HostId>,
     run: &Run<'_>,
     narrator: &Narrator<'_>,
 ) -> (Vec<String>, Vec<String>) {
@@ -105,7 +105,7 @@ fn faults_in_force(
         faults.extend(of_leader.filter(|fault| matches!(*fault.kind, FaultKind::SlowDisk { .. })));
     }
     // Of faults that happened together, the first stands for all.
-    let groups: BTreeSet<FactId> = faults.iter().map(|fault| narrator.fault(fault.id).facts[0]).collect();
+    let groups: SortedSet<FactId> = faults.iter().map(|fault| narrator.fault(fault.id).facts[0]).collect();
 
     let mut direct = Vec::new();
     let mut elsewhere = Vec::new();
@@ -217,7 +217,7 @@ fn host_of_task(task: &Task, run: &Run<'_>) -> Option<HostId> {
 /// Sentences about those `tasks` whose containers a fault has ended. Other ends reach the managers at once.
 fn dead_containers(tasks: &[&Task], run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
     let lifetimes = lifetimes(run.recording);
-    let mut by_fault = BTreeMap::<FactId, Vec<_>>::new();
+    let mut by_fault = SortedMap::<FactId, Vec<_>>::new();
     for task in tasks {
         let end = lifetimes.get(&task.id).and_then(|life| life.end).filter(|_| !is_running(task, run));
         let fault = end
@@ -244,7 +244,7 @@ fn dead_containers(tasks: &[&Task], run: &Run<'_>, narrator: &Narrator<'_>) -> V
 /// The tasks that a proxy lists although they have ended, if the service is that proxy or theirs.
 fn stale_routes(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
     let objects = &run.recording.census;
-    let mut lists = BTreeMap::new();
+    let mut lists = SortedMap::new();
     for record in run.recording.further_events() {
         if let Event::Proxy(ProxyFact::Lists { proxy, service: listed_service, tasks }) = record.fact
             && objects.host_of_container(*proxy).is_some()

@@ -1,9 +1,8 @@
 //! Whether the managers can have a leader: how many are up, how many are needed, and what keeps the others away.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::internal::Conditions;
 use sim_core::internal::{FaultKind, Faults};
-use sim_core::kernel::Ppm;
+use sim_core::kernel::{Ppm, SortedMap, SortedSet};
 use sim_core::model::{
     Fact, FactId, FactRecord, HostId, ManagerEvent, NodeRole, NodeState, Subject, SwarmPort,
 };
@@ -204,7 +203,7 @@ fn absences(managers: &Managers, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<
     let recording = run.recording;
     let cluster = run.view.store().and_then(|store| store.cluster());
     let locks = cluster.is_some_and(|cluster| cluster.spec.auto_lock);
-    let mut by_reason = BTreeMap::<(Option<FactId>, bool), Vec<String>>::new();
+    let mut by_reason = SortedMap::<(Option<FactId>, bool), Vec<String>>::new();
     for host in managers.absent() {
         let down = outage(host, None, recording);
         let reason = down
@@ -258,7 +257,7 @@ fn last_disk_loss(host: HostId, recording: &Recording) -> Option<FactId> {
 fn separations(managers: &Managers, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
     let locale = narrator.locale;
     let links = Conditions::at(run.recording.ended, &run.recording.census);
-    let mut faults = BTreeSet::new();
+    let mut faults = SortedSet::new();
     for (index, first) in managers.up.iter().enumerate() {
         for second in &managers.up[..index] {
             for record in links.between([first.host, second.host]) {

@@ -1,9 +1,8 @@
 //! Sentences with "because": the decisive facts about a subject, each with its causes.
-use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::internal::Faults;
-use sim_core::kernel::SimTime;
+use sim_core::internal::{Faults, SortIndirect};
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::explanation::{PlacementOutcome, WonBy};
 use sim_core::model::{
@@ -65,7 +64,7 @@ pub(super) fn reasons<'a>(
     }
     if let Subject::Service(service) = subject {
         reasons.extend(replacements(service, run.recording, narrator));
-        reasons.sort_by_key(|reason| reason.fact.id);
+        reasons.sort_indirect_by_key(|reason| reason.fact.id);
     }
     reasons
 }
@@ -78,7 +77,7 @@ fn decisive_facts<'a>(
     objects: &ObjectIndex,
 ) -> Vec<&'a FactRecord> {
     let mut decisive = Vec::new();
-    let mut decided = BTreeSet::new();
+    let mut decided = SortedSet::new();
     for &record in facts.iter().rev() {
         if is_side_issue(record, subject) || unaffected.had_no_effect(record, subject) {
             continue;
@@ -108,9 +107,9 @@ fn is_side_issue(record: &FactRecord, subject: Subject) -> bool {
 }
 
 /// The states of the updates that a command began, and of the rollbacks that followed by themselves.
-pub(super) fn updates_of(command: Subject, recording: &Recording) -> BTreeSet<FactId> {
-    let mut latest = BTreeMap::new();
-    let mut found = BTreeSet::new();
+pub(super) fn updates_of(command: Subject, recording: &Recording) -> SortedSet<FactId> {
+    let mut latest = SortedMap::new();
+    let mut found = SortedSet::new();
     for record in &recording.facts {
         let Fact::ServiceUpdateStatus { service, to: Some(to), .. } = record.fact else { continue };
         let reason = recording.causes(record.id).find(|cause| explains(&cause.fact));

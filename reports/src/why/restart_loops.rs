@@ -1,8 +1,8 @@
 //! Explains replicas whose tasks keep ending at the end of the run.
-use std::collections::BTreeMap;
 
 use sim_core::Recording;
 use sim_core::internal::{RestartLoop, tasks_by_replica};
+use sim_core::kernel::SortedMap;
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{ContainerEvent, Fact, FactRecord, RestartPolicy, Service, Subject, TaskId};
 
@@ -36,7 +36,7 @@ fn of_kind(
     locale: Locale,
 ) -> Option<String> {
     let objects = &recording.census;
-    let mut loops = BTreeMap::new();
+    let mut loops = SortedMap::new();
     for tasks in tasks_by_replica(service.id, objects) {
         if let Some((loop_kind, first)) =
             RestartLoop::ongoing(&tasks, &recording.facts, objects, recording.ended)

@@ -1,8 +1,8 @@
 //! Why a slot has no running task, or more than one.
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use sim_core::RestartRefusal;
+use sim_core::kernel::SortedMap;
 use sim_core::model::{
     Availability, Node, NodeId, NodeState, Service, ServiceMode, Slot, Task, TaskId, TaskState, UpdateState,
     constraint,
@@ -45,7 +45,7 @@ impl FinalState<'_> {
     }
 
     /// The paused nodes on which a global service would have a task, but has never had one.
-    fn paused_nodes<T>(&self, service: &Service, slots: &BTreeMap<Replica, T>) -> Vec<SlotReason> {
+    fn paused_nodes<T>(&self, service: &Service, slots: &SortedMap<Replica, T>) -> Vec<SlotReason> {
         if !is_global(service) {
             return Vec::new();
         }
@@ -64,9 +64,9 @@ impl FinalState<'_> {
     }
 
     /// The tasks of each replica, oldest first. Of a job, only those of the current iteration.
-    fn tasks_by_replica(&self, service: &Service) -> BTreeMap<Replica, Vec<&Arc<Task>>> {
+    fn tasks_by_replica(&self, service: &Service) -> SortedMap<Replica, Vec<&Arc<Task>>> {
         let is_global = is_global(service);
-        let mut replicas = BTreeMap::<Replica, Vec<&Arc<Task>>>::new();
+        let mut replicas = SortedMap::<Replica, Vec<&Arc<Task>>>::new();
         for task in self.store.tasks_of_service(service.id) {
             let is_current = task.job_iteration == service.job_status.map(|status| status.iteration);
             if is_current || !service.spec.mode.is_job() {

@@ -1,12 +1,11 @@
 //! Whether a service is overloaded, and whether its users wait, at the end of the run.
 //!
 //! Late answers are known in every run. Latency, queue length and utilization need the time series.
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use sim_core::Recording;
 use sim_core::internal::measure::ServiceImpact;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::{ObjectId, ServiceId, TrafficId};
 
 use super::untested::calls;
@@ -80,7 +79,7 @@ fn seconds_before(end: SimTime) -> Range<SimTime> {
 /// A sentence for each long queue on the way of the requests to a service. Called services come first, because they keep
 /// their callers busy.
 pub(super) fn queues(service: ServiceId, run: &Run<'_>, locale: Locale) -> Vec<String> {
-    let mut seen = BTreeSet::from([service]);
+    let mut seen = SortedSet::from([service]);
     let mut unvisited = vec![service];
     let mut sentences = Vec::new();
     while let Some(next) = unvisited.pop() {

@@ -1,9 +1,9 @@
 //! The state of a service, a task or a node at the end of the run, in the clause with which an answer begins.
-use std::collections::BTreeSet;
 
 use sim_core::Recording;
 use sim_core::client::pretty;
 use sim_core::internal::{Conditions, FaultKind, Faults};
+use sim_core::kernel::SortedSet;
 use sim_core::metrics::keys;
 use sim_core::model::command::SwarmCommand;
 use sim_core::model::{
@@ -143,7 +143,7 @@ fn nodes_with_tasks(service: ServiceId, recording: &Recording) -> u64 {
     let tasks = recording.census.tasks().map(|(_, task)| task);
     let wanted = tasks
         .filter(|task| task.service == Some(service) && !task.removed && task.desired <= TaskState::Running);
-    wanted.map(|task| task.node).collect::<BTreeSet<_>>().len() as u64
+    wanted.map(|task| task.node).collect::<SortedSet<_>>().len() as u64
 }
 
 fn of_task(task: TaskId, narrator: &Narrator<'_>) -> Option<State> {

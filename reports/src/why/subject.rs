@@ -1,8 +1,8 @@
 //! Finds the subject that a name refers to.
-use std::collections::BTreeSet;
 use std::fmt;
 
 use sim_core::internal::{Event, EventRecord, Events};
+use sim_core::kernel::SortedSet;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, ObjectId, Subject, TaskId, TaskState, TrafficId};
 
@@ -44,7 +44,7 @@ pub(super) fn find(run: &Run<'_>, name: &str) -> Result<Subject, UnknownSubject>
         .or_else(|| quorum::NAMES.contains(&name).then_some(Subject::Run))
         .or_else(|| host_of_standalone_container(run, name));
     subject.ok_or_else(|| {
-        let mut seen = BTreeSet::new();
+        let mut seen = SortedSet::new();
         let mut known: Vec<String> = kinds.into_iter().flatten().map(|(_, name)| name).collect();
         known.retain(|name| seen.insert(name.clone()));
         UnknownSubject { name: name.to_owned(), known }

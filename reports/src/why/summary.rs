@@ -1,7 +1,7 @@
 //! The sentences with which an answer begins, the most important first.
-use std::collections::BTreeSet;
 
 use sim_core::internal::measure::ServiceImpact;
+use sim_core::kernel::SortedSet;
 use sim_core::model::{ServiceMode, Subject, TaskState, UpdateState};
 
 use super::conclusions::{Conclusions, conclusions, restart_loop, still_holds, whereabouts, without_tasks};
@@ -218,7 +218,7 @@ fn main_wait<'w>(subject: Subject, waits: &'w [String], run: &Run<'_>) -> Option
 }
 
 fn distinct(mut sentences: Vec<String>) -> Vec<String> {
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     sentences.retain(|sentence| seen.insert(sentence.clone()));
     sentences
 }

@@ -1,4 +1,5 @@
 //! Why an engine has refused `docker volume`.
+use sim_core::internal::SortIndirect;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::details::ErrorReason;
 
@@ -35,7 +36,7 @@ pub(super) fn refusal(reason: &ErrorReason, objects: &ObjectIndex, locale: Local
 
 /// The first few names, each of them once.
 fn first_names(mut names: Vec<String>, locale: Locale) -> String {
-    names.sort();
+    names.sort_indirect();
     names.dedup();
     let more = names.split_off(NAMED_MAX.min(names.len())).len();
     locale.conjoin_with_more(&names, more as u64)

@@ -1,9 +1,8 @@
 //! What a subject is waiting for at the end of the run.
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use sim_core::client::pretty;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
     CommandId, ContainerEvent, Fact, FactRecord, HostId, Network, NetworkId, NodeId, NodeRole, NodeState,
@@ -75,13 +74,13 @@ pub(super) struct FinalState<'a> {
 #[derive(Default)]
 struct Containers {
     /// Tasks whose containers have ended, with the time, and whether they were lost.
-    over: BTreeMap<TaskId, (SimTime, bool)>,
+    over: SortedMap<TaskId, (SimTime, bool)>,
     /// Tasks whose containers are running, with their hosts.
-    running: BTreeMap<TaskId, HostId>,
+    running: SortedMap<TaskId, HostId>,
     /// The last step of each container, with its time.
-    steps: BTreeMap<TaskId, (SimTime, ContainerEvent)>,
+    steps: SortedMap<TaskId, (SimTime, ContainerEvent)>,
     /// When each task got its present state.
-    states: BTreeMap<TaskId, SimTime>,
+    states: SortedMap<TaskId, SimTime>,
 }
 
 impl Containers {

@@ -1,5 +1,7 @@
 //! Lists of names in natural language: `web.1, web.4 to web.9 and 3 more`.
-use std::collections::BTreeMap;
+
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedMap;
 
 use crate::locale::Locale;
 use crate::say;
@@ -79,7 +81,7 @@ impl Locale {
 /// `web.1#2 to web.4#2`, or over the tasks of each slot, `web.1#1 to web.1#9`, whichever is shorter.
 pub(super) fn enumerate_tasks(tasks: Vec<(String, Option<usize>)>, locale: Locale) -> Enumeration {
     let total = tasks.len();
-    let mut by_number = BTreeMap::<Option<usize>, Vec<(String, Option<u64>)>>::new();
+    let mut by_number = SortedMap::<Option<usize>, Vec<(String, Option<u64>)>>::new();
     let mut by_slot = Vec::new();
     for (name, number) in tasks {
         let prefix = if number.is_some() { format!("{name}#") } else { name.clone() };
@@ -131,7 +133,7 @@ impl<'a> Range<'a> {
 
 /// Sorts and deduplicates names, and joins them into ranges. The suffix follows each name.
 fn ranges<'a, P: AsRef<str> + Ord>(names: &'a mut Vec<(P, Option<u64>)>, suffix: &'a str) -> Vec<Range<'a>> {
-    names.sort_unstable();
+    names.sort_indirect();
     names.dedup();
     let mut ranges: Vec<Range<'_>> = Vec::new();
     for (prefix, number) in &*names {

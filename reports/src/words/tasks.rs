@@ -1,9 +1,9 @@
 //! Exact names of tasks. All tasks of a slot are called `web.2`; `web.2#3` is the third of them.
-use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 use sim_core::Recording;
 pub(crate) use sim_core::internal::{Replica, replica};
+use sim_core::kernel::SortedMap;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, ServiceId, TaskId};
 
@@ -11,8 +11,8 @@ use super::enumerate::{Enumeration, enumerate_tasks};
 use crate::locale::Locale;
 
 /// For each service, the first one that had its name. A service that is created again has the same task names.
-pub(crate) fn first_of_name(objects: &ObjectIndex) -> BTreeMap<ServiceId, ServiceId> {
-    let mut first = BTreeMap::new();
+pub(crate) fn first_of_name(objects: &ObjectIndex) -> SortedMap<ServiceId, ServiceId> {
+    let mut first = SortedMap::new();
     objects.services().map(|(id, service)| (id, *first.entry(&service.name).or_insert(id))).collect()
 }
 
@@ -39,7 +39,7 @@ pub(crate) fn namesakes(task: TaskId, objects: &ObjectIndex) -> Vec<TaskId> {
 pub(crate) struct TaskNames<'a> {
     objects: &'a ObjectIndex,
     /// The numbers, from 1. Most reports need none, and there may be a million tasks.
-    numbers: OnceLock<BTreeMap<TaskId, usize>>,
+    numbers: OnceLock<SortedMap<TaskId, usize>>,
 }
 
 impl<'a> TaskNames<'a> {
@@ -76,9 +76,9 @@ impl<'a> TaskNames<'a> {
 }
 
 /// The numbers of all tasks that share their name with another one.
-fn numbers(objects: &ObjectIndex) -> BTreeMap<TaskId, usize> {
+fn numbers(objects: &ObjectIndex) -> SortedMap<TaskId, usize> {
     let first = first_of_name(objects);
-    let mut tasks_by_name = BTreeMap::<Replica, Vec<TaskId>>::new();
+    let mut tasks_by_name = SortedMap::<Replica, Vec<TaskId>>::new();
     for (task, _) in objects.tasks() {
         if let Some((service, slot, node)) = replica(task, objects) {
             tasks_by_name.entry((first[&service], slot, node)).or_default().push(task);

@@ -1,11 +1,11 @@
 //! Checks the causes of failed and late requests, outages and lost data by runs without them.
-use std::collections::BTreeSet;
 
 use reports::internal::{counterfactual, is_long_run, series_for_further_runs, wanted_experiments};
 use scenarios_core::Scenario;
 use scenarios_core::internal::{Fork, Purpose, work};
 use scenarios_core::runner::RunOutcome;
 use sim_core::internal::Counterfactual;
+use sim_core::kernel::SortedSet;
 
 /// Adds to a run, which must have kept its facts, the further runs that its reports need to check its causes. They take at most half
 /// of the budget, and [`search`](super::search()) gets the rest. `run` calls a function for each of
@@ -21,7 +21,7 @@ pub fn check_causes(
     }
     let budget = Purpose::Causes.runs(work(&outcome.simulation));
     let series = series_for_further_runs(&outcome.recording);
-    let mut tried = BTreeSet::new();
+    let mut tried = SortedSet::new();
     let mut new_runs = Vec::new();
     // The results of some runs can make further ones necessary.
     loop {

@@ -1,10 +1,9 @@
 //! A copy of a scenario or a planned deployment, which rules edit as its author would edit the files.
-use std::collections::BTreeMap;
 use std::mem::discriminant;
 use std::sync::Arc;
 
 use sim_core::internal::{find_by_image, image_key};
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::model::command::{
     DockerCommand, ServiceCommand, ServiceCreate, SpecChange, StackCommand, StackDeploy,
 };
@@ -47,7 +46,7 @@ pub(super) struct Placement {
     /// The number of nodes that have had one of its tasks.
     pub(super) nodes: u64,
     /// The services on those of these nodes that ran out of memory, itself included, each with all its specs.
-    pub(super) short_of_memory: BTreeMap<String, Vec<ServiceSpec>>,
+    pub(super) short_of_memory: SortedMap<String, Vec<ServiceSpec>>,
 }
 
 impl Draft {

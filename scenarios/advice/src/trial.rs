@@ -3,14 +3,15 @@ mod baseline;
 mod image_keys;
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use reports::internal::Impact;
 use scenarios_core::Scenario;
 use scenarios_core::internal::{Purpose, WithoutRepetitions};
 use scenarios_core::runner::{RunObserver, RunOutcome};
+use sim_core::internal::SortIndirect;
 use sim_core::internal::measure::SeriesOptions;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{Fact, Failure, ObjectId, TrafficId};
 use sim_core::record::Keep;
 
@@ -82,7 +83,7 @@ impl RunObserver for TrialObserver {
 #[derive(Debug, Default)]
 struct Lost {
     count: u64,
-    sources: BTreeSet<TrafficId>,
+    sources: SortedSet<TrafficId>,
 }
 
 /// Searches for changes that prevent the losses of a run, which must have kept its facts. `measure` runs trials and
@@ -143,8 +144,11 @@ impl<M: FnMut(&[Trial]) -> Vec<Option<u64>>> Experiment for Reruns<'_, M> {
 }
 
 /// The harmed requests by service and trouble.
-fn losses<'a>(scenario: &'a Scenario, outcome: &'a RunOutcome) -> BTreeMap<&'a str, BTreeMap<Trouble, Lost>> {
-    let mut services = BTreeMap::<&str, BTreeMap<Trouble, Lost>>::new();
+fn losses<'a>(
+    scenario: &'a Scenario,
+    outcome: &'a RunOutcome,
+) -> SortedMap<&'a str, SortedMap<Trouble, Lost>> {
+    let mut services = SortedMap::<&str, SortedMap<Trouble, Lost>>::new();
     for record in &outcome.recording.facts {
         // A request that failed because of a call is saved by whatever saves the call.
         let Fact::RequestsFailed(failed) = &record.fact else { continue };
@@ -179,12 +183,12 @@ fn losses<'a>(scenario: &'a Scenario, outcome: &'a RunOutcome) -> BTreeMap<&'a s
 }
 
 /// All steps that may save requests, those that may save most first.
-fn steps(lost: &BTreeMap<&str, BTreeMap<Trouble, Lost>>) -> Vec<AppliedRule> {
+fn steps(lost: &SortedMap<&str, SortedMap<Trouble, Lost>>) -> Vec<AppliedRule> {
     let mut steps = Vec::new();
     for (service, failures) in lost {
         for (index, rule) in RULES.iter().enumerate() {
             let mut count = 0;
-            let mut sources = BTreeSet::new();
+            let mut sources = SortedSet::new();
             for (_, lost) in failures.iter().filter(|(trouble, _)| trouble.may_be_prevented_by(rule)) {
                 count += lost.count;
                 sources.extend(lost.sources.iter().copied());
@@ -199,7 +203,7 @@ fn steps(lost: &BTreeMap<&str, BTreeMap<Trouble, Lost>>) -> Vec<AppliedRule> {
             }
         }
     }
-    steps.sort_by_key(|(count, _)| std::cmp::Reverse(*count));
+    steps.sort_indirect_by_key(|(count, _)| std::cmp::Reverse(*count));
     steps.into_iter().map(|(_, step)| step).collect()
 }
 

@@ -27,12 +27,12 @@ mod requests;
 mod service;
 mod status;
 
-use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::{Arc, Mutex};
 
 use reports::internal::Untested;
 use sim_core::internal::measure::SeriesOptions;
+use sim_core::kernel::SortedSet;
 use sim_core::metrics::{Measurement, ObjectIndex};
 use sim_core::model::setup::{Stimulus, TimelineEntry, Traffic};
 use sim_core::model::{ExtendedRecord, FactRecord, HostId, TrafficId};
@@ -84,7 +84,7 @@ pub struct Cluster {
     invariants: Invariants,
     controllers: Controllers,
     /// In the run of a harness: the services that were asked for while they did not exist.
-    missed: Option<Arc<Mutex<BTreeSet<String>>>>,
+    missed: Option<Arc<Mutex<SortedSet<String>>>>,
     /// The sources of [`Cluster::send`] whose requests come from a service.
     senders: Vec<(TrafficId, String)>,
     /// When [`Cluster::converge`] has last returned.

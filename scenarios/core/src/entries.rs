@@ -1,9 +1,9 @@
 //! The entries of a timeline as its file has them, so that users can name those that a run leaves out.
-use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use serde_json::Value;
-use sim_core::kernel::SimTime;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::CommandId;
 use sim_core::model::setup::Stimulus;
 
@@ -68,7 +68,7 @@ impl WrittenEntry {
         let mut entries: Vec<_> = edit::entry_lines(text).into_iter().enumerate().filter_map(read).collect();
         // The next time of each entry with commands. Commands are numbered in this order, and those of scripts after them.
         let with_commands = entries.iter().enumerate().filter(|(_, (_, has_docker, _))| *has_docker);
-        let mut due: BTreeSet<_> = with_commands.map(|(place, (entry, ..))| (entry.at, place)).collect();
+        let mut due: SortedSet<_> = with_commands.map(|(place, (entry, ..))| (entry.at, place)).collect();
         for list in command_lists(scenario) {
             let Some((time, place)) = due.pop_first() else { break };
             let (entry, _, every) = &mut entries[place];
@@ -78,7 +78,7 @@ impl WrittenEntry {
         }
         let mut entries: Vec<_> = entries.into_iter().map(|(entry, ..)| entry).collect();
         entries.extend(of_processes(scenario, written));
-        entries.sort_by_key(|entry| entry.at);
+        entries.sort_indirect_by_key(|entry| entry.at);
         entries
     }
 }
@@ -91,7 +91,7 @@ fn command_lists(scenario: &Scenario) -> Vec<Vec<CommandId>> {
             lists.push(commands.iter().map(|command| command.id).collect::<Vec<_>>());
         }
     }
-    lists.sort();
+    lists.sort_indirect();
     lists
 }
 

@@ -6,6 +6,7 @@ use std::fmt;
 
 pub use docker_commands::CommandProblem;
 use reports::{Text, Tone};
+use sim_core::internal::SortIndirect;
 
 use crate::units::UnitError;
 
@@ -166,7 +167,7 @@ impl ScenarioErrors {
     #[doc(hidden)]
     pub fn new(mut errors: Vec<ScenarioError>) -> Self {
         assert!(!errors.is_empty(), "there is at least one error");
-        errors.sort_by_key(|error| (error.at.line, error.at.column));
+        errors.sort_indirect_by_key(|error| (error.at.line, error.at.column));
         errors.iter_mut().for_each(ScenarioError::hint_at_lookalikes);
         ScenarioErrors(errors)
     }

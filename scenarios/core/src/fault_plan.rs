@@ -2,11 +2,10 @@
 mod distribution;
 pub(crate) mod leader;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use sim_core::internal::FaultKind;
-use sim_core::kernel::{SimDuration, SimTime, Stream};
+use sim_core::internal::{FaultKind, SortIndirect};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, Stream};
 use sim_core::model::Setup;
 use sim_core::model::setup::{Stimulus, UserData};
 
@@ -54,7 +53,7 @@ pub(crate) struct Generated {
     /// None until the entries are made.
     pub(crate) seed: Option<u64>,
     /// The entries that were made, by their times.
-    pub(crate) entries: BTreeMap<SimTime, Vec<Stimulus>>,
+    pub(crate) entries: SortedMap<SimTime, Vec<Stimulus>>,
 }
 
 /// False for a set-up with `failures`, faults of the `leader` or fast-forward. Its run is not known while a script is played.
@@ -94,7 +93,7 @@ impl FaultPlan {
 
     /// Stores the plan in a set-up that has none. `generated::generate` makes its entries.
     pub(crate) fn store_in(self, setup: &mut Setup) {
-        let generated = Generated { plan: Arc::new(self), seed: None, entries: BTreeMap::new() };
+        let generated = Generated { plan: Arc::new(self), seed: None, entries: SortedMap::new() };
         setup.extensions_mut().generated = UserData::new(generated);
     }
 
@@ -114,7 +113,7 @@ impl FaultPlan {
         for process in &self.processes {
             failures.extend(process.outages(seed, self.end).map(|outage| (process, outage)));
         }
-        failures.sort_by_key(|(_, outage)| outage.at);
+        failures.sort_indirect_by_key(|(_, outage)| outage.at);
         failures
     }
 
@@ -126,7 +125,7 @@ impl FaultPlan {
                 outages.push(outage);
             }
         }
-        outages.sort_by_key(|outage| outage.at);
+        outages.sort_indirect_by_key(|outage| outage.at);
         outages
     }
 }

@@ -1,11 +1,10 @@
 //! The entries of a timeline that depend on the seed: those of failure processes, and faults of the leader.
 //!
 //! A set-up keeps the plan from which they were made, so that a run with another seed can replace them.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use sim_core::internal::{FaultKind, end_stimulus, fault_stimulus, secure_extensions};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::{FaultKind, SortIndirect, end_stimulus, fault_stimulus, secure_extensions};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::{Stimulus, TimelineEntry, UserData};
 use sim_core::model::{HostId, Place, Setup};
 use sim_core::{Keep, Simulation};
@@ -29,13 +28,13 @@ pub(crate) fn generate(setup: &mut Setup, seed: u64) {
     remove(setup, entries);
     let (mut of_leader, others): (Vec<_>, Vec<_>) =
         plan.outages(seed).into_iter().partition(|outage| leader::is_target(&outage.faults));
-    let mut entries = BTreeMap::new();
+    let mut entries = SortedMap::new();
     add(setup, &others, &mut entries);
     if !of_leader.is_empty() {
         let mut probe = setup.clone();
         if let Some(stops) = &mut probe.extensions_mut().fast_forward {
             stops.extend(of_leader.iter().map(|outage| outage.at));
-            stops.sort();
+            stops.sort_indirect();
         }
         of_leader.retain(|outage| outage.at <= setup.until);
         aim_at_leaders(&mut of_leader, &probe, seed);
@@ -64,7 +63,7 @@ fn aim_at_leaders(outages: &mut [Outage], setup: &Setup, seed: u64) {
 }
 
 /// Removes these entries from the timeline, wherever they are by now.
-fn remove(setup: &mut Setup, entries: &BTreeMap<SimTime, Vec<Stimulus>>) {
+fn remove(setup: &mut Setup, entries: &SortedMap<SimTime, Vec<Stimulus>>) {
     let is_listed = |entry: &TimelineEntry| {
         entries.get(&entry.at).is_some_and(|stimuli| stimuli.contains(&entry.stimulus))
     };
@@ -78,7 +77,7 @@ fn remove(setup: &mut Setup, entries: &BTreeMap<SimTime, Vec<Stimulus>>) {
 }
 
 /// Adds the faults and repairs of outages to the timeline, and lists them in `entries`.
-fn add(setup: &mut Setup, outages: &[Outage], entries: &mut BTreeMap<SimTime, Vec<Stimulus>>) {
+fn add(setup: &mut Setup, outages: &[Outage], entries: &mut SortedMap<SimTime, Vec<Stimulus>>) {
     let (hosts, zones) = (setup.hosts.clone(), setup.zones.clone());
     let name = |place| match place {
         Place::Host(host) => hosts[host].name.clone(),
@@ -87,7 +86,7 @@ fn add(setup: &mut Setup, outages: &[Outage], entries: &mut BTreeMap<SimTime, Ve
     let mut timeline = std::mem::take(&mut setup.timeline);
     let (written, extensions) = (timeline.len(), setup.extensions_mut());
     let downtimes = Downtimes::of(outages);
-    let mut repairs = BTreeSet::new();
+    let mut repairs = SortedSet::new();
     for outage in outages {
         if outage.faults.is_empty() {
             timeline.push(TimelineEntry { at: outage.at, stimulus: Stimulus::Note(NO_LEADER.into()) });
@@ -111,18 +110,18 @@ fn add(setup: &mut Setup, outages: &[Outage], entries: &mut BTreeMap<SimTime, Ve
     }
     // At the same time, repairs come before new faults.
     let mut order: Vec<usize> = (0..timeline.len()).collect();
-    order.sort_by_key(|index| (timeline[*index].at, !repairs.contains(index)));
+    order.sort_indirect_by_key(|index| (timeline[*index].at, !repairs.contains(index)));
     setup.timeline = selected(&timeline, &order);
 }
 
 /// When each host is down without a break, as beginnings and ends in order.
 ///
 /// A repair starts a host whatever has stopped it. So the repair of a host waits while its zone is down, and the other way round.
-struct Downtimes(BTreeMap<HostId, Vec<(SimTime, SimTime)>>);
+struct Downtimes(SortedMap<HostId, Vec<(SimTime, SimTime)>>);
 
 impl Downtimes {
     fn of(outages: &[Outage]) -> Self {
-        let mut downtimes: BTreeMap<HostId, Vec<(SimTime, SimTime)>> = BTreeMap::new();
+        let mut downtimes: SortedMap<HostId, Vec<(SimTime, SimTime)>> = SortedMap::new();
         for outage in outages {
             let Some(end) = outage.lasts.map(|lasts| outage.at + lasts) else { continue };
             for host in outage.faults.iter().filter(|fault| takes_down(fault)).flat_map(FaultKind::hosts) {
@@ -142,7 +141,7 @@ impl Downtimes {
         if !takes_down(fault) {
             return vec![(due, None)];
         }
-        let mut hosts_by_end: BTreeMap<SimTime, Vec<HostId>> = BTreeMap::new();
+        let mut hosts_by_end: SortedMap<SimTime, Vec<HostId>> = SortedMap::new();
         for host in fault.hosts() {
             let periods = &self.0[host];
             let (_, end) = periods[periods.partition_point(|(_, end)| *end < due)];

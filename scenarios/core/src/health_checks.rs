@@ -1,8 +1,8 @@
 //! The setting `health_checks`, and what remains assumed about a check when its command is evaluated.
-use std::collections::BTreeSet;
 
 use sim_core::internal::CheckVerdict;
 use sim_core::internal::traefik::TraefikLabels;
+use sim_core::kernel::SortedSet;
 use sim_core::model::{HostId, ServiceSpec, Setup};
 
 /// The key of the setting under `cluster.settings`.
@@ -60,8 +60,8 @@ pub fn notes<'a>(
     services: impl IntoIterator<Item = (&'a str, &'a ServiceSpec)>,
     setup: &Setup,
 ) -> Vec<String> {
-    let mut assumed = BTreeSet::new();
-    let mut failing = BTreeSet::new();
+    let mut assumed = SortedSet::new();
+    let mut failing = SortedSet::new();
     for (name, spec) in services {
         let name = reports::on_one_line(name);
         if let Some(port) = closed_port(spec, setup) {

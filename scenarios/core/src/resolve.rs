@@ -27,6 +27,7 @@ mod settings;
 mod timeline;
 mod traffic;
 
+use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::{Extensions, Images, Initial, Origin, Traffic};
@@ -174,7 +175,7 @@ fn times_of(expectations: &[Expectation]) -> Vec<SimTime> {
             times.extend([from, to]);
         }
     }
-    times.sort();
+    times.sort_indirect();
     times
 }
 

@@ -17,13 +17,12 @@ mod text;
 mod tracker;
 pub(crate) mod without;
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use reports::internal::{Untested, UntestedList};
 use reports::locale::Locale;
 use sim_core::internal::measure::SeriesOptions;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ExplainRequest, ExtendedRecord, FactRecord};
 use sim_core::record::{Keep, Recording};
@@ -109,7 +108,7 @@ impl Scenario {
     #[doc(hidden)]
     #[must_use]
     pub fn series_width(&self) -> usize {
-        let created: BTreeSet<_> = self.creations().map(|create| &create.spec.annotations.name).collect();
+        let created: SortedSet<_> = self.creations().map(|create| &create.spec.annotations.name).collect();
         let services = created.len() + self.setup.initial.services.len();
         reports::internal::series_width(self.setup.hosts.len(), services, self.setup.traffic.len())
     }

@@ -2,9 +2,9 @@
 //!
 //! It checks what the first step of reading a file checks: keys, and whether a value is a scalar, a list or a table. It
 //! cannot check the text of a scalar, which may be `${parameter}` anywhere.
-use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
+use sim_core::kernel::SortedMap;
 
 use crate::file::{EXTENSION_PREFIX, FromNode, ScenarioFile, Shape, TableShape};
 
@@ -29,7 +29,7 @@ pub fn json_schema() -> Value {
 
 /// The schemas of the tables with fixed keys, by name.
 #[derive(Default)]
-struct Definitions(BTreeMap<&'static str, Value>);
+struct Definitions(SortedMap<&'static str, Value>);
 
 impl Definitions {
     /// The keywords for the keys of a table. The place that uses it adds `type`, because it may allow other values too.

@@ -1,6 +1,6 @@
 //! The specs that the commands of a timeline ask for, without a run.
-use std::collections::BTreeMap;
 
+use sim_core::kernel::SortedMap;
 use sim_core::model::command::{ServiceCommand, StackCommand};
 use sim_core::model::{DockerCommand, ServiceSpec, Setup};
 
@@ -17,7 +17,7 @@ pub fn services_of(setup: &Setup) -> Vec<ServiceSpec> {
         );
     }
     let position = |(index, spec): (usize, &ServiceSpec)| (spec.annotations.name.clone(), index);
-    let mut latest: BTreeMap<String, usize> = specs.iter().enumerate().map(position).collect();
+    let mut latest: SortedMap<String, usize> = specs.iter().enumerate().map(position).collect();
     for command in commands_of(&setup.timeline) {
         for spec in specs_after(command, &|name| latest.get(name).map(|index| specs[*index].clone())) {
             latest.insert(spec.annotations.name.clone(), specs.len());

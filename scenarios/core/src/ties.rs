@@ -4,11 +4,10 @@
 //! *draw*: `ties: seeded` with another `tie_seed`) and everything else unchanged, and the outcomes are compared.
 pub(crate) mod outcome;
 
-use std::collections::BTreeMap;
-
 use reports::locale::Locale;
 use reports::{Text, Tone, say};
 use serde_json::{Value, json};
+use sim_core::kernel::SortedMap;
 use sim_core::model::explanation::{PlacementOutcome, WonBy};
 use sim_core::model::setup::Ties;
 use sim_core::model::{Subject, TaskId};
@@ -50,7 +49,7 @@ pub struct TieCheck<'a> {
 #[derive(Debug)]
 pub struct Draw {
     tie_seed: u64,
-    differences: BTreeMap<Aspect, Words>,
+    differences: SortedMap<Aspect, Words>,
 }
 
 /// What the ties of a run have decided.
@@ -117,7 +116,7 @@ impl<'a> TieCheck<'a> {
     #[must_use]
     pub fn effects(self, draws: Vec<Draw>) -> TieEffects {
         let count = draws.len();
-        let mut effects = BTreeMap::new();
+        let mut effects = SortedMap::new();
         for Draw { tie_seed, differences } in draws {
             for (aspect, instead) in differences {
                 let effect = Effect { kind: aspect.kind(), instead, tie_seeds: Vec::new() };

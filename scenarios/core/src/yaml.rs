@@ -4,10 +4,9 @@
 //! remain text, so `1.10`, `007` and `off` keep their meaning.
 pub(crate) mod hints;
 
-use std::collections::BTreeMap;
-
 use granit_parser::{Event, Parser, ScalarStyle, ScanError, Span, Tag};
 use serde_json::Value;
+use sim_core::kernel::SortedMap;
 
 use crate::limits::{self, Budget, Exceeded};
 
@@ -97,7 +96,7 @@ pub fn to_json(node: YamlNode) -> Value {
 pub(crate) fn load(text: &str) -> Result<YamlNode, YamlError> {
     let mut builder = Builder {
         open: Vec::new(),
-        anchors: BTreeMap::new(),
+        anchors: SortedMap::new(),
         anchored: Budget::new(&limits::YAML_VALUES),
         aliased: Budget::new(&limits::ALIASED_VALUES),
         copied_text: Budget::new(&limits::EXPANDED_TEXT),
@@ -175,7 +174,7 @@ enum OpenKind {
 struct Builder {
     open: Vec<OpenCollection>,
     /// The values that aliases can refer to.
-    anchors: BTreeMap<usize, (YamlNode, Size)>,
+    anchors: SortedMap<usize, (YamlNode, Size)>,
     /// The values that were copied for anchors and for aliases, and the bytes of both.
     anchored: Budget,
     aliased: Budget,
@@ -311,7 +310,7 @@ fn too_deep(at: YamlPosition) -> YamlError {
 /// The entries of a table, merged with those of its `<<`. Its own entries take precedence, then those of the first
 /// table that has the key.
 fn merge(mut entries: YamlEntries, merged: Vec<YamlNode>) -> Result<YamlEntries, YamlError> {
-    let mut keys = BTreeMap::new();
+    let mut keys = SortedMap::new();
     for (key, _) in &entries {
         if keys.insert(key.value.clone(), ()).is_some() {
             return Err(YamlError { at: key.at, kind: YamlErrorKind::DuplicateKey(key.value.clone()) });

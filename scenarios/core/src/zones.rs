@@ -1,6 +1,7 @@
 //! The zones of a cluster. A dump has them only as node labels.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use sim_core::kernel::SortedSet;
 use sim_core::model::{Setup, constraint};
 
 /// Node labels that name a zone, also after a prefix such as `topology.kubernetes.io/`. The most usual come first.
@@ -13,7 +14,7 @@ pub fn labels(setup: &Setup) -> Vec<&str> {
     let services = &setup.initial.existing.services;
     let placements = services.iter().flat_map(|service| &service.create.spec.task.placement);
     let preferences = placements.flat_map(|placement| &placement.preferences);
-    let spread: BTreeSet<&str> =
+    let spread: SortedSet<&str> =
         preferences.filter_map(|key| constraint::label_name(key, "node.labels.")).collect();
     let rank = |label: &str| {
         let last = label.rsplit(['.', '/']).next().unwrap_or_default().to_lowercase();
@@ -21,7 +22,7 @@ pub fn labels(setup: &Setup) -> Vec<&str> {
         usual.or(spread.contains(label).then_some(ZONE_LABELS.len()))
     };
     let all = setup.hosts.values().flat_map(|host| host.labels.keys());
-    let ranked: BTreeSet<(usize, &str)> =
+    let ranked: SortedSet<(usize, &str)> =
         all.filter_map(|label| Some((rank(label)?, label.as_str()))).collect();
     ranked.into_iter().map(|(_, label)| label).collect()
 }
@@ -43,7 +44,7 @@ pub fn hosts(setup: &Setup) -> BTreeMap<String, Vec<String>> {
         zones
     };
     let varies = |label: &&str| {
-        setup.hosts.values().filter_map(|host| host.labels.get(*label)).collect::<BTreeSet<_>>().len() > 1
+        setup.hosts.values().filter_map(|host| host.labels.get(*label)).collect::<SortedSet<_>>().len() > 1
     };
     let declared = divided(None);
     if declared.len() > 1 { declared } else { divided(labels(setup).into_iter().find(varies)) }

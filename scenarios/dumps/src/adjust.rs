@@ -1,9 +1,10 @@
 //! Adjusts what a simulated cluster cannot have, so that one odd value does not stop all plans and trials.
 //!
 //! Each adjustment comes with a remark. Specs that docker would refuse are left to the errors of the scenario.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use sim_core::internal::is_hostname;
+use sim_core::kernel::SortedSet;
 use sim_core::model::HEARTBEAT_EPSILON;
 use sim_core::model::constraint::Constraint;
 
@@ -133,7 +134,7 @@ fn drop_shared_addresses(dump: &mut Dump, remarks: &mut Vec<String>) {
     if !needs_node_addresses(dump) {
         return;
     }
-    let mut taken = BTreeSet::new();
+    let mut taken = SortedSet::new();
     for node in dump.nodes.iter_mut().filter(|node| !is_away(node)) {
         let address = &mut node.status.addr;
         if !matches!(address.as_str(), "" | "0.0.0.0") && !taken.insert(address.clone()) {
@@ -179,7 +180,7 @@ fn correct_service_names(dump: &mut Dump, remarks: &mut Vec<String>) {
 
 /// Keeps the last service of each name. Files from different times have two if a service was created again.
 fn drop_replaced_services(dump: &mut Dump, remarks: &mut Vec<String>) {
-    let mut names = BTreeSet::new();
+    let mut names = SortedSet::new();
     for index in (0..dump.services.len()).rev() {
         if !names.insert(dump.services[index].spec.name.to_lowercase()) {
             let name = dump.services.remove(index).spec.name;
@@ -190,7 +191,7 @@ fn drop_replaced_services(dump: &mut Dump, remarks: &mut Vec<String>) {
 
 /// Keeps the last network of each name, and the last ingress network. The others become local, so that their IDs still have names.
 fn drop_replaced_networks(dump: &mut Dump, remarks: &mut Vec<String>) {
-    let mut names = BTreeSet::from(["bridge", "host"].map(str::to_owned));
+    let mut names = SortedSet::from(["bridge", "host"].map(str::to_owned));
     let mut has_ingress = false;
     for network in dump.networks.iter_mut().rev().filter(|network| network.scope == "swarm") {
         if network.ingress && has_ingress || !names.insert(network.name.to_lowercase()) {
@@ -234,7 +235,7 @@ fn correct_slots(dump: &mut Dump, remarks: &mut Vec<String>) {
 /// A wanted task without a slot gets the lowest free one. Any other joins the history of the first slot.
 fn fill_missing_slots(tasks: Vec<&mut DumpedTask>) {
     let is_wanted = |task: &DumpedTask| !matches!(task.desired_state.as_str(), "shutdown" | "remove");
-    let taken: BTreeSet<u32> = tasks.iter().filter(|task| is_wanted(task)).map(|task| task.slot).collect();
+    let taken: SortedSet<u32> = tasks.iter().filter(|task| is_wanted(task)).map(|task| task.slot).collect();
     let mut free = (1..).filter(|slot| !taken.contains(slot));
     for task in tasks.into_iter().filter(|task| task.slot == 0) {
         task.slot = if is_wanted(task) { free.next().expect("there are more slots than tasks") } else { 1 };

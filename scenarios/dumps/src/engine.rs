@@ -5,6 +5,7 @@ use std::time::SystemTime;
 
 use docker_api::TlsInfo;
 use serde_json::Value;
+use sim_core::internal::SortIndirect;
 
 use crate::errors::readable_error;
 use crate::objects::time;
@@ -56,7 +57,7 @@ impl LocalEngine {
             .flatten()
             .filter_map(|manager| text(&manager["Addr"]).parse().ok())
             .collect();
-        self.managers.sort_unstable();
+        self.managers.sort_indirect();
         self.has_autolock = swarm["Cluster"]["Spec"]["EncryptionConfig"]["AutoLockManagers"] == true;
         let answers = info["RegistryAnswers"].as_object().into_iter().flatten();
         self.registry =

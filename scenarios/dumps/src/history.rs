@@ -1,8 +1,8 @@
 //! What the tasks of a dump say about each replica at the moment of the dump. Imports and diagnoses both go by this.
-use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, SystemTime};
 
-use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop};
+use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop, SortIndirect};
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::task::NonZeroExit;
 use sim_core::model::{TaskState, UpdateState};
@@ -351,7 +351,7 @@ impl<'a> ServiceHistory<'a> {
     /// task out of the history. The scheduler moves a failing replica only after several failures.
     #[must_use]
     pub fn node_before_update(&self, replica: &ReplicaHistory<'a>) -> Option<&'a str> {
-        let nodes: BTreeSet<&str> = replica.ends.iter().map(|end| &*end.task.node_id).collect();
+        let nodes: SortedSet<&str> = replica.ends.iter().map(|end| &*end.task.node_id).collect();
         let is_hidden = self.has_failed_update()
             && self.service.previous_spec.is_some()
             && replica.tasks.iter().all(|task| task.is_current);
@@ -373,9 +373,9 @@ pub fn is_away(node: &DumpedNode) -> bool {
 /// The services of a dump with their replicas, sorted by name.
 #[must_use]
 pub fn histories(dump: &Dump) -> Vec<ServiceHistory<'_>> {
-    let nodes_up: BTreeSet<&String> =
+    let nodes_up: SortedSet<&String> =
         dump.nodes.iter().filter(|node| !is_away(node)).map(|node| &node.id).collect();
-    let mut tasks: BTreeMap<&String, Vec<&DumpedTask>> = BTreeMap::new();
+    let mut tasks: SortedMap<&String, Vec<&DumpedTask>> = SortedMap::new();
     for task in dump.tasks.iter().filter(|task| task.desired_state != "remove") {
         tasks.entry(&task.service_id).or_default().push(task);
     }
@@ -384,7 +384,7 @@ pub fn histories(dump: &Dump) -> Vec<ServiceHistory<'_>> {
         let records = task_records(dump, service, &tasks.remove(&service.id).unwrap_or_default(), &nodes_up);
         services.push(service_history(dump, service, records));
     }
-    services.sort_by_key(ServiceHistory::name);
+    services.sort_indirect_by_key(ServiceHistory::name);
     services
 }
 
@@ -393,7 +393,7 @@ fn task_records<'a>(
     dump: &Dump,
     service: &DumpedService,
     tasks: &[&'a DumpedTask],
-    nodes_up: &BTreeSet<&String>,
+    nodes_up: &SortedSet<&String>,
 ) -> Vec<TaskRecord<'a>> {
     let between = |from: Option<SystemTime>, to: Option<SystemTime>| to?.duration_since(from?).ok();
     let unplaced = |spec: &api::TaskSpec| api::TaskSpec {
@@ -446,7 +446,7 @@ fn service_history<'a>(
             .iter()
             .any(|task| task.state == TaskState::Running && !task.is_live() && !task.is_on_lost_node);
     let loop_length = loop_length(dump, update, &records);
-    let mut by_replica: BTreeMap<_, Vec<TaskRecord<'a>>> = BTreeMap::new();
+    let mut by_replica: SortedMap<_, Vec<TaskRecord<'a>>> = SortedMap::new();
     for record in records {
         let task = record.task;
         let is_per_node = task.slot == 0 && service.spec.mode.replicated_job.is_none();

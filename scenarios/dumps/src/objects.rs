@@ -1,10 +1,11 @@
 //! The objects of a dump: the parts of the Engine API's objects that a scenario needs.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::{Duration, SystemTime};
 
 use docker_api::{
     ManagerStatus, NodeDescription, NodeSpec, NodeStatus, Pairs, TaskStatus, UpdateStatus, Version,
 };
+use sim_core::kernel::SortedSet;
 use stacks::Timestamp;
 use stacks::api::{Ipam, ServiceSpec, TaskSpec};
 
@@ -102,7 +103,7 @@ fn with_usual_offset(text: &str) -> String {
 #[must_use]
 pub fn node_names(nodes: &[DumpedNode]) -> BTreeMap<&str, String> {
     // Scenarios reserve two names, and have a zone called `default`.
-    let mut taken = BTreeSet::from(["all", "self", "default"].map(str::to_owned));
+    let mut taken = SortedSet::from(["all", "self", "default"].map(str::to_owned));
     let mut names = BTreeMap::new();
     for node in nodes {
         let is_allowed = |c: &char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.');

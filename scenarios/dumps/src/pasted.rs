@@ -8,6 +8,7 @@ use std::time::{Duration, SystemTime};
 
 use docker_api::ManagerStatus;
 use scenarios_core::internal::any_size;
+use sim_core::internal::SortIndirect;
 use sim_core::model::TaskState;
 
 use self::sources::{Source, pieces};
@@ -264,7 +265,7 @@ impl Pasted {
     /// Adds a task for each row. Tables lack the time of creation, so that is taken to be when the task before it ended.
     fn add_dated_tasks(&mut self, rows: &mut [TaskRow]) {
         // By replica, with its newest task first.
-        rows.sort_by(|left, right| {
+        rows.sort_indirect_by(|left, right| {
             (&left.name, left.task.desired_state == "shutdown", left.age).cmp(&(
                 &right.name,
                 right.task.desired_state == "shutdown",
@@ -292,7 +293,7 @@ impl Pasted {
 
     /// Adds a service for each name in the rows, with the image of its newest task.
     fn add_services(&mut self, mut rows: Vec<TaskRow>) {
-        rows.sort_by_key(|row| (row.task.desired_state == "shutdown", row.age));
+        rows.sort_indirect_by_key(|row| (row.task.desired_state == "shutdown", row.age));
         let mut seen = BTreeSet::new();
         let jobs: BTreeSet<&String> = self
             .dump

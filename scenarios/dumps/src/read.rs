@@ -1,8 +1,8 @@
 //! Reads the JSON documents of a dump and sorts them by what they describe.
-use std::collections::{BTreeMap, BTreeSet};
 
 use docker_api::{FromJson, Network, Node, Service, SwarmInfo, Task};
 use serde_json::{Map, Value};
+use sim_core::kernel::{SortedMap, SortedSet};
 use stacks::api;
 
 use super::engine::LocalEngine;
@@ -19,9 +19,9 @@ struct Reading<'a> {
     dump: Dump,
     engine: LocalEngine,
     /// The indices of objects in their lists, by ID.
-    indices: BTreeMap<String, usize>,
+    indices: SortedMap<String, usize>,
     file: &'a str,
-    unknown: BTreeSet<String>,
+    unknown: SortedSet<String>,
     /// True if a file was written by `swarm-sim dump`.
     has_mark: bool,
     /// True if a file has the output of `docker info`.
@@ -244,7 +244,7 @@ impl Reading<'_> {
 }
 
 /// Adds an object, in place of an earlier description of it.
-fn put<T>(list: &mut Vec<T>, indices: &mut BTreeMap<String, usize>, object: T, id: impl Fn(&T) -> &String) {
+fn put<T>(list: &mut Vec<T>, indices: &mut SortedMap<String, usize>, object: T, id: impl Fn(&T) -> &String) {
     let index = indices.entry(id(&object).clone()).or_insert(list.len());
     match list.get_mut(*index) {
         Some(known) => *known = object,

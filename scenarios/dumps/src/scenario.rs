@@ -1,13 +1,14 @@
 //! Writes a dump as a scenario that starts where the cluster was.
 mod services;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use scenarios_core::cluster::secs;
 use scenarios_core::edit::yaml;
 use scenarios_core::{Cluster, Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
 use sim_core::Keep;
+use sim_core::kernel::SortedSet;
 use sim_core::model::constraint::Constraint;
 use sim_core::model::setup::image_name;
 use sim_core::model::{Slot, TaskState};
@@ -65,7 +66,7 @@ impl Dump {
         let adjustments = adjust(&mut self);
         self.remarks.extend(adjustments);
         let services = histories(&self);
-        let first_attempt = self.write_with(&services, readers, &BTreeSet::new());
+        let first_attempt = self.write_with(&services, readers, &SortedSet::new());
         // Replicas that wait in the dump must go on waiting, even if nothing that is simulated is in their way.
         match released_replicas(&first_attempt.text, &services) {
             Some(stuck) => self.write_with(&services, readers, &stuck),
@@ -79,7 +80,7 @@ impl Dump {
         &self,
         services: &[ServiceHistory<'_>],
         readers: Option<&LabelReaders>,
-        stuck: &BTreeSet<(String, Slot)>,
+        stuck: &SortedSet<(String, Slot)>,
     ) -> Imported {
         let mut remarks = self.remarks.clone();
         let networks = self.networks.iter().map(|network| (network.id.as_str(), network.name.as_str()));
@@ -203,7 +204,7 @@ impl Dump {
 /// The shortest time in which containers of each image have started, which is mostly that of the pull. Restarts alone say nothing:
 /// they have sat out the restart delay, and maybe the absence of their node.
 fn pull_times(services: &[ServiceHistory<'_>]) -> Map<String, Value> {
-    let (mut times, mut pulled) = (BTreeMap::<&str, u128>::new(), BTreeSet::new());
+    let (mut times, mut pulled) = (BTreeMap::<&str, u128>::new(), SortedSet::new());
     for replica in services.iter().flat_map(|service| &service.replicas) {
         for (index, record) in replica.tasks.iter().enumerate() {
             let image = &record.task.spec.container_spec.image;
@@ -296,7 +297,7 @@ fn node_table(node: &DumpedNode, name: &str, has_address: bool) -> Value {
     }
     let plugins = |kind: &str| {
         let installed = description.engine.plugins.iter().filter(|plugin| plugin.r#type == kind);
-        let names: BTreeSet<&str> = installed.map(|plugin| plugin.name.as_str()).collect();
+        let names: SortedSet<&str> = installed.map(|plugin| plugin.name.as_str()).collect();
         names
             .into_iter()
             .filter(|name| !BUILT_IN_PLUGINS.contains(name))
@@ -356,8 +357,8 @@ pub fn with_node_reference(constraint: &str, nodes: &BTreeMap<&str, String>) -> 
 
 /// Runs the scenario for a second, and returns the waiting replicas of each service in which a waiting task has
 /// advanced. None if there are none, or if the scenario is invalid.
-fn released_replicas(scenario: &str, services: &[ServiceHistory<'_>]) -> Option<BTreeSet<(String, Slot)>> {
-    let mut waiting = BTreeSet::new();
+fn released_replicas(scenario: &str, services: &[ServiceHistory<'_>]) -> Option<SortedSet<(String, Slot)>> {
+    let mut waiting = SortedSet::new();
     for service in services {
         let blocked = service
             .replicas
@@ -377,7 +378,7 @@ fn released_replicas(scenario: &str, services: &[ServiceHistory<'_>]) -> Option<
             && after.task(task.id).is_some_and(|now| now.status.state > task.status.state)
     });
     // Another replica would take the place of one that is held back.
-    let services: BTreeSet<_> = moved.map(|task| &task.service_annotations.name).collect();
+    let services: SortedSet<_> = moved.map(|task| &task.service_annotations.name).collect();
     waiting.retain(|(name, _)| services.contains(name));
     Some(waiting).filter(|replicas| !replicas.is_empty())
 }

@@ -1,8 +1,9 @@
 //! The parts of a cluster that its engine did not answer for.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt;
 
 use serde_json::Value;
+use sim_core::kernel::SortedSet;
 use stacks::api;
 
 use crate::Dump;
@@ -106,9 +107,9 @@ pub(crate) fn unread_in(info: &Value) -> BTreeMap<Part, Unread> {
 /// If secrets or configs were not read, assumes that those exist which services refer to.
 pub(crate) fn assume_files(dump: &mut Dump, unread: &BTreeMap<Part, Unread>) {
     let containers = || dump.services.iter().map(|service| &service.spec.task_template.container_spec);
-    let secrets: BTreeSet<String> =
+    let secrets: SortedSet<String> =
         containers().flat_map(|spec| &spec.secrets).map(|file| file.secret_name.clone()).collect();
-    let configs: BTreeSet<String> =
+    let configs: SortedSet<String> =
         containers().flat_map(|spec| &spec.configs).map(|file| file.config_name.clone()).collect();
     if unread.contains_key(&Part::Secrets) {
         dump.secrets =

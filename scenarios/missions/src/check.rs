@@ -11,6 +11,7 @@ use scenarios_core::kubernetes::{self, End};
 use scenarios_core::lab::{self, Exchange, Lab, Printed};
 use scenarios_core::runner::Verdict;
 use scenarios_core::{NameKind, Problem, Scenario, ScenarioErrors, ScenarioOptions, limits};
+use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::HostId;
 use stacks::Client;
@@ -305,7 +306,7 @@ impl Mission {
                 probes.push(ScheduledProbe { check, probe, host, line });
             }
         }
-        probes.sort_by_key(|scheduled| scheduled.probe.after);
+        probes.sort_indirect_by_key(|scheduled| scheduled.probe.after);
         let exchanges = lab::transcript(&played).to_vec();
         Ok(Trial { stage, exchanges, hosts: hosts.len(), origin, probes })
     }

@@ -1,4 +1,5 @@
 //! The IDs that docker prints depend on the seed. A learner has seen those of one seed, and is tested with many.
+use sim_core::internal::SortIndirect;
 use sim_core::model::{FileId, NetworkId, NodeId, ServiceId, TaskId};
 
 /// The most objects of each kind whose IDs are recognized.
@@ -27,7 +28,7 @@ impl<'a> Solution<'a> {
     pub(super) fn read(text: &'a str, seed: u64) -> Self {
         let objects = KINDS.into_iter().flat_map(|kind| (0..OBJECTS_MAX).map(move |number| (kind, number)));
         let mut ids: Vec<_> = objects.map(|(kind, number)| (kind(number, seed), (kind, number))).collect();
-        ids.sort_unstable_by(|(left, _), (right, _)| left.cmp(right));
+        ids.sort_indirect_by(|(left, _), (right, _)| left.cmp(right));
         let object = |word: &str| {
             let (id, object) = ids.get(ids.partition_point(|(id, _)| id.as_str() < word))?;
             (word.len() >= LENGTH_MIN && id.starts_with(word)).then_some(*object)

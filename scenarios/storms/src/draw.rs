@@ -1,4 +1,5 @@
 //! Draws the plan of a storm from a seed.
+use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SimTime, Stream};
 
 use super::plan::StormPlan;
@@ -13,7 +14,7 @@ impl StormPlan {
         let mut plan = StormPlan { has_application: true, ..Self::drawn(seed, minutes) };
         plan.steps.extend(application::steps(&plan, &mut Stream::named(seed, "storm/application")));
         plan.steps.extend(programs::steps(&plan, &mut Stream::named(seed, "storm/programs")));
-        plan.steps.sort_by_key(|step| step.at);
+        plan.steps.sort_indirect_by_key(|step| step.at);
         plan
     }
 
@@ -48,7 +49,7 @@ impl StormPlan {
         plan.steps = fault_generator::steps(&plan, &mut random);
         plan.steps.extend(fault_generator::closed_ports(&plan, &mut Stream::named(seed, "storm/ports")));
         plan.steps.extend(fault_generator::membership(&plan, &mut membership));
-        plan.steps.sort_by_key(|step| step.at);
+        plan.steps.sort_indirect_by_key(|step| step.at);
         plan
     }
 }

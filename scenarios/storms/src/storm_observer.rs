@@ -1,9 +1,9 @@
 //! Observes what can keep a storm from recovering in time, as in the real system.
-use std::collections::BTreeSet;
 
 use scenarios_core::runner::RunObserver;
 use sim_core::View;
-use sim_core::kernel::SimTime;
+use sim_core::internal::SetOperations;
+use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Availability, Fact, FactRecord, HostId, Loss, NodeId, NodeState, SessionEvent};
 
@@ -13,9 +13,9 @@ use super::Excuse;
 #[derive(Debug, Default)]
 pub(super) struct StormObserver {
     /// The hosts whose present session was overtaken.
-    overtaken: BTreeSet<HostId>,
+    overtaken: SortedSet<HostId>,
     /// Nodes whose state the leader has not written, because it dropped the report.
-    unwritten: BTreeSet<NodeId>,
+    unwritten: SortedSet<NodeId>,
     has_lost_reports: bool,
     /// True if a member of the Raft cluster has come back without its log.
     pub(super) has_lost_log: bool,
@@ -39,9 +39,9 @@ impl StormObserver {
     pub(super) fn misreported_nodes(&self, view: View<'_>) -> MisreportedNodes {
         let state = |id: &NodeId| Some(view.store()?.node(*id)?.status.state);
         let is_lost = |id: &&NodeId| matches!(state(id), Some(NodeState::Down | NodeState::Unknown));
-        let present: BTreeSet<NodeId> =
+        let present: SortedSet<NodeId> =
             view.setup().hosts.iter().filter_map(|(host, _)| view.node_of_host(host)).collect();
-        let overtaken: BTreeSet<NodeId> =
+        let overtaken: SortedSet<NodeId> =
             self.overtaken.iter().filter_map(|host| view.node_of_host(*host)).collect();
         let returned = self.unwritten.intersection(&present);
         let gone = self.unwritten.difference(&present);

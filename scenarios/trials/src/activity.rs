@@ -3,8 +3,8 @@ use std::cell::OnceCell;
 
 use scenarios_core::Cluster;
 use sim_core::Store;
-use sim_core::internal::RestartLoop;
 use sim_core::internal::measure::Readiness;
+use sim_core::internal::{RestartLoop, SortIndirect};
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 use sim_core::model::{NodeState, Service, ServiceId, ServiceMode, TaskId, TaskState, UpdateState};
 
@@ -135,7 +135,7 @@ impl<'a> Outlook<'a> {
             tasks.push(((service, task.slot, task.node.filter(|_| is_global)), task.state));
         }
         // The sort is stable, so the tasks of each replica stay in the order of their age.
-        tasks.sort_by_key(|(replica, _)| *replica);
+        tasks.sort_indirect_by_key(|(replica, _)| *replica);
         let mut looping = SortedSet::new();
         for of_replica in tasks.chunk_by(|(left, _), (right, _)| left == right) {
             let ((service, ..), _) = of_replica[0];

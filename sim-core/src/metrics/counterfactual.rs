@@ -1,12 +1,12 @@
 //! The result of a run that lacks some possible causes of a recorded one.
-use std::collections::BTreeMap;
 
 use crate::kernel::SimTime;
+use crate::kernel::SortedMap;
 use crate::model::{DataState, FactId, TrafficId};
 use crate::traffic::{LatencyHistogram, Tally};
 
 /// The latencies of each source in each step with answers, by the second in which the step starts.
-pub type StepLatencies = BTreeMap<(TrafficId, u64), LatencyHistogram>;
+pub type StepLatencies = SortedMap<(TrafficId, u64), LatencyHistogram>;
 
 /// A possible cause that a run can lack.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -29,9 +29,9 @@ pub struct Counterfactual {
     /// The requests of each source.
     pub tallies: Vec<Tally>,
     /// The outages and the failed start of each service, in order.
-    pub outages: BTreeMap<String, Vec<[SimTime; 2]>>,
+    pub outages: SortedMap<String, Vec<[SimTime; 2]>>,
     /// What has become of the data of the services that lack some at the end.
-    pub data: BTreeMap<String, DataState>,
+    pub data: SortedMap<String, DataState>,
     /// When a task of which service has left data behind.
     pub moves: Vec<(SimTime, String)>,
 }

@@ -1,5 +1,4 @@
 //! `swarm-sim audit`: what will hurt a cluster as it is.
-use std::collections::BTreeMap;
 
 use plans::Level;
 use plans::audit::{Audit, AuditOptions, AuditTarget, AuditedStack, Risk};
@@ -7,6 +6,7 @@ use rayon::iter::{IntoParallelRefIterator, ParallelIterator};
 use scenarios::dump::internal::LocalEngine;
 use scenarios::dump::{Dump, DumpFile};
 use scenarios::limits::{self, Budget};
+use sim_core::kernel::SortedMap;
 use stacks::{Client, StackFile};
 use viewer::RunSource;
 
@@ -134,7 +134,7 @@ pub(super) fn check_one_snapshot(files: &[DumpFile]) -> Result<(), CliError> {
     if let (Some(one), Some(other)) = (whole.next(), whole.next()) {
         return refusal(&one.name, &other.name);
     }
-    let mut owners = BTreeMap::new();
+    let mut owners = SortedMap::new();
     for file in files.iter().filter(|_| files.len() > 1) {
         // A part with tasks or networks only is not a dump by itself.
         let Ok(part) = Dump::read(std::slice::from_ref(file)) else { continue };

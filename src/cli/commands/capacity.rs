@@ -1,10 +1,10 @@
 //! What `survive` and `size` both say about their cluster, and the scenarios that they write.
-use std::collections::BTreeSet;
 use std::path::Path;
 
 use plans::internal::{cpus, memory};
 use reports::counted;
 use serde_json::{Value, json};
+use sim_core::kernel::SortedSet;
 use sim_core::model::Setup;
 use sim_core::model::setup::SwarmPart;
 use sweeps::internal::{WITNESS_MARK, Witnesses};
@@ -22,8 +22,8 @@ const FAILS: &str = "2-fails.yaml";
 pub(super) fn sentence(setup: &Setup) -> String {
     let all = setup.hosts.values().count() as u64;
     let managers = setup.managers().count() as u64;
-    let range = |amounts: BTreeSet<i64>, text: fn(i64) -> String| {
-        let ends: Vec<String> = BTreeSet::from_iter(amounts.first().into_iter().chain(amounts.last()))
+    let range = |amounts: SortedSet<i64>, text: fn(i64) -> String| {
+        let ends: Vec<String> = SortedSet::from_iter(amounts.first().into_iter().chain(amounts.last()))
             .into_iter()
             .map(|end| text(*end))
             .collect();

@@ -4,7 +4,6 @@ mod client;
 mod commands;
 mod connection;
 
-use std::collections::BTreeSet;
 use std::path::Path;
 
 use plans::dump::{Digests, KEY_VARIABLE};
@@ -13,6 +12,7 @@ use scenarios::dump::Dump;
 use scenarios::dump::internal::{ErrorClass, LocalEngine, Part, histories};
 use scenarios::limits;
 use serde_json::Value;
+use sim_core::kernel::SortedSet;
 
 use self::api::Api;
 use self::client::Docker;
@@ -72,13 +72,13 @@ pub(super) fn ask(arguments: &EngineArguments) -> Result<(Dump, LocalEngine), Cl
 }
 
 /// The images that tasks cannot pull, with an error that does not say why.
-fn images_without_reason(dump: &Dump) -> BTreeSet<&str> {
+fn images_without_reason(dump: &Dump) -> SortedSet<&str> {
     let services = histories(dump);
     let failing =
         services.iter().flat_map(|service| &service.replicas).filter(|replica| replica.keeps_failing());
     let tasks =
         failing.map(|replica| replica.witness()).filter(|task| task.class() == Some(ErrorClass::NoImage));
-    let images: BTreeSet<&str> = tasks.map(|record| &*record.task.spec.container_spec.image).collect();
+    let images: SortedSet<&str> = tasks.map(|record| &*record.task.spec.container_spec.image).collect();
     images.into_iter().take(IMAGES_MAX).collect()
 }
 

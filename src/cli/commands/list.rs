@@ -2,6 +2,7 @@
 use reports::internal::wrapped;
 use reports::{Text, Tone};
 use scenarios::library::{self, TOPICS, Topic};
+use sim_core::internal::SortIndirect;
 
 use crate::arguments::ListArguments;
 use crate::failure::CliError;
@@ -23,7 +24,7 @@ pub(crate) fn run(arguments: &ListArguments) -> Result<ExitStatus, CliError> {
     let mut topics: Vec<_> = TOPICS.iter().map(|topic| (topic.title, matches(topic, &words))).collect();
     topics.retain(|(_, entries)| !entries.is_empty());
     // A topic that has the words in its title comes first.
-    topics.sort_by_key(|(title, _)| !contains_all(title, &words));
+    topics.sort_indirect_by_key(|(title, _)| !contains_all(title, &words));
     let Some((_, [first, ..])) = topics.first().map(|(title, entries)| (title, entries.as_slice())) else {
         let problem = format!("no scenario of the library mentions `{}`", arguments.words.join(" "));
         return Err(CliError::refused(problem, "try a shorter word, or `swarm-sim list` for all of them"));

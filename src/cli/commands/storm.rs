@@ -10,6 +10,7 @@ use indicatif::ProgressBar;
 use rayon::iter::{ParallelBridge, ParallelIterator};
 use reports::{Text, Tone, counted};
 use scenarios::storm::{self, StormFailure as FailedStorm, StormPlan};
+use sim_core::internal::SortIndirect;
 use sim_core::model::Sabotage;
 use sweeps::{Row, storm_remarks};
 
@@ -39,7 +40,7 @@ pub(crate) fn run(arguments: &StormArguments) -> Result<ExitStatus, CliError> {
     let rows: Result<Vec<Row>, CliError> =
         parallel::run(*jobs, &bar, || seeds.clone().par_bridge().map(run).collect());
     let mut rows: Vec<Row> = rows?;
-    rows.sort_by_key(|row| row.seed);
+    rows.sort_indirect_by_key(|row| row.seed);
     publish(&rows, |seed| format!("swarm-sim run {} --check", output::quoted(file_of(seed, out))))
 }
 

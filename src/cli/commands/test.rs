@@ -1,5 +1,4 @@
 //! `swarm-sim test`: runs many scenarios and checks their expectations.
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -11,6 +10,7 @@ use reports::{Text, Tone, counted, expectation_lines};
 use scenarios::runner::{self, RunOptions, RunOutcome};
 use scenarios::ties::{Scope, TieCheck};
 use scenarios::{Scenario, ScenarioOptions, limits};
+use sim_core::kernel::SortedMap;
 use sim_core::model::setup::Ties;
 
 use super::{check_duration, expectations, simulate};
@@ -49,7 +49,7 @@ struct Finished {
 
 pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
     let jobs = jobs(arguments)?;
-    let mut pins = BTreeMap::new();
+    let mut pins = SortedMap::new();
     for folder in jobs.iter().filter_map(|job| job.folder.as_ref()) {
         if !pins.contains_key(folder) {
             pins.insert(folder.clone(), pins_beside(folder)?);
@@ -170,7 +170,7 @@ fn with_seed(scenario: &Scenario, seed: Option<u64>) -> Scenario {
 }
 
 /// Executes all runs in parallel. The results are in the order of the jobs.
-fn run_all(jobs: &[Job], arguments: &TestArguments, pins: &BTreeMap<PathBuf, Pins>) -> Vec<Finished> {
+fn run_all(jobs: &[Job], arguments: &TestArguments, pins: &SortedMap<PathBuf, Pins>) -> Vec<Finished> {
     let bar = progress::bar(jobs.len() as u64, "{bar:30} {pos} of {len} runs, {elapsed} {msg}");
     let run = |job: &Job| {
         let finished = run_one(job, arguments, pins, &bar);
@@ -183,7 +183,7 @@ fn run_all(jobs: &[Job], arguments: &TestArguments, pins: &BTreeMap<PathBuf, Pin
 fn run_one(
     job: &Job,
     arguments: &TestArguments,
-    pins: &BTreeMap<PathBuf, Pins>,
+    pins: &SortedMap<PathBuf, Pins>,
     bar: &ProgressBar,
 ) -> Finished {
     let scenario = &with_seed(&job.scenario, job.seed);
@@ -268,7 +268,7 @@ fn summary(runs: usize, failed: usize) -> Text {
 }
 
 /// Pins the hashes of all runs that passed.
-fn update(jobs: &[Job], finished: &[Finished], mut pins: BTreeMap<PathBuf, Pins>) -> Result<(), CliError> {
+fn update(jobs: &[Job], finished: &[Finished], mut pins: SortedMap<PathBuf, Pins>) -> Result<(), CliError> {
     for (job, run) in jobs.iter().zip(finished) {
         let pins = job.folder.as_ref().and_then(|folder| pins.get_mut(folder));
         if let (Some(pins), Some(hash), true) = (pins, run.trace_hash, run.passed) {

@@ -1,18 +1,19 @@
 //! Reads files within their limits, and remembers the inputs of the command, so that no output replaces one.
-use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
 use scenarios::limits::Limit;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedSet;
 use stacks::{Client, FileError};
 
 use super::paths::{STANDARD, is_same_file, label};
 use crate::failure::CliError;
 
 /// The inputs that this process has read.
-static INPUTS: Mutex<BTreeSet<PathBuf>> = Mutex::new(BTreeSet::new());
+static INPUTS: Mutex<SortedSet<PathBuf>> = Mutex::new(SortedSet::new());
 
 fn remember(path: &str) {
     INPUTS.lock().unwrap_or_else(PoisonError::into_inner).insert(path.into());
@@ -57,7 +58,7 @@ fn open_regular(path: &Path) -> io::Result<File> {
 pub(crate) fn entries(folder: &Path) -> Result<Vec<PathBuf>, CliError> {
     let paths = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
     let mut paths: Vec<PathBuf> = paths.map_err(|error| CliError::file(folder, "read", error))?;
-    paths.sort();
+    paths.sort_indirect();
     Ok(paths)
 }
 

@@ -1,8 +1,10 @@
 //! Writes and removes several files: all of them, or none.
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
 use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
+
+use sim_core::kernel::{SortedMap, SortedSet};
 
 use super::checks::{check_not_input, is_chart};
 use super::paths::canonical;
@@ -15,8 +17,8 @@ use crate::{output, signals};
 #[derive(Default)]
 pub(crate) struct Transaction {
     /// The new files, by canonical path.
-    staged: BTreeMap<PathBuf, StagedFile>,
-    to_remove: BTreeSet<PathBuf>,
+    staged: SortedMap<PathBuf, StagedFile>,
+    to_remove: SortedSet<PathBuf>,
     /// Inner folders come first, and the field comes last, so that each folder is empty when it is dropped.
     new_folders: VecDeque<Temporary>,
 }

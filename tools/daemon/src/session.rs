@@ -20,6 +20,7 @@ use reports::locale::Locale;
 use reports::{Run, ScenarioInfo, page_json_in};
 use scenarios::cluster::{Cluster, CommandFailure, CommandOutput, QueryError, SimDuration, SimTime};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, lab};
+use sim_core::internal::SortIndirect;
 use sim_core::model::command::{SwarmCommand, UnlockKey};
 use sim_core::model::setup::ShellSession;
 use sim_core::model::{CommandId, DockerCommand, Fault, HostId};
@@ -392,7 +393,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         session.exchanges = exchanges.cloned().collect();
         session.host = Some(self.shell().host());
         session.container = self.shell().container();
-        session.exchanges.sort_by_key(|exchange| exchange.at);
+        session.exchanges.sort_indirect_by_key(|exchange| exchange.at);
         session
     }
 

@@ -1,8 +1,8 @@
 //! The assumptions behind the cluster that was generated for a stack.
-use std::collections::{BTreeMap, BTreeSet};
 
 use reports::phrases::joined;
 use scenarios::{Scenario, health_checks, known_images};
+use sim_core::kernel::{SortedMap, SortedSet};
 
 use crate::format::printable;
 
@@ -27,7 +27,7 @@ pub fn assumption_lines(scenario: &Scenario, has_assumed_labels: bool) -> Vec<St
 /// A sentence with the plugins that the nodes were given. None if there are none.
 fn assumed_plugins(scenario: &Scenario) -> Option<String> {
     let all = scenario.setup.hosts.values().flat_map(|host| &host.plugins);
-    let names: BTreeSet<String> = all.map(|(_, name)| printable(name)).collect();
+    let names: SortedSet<String> = all.map(|(_, name)| printable(name)).collect();
     let names: Vec<String> = names.into_iter().collect();
     (!names.is_empty()).then(|| {
         format!("Every node is assumed to have the plugins of the stack: {}.", joined(&names, "and"))
@@ -38,7 +38,7 @@ fn assumed_plugins(scenario: &Scenario) -> Option<String> {
 /// are none.
 #[must_use]
 pub fn assumed_labels(scenario: &Scenario) -> Option<String> {
-    let mut hosts: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    let mut hosts: SortedMap<String, Vec<String>> = SortedMap::new();
     for host in scenario.setup.hosts.values() {
         let labels = host.labels.iter().map(|(name, value)| format!("{name}={value}"));
         for label in labels.chain(host.hostname.iter().map(|name| format!("hostname {name}"))) {

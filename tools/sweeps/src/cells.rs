@@ -1,10 +1,10 @@
 //! The values of parameters, and their combinations.
-use std::collections::BTreeSet;
 
 use scenarios::cluster::SimDuration;
 use scenarios::limits::{self, Exceeded};
 use scenarios::units;
 use serde::{Deserialize, Serialize};
+use sim_core::kernel::SortedSet;
 
 /// A parameter and the values that it gets.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -71,7 +71,7 @@ fn values(list: &str) -> Result<Vec<String>, String> {
             None => values.push(part.to_owned()),
         }
     }
-    let mut known = BTreeSet::new();
+    let mut known = SortedSet::new();
     values.retain(|value| known.insert(value.clone()));
     Ok(values)
 }

@@ -1,9 +1,10 @@
 //! The differences between two sweeps with the same seeds: paired tests with a Bonferroni correction.
-use std::collections::BTreeSet;
 
 use reports::document::{Block, terminal};
 use reports::phrases::joined;
 use reports::{Tone, counted, plural};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedSet;
 
 use crate::data_harm;
 use crate::format::{Unit, percent, printable};
@@ -222,7 +223,7 @@ fn describe_unhealed(names: &[String; 2], sides: Sides<'_>) -> Vec<String> {
         if runs == 0 {
             continue;
         }
-        let subjects: BTreeSet<String> =
+        let subjects: SortedSet<String> =
             rows.iter().flat_map(unhealed).filter_map(|metric| Some(metric.subject?.phrase())).collect();
         let subjects: Vec<String> = subjects.into_iter().collect();
         let is_unnoticed = !detects[side] && detects[1 - side];
@@ -243,10 +244,10 @@ fn describe_unhealed(names: &[String; 2], sides: Sides<'_>) -> Vec<String> {
 /// The values that both sides have, the most important first, and for each side what only it has.
 fn pair_up(sides: Sides<'_>) -> (Vec<Paired<'_>>, [Vec<String>; 2]) {
     let all_rows = || sides.into_iter().flatten();
-    let keys: BTreeSet<&String> = all_rows().flat_map(|row| row.figures.keys()).collect();
+    let keys: SortedSet<&String> = all_rows().flat_map(|row| row.figures.keys()).collect();
     let mut keys: Vec<&String> =
         keys.into_iter().filter(|key| !Metric::from_key(key).is_data_harm()).collect();
-    keys.sort_by_key(|key| Metric::from_key(key).impact_rank().unwrap_or(IMPACTS.len()));
+    keys.sort_indirect_by_key(|key| Metric::from_key(key).impact_rank().unwrap_or(IMPACTS.len()));
     let mut all = vec![Paired::proportion(PASSED.to_owned(), sides, &|row| row.passed)];
     let mut one_sided = [Vec::new(), Vec::new()];
     for key in keys {

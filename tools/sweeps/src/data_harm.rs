@@ -1,9 +1,9 @@
 //! Harm to data. It outranks every other harm, and a single run is enough to show it.
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
 
 use reports::counted;
 use reports::phrases::list;
+use sim_core::kernel::{SortedMap, SortedSet};
 
 use crate::format::printable;
 use crate::metrics::{
@@ -28,7 +28,7 @@ pub(crate) fn severity(row: &Row) -> [usize; 2] {
 
 /// The rows, each with flags for the harm in its repetition with random ties: a lucky placement does not make a setting safe.
 pub(crate) fn with_random_ties<'a>(rows: &'a [Row], seeded: &[Row]) -> Cow<'a, [Row]> {
-    let harmful: BTreeMap<_, _> =
+    let harmful: SortedMap<_, _> =
         seeded.iter().filter(|row| is_in(row)).map(|row| ((row.seed, &row.parameters), row)).collect();
     let mut marked = Cow::Borrowed(rows);
     for (index, row) in rows.iter().enumerate() {
@@ -43,10 +43,10 @@ pub(crate) fn with_random_ties<'a>(rows: &'a [Row], seeded: &[Row]) -> Cow<'a, [
 
 /// A line about the worst harm to the data of each service in the runs of a setting. None if there is no harm.
 pub(crate) fn warning(setting: &str, rows: &[&Row]) -> Option<String> {
-    let mut told = BTreeSet::new();
+    let mut told = SortedSet::new();
     let mut clauses = Vec::new();
     for name in DATA_HARMS {
-        let mut services = BTreeSet::new();
+        let mut services = SortedSet::new();
         let mut runs = 0_u64;
         for row in rows {
             let subjects = flags(row).filter(|flag| flag.name == name).filter_map(|flag| flag.subject);

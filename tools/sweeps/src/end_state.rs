@@ -1,9 +1,9 @@
 //! The cluster at the end of its scenario, from which the questions about lost hosts start.
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use scenarios::Scenario;
 use scenarios::cluster::{Cluster, TaskState};
+use sim_core::kernel::SortedSet;
 use sim_core::metrics::TaskEntry;
 use sim_core::model::Setup;
 use sim_core::model::setup::{Stimulus, Ties};
@@ -32,7 +32,7 @@ pub(crate) fn with_random_ties(scenario: &Scenario, seed: u64) -> Scenario {
 }
 
 /// The hosts on which a service has running tasks, whether a manager knows it or not.
-pub(crate) fn running_on(cluster: &Cluster, service: &str) -> BTreeSet<String> {
+pub(crate) fn running_on(cluster: &Cluster, service: &str) -> SortedSet<String> {
     hosts_of_tasks(cluster, service).into_iter().collect()
 }
 

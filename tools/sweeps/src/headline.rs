@@ -1,7 +1,7 @@
 //! The figures that `sweep` and `compare` always show, and what a reader must know about them.
-use std::collections::BTreeSet;
 
 use reports::phrases::list;
+use sim_core::kernel::SortedSet;
 
 use crate::format::printable;
 use crate::metrics::{
@@ -17,7 +17,7 @@ pub(crate) const OUTDATED: &str = "These runs cannot be ranked: they come from a
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Headline {
     /// All keys that any run has.
-    keys: BTreeSet<String>,
+    keys: SortedSet<String>,
     /// The availability of the run, under the key of a service if that has the same values.
     pub(crate) availability: String,
     /// Likewise the unavailable time, under the key of a downtime if no start has failed.
@@ -89,7 +89,7 @@ impl Headline {
     /// A line about the services that have no serving replica at any time in some of the runs of a setting.
     pub(crate) fn never_served(&self, setting: &str, rows: &[&Row]) -> Option<String> {
         let mut services = Vec::new();
-        let mut seeds = BTreeSet::new();
+        let mut seeds = SortedSet::new();
         for metric in self.metrics(NEVER_SERVED) {
             let key = metric.key();
             let mut without =

@@ -1,12 +1,11 @@
 //! What many long runs say about availability. Outages are rare, so means count here: the median run may have none.
 mod nines;
 
-use std::collections::BTreeSet;
-
 use reports::document::{Block, Language};
 use reports::internal::rounded_span;
 use reports::phrases::joined;
-use sim_core::kernel::SimDuration;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SortedSet};
 
 use crate::format::{percent, printable};
 use crate::metrics::{AVAILABILITY, Metric, Subject, WITHOUT_LEADER, WITHOUT_QUORUM};
@@ -85,10 +84,10 @@ impl<'a> Setting<'a> {
             let metric = Metric::from_key(key);
             metric.name == AVAILABILITY && metric.subject.is_some()
         };
-        let keys: BTreeSet<&String> =
+        let keys: SortedSet<&String> =
             self.rows.iter().flat_map(|row| row.figures.keys()).filter(is_of_service).collect();
         let mut estimates: Vec<_> = keys.into_iter().filter_map(|key| self.estimate(key)).collect();
-        estimates.sort_by(|left, right| left.mean.value.total_cmp(&right.mean.value));
+        estimates.sort_indirect_by(|left, right| left.mean.value.total_cmp(&right.mean.value));
         estimates
     }
 

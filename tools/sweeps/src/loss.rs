@@ -1,5 +1,4 @@
 //! What one loss of hosts does to the services of a cluster.
-use std::collections::BTreeMap;
 use std::fmt;
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
@@ -7,6 +6,7 @@ use reports::counted;
 use reports::document::{Block, terminal};
 use scenarios::Scenario;
 use scenarios::cluster::SimDuration;
+use sim_core::kernel::SortedMap;
 use trials::internal::{Base, Recovery, Trial, whole_seconds};
 
 use crate::end_state::{run_to_end, running_on, with_random_ties};
@@ -43,7 +43,7 @@ impl fmt::Display for Effect {
 }
 
 /// What the simultaneous crash of hosts does to each service that serves.
-pub(crate) fn effects(base: &Base, serving: &Serving, hosts: Vec<String>) -> BTreeMap<String, Effect> {
+pub(crate) fn effects(base: &Base, serving: &Serving, hosts: Vec<String>) -> SortedMap<String, Effect> {
     let mut trial = Trial::new(base.fork());
     let services: Vec<String> = {
         let health = serving.health(trial.cluster());
@@ -54,7 +54,7 @@ pub(crate) fn effects(base: &Base, serving: &Serving, hosts: Vec<String>) -> BTr
     let _ = trial.wait();
     let impacts = trial.impacts(base);
     let health = serving.health(trial.cluster());
-    let mut effects = BTreeMap::new();
+    let mut effects = SortedMap::new();
     for service in services {
         let Some(impact) = impacts.get(&service) else { continue };
         let periods = serving.periods(&service, &impacts).into_iter();
@@ -128,10 +128,10 @@ struct Loss {
     effect: Effect,
 }
 
-fn worst_effects(scenario: &Scenario) -> BTreeMap<String, WorstEffect> {
+fn worst_effects(scenario: &Scenario) -> SortedMap<String, WorstEffect> {
     let losses: Vec<Loss> =
         (0..SEEDS).into_par_iter().flat_map_iter(|seed| single_losses(scenario, seed)).collect();
-    let mut worst: BTreeMap<String, WorstEffect> = BTreeMap::new();
+    let mut worst: SortedMap<String, WorstEffect> = SortedMap::new();
     for Loss { service, is_of_leader, effect } in losses {
         let known = worst.entry(service).or_default();
         let known = if is_of_leader { &mut known.on_leader } else { &mut known.elsewhere };
@@ -149,7 +149,7 @@ fn single_losses(scenario: &Scenario, seed: u64) -> Vec<Loss> {
     };
     // A proxy has a row of its own, and would hide what differs behind it.
     let serving = Serving::of(&cluster).without_proxies();
-    let hosts_of: BTreeMap<&str, _> =
+    let hosts_of: SortedMap<&str, _> =
         cluster.services().map(|name| (name, running_on(&cluster, name))).collect();
     let base = Base::new(cluster.fork());
     let mut losses = Vec::new();

@@ -6,13 +6,13 @@ mod impact;
 mod long_run;
 pub(crate) mod workload;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use scenarios::runner::RunOutcome;
 use sim_core::internal::measure::LatencyRise;
 use sim_core::internal::measure::Ratio;
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::metrics::{Label, METRICS, MetricKind, TaskEntry, keys};
 use sim_core::model::TaskState;
 
@@ -285,7 +285,7 @@ impl<'a> Metric<'a> {
 pub(crate) fn measure(outcome: &RunOutcome) -> Metrics {
     let objects = &outcome.recording.census;
     let mut metrics = Metrics::new();
-    let mut unfinished = BTreeSet::new();
+    let mut unfinished = SortedSet::new();
     for measurement in &outcome.recording.measurements {
         let mut service = None;
         let mut traffic = None;

@@ -1,10 +1,11 @@
 //! The result of each run, and tables of them for other programs.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::str::FromStr;
 
 use reports::csv_cell;
 use scenarios::runner::{RunOutcome, Verdict};
 use serde::{Deserialize, Serialize};
+use sim_core::kernel::SortedSet;
 
 use crate::metrics::{Metrics, measure};
 
@@ -89,9 +90,9 @@ pub(crate) fn columns(rows: &[Row]) -> Vec<(String, Column)> {
 }
 
 /// The keys that any of some rows has.
-pub(crate) fn names<'a, T: 'a>(of: impl Iterator<Item = &'a BTreeMap<String, T>>) -> BTreeSet<&'a String> {
+pub(crate) fn names<'a, T: 'a>(of: impl Iterator<Item = &'a BTreeMap<String, T>>) -> SortedSet<&'a String> {
     // Nearly all rows have the same names as the one before.
-    let mut names = BTreeSet::new();
+    let mut names = SortedSet::new();
     let mut last = None::<&BTreeMap<String, T>>;
     for row in of.filter(|row| last.replace(row).is_none_or(|last| !last.keys().eq(row.keys()))) {
         names.extend(row.keys());

@@ -1,5 +1,4 @@
 //! Runs a sweep, and writes and reads its results.
-use std::collections::BTreeMap;
 use std::ops::{ControlFlow, Range};
 use std::sync::{Mutex, PoisonError};
 
@@ -7,6 +6,7 @@ use rayon::iter::{ParallelBridge, ParallelIterator};
 use reports::internal::Untested;
 use scenarios::runner::{Alike, families};
 use scenarios::{Scenario, storm};
+use sim_core::kernel::SortedMap;
 use sim_core::model::Sabotage;
 
 use crate::metrics::workload;
@@ -176,7 +176,7 @@ fn in_order(
     run: &(dyn Fn(u64) -> Results + Sync),
     done: &mut (dyn FnMut(Results) -> ControlFlow<()> + Send),
 ) {
-    let queue = Mutex::new((seeds.start, BTreeMap::new(), done));
+    let queue = Mutex::new((seeds.start, SortedMap::new(), done));
     let _ = seeds.par_bridge().try_for_each(|seed| {
         let results = run(seed);
         let mut queue = queue.lock().unwrap_or_else(PoisonError::into_inner);

@@ -1,7 +1,7 @@
 //! Whether a service serves its users: a replica serves, it has its data, and so does a proxy in front of it.
-use std::collections::BTreeMap;
 
 use scenarios::cluster::{Cluster, SimDuration, SimTime};
+use sim_core::internal::SortIndirect;
 use sim_core::kernel::SortedMap;
 use sim_core::model::setup::ProxySetup;
 use sim_core::model::{DataState, ServiceSpec, Storage};
@@ -61,9 +61,9 @@ pub(crate) struct Period {
 /// What the services of a cluster need, as it is before any loss.
 pub(crate) struct Serving {
     /// The proxies of each service that users reach in no other way.
-    proxies: BTreeMap<String, Vec<String>>,
+    proxies: SortedMap<String, Vec<String>>,
     /// How many tasks each service must keep. Without an entry, one.
-    least: BTreeMap<String, u64>,
+    least: SortedMap<String, u64>,
     /// The number of notes about data so far.
     known_notes: usize,
 }
@@ -79,7 +79,7 @@ impl Serving {
             .collect();
         let is_published =
             |spec: &ServiceSpec| spec.endpoint.iter().any(|endpoint| !endpoint.ports.is_empty());
-        let mut proxies: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        let mut proxies: SortedMap<String, Vec<String>> = SortedMap::new();
         for proxy in &specs {
             let setup = view.setup().extensions().proxy_of(&proxy.task.container.image);
             let Some(setup) = setup.filter(|_| cluster.service(&proxy.annotations.name).running() > 0) else {
@@ -93,7 +93,7 @@ impl Serving {
                     .push(proxy.annotations.name.clone());
             }
         }
-        Serving { proxies, least: BTreeMap::new(), known_notes: cluster.volumes().notes().len() }
+        Serving { proxies, least: SortedMap::new(), known_notes: cluster.volumes().notes().len() }
     }
 
     /// Sets how many running tasks each service needs to count as serving.
@@ -111,7 +111,7 @@ impl Serving {
 
     /// Ignores proxies: a service counts as serving even if the proxy in front of it is down.
     pub(crate) fn without_proxies(self) -> Self {
-        Serving { proxies: BTreeMap::new(), ..self }
+        Serving { proxies: SortedMap::new(), ..self }
     }
 
     /// The proxies of a service, any one of which is enough. Empty if it needs none.
@@ -121,7 +121,7 @@ impl Serving {
 
     /// For a later state of the cluster: why each service does not serve, or else how many of its replicas do.
     pub(crate) fn health<'a>(&'a self, cluster: &'a Cluster) -> impl Fn(&str) -> Result<u64, DownReason> {
-        let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
+        let mut counts: SortedMap<&str, u64> = SortedMap::new();
         for (id, count) in serving_replicas(cluster) {
             counts.extend(cluster.objects().service(id).map(|service| (service.name.as_str(), count)));
         }
@@ -138,7 +138,7 @@ impl Serving {
             self.proxies_of(service).iter().filter_map(|proxy| impacts.get(proxy)).collect();
         let spans = proxies.iter().chain([&impact]).flat_map(|impact| &impact.replicas);
         let mut changes: Vec<SimTime> = spans.flat_map(|(span, _)| [span.start, span.end]).collect();
-        changes.sort_unstable();
+        changes.sort_indirect();
         changes.dedup();
         let period = |ends: &[SimTime]| {
             let lacks_proxy =

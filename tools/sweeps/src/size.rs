@@ -2,11 +2,10 @@
 pub(crate) mod attempt;
 pub(crate) mod updates;
 
-use std::collections::BTreeSet;
-
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use scenarios::Scenario;
 use scenarios::cluster::SimDuration;
+use sim_core::kernel::SortedSet;
 use sim_core::model::ServiceMode;
 use trials::internal::{Base, Trial};
 
@@ -130,9 +129,9 @@ fn costs(base: &Base, serving: &Serving, host: &str, services: &[String], desire
     let mut trial = Trial::new(base.fork());
     let before = trial.cluster();
     let global = before.objects().services().filter(|(_, service)| service.mode == ServiceMode::Global);
-    let global: BTreeSet<String> = global.map(|(_, service)| service.name.clone()).collect();
+    let global: SortedSet<String> = global.map(|(_, service)| service.name.clone()).collect();
     // A global service needs no task on the lost host, even if no manager is left to say so, unless that is its only one.
-    let spared: BTreeSet<&String> =
+    let spared: SortedSet<&String> =
         global.iter().filter(|name| running_on(before, name).contains(host)).collect();
     trial.crash(vec![host.to_owned()]);
     trial.run_for(REPAIR_TIME);

@@ -11,6 +11,7 @@ use reports::document::terminal;
 use reports::phrases::joined;
 use reports::{Table, counted, csv_cell};
 use scenarios::shell::quote_for_terminal;
+use sim_core::internal::SortIndirect;
 use sim_core::model::setup::PlacementStrategy;
 
 use self::ties::{RandomTies, TieEffect};
@@ -280,7 +281,7 @@ impl Summary {
             let failing = cell.expectations.iter().filter(|(_, share)| share.part < 1.0);
             failures.extend(failing.map(|(expectation, share)| (share.part, cell, expectation)));
         }
-        failures.sort_by(|(rate, ..), (other_rate, ..)| rate.total_cmp(other_rate));
+        failures.sort_indirect_by(|(rate, ..), (other_rate, ..)| rate.total_cmp(other_rate));
         let mut table = Table::with_header(["pass rate", "settings", "expectation"]).gap(COLUMN_GAP);
         for (rate, cell, expectation) in failures.iter().take(LINES_MAX) {
             table.row([percent(*rate), cell.name(), printable(expectation)]);

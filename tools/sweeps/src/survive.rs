@@ -3,7 +3,6 @@ mod orders;
 mod report;
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use reports::counted;
@@ -11,6 +10,8 @@ use reports::phrases::joined;
 use scenarios::cluster::{Cluster, SimDuration};
 use scenarios::{Scenario, ScenarioErrors, edit};
 use serde_json::json;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SortedMap, SortedSet};
 use trials::internal::{Base, Trial, is_under_way};
 
 use self::orders::{nth_permutation, shuffle, splitmix64};
@@ -67,7 +68,7 @@ pub struct Survival {
     services: Vec<Service>,
     keep: Replicas,
     /// The services that lack tasks before any loss, each with its worst seed if others are better.
-    shortfalls: BTreeMap<String, (Shortfall, Option<u64>)>,
+    shortfalls: SortedMap<String, (Shortfall, Option<u64>)>,
     seeds: usize,
     orders: Orders,
     /// What its smallest fatal loss does to the weakest service.
@@ -93,7 +94,7 @@ enum Target {
 }
 
 /// Fatal losses by service.
-type FatalLosses = BTreeMap<String, FatalLoss>;
+type FatalLosses = SortedMap<String, FatalLoss>;
 
 /// What losses in turn lead to.
 #[derive(Default)]
@@ -120,7 +121,7 @@ struct Experiment {
     serving: Serving,
     seed: u64,
     /// The hosts of each failure domain.
-    domains: BTreeMap<String, Vec<String>>,
+    domains: SortedMap<String, Vec<String>>,
 }
 
 impl Survival {
@@ -147,7 +148,7 @@ impl Survival {
             .into_par_iter()
             .map(|seed| Experiment::new(scenario, unit, keep, seed).run(orders))
             .collect();
-        let names: BTreeSet<&String> = results.iter().flat_map(|result| result.at_once.keys()).collect();
+        let names: SortedSet<&String> = results.iter().flat_map(|result| result.at_once.keys()).collect();
         let services = names.iter().filter_map(|name| Service::worst_case(name, &results)).collect();
         let shortfalls = worst_shortfalls(&results);
         let mut survival = Survival {
@@ -324,7 +325,7 @@ impl Experiment {
         let tasks_on = |members: &[String]| hosts.iter().filter(|host| members.contains(host)).count() as u64;
         let mut fullest_first: Vec<_> =
             self.domains.iter().map(|(name, members)| (Reverse(tasks_on(members)), name)).collect();
-        fullest_first.sort_unstable();
+        fullest_first.sort_indirect();
         let mut tasks_left = hosts.len() as u64;
         let mut domains = Vec::new();
         for (Reverse(tasks), name) in fullest_first {
@@ -334,7 +335,7 @@ impl Experiment {
             tasks_left -= tasks;
             domains.push(name.clone());
         }
-        domains.sort_unstable();
+        domains.sort_indirect();
         (!domains.is_empty()).then_some(FatalLoss { domains, seed: self.seed, reason })
     }
 
@@ -375,7 +376,7 @@ impl Experiment {
         let services: Vec<&str> =
             self.cluster.services().filter(|service| health(service) != Err(DownReason::TasksDown)).collect();
         let mut trial = Trial::new(self.base.fork());
-        let mut gone = BTreeMap::new();
+        let mut gone = SortedMap::new();
         let mut lost = Vec::new();
         let mut without_data = FatalLosses::new();
         while let Some(domain) = next(trial.cluster(), &lost) {
@@ -408,14 +409,14 @@ impl Experiment {
 }
 
 /// For each service that lacks tasks before any loss: its worst shortfall, and the seed of that unless all seeds have it.
-fn worst_shortfalls(results: &[SeedResult]) -> BTreeMap<String, (Shortfall, Option<u64>)> {
+fn worst_shortfalls(results: &[SeedResult]) -> SortedMap<String, (Shortfall, Option<u64>)> {
     let mut with_seeds: Vec<(&Shortfall, u64)> = Vec::new();
     for result in results {
         with_seeds.extend(result.shortfalls.iter().map(|shortfall| (shortfall, result.seed)));
     }
     // The worst come last, and replace the others in the map.
-    with_seeds.sort_by_key(|(shortfall, seed)| Reverse((shortfall.running, *seed)));
-    let mut worst = BTreeMap::new();
+    with_seeds.sort_indirect_by_key(|(shortfall, seed)| Reverse((shortfall.running, *seed)));
+    let mut worst = SortedMap::new();
     for (shortfall, seed) in with_seeds {
         let is_alike =
             |other: &Shortfall| other.service == shortfall.service && other.running == shortfall.running;
@@ -437,7 +438,7 @@ fn keep_shorter(shortest: &mut FatalLosses, losses: FatalLosses) {
 }
 
 /// The hosts of each failure domain, by its name.
-fn failure_domains(scenario: &Scenario, unit: Unit) -> BTreeMap<String, Vec<String>> {
+fn failure_domains(scenario: &Scenario, unit: Unit) -> SortedMap<String, Vec<String>> {
     let hosts = scenario.setup.hosts.values();
     match unit {
         Unit::Host => hosts.map(|host| (host.name.clone(), vec![host.name.clone()])).collect(),

@@ -1,6 +1,6 @@
 //! What a sweep varies, and over which seeds.
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Range;
 
@@ -11,6 +11,7 @@ use scenarios::edit::ties_name;
 use scenarios::limits::{self, Exceeded};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions};
 use serde::{Deserialize, Serialize};
+use sim_core::kernel::SortedSet;
 use sim_core::model::setup::Ties;
 use stacks::{Client, FileError};
 
@@ -192,7 +193,7 @@ impl Sweep {
                 "write the sweep with `sweep --plan`",
             );
         }
-        let mut names = BTreeSet::new();
+        let mut names = SortedSet::new();
         let mut cells = 1_u64;
         for Varied { name, values } in &self.vary {
             if !names.insert(name) {
@@ -324,7 +325,7 @@ impl Sweep {
             let help = "use a shard that `sweep --plan` has written".to_owned();
             return Err(SweepError::Refused("this file has only a digest of its scenario".to_owned(), help));
         }
-        let read = RefCell::new((BTreeSet::new(), on_read));
+        let read = RefCell::new((SortedSet::new(), on_read));
         let files = |path: &str| {
             let encoded = self.files.get(path).ok_or(FileError::NotFound)?;
             let content =
@@ -418,7 +419,7 @@ fn referenced_variables<'a>(
     variables: &BTreeMap<String, String>,
     texts: impl Iterator<Item = &'a [u8]>,
 ) -> BTreeMap<String, String> {
-    let known: BTreeSet<&[u8]> = texts.flat_map(words).chain([b"HOME".as_slice()]).collect();
+    let known: SortedSet<&[u8]> = texts.flat_map(words).chain([b"HOME".as_slice()]).collect();
     let is_named = |name: &str| words(name.as_bytes()).all(|word| known.contains(word));
     let named = variables.iter().filter(|(name, _)| is_named(name));
     named.map(|(name, value)| (name.clone(), value.clone())).collect()

@@ -1,6 +1,7 @@
 //! Names of services, tasks, containers and hosts, looked up on two engines.
 use serde_json::{Value, json};
 use sim_core::View;
+use sim_core::internal::SortIndirect;
 use sim_core::model::{HostId, TaskId};
 
 use super::{Figure, Replica};
@@ -32,7 +33,7 @@ pub(super) fn replay(recording: &EngineRecording, seed: u64) -> Result<Vec<Figur
             let Some(name) = name_of(what, view, seed) else { continue };
             let mut answer: Vec<&str> =
                 answer.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
-            answer.sort_unstable();
+            answer.sort_indirect();
             let simulated = answers(replica.host(host)?, &name, view);
             figures.push(Figure::equal(format!("{what} on {host}"), answer.join(", "), simulated.join(", ")));
         }
@@ -72,6 +73,6 @@ fn answers(host: HostId, name: &str, view: View<'_>) -> Vec<String> {
     let found = view.resolve(host, name).into_iter();
     let mut texts: Vec<String> =
         found.map(|known| known.task.map_or_else(|| "virtual address of db".to_owned(), of_task)).collect();
-    texts.sort();
+    texts.sort_indirect();
     if texts.is_empty() { vec!["unknown".to_owned()] } else { texts }
 }

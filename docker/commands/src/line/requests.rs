@@ -3,6 +3,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
 use docker_api::{ContainerCreateRequest, EndpointConfig, NetworkConnectRequest};
+use sim_core::internal::SortIndirect;
 use sim_core::internal::local::{BridgeSpec, HostPort, LocalCommand, NetworkRequest, StandaloneSpec};
 use sim_core::model::spec::{ContainerOptions, Mount};
 use sim_core::model::{ContainerSpec, HostId, Subnet, SubnetSpec, TaskSpec};
@@ -123,7 +124,7 @@ fn requested_networks(sent: &ContainerCreateRequest) -> Result<Vec<NetworkReques
     if networks.iter().all(|known| known.network != first) {
         networks.push(endpoint(first, &EndpointConfig::default())?);
     }
-    networks.sort_by_key(|known| known.network != first);
+    networks.sort_indirect_by_key(|known| known.network != first);
     Ok(networks)
 }
 

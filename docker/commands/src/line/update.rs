@@ -1,5 +1,6 @@
 //! `docker service update`: each flag is a change, in the order in which docker applies them.
 use clap::Args;
+use sim_core::internal::SortIndirect;
 use sim_core::model::command::{ListChange, NetworkReference, ServiceCommand, SpecChange};
 use sim_core::model::spec::Mount;
 use sim_core::model::{FileKind, FileReference};
@@ -198,7 +199,7 @@ impl ContainerFlags {
         push_list(changes, self.env_rm, SpecChange::EnvRemove);
         push_list(changes, self.env_add, SpecChange::EnvAdd);
         let mut targets: Vec<&str> = self.mount_add.iter().map(|mount| mount.target.as_str()).collect();
-        targets.sort_unstable();
+        targets.sort_indirect();
         if targets.windows(2).any(|pair| pair[0] == pair[1]) {
             return Err(CommandError::usage("duplicate mount target"));
         }

@@ -1,5 +1,6 @@
 //! Help texts and completions for the docker commands that the simulator has.
 use clap::{Arg, ArgAction, Command};
+use sim_core::internal::SortIndirect;
 
 use super::problem::{command_names, leaf};
 use super::with_parser;
@@ -20,7 +21,7 @@ pub fn next_words(words: &[String]) -> Vec<String> {
             .filter(|arg| !arg.is_hide_set())
             .filter_map(|arg| Some(format!("--{}", arg.get_long()?)));
         let mut next: Vec<String> = command_names(&path, command).map(str::to_owned).chain(flags).collect();
-        next.sort();
+        next.sort_indirect();
         next
     })
 }
@@ -31,10 +32,10 @@ pub fn usage(words: &[String]) -> String {
     with_parser(|parser| {
         let (path, command) = leaf(words, parser);
         let mut commands: Vec<&str> = command_names(&path, command).collect();
-        commands.sort_unstable();
+        commands.sort_indirect();
         let mut flags: Vec<&Arg> =
             command.get_arguments().filter(|arg| arg.get_long().is_some() && !arg.is_hide_set()).collect();
-        flags.sort_by_key(|arg| arg.get_long());
+        flags.sort_indirect_by_key(|arg| arg.get_long());
         let mut text = format!("Usage:  {}\n", synopsis(&path, command, !flags.is_empty()));
         if !commands.is_empty() {
             text += "\nCommands:\n";

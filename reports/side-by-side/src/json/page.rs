@@ -1,10 +1,10 @@
 //! The comparison for the page of a report: `tools/viewer/web/src/kubernetes/data.ts` describes it. Times are microseconds.
 //! Unlike the JSON for programs, it does not grow with the number of pods.
-use std::collections::BTreeMap;
 
 use kubernetes::PodId;
 use serde_json::{Value as Json, json};
-use sim_core::kernel::SimTime;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimTime, SortedMap};
 
 use super::{History, notes, system, value};
 use crate::sides::{Series, ServiceRun, Side};
@@ -79,7 +79,7 @@ fn service_changes(run: &ServiceRun, pods: &[PodLane<'_>]) -> Vec<Change> {
 /// Adds up `changes` to rows of a time and `N` counts. Very many rows are downsampled: each slice of time keeps
 /// only its last row and the row in which the fewest replicas serve, so that no outage disappears.
 fn counts<const N: usize>(mut changes: Vec<Change>, end: SimTime, slices: usize) -> Json {
-    changes.sort_unstable();
+    changes.sort_indirect();
     let mut steps = Vec::new();
     let mut numbers = [0; N];
     for instant in changes.chunk_by(|previous, next| micros(previous.time) == micros(next.time)) {
@@ -160,7 +160,7 @@ impl Comparison {
     /// For each service, its counts over time and, within the size limits, a lane for each pod.
     fn services_json(&self, histories: &[History]) -> Json {
         let store = &self.outcome.store;
-        let mut pods_of = BTreeMap::<&str, Vec<_>>::new();
+        let mut pods_of = SortedMap::<&str, Vec<_>>::new();
         for ((id, pod), history) in store.pods().zip(histories) {
             let deleted = pod.deleted.map(|fact| self.outcome.facts[fact.0 as usize].time);
             pods_of.entry(&store[store.owner(id)].spec.name).or_default().push(PodLane {

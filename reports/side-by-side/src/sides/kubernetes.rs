@@ -1,12 +1,11 @@
 //! The side of Kubernetes, from its facts.
-use std::collections::{BTreeMap, BTreeSet};
 
 use kubernetes::fact::{
     ContainerEvent, Deletion, Endpoint, NodeEvent, PodEvent, Progress, SetEvent, WorkloadEvent,
 };
 use kubernetes::setup::{Action, Command, Kind, OnSignal, Program};
 use kubernetes::{Fact, FactRecord, NodeId, Outcome, PodId, SetId, Store, WorkloadId};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 
 use super::sentences::reason_of;
 use super::{Narrator, ServiceRun, Side, SourceRun, Update};
@@ -19,11 +18,11 @@ struct Counts {
     desired: u64,
     serving: u64,
     /// The pods that are stopping and still accept connections.
-    draining: BTreeSet<PodId>,
+    draining: SortedSet<PodId>,
     /// The pods that get the requests of the Service.
-    ready: BTreeSet<PodId>,
+    ready: SortedSet<PodId>,
     /// The lost nodes on which a DaemonSet had a pod, until it counts them again.
-    stranded: BTreeSet<NodeId>,
+    stranded: SortedSet<NodeId>,
     /// How many of the desired replicas have served.
     reached: u64,
     /// The set of pods of its latest revision.
@@ -39,24 +38,24 @@ struct Reader<'a> {
     translation: &'a Translation,
     outcome: &'a Outcome,
     side: Side,
-    workloads: BTreeMap<WorkloadId, Counts>,
-    serving_by_set: BTreeMap<SetId, u64>,
+    workloads: SortedMap<WorkloadId, Counts>,
+    serving_by_set: SortedMap<SetId, u64>,
     /// The pods of each set that are neither terminating nor gone.
-    active_by_set: BTreeMap<SetId, BTreeSet<PodId>>,
-    started: BTreeSet<PodId>,
-    deleted: BTreeSet<PodId>,
-    ended: BTreeSet<PodId>,
+    active_by_set: SortedMap<SetId, SortedSet<PodId>>,
+    started: SortedSet<PodId>,
+    deleted: SortedSet<PodId>,
+    ended: SortedSet<PodId>,
     /// The pods that have been in `CrashLoopBackOff`. Their exits tell the rest.
-    looping: BTreeSet<PodId>,
+    looping: SortedSet<PodId>,
     /// The pods on each node that a taint would evict.
-    movable: BTreeMap<NodeId, u64>,
+    movable: SortedMap<NodeId, u64>,
     /// The pods of DaemonSets on each node.
-    daemons: BTreeMap<NodeId, BTreeSet<PodId>>,
-    lost_nodes: BTreeSet<NodeId>,
-    drained_nodes: BTreeSet<NodeId>,
-    serving: BTreeSet<PodId>,
+    daemons: SortedMap<NodeId, SortedSet<PodId>>,
+    lost_nodes: SortedSet<NodeId>,
+    drained_nodes: SortedSet<NodeId>,
+    serving: SortedSet<PodId>,
     /// The pods whose container was told to stop, or sleeps in its `preStop` hook.
-    stopping: BTreeSet<PodId>,
+    stopping: SortedSet<PodId>,
     has_lost_leader: bool,
 }
 
@@ -66,19 +65,19 @@ impl Side {
             translation,
             outcome,
             side: Side { ended: outcome.ended, ..Side::default() },
-            workloads: BTreeMap::new(),
-            serving_by_set: BTreeMap::new(),
-            active_by_set: BTreeMap::new(),
-            started: BTreeSet::new(),
-            deleted: BTreeSet::new(),
-            ended: BTreeSet::new(),
-            looping: BTreeSet::new(),
-            movable: BTreeMap::new(),
-            daemons: BTreeMap::new(),
-            lost_nodes: BTreeSet::new(),
-            drained_nodes: BTreeSet::new(),
-            serving: BTreeSet::new(),
-            stopping: BTreeSet::new(),
+            workloads: SortedMap::new(),
+            serving_by_set: SortedMap::new(),
+            active_by_set: SortedMap::new(),
+            started: SortedSet::new(),
+            deleted: SortedSet::new(),
+            ended: SortedSet::new(),
+            looping: SortedSet::new(),
+            movable: SortedMap::new(),
+            daemons: SortedMap::new(),
+            lost_nodes: SortedSet::new(),
+            drained_nodes: SortedSet::new(),
+            serving: SortedSet::new(),
+            stopping: SortedSet::new(),
             has_lost_leader: false,
         };
         for (_, action) in &translation.setup.steps {
@@ -123,8 +122,8 @@ fn weight(fact: &Fact) -> Weight {
 }
 
 /// The sent and lost requests of each translated source, by its name.
-fn source_runs(translation: &Translation, outcome: &Outcome) -> BTreeMap<String, SourceRun> {
-    let mut runs = BTreeMap::new();
+fn source_runs(translation: &Translation, outcome: &Outcome) -> SortedMap<String, SourceRun> {
+    let mut runs = SortedMap::new();
     for ((name, traffic), tally) in
         translation.sources.iter().zip(&translation.setup.traffic).zip(&outcome.tallies)
     {
@@ -145,7 +144,7 @@ fn source_runs(translation: &Translation, outcome: &Outcome) -> BTreeMap<String,
 }
 
 /// Adds `item` to `set` or removes it. Returns true if that has changed the set.
-fn set_membership<T: Ord>(set: &mut BTreeSet<T>, item: T, is_member: bool) -> bool {
+fn set_membership<T: Ord>(set: &mut SortedSet<T>, item: T, is_member: bool) -> bool {
     if is_member { set.insert(item) } else { set.remove(&item) }
 }
 
@@ -448,7 +447,7 @@ impl Reader<'_> {
         let mut old = self.outcome.store[id].sets.iter().filter(|set| Some(**set) != current);
         let are_all_new = current.and_then(|set| self.serving_by_set.get(&set)).copied().unwrap_or(0)
             >= desired
-            && old.all(|set| self.active_by_set.get(set).is_none_or(BTreeSet::is_empty));
+            && old.all(|set| self.active_by_set.get(set).is_none_or(SortedSet::is_empty));
         if !are_all_new || desired == 0 {
             return;
         }

@@ -1,5 +1,4 @@
 //! The facts of Kubernetes in words. Each wait has its rule.
-use std::collections::BTreeSet;
 
 use kubernetes::controllers::deployment::Bounds;
 use kubernetes::fact::{
@@ -9,7 +8,7 @@ use kubernetes::fact::{
 use kubernetes::setup::{Action, Amount, Command, Kind, Workload};
 use kubernetes::traffic::Loss;
 use kubernetes::{Fact, FactRecord, NodeId, Outcome, PodId, SetId, WorkloadId};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedSet};
 
 use crate::translation::Translation;
 use crate::words::{EXITS, HAS, IS, NO_ENTRY, PULLS, STOPS_WITH_HOST, Sentence, Verb, span};
@@ -81,7 +80,7 @@ impl<'a> Narrator<'a> {
 
     /// A sentence for each node on which `kubectl drain` still waits at the end.
     pub(crate) fn unfinished_drains(&self) -> impl Iterator<Item = Sentence> {
-        let mut nodes = BTreeSet::new();
+        let mut nodes = SortedSet::new();
         for record in &self.outcome.facts {
             if let Fact::Step(step) = record.fact
                 && let (_, Action::Kubectl(Command::Drain(node))) = self.translation.setup.steps[step]

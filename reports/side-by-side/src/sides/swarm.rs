@@ -1,11 +1,9 @@
 //! The side of Swarm, from its recording.
 mod stopping;
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use sim_core::Recording;
 use sim_core::internal::{Events, FaultKind, Faults, RunInput};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::{Label, keys};
 use sim_core::model::details::ErrorKind;
 use sim_core::model::setup::{Start, SwarmPart};
@@ -81,16 +79,16 @@ struct Reader<'a> {
     translation: &'a Translation,
     side: Side,
     /// The tasks whose container runs, each with whether it has been signalled.
-    running: BTreeMap<TaskId, bool>,
-    ended: BTreeSet<TaskId>,
+    running: SortedMap<TaskId, bool>,
+    ended: SortedSet<TaskId>,
     /// The tasks whose container was lost with its host, and to which requests may still be sent.
-    lost: BTreeSet<TaskId>,
+    lost: SortedSet<TaskId>,
     /// The lost tasks of replicated jobs that the managers still count on, by host.
-    lost_jobs: BTreeMap<HostId, BTreeSet<TaskId>>,
+    lost_jobs: SortedMap<HostId, SortedSet<TaskId>>,
     /// When the latest task of each service has become Running and listens.
-    last_running: BTreeMap<ServiceId, SimTime>,
+    last_running: SortedMap<ServiceId, SimTime>,
     /// For the latest update of each service: what its tasks are made from, and the last task before it.
-    updates: BTreeMap<ServiceId, (&'a TaskSpec, Option<TaskId>)>,
+    updates: SortedMap<ServiceId, (&'a TaskSpec, Option<TaskId>)>,
     last_created: Option<TaskId>,
     has_had_leader: bool,
 }
@@ -102,12 +100,12 @@ impl Side {
             recording,
             translation,
             side: Side { ended: recording.ended, ..Side::default() },
-            running: BTreeMap::new(),
-            ended: BTreeSet::new(),
-            lost: BTreeSet::new(),
-            lost_jobs: BTreeMap::new(),
-            last_running: BTreeMap::new(),
-            updates: BTreeMap::new(),
+            running: SortedMap::new(),
+            ended: SortedSet::new(),
+            lost: SortedSet::new(),
+            lost_jobs: SortedMap::new(),
+            last_running: SortedMap::new(),
+            updates: SortedMap::new(),
             last_created: None,
             has_had_leader: setup.start != Start::Empty,
         };
@@ -418,7 +416,7 @@ impl<'a> Reader<'a> {
     /// A change during the last step of an update clears its status. It is complete all the same if no old task is left.
     fn complete_cleared_updates(&mut self) {
         let census = &self.recording.census;
-        let mut oldest = BTreeMap::new();
+        let mut oldest = SortedMap::new();
         for task in self.running.keys() {
             oldest.entry(census.task(*task).and_then(|entry| entry.service)).or_insert(*task);
         }

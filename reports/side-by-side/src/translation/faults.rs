@@ -1,9 +1,9 @@
 //! Faults of hosts, links and containers.
-use std::collections::{BTreeMap, BTreeSet};
 
 use kubernetes::setup::{Action, Command, Place, Victim};
 use reports::{Tone, on_one_line};
-use sim_core::internal::{FaultKind, Faults};
+use sim_core::internal::{FaultKind, Faults, SetOperations};
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{self, ContainerEvent, Fact, HostId};
 
 use super::Translator;
@@ -135,9 +135,9 @@ impl Translator<'_> {
     }
 
     /// The names of the services that have a container on `host` under Swarm just before now.
-    fn services_on(&self, host: HostId) -> BTreeSet<&String> {
+    fn services_on(&self, host: HostId) -> SortedSet<&String> {
         let census = &self.recording.census;
-        let mut running = BTreeMap::new();
+        let mut running = SortedMap::new();
         for record in self.recording.facts.iter().take_while(|record| record.time < self.now) {
             if let Fact::Container { task, host: container_host, event } = record.fact
                 && container_host == host
@@ -160,13 +160,13 @@ impl Translator<'_> {
         let spares_majority = self.nodes.iter().filter(|node| node.is_control_plane).count() > 2;
         let candidates = store.nodes().filter(|(_, node)| spares_majority || !node.spec.is_control_plane);
         let best = candidates.max_by_key(|(id, node)| {
-            let workloads: BTreeSet<&String> =
+            let workloads: SortedSet<&String> =
                 node.pods.iter().map(|pod| &store[store.owner(*pod)].spec.name).collect();
             let shared = workloads
                 .intersection(&services)
                 .filter(|name| !self.output.bound_to_node.contains(**name))
                 .count();
-            let others = workloads.symmetric_difference(&services).count();
+            let others = workloads.difference(&services).count() + services.difference(&workloads).count();
             (
                 shared,
                 std::cmp::Reverse(others),

@@ -1,7 +1,8 @@
 //! What gets no figures under Kubernetes, and why.
-use std::collections::BTreeSet;
 
 use reports::{on_one_line, phrases};
+use sim_core::internal::SetOperations;
+use sim_core::kernel::SortedSet;
 
 use super::notes::Notes;
 
@@ -13,7 +14,7 @@ pub(crate) struct Gaps {
     services: Notes,
     sources: Notes,
     /// The sources from or to a service without figures. They need no sentence.
-    dependent: BTreeSet<String>,
+    dependent: SortedSet<String>,
 }
 
 impl Gaps {
@@ -61,15 +62,15 @@ impl Gaps {
     }
 
     /// A sentence for each reason, with the services or sources that it is about.
-    pub(crate) fn sentences(&self) -> Vec<(String, BTreeSet<String>)> {
+    pub(crate) fn sentences(&self) -> Vec<(String, SortedSet<String>)> {
         if self.withholds_all() {
             let lacking = phrases::joined(&self.all.phrases(true), "and");
             return vec![(
                 format!("Not comparable: the model of Kubernetes lacks {lacking}."),
-                BTreeSet::new(),
+                SortedSet::new(),
             )];
         }
-        let sentence = |prefix: &str, reason: &str, names: &BTreeSet<String>| {
+        let sentence = |prefix: &str, reason: &str, names: &SortedSet<String>| {
             let list = phrases::list(names.iter().cloned());
             (on_one_line(&format!("No figures for {prefix}{list}: {reason}.")), names.clone())
         };

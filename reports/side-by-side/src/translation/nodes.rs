@@ -1,10 +1,10 @@
 //! Hosts become nodes. Managers run the control plane.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kubernetes::NodeId;
 use kubernetes::setup::{Action, Command, NodeSpec, Resources, ZONE};
 use sim_core::Recording;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::{NodeChange, NodeReference};
 use sim_core::model::setup::{HostSetup, Start, SwarmPart};
 use sim_core::model::{self, Availability, Fact, FactRecord, GenericResource, HostId, NodeRole};
@@ -44,10 +44,10 @@ pub(super) fn resources(resources: &model::Resources) -> Resources {
 }
 
 /// The nodes that are created during a run, each with its first role and availability.
-pub(super) fn joiners(recording: &Recording) -> BTreeMap<model::NodeId, (NodeRole, Availability)> {
-    let mut states: BTreeMap<_, _> =
+pub(super) fn joiners(recording: &Recording) -> SortedMap<model::NodeId, (NodeRole, Availability)> {
+    let mut states: SortedMap<_, _> =
         recording.census.nodes().map(|(id, node)| (id, (node.role, node.availability))).collect();
-    let mut joiners = BTreeMap::new();
+    let mut joiners = SortedMap::new();
     // Undoes the changes, latest first.
     for record in recording.facts.iter().rev() {
         if let Fact::NodeDesiredRole { node, from, .. } = record.fact {
@@ -55,7 +55,7 @@ pub(super) fn joiners(recording: &Recording) -> BTreeMap<model::NodeId, (NodeRol
         } else if let Fact::NodeAvailability { node, from, .. } = record.fact {
             states.entry(node).and_modify(|(_, availability)| *availability = from);
         } else if let Fact::NodeCreated { node, .. } = record.fact {
-            joiners.extend(states.remove_entry(&node));
+            joiners.extend(states.remove(&node).map(|state| (node, state)));
         }
     }
     joiners
@@ -101,7 +101,7 @@ impl Translator<'_> {
                 self.output.assumed.highlight("managers run pods too, because the workers lack room", "")
             }
         }
-        let zones: BTreeSet<&String> = self.nodes.iter().filter_map(|node| node.labels.get(ZONE)).collect();
+        let zones: SortedSet<&String> = self.nodes.iter().filter_map(|node| node.labels.get(ZONE)).collect();
         if zones.len() > 1 {
             let source = if self.swarm.zones.len() > 1 { "zones are" } else { "the label `zone` is" };
             self.output.assumed.add(&format!("{source} `{ZONE}`"), "");

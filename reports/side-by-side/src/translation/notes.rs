@@ -1,13 +1,13 @@
 //! Lists of what was assumed, what was left out, and what gets no figures.
-use std::collections::BTreeSet;
 
 use reports::{on_one_line, phrases};
+use sim_core::kernel::SortedSet;
 
 /// A remark, with the names of what it is about.
 #[derive(Clone, Debug)]
 struct Note {
     remark: String,
-    names: BTreeSet<String>,
+    names: SortedSet<String>,
     /// True if it can decide a figure of this run. The others are details.
     is_highlighted: bool,
 }
@@ -30,7 +30,7 @@ impl Notes {
     /// Finds or adds the note with this remark, and adds `name` to it unless that is empty.
     fn note(&mut self, remark: &str, name: &str) -> &mut Note {
         let index = self.0.iter().position(|known| known.remark == remark).unwrap_or_else(|| {
-            self.0.push(Note { remark: remark.to_owned(), names: BTreeSet::new(), is_highlighted: false });
+            self.0.push(Note { remark: remark.to_owned(), names: SortedSet::new(), is_highlighted: false });
             self.0.len() - 1
         });
         self.0[index].names.extend(Some(name.to_owned()).filter(|name| !name.is_empty()));
@@ -46,7 +46,7 @@ impl Notes {
         self.0.iter().any(|note| note.names.contains(name))
     }
 
-    pub(crate) fn iter(&self) -> impl Iterator<Item = (&str, &BTreeSet<String>)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (&str, &SortedSet<String>)> {
         self.0.iter().map(|note| (note.remark.as_str(), &note.names))
     }
 

@@ -1,10 +1,9 @@
 //! Among equal nodes, a pod goes where Swarm has a replica. Kubernetes could have chosen any of them, and so a fault
 //! meets the same services in both systems wherever their rules allow it.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use sim_core::internal::Faults;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::{Fact, TaskState};
 
 use super::Translator;
@@ -30,8 +29,8 @@ impl Translator<'_> {
         }
         let mut last_command = SimTime::ZERO;
         let mut last_disruption = SimTime::ZERO;
-        let mut last_updates = BTreeMap::new();
-        let mut retired = BTreeSet::new();
+        let mut last_updates = SortedMap::new();
+        let mut retired = SortedSet::new();
         for record in &self.recording.facts {
             #[expect(clippy::wildcard_enum_match_arm, reason = "other facts move no replica")]
             let change = match record.fact {

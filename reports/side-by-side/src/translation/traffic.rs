@@ -1,9 +1,9 @@
 //! Sources of requests. One whose outcome depends on something that the model lacks gets no figure, rather than a wrong one.
-use std::collections::BTreeSet;
 
 use kubernetes::traffic::{Origin, Traffic};
 use reports::Tone;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::SetOperations;
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::setup::{self, Load, ServerBehaviour};
 use sim_core::model::{EndpointMode, TrafficId};
 
@@ -95,7 +95,7 @@ impl Translator<'_> {
             let specs = self.recording.specs.until(name, SimTime::FAR_FUTURE);
             specs
                 .map(|spec| spec.task.networks.iter().map(|attachment| attachment.network).collect())
-                .collect::<BTreeSet<BTreeSet<_>>>()
+                .collect::<SortedSet<SortedSet<_>>>()
         };
         let server_networks = networks(&source.service);
         networks(sender).iter().any(|client| server_networks.iter().any(|server| client.is_disjoint(server)))

@@ -2,6 +2,7 @@
 use std::ops::Range;
 
 use plotters::prelude::*;
+use sim_core::internal::SortIndirect;
 use sim_core::internal::measure::NodeSample;
 use sim_core::kernel::SimTime;
 
@@ -79,7 +80,7 @@ pub(super) fn heat_map(samples: &Samples, quantity: Quantity) -> Panel {
     for (row, mut cells) in rows.into_iter().enumerate() {
         let top = row as f64;
         // Outages are drawn last, so that no neighbour covers a short one.
-        cells.sort_by_key(|(_, cell)| !cell.is_up);
+        cells.sort_indirect_by_key(|(_, cell)| !cell.is_up);
         for (period, cell) in cells {
             panel.add_bar(&period, top + ROW_MARGIN..top + 1.0 - ROW_MARGIN, cell.fill(full));
             let colour = if cell.value >= DARK * full { WHITE } else { INK };

@@ -1,7 +1,6 @@
 //! When the load balancers of a few hosts list each task. Every node has a list of its own, and all would be too much.
-use std::collections::BTreeMap;
 
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::setup::Origin;
 use sim_core::model::{BackendEvent, Fact, FactRecord, HostId, ObjectId, ServiceId, TaskId};
 
@@ -26,15 +25,15 @@ struct Span {
 pub(super) struct Balancers<'a> {
     run: &'a Run<'a>,
     /// The hosts that are followed: those at which requests enter, then the first that list a task.
-    hosts: BTreeMap<ServiceId, Vec<HostId>>,
-    spans: BTreeMap<TaskId, Vec<Span>>,
+    hosts: SortedMap<ServiceId, Vec<HostId>>,
+    spans: SortedMap<TaskId, Vec<Span>>,
     /// The tasks that each host has listed since it last lost its list.
-    listed: BTreeMap<HostId, Vec<TaskId>>,
+    listed: SortedMap<HostId, Vec<TaskId>>,
 }
 
 impl<'a> Balancers<'a> {
     pub(super) fn new(run: &'a Run<'a>) -> Self {
-        let mut entries: BTreeMap<&str, Vec<HostId>> = BTreeMap::new();
+        let mut entries: SortedMap<&str, Vec<HostId>> = SortedMap::new();
         for plan in &run.view.setup().traffic {
             let Origin::Outside { through, .. } = &plan.origin else { continue };
             let hosts = entries.entry(&plan.service).or_default();
@@ -45,7 +44,7 @@ impl<'a> Balancers<'a> {
         let services = run.recording.census.services();
         let hosts =
             services.map(|(id, entry)| (id, entries.get(entry.name.as_str()).cloned().unwrap_or_default()));
-        Balancers { run, hosts: hosts.collect(), spans: BTreeMap::new(), listed: BTreeMap::new() }
+        Balancers { run, hosts: hosts.collect(), spans: SortedMap::new(), listed: SortedMap::new() }
     }
 
     pub(super) fn apply(&mut self, record: &FactRecord) {

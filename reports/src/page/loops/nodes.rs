@@ -1,8 +1,7 @@
 //! The hosts over time, as they are and as the managers list them, and which of them leads.
-use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::{Availability, Fact, FactRecord, HostId, NodeState, ObjectId};
 
 use crate::Run;
@@ -27,7 +26,7 @@ struct Managers {
 
 pub(super) struct Nodes<'a> {
     hosts: Hosts<'a>,
-    states: BTreeMap<HostId, Vec<(SimTime, HostState)>>,
+    states: SortedMap<HostId, Vec<(SimTime, HostState)>>,
     managers: Vec<(SimTime, Managers)>,
 }
 
@@ -41,7 +40,7 @@ fn step<T: PartialEq>(steps: &mut Vec<(SimTime, T)>, time: SimTime, value: T) {
 impl<'a> Nodes<'a> {
     pub(super) fn at_start(run: &'a Run<'a>, view: &PageView) -> Self {
         let hosts = Hosts::at_start(run, &view.initial_state);
-        let mut nodes = Nodes { hosts, states: BTreeMap::new(), managers: Vec::new() };
+        let mut nodes = Nodes { hosts, states: SortedMap::new(), managers: Vec::new() };
         nodes.note_changes(SimTime::ZERO);
         nodes
     }

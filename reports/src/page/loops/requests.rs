@@ -1,8 +1,7 @@
 //! What became of the requests for each service, by the second in which they were sent.
-use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::{FailureCause, ObjectId, ServiceId, TaskId};
 
 use crate::Run;
@@ -14,9 +13,9 @@ const TASKS_MAX: usize = 24;
 /// The requests for a service in one second.
 #[derive(Default, PartialEq)]
 struct Second {
-    tasks: BTreeMap<TaskId, TaskCounts>,
+    tasks: SortedMap<TaskId, TaskCounts>,
     /// The requests that were lost before a task was chosen.
-    unrouted: BTreeMap<FailureCause, u64>,
+    unrouted: SortedMap<FailureCause, u64>,
     /// How many of the answered requests were late.
     late: u64,
 }
@@ -34,9 +33,9 @@ struct TaskCounts {
 pub(super) fn requests_json(run: &Run<'_>, indices: &Indices) -> Value {
     let Some((_, flows)) = run.view.capture() else { return Value::Null };
     let census = &run.recording.census;
-    let mut named: BTreeMap<&str, Vec<ServiceId>> = BTreeMap::new();
+    let mut named: SortedMap<&str, Vec<ServiceId>> = SortedMap::new();
     census.services().for_each(|(id, entry)| named.entry(&entry.name).or_default().push(id));
-    let mut services: BTreeMap<ServiceId, BTreeMap<u64, Second>> = BTreeMap::new();
+    let mut services: SortedMap<ServiceId, SortedMap<u64, Second>> = SortedMap::new();
     for ((second, flow), count) in flows.counts.iter() {
         for task in flow.backend.into_iter().chain(flow.upstream) {
             let Some(service) = census.task(task).and_then(|task| task.service) else { continue };
@@ -78,7 +77,7 @@ pub(super) fn requests_json(run: &Run<'_>, indices: &Indices) -> Value {
 
 /// A row for each second whose counts differ from those of the second before. A row with only its second says that no
 /// requests are sent from then on.
-fn steps(seconds: &BTreeMap<u64, Second>, indices: &Indices) -> Vec<Value> {
+fn steps(seconds: &SortedMap<u64, Second>, indices: &Indices) -> Vec<Value> {
     let mut steps = Vec::new();
     for (second, counts) in seconds {
         if second.checked_sub(1).and_then(|before| seconds.get(&before)) != Some(counts) {

@@ -1,7 +1,8 @@
 //! How many requests took each way, over time.
-use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedMap;
 use sim_core::model::FailureDetail;
 use sim_core::traffic::{Flow, Flows};
 
@@ -38,13 +39,13 @@ struct Series {
 /// The series of counts, with the length of their periods and the outcomes to which they refer.
 pub(super) fn flows(run: &Run<'_>, flows: &Flows, indices: &Indices) -> Json {
     let mut outcomes = Distinct::default();
-    let mut known = BTreeMap::new();
+    let mut known = SortedMap::new();
     let mut samples = Vec::with_capacity(flows.counts.len());
     for ((second, flow), count) in &flows.counts {
         let way = *known.entry(flow).or_insert_with(|| way(run, flow, indices, &mut outcomes));
         samples.push(Sample { way, second: *second, count: *count });
     }
-    samples.sort_unstable();
+    samples.sort_indirect();
     let cost = |all: &[Series]| all.iter().map(|series| SERIES_COST + series.counts.len()).sum::<usize>();
     let mut periods = PERIODS_SECONDS.into_iter().skip(1);
     let mut period = PERIODS_SECONDS[0];
@@ -56,7 +57,7 @@ pub(super) fn flows(run: &Run<'_>, flows: &Flows, indices: &Indices) -> Json {
         } else {
             // The older half goes, in whole periods.
             let mut seconds: Vec<u64> = samples.iter().map(|sample| sample.second).collect();
-            seconds.sort_unstable();
+            seconds.sort_indirect();
             let first = (seconds[seconds.len() / 2] / period + 1) * period;
             samples.retain(|sample| sample.second >= first);
             since = first * 1_000_000;

@@ -3,7 +3,7 @@
 //! A long run has too many of them. What follows directly on a command, a fault or a change of role is worth the most, so
 //! the same number is kept after each of these.
 use sim_core::capture::RaftCapture;
-use sim_core::internal::Faults;
+use sim_core::internal::{Faults, SortIndirect};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{Fact, FactRecord};
 
@@ -41,7 +41,7 @@ impl Detail {
         let mut times: Vec<SimTime> = sent.chain(capture.logs.iter().map(|(at, ..)| at)).collect();
         times.retain(|time| since == SimTime::ZERO || *time > since);
         // Both parts are nearly in order, which this sort makes use of.
-        times.sort();
+        times.sort_indirect();
         let lost = (since > SimTime::ZERO).then_some((SimTime::ZERO, since));
         Detail { gaps: lost.into_iter().chain(gaps(&times, &turning_points, budget)).collect(), budget }
     }

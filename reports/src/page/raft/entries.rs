@@ -1,10 +1,9 @@
 //! The entries of Raft logs: when each was committed, and what it changes.
-use std::collections::BTreeMap;
 
 use serde::Serialize;
 use sim_core::capture::{Delta, EntryContent, LogEntry, ObjectChange, RaftCapture};
 use sim_core::client::pretty;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, FactId, Node, Service, ServiceMode, Task, TaskState};
 
@@ -50,7 +49,7 @@ pub(super) fn entries(run: &Run<'_>, capture: &RaftCapture, detail: &Detail) -> 
         [at, number(index), took, number(term), previous, id(entry.host), i64::from(log)]
     });
     let typed = run.recording.facts.iter().filter(|record| matches!(record.fact, Fact::Command { .. }));
-    let commands: BTreeMap<FactId, i64> = typed.map(|record| record.id).zip(0..).collect();
+    let commands: SortedMap<FactId, i64> = typed.map(|record| record.id).zip(0..).collect();
     let mut kinds = Distinct::default();
     let summaries =
         kept.iter().map(|place| summary_row(all[*place].1, &commands, &run.recording.census, &mut kinds));
@@ -60,7 +59,7 @@ pub(super) fn entries(run: &Run<'_>, capture: &RaftCapture, detail: &Detail) -> 
 /// When a manager first knew each entry to be committed.
 fn commit_times(capture: &RaftCapture, all: &[(Key, &LogEntry)]) -> Vec<Option<SimTime>> {
     let mut committed = vec![None; all.len()];
-    let mut commits = BTreeMap::new();
+    let mut commits = SortedMap::new();
     for (at, host, state) in capture.logs.iter() {
         let Some(state) = state else { continue };
         if commits.insert(host, (state.log, state.commit)) == Some((state.log, state.commit)) {
@@ -89,7 +88,7 @@ enum Cell {
 /// The command that has written an entry, and for each kind of change its index, the first names, and their number.
 fn summary_row(
     entry: &LogEntry,
-    commands: &BTreeMap<FactId, i64>,
+    commands: &SortedMap<FactId, i64>,
     objects: &ObjectIndex,
     kinds: &mut Distinct<ChangeKind>,
 ) -> Vec<Cell> {

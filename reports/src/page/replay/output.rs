@@ -1,7 +1,7 @@
 //! Writes what a replay has recorded in the form that the page reads.
-use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
+use sim_core::kernel::SortedSet;
 use sim_core::metrics::keys;
 use sim_core::model::setup::SwarmPart;
 use sim_core::model::{Fact, FactRecord, HostId, ObjectId, Place, RaftRole};
@@ -45,7 +45,7 @@ impl Replay<'_> {
             let Fact::RaftRole { host, role, .. } = record.fact else { return None };
             (role != RaftRole::Candidate).then_some(host)
         };
-        let members: BTreeSet<HostId> = self.run.recording.facts.iter().filter_map(member).collect();
+        let members: SortedSet<HostId> = self.run.recording.facts.iter().filter_map(member).collect();
         let hosts = self.run.view.setup().hosts.iter().map(|(id, host)| {
             let is_manager = host.part == SwarmPart::Manager || members.contains(&id);
             let lines = self.hosts.tracks[&id].lines.json(|line| {

@@ -1,5 +1,4 @@
 //! What the first run of a scenario has shown, and the ways in which a trial must not be worse.
-use std::collections::{BTreeMap, BTreeSet};
 use std::mem::{Discriminant, discriminant};
 
 use reports::internal::{depends_on_polls, series_for_further_runs};
@@ -8,8 +7,8 @@ use scenarios_core::internal::work;
 use scenarios_core::runner::RunOutcome;
 use sim_core::Recording;
 use sim_core::internal::measure::{LatencyRise, RequestOutcomes, SeriesOptions, ServiceImpact};
-use sim_core::internal::{Counterfactual, Event, Events};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::{Counterfactual, Event, Events, SetOperations};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{
     DataEvent, Fact, NodeId, ObjectId, OomScope, ServiceSpec, TaskSpec, TrafficId, UpdateState,
 };
@@ -31,9 +30,9 @@ type DataHarm = (String, Discriminant<DataEvent>);
 pub(super) struct Baseline {
     /// The services that had all their tasks and no update under way at its end. A trial only counts if they still do:
     /// an update that never ends would lose no requests either.
-    complete: BTreeMap<String, Completed>,
+    complete: SortedMap<String, Completed>,
     /// Its [`stuck_services`]. A trial with another one does not count.
-    stuck: BTreeSet<String>,
+    stuck: SortedSet<String>,
     /// Its failed requests.
     failed: u64,
     /// Its requests that were [`overdue`] at its end.
@@ -47,9 +46,9 @@ pub(super) struct Baseline {
     /// The number of runs that have checked its causes.
     pub(super) experiments: usize,
     /// All specs of each service to which requests failed.
-    pub(super) specs: BTreeMap<String, Vec<ServiceSpec>>,
+    pub(super) specs: SortedMap<String, Vec<ServiceSpec>>,
     /// The nodes of each of these services.
-    pub(super) placements: BTreeMap<String, Placement>,
+    pub(super) placements: SortedMap<String, Placement>,
     /// Its requests that were not answered in time, or slowly.
     pub(super) harm: u64,
     /// The time series that trials must record.
@@ -181,8 +180,8 @@ pub(super) fn requests(impact: &[ServiceImpact]) -> RequestOutcomes {
 }
 
 /// The nodes that have had a task of each service.
-fn nodes_by_service(recording: &Recording) -> BTreeMap<&str, BTreeSet<NodeId>> {
-    let mut nodes = BTreeMap::<&str, BTreeSet<NodeId>>::new();
+fn nodes_by_service(recording: &Recording) -> SortedMap<&str, SortedSet<NodeId>> {
+    let mut nodes = SortedMap::<&str, SortedSet<NodeId>>::new();
     for (_, task) in recording.census.tasks() {
         if let Some(service) = task.service.and_then(|id| recording.census.service(id)) {
             nodes.entry(&service.name).or_default().extend(task.node);
@@ -192,8 +191,8 @@ fn nodes_by_service(recording: &Recording) -> BTreeMap<&str, BTreeSet<NodeId>> {
 }
 
 /// The nodes whose kernel has killed a program because the host had no memory left.
-fn nodes_out_of_memory(recording: &Recording) -> BTreeSet<NodeId> {
-    let mut nodes = BTreeSet::new();
+fn nodes_out_of_memory(recording: &Recording) -> SortedSet<NodeId> {
+    let mut nodes = SortedSet::new();
     for record in recording.further_events() {
         if let Event::OutOfMemory(kill) = record.fact
             && kill.scope == OomScope::Host
@@ -221,7 +220,7 @@ fn overdue(recording: &Recording) -> u64 {
 }
 
 /// The services whose update waits for a task without a node at the end of a run.
-fn stuck_services(recording: &Recording) -> BTreeSet<String> {
+fn stuck_services(recording: &Recording) -> SortedSet<String> {
     let services = recording.census.services().map(|(_, service)| service);
     let stuck = services.filter(|service| {
         service.counts.pending > 0
@@ -232,7 +231,7 @@ fn stuck_services(recording: &Recording) -> BTreeSet<String> {
 
 /// The services that have all their tasks and no update under way at the end of a run. With `may_wait`, all but one of
 /// the tasks may still wait for a node.
-fn complete_services(recording: &Recording, may_wait: bool) -> BTreeMap<String, Completed> {
+fn complete_services(recording: &Recording, may_wait: bool) -> SortedMap<String, Completed> {
     let is_over =
         |update| matches!(update, None | Some(UpdateState::Completed | UpdateState::RollbackCompleted));
     let services = recording.census.services().map(|(_, service)| service);

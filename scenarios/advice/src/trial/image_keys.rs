@@ -1,6 +1,6 @@
 //! The keys under `images` that a scenario needs to repeat a trial in which a program behaves differently.
-use std::collections::BTreeMap;
 
+use sim_core::kernel::SortedMap;
 use sim_core::model::HostId;
 use sim_core::model::setup::{OnStop, Setup};
 
@@ -8,7 +8,7 @@ use crate::draft::Draft;
 
 /// The changed keys in parentheses, with the images named if they differ. Empty if no program has changed.
 pub(super) fn describe(original: &Setup, draft: &Draft) -> String {
-    let mut by_image = BTreeMap::new();
+    let mut by_image = SortedMap::new();
     for image in draft.image_references() {
         let keys = changed_keys(&image, original, &draft.setup).join(", ");
         by_image.insert(image, keys);

@@ -1,9 +1,8 @@
 //! Controllers: functions that see the cluster at intervals, and give it docker commands.
-use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use serde_json::{Value, json};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::CommandId;
 use sim_core::model::details::ErrorKind;
 use sim_core::model::setup::{ClientCommand, Stimulus};
@@ -77,7 +76,7 @@ pub(super) struct Controllers {
     pub(super) list: Vec<Controller>,
     pub(super) sent: Vec<SentCommands>,
     /// All commands of controllers, also those that a scenario replays.
-    commands: BTreeSet<CommandId>,
+    commands: SortedSet<CommandId>,
     /// How many entries of `sent` have been checked for unknown names.
     checked: usize,
     /// No controller runs before this time.
@@ -101,7 +100,7 @@ impl Controllers {
 
 impl Cluster {
     /// Treats the commands of entries with an id like `controller-1`, which replay an earlier run, as sent by controllers.
-    pub(crate) fn adopt_replayed_commands(&mut self, ids: &BTreeMap<String, Vec<CommandId>>) {
+    pub(crate) fn adopt_replayed_commands(&mut self, ids: &SortedMap<String, Vec<CommandId>>) {
         let replayed = ids.iter().filter(|(id, _)| id.starts_with(ID_PREFIX));
         self.controllers.commands.extend(replayed.flat_map(|(_, commands)| commands));
     }

@@ -1,8 +1,7 @@
 //! Claims that may be false for a limited time: `eventually` and `recovers`.
-use std::collections::BTreeSet;
 use std::ops::Range;
 
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::ObjectId;
 use sim_core::model::setup::Stimulus;
 
@@ -105,9 +104,9 @@ impl Deadline {
 
     /// The times of all commands, faults and repairs that no controller has sent. For a claim that must last, also those at
     /// which traffic begins and ends.
-    fn disturbances(&self, cluster: &Cluster) -> BTreeSet<SimTime> {
+    fn disturbances(&self, cluster: &Cluster) -> SortedSet<SimTime> {
         let setup = cluster.simulation.view().setup();
-        let mut times = BTreeSet::new();
+        let mut times = SortedSet::new();
         for entry in &setup.timeline {
             if let Stimulus::Traffic(source) = entry.stimulus {
                 if self.must_last {

@@ -1,5 +1,4 @@
 //! Your own placement policy, controllers and claims, for any number of clusters.
-use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 
@@ -7,7 +6,7 @@ use reports::internal::Untested;
 use serde_json::Value;
 use sim_core::Simulation;
 use sim_core::internal::measure::SeriesOptions;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::Setup;
 use sim_core::policy::SharedPolicy;
 use sim_core::record::Keep;
@@ -276,7 +275,7 @@ impl Trial {
             sent = later.controllers.sent;
             judgements
         });
-        let missed: BTreeSet<String> =
+        let missed: SortedSet<String> =
             cluster.missed.take().and_then(|names| Some(names.lock().ok()?.clone())).unwrap_or_default();
         let unknown = missed
             .into_iter()

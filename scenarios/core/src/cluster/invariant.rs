@@ -2,12 +2,12 @@
 //!
 //! They only read the cluster, so a run has the same hashes with and without them. A failure panics in the call that
 //! lets time pass, unless [`Cluster::try_run`] is waiting for it: there is no way to miss one.
-use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock, Weak};
 
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::{FactId, FactRecord};
 
 use super::Cluster;
@@ -262,14 +262,14 @@ impl Cluster {
         };
         self.report(|run| {
             let facts = &run.recording.facts[first.min(last)..end];
-            let causes: BTreeSet<FactId> = facts.iter().map(|record| record.cause).collect();
+            let causes: SortedSet<FactId> = facts.iter().map(|record| record.cause).collect();
             let effects =
                 facts.iter().filter(|record| record.id == FactId::START || !causes.contains(&record.id));
             // One chain for each command or fault comes before further chains of the same one.
-            let mut roots = BTreeSet::new();
+            let mut roots = SortedSet::new();
             let root_of = |record: &FactRecord| run.recording.causes(record.id).last().map(|root| root.id);
             let mut ranked: Vec<_> = effects.map(|record| (!roots.insert(root_of(record)), record)).collect();
-            ranked.sort_by_key(|(is_repeated, _)| *is_repeated);
+            ranked.sort_indirect_by_key(|(is_repeated, _)| *is_repeated);
             let mut text = match ranked.len() {
                 _ if first > last => {
                     "The event recorded no fact. The latest fact and its causes:\n".to_owned()

@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use reports::locale::Locale;
 use reports::{PlacementExplanation, Run, ScenarioInfo, Text, UnknownSubject, why, why_in};
 use sim_core::Volumes;
+use sim_core::internal::SortIndirect;
 use sim_core::model::{Fault, HostId, NodeState, TaskId, Volume};
 
 use super::{Cluster, ServiceStatus, SimTime, TaskStatus};
@@ -241,7 +242,7 @@ impl Cluster {
         let ids = || objects.tasks().map(|(id, _)| id);
         ids().filter(|id| objects.task_name(*id) == name).last().ok_or_else(|| {
             let mut known: Vec<String> = ids().map(|id| objects.task_name(id)).collect();
-            known.sort();
+            known.sort_indirect();
             known.dedup();
             QueryError::unknown("task", name, known.iter().map(String::as_str))
         })

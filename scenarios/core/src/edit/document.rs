@@ -1,8 +1,8 @@
 //! The text of a scenario or a stack file with its syntax tree: where things are written.
-use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use granit_parser::{Event, Parser, ScalarStyle};
+use sim_core::kernel::{SortedMap, SortedSet};
 use stacks::syntax::{self, Form};
 
 /// The key that merges other maps into a map.
@@ -17,7 +17,7 @@ pub struct Document<'a> {
     /// The [head](Document::head) and the content of each node.
     nodes: Vec<(Range<usize>, Form)>,
     /// The nodes that aliases refer to.
-    shared: BTreeSet<usize>,
+    shared: SortedSet<usize>,
     /// The first byte of each line.
     line_starts: Vec<usize>,
 }
@@ -38,7 +38,7 @@ impl<'a> Document<'a> {
     #[expect(clippy::wildcard_enum_match_arm, reason = "all other events are about documents and comments")]
     pub(super) fn of_scenario(text: &'a str) -> Option<Self> {
         let mut nodes = Vec::<(Range<usize>, Form)>::new();
-        let mut anchors = BTreeMap::new();
+        let mut anchors = SortedMap::new();
         // The collections that are being read, each with its children so far.
         let mut open: Vec<(usize, Vec<usize>)> = Vec::new();
         for event in Parser::new_from_str(text) {

@@ -4,6 +4,7 @@
 use std::ops::Range;
 
 use serde_json::Value;
+use sim_core::internal::SortIndirect;
 use stacks::syntax::Form;
 
 use super::document::{Document, MERGE_KEY, ROOT};
@@ -117,7 +118,7 @@ impl Edit {
 /// A text with splices applied, whose ranges count from `offset`. None if two of them overlap.
 pub fn apply(text: &str, offset: usize, splices: &[&Splice]) -> Option<String> {
     let mut sorted = splices.to_vec();
-    sorted.sort_by_key(|splice| splice.range.start);
+    sorted.sort_indirect_by_key(|splice| splice.range.start);
     let mut edited = String::new();
     let mut done = 0;
     for splice in sorted {

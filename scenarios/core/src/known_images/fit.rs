@@ -1,8 +1,7 @@
 //! Fits a known image to the services that run it. If their settings may move its ports or data, those are left out.
-use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::setup::{DataVersion, runs_program};
 use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::{ContainerSpec, ServiceSpec};
@@ -136,7 +135,7 @@ impl KnownImage {
         let commands: Vec<String> = texts(&keys["data"]["commands"]).map(str::to_owned).collect();
         let others =
             usage.services.iter().filter(|service| !runs_program(&service.task.container, &commands));
-        let others: BTreeSet<&str> = others.map(|service| service.annotations.name.as_str()).collect();
+        let others: SortedSet<&str> = others.map(|service| service.annotations.name.as_str()).collect();
         let more = if others.len() > 1 { format!(" and {} more", others.len() - 1) } else { String::new() };
         let first = reports::on_one_line(others.first()?);
         Some(format!("data not applied to {first}{more}: another entry point or command"))

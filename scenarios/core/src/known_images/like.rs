@@ -1,8 +1,8 @@
 //! `like`: puts the keys of a known image beneath those of an entry of `images`, before the file is read.
-use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 use sim_core::internal::{find_by_image, image_key};
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::ServiceSpec;
 use sim_core::model::setup::image_name;
 
@@ -30,7 +30,7 @@ pub(crate) fn expand(
     if entries.iter().all(|(_, entry)| entry.get("like").is_none()) {
         return errors;
     }
-    let listed: BTreeSet<String> = entries.iter().map(|(key, _)| key.value.clone()).collect();
+    let listed: SortedSet<String> = entries.iter().map(|(key, _)| key.value.clone()).collect();
     let mut users = services_by_entry(services, &listed);
     let mut copies = Vec::new();
     for (key, entry) in entries.iter_mut() {
@@ -75,7 +75,7 @@ pub(crate) fn expand(
 
 /// Gives each key docker's short form. Of several spellings of one reference, the short one or else the first one counts.
 pub(super) fn normalize_keys(keys: Vec<&mut String>) {
-    let mut taken: BTreeSet<String> = keys.iter().map(|key| (**key).clone()).collect();
+    let mut taken: SortedSet<String> = keys.iter().map(|key| (**key).clone()).collect();
     for key in keys {
         let short = image_key(key).into_owned();
         if taken.insert(short.clone()) {
@@ -87,9 +87,9 @@ pub(super) fn normalize_keys(keys: Vec<&mut String>) {
 /// Groups services by the key of `images` that describes their image, and then by their image reference.
 fn services_by_entry<'a>(
     services: &'a [ServiceSpec],
-    listed: &BTreeSet<String>,
-) -> BTreeMap<String, BTreeMap<String, Vec<&'a ServiceSpec>>> {
-    let mut groups: BTreeMap<String, BTreeMap<String, Vec<&ServiceSpec>>> = BTreeMap::new();
+    listed: &SortedSet<String>,
+) -> SortedMap<String, SortedMap<String, Vec<&'a ServiceSpec>>> {
+    let mut groups: SortedMap<String, SortedMap<String, Vec<&ServiceSpec>>> = SortedMap::new();
     for service in services {
         let reference = image_key(&service.task.container.image);
         let Some(key) = find_by_image(&reference, |key| listed.contains(key).then(|| key.to_owned())) else {

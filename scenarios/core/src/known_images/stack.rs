@@ -1,10 +1,10 @@
 //! Known images for the services of a stack, which get them without asking.
-use std::collections::BTreeMap;
 
 use reports::internal::Untested;
 use reports::locale::Locale;
 use serde_json::{Map, Value, json};
 use sim_core::internal::{CheckVerdict, has_image_key, image_key};
+use sim_core::kernel::SortedMap;
 use sim_core::model::image::ImageReference;
 use sim_core::model::{ContainerSpec, HostId, ServiceSpec, Setup, TransportProtocol};
 
@@ -217,8 +217,8 @@ fn usage<'a>(reference: &'a str, services: &'a [&'a ServiceSpec]) -> Usage<'a> {
     Usage { tag: tag_of(reference), is_version: true, services }
 }
 
-fn by_reference(services: &[ServiceSpec]) -> BTreeMap<&str, Vec<&ServiceSpec>> {
-    let mut users: BTreeMap<&str, Vec<&ServiceSpec>> = BTreeMap::new();
+fn by_reference(services: &[ServiceSpec]) -> SortedMap<&str, Vec<&ServiceSpec>> {
+    let mut users: SortedMap<&str, Vec<&ServiceSpec>> = SortedMap::new();
     for service in services {
         users.entry(&service.task.container.image).or_default().push(service);
     }

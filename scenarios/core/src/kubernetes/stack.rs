@@ -1,10 +1,9 @@
 //! What a stack goes through under both systems. Its first deployment alone would show none of their waits.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use side_by_side::{End, Measure, Settings, Value};
 use sim_core::Keep;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::{EntryCheck, Origin, Stimulus, Ties};
 use sim_core::model::{ServiceMode, ServiceSpec, Setup, TaskState};
 
@@ -80,7 +79,7 @@ fn extended(first: &Scenario) -> (Scenario, bool) {
 }
 
 /// The names of the services that have a mount which seems to hold data.
-fn services_with_data(setup: &Setup) -> BTreeSet<String> {
+fn services_with_data(setup: &Setup) -> SortedSet<String> {
     let has_data = |spec: &ServiceSpec| {
         spec.task.container.mounts.iter().any(|mount| {
             let (storage, source) = mount.place(setup);
@@ -105,8 +104,8 @@ fn prolong_traffic(setup: &mut Setup) {
 /// The services that have a running task on one host.
 #[derive(Default)]
 struct HostedServices<'a> {
-    movable: BTreeSet<&'a String>,
-    with_data: BTreeSet<&'a String>,
+    movable: SortedSet<&'a String>,
+    with_data: SortedSet<&'a String>,
 }
 
 /// Chooses the host to crash, and says whether it runs any of `services`, which come with whether they have data.
@@ -118,7 +117,7 @@ fn victim<'a>(
     services: impl Iterator<Item = (&'a String, bool)>,
 ) -> Option<(String, bool)> {
     let managers = cluster.managers();
-    let mut hosts: BTreeMap<&str, HostedServices<'_>> =
+    let mut hosts: SortedMap<&str, HostedServices<'_>> =
         cluster.objects().names().hosts().map(|(_, name)| (name, HostedServices::default())).collect();
     for (service, has_data) in services {
         let tasks = cluster.tasks(service).into_iter().filter(|task| task.state == TaskState::Running);

@@ -1,6 +1,6 @@
 //! The words that can complete a line.
-use std::collections::BTreeSet;
 
+use sim_core::kernel::SortedSet;
 use sim_core::metrics::ObjectIndex;
 
 use super::commands;
@@ -22,11 +22,11 @@ pub fn completions(line: &str, objects: &ObjectIndex) -> Vec<String> {
     let (before, prefix) = command.rsplit_once(' ').unwrap_or(("", command));
     let before: Vec<String> =
         before.split_whitespace().skip_while(|word| *word == "sudo").map(str::to_owned).collect();
-    let mut words: BTreeSet<String> = match before.split_first() {
+    let mut words: SortedSet<String> = match before.split_first() {
         None => commands::names().map(str::to_owned).collect(),
         Some((first, rest)) if first == "docker" => docker::next_words(rest).into_iter().collect(),
         Some((first, [])) if first == "kubernetes" => commands::KUBERNETES_WORDS.map(str::to_owned).into(),
-        Some(_) => BTreeSet::new(),
+        Some(_) => SortedSet::new(),
     };
     words.retain(|word| word.starts_with('-') == prefix.starts_with('-'));
     if words.is_empty() {
@@ -40,7 +40,7 @@ pub fn completions(line: &str, objects: &ObjectIndex) -> Vec<String> {
 #[must_use]
 pub fn words(objects: &ObjectIndex) -> Vec<String> {
     const NAMES_MAX: usize = 500;
-    let mut words: BTreeSet<String> = super::grammar::grammar().into_values().flatten().collect();
+    let mut words: SortedSet<String> = super::grammar::grammar().into_values().flatten().collect();
     words.extend(commands::KUBERNETES_WORDS.map(str::to_owned));
-    words.into_iter().chain(names(objects).take(NAMES_MAX).collect::<BTreeSet<_>>()).collect()
+    words.into_iter().chain(names(objects).take(NAMES_MAX).collect::<SortedSet<_>>()).collect()
 }

@@ -6,7 +6,8 @@ mod placeholders;
 mod steps;
 mod swarm;
 
-use std::collections::BTreeSet;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedSet;
 
 use self::blocks::{blocks, fences, is_prose, without_comments};
 use self::fences::Fence;
@@ -69,7 +70,7 @@ pub(super) fn statements(lines: &[&str]) -> Option<Vec<Statement>> {
             statements.extend(alone);
         }
     }
-    statements.sort_by_key(|statement| statement.row);
+    statements.sort_indirect_by_key(|statement| statement.row);
     drop_editors_of_saved_files(&mut statements);
     if statements.is_empty() {
         return Some(vec![Statement { parsed: Err(Flaw::NoCommands), ..Statement::of(0, lines.first()?) }]);
@@ -129,7 +130,7 @@ fn note_unused(unused: &[&Fence<'_>], statements: &mut [Statement]) {
 fn of_fences<'a>(lines: &[&str], fences: &'a [Fence<'a>]) -> (Vec<Statement>, Vec<&'a Fence<'a>>) {
     let mut statements = Vec::new();
     let mut unused = Vec::new();
-    let shells: BTreeSet<&str> = fences.iter().filter_map(Fence::language_of_commands).collect();
+    let shells: SortedSet<&str> = fences.iter().filter_map(Fence::language_of_commands).collect();
     let last_join = lines.iter().rposition(|line| line.contains("swarm join "));
     let mut heading_place = None;
     let mut title = "";

@@ -2,14 +2,14 @@
 mod oversight;
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
 use reports::ScenarioInfo;
 use reports::locale::Locale;
 use sim_core::Simulation;
-use sim_core::kernel::SimTime;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::setup::{Exchange, HostSetup, ScriptSource, ShellSession, Start, Stimulus, SwarmPart};
 use sim_core::model::{HostId, ObjectId, Setup, ZoneId};
 use sim_core::record::Keep;
@@ -137,7 +137,7 @@ impl Player {
                 on_progress(progress);
             }
         };
-        let read = RefCell::new(BTreeMap::new());
+        let read = RefCell::new(SortedMap::new());
         let files = |path: &str| {
             let contents = (client.files)(path);
             match &contents {
@@ -238,7 +238,7 @@ impl Player {
         let mut setup =
             Setup { until: self.base.until, ..self.cluster().simulation().view().setup().clone() };
         let mut order: Vec<usize> = (0..setup.timeline.len()).collect();
-        order.sort_by_key(|index| setup.timeline[*index].at);
+        order.sort_indirect_by_key(|index| setup.timeline[*index].at);
         setup.timeline = selected(&setup.timeline, &order);
         let mut session = ShellSession::default();
         (session.exchanges, session.host, session.source) =

@@ -1,10 +1,10 @@
 //! The state of the shell that lasts from line to line.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 
 use shell::internal::{Dialect, Scope};
 use side_by_side::Settings;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::Exchange;
 use sim_core::model::{HostId, NodeRole, ServiceId};
@@ -39,7 +39,7 @@ pub struct Shell {
     /// The names that `hostname` has set.
     pub(super) hostnames: BTreeMap<HostId, String>,
     /// The hosts that a prompt has named.
-    pub(super) prompted: BTreeSet<HostId>,
+    pub(super) prompted: SortedSet<HostId>,
     /// The container in which lines run.
     pub(super) inside: Option<Inside>,
     /// The containers that the shell has left without `exit`, each with its host.
@@ -56,7 +56,7 @@ pub struct Shell {
     /// The files that the shell has written, by their places; see `commands/places.rs`.
     pub(super) files: BTreeMap<String, String>,
     /// The places of the folders that it has made.
-    pub(super) folders: BTreeSet<String>,
+    pub(super) folders: SortedSet<String>,
     pub(super) bind_mounts: BindMounts,
     /// The commands that it has run for the current text.
     pub(super) steps: Vec<Step>,
@@ -68,7 +68,7 @@ pub struct Shell {
     /// The services that its commands have tried to create.
     pub(crate) created: Vec<ServiceCreate>,
     /// The variables that lines have read while they were not set.
-    pub(super) unset_variables: BTreeSet<String>,
+    pub(super) unset_variables: SortedSet<String>,
     /// The settings of Kubernetes, if a line has changed them.
     pub(crate) kubernetes: Option<Settings>,
     pub(super) has_ended: bool,
@@ -95,11 +95,11 @@ impl Default for Shell {
             came_from: Vec::new(),
             host_count: None,
             added_hosts: 0,
-            unset_variables: BTreeSet::new(),
+            unset_variables: SortedSet::new(),
             placeholders: BTreeMap::new(),
             aliases: BTreeMap::new(),
             hostnames: BTreeMap::new(),
-            prompted: BTreeSet::new(),
+            prompted: SortedSet::new(),
             inside: None,
             left_inside: Vec::new(),
             folder: "root".to_owned(),
@@ -108,7 +108,7 @@ impl Default for Shell {
             passwords: 0,
             scope: Scope::new(BTreeMap::new(), Dialect::Bash),
             files: BTreeMap::new(),
-            folders: BTreeSet::new(),
+            folders: SortedSet::new(),
             bind_mounts: BindMounts::default(),
             steps: Vec::new(),
             firewalls: BTreeMap::new(),
@@ -126,7 +126,7 @@ impl Default for Shell {
 
 impl Shell {
     /// The variables that lines have read, and that are still not set.
-    pub(crate) fn never_set_variables(&self) -> BTreeSet<String> {
+    pub(crate) fn never_set_variables(&self) -> SortedSet<String> {
         self.unset_variables
             .iter()
             .filter(|name| !self.scope.variables.contains_key(*name))

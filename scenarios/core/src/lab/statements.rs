@@ -2,9 +2,8 @@
 //! typographic characters of web pages.
 mod lines;
 
-use std::collections::BTreeSet;
-
 use shell::internal::{LENGTH_MAX, Script, SyntaxError, assignment, first_lines};
+use sim_core::kernel::SortedSet;
 use sim_core::model::NodeRole;
 
 pub(super) use self::lines::{
@@ -88,7 +87,7 @@ pub(super) fn split(text: &str) -> Vec<Statement> {
         page::fill_in_braces(&mut statements);
     }
     let joins = statements.iter().filter(|statement| statement.calls_swarm("join"));
-    let joiners: BTreeSet<String> = joins.filter_map(|join| join.host_names.first().cloned()).collect();
+    let joiners: SortedSet<String> = joins.filter_map(|join| join.host_names.first().cloned()).collect();
     for statement in &mut statements {
         statement.is_on_joiner = statement.host_names.first().is_some_and(|name| joiners.contains(name));
     }

@@ -1,6 +1,8 @@
 //! Finds the scenarios that an unknown name may mean.
 use std::cmp::Reverse;
 
+use sim_core::internal::SortIndirect;
+
 use super::{ALIASES, about, full_name, names};
 use crate::suggest;
 
@@ -25,7 +27,7 @@ pub fn closest(wrong: &str) -> Vec<&'static str> {
     let mut rated: Vec<(usize, &str)> = names().map(|name| (score(&wanted, name), name)).collect();
     let best = rated.iter().map(|(score, _)| *score).max().unwrap_or(0);
     rated.retain(|(score, _)| 2 * score > best);
-    rated.sort_by_key(|(score, name)| (Reverse(*score), name.len()));
+    rated.sort_indirect_by_key(|(score, name)| (Reverse(*score), name.len()));
     rated.into_iter().take(SUGGESTIONS_MAX).map(|(_, name)| name).collect()
 }
 

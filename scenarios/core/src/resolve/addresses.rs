@@ -1,8 +1,7 @@
 //! The addresses that hosts have in the course of the timeline.
-use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::HostId;
 
 use super::cluster::ResolvedCluster;
@@ -12,10 +11,10 @@ use crate::error::{Location, Problem};
 /// The hosts by name and by their present addresses.
 #[derive(Debug)]
 pub(super) struct Addresses {
-    names: BTreeMap<String, HostId>,
-    owners: BTreeMap<String, HostId>,
+    names: SortedMap<String, HostId>,
+    owners: SortedMap<String, HostId>,
     /// The address that each host uses itself.
-    primary: BTreeMap<HostId, Ipv4Addr>,
+    primary: SortedMap<HostId, Ipv4Addr>,
     /// Each change: when, and of which host.
     changes: Vec<(SimTime, HostId)>,
     /// The addresses that were assigned while another host had them: the time, that other host, and the place in the file.

@@ -1,8 +1,7 @@
 //! `cluster`: hosts, zones and links.
-use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 
-use sim_core::kernel::Ppm;
+use sim_core::kernel::{Ppm, SortedMap, SortedSet};
 use sim_core::model::setup::{HostSetup, LinkSetup, Settings, Start, SwarmPart};
 use sim_core::model::{Availability, GenericResource, HostId, IdMap, Labels, ObjectId, Platform, ZoneId};
 
@@ -30,7 +29,7 @@ pub(super) struct ResolvedCluster {
     pub(super) links: Vec<LinkSetup>,
     pub(super) names: PlaceNames,
     /// How often each name stands in a list of names.
-    listed: BTreeMap<String, usize>,
+    listed: SortedMap<String, usize>,
     has_too_many_hosts: bool,
 }
 
@@ -254,7 +253,7 @@ impl ResolvedCluster {
 
     /// Assigns the next free addresses to the hosts without one.
     fn give_addresses(&mut self) {
-        let taken: BTreeSet<Ipv4Addr> = {
+        let taken: SortedSet<Ipv4Addr> = {
             let used = |host: &HostSetup| std::iter::once(host.address).chain(host.other_addresses.clone());
             self.hosts.values().flat_map(used).collect()
         };

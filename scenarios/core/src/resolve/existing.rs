@@ -1,10 +1,9 @@
 //! `cluster`: the networks, secrets, configs and services that a swarm has from the start.
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use docker_api::{FromJson, ReadError, Scalars};
 use sim_core::internal::{FailureEnd, FailureScope, InitialIngress, InitialTask, TaskFailure, TaskFlag};
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ExistingObjects, ExistingService, ExistingTask};
 use sim_core::model::task::NonZeroExit;
@@ -69,7 +68,7 @@ pub(super) fn resolve(
 
 /// The names of the objects of one kind, in lower case, as the store of a manager compares them.
 #[derive(Default)]
-struct UniqueNames(BTreeSet<String>);
+struct UniqueNames(SortedSet<String>);
 
 impl UniqueNames {
     /// Adds a name, and reports an error if it is taken.

@@ -1,8 +1,7 @@
 //! `fault`: the kind of fault, its targets, its duration and its repair.
-use std::collections::BTreeSet;
 
 use sim_core::internal::FaultKind;
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::image::ImageReference;
 use sim_core::model::{ContainerAction, EndSignal, Firewall, HostId, Place, RegistryState};
 
@@ -92,7 +91,7 @@ pub(super) fn targets(reader: &mut Reader<'_>, file: &Spanned<FaultFile>, names:
         resolve(reader, file, names, None);
         return Vec::new();
     };
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     let places = places(reader, list, names, key).into_iter().filter(|place| seen.insert(*place));
     places.map(|place| Target { kind: key, name: names.name(place), place: Some(place) }).collect()
 }
@@ -113,7 +112,7 @@ pub(super) fn resolve(
     let lasts = reader.given(&file.lasts, "for", Reader::positive_duration);
     let hosts_in = |reader: &mut Reader<'_>, list| {
         let places = only.map_or_else(|| places(reader, list, names, key), |place| vec![place]);
-        let mut seen = BTreeSet::new();
+        let mut seen = SortedSet::new();
         let hosts = places.into_iter().flat_map(|place| names.hosts_of(place));
         hosts.filter(|host| seen.insert(*host)).collect::<Vec<_>>()
     };

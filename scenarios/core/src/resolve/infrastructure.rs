@@ -1,6 +1,6 @@
 //! The keys for disks, registry tokens, firewalls and the options of a swarm's networks.
-use std::collections::BTreeSet;
 
+use sim_core::kernel::SortedSet;
 use sim_core::model::setup::{ImageProfile, Start, SwarmNetworking, SwarmPart};
 use sim_core::model::{LogOnFullDisk, Packets, SwarmPort};
 
@@ -19,7 +19,7 @@ const RESERVED_ADDRESSES: u64 = 3;
 #[derive(Debug, Default)]
 pub(super) struct ClosedPorts {
     pub(super) ports: Vec<SwarmPort>,
-    pub(super) packets: BTreeSet<Packets>,
+    pub(super) packets: SortedSet<Packets>,
 }
 
 /// Reads `port` of a fault. Other numbers than those of the swarm's usual ports are left to [`check_data_path_ports`].
@@ -54,7 +54,7 @@ pub(super) fn check_data_path_ports(reader: &mut Reader<'_>) {
     }
 }
 
-fn data_path_ports(reader: &Reader<'_>) -> BTreeSet<u16> {
+fn data_path_ports(reader: &Reader<'_>) -> SortedSet<u16> {
     let all = reader.extensions.init_networking.values().chain([&reader.extensions.networking]);
     all.filter_map(SwarmNetworking::moved_port).collect()
 }

@@ -1,6 +1,6 @@
 //! Looks up hosts and zones by name.
-use std::collections::BTreeMap;
 
+use sim_core::kernel::SortedMap;
 use sim_core::model::setup::SwarmPart;
 use sim_core::model::{HostId, Place, Setup, ZoneId};
 
@@ -16,9 +16,9 @@ pub(super) const ALL: &str = "all";
 /// All hosts and zones by name and by address.
 #[derive(Debug, Default)]
 pub(super) struct PlaceNames {
-    pub(super) hosts: BTreeMap<String, HostId>,
-    pub(super) zones: BTreeMap<String, ZoneId>,
-    pub(super) addresses: BTreeMap<String, HostId>,
+    pub(super) hosts: SortedMap<String, HostId>,
+    pub(super) zones: SortedMap<String, ZoneId>,
+    pub(super) addresses: SortedMap<String, HostId>,
     /// The zone of each host, in order.
     pub(super) zone_of: Vec<ZoneId>,
     /// The role of each host at time zero, in order.

@@ -1,8 +1,8 @@
 //! Reads single values: substitutes parameters, checks words and units, and collects errors.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt::Display;
 
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::setup::Extensions;
 
 use super::parameters;
@@ -35,11 +35,11 @@ pub(super) struct Reader<'a> {
     /// The inputs read so far, with their lines.
     pub(super) declared: Declared,
     /// The parameters that values read so far refer to.
-    pub(super) used_parameters: BTreeSet<String>,
+    pub(super) used_parameters: SortedSet<String>,
     /// The blocked ports that have to be data path ports, each with its place.
     pub(super) blocked_ports: Vec<(u16, Location)>,
     /// Names that a wrong entry would have defined. Whatever refers to them is not reported as well.
-    undefined: BTreeSet<String>,
+    undefined: SortedSet<String>,
     /// True if a wrong entry may have created services of any name.
     hides_services: bool,
 }
@@ -55,9 +55,9 @@ impl<'a> Reader<'a> {
             errors: Vec::new(),
             extensions: Extensions::default(),
             declared: Declared { file: source.whole().file, ..Declared::default() },
-            used_parameters: BTreeSet::new(),
+            used_parameters: SortedSet::new(),
             blocked_ports: Vec::new(),
-            undefined: BTreeSet::new(),
+            undefined: SortedSet::new(),
             hides_services: false,
         }
     }

@@ -2,10 +2,10 @@
 mod commands;
 mod failures;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use sim_core::internal::{FaultKind, end_stimulus, fault_stimulus, note_stimulus};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::{FaultKind, SortIndirect, end_stimulus, fault_stimulus, note_stimulus};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::command::{NetworkReference, ServiceCreate};
 use sim_core::model::setup::{ExistingObjects, HostSetup, Images, Origin, Stimulus, TimelineEntry, Traffic};
 use sim_core::model::template::{self, TemplateValues};
@@ -36,7 +36,7 @@ pub(super) struct ResolvedTimeline {
     /// The commands whose prompt moves their list to another host.
     pub(super) host_changes: BTreeMap<CommandId, Option<HostId>>,
     /// Names of the services that commands create.
-    pub(super) services: BTreeSet<String>,
+    pub(super) services: SortedSet<String>,
     /// All traffic sources: those of the timeline first, then the calls of programs.
     pub(super) traffic: Vec<Traffic>,
     /// When each traffic source of the timeline starts, and its place.
@@ -82,16 +82,16 @@ struct Timeline<'a> {
     /// The number of failure processes so far, by their kind and target.
     process_counts: BTreeMap<String, usize>,
     /// The indices of the entries that end a fault.
-    repairs: BTreeSet<usize>,
+    repairs: SortedSet<usize>,
     commands: u32,
     /// The result so far. Its `entries` are sorted at the end.
     resolved: ResolvedTimeline,
     /// The image with which each service is first created.
     first_images: BTreeMap<String, String>,
     /// Aliases on networks, each with the network and the service.
-    aliases: BTreeMap<String, BTreeSet<(String, String)>>,
+    aliases: BTreeMap<String, SortedSet<(String, String)>>,
     /// The networks of each service.
-    networks: BTreeMap<String, BTreeSet<String>>,
+    networks: BTreeMap<String, SortedSet<String>>,
     /// Host names of tasks, each with its service. A `*` stands for what differs from task to task.
     task_names: Vec<(String, String)>,
     replicas: ReplicaCount,
@@ -125,7 +125,7 @@ pub(super) fn resolve(
         end,
         repeated: Budget::new(&limits::REPEATED_ENTRIES),
         process_counts: BTreeMap::new(),
-        repairs: BTreeSet::new(),
+        repairs: SortedSet::new(),
         commands: 0,
         resolved: ResolvedTimeline::default(),
         first_images: BTreeMap::new(),
@@ -149,9 +149,9 @@ pub(super) fn resolve(
         let times = reader.within(format!("timeline/{index}"), |reader| timeline.times(reader, &entry.value));
         timed.extend(times.into_iter().map(|time| (time, index, entry)));
     }
-    timed.sort_by_key(|(time, ..)| *time);
+    timed.sort_indirect_by_key(|(time, ..)| *time);
     // The mistake of an entry that repeats is reported once.
-    let mut wrong = BTreeSet::new();
+    let mut wrong = SortedSet::new();
     for (time, index, entry) in timed {
         let errors = reader.errors.len();
         if !wrong.contains(&index) {
@@ -170,12 +170,12 @@ pub(super) fn resolve(
     // At the same time, repairs come before new faults.
     let entries = &timeline.resolved.entries;
     let mut order: Vec<usize> = (0..entries.len()).collect();
-    order.sort_by_key(|index| (entries[*index].at, !timeline.repairs.contains(index)));
+    order.sort_indirect_by_key(|index| (entries[*index].at, !timeline.repairs.contains(index)));
     ResolvedTimeline { entries: selected(entries, &order), traffic, ..timeline.resolved }
 }
 
 /// Checks that a command creates a service with this name.
-pub(super) fn service(reader: &mut Reader<'_>, known: &BTreeSet<String>, name: &str, at: &Location) {
+pub(super) fn service(reader: &mut Reader<'_>, known: &SortedSet<String>, name: &str, at: &Location) {
     if !known.contains(name) {
         let at = reader.narrowed(at, name);
         reader.unknown::<()>(name, &at, NameKind::Service, known.iter(), "services created in the timeline");
@@ -199,7 +199,7 @@ pub(crate) fn selected(timeline: &[TimelineEntry], order: &[usize]) -> Vec<Timel
 impl Timeline<'_> {
     /// Reports references to services that nothing creates, and requests with a URL whose target is no proxy.
     fn check_references(&mut self, reader: &mut Reader<'_>) {
-        let mut checked = BTreeSet::new();
+        let mut checked = SortedSet::new();
         for (name, at) in std::mem::take(&mut self.mentioned) {
             if !checked.insert((name.clone(), at.pointer.clone())) {
                 continue;
@@ -479,7 +479,7 @@ impl Timeline<'_> {
         };
         let is_near = |network: &String| known.is_none_or(|known| known.contains(network));
         let owners = self.aliases.get(alias)?.iter().filter(|(network, _)| is_near(network));
-        let owners: BTreeSet<&str> = owners.map(|(_, service)| service.as_str()).collect();
+        let owners: SortedSet<&str> = owners.map(|(_, service)| service.as_str()).collect();
         owners.first().copied().filter(|_| owners.len() == 1)
     }
 

@@ -1,12 +1,11 @@
 //! Checks conditions at one instant.
 pub(super) mod objectives;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use sim_core::View;
 use sim_core::client::pretty;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::{NodeEntry, ObjectIndex, ServiceEntry};
 use sim_core::model::{CommandId, HostId, NodeId, ServiceId, Task, TaskState, TrafficId, UpdateState};
 use sim_core::progress::{ClientState, Clients};
@@ -33,7 +32,7 @@ const LIVE_TASKS: &str = "count-alive";
 pub(super) struct ConditionContext<'a> {
     pub(super) objects: &'a ObjectIndex,
     pub(super) view: View<'a>,
-    pub(super) answers: &'a BTreeMap<CommandId, Answered>,
+    pub(super) answers: &'a SortedMap<CommandId, Answered>,
     pub(super) begun: &'a Begun,
     /// The waiting clients, if there is an expectation about a command.
     pub(super) clients: Option<&'a Clients>,

@@ -1,10 +1,9 @@
 //! Keeps all expectations of a run, and updates each when something that it concerns changes.
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use reports::internal::{Untested, UntestedKind, time_as_written};
 use reports::locale::Locale;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::details::ErrorKind;
 use sim_core::model::{CommandId, Fact, FactRecord, TrafficId};
 use sim_core::record::Recorder;
@@ -33,9 +32,9 @@ pub(super) struct Answered {
 /// What the timeline has started so far.
 #[derive(Clone, Default)]
 pub(super) struct Begun {
-    pub(super) commands: BTreeSet<CommandId>,
+    pub(super) commands: SortedSet<CommandId>,
     /// Each traffic source, with its start.
-    pub(super) sources: BTreeMap<TrafficId, SimTime>,
+    pub(super) sources: SortedMap<TrafficId, SimTime>,
 }
 
 /// All expectations of a run.
@@ -46,10 +45,10 @@ pub(super) struct Judge {
     /// checking each expectation about a command after every answer would take quadratic time.
     watching: Vec<usize>,
     /// For each time that expectations name, the indices of their trackers.
-    by_time: Arc<BTreeMap<SimTime, Vec<usize>>>,
+    by_time: Arc<SortedMap<SimTime, Vec<usize>>>,
     /// Indices of the trackers that must also be checked at instants without facts. Decided ones stay until the next pause.
     polled: Vec<usize>,
-    answers: BTreeMap<CommandId, Answered>,
+    answers: SortedMap<CommandId, Answered>,
     begun: Begun,
     changes: Changes,
     /// None in a further run, whose list of what was not tested nobody reads.
@@ -60,7 +59,7 @@ impl Judge {
     pub(super) fn new(scenario: &Scenario) -> Self {
         let trackers = scenario.expectations.iter().map(Tracker::new).collect();
         let mut watching = Vec::new();
-        let mut by_time: BTreeMap<SimTime, Vec<usize>> = BTreeMap::new();
+        let mut by_time: SortedMap<SimTime, Vec<usize>> = SortedMap::new();
         for (index, expectation) in scenario.expectations.iter().enumerate() {
             if !is_checked_once(expectation) {
                 watching.push(index);
@@ -76,7 +75,7 @@ impl Judge {
             watching,
             by_time: Arc::new(by_time),
             polled: Vec::new(),
-            answers: BTreeMap::new(),
+            answers: SortedMap::new(),
             begun: Begun::default(),
             changes: Changes::default(),
             usage: Some(Usage::default()),
@@ -159,7 +158,7 @@ impl Judge {
 
     /// The errors of each command that failed because an object does not exist, if it has no `id` in the scenario.
     pub(super) fn command_errors(&self, scenario: &Scenario, view: View<'_>) -> Vec<String> {
-        let named: BTreeSet<CommandId> = scenario.command_names.values().flatten().copied().collect();
+        let named: SortedSet<CommandId> = scenario.command_names.values().flatten().copied().collect();
         let unnamed = self.answers.keys().filter(|id| !named.contains(id));
         unnamed
             .map(|id| &view.command_details(*id).errors)
@@ -222,7 +221,7 @@ fn not_reached(judgements: &[Judgement], until: SimTime) -> Option<Gap> {
 }
 
 fn condition_context<'a>(
-    answers: &'a BTreeMap<CommandId, Answered>,
+    answers: &'a SortedMap<CommandId, Answered>,
     begun: &'a Begun,
     now: SimTime,
     recorder: &'a Recorder,

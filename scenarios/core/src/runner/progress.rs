@@ -1,11 +1,10 @@
 //! A run in progress: it stops wherever an expectation looks at the cluster.
 use std::borrow::Cow;
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use reports::internal::UntestedList;
 use reports::locale::Locale;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::{ExtendedRecord, FactRecord, Setup};
 use sim_core::record::Recorder;
 use sim_core::{Simulation, View};
@@ -158,9 +157,9 @@ pub(super) struct RunState<'a> {
     pub(super) cluster: Cluster,
     pub(super) judge: Judge,
     /// The remaining times at which expectations look at the cluster, or its state is hashed.
-    pub(super) stops: BTreeSet<SimTime>,
+    pub(super) stops: SortedSet<SimTime>,
     /// The stops at which the state is hashed.
-    hashed: BTreeSet<SimTime>,
+    hashed: SortedSet<SimTime>,
     state_hashes: Vec<(SimTime, u64)>,
 }
 
@@ -206,14 +205,14 @@ impl<'a> RunState<'a> {
     }
 
     pub(super) fn without_state_hashes(self) -> Self {
-        RunState { hashed: BTreeSet::new(), ..self }
+        RunState { hashed: SortedSet::new(), ..self }
     }
 
     /// Copies the scenario, so that the run can outlive it. No further state is hashed.
     pub(super) fn into_owned(self) -> RunState<'static> {
         let RunState { scenario, cluster, judge, stops, state_hashes, .. } = self;
         let scenario = Cow::Owned(scenario.into_owned());
-        RunState { scenario, cluster, judge, stops, hashed: BTreeSet::new(), state_hashes }
+        RunState { scenario, cluster, judge, stops, hashed: SortedSet::new(), state_hashes }
     }
 
     /// Handles everything before a time.
@@ -265,7 +264,7 @@ impl<'a> RunState<'a> {
 }
 
 /// All times at which expectations look at the cluster, or its state is hashed. The last one is the end.
-fn stops(scenario: &Scenario, hashed: &BTreeSet<SimTime>, asks_for_clients: bool) -> BTreeSet<SimTime> {
+fn stops(scenario: &Scenario, hashed: &SortedSet<SimTime>, asks_for_clients: bool) -> SortedSet<SimTime> {
     let until = scenario.setup.until;
     let mut stops = hashed.clone();
     if asks_for_clients {
@@ -281,9 +280,9 @@ fn stops(scenario: &Scenario, hashed: &BTreeSet<SimTime>, asks_for_clients: bool
 }
 
 /// The times at which the state is hashed: the last time of each expectation, the end, and every second on demand.
-fn hashed_times(scenario: &Scenario, every_second: bool) -> BTreeSet<SimTime> {
+fn hashed_times(scenario: &Scenario, every_second: bool) -> SortedSet<SimTime> {
     let until = scenario.setup.until;
-    let mut times: BTreeSet<SimTime> =
+    let mut times: SortedSet<SimTime> =
         scenario.expectations.iter().filter_map(|expectation| expectation.when.last()).collect();
     if every_second {
         times.extend((0..=until.as_nanos() / 1_000_000_000).map(SimTime::from_secs));

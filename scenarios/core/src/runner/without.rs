@@ -1,7 +1,7 @@
 //! Runs of a scenario without some possible causes of its harm. Each is forked from just before the first of them.
 use sim_core::Recording;
 use sim_core::internal::measure::SeriesOptions;
-use sim_core::internal::{Omission, Omitted};
+use sim_core::internal::{Omission, Omitted, SortIndirect};
 use sim_core::kernel::SimTime;
 use sim_core::record::Keep;
 
@@ -36,7 +36,7 @@ impl Fork {
             Some((omission.begins(shared_run.cluster.simulation())?, omission, without))
         };
         let mut plans: Vec<_> = sets.into_iter().filter_map(plan).collect();
-        plans.sort_by_key(|(begins, ..)| *begins);
+        plans.sort_indirect_by_key(|(begins, ..)| *begins);
         let fork = |(begins, omission, without): (SimTime, Omission, _)| {
             shared_run.reach(begins, &mut NoRunObserver);
             let mut state = shared_run.clone().into_owned();

@@ -4,14 +4,13 @@
 mod impact;
 
 use std::cell::OnceCell;
-use std::collections::{BTreeMap, BTreeSet};
 
 use reports::locale::Locale;
 use serde_json::{Value, json};
 use sim_core::Recording;
 use sim_core::internal::Events;
 use sim_core::internal::measure::ServiceImpact;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::{TaskEntry, keys};
 use sim_core::model::{ContainerEvent, DataState, Fact, ObjectId, Subject, TaskId, TaskState};
 use sim_core::record::Keep;
@@ -69,7 +68,7 @@ enum State {
 
 /// The aspects that are compared, with their states in the first run.
 #[derive(Debug, Default)]
-pub(super) struct Outcome(BTreeMap<Aspect, State>);
+pub(super) struct Outcome(SortedMap<Aspect, State>);
 
 impl Aspect {
     /// Its name in JSON.
@@ -95,7 +94,7 @@ impl Outcome {
     /// The aspects of a run that lie within `scope`, with their values.
     pub(super) fn within(scope: Scope, scenario: &Scenario, run: &RunOutcome) -> Self {
         let census = &run.recording.census;
-        let services: BTreeSet<&str> = census.services().map(|(_, service)| service.name.as_str()).collect();
+        let services: SortedSet<&str> = census.services().map(|(_, service)| service.name.as_str()).collect();
         let expectations = (0..run.judgements.len()).map(Aspect::Expectation);
         // Of one service, or of all.
         let of_service = |name: Option<&str>| -> Vec<Aspect> {
@@ -150,7 +149,7 @@ impl Outcome {
     }
 
     /// The aspects in which another run differs, each with a clause that says what happens there.
-    pub(super) fn differences(&self, scenario: &Scenario, other: &RunOutcome) -> BTreeMap<Aspect, Words> {
+    pub(super) fn differences(&self, scenario: &Scenario, other: &RunOutcome) -> SortedMap<Aspect, Words> {
         let states = States::new(scenario, other);
         let difference = |(aspect, first): (&Aspect, &State)| {
             let second = states.of(aspect);
@@ -228,8 +227,8 @@ impl Difference {
 
 /// The aspects in which a run may differ after entries were omitted. A service gets at most one about its data and one
 /// about lost time: the most important one that differs.
-fn aspects_to_compare(before: &States<'_>, after: &States<'_>) -> BTreeSet<Aspect> {
-    let mut aspects: BTreeSet<Aspect> = (0..before.run.judgements.len()).map(Aspect::Expectation).collect();
+fn aspects_to_compare(before: &States<'_>, after: &States<'_>) -> SortedSet<Aspect> {
+    let mut aspects: SortedSet<Aspect> = (0..before.run.judgements.len()).map(Aspect::Expectation).collect();
     for states in [before, after] {
         let sources = states.lost_requests.keys().filter(|name| !is_curl(name));
         aspects.extend(sources.map(|name| Aspect::LostRequests(0, (*name).to_owned())));
@@ -378,14 +377,14 @@ struct Answers<'a> {
 struct States<'a> {
     run: &'a RunOutcome,
     /// By command line.
-    answers: BTreeMap<&'a str, Answers<'a>>,
+    answers: SortedMap<&'a str, Answers<'a>>,
     /// By the name of the traffic source. The fields below are by the name of the service.
-    lost_requests: BTreeMap<&'a str, u64>,
-    running: BTreeMap<&'a str, u64>,
-    left_data: BTreeSet<&'a str>,
-    data: OnceCell<BTreeMap<String, DataState>>,
-    impacts: OnceCell<BTreeMap<String, ServiceImpact>>,
-    hit_by_fault: BTreeSet<&'a str>,
+    lost_requests: SortedMap<&'a str, u64>,
+    running: SortedMap<&'a str, u64>,
+    left_data: SortedSet<&'a str>,
+    data: OnceCell<SortedMap<String, DataState>>,
+    impacts: OnceCell<SortedMap<String, ServiceImpact>>,
+    hit_by_fault: SortedSet<&'a str>,
 }
 
 impl<'a> States<'a> {
@@ -393,7 +392,7 @@ impl<'a> States<'a> {
         let recording = &run.recording;
         let present = recording.census.services().filter(|(_, service)| !service.removed);
         let running = present.map(|(_, service)| (service.name.as_str(), service.counts.running)).collect();
-        let mut lost_requests = BTreeMap::new();
+        let mut lost_requests = SortedMap::new();
         for (source, tally) in scenario.setup.traffic.iter().zip(&recording.tallies) {
             for name in [source.name.as_str()].into_iter().chain(is_curl(&source.name).then_some(CURLS)) {
                 *lost_requests.entry(name).or_default() += tally.total().failed();
@@ -411,7 +410,7 @@ impl<'a> States<'a> {
         }
     }
 
-    fn impacts(&self) -> &BTreeMap<String, ServiceImpact> {
+    fn impacts(&self) -> &SortedMap<String, ServiceImpact> {
         let by_name = |impact: ServiceImpact| (impact.name.clone(), impact);
         self.impacts.get_or_init(|| self.run.recording.impact().into_iter().map(by_name).collect())
     }
@@ -473,9 +472,9 @@ fn is_curl(source: &str) -> bool {
 }
 
 /// The successes and errors of each command line in a recording.
-fn answers(recording: &Recording) -> BTreeMap<&str, Answers<'_>> {
-    let mut lines = BTreeMap::new();
-    let mut answers: BTreeMap<&str, Answers<'_>> = BTreeMap::new();
+fn answers(recording: &Recording) -> SortedMap<&str, Answers<'_>> {
+    let mut lines = SortedMap::new();
+    let mut answers: SortedMap<&str, Answers<'_>> = SortedMap::new();
     for record in &recording.facts {
         if let Fact::Command { command, line, .. } = &record.fact {
             lines.insert(*command, &**line);
@@ -498,7 +497,7 @@ fn tasks_named<'a>(recording: &'a Recording, name: &'a str) -> impl Iterator<Ite
 }
 
 /// The services with a task that was lost or told to end because of a fault.
-fn services_hit(recording: &Recording) -> BTreeSet<&str> {
+fn services_hit(recording: &Recording) -> SortedSet<&str> {
     let census = &recording.census;
     let caused = recording.facts.iter().filter(|record| recording.fault_behind(record.id).is_some());
     let tasks = caused.filter_map(|record| {
@@ -514,7 +513,7 @@ fn services_hit(recording: &Recording) -> BTreeSet<&str> {
 }
 
 /// The services with a task that started on another host than the one that has its data.
-fn services_that_left_data(recording: &Recording) -> BTreeSet<&str> {
+fn services_that_left_data(recording: &Recording) -> SortedSet<&str> {
     let census = &recording.census;
     let facts = recording.volumes().notes().iter().map(|note| &note.fact);
     let moved = facts.filter(|fact| fact.event.left().is_some_and(|left| left.copy.host != fact.copy.host));

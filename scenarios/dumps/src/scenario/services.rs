@@ -1,8 +1,8 @@
 //! Writes a service with its tasks, so that it goes on as it was.
-use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value, json};
-use sim_core::internal::{FailureScope, TaskFlag};
+use sim_core::internal::{FailureScope, SortIndirect, TaskFlag};
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{Platform, Slot, TaskState};
 use stacks::api;
 
@@ -17,15 +17,15 @@ use crate::secrets::remove;
 /// Writes the entries of `cluster.services`.
 pub(super) struct ServiceWriter<'a> {
     /// The names of nodes in the scenario, by their IDs.
-    pub(super) nodes: BTreeMap<&'a str, String>,
+    pub(super) nodes: SortedMap<&'a str, String>,
     /// The names of networks, by their IDs.
-    pub(super) networks: BTreeMap<&'a str, &'a str>,
+    pub(super) networks: SortedMap<&'a str, &'a str>,
     /// The platforms of all nodes.
     pub(super) platforms: Vec<Platform>,
     /// If set, specs lose the values that may be secret.
     pub(super) readers: Option<&'a LabelReaders>,
     /// The replicas that wait although nothing that is simulated is in their way.
-    pub(super) stuck: &'a BTreeSet<(String, Slot)>,
+    pub(super) stuck: &'a SortedSet<(String, Slot)>,
     /// The tasks of all services that run.
     pub(super) running: Vec<&'a TaskRecord<'a>>,
 }
@@ -100,7 +100,8 @@ impl ServiceWriter<'_> {
             .iter()
             .flat_map(|replica| replica.tasks.iter().rev().map(move |task| (replica, task)));
         let mut records: Vec<_> = records.collect();
-        records.sort_by_key(|(_, record)| (!record.runs(), record.task.slot, &record.task.created_at));
+        records
+            .sort_indirect_by_key(|(_, record)| (!record.runs(), record.task.slot, &record.task.created_at));
         let mut written = self.forgotten_writers(history);
         for (replica, record) in records {
             let task = record.task;
@@ -240,7 +241,7 @@ impl ServiceWriter<'_> {
         &'h self,
         history: &'h ServiceHistory<'h>,
         ends: &[&TaskRecord<'_>],
-    ) -> BTreeSet<&'h str> {
+    ) -> SortedSet<&'h str> {
         let working =
             history.replicas.iter().filter_map(ReplicaHistory::working).filter(|task| task.is_current);
         // A node that has started this spec before has what it needs.
@@ -262,9 +263,9 @@ impl ServiceWriter<'_> {
     fn failures(&self, history: &ServiceHistory<'_>) -> Vec<Value> {
         let failing = || history.replicas.iter().filter(|replica| replica.keeps_failing());
         let mut ends: Vec<_> = failing().flat_map(|replica| &replica.ends).collect();
-        ends.sort_by_key(|end| end.age);
+        ends.sort_indirect_by_key(|end| end.age);
         let working = self.working_nodes(history, &ends);
-        let mut by_class: BTreeMap<_, (&TaskRecord<'_>, Vec<&String>)> = BTreeMap::new();
+        let mut by_class: SortedMap<_, (&TaskRecord<'_>, Vec<&String>)> = SortedMap::new();
         for (id, name) in &self.nodes {
             if let Some(end) = ends
                 .iter()

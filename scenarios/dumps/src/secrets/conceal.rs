@@ -1,8 +1,9 @@
 //! Conceals the objects of a dump. A value of a variable, label or option becomes a digest unless a rule here names it.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use scenarios_core::known_images;
 use sim_core::internal::unix_path;
+use sim_core::kernel::SortedSet;
 use sim_core::model::command::{STACK_IMAGE_LABEL, STACK_LABEL};
 
 use super::arguments::{self, NextWord};
@@ -48,7 +49,7 @@ struct Concealer<'a> {
     addresses: &'a Addresses,
     readers: &'a LabelReaders,
     /// The variables with which known images move their data.
-    data_variables: BTreeSet<&'static str>,
+    data_variables: SortedSet<&'static str>,
     next: NextWord,
 }
 

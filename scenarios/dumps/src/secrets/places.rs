@@ -1,6 +1,6 @@
 //! Every place where the objects of a swarm have a value that may be secret, except the content of configs and secrets.
-use std::collections::BTreeMap;
 
+use sim_core::kernel::SortedMap;
 use stacks::Objects;
 use stacks::api::{ConfigSpec, Pairs, SecretSpec, ServiceSpec, TaskSpec};
 
@@ -58,7 +58,7 @@ pub fn visit_dump(dump: &mut Dump, visitor: &mut Visitor<'_>) {
         let specs = std::iter::once(&mut service.spec).chain(&mut service.previous_spec);
         specs.for_each(|spec| visit_service(&service.id, spec, visitor));
     }
-    let mut latest: BTreeMap<&String, (TaskSpec, TaskSpec)> = BTreeMap::new();
+    let mut latest: SortedMap<&String, (TaskSpec, TaskSpec)> = SortedMap::new();
     for task in &mut dump.tasks {
         match latest.get(&task.service_id).filter(|(before, _)| *before == task.spec) {
             Some((_, after)) => task.spec = after.clone(),

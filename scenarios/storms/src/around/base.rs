@@ -1,5 +1,4 @@
 //! The scenario that a search begins with, and the cases that it makes of it.
-use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 
@@ -8,7 +7,7 @@ use scenarios_core::internal::work;
 use scenarios_core::runner::{self, RunOptions, RunOutcome, Verdict};
 use scenarios_core::{Cluster, Scenario, ScenarioErrors, When};
 use serde_json::Value;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::ServiceId;
 use sim_core::record::Keep;
 use trials::internal::{DELAY_MAX, Goal, Trial, Unsettled};
@@ -384,7 +383,7 @@ impl Base {
 
 /// The services at the end of a run that have no need.
 fn unchecked_services(run: &RunOutcome, needs: &[Survival]) -> Vec<String> {
-    let checked: BTreeSet<&String> = needs.iter().map(|need| &need.service).collect();
+    let checked: SortedSet<&String> = needs.iter().map(|need| &need.service).collect();
     let services = run.recording.census.services().map(|(_, service)| service);
     let unchecked = services.filter(|service| !service.removed && !checked.contains(&service.name));
     unchecked.map(|service| service.name.clone()).collect()
@@ -403,7 +402,7 @@ fn without_expectations(text: &str, drops_traffic: bool) -> String {
 }
 
 /// The first few and the last of the seconds by which services have started. Second 2 if there are no services.
-fn first_step_seconds(service_starts: BTreeSet<u64>) -> Vec<u64> {
+fn first_step_seconds(service_starts: SortedSet<u64>) -> Vec<u64> {
     let mut seconds = Vec::from_iter(service_starts);
     if seconds.len() > STARTS_MAX {
         seconds.drain(STARTS_MAX..seconds.len() - 1);

@@ -1,8 +1,7 @@
 //! What a search notes while a case runs.
-use std::collections::BTreeMap;
 
 use scenarios_core::runner::RunObserver;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{CommandId, Fact, FactRecord};
 
@@ -18,12 +17,12 @@ pub(super) struct SentCommand {
 pub(super) struct CaseObserver {
     pub(super) moments: Moments,
     pub(super) failed_commands: Vec<SentCommand>,
-    unanswered: BTreeMap<CommandId, SentCommand>,
+    unanswered: SortedMap<CommandId, SentCommand>,
 }
 
 impl CaseObserver {
     pub(super) fn new(moments: Moments) -> Self {
-        CaseObserver { moments, failed_commands: Vec::new(), unanswered: BTreeMap::new() }
+        CaseObserver { moments, failed_commands: Vec::new(), unanswered: SortedMap::new() }
     }
 }
 

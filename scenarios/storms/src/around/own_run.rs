@@ -1,10 +1,9 @@
 //! What the scenario's own run says about when steps can begin, and what they can be aimed at.
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 use scenarios_core::runner::RunOutcome;
-use sim_core::internal::Faults;
-use sim_core::kernel::SimTime;
+use sim_core::internal::{Faults, SortIndirect};
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::keys;
 use sim_core::model::setup::SwarmPart;
 use sim_core::model::{Availability, Fact, HostId, NodeRole, ServiceId, ServiceMode, TaskState};
@@ -31,10 +30,10 @@ struct Absences {
     inactive: Vec<Range<u64>>,
 }
 
-fn absences(run: &RunOutcome) -> BTreeMap<HostId, Absences> {
+fn absences(run: &RunOutcome) -> SortedMap<HostId, Absences> {
     let census = &run.recording.census;
     let setup = run.simulation.view().setup();
-    let mut by_host = BTreeMap::<HostId, Absences>::new();
+    let mut by_host = SortedMap::<HostId, Absences>::new();
     for (id, host) in setup.hosts.iter() {
         let Absences { down, inactive } = by_host.entry(id).or_default();
         update_spans(down, SimTime::ZERO, setup.extensions().initial_state.down.contains(&id));
@@ -66,8 +65,8 @@ fn update_spans(spans: &mut Vec<Range<u64>>, time: SimTime, is_absent: bool) {
 
 /// For each service, a second shortly after it has first had all its replicas for a while. Services that start together share the
 /// latest one, and one that never starts gets that of its creation.
-pub(super) fn started(run: &RunOutcome) -> BTreeMap<ServiceId, u64> {
-    let mut created = BTreeMap::new();
+pub(super) fn started(run: &RunOutcome) -> SortedMap<ServiceId, u64> {
+    let mut created = SortedMap::new();
     for record in &run.recording.facts {
         if let Fact::ServiceCreated { service } = record.fact {
             created.insert(service, second(record.time));
@@ -75,8 +74,8 @@ pub(super) fn started(run: &RunOutcome) -> BTreeMap<ServiceId, u64> {
     }
     let mut services: Vec<(u64, ServiceId)> =
         run.recording.census.services().map(|(id, _)| (created.get(&id).copied().unwrap_or(0), id)).collect();
-    services.sort_unstable();
-    let mut started = BTreeMap::new();
+    services.sort_indirect();
+    let mut started = SortedMap::new();
     for group in services.chunk_by(|(earlier, _), (later, _)| *later <= earlier + GROUP_GAP_SECONDS) {
         let starts = group.iter().map(|(created, id)| first_fully_serving(run, *id).unwrap_or(*created));
         let latest = starts.max().unwrap_or(0);
@@ -102,10 +101,10 @@ fn first_fully_serving(run: &RunOutcome, service: ServiceId) -> Option<u64> {
 }
 
 /// The hosts, services and tasks that steps can hit, as they are at the end of the run.
-pub(super) fn targets(run: &RunOutcome, started: &BTreeMap<ServiceId, u64>) -> Targets {
+pub(super) fn targets(run: &RunOutcome, started: &SortedMap<ServiceId, u64>) -> Targets {
     let census = &run.recording.census;
     let setup = run.simulation.view().setup();
-    let mut hostnames = BTreeMap::<&str, usize>::new();
+    let mut hostnames = SortedMap::<&str, usize>::new();
     setup.hosts.values().for_each(|host| *hostnames.entry(host.hostname()).or_default() += 1);
     let mut absences = absences(run);
     let hosts = setup.hosts.iter().map(|(id, host)| {
@@ -130,8 +129,8 @@ pub(super) fn targets(run: &RunOutcome, started: &BTreeMap<ServiceId, u64>) -> T
     let services = census
         .services()
         .filter(|(_, service)| !service.removed && !service.mode.is_job() && service.desired() > 0);
-    let services: BTreeMap<_, _> = services.collect();
-    let mut tasks = BTreeMap::<_, Vec<String>>::new();
+    let services: SortedMap<_, _> = services.collect();
+    let mut tasks = SortedMap::<_, Vec<String>>::new();
     for (id, task) in census
         .tasks()
         .filter(|(_, task)| task.state == TaskState::Running && task.desired == TaskState::Running)

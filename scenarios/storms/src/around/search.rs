@@ -1,7 +1,6 @@
 //! Tries single steps, then pairs, then more, and reduces what breaks a property to the fewest steps.
-use std::collections::BTreeSet;
 
-use sim_core::kernel::Stream;
+use sim_core::kernel::{SortedSet, Stream};
 
 use super::base::{Base, Case, Outcome};
 use super::moments::Aim;
@@ -47,7 +46,7 @@ pub fn search(base: &Base, properties: usize, mut runs: usize, run: Run<'_>) -> 
         broken_anyway: parents.iter().flat_map(|outcome| outcome.broken.clone()).collect(),
         ..Report::default()
     };
-    let mut unbroken: BTreeSet<usize> =
+    let mut unbroken: SortedSet<usize> =
         (0..properties).filter(|property| !report.broken_anyway.contains(property)).collect();
     for steps in 1..=base.bounds.steps {
         let all = || parents.iter().flat_map(|parent| base.next(&parent.case, &parent.moments));
@@ -73,9 +72,9 @@ pub fn search(base: &Base, properties: usize, mut runs: usize, run: Run<'_>) -> 
 }
 
 /// A uniform sample of at most `most` of the numbers below `count`, by Floyd's algorithm. `level` is the seed.
-fn sample(count: usize, most: usize, level: usize) -> BTreeSet<usize> {
+fn sample(count: usize, most: usize, level: usize) -> SortedSet<usize> {
     let mut random = Stream::named(level as u64, "cases");
-    let mut chosen = BTreeSet::new();
+    let mut chosen = SortedSet::new();
     for limit in count.saturating_sub(most)..count {
         if !chosen.insert(random.below(limit as u64 + 1) as usize) {
             chosen.insert(limit);
@@ -89,7 +88,7 @@ fn sample(count: usize, most: usize, level: usize) -> BTreeSet<usize> {
 fn findings(
     base: &Base,
     mut outcomes: Vec<Outcome>,
-    unbroken: &mut BTreeSet<usize>,
+    unbroken: &mut SortedSet<usize>,
     run: Run<'_>,
 ) -> Vec<Found> {
     let mut found = Vec::new();

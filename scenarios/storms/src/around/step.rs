@@ -3,6 +3,7 @@ use std::ops::Range;
 
 use scenarios_core::shell::quote;
 use serde_json::{Value, json};
+use sim_core::internal::SortIndirect;
 use sim_core::kernel::SimTime;
 
 use super::kinds::{CommandKind, FaultKind, host_fault};
@@ -255,7 +256,7 @@ impl Targets {
                 }
             }
         }
-        entries.sort_by_key(|(at, ..)| *at);
+        entries.sort_indirect_by_key(|(at, ..)| *at);
         entries.into_iter().map(|(at, key, value)| json!({ "at": format!("{at}s"), key: value })).collect()
     }
 

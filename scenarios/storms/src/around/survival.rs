@@ -1,11 +1,11 @@
 //! What is expected if a file expects nothing: every service keeps a replica and its data, and recovers.
-use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use scenarios_core::known_images;
 use scenarios_core::runner::RunOutcome;
 use serde_json::{Value, json};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{ContainerEvent, DataCertainty, Fact, ServiceId, ServiceMode, TaskState};
 use sim_core::record::Recording;
 use trials::internal::{Impact, impacts};
@@ -47,7 +47,7 @@ impl Survival {
     /// that end with success, and caches may lose their data.
     pub(super) fn all(
         run: &RunOutcome,
-        started: &BTreeMap<ServiceId, u64>,
+        started: &SortedMap<ServiceId, u64>,
         are_repaired: bool,
     ) -> Vec<Survival> {
         let view = run.simulation.view();
@@ -84,7 +84,7 @@ impl Survival {
                 is_replicated: service.mode != ServiceMode::Global,
             }));
         }
-        all.sort_by_key(|survival| (survival.need != Need::Data, survival.need == Need::Replica));
+        all.sort_indirect_by_key(|survival| (survival.need != Need::Data, survival.need == Need::Replica));
         all
     }
 
@@ -134,8 +134,8 @@ impl Survival {
 }
 
 /// The services with a program that has ended by itself, with success. One that Swarm has stopped as unhealthy exits with code 0 too.
-fn completing_services(recording: &Recording) -> BTreeSet<ServiceId> {
-    let mut stopped = BTreeSet::new();
+fn completing_services(recording: &Recording) -> SortedSet<ServiceId> {
+    let mut stopped = SortedSet::new();
     for record in &recording.facts {
         if let Fact::Container {
             task, event: ContainerEvent::Unhealthy | ContainerEvent::StopSignal, ..
@@ -144,8 +144,8 @@ fn completing_services(recording: &Recording) -> BTreeSet<ServiceId> {
             stopped.insert(task);
         }
     }
-    let mut with_stopped_task = BTreeSet::new();
-    let mut services = BTreeSet::new();
+    let mut with_stopped_task = SortedSet::new();
+    let mut services = SortedSet::new();
     for (id, task) in recording.census.tasks().filter(|(_, task)| task.state == TaskState::Complete) {
         let set = if stopped.contains(&id) { &mut with_stopped_task } else { &mut services };
         set.extend(task.service);

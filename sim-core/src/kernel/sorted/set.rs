@@ -1,5 +1,6 @@
 //! Sets: maps without values.
 use std::borrow::Borrow;
+use std::cmp::Ordering;
 use std::fmt;
 use std::ops::RangeBounds;
 
@@ -10,6 +11,18 @@ use crate::kernel::{Digest, StateDigest};
 #[derive(Clone, PartialEq, Eq)]
 pub struct SortedSet<T> {
     map: SortedMap<T, ()>,
+}
+
+impl<T: Ord> PartialOrd for SortedSet<T> {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl<T: Ord> Ord for SortedSet<T> {
+    fn cmp(&self, other: &Self) -> Ordering {
+        self.map.cmp(&other.map)
+    }
 }
 
 impl<T> Default for SortedSet<T> {

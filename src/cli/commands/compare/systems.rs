@@ -1,11 +1,12 @@
 //! `swarm-sim compare --also kubernetes`: one scenario under both systems, over many seeds.
-use std::collections::{BTreeMap, BTreeSet};
 
 use rayon::prelude::*;
 use reports::{Table, Text, Tone, counted, on_one_line, plural};
 use scenarios::kubernetes::{self, Comparison, End, Measure, Metric, Value};
 use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sweeps::Spread;
 use sweeps::internal::UntestedRuns;
 
@@ -19,7 +20,7 @@ use crate::{ExitStatus, output, parallel, progress};
 const BATCH: u64 = 1_024;
 
 /// The values of each metric under both systems: services first, then sources of requests.
-type Samples = BTreeMap<(bool, String, Measure), [Sample; 2]>;
+type Samples = SortedMap<(bool, String, Measure), [Sample; 2]>;
 
 pub(super) fn run(
     arguments: &CompareArguments,
@@ -43,7 +44,7 @@ pub(super) fn run(
     let metrics = |seed| compare(seed).map(|comparison| comparable(&comparison)).inspect(|_| bar.inc(1));
     let sample = || {
         let mut samples = Samples::new();
-        let mut withheld = BTreeMap::<String, u64>::new();
+        let mut withheld = SortedMap::<String, u64>::new();
         for first in seeds.clone().step_by(BATCH as usize) {
             let batch = (first..seeds.end.min(first.saturating_add(BATCH))).into_par_iter();
             let (runs, reasons): (Vec<Vec<Metric>>, Vec<Vec<String>>) =
@@ -88,7 +89,7 @@ fn comparable(comparison: &Comparison) -> (Vec<Metric>, Vec<String>) {
     let all = comparison.metrics().iter().filter(|metric| metric.kubernetes != Value::NotSimulated);
     let (lucky, fair): (Vec<&Metric>, Vec<&Metric>) =
         all.partition(|metric| comparison.hit_in_one(metric).is_some());
-    let services: BTreeSet<&str> =
+    let services: SortedSet<&str> =
         lucky.into_iter().filter_map(|metric| comparison.hit_in_one(metric)).collect();
     let reason = |service| {
         on_one_line(&format!(
@@ -134,9 +135,9 @@ struct Sample {
     numbers: Vec<f64>,
     is_time: bool,
     /// How often each other value came.
-    others: BTreeMap<String, usize>,
+    others: SortedMap<String, usize>,
     /// How often each distribution of containers came: the counts of the nodes that have any, in ascending order.
-    spreads: BTreeMap<Vec<u64>, usize>,
+    spreads: SortedMap<Vec<u64>, usize>,
     /// The most nodes that have had a container.
     nodes: usize,
 }
@@ -182,7 +183,7 @@ impl Sample {
             )
         });
         let mut others: Vec<(String, usize)> = self.others.into_iter().collect();
-        others.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+        others.sort_indirect_by_key(|(_, count)| std::cmp::Reverse(*count));
         let others = others.into_iter().take(OTHERS_MAX).map(|(words, count)| share(words, count));
         numbers.into_iter().chain(others).collect::<Vec<_>>().join(", ")
     }

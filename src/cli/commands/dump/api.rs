@@ -1,5 +1,5 @@
 //! Reads a cluster with list requests on one connection. A part that cannot be read is recorded, and does not spoil the others.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::io;
 use std::time::Duration;
 
@@ -8,6 +8,7 @@ use scenarios::dump::DumpFile;
 use scenarios::dump::internal::{Part, Unread, note_unread, readable_error};
 use scenarios::limits::{self, Budget};
 use serde_json::{Value, json};
+use sim_core::kernel::SortedSet;
 
 use super::client::Docker;
 use super::connection::{Connection, Response};
@@ -91,7 +92,7 @@ impl<'a> Api<'a> {
     }
 
     /// What the registry of each image tells the engine without credentials: nothing if it has the image, or the readable part of its error.
-    pub(super) fn ask_registries(&mut self, images: BTreeSet<&str>) -> BTreeMap<String, String> {
+    pub(super) fn ask_registries(&mut self, images: SortedSet<&str>) -> BTreeMap<String, String> {
         let is_reference = |image: &&str| {
             image.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-/:@".contains(&byte))
                 && !image.contains("..")

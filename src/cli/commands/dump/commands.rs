@@ -1,10 +1,11 @@
 //! Reads a cluster with one docker command after the other, for clients that lack `docker system dial-stdio`.
-use std::collections::BTreeSet;
 
 use indicatif::ProgressBar;
 use scenarios::dump::DumpFile;
 use scenarios::limits::{self, Budget};
 use serde_json::Value;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedSet;
 
 use super::client::{Answer, Docker, Read};
 use super::knows_swarm;
@@ -96,7 +97,7 @@ impl Reading<'_> {
         } else {
             ids = self.docker.run(list, &[])?.ids()?;
         }
-        ids.sort_unstable();
+        ids.sort_indirect();
         ids.dedup();
         Ok(ids)
     }
@@ -120,7 +121,7 @@ impl Reading<'_> {
 }
 
 /// The IDs in the output of an `inspect`, which has the objects that were found even if others were not.
-fn described_ids(answer: &Answer) -> BTreeSet<String> {
+fn described_ids(answer: &Answer) -> SortedSet<String> {
     let objects: Vec<Value> = serde_json::from_slice(&answer.stdout).unwrap_or_default();
     let id = |object: &Value| Some(object["ID"].as_str().or(object["Id"].as_str())?.to_owned());
     objects.iter().filter_map(id).collect()

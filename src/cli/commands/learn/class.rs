@@ -8,6 +8,7 @@ use reports::{Table, Text, Tone, say};
 use scenarios::missions::{Check, CheckResult, Mission, RUNS, Report, course};
 use scenarios::{limits, text_of};
 use serde_json::{Value, json};
+use sim_core::internal::SortIndirect;
 
 use super::prose;
 use crate::arguments::{Format, LearnArguments};
@@ -86,7 +87,7 @@ fn collect(path: &Path, paths: &mut Vec<PathBuf>) -> Result<(), CliError> {
     let mut entries =
         fs::read_dir(path).and_then(Iterator::collect::<Result<Vec<_>, _>>).map_err(unreadable)?;
     entries.retain(|entry| !entry.file_name().as_encoded_bytes().starts_with(b"."));
-    entries.sort_by_key(fs::DirEntry::file_name);
+    entries.sort_indirect_by_key(fs::DirEntry::file_name);
     for entry in entries {
         match entry.file_type().map_err(unreadable)?.is_dir() {
             true => collect(&entry.path(), paths)?,

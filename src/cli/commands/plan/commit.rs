@@ -1,10 +1,10 @@
 //! The files of a commit, as a checkout with its links and submodules would have them.
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Component, Path, PathBuf};
 use std::sync::OnceLock;
 
 use scenarios::limits;
+use sim_core::kernel::SortedMap;
 
 use super::git;
 use crate::failure::CliError;
@@ -18,9 +18,9 @@ const LINKS_MAX: usize = 40;
 pub(super) struct Commit {
     pub(super) top: PathBuf,
     pub(super) id: String,
-    entries: BTreeMap<PathBuf, Entry>,
+    entries: SortedMap<PathBuf, Entry>,
     /// The path that each moved file had.
-    moved: OnceLock<BTreeMap<PathBuf, PathBuf>>,
+    moved: OnceLock<SortedMap<PathBuf, PathBuf>>,
 }
 
 #[derive(Debug)]
@@ -160,7 +160,7 @@ impl Commit {
             .collect()
     }
 
-    fn moved(&self) -> &BTreeMap<PathBuf, PathBuf> {
+    fn moved(&self) -> &SortedMap<PathBuf, PathBuf> {
         self.moved.get_or_init(|| {
             // A partial clone may lack the contents by which git finds files that were also edited.
             let fields = ["--find-renames", "--find-renames=100%"].into_iter().find_map(|flag| {

@@ -1,9 +1,9 @@
 //! The old versions of the files that a stack refers to, and which of them are unknown.
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use plans::{History, relative};
+use sim_core::kernel::SortedMap;
 use stacks::FileError;
 
 use super::commit::{Commit, OldFile};
@@ -25,7 +25,7 @@ pub(super) struct Past {
     /// The folder of the new files.
     folder: String,
     origin: Origin,
-    uncompared: Mutex<BTreeMap<PathBuf, bool>>,
+    uncompared: Mutex<SortedMap<PathBuf, bool>>,
 }
 
 impl Past {
@@ -34,7 +34,7 @@ impl Past {
     }
 
     /// The files whose old version was needed and is unknown, each with true if a commit may have changed it.
-    pub(super) fn uncompared(&self) -> MutexGuard<'_, BTreeMap<PathBuf, bool>> {
+    pub(super) fn uncompared(&self) -> MutexGuard<'_, SortedMap<PathBuf, bool>> {
         self.uncompared.lock().unwrap_or_else(PoisonError::into_inner)
     }
 

@@ -5,6 +5,7 @@ use scenarios::internal::{Difference, EntryKind, WithoutRepetitions, WrittenEntr
 use scenarios::runner::{self, RunOptions};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::json;
+use sim_core::internal::SortIndirect;
 use sim_core::kernel::SimDuration;
 use sim_core::record::Keep;
 
@@ -29,7 +30,7 @@ pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let all = WrittenEntry::all(&text, &full);
     let named = arguments.without.iter().map(|name| find(*name, &all, label));
     let mut entries = named.collect::<Result<Vec<_>, _>>()?;
-    entries.sort_by_key(|entry| entry.index);
+    entries.sort_indirect_by_key(|entry| entry.index);
     entries.dedup_by_key(|entry| entry.index);
     let indices: Vec<usize> = entries.iter().map(|entry| entry.index).collect();
     let until = full.setup.until;

@@ -8,6 +8,7 @@ use scenarios::reporting::finished_run;
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
 use scenarios::storm::internal::{Base, Case, Need, Report};
 use scenarios::{ExpectationSubject, ExtendedCondition, NodeCondition, Scenario};
+use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::Fact;
 use sim_core::record::Keep;
@@ -83,7 +84,7 @@ impl Finding {
             conditions.iter().any(|condition| matches!(condition, ExtendedCondition::Data(_)))
         };
         let mut broken = broken.to_vec();
-        broken.sort_by_key(|index| !is_about_data(index));
+        broken.sort_indirect_by_key(|index| !is_about_data(index));
 
         let subject = &scenario.expectations[broken[0]].subject;
         // An objective is only judged at the end of its window, when the service may long be back.

@@ -5,11 +5,12 @@
 //!
 //! A line `#pinned-by-VERSION 0 0` names the version that pinned the hashes below it. It has the shape of a hash line,
 //! because version 0.1.0 rejects every other line.
-use std::collections::BTreeMap;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
 use scenarios::{Scenario, limits};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedMap;
 
 use crate::failure::CliError;
 use crate::files::{Transaction, read_regular};
@@ -24,7 +25,7 @@ const THIS_VERSION: &str = env!("CARGO_PKG_VERSION");
 #[derive(Debug)]
 pub(super) struct Pins {
     path: PathBuf,
-    hashes: BTreeMap<(String, u64), Pin>,
+    hashes: SortedMap<(String, u64), Pin>,
     changed: bool,
 }
 
@@ -43,7 +44,7 @@ pub(super) fn pins_beside(folder: &Path) -> Result<Pins, CliError> {
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => String::new(),
         Err(error) => return Err(CliError::file(&path, "read", error)),
     };
-    let mut hashes = BTreeMap::new();
+    let mut hashes = SortedMap::new();
     let mut version = FIRST_VERSION;
     for (number, line) in text.lines().enumerate() {
         let invalid =
@@ -110,7 +111,7 @@ impl Pins {
 impl fmt::Display for Pins {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut versions: Vec<&str> = self.hashes.values().map(|pin| pin.version.as_str()).collect();
-        versions.sort_unstable();
+        versions.sort_indirect();
         versions.dedup();
         for version in versions {
             writeln!(f, "{VERSION_PREFIX}{version} 0 0")?;

@@ -4,6 +4,7 @@ use scenarios::cluster::SimDuration;
 use scenarios::shell::quote;
 use scenarios::{Scenario, known_images};
 use serde_json::{Value, json};
+use sim_core::internal::SortIndirect;
 
 use super::updates::{self, UpdateEnd};
 use super::{Availability, Cost, REPAIR_TIME, Sizing, with_costs};
@@ -261,7 +262,7 @@ fn worst_placement(
             (&mut worst.0.without_proxy, without_proxy),
         ] {
             all.extend(more);
-            all.sort();
+            all.sort_indirect();
             all.dedup();
         }
         for ((_, lowest), (_, part)) in worst.0.by_service.iter_mut().zip(by_service) {

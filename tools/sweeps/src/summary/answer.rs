@@ -1,7 +1,8 @@
 //! The answer of a sweep in a few sentences: whether all is well, and which combinations do best and worst.
-use std::collections::BTreeSet;
 
 use reports::counted;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedSet;
 
 use super::standings::End;
 use super::{Cell, LISTED_MAX, Summary, alternatives};
@@ -46,7 +47,7 @@ impl Summary {
     /// Names the combinations that harm data. The best one comes first, so that it is never left out.
     fn data_lines(&self, best: usize) -> Vec<String> {
         let mut harms: Vec<_> = self.data_harms.iter().collect();
-        harms.sort_by_key(|(cell, _)| **cell != best);
+        harms.sort_indirect_by_key(|(cell, _)| **cell != best);
         let mut lines: Vec<String> =
             harms.iter().take(LISTED_MAX).map(|(_, line)| line.trim_end().to_owned()).collect();
         let others: Vec<&Cell> = harms.iter().skip(LISTED_MAX).map(|(cell, _)| &self.cells[**cell]).collect();
@@ -66,7 +67,7 @@ impl Summary {
         let passing = self.passing();
         let mut robust = passing.clone();
         if let Some(random) = &self.random_ties {
-            let with_random_ties: BTreeSet<_> =
+            let with_random_ties: SortedSet<_> =
                 random.summary.passing().into_iter().map(|cell| &cell.values).collect();
             robust.retain(|cell| with_random_ties.contains(&cell.values));
         }

@@ -1,5 +1,7 @@
 //! Chooses the metrics that the tables and charts of a sweep show.
-use std::collections::BTreeMap;
+
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedMap;
 
 use super::Summary;
 use crate::format::Unit;
@@ -62,7 +64,7 @@ impl Summary {
     /// The keys of the metrics of impact that vary. Those whose means differ between cells come first, then the most
     /// important ones, and among services the one that differs most.
     fn varying_metrics(&self) -> Vec<String> {
-        let mut ranges: BTreeMap<&String, (f64, f64)> = BTreeMap::new();
+        let mut ranges: SortedMap<&String, (f64, f64)> = SortedMap::new();
         for (key, spread) in self.cells.iter().flat_map(|cell| &cell.figures) {
             let (min, max) = ranges.entry(key).or_insert((spread.min, spread.max));
             (*min, *max) = (min.min(spread.min), max.max(spread.max));
@@ -83,7 +85,7 @@ impl Summary {
             let difference = means().fold(f64::MIN, f64::max) - means().fold(f64::MAX, f64::min);
             columns.push(((difference <= 0.0, rank), difference, key));
         }
-        columns.sort_by(|(order, difference, _), (other_order, other_difference, _)| {
+        columns.sort_indirect_by(|(order, difference, _), (other_order, other_difference, _)| {
             order.cmp(other_order).then(other_difference.total_cmp(difference))
         });
         columns.into_iter().map(|(.., key)| key.clone()).collect()

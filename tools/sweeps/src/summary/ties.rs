@@ -1,7 +1,8 @@
 //! What changes if ties are broken at random, as in a real swarm, instead of by ID.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use reports::counted;
+use sim_core::kernel::SortedSet;
 
 use super::Summary;
 use super::answer::Answer;
@@ -46,7 +47,7 @@ pub(crate) struct MetricChange {
 impl TieEffect {
     /// Compares the runs that both have. Both are in the order of their seeds and combinations.
     pub(crate) fn new(by_id: &[Row], seeded: &[Row]) -> Self {
-        let seeds: BTreeSet<u64> = seeded.iter().map(|row| row.seed).collect();
+        let seeds: SortedSet<u64> = seeded.iter().map(|row| row.seed).collect();
         let mut passes: BTreeMap<_, i64> = BTreeMap::new();
         let mut samples: BTreeMap<_, Vec<(f64, f64)>> = BTreeMap::new();
         for (by_id, seeded) in by_id.iter().filter(|row| seeds.contains(&row.seed)).zip(seeded) {

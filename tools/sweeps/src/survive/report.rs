@@ -1,10 +1,10 @@
 //! What the services survive, as text and as JSON.
-use std::collections::BTreeMap;
 
 use reports::document::{Block, terminal};
 use reports::phrases::joined;
 use reports::{Tone, counted, plural};
 use serde_json::{Value, json};
+use sim_core::kernel::SortedMap;
 
 use super::orders::worse_at_most;
 use super::{FatalLoss, Orders, Service, Survival, Unit};
@@ -185,7 +185,7 @@ impl Survival {
                 "Host paths are assumed not to be shared, unless `shared_folders` lists them.".to_owned(),
             );
         }
-        let mut behind: BTreeMap<&[String], Vec<String>> = BTreeMap::new();
+        let mut behind: SortedMap<&[String], Vec<String>> = SortedMap::new();
         for service in self.services.iter().filter(|service| !service.proxies.is_empty()) {
             behind.entry(&service.proxies).or_default().push(service.name.clone());
         }

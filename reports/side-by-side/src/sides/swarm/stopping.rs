@@ -1,13 +1,12 @@
 //! Swarm's own metrics count a replica until its container has ended. A comparison counts it only while it gets new requests.
-use std::collections::BTreeMap;
 
 use sim_core::Recording;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::setup::{ImageProfile, OnStop};
 use sim_core::model::spec::HealthConfig;
 use sim_core::model::{BackendEvent, ContainerEvent, Fact, HostId, PublishMode, ServiceSpec, TaskId};
 
-use sim_core::internal::RunInput;
+use sim_core::internal::{RunInput, SortIndirect};
 use sim_core::record::Existence;
 
 use crate::sides::{Series, ServiceRun, Side};
@@ -72,11 +71,11 @@ fn lifetimes<'a>(input: &'a RunInput, recording: &'a Recording) -> Vec<Lifetime<
     let created = recording.facts.iter().filter_map(|record| {
         if let Fact::TaskCreated { task, .. } = record.fact { Some((task, record.time)) } else { None }
     });
-    let mut created: BTreeMap<TaskId, SimTime> = created.collect();
+    let mut created: SortedMap<TaskId, SimTime> = created.collect();
     let old = recording.census.tasks().filter(|(id, task)| {
         !created.contains_key(id) && task.has_run && (!task.state.is_terminal() || task.ended.is_some())
     });
-    let mut lifetimes: BTreeMap<TaskId, Lifetime<'a>> =
+    let mut lifetimes: SortedMap<TaskId, Lifetime<'a>> =
         old.filter_map(|(id, _)| Some((id, Lifetime::new(input, recording, id, SimTime::ZERO)?))).collect();
     for record in &recording.facts {
         let time = record.time;
@@ -122,7 +121,7 @@ struct Change {
 
 /// Takes the replicas whose only serving containers are stopping out of the series of each service.
 pub(super) fn discount(side: &mut Side, input: &RunInput, recording: &Recording) {
-    let mut changes_by_service = BTreeMap::<&str, Vec<Change>>::new();
+    let mut changes_by_service = SortedMap::<&str, Vec<Change>>::new();
     for lifetime in lifetimes(input, recording) {
         let Lifetime { spec, replica, retires, ends, .. } = lifetime;
         let changes = changes_by_service.entry(&spec.annotations.name).or_default();
@@ -140,8 +139,8 @@ pub(super) fn discount(side: &mut Side, input: &RunInput, recording: &Recording)
 
 /// How many replicas have a retired container but no active one, over time.
 fn stopping_replicas(mut changes: Vec<Change>, end: SimTime) -> Series {
-    changes.sort_by_key(|change| change.time);
-    let mut containers = BTreeMap::<Replica, (i64, i64)>::new();
+    changes.sort_indirect_by_key(|change| change.time);
+    let mut containers = SortedMap::<Replica, (i64, i64)>::new();
     let mut stopping = Series::default();
     for change in changes.into_iter().take_while(|change| change.time <= end) {
         let (active, retired) = containers.entry(change.replica).or_default();
@@ -160,7 +159,7 @@ fn subtract(run: &mut ServiceRun, stopping: &Series) {
     let lost = std::mem::take(&mut run.lost);
     let series = [&answering, &lost, &run.desired, stopping];
     let mut times: Vec<SimTime> = series.iter().flat_map(|series| &series.0).map(|(time, _)| *time).collect();
-    times.sort_unstable();
+    times.sort_indirect();
     for time in times {
         let desired = run.desired.at(time);
         let serving = answering.at(time).saturating_sub(stopping.at(time));

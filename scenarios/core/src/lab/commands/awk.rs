@@ -1,8 +1,8 @@
 //! `awk` for fields and patterns: rules with conditions, `print`, and variables that count. It has no loops, arrays or
 //! functions.
-use std::collections::BTreeMap;
 
 use regex_lite::Regex;
+use sim_core::kernel::SortedMap;
 
 use super::super::job::{Job, Outcome, Stop};
 use super::filters::{delimited, regex};
@@ -208,7 +208,7 @@ fn variable(name: &str) -> Option<Expression> {
 struct State<'a> {
     /// The line, and then its fields.
     fields: Vec<&'a str>,
-    variables: BTreeMap<String, Value>,
+    variables: SortedMap<String, Value>,
 }
 
 impl<'a> State<'a> {

@@ -1,8 +1,8 @@
 //! Tells the engine which hosts lack the source of a bind mount. Only the shell knows their files.
-use std::collections::BTreeSet;
 
 use serde_json::json;
 use sim_core::internal::local::LocalCommand;
+use sim_core::kernel::SortedSet;
 use sim_core::model::command::{ServiceCommand, SpecChange};
 use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::template::is_template;
@@ -17,9 +17,9 @@ use crate::docker::ParsedCommand;
 #[derive(Clone, Debug, Default)]
 pub(in crate::lab) struct BindMounts {
     /// The sources that not every host has from the start.
-    sources: BTreeSet<String>,
+    sources: SortedSet<String>,
     /// The hosts that lack one, as the engine was last told.
-    reported: BTreeSet<(HostId, String)>,
+    reported: SortedSet<(HostId, String)>,
 }
 
 /// The sources of the bind mounts in a list. One with a template differs from task to task, and is assumed to exist.
@@ -29,9 +29,9 @@ fn sources_of(mounts: &[Mount]) -> impl Iterator<Item = &String> {
 }
 
 /// The sources that a command gives to services.
-fn sources_in(command: &DockerCommand) -> BTreeSet<&String> {
+fn sources_in(command: &DockerCommand) -> SortedSet<&String> {
     let created = sim_core::internal::created_services(command).iter();
-    let mut sources: BTreeSet<&String> =
+    let mut sources: SortedSet<&String> =
         created.flat_map(|create| sources_of(&create.spec.task.container.mounts)).collect();
     if let DockerCommand::Service(ServiceCommand::Update { changes, .. }) = command {
         for change in changes {
@@ -117,7 +117,7 @@ impl Job<'_> {
 
     /// Tells the engine if files or folders have changed the hosts that lack a source. That waits until some engine runs.
     pub(in crate::lab) fn report_missing_paths(&mut self) -> Result<(), Stop> {
-        let mut missing = BTreeSet::new();
+        let mut missing = SortedSet::new();
         for source in &self.shell.bind_mounts.sources {
             missing.extend(self.hosts_without(source).into_iter().map(|host| (host, source.clone())));
         }

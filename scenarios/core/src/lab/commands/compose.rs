@@ -4,10 +4,10 @@ mod shapes;
 mod up;
 mod variables;
 
-use std::collections::BTreeSet;
-
 use serde_json::{Map, Value};
+use sim_core::internal::SortIndirect;
 use sim_core::internal::local::ContainerDetails;
+use sim_core::kernel::SortedSet;
 use sim_core::model::HostId;
 use sim_core::model::spec::MountKind;
 
@@ -110,7 +110,7 @@ pub(super) fn compose(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> O
         affected.iter().position(|name| **name == details.container.labels[SERVICE_LABEL])
     };
     containers.retain(|details| rank(details).is_some());
-    containers.sort_by_key(rank);
+    containers.sort_indirect_by_key(rank);
     project.run_verb(job, verb, &Selection { named, services: chosen, containers }, &options)
 }
 
@@ -346,7 +346,7 @@ impl Project {
                 &format!("Volume {name} Removed"),
             )?;
         }
-        for name in owned_names("networks").collect::<BTreeSet<_>>() {
+        for name in owned_names("networks").collect::<SortedSet<_>>() {
             let mut containers =
                 job.host_view(self.host).containers().into_iter().filter(ContainerDetails::runs);
             if containers.any(|details| details.endpoints.iter().any(|endpoint| endpoint.network == name)) {

@@ -1,9 +1,9 @@
 //! Faults and traffic, written as in scenario files.
 use shell::internal::MISUSE;
-use std::collections::BTreeSet;
 
 use serde_json::Value;
 use sim_core::internal::FaultKind;
+use sim_core::kernel::SortedSet;
 use sim_core::model::{HostId, TrafficId};
 
 use super::super::action::ActionKind;
@@ -127,7 +127,7 @@ pub(super) fn traffic(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome
     };
     if source["through"].is_null() && source["from"].is_null() {
         let nodes = job.cluster().objects().nodes().map(|(_, node)| node).filter(|node| !node.removed);
-        let hosts: BTreeSet<HostId> = nodes.map(|node| node.host).collect();
+        let hosts: SortedSet<HostId> = nodes.map(|node| node.host).collect();
         source["through"] = hosts.into_iter().map(|host| job.name_of(host)).collect();
     }
     for (key, value, other) in TRAFFIC_DEFAULTS {

@@ -1,7 +1,8 @@
 //! Programs that filter lines of text.
-use std::collections::BTreeMap;
 
 use regex_lite::{Regex, RegexBuilder};
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortedMap;
 
 use super::super::job::{Job, Outcome};
 use super::{Arguments, Flags};
@@ -175,10 +176,10 @@ pub(super) fn sort(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome
     };
     let mut lines: Vec<&str> = text.lines().collect();
     if options.has("u") {
-        lines.sort_by(order);
+        lines.sort_indirect_by(order);
         lines.dedup_by(|left, right| order(left, right).is_eq());
     }
-    lines.sort_by(|left, right| order(left, right).then(left.cmp(right)));
+    lines.sort_indirect_by(|left, right| order(left, right).then(left.cmp(right)));
     if options.has("r") {
         lines.reverse();
     }
@@ -241,7 +242,7 @@ pub(super) fn tr(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
         [from, to] if is_listed(from) && is_listed(to) => (set(from), set(to)),
         _ => return job.usage("tr CHARACTERS CHARACTERS, tr -d CHARACTERS (list them instead of a range)"),
     };
-    let replacements: BTreeMap<char, Option<char>> =
+    let replacements: SortedMap<char, Option<char>> =
         from.iter().enumerate().map(|(index, c)| (*c, to.get(index).or(to.last()).copied())).collect();
     let text = job.execution.input.take().unwrap_or_default();
     job.print(

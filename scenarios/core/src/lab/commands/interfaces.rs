@@ -1,6 +1,7 @@
 //! The addresses of a host or a container, and the ports on which a host listens.
 use std::net::{IpAddr, Ipv4Addr};
 
+use sim_core::internal::SortIndirect;
 use sim_core::internal::local::Socket;
 use sim_core::model::TransportProtocol;
 
@@ -161,7 +162,7 @@ fn network_of(address: Ipv4Addr, prefix_bits: u8) -> Ipv4Addr {
 /// `ss`, `netstat` and `lsof -i`. Connections are not listed.
 pub(super) fn sockets(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> Outcome {
     let mut sockets = job.host_view(job.shell.host).sockets();
-    sockets.sort_by_key(|socket| (socket.protocol, socket.port, socket.program == "dockerd"));
+    sockets.sort_indirect_by_key(|socket| (socket.protocol, socket.port, socket.program == "dockerd"));
     // The engine cannot bind a port for the routing mesh that a container already has.
     sockets.dedup_by(|later, first| {
         (later.protocol, later.port, later.program) == (first.protocol, first.port, "dockerd")

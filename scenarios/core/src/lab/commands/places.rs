@@ -2,9 +2,9 @@
 //!
 //! A *place* is the key of a file in the shell's memory. That of a file on all hosts is its path, and that of a file on one
 //! host has the number of the host before it: `2:/srv/index.html`.
-use std::collections::BTreeSet;
 
 use shell::internal::{PathKind, file_name};
+use sim_core::kernel::SortedSet;
 use sim_core::model::HostId;
 use sim_core::model::spec::MountKind;
 use stacks::FileError;
@@ -228,7 +228,7 @@ impl Job<'_> {
     }
 
     /// The names in a folder, as far as the shell knows them.
-    pub(super) fn names_in(&self, folder: &str) -> BTreeSet<String> {
+    pub(super) fn names_in(&self, folder: &str) -> SortedSet<String> {
         let path = self.path_inside(folder);
         let provided = if self.shell.inside.is_some() { self.provided() } else { Vec::new() };
         let mounts = self.mounts();

@@ -1,5 +1,6 @@
 //! What a block of code in a page has: commands, their output, or a file.
-use std::collections::BTreeSet;
+
+use sim_core::kernel::SortedSet;
 
 use super::super::prose::{is_for_trouble, is_heading, last_paragraph};
 use super::super::statements::{
@@ -73,7 +74,7 @@ impl Fence<'_> {
     pub(super) fn add_to(
         &self,
         statements: &mut Vec<Statement>,
-        shells: &BTreeSet<&str>,
+        shells: &SortedSet<&str>,
         after: &[&str],
     ) -> bool {
         let language = self.language();
@@ -141,7 +142,7 @@ impl Fence<'_> {
     }
 
     /// True if `lines`, the block without its indentation, are commands to run, and not output, a file or a diagram.
-    fn has_commands(&self, lines: &[&str], shells: &BTreeSet<&str>) -> bool {
+    fn has_commands(&self, lines: &[&str], shells: &SortedSet<&str>) -> bool {
         let first_code = lines.iter().find(|line| is_code(line));
         let is_yaml =
             first_code.is_some_and(|line| ["version:", "services:"].iter().any(|key| line.starts_with(key)));

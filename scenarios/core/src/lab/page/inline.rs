@@ -1,5 +1,6 @@
 //! The commands in the prose of a page: those that are steps for its reader, and a remark for each of the others.
-use std::collections::BTreeSet;
+
+use sim_core::kernel::SortedSet;
 
 use super::super::prose;
 use super::super::statements::{Statement, begins_with_command, of_lines, suggests_join};
@@ -9,7 +10,7 @@ use super::steps::{action, can_run, is_step, sole_command, stands_alone, typed, 
 
 /// The lines outside fences with their rows, each with the lines that continue it.
 pub(super) fn prose_of(lines: &[&str], fences: &[Fence<'_>]) -> Vec<(usize, String)> {
-    let fenced: BTreeSet<usize> = fences.iter().flat_map(Fence::rows).collect();
+    let fenced: SortedSet<usize> = fences.iter().flat_map(Fence::rows).collect();
     let mut found = Vec::new();
     let mut next = 0;
     while next < lines.len() {

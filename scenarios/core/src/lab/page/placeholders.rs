@@ -1,6 +1,6 @@
 //! The placeholders in the commands of a page, and the values of this cluster that stand in for them.
-use std::collections::BTreeMap;
 
+use sim_core::kernel::SortedMap;
 use sim_core::model::NodeRole;
 
 use super::super::prose::{self, Place};
@@ -169,7 +169,7 @@ pub(super) fn fill_in(statements: &mut [Statement]) {
             .map(str::to_owned)
     };
     let joins = statements.iter().filter(|statement| statement.calls_swarm("join"));
-    let roles: BTreeMap<String, NodeRole> =
+    let roles: SortedMap<String, NodeRole> =
         joins.filter_map(|join| token(join).zip(role_of_join(join))).collect();
     for index in 0..statements.len() {
         if let Some(join) = Some(&mut statements[index]).filter(|statement| statement.calls_swarm("join")) {

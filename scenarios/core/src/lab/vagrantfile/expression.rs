@@ -1,7 +1,7 @@
 //! Computes the simple expressions of Ruby. Null stands for a value that is not known, and `false` for `nil` too.
-use std::collections::BTreeMap;
 
 use serde_json::{Map, Value};
+use sim_core::kernel::SortedMap;
 
 use crate::limits;
 
@@ -11,7 +11,7 @@ const RANGE_MAX: i64 = limits::VAGRANTFILE_RANGE.max as i64;
 const OPERATORS: [&[&str]; 6] =
     [&["...", ".."], &["||"], &["&&"], &["==", "!=", "<=", ">=", "<", ">"], &["+", "-"], &["*", "/", "%"]];
 
-pub(super) type Variables = BTreeMap<String, Value>;
+pub(super) type Variables = SortedMap<String, Value>;
 
 pub(super) fn value_of(text: &str, variables: &Variables) -> Value {
     let mut parser = Parser { rest: text, variables, depth: 0 };

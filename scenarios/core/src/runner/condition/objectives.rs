@@ -2,12 +2,11 @@
 //!
 //! An objective fails if there is nothing to measure: no request, no answer, or no replica that has ever served.
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::ops::{Range, RangeInclusive};
 
 use sim_core::Simulation;
 use sim_core::internal::measure::{Ratio, RequestOutcomes, ServiceImpact, WHOLE_RUN};
-use sim_core::kernel::{Ppm, SimDuration, SimTime};
+use sim_core::kernel::{Ppm, SimDuration, SimTime, SortedMap};
 use sim_core::model::TrafficId;
 use sim_core::traffic::Counts;
 
@@ -22,7 +21,7 @@ const MILLION: u64 = 1_000_000;
 
 /// The impact of each period that was asked for at one instant. Measuring it costs a pass over the run.
 #[derive(Default)]
-pub(in crate::runner) struct Impacts(RefCell<BTreeMap<(SimTime, SimTime), Vec<ServiceImpact>>>);
+pub(in crate::runner) struct Impacts(RefCell<SortedMap<(SimTime, SimTime), Vec<ServiceImpact>>>);
 
 /// Lets a run that has not started measure the latencies that an expectation needs.
 pub(in crate::runner) fn prepare(expectation: &Expectation, simulation: &mut Simulation) {

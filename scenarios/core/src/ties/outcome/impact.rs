@@ -1,11 +1,10 @@
 //! How availability, late answers and latency differ in a run without some entries of the timeline.
-use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use serde_json::{Value, json};
 use sim_core::Recording;
 use sim_core::internal::measure::{LatencyRise, RequestOutcomes, ServiceImpact};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{ObjectId, TrafficId};
 
 use super::{CURLS, Difference, States, is_curl};
@@ -28,7 +27,7 @@ pub(super) fn differences(runs: [&States<'_>; 2]) -> Vec<Difference> {
         differences.extend(availability([first, second]));
     }
     let late = runs.map(late_requests);
-    for source in late.iter().flat_map(BTreeMap::keys).copied().collect::<BTreeSet<_>>() {
+    for source in late.iter().flat_map(SortedMap::keys).copied().collect::<SortedSet<_>>() {
         let [first, count] = late.each_ref().map(|late| late.get(source).copied().unwrap_or(0));
         if first != count {
             let words = words!("without-late", source, count, first);
@@ -36,7 +35,7 @@ pub(super) fn differences(runs: [&States<'_>; 2]) -> Vec<Difference> {
         }
     }
     let [full, without] =
-        runs.map(|run| users(run).map(|(source, _)| (source.name(), source)).collect::<BTreeMap<_, _>>());
+        runs.map(|run| users(run).map(|(source, _)| (source.name(), source)).collect::<SortedMap<_, _>>());
     for (name, first) in full {
         differences.extend(without.get(name).and_then(|second| latency([first, *second])));
     }
@@ -55,8 +54,8 @@ fn users<'a>(run: &'a States<'_>) -> impl Iterator<Item = (Source<'a>, RequestOu
 }
 
 /// The requests that were answered late or are overdue at the end, by the name of their source.
-fn late_requests<'a>(run: &'a States<'_>) -> BTreeMap<&'a str, u64> {
-    let mut late = BTreeMap::new();
+fn late_requests<'a>(run: &'a States<'_>) -> SortedMap<&'a str, u64> {
+    let mut late = SortedMap::new();
     for (source, outcomes) in users(run) {
         let name = if is_curl(source.name()) { CURLS } else { source.name() };
         *late.entry(name).or_default() += outcomes.late + outcomes.overdue;

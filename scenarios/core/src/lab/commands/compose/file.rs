@@ -1,7 +1,8 @@
 //! Reads the Compose files of a project, and merges them into one.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
+use sim_core::kernel::SortedSet;
 
 use super::{Arguments, FLAGS, Job, KEYS, PROJECT_LABEL, Project, SERVICE_LABEL, is_external, shapes};
 use crate::edit;
@@ -221,7 +222,7 @@ impl Project {
     /// The given services and their dependencies in topological order: each comes after all that it depends on.
     pub(super) fn in_order(&self, services: &Map<String, Value>) -> Vec<(&String, &Value)> {
         let mut ordered = Vec::new();
-        let mut seen = BTreeSet::new();
+        let mut seen = SortedSet::new();
         let mut open: Vec<(&str, bool)> = services.keys().rev().map(|name| (name.as_str(), false)).collect();
         while let Some((name, is_ready)) = open.pop() {
             let Some(entry) = self.file["services"].as_object().and_then(|all| all.get_key_value(name))
@@ -309,7 +310,7 @@ fn simplify_volumes(service: &mut Value) {
     }
     // Of several volumes for one target, the last counts.
     let mut all = entries(&service["volumes"]);
-    let mut targets = BTreeSet::new();
+    let mut targets = SortedSet::new();
     all.reverse();
     all.retain(|volume| targets.insert(target_of(volume).to_owned()));
     service["volumes"] = all.into_iter().rev().collect();

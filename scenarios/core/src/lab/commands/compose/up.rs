@@ -1,8 +1,7 @@
 //! `docker compose up`: creates images, networks, volumes and containers, and starts the containers.
-use std::collections::BTreeSet;
 
 use serde_json::{Map, Value};
-use sim_core::kernel::Digest;
+use sim_core::kernel::{Digest, SortedSet};
 
 use super::super::joining::is_member;
 use super::file::{self, entries, is_set, names};
@@ -74,7 +73,7 @@ impl Project {
 
     /// Starts the containers of services, unless they depend on one that has failed.
     fn start(&self, job: &mut Job<'_>, services: &[(&str, &Value, Vec<String>)]) -> Result<bool, Stop> {
-        let mut failed = BTreeSet::new();
+        let mut failed = SortedSet::new();
         for (name, service, containers) in services {
             let mut succeeded = names(&service["depends_on"]).iter().all(|other| !failed.contains(other));
             for container in containers {

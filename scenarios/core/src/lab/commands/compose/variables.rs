@@ -1,8 +1,9 @@
 //! The variables of a Compose project: its env files, and their interpolation into the values of its Compose files.
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde_json::Value;
+use sim_core::kernel::SortedSet;
 use stacks::internal::{Dotenv, InvalidLine, UnsetVariable, substitute};
 
 use super::{Arguments, Job};
@@ -57,7 +58,7 @@ impl Job<'_> {
             let value = variables.get(name)?;
             expanded.borrow_mut().spend(value.len()).ok().map(|()| value.clone())
         };
-        let unset = RefCell::new(BTreeSet::new());
+        let unset = RefCell::new(SortedSet::new());
         let note_unset = |name: &str| {
             unset.borrow_mut().insert(name.to_owned());
             None
