@@ -1,6 +1,8 @@
 //! Reads what another program prints.
 use std::io::{self, Read};
-use std::process::{Child, Output};
+use std::process::{Child, ChildStdout, Output};
+use std::sync::mpsc;
+use std::time::Duration;
 
 use scenarios::limits::Limit;
 
@@ -12,7 +14,17 @@ pub(crate) const HOOK_VARIABLES: [&str; 5] =
 
 /// Waits for a program whose outputs are piped, and keeps the first `error_bytes` of its standard error. It is killed if
 /// its standard output exceeds the limit.
-pub(crate) fn output(mut child: Child, limit: &'static Limit, error_bytes: u64) -> io::Result<Output> {
+pub(crate) fn output(child: Child, limit: &'static Limit, error_bytes: u64) -> io::Result<Output> {
+    output_within(Duration::MAX, child, limit, error_bytes)
+}
+
+/// Like [`output`], but kills the program and fails with `TimedOut` if its standard output is still open after `timeout`.
+pub(crate) fn output_within(
+    timeout: Duration,
+    mut child: Child,
+    limit: &'static Limit,
+    error_bytes: u64,
+) -> io::Result<Output> {
     let end_child = Cleanup::of_child(&child);
     let (stdout, mut stderr) = child.stdout.take().zip(child.stderr.take()).expect("both are piped");
     // The program would block if one pipe filled up while the other one is read.
@@ -22,7 +34,7 @@ pub(crate) fn output(mut child: Child, limit: &'static Limit, error_bytes: u64) 
         let _ = io::copy(&mut stderr, &mut io::sink());
         bytes
     });
-    let printed = errors.and_then(|errors| Ok((limit.read(stdout)?, errors)));
+    let printed = errors.and_then(|errors| Ok((read_within(timeout, stdout, limit)?, errors)));
     if printed.is_err() {
         let _ = child.kill();
     }
@@ -31,4 +43,10 @@ pub(crate) fn output(mut child: Child, limit: &'static Limit, error_bytes: u64) 
     let status = status?;
     let (stdout, errors) = printed?;
     Ok(Output { status, stdout, stderr: errors.join().unwrap_or_default() })
+}
+
+fn read_within(timeout: Duration, stdout: ChildStdout, limit: &'static Limit) -> io::Result<Vec<u8>> {
+    let (sender, receiver) = mpsc::channel();
+    std::thread::Builder::new().spawn(move || sender.send(limit.read(stdout)))?;
+    receiver.recv_timeout(timeout).map_err(|_| io::Error::from(io::ErrorKind::TimedOut))?
 }

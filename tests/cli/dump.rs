@@ -1,6 +1,7 @@
 //! `swarm-sim dump`, with a script in place of docker, and plans from its dumps.
 #![cfg(unix)]
 mod connection;
+mod proxies;
 mod redeployment;
 mod secrets;
 
@@ -88,7 +89,7 @@ impl Stub {
         let mut command = command(&self.0, &line.split(' ').collect::<Vec<_>>());
         command.env("PATH", format!("{}:/usr/bin:/bin", self.0.display()));
         command.env("DOCKER_HOST", format!("unix://{}/none.sock", self.0.display()));
-        command.env_remove("SWARM_SIM_DUMP_KEY");
+        command.env_remove("SWARM_SIM_DUMP_KEY").env_remove("DOCKER_API_VERSION");
         command
     }
 
@@ -226,16 +227,14 @@ fn a_failure_says_what_to_do_and_writes_nothing() {
 fn an_engine_that_cannot_list_the_swarm_still_tells_what_it_knows() {
     let stub = Stub::new("dump-local", &[service("web")]);
     let no_leader = "SECRET: The swarm does not have a leader.";
-    for (swarm, code, expected) in [
+    for (swarm, expected) in [
         (
             json!({ "LocalNodeState": "active", "RemoteManagers": [{ "Addr": "10.0.0.7:2377" }] }),
-            0,
             "ssh://USER@10.0.0.7",
         ),
-        (json!({ "LocalNodeState": "locked" }), 1, "docker swarm unlock"),
+        (json!({ "LocalNodeState": "locked" }), "docker swarm unlock"),
         (
             json!({ "LocalNodeState": "active", "ControlAvailable": true, "Error": no_leader }),
-            1,
             "This manager sees no leader",
         ),
     ] {
@@ -243,7 +242,7 @@ fn an_engine_that_cannot_list_the_swarm_still_tells_what_it_knows() {
         stub.write("local.json", &stub.output("dump"));
         assert!(!stub.read("local.json").contains("SECRET"));
         for ran in ["doctor", "doctor local.json"].map(|line| stub.run(line)) {
-            assert!(ran.code == code && ran.stdout.contains(expected), "{}{}", ran.stdout, ran.stderr);
+            assert!(ran.code == 1 && ran.stdout.contains(expected), "{}{}", ran.stdout, ran.stderr);
         }
         assert_eq!(stub.run("audit local.json").code, 2);
     }

@@ -38,9 +38,19 @@ pub struct LocalEngine {
     pub registry: BTreeMap<String, String>,
     /// What it did not answer for.
     pub unread: BTreeMap<Part, Unread>,
+    /// Why these parts were not read, in the words of the engine or of docker. Dumps do not store this free text.
+    pub refusals: Vec<(Part, String)>,
 }
 
 impl LocalEngine {
+    /// The parts that were not read, each with the most detailed reason that is known.
+    pub fn gaps(&self) -> impl Iterator<Item = (Part, String)> {
+        self.unread.iter().map(|(part, reason)| {
+            let refusal = self.refusals.iter().find(|(refused, _)| refused == part);
+            refusal.cloned().unwrap_or_else(|| (*part, reason.to_string()))
+        })
+    }
+
     /// Reads the output of `docker info`.
     pub(crate) fn read_info(&mut self, info: &Value) {
         let swarm = &info["Swarm"];

@@ -66,20 +66,23 @@ pub enum Unread {
     Invalid,
     /// The answer exceeds the limit of a dump.
     TooLarge,
+    /// A docker command has reported an error.
+    Failed,
 }
 
-const REASONS: [(Unread, &str); 4] = [
+const REASONS: [(Unread, &str); 5] = [
     (Unread::Timeout, "no answer in time"),
     (Unread::Closed, "the connection was closed"),
     (Unread::Invalid, "not the answer of an engine"),
     (Unread::TooLarge, "too large for a dump"),
+    (Unread::Failed, "docker reported an error"),
 ];
 
 impl fmt::Display for Unread {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Unread::Status(status) => write!(f, "HTTP status {status}"),
-            Unread::Timeout | Unread::Closed | Unread::Invalid | Unread::TooLarge => {
+            Unread::Timeout | Unread::Closed | Unread::Invalid | Unread::TooLarge | Unread::Failed => {
                 f.write_str(REASONS.iter().find(|(reason, _)| reason == self).map_or("", |(_, text)| text))
             }
         }
@@ -94,13 +97,15 @@ pub fn note_unread(info: &mut Value, unread: &BTreeMap<Part, Unread>) {
     }
 }
 
-/// The parts that [`note_unread`] has added.
+/// The parts that [`note_unread`] has added. A part with an unknown reason is still missing.
 pub(crate) fn unread_in(info: &Value) -> BTreeMap<Part, Unread> {
     let reason = |value: &Value| {
         let status = value.as_u64().and_then(|status| status.try_into().ok()).map(Unread::Status);
-        status.or(REASONS.iter().find(|(_, text)| value == text).map(|(reason, _)| *reason))
+        status
+            .or(REASONS.iter().find(|(_, text)| value == text).map(|(reason, _)| *reason))
+            .unwrap_or(Unread::Invalid)
     };
-    NAMES.iter().filter_map(|(part, name)| Some((*part, reason(&info[KEY][name])?))).collect()
+    NAMES.iter().filter_map(|(part, name)| Some((*part, reason(info[KEY].get(name)?)))).collect()
 }
 
 /// If secrets or configs were not read, assumes that those exist which services refer to.

@@ -51,7 +51,9 @@ pub(crate) fn run(arguments: &DoctorArguments) -> Result<ExitStatus, CliError> {
 
 /// The checkup of a cluster, and its dump if there is a cluster to show.
 fn of_dump((dump, engine): (Dump, LocalEngine)) -> Result<(Checkup, Option<Dump>), CliError> {
-    Ok((examine(&dump, &engine)?, Some(dump).filter(|dump| !dump.nodes.is_empty())))
+    let mut checkup = examine(&dump, &engine)?;
+    checkup.require_whole_cluster(&dump, &engine);
+    Ok((checkup, Some(dump).filter(|dump| !dump.nodes.is_empty())))
 }
 
 pub(super) fn examine(dump: &Dump, engine: &LocalEngine) -> Result<Checkup, CliError> {

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::{Stub, service, task};
 
 /// Answers each request on standard input from `objects`, after `answer` has had its say. Lists come in chunks.
-const ENGINE: &str = r#"
+pub(super) const ENGINE: &str = r#"
 [ "$1" = system ] || exit 9
 send() { printf 'HTTP/1.1 %s X\r\nApi-Version: 1.52\r\nContent-Length: %s\r\n\r\n%s' "$1" "${#2}" "$2"; }
 while read -r method path _; do
@@ -26,7 +26,7 @@ done
 exit 0
 "#;
 
-fn engine(name: &str, objects: &[(&str, Value)]) -> Stub {
+pub(super) fn engine(name: &str, objects: &[(&str, Value)]) -> Stub {
     let stub = Stub::new(name, objects);
     stub.write("hook", ENGINE);
     stub.write("answer", "");
@@ -34,11 +34,11 @@ fn engine(name: &str, objects: &[(&str, Value)]) -> Stub {
 }
 
 /// Lets the engine answer one path with a command of the shell.
-fn answer(stub: &Stub, path: &str, command: &str) {
+pub(super) fn answer(stub: &Stub, path: &str, command: &str) {
     stub.write("answer", &format!("case $path in {path}) {command}; continue ;; esac"));
 }
 
-fn pending() -> (&'static str, Value) {
+pub(super) fn pending() -> (&'static str, Value) {
     let (kind, mut task) = task(1);
     task["NodeID"] = "".into();
     task["Status"] =
@@ -87,29 +87,35 @@ fn doctor_diagnoses_what_it_could_read_and_names_the_rest() {
 }
 
 #[test]
-fn a_connection_that_ends_or_hangs_is_made_again() {
-    let stub = engine("dial-hangs", &[service("web"), pending()]);
+fn a_connection_that_ends_is_made_again() {
+    let stub = engine("dial-ends", &[service("web"), pending()]);
     answer(&stub, "/configs", "send 200 []; exit");
-    assert!(!stub.run("doctor").stdout.contains("could not be read"));
-    answer(&stub, "/configs", ":");
-    let ran = stub.run("doctor");
-    assert!(
-        ran.stdout.contains("insufficient resources")
-            && ran.stdout.contains("configs could not be read: no answer"),
-        "{}",
-        ran.stdout
-    );
-    assert!(stub.read("requests").ends_with("/secrets\n"));
-    if effort::runs_all() {
-        answer(&stub, "*", ":");
-        let ran = stub.run("doctor");
-        assert!(
-            ran.code == 1 && ran.stdout.contains("The engine has not answered"),
-            "{}{}",
-            ran.stdout,
-            ran.stderr
-        );
+    stub.output("dump -o cluster.json");
+    assert!(!stub.read("cluster.json").contains("Unread") && stub.read("requests").ends_with("/secrets\n"));
+}
+
+/// Takes 30 s, so it is among the long checks.
+#[test]
+fn a_slow_engine_is_waited_for_and_a_silent_one_is_not() {
+    if !effort::runs_all() {
+        return;
     }
+    let cases = [
+        ("slow", "answer", "[ $path != /tasks ] || sleep 21", "insufficient resources"),
+        ("hangs", "answer", "[ $path != /configs ] || continue", "configs could not be read: no answer"),
+        ("silent", "hook", "exec sleep 100", "The engine has not answered"),
+    ];
+    std::thread::scope(|scope| {
+        for (name, file, script, expected) in cases {
+            scope.spawn(move || {
+                let stub = engine(&format!("dial-{name}"), &[service("web"), pending()]);
+                stub.write(file, script);
+                let ran = stub.run("doctor");
+                assert!(ran.code == 1 && ran.stdout.contains(expected), "{name}: {ran:?}");
+                assert!(!ran.stdout.contains("secrets could not be read"), "{name}: {ran:?}");
+            });
+        }
+    });
 }
 
 #[test]

@@ -111,6 +111,18 @@ impl Checkup {
         Self::with_copy(dump, engine, TRIED_ROWS_MAX, tick)
     }
 
+    /// Adds a problem if none was found, but the dump lacks the nodes, services or tasks that could have shown one.
+    pub fn require_whole_cluster(&mut self, dump: &Dump, engine: &LocalEngine) {
+        if self.has_problem() {
+            return;
+        }
+        let case = Case::plain(dump, engine);
+        if let Some(draft) = diagnoses::find_absent_parts(&case) {
+            self.diagnoses.insert(0, trial::finish(&case, draft, false));
+            self.size = None;
+        }
+    }
+
     /// Examines a dump without trying repairs.
     pub(crate) fn untried(dump: &Dump) -> Self {
         Self::with_copy(dump, &LocalEngine::default(), 0, &|| ())

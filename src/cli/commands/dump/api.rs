@@ -1,36 +1,19 @@
-//! Reads a cluster with list requests on one connection. A part that cannot be read is recorded, and does not spoil the others.
+//! Reads a cluster with list requests on one connection.
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::time::Duration;
 
-use indicatif::ProgressBar;
-use scenarios::dump::DumpFile;
-use scenarios::dump::internal::{Part, Unread, note_unread, readable_error};
-use scenarios::limits::{self, Budget};
-use serde_json::{Value, json};
+use scenarios::dump::internal::{Part, Unread, readable_error};
+use serde_json::Value;
 
-use super::client::Docker;
+use super::client::{Docker, TIMEOUT};
 use super::connection::{Connection, Response};
-use super::knows_swarm;
-use crate::failure::CliError;
+use super::failure::Failure;
+use super::parts::{Kind, id_of, is_info};
 
 /// For the first answer. It includes a login over ssh.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
-/// A manager without a leader waits for one for up to 20 s, before it answers `/info`.
-const INFO_TIMEOUT: Duration = Duration::from_secs(24);
-const TIMEOUT: Duration = Duration::from_secs(10);
-/// After so many timeouts, nothing more is asked.
-const TIMEOUTS_MAX: u32 = 2;
-
-/// Objects come before those that they refer to, which cannot be removed while they are in use.
-const LISTS: [(Part, &str); 6] = [
-    (Part::Services, "/services"),
-    (Part::Tasks, "/tasks"),
-    (Part::Nodes, "/nodes"),
-    (Part::Networks, "/networks?filters=%7B%22scope%22%3A%7B%22swarm%22%3Atrue%7D%7D"),
-    (Part::Configs, "/configs"),
-    (Part::Secrets, "/secrets"),
-];
+const REGISTRY_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The Engine API behind a docker client.
 pub(super) struct Api<'a> {
@@ -38,56 +21,54 @@ pub(super) struct Api<'a> {
     connection: Option<Connection>,
     /// The start of each path, such as `/v1.51`.
     prefix: String,
-    timeouts: u32,
-    size: Budget,
+}
+
+/// The objects of one kind, as far as they could be read.
+pub(super) struct Listing {
+    pub(super) objects: Vec<Value>,
+    /// What is missing: the list itself, or details of its objects.
+    pub(super) gap: Option<(Part, Failure)>,
 }
 
 impl<'a> Api<'a> {
-    /// Connects to the engine. None if the client lacks `dial-stdio` or gets no connection: its other commands then say why.
-    pub(super) fn connect(docker: &'a Docker) -> Option<Self> {
-        let mut api = Api {
-            docker,
-            connection: None,
-            prefix: String::new(),
-            timeouts: 0,
-            size: Budget::new(&limits::DUMP_FILES),
-        };
-        match api.request("/_ping", CONNECT_TIMEOUT) {
-            Ok(Response { api_version, .. }) => {
-                let is_version =
-                    |text: &String| text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
-                api.prefix =
-                    api_version.filter(is_version).map(|version| format!("/v{version}")).unwrap_or_default();
+    /// Connects to the engine. Fails if the client lacks `dial-stdio` or gets no answer.
+    pub(super) fn connect(docker: &'a Docker) -> Result<Self, Unread> {
+        let mut api = Api { docker, connection: None, prefix: String::new() };
+        let newest = api.request("/_ping", CONNECT_TIMEOUT)?.api_version;
+        let chosen = std::env::var("DOCKER_API_VERSION").ok().filter(|version| !version.is_empty());
+        if let Some(version) = chosen.or(newest) {
+            if !version.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
+                return Err(Unread::Invalid);
             }
-            Err(Unread::Timeout) => api.timeouts = TIMEOUTS_MAX,
-            Err(_) => return None,
+            api.prefix = format!("/v{version}");
         }
-        Some(api)
+        Ok(api)
     }
 
-    /// What the engine answers, as the files of a dump.
-    pub(super) fn read(&mut self, bar: &ProgressBar) -> Result<Vec<DumpFile>, CliError> {
-        let mut unread = BTreeMap::new();
-        let mut files = Vec::new();
-        let is_silent = self.timeouts == TIMEOUTS_MAX;
-        let info = self
-            .json("/info", INFO_TIMEOUT)
-            .and_then(|info| if info.is_object() { Ok(info) } else { Err(Unread::Invalid) });
-        let has_lists = info.as_ref().map_or(Ok(!is_silent), knows_swarm)?;
-        let mut info = info.unwrap_or_else(|reason| {
-            unread.insert(if is_silent { Part::Engine } else { Part::Info }, reason);
-            json!({ "ServerVersion": "", "Swarm": {} })
-        });
-        for (part, path) in LISTS.into_iter().filter(|_| has_lists) {
-            bar.set_message(format!("reading {}", part.name()));
-            match self.objects(part, path, &mut unread) {
-                Ok(objects) => files.push(self.file(path, &objects.into())?),
-                Err(reason) => drop(unread.insert(part, reason)),
+    pub(super) fn info(&mut self) -> Result<Value, Failure> {
+        let info = self.json("/info")?;
+        if is_info(&info) { Ok(info) } else { Err(Unread::Invalid.into()) }
+    }
+
+    /// A list, with what only the request for a single object has: the defaults of a service, and the peers of the ingress network.
+    pub(super) fn objects(&mut self, kind: &Kind) -> Listing {
+        let mut objects = match self.list(kind.path) {
+            Ok(objects) => objects,
+            Err(failure) => return Listing { objects: Vec::new(), gap: Some((kind.part, failure)) },
+        };
+        let mut gap = None;
+        for object in &mut objects {
+            if kind.part == Part::Services {
+                gap = self.add_defaults(object).err().map(|failure| (Part::Defaults, failure));
+            } else if kind.part == Part::Networks && object["Ingress"] == true {
+                gap = self.add_peers(object).err().map(|failure| (Part::Peers, failure));
+            }
+            if gap.is_some() {
+                break;
             }
         }
-        note_unread(&mut info, &unread);
-        files.insert(0, self.file("/info", &info)?);
-        Ok(files)
+        objects.retain(|object| !object.is_null());
+        Listing { objects, gap }
     }
 
     /// What the registry of each image tells the engine without credentials: nothing if it has the image, or the readable part of its error.
@@ -98,7 +79,7 @@ impl<'a> Api<'a> {
         };
         let mut answers = BTreeMap::new();
         for image in images.into_iter().filter(is_reference) {
-            let Ok(response) = self.request(&format!("/distribution/{image}/json"), TIMEOUT / 2) else {
+            let Ok(response) = self.request(&format!("/distribution/{image}/json"), REGISTRY_TIMEOUT) else {
                 break;
             };
             let body: Value = serde_json::from_slice(&response.body).unwrap_or_default();
@@ -113,63 +94,52 @@ impl<'a> Api<'a> {
         answers
     }
 
-    fn file(&mut self, path: &str, document: &Value) -> Result<DumpFile, CliError> {
-        let contents = document.to_string().into_bytes();
-        self.size.spend(contents.len())?;
-        Ok(DumpFile { name: format!("the engine's answer to GET {path}"), contents })
+    /// Replaces a service by its form with defaults, or by null if it has just been removed.
+    fn add_defaults(&mut self, service: &mut Value) -> Result<(), Failure> {
+        *service = match self.json(&format!("/services/{}?insertDefaults=true", id_in_path(service))) {
+            Ok(whole) if id_of(&whole) == id_of(service) => whole,
+            Ok(_) => return Err(Unread::Invalid.into()),
+            // A proxy answers with the same status for a path that it does not know.
+            Err(failure) if failure.reason == Unread::Status(404) && self.is_removed(service)? => Value::Null,
+            Err(failure) => return Err(failure),
+        };
+        Ok(())
     }
 
-    /// A list, with what only the request for a single object has: the defaults of a service, and the peers of the ingress network.
-    fn objects(
-        &mut self,
-        part: Part,
-        path: &str,
-        unread: &mut BTreeMap<Part, Unread>,
-    ) -> Result<Vec<Value>, Unread> {
-        let mut objects = match self.json(path, TIMEOUT)? {
-            Value::Array(objects) => objects,
-            Value::Null => Vec::new(),
+    fn is_removed(&mut self, service: &Value) -> Result<bool, Failure> {
+        Ok(self.list("/services")?.iter().all(|listed| id_of(listed) != id_of(service)))
+    }
+
+    fn add_peers(&mut self, network: &mut Value) -> Result<(), Failure> {
+        let whole = self.json(&format!("/networks/{}", id_in_path(network)))?;
+        network["Peers"] = whole["Peers"].clone();
+        Ok(())
+    }
+
+    fn list(&mut self, path: &str) -> Result<Vec<Value>, Failure> {
+        match self.json(path)? {
+            Value::Array(objects) => Ok(objects),
+            Value::Null => Ok(Vec::new()),
             Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Object(_) => {
-                return Err(Unread::Invalid);
-            }
-        };
-        for object in &mut objects {
-            let id = object["ID"].as_str().or(object["Id"].as_str()).unwrap_or_default();
-            let id: String = id.chars().filter(char::is_ascii_alphanumeric).collect();
-            if part == Part::Services {
-                match self.json(&format!("/services/{id}?insertDefaults=true"), TIMEOUT) {
-                    Ok(service) => *object = service,
-                    // It has just been removed.
-                    Err(Unread::Status(404)) => *object = Value::Null,
-                    Err(reason) => {
-                        unread.insert(Part::Defaults, reason);
-                        break;
-                    }
-                }
-            } else if part == Part::Networks && object["Ingress"] == true {
-                match self.json(&format!("/networks/{id}"), TIMEOUT) {
-                    Ok(mut network) => {
-                        object["Peers"] = network.get_mut("Peers").map(Value::take).unwrap_or_default()
-                    }
-                    Err(reason) => drop(unread.insert(Part::Peers, reason)),
-                }
+                Err(Unread::Invalid.into())
             }
         }
-        objects.retain(|object| !object.is_null());
-        Ok(objects)
     }
 
-    fn json(&mut self, path: &str, timeout: Duration) -> Result<Value, Unread> {
-        match self.request(path, timeout)? {
-            Response { status: 200, body, .. } => serde_json::from_slice(&body).map_err(|_| Unread::Invalid),
-            Response { status, .. } => Err(Unread::Status(status)),
+    fn json(&mut self, path: &str) -> Result<Value, Failure> {
+        let Response { status, body, .. } = self.request(path, TIMEOUT)?;
+        let document = serde_json::from_slice::<Value>(&body);
+        if status == 200 {
+            return document.map_err(|_| Unread::Invalid.into());
+        }
+        let reason = Unread::Status(status);
+        match document.unwrap_or_default()["message"].as_str() {
+            Some(message) => Err(Failure::new(reason, &format!("{reason}: {message}"))),
+            None => Err(reason.into()),
         }
     }
 
     fn request(&mut self, path: &str, timeout: Duration) -> Result<Response, Unread> {
-        if self.timeouts >= TIMEOUTS_MAX {
-            return Err(Unread::Timeout);
-        }
         let was_open = self.connection.is_some();
         let mut connection = self
             .connection
@@ -181,14 +151,16 @@ impl<'a> Api<'a> {
                 self.connection = Some(connection);
                 Ok(response)
             }
-            Err(error) if error.kind() == io::ErrorKind::TimedOut => {
-                self.timeouts += 1;
-                Err(Unread::Timeout)
-            }
+            Err(error) if error.kind() == io::ErrorKind::TimedOut => Err(Unread::Timeout),
             Err(error) if error.kind() == io::ErrorKind::FileTooLarge => Err(Unread::TooLarge),
             // A proxy may close the connection after each answer.
             Err(_) if was_open => self.request(path, timeout),
             Err(_) => Err(Unread::Closed),
         }
     }
+}
+
+/// The ID of an object, without anything that could change the meaning of a request.
+fn id_in_path(object: &Value) -> String {
+    id_of(object).unwrap_or_default().chars().filter(char::is_ascii_alphanumeric).collect()
 }

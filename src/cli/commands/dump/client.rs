@@ -1,22 +1,24 @@
 //! The user's docker client, and the only commands that it is given.
-use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
+use std::time::Duration;
 use std::{fmt, io};
 
+use scenarios::dump::internal::Unread;
 use scenarios::limits;
 
+use super::failure::Failure;
 use crate::arguments::EngineArguments;
 use crate::child;
-use crate::failure::CliError;
 
 /// How much of docker's standard error is kept.
 const ERROR_BYTES_MAX: u64 = 4096;
-/// How many lines of it an error quotes.
-const ERROR_LINES_MAX: usize = 5;
+/// How long one request may take. The engine itself waits up to 20 s for the managers (`swarmRequestTimeout`).
+pub(super) const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A command of docker. None of them changes anything.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Read {
+    Endpoint,
     Info,
     ListServices,
     Services,
@@ -36,6 +38,7 @@ impl Read {
     /// The arguments of the docker command, without IDs.
     fn words(self) -> &'static [&'static str] {
         match self {
+            Read::Endpoint => &["context", "inspect", "--format", "{{.Endpoints.docker.Host}}"],
             Read::Info => &["info", "--format", "{{json .}}"],
             Read::ListServices => &["service", "ls", "-q"],
             Read::Services => &["service", "inspect"],
@@ -88,18 +91,39 @@ impl Docker {
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()
     }
 
+    /// The scheme of the engine's address, such as `ssh`. Docker knows it without a connection.
+    pub(super) fn scheme(&self) -> Option<String> {
+        let address = String::from_utf8(self.run(Read::Endpoint, &[]).ok()?.stdout).ok()?;
+        Some(address.split_once("://")?.0.to_owned())
+    }
+
     /// Runs a command to its end, without a shell.
-    pub(super) fn run(&self, read: Read, ids: &[String]) -> Result<Answer, CliError> {
+    pub(super) fn run(&self, read: Read, ids: &[String]) -> Result<Answer, Failure> {
+        // Listings make several requests, and `inspect` makes one for each ID.
+        self.run_within(TIMEOUT * 2 + Duration::from_secs(ids.len() as u64), read, ids)
+    }
+
+    pub(super) fn run_within(
+        &self,
+        timeout: Duration,
+        read: Read,
+        ids: &[String],
+    ) -> Result<Answer, Failure> {
         let mut command = Command::new("docker");
         command.args(&self.flags).args(read.words()).args(ids);
         let child = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
         let child = child.map_err(|error| {
             let help = "install the docker client and put it on the PATH, or make the dump on a manager";
-            CliError::refused(format!("cannot start `docker`: {error}"), help)
+            Failure { help, ..Failure::new(Unread::Invalid, &format!("cannot start `docker`: {error}")) }
         })?;
-        let unreadable = |error| CliError::file(Path::new(&format!("the output of `{read}`")), "read", error);
+        let unreadable = |error: io::Error| {
+            if error.kind() == io::ErrorKind::TimedOut {
+                return Failure::from(Unread::Timeout);
+            }
+            Failure::new(Unread::Failed, &format!("cannot read the output of `{read}`: {error}"))
+        };
         let Output { status, stdout, stderr } =
-            child::output(child, &limits::DUMP_FILES, ERROR_BYTES_MAX).map_err(unreadable)?;
+            child::output_within(timeout, child, &limits::DUMP_FILES, ERROR_BYTES_MAX).map_err(unreadable)?;
         let stderr = String::from_utf8_lossy(&stderr).into_owned();
         Ok(Answer { read, has_succeeded: status.success(), stdout, stderr })
     }
@@ -107,7 +131,7 @@ impl Docker {
 
 impl Answer {
     /// The IDs that a listing has printed.
-    pub(super) fn ids(&self) -> Result<Vec<String>, CliError> {
+    pub(super) fn ids(&self) -> Result<Vec<String>, Failure> {
         if !self.has_succeeded {
             return Err(self.failure());
         }
@@ -118,21 +142,20 @@ impl Answer {
             return Ok(ids);
         }
         let help = "if `docker` is a script, let it print its own messages to standard error";
-        Err(CliError::refused(format!("`{}` has printed more than IDs", self.read), help))
+        Err(Failure::new(Unread::Invalid, &format!("`{}` has printed more than IDs; {help}", self.read)))
     }
 
     /// The error for a command that has not printed what was asked for. Its standard output may have secrets.
-    pub(super) fn failure(&self) -> CliError {
+    pub(super) fn failure(&self) -> Failure {
         self.failure_with(&self.stderr)
     }
 
-    pub(super) fn failure_with(&self, reason: &str) -> CliError {
-        let lines = reason.lines().map(str::trim).filter(|line| !line.is_empty()).take(ERROR_LINES_MAX);
-        let problem = match lines.collect::<Vec<_>>().join(" ").as_str() {
-            "" => format!("`{}` has not printed what docker prints", self.read),
-            reason => format!("`{}` failed: {reason}", self.read),
-        };
-        let help = "check that the engine runs and that you may use it; --context NAME or -H ssh://USER@HOST chooses a manager";
-        CliError::refused(problem, help)
+    pub(super) fn failure_with(&self, reason: &str) -> Failure {
+        match reason.trim() {
+            "" => {
+                Failure::new(Unread::Invalid, &format!("`{}` has not printed what docker prints", self.read))
+            }
+            reason => Failure::new(Unread::Failed, &format!("`{}` failed: {reason}", self.read)),
+        }
     }
 }

@@ -1,5 +1,6 @@
-//! Reads a cluster with one docker command after the other, for clients that lack `docker system dial-stdio`.
+//! Reads a cluster with one docker command after the other. That is slow, but works wherever docker does.
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use indicatif::ProgressBar;
 use scenarios::dump::DumpFile;
@@ -7,26 +8,13 @@ use scenarios::limits::{self, Budget};
 use serde_json::Value;
 
 use super::client::{Answer, Docker, Read};
-use super::knows_swarm;
-use crate::failure::CliError;
+use super::failure::Failure;
+use super::parts::{Kind, id_of, is_info};
 
 /// The most IDs in one command. They fit into the 32 767 characters that Windows allows.
 const BATCH: usize = 250;
 
-/// A kind of object: its name, and the commands that list and describe it.
-type Kind = (&'static str, Read, Read);
-
-/// Objects come before those that they refer to, which cannot be removed while they are in use.
-const KINDS: [Kind; 6] = [
-    ("services", Read::ListServices, Read::Services),
-    ("tasks", Read::ListTasks, Read::Tasks),
-    ("nodes", Read::ListNodes, Read::Nodes),
-    ("networks", Read::ListNetworks, Read::Networks),
-    ("configs", Read::ListConfigs, Read::Configs),
-    ("secrets", Read::ListSecrets, Read::Secrets),
-];
-
-/// The state of reading a cluster.
+/// The state of reading the objects of one kind.
 struct Reading<'a> {
     docker: &'a Docker,
     bar: &'a ProgressBar,
@@ -35,20 +23,26 @@ struct Reading<'a> {
     size: Budget,
 }
 
-/// What docker prints, as the files of a dump.
-pub(super) fn read(docker: &Docker, bar: &ProgressBar) -> Result<Vec<DumpFile>, CliError> {
-    let mut reading = Reading { docker, bar, files: Vec::new(), size: Budget::new(&limits::DUMP_FILES) };
-    let info = docker.run(Read::Info, &[])?;
-    let knows_swarm = knows_swarm(&parsed_info(&info)?)?;
-    reading.keep(info)?;
-    for kind in KINDS.into_iter().filter(|_| knows_swarm) {
-        reading.objects(kind)?;
+/// The output of `docker info`.
+pub(super) fn info(docker: &Docker, timeout: Duration) -> Result<Value, Failure> {
+    let answer = docker.run_within(timeout, Read::Info, &[])?;
+    let info: Value = serde_json::from_slice(&answer.stdout).unwrap_or_default();
+    // Some clients report a failed connection only here.
+    if let Some(error) = info["ServerErrors"][0].as_str() {
+        return Err(answer.failure_with(error));
     }
+    if answer.has_succeeded && is_info(&info) { Ok(info) } else { Err(answer.failure()) }
+}
+
+/// What docker prints about all objects of a kind, as files of a dump.
+pub(super) fn objects(docker: &Docker, kind: &Kind, bar: &ProgressBar) -> Result<Vec<DumpFile>, Failure> {
+    let mut reading = Reading { docker, bar, files: Vec::new(), size: Budget::new(&limits::DUMP_FILES) };
+    reading.objects(kind)?;
     Ok(reading.files)
 }
 
 impl Reading<'_> {
-    fn keep(&mut self, answer: Answer) -> Result<(), CliError> {
+    fn keep(&mut self, answer: Answer) -> Result<(), Failure> {
         self.size.spend(answer.stdout.len())?;
         self.files
             .push(DumpFile { name: format!("the output of `{}`", answer.read), contents: answer.stdout });
@@ -56,10 +50,11 @@ impl Reading<'_> {
     }
 
     /// Reads all objects of a kind. One that docker does not describe must be gone from its list.
-    fn objects(&mut self, (name, list, inspect): Kind) -> Result<(), CliError> {
+    fn objects(&mut self, &Kind { part, list, inspect, .. }: &Kind) -> Result<(), Failure> {
+        let name = part.name();
         self.bar.set_message(format!("listing {name}"));
         let ids = self.list(list)?;
-        let mut missing: Vec<(&String, CliError)> = Vec::new();
+        let mut missing: Vec<(&String, Failure)> = Vec::new();
         for (index, batch) in ids.chunks(BATCH).enumerate() {
             self.bar.set_message(format!("reading {name}: {} of {}", index * BATCH, ids.len()));
             let answer = self.docker.run(inspect, batch)?;
@@ -77,7 +72,7 @@ impl Reading<'_> {
         self.check_gone(list, missing)
     }
 
-    fn check_gone(&self, list: Read, missing: Vec<(&String, CliError)>) -> Result<(), CliError> {
+    fn check_gone(&self, list: Read, missing: Vec<(&String, Failure)>) -> Result<(), Failure> {
         if missing.is_empty() {
             return Ok(());
         }
@@ -87,7 +82,7 @@ impl Reading<'_> {
     }
 
     /// The sorted IDs of all objects of a kind.
-    fn list(&self, list: Read) -> Result<Vec<String>, CliError> {
+    fn list(&self, list: Read) -> Result<Vec<String>, Failure> {
         let mut ids = Vec::new();
         if list == Read::ListTasks {
             for services in self.list(Read::ListServices)?.chunks(BATCH) {
@@ -102,7 +97,7 @@ impl Reading<'_> {
     }
 
     /// The IDs of the tasks of those services that still exist.
-    fn tasks_of(&self, mut services: Vec<String>) -> Result<Vec<String>, CliError> {
+    fn tasks_of(&self, mut services: Vec<String>) -> Result<Vec<String>, Failure> {
         while !services.is_empty() {
             let answer = self.docker.run(Read::ListTasks, &services)?;
             if answer.has_succeeded {
@@ -122,15 +117,5 @@ impl Reading<'_> {
 /// The IDs in the output of an `inspect`, which has the objects that were found even if others were not.
 fn described_ids(answer: &Answer) -> BTreeSet<String> {
     let objects: Vec<Value> = serde_json::from_slice(&answer.stdout).unwrap_or_default();
-    let id = |object: &Value| Some(object["ID"].as_str().or(object["Id"].as_str())?.to_owned());
-    objects.iter().filter_map(id).collect()
-}
-
-fn parsed_info(answer: &Answer) -> Result<Value, CliError> {
-    let info: Value = serde_json::from_slice(&answer.stdout).unwrap_or_default();
-    // Some clients report a failed connection only here.
-    if let Some(error) = info["ServerErrors"][0].as_str() {
-        return Err(answer.failure_with(error));
-    }
-    if answer.has_succeeded && info.is_object() { Ok(info) } else { Err(answer.failure()) }
+    objects.iter().filter_map(id_of).map(str::to_owned).collect()
 }

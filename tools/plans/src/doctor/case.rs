@@ -88,9 +88,9 @@ impl<'a> Case<'a> {
 
     /// Sentences about what the input lacks, or about how the copy differs from it.
     pub(super) fn caveats(&self) -> Vec<String> {
-        let optional = self.engine.unread.iter().filter(|(part, _)| !part.is_essential());
+        let optional = self.engine.gaps().filter(|(part, _)| !part.is_essential());
         let mut caveats: Vec<String> = optional
-            .map(|(part, reason)| format!("The {} could not be read: {reason}.", part.name()))
+            .map(|(part, reason)| format!("The {} could not be read: {}.", part.name(), plain(&reason)))
             .collect();
         // The other parts have a row.
         if !self.lacks_essential_part() {

@@ -45,6 +45,7 @@ pub use self::kinds::page;
 pub(super) use self::nodes::successor;
 pub(super) use self::rollback::has_way_back;
 pub(super) use self::shortfalls::excuse;
+pub(super) use self::unread::find_absent_parts;
 pub(super) use self::updates::is_paused_at_end;
 use super::Topic;
 use super::case::Case;
