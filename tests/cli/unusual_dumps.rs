@@ -196,7 +196,13 @@ fn a_stack_that_joins_the_ingress_network_is_refused_as_by_docker() {
         "services: { a: { image: nginx, networks: [ingress] } }\nnetworks: { ingress: { external: true } }";
     fs::write(folder.join("stack.yml"), stack).expect("it is written");
     assert!(accepted(&folder, &["plan", "-c", "stack.yml"]).contains("cannot be explicitly attached"));
-    assert!(!run(&folder, &["audit", "stack.yml"]).stderr.contains("panicked"));
+    let audit = run(&folder, &["audit", "stack.yml"]);
+    assert_eq!((audit.code, audit.stdout.as_str()), (2, ""));
+    assert!(
+        audit.stderr.contains("cannot be explicitly attached to the ingress network"),
+        "{}",
+        audit.stderr
+    );
 }
 
 /// Version 0.3.0 imported damaged dumps like this.

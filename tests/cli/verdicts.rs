@@ -102,11 +102,12 @@ fn overloaded_survivors_are_worst_and_the_settings_that_suffice_are_named() {
 }
 
 #[test]
-fn a_lead_that_comes_from_a_lucky_placement_is_called_so() {
+fn a_lucky_placement_makes_no_combination_the_best() {
     // By ID, the node that crashes has one of four replicas. In a real swarm it may have two.
     let swept =
         printed(&with_scenario("lucky", "busy-survivors", &[]), "sweep s.yaml --vary n=4,6 --seeds 0..8");
-    assert_says(&swept, &["Best:  n=4", "lucky placement. With random ties, the best is n=6"]);
+    assert_says(&swept, &["The ranking uses random ties", "lucky placement. With random ties, n=6 is ahead"]);
+    assert!(!swept.contains("Best:  n=4"), "{swept}");
 }
 
 #[test]

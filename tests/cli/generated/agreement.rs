@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use self::stack::Stack;
 use super::{check_all, items, seeds};
@@ -286,21 +286,40 @@ fn names_order_and_unrelated_services_change_no_verdict() {
     });
 }
 
+/// The code of a risk with each of its services. A risk of the whole cluster has none.
+fn subjects(risk: &Value) -> Vec<String> {
+    let code = &risk["code"];
+    let named: Vec<String> = items(&risk["services"]).map(|service| format!("{code} of {service}")).collect();
+    if named.is_empty() { vec![code.to_string()] } else { named }
+}
+
 #[test]
-fn following_the_advice_and_accepting_the_rest_passes_the_audit() {
+fn fixes_end_their_problems_and_accepting_the_rest_passes_the_audit() {
     /// A fix can uncover a risk that another one hid.
     const ROUNDS_MAX: usize = 6;
     check_all(seeds(STACKS), |seed| {
         let mut stack = Stack::generate(seed);
+        // Whatever was generated, a bad release of this service is a problem that has a fix.
+        stack.0["services"]["plain"] = json!({ "image": "shop/plain:1", "ports": ["8009:80"] });
         let project = Project::new("advice", seed, &stack);
+        let mut fixed = Vec::new();
         for _ in 0..ROUNDS_MAX {
             let (audit, code) = project.ask("audit shop.yml");
+            let problems = items(&audit["risks"]).filter(|risk| risk["level"] == "problem");
             if code == 0 {
-                return project.finish(Vec::new());
+                let lasting = problems.flat_map(subjects).filter(|subject| fixed.contains(subject));
+                let mut wrong: Vec<String> =
+                    lasting.map(|subject| format!("{subject} outlasts its fix")).collect();
+                if fixed.is_empty() {
+                    wrong.push("no problem had a fix".to_owned());
+                }
+                return project.finish(wrong);
             }
-            let is_open_problem = |risk: &&Value| risk["level"] == "problem" && risk["accepted"] == false;
-            for risk in items(&audit["risks"]).filter(is_open_problem) {
+            for risk in problems.filter(|risk| risk["accepted"] == false) {
                 advice::follow(risk, &mut stack);
+                if !risk["fix"].is_null() {
+                    fixed.extend(subjects(risk));
+                }
             }
             project.write("shop.yml", &stack);
         }

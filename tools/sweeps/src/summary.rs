@@ -172,7 +172,7 @@ impl Summary {
     /// The answer in one sentence, a table of the cells, and how to repeat the worst runs.
     #[must_use]
     pub fn text(&self) -> String {
-        let mut text = self.answer_with_ties().text + "\n";
+        let mut text = self.answer_with_ties() + "\n";
         text.extend(self.never_served.iter().take(LISTED_MAX).map(String::as_str));
         if self.never_served.len() > LISTED_MAX {
             let others = counted((self.never_served.len() - LISTED_MAX) as u64, "other combination");

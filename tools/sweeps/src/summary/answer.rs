@@ -14,33 +14,33 @@ use crate::statistics::MIN_SAMPLES;
 /// Pass rates that differ by more than this are not similar, even without significance.
 const PASS_RATE_TOLERANCE: f64 = 0.05;
 
-/// What a sweep says in a few sentences.
-pub(crate) struct Answer {
-    pub(crate) text: String,
-    /// The name of the best combination, if there is one.
-    pub(crate) best: Option<String>,
-}
-
 impl Summary {
-    /// The answer, whose first line is the verdict that is given.
-    pub(crate) fn answer(&self, verdict: String) -> Answer {
-        let Some([best, worst]) = self.extremes else {
-            return Answer { text: "There are no runs.".to_owned(), best: None };
-        };
+    /// The answer: the given verdict, the ranking of the runs in `ranked`, and which combinations pass or harm data.
+    pub(super) fn answer(&self, verdict: String, ranked: &Summary) -> String {
+        let Some([best, worst]) = ranked.extremes else { return "There are no runs.".to_owned() };
         let mut lines = vec![verdict];
-        let availability = self.mean(&self.cells[best], &self.headline.availability);
-        let is_ranked = !self.headline.is_outdated && self.is_nearer(End::Best, best, worst);
-        if is_ranked {
+        if ranked.best().is_some() {
+            let availability = ranked.mean(&ranked.cells[best], &ranked.headline.availability);
             // Where a service is never available or data is harmed, the least harmful setting is still no good one.
             let is_useless =
                 availability.is_some_and(|mean| mean.value <= 0.0) || self.data_harms.contains_key(&best);
-            lines.extend(self.extremes_lines(if is_useless { "Least bad:" } else { "Best: " }, best, worst));
+            lines.extend(ranked.extremes_lines(
+                if is_useless { "Least bad:" } else { "Best: " },
+                best,
+                worst,
+            ));
         } else if self.cells.len() > 1 {
-            lines.push(self.why_unranked(best));
+            lines.push(ranked.why_unranked(best));
         }
         lines.extend(self.passing_line());
         lines.extend(self.data_lines(best));
-        Answer { text: lines.join("\n"), best: is_ranked.then(|| self.cells[best].name()) }
+        lines.join("\n")
+    }
+
+    /// The index of the best combination, if it is significantly better than the worst.
+    pub(super) fn best(&self) -> Option<usize> {
+        let [best, worst] = self.extremes?;
+        (!self.headline.is_outdated && self.is_nearer(End::Best, best, worst)).then_some(best)
     }
 
     /// Names the combinations that harm data. The best one comes first, so that it is never left out.
@@ -244,7 +244,7 @@ mod tests {
             .flat_map(|seed| (0..values).map(move |x| (seed, x)))
             .map(|(seed, x)| row(seed, x))
             .collect();
-        Summary::new(&sweep, &rows).answer_with_ties().text
+        Summary::new(&sweep, &rows).answer_with_ties()
     }
 
     #[test]
@@ -261,7 +261,8 @@ mod tests {
     fn noise_among_many_combinations_is_no_verdict() {
         let noise = |seed: u64, x: usize| (seed * 31 + x as u64 + 1_000).pow(3) % 10_007 % 100;
         let text = answer_to(30, |seed, x| (true, noise(seed, x) as f64));
-        assert!(!text.contains("Best"), "{text}");
+        assert!(text.starts_with("All 3000 runs meet all expectations.\nThe combinations "), "{text}");
+        assert_eq!(text.lines().count(), 2, "{text}");
     }
 
     #[test]

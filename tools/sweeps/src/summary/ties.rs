@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use reports::counted;
 
 use super::Summary;
-use super::answer::Answer;
 use crate::format::{percent, printable};
 use crate::metrics::Metric;
 use crate::ranking::Verdict;
@@ -89,27 +88,27 @@ fn changed_means(metric: Metric<'_>, pairs: &[(f64, f64)], tests: usize) -> Opti
 }
 
 impl Summary {
-    /// The answer, whose first line has the figure with random ties if that is different.
-    pub(crate) fn answer_with_ties(&self) -> Answer {
-        let Some(random) = &self.random_ties else { return self.answer(self.verdict()) };
-        let mut answer = self.answer(random.first_line(self));
-        if random.summary.extremes.is_some_and(|[best, _]| self.data_harms.contains_key(&best)) {
-            // What harms data is not recommended, however well it does with random ties.
-            return answer;
-        }
-        let best = random.summary.answer(String::new()).best;
+    /// The answer. Its first line and its ranking are those with random ties, where these differ.
+    pub(crate) fn answer_with_ties(&self) -> String {
+        let Some(random) = &self.random_ties else { return self.answer(self.verdict(), self) };
+        let verdict = random.first_line(self);
+        // What harms data is not recommended, however well it does with random ties.
+        let may_harm_data = match random.summary.best() {
+            Some(best) => self.data_harms.contains_key(&best),
+            None => !self.data_harms.is_empty(),
+        };
         let has_effect = random.effect.changes_pass_rate || random.effect.metric.is_some();
-        let lucky =
-            self.extremes.filter(|_| answer.best.is_some()).and_then(|[best, _]| random.luck_of(best));
-        if let Some(warning) = lucky {
-            answer.text += &format!("\n{warning}");
-        } else if has_effect && best != answer.best {
-            answer.text += &match best {
-                Some(best) => format!("\nWith random ties, the best is {best}."),
-                None => "\nWith random ties, no combination is clearly the best.".to_owned(),
-            };
+        let luck = self.best().and_then(|best| random.luck_of(best));
+        let changes_ranking = luck.is_some() || has_effect && random.summary.best() != self.best();
+        if may_harm_data || !changes_ranking {
+            return self.answer(verdict, self);
         }
-        answer
+        let mut lines = vec![self.answer(verdict, &random.summary)];
+        lines.push(
+            "The ranking uses random ties, as in a real swarm. The table breaks ties by ID.".to_owned(),
+        );
+        lines.extend(luck);
+        lines.join("\n")
     }
 
     /// The number of runs, and the proportion of them that passes.
@@ -133,7 +132,7 @@ impl RandomTies {
         };
         (advantage.winner == best).then(|| {
             let (best, phrase) = (cells[best].name(), advantage.phrase());
-            format!("But {lucky} {certainty} its lead to a lucky placement. With random ties, the best is {best}: {phrase}.")
+            format!("There, {lucky} {certainty} its lead to a lucky placement. With random ties, {best} is ahead: {phrase}.")
         })
     }
 
