@@ -76,8 +76,9 @@ mod tests {
             assert_eq!(of_image(&format!("traefik:{tag}"), "28.5.1"), None);
         }
         assert_eq!(
-            ["28.2.2", "28.3.0", "26.1.5+dfsg1", ""].map(|engine| of_engine(engine).is_some()),
-            [true, false, false, false]
+            ["28.2.2", "29.6.2", "29.8.0", "28.3.0", "26.1.5+dfsg1", ""]
+                .map(|engine| of_engine(engine).is_some()),
+            [true, true, false, false, false, false]
         );
     }
 }
