@@ -41,7 +41,7 @@ runs:
         SWARM_SIM_REF: ${{ github.action_ref }}
     - id: cache
       if: steps.download.outputs.key != ''
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@v5
       with:
         path: ${{ steps.download.outputs.folder }}
         key: ${{ steps.download.outputs.key }}
@@ -50,7 +50,7 @@ runs:
       run: bash "$GITHUB_ACTION_PATH/tools/action/install" build
     # Saved at once, because a plan with a problem fails the job.
     - if: steps.download.outputs.key != '' && steps.cache.outputs.cache-hit != 'true'
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@v5
       with:
         path: ${{ steps.download.outputs.folder }}
         key: ${{ steps.download.outputs.key }}
