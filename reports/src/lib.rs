@@ -98,6 +98,7 @@ pub mod internal {
     pub use crate::data::fates_of_data;
     pub use crate::impact::Impact;
     pub use crate::latency_sources::has_latency_history;
+    pub use crate::locale::strict::panic_on_broken_messages;
     pub use crate::long_run::{IncidentReport, Leadership};
     pub use crate::losses::{depends_on_polls, is_advised};
     pub use crate::open_metrics::{needed_lookback, write_open_metrics_from};

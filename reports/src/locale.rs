@@ -3,7 +3,7 @@
 //!
 //! Nothing here reads the environment: the caller chooses the language.
 mod catalog;
-
+pub(crate) mod strict;
 mod value;
 
 pub use self::value::{AsValue, Value};
@@ -58,9 +58,19 @@ impl Locale {
     /// if this language lacks the key, and the key in braces if English does too. [`say!`](crate::say) is shorter.
     #[must_use]
     pub fn say(self, key: &str, values: &[(&str, Value<'_>)]) -> String {
-        self.find_with(key, values)
-            .or_else(|| Locale::ENGLISH.find_with(key, values))
-            .unwrap_or_else(|| format!("{{{key}}}"))
+        self.find_with(key, values).unwrap_or_else(|| {
+            strict::report(self.code(), key, &"it is missing");
+            Locale::ENGLISH.find_with(key, values).unwrap_or_else(|| format!("{{{key}}}"))
+        })
+    }
+
+    /// The translation of a sentence whose English is in the code. Every other language should have it.
+    pub(crate) fn translation(self, key: &str, values: &[(&str, Value<'_>)]) -> Option<String> {
+        let sentence = self.find_with(key, values);
+        if sentence.is_none() && self != Locale::ENGLISH {
+            strict::report(self.code(), key, &"it is missing");
+        }
+        sentence
     }
 
     /// The text of a key without values, if this language has it.

@@ -16,3 +16,10 @@ pub(crate) fn chosen(flag: Option<Locale>) -> Locale {
     let named = || VARIABLES.iter().filter_map(std::env::var_os).find(|value| !value.is_empty());
     flag.or_else(|| Locale::named(named()?.to_str()?)).unwrap_or_default()
 }
+
+/// Makes a broken or untranslated message an internal error, if the tests ask for that.
+pub(crate) fn check_messages_if_asked() {
+    if std::env::var_os("SWARM_SIM_CHECK_MESSAGES").is_some() {
+        reports::internal::panic_on_broken_messages();
+    }
+}

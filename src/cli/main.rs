@@ -51,6 +51,7 @@ fn main() -> ExitCode {
 }
 
 fn run() -> Result<ExitCode, CliError> {
+    language::check_messages_if_asked();
     let matches = help::command().try_get_matches();
     let arguments = matches.and_then(|mut matches| Arguments::from_arg_matches_mut(&mut matches));
     let arguments = arguments.map_err(|error| better_error(&error).unwrap_or_else(|| error.exit()))?;

@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource};
 use rustc_hash::FxHashMap;
 
-use super::{LANGUAGES, Locale, Value};
+use super::{LANGUAGES, Locale, Value, strict};
 
 /// The source of each message and term of a language, by its key.
 type Sources = FxHashMap<&'static str, &'static str>;
@@ -91,7 +91,12 @@ fn format_uncached(locale: Locale, key: &str, values: &[(&str, Value<'_>)]) -> O
         };
         let arguments: FluentArgs<'_> = values.iter().map(|(name, value)| (*name, value.fluent())).collect();
         // A value that is missing shows in the text as `{$name}`.
-        Some(bundle.format_pattern(pattern, Some(&arguments), &mut Vec::new()).into_owned())
+        let mut errors = Vec::new();
+        let sentence = bundle.format_pattern(pattern, Some(&arguments), &mut errors);
+        if let Some(error) = errors.first() {
+            strict::report(locale.code(), key, error);
+        }
+        Some(sentence.into_owned())
     })
 }
 

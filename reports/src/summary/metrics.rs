@@ -119,7 +119,7 @@ fn list(shown: &[&Measurement], recording: &Recording, locale: Locale) -> Text {
 fn metric_name(measurement: &Measurement, locale: Locale) -> String {
     // The English labels belong to the metrics.
     let kind = measurement.kind();
-    locale.find(&format!("metric-{}", kind.name)).unwrap_or_else(|| kind.label.to_owned())
+    locale.translation(&format!("metric-{}", kind.name), &[]).unwrap_or_else(|| kind.label.to_owned())
 }
 
 fn value_text(measurement: &Measurement, locale: Locale) -> String {

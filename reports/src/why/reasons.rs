@@ -287,7 +287,7 @@ fn ranking(won_by: WonBy, objects: &ObjectIndex, locale: Locale) -> String {
     };
     let other = won_by.rival().map(|other| objects.node_name(other)).unwrap_or_default();
     locale
-        .find_with(key, &[("node", other.into())])
+        .translation(key, &[("node", other.into())])
         .unwrap_or_else(|| won_by.text(|node| objects.node_name(node)))
 }
 

@@ -3,6 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use fluent_bundle::{FluentArgs, FluentBundle, FluentResource};
 use reports::locale::Locale;
 use reports::say;
 
@@ -26,11 +27,31 @@ fn identifier(text: &str) -> &str {
     text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_').next().unwrap_or_default()
 }
 
+/// The messages of the program, and those of the essay.
+fn sources(locale: Locale) -> [String; 2] {
+    ["reports/locales", "reports/locales/essay"].map(|folder| {
+        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder).join(format!("{}.ftl", locale.code()));
+        fs::read_to_string(file).expect("the language has its file")
+    })
+}
+
+/// All messages of a language. Any syntax error fails the test.
+fn parsed(locale: Locale) -> FluentBundle<FluentResource> {
+    let mut bundle = FluentBundle::new(vec![locale.code().parse().expect("it is a language")]);
+    bundle.set_use_isolating(false);
+    for source in sources(locale) {
+        let resource = FluentResource::try_new(source).unwrap_or_else(|(resource, errors)| {
+            let entry = &resource.source()[errors[0].slice.clone().unwrap_or_default()];
+            panic!("{}: {}:\n{entry}", locale.code(), errors[0])
+        });
+        bundle.add_resource(resource).expect("no key is there twice");
+    }
+    bundle
+}
+
 /// All keys of a language, attributes as `key.attribute`.
 fn keys(locale: Locale) -> BTreeMap<String, Variables> {
-    let code = locale.code();
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("reports/locales/{code}.ftl"));
-    let text = fs::read_to_string(file).expect("the language has its file");
+    let (code, text) = (locale.code(), sources(locale).concat());
     let (mut keys, mut id, mut key) = (BTreeMap::<String, Variables>::new(), "", String::new());
     for line in text.lines().filter(|line| !line.starts_with('#') && !line.is_empty()) {
         if !identifier(line).is_empty() {
@@ -57,12 +78,38 @@ fn keys(locale: Locale) -> BTreeMap<String, Variables> {
 }
 
 #[test]
-fn every_message_is_fluent() {
+fn every_message_is_parsed_and_formatted_without_errors() {
     for locale in Locale::all() {
+        let bundle = parsed(locale);
         let keys = keys(locale);
-        let has_attributes = |key: &str| keys.range(format!("{key}.")..format!("{key}/")).next().is_some();
-        let broken = keys.keys().filter(|key| !has_attributes(key) && locale.find(key).is_none());
-        assert_eq!(broken.collect::<Vec<_>>(), [""; 0], "in {}", locale.code());
+        // A message may use the values of those that it refers to.
+        let names: BTreeSet<&str> = keys.values().flat_map(|used| &used.all).map(String::as_str).collect();
+        let arguments: FluentArgs<'_> = names.iter().map(|name| (*name, "x")).collect();
+        for key in keys.keys() {
+            let message = bundle.get_message(identifier(key)).expect(key);
+            let pattern = match key.split_once('.') {
+                Some((_, attribute)) => Some(message.get_attribute(attribute).expect(key).value()),
+                None => message.value(),
+            };
+            let Some(pattern) = pattern else { continue };
+            let mut errors = Vec::new();
+            bundle.format_pattern(pattern, Some(&arguments), &mut errors);
+            assert!(errors.is_empty(), "{key} in {}: {errors:?}", locale.code());
+            // The program parses each message by itself, and has no essay.
+            if !key.starts_with("essay-") {
+                let expected = bundle.format_pattern(pattern, None, &mut errors);
+                assert_eq!(locale.find(key).as_deref(), Some(&*expected), "{key} in {}", locale.code());
+            }
+        }
+    }
+}
+
+#[test]
+fn every_scenario_of_the_library_has_a_translated_description() {
+    for locale in Locale::all().skip(1) {
+        let missing =
+            scenarios::library::names().filter(|name| locale.find(&format!("about-{name}")).is_none());
+        assert_eq!(missing.collect::<Vec<_>>(), [""; 0], "in {}", locale.code());
     }
 }
 

@@ -10,7 +10,7 @@ import { left, placeOf } from './left';
 import { Run } from './run';
 import { dark, isStoryOpen, mission, other, turn, veil, view, views } from './state';
 import { plain } from './terminal/input';
-import { find, language, LANGUAGES, t } from './words';
+import { find, language, LANGUAGES, t, translated } from './words';
 
 /** The data in a page: this one, or another report. */
 export function dataIn(page: Document): PageData {
@@ -161,7 +161,7 @@ function Title({ name }: { name: string }) {
         ))}
         <option value={PLAYGROUND}>{t('page-playground')}</option>
         {topics.map(({ title, scenarios }) => (
-          <optgroup key={title} label={find(`page-topic-${title.toLowerCase().replace(/\W+/g, '-')}`) ?? title}>
+          <optgroup key={title} label={translated(`page-topic-${title.toLowerCase().replace(/\W+/g, '-')}`, title)}>
             {scenarios.map((one) => (
               <option key={one} value={one} title={find(`about-${one}`) ?? about.get(one)}>
                 {one}

@@ -37,7 +37,7 @@ export function find(key: string, values?: Record<string, FluentVariable>, tag =
   if (!bundle || !pattern) return undefined;
   const errors: Error[] = [];
   const text = bundle.formatPattern(pattern, values, errors);
-  for (const error of errors) console.error(`${tag}: ${key}: ${error.message}`);
+  for (const error of errors) console.error(`message ${key} in ${tag}: ${error.message}`);
   return text;
 }
 
@@ -46,7 +46,14 @@ export function find(key: string, values?: Record<string, FluentVariable>, tag =
  * (8,080), so pass ports and the like as strings.
  */
 export function t(key: string, values?: Record<string, FluentVariable>): string {
-  const text = find(key, values) ?? find(key, values, FALLBACK);
-  if (text === undefined) console.error(`no sentence has the key ${key}`);
-  return text ?? key;
+  const text = find(key, values);
+  if (text === undefined) console.error(`message ${key} in ${language.value}: it is missing`);
+  return text ?? find(key, values, FALLBACK) ?? key;
+}
+
+/** The translation of words that the program gives in English. */
+export function translated(key: string, english: string): string {
+  const text = find(key);
+  if (text === undefined && language.value !== FALLBACK) console.error(`message ${key} in ${language.value}: it is missing`);
+  return text ?? english;
 }

@@ -1,6 +1,6 @@
 /** Plays each figure of the essay, and has the program confirm its claim for the scenario that the figure ran. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import axe from 'axe-core';
@@ -241,7 +241,10 @@ test.for(SCREENS)('each figure fits into $viewport.width px, and axe-core finds 
   expect(errors).toEqual([]);
 });
 
-test('both languages have the same texts', () => {
-  const keys = (language: string): string[] => readFileSync(join(import.meta.dirname, `../../../../reports/locales/essay/${language}.ftl`), 'utf8').match(/^[\w-]+(?= =)/gm) ?? [];
-  expect(keys('ko')).toEqual(keys('en'));
+test('each paragraph of the Korean essay is Korean', async () => {
+  const { page } = await openEssay({ locale: 'ko' });
+  expect(await page.locator('dfn').first().textContent()).toBe('컨테이너');
+  const paragraphs = await page.locator('section > p').allTextContents();
+  expect(paragraphs.length).toBeGreaterThan(FIGURES.length);
+  expect(paragraphs.filter((text) => !/\p{Script=Hangul}/u.test(text))).toEqual([]);
 });

@@ -6,10 +6,13 @@ import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
-import { onTestFinished } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 
 const root = join(import.meta.dirname, '../../../..');
 export const program = process.env.SWARM_SIM ?? join(process.env.CARGO_TARGET_DIR ?? join(root, 'target'), 'debug/swarm-sim');
+
+// The program then fails on a broken or untranslated message.
+process.env.SWARM_SIM_CHECK_MESSAGES = '1';
 
 /** Where Chromium is, if it is not found by this name. */
 const browserPath = process.env.CHROMIUM ?? '/usr/bin/chromium';
@@ -22,8 +25,12 @@ export function startBrowser(): Promise<Browser> {
 /** A page in which every error fails the test. It is closed with the test, since its clock may be running. */
 export async function openPage(browser: Browser, url: string, options: BrowserContextOptions = {}): Promise<{ page: Page; errors: string[] }> {
   const page = await browser.newPage({ viewport: { width: 1600, height: 900 }, ...options });
-  onTestFinished(() => page.close());
   const errors: string[] = [];
+  onTestFinished(async () => {
+    await page.close();
+    // A broken or untranslated message also fails a test that does not look at the errors.
+    expect(errors.filter((error) => error.startsWith('message '))).toEqual([]);
+  });
   page.on('console', (message) => {
     if (message.type() === 'error') errors.push(message.text());
   });

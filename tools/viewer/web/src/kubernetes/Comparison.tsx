@@ -2,7 +2,7 @@
 import './kubernetes.css';
 import { type Run, valueAt } from '../run';
 import { seconds } from '../state';
-import { find, t } from '../words';
+import { find, t, translated } from '../words';
 import { type KubernetesData, type Note, SYSTEMS } from './data';
 
 /** A note names at most this many subjects. */
@@ -50,7 +50,7 @@ function Metrics({ data }: { data: KubernetesData }) {
             <tr key={key} class={swarm === kubernetes ? 'soft' : ''}>
               <th scope="row" title={nodes && t('page-also-between', { first: nodes[0], last: nodes[1] })}>
                 {place === 0 && <b>{subject}: </b>}
-                {find(`page-also-metric-${dashed(key)}`) ?? label}
+                {translated(`page-also-metric-${dashed(key)}`, label)}
               </th>
               <td>{shown(swarm)}</td>
               <td>{shown(kubernetes)}</td>

@@ -2,7 +2,7 @@
 import { useMemo } from 'preact/hooks';
 import { type Run, stepAt } from '../run';
 import { jump, now, seconds, veil } from '../state';
-import { find, t } from '../words';
+import { t, translated } from '../words';
 import { logOf, State } from './LoopData';
 import { named, NAMES_MAX } from './LoopLines';
 import type { LogRow } from './LoopTables';
@@ -85,7 +85,7 @@ function Lines({ run, service, end }: { run: Run; service: number; end: number }
             <button class={place === 0 ? 'latest' : ''} title={`${seconds(time)}${error ? `\n${error}` : ''}`} onClick={() => jump(time)}>
               <span>{first === last ? first : `${first}–\u200b${last}`}</span>
               <span>
-                {t(`loop-log-${key}`, subjectOf(key, names))} <small>{find(`actor-${writer.toLowerCase().replaceAll(' ', '-')}`) ?? writer}</small>
+                {t(`loop-log-${key}`, subjectOf(key, names))} <small>{writer && translated(`actor-${writer.toLowerCase().replaceAll(' ', '-')}`, writer)}</small>
                 {error && key !== 'task-refused' && <small class="loop-error">{error}</small>}
               </span>
             </button>
