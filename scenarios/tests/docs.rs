@@ -2,7 +2,7 @@
 use std::fs;
 use std::path::Path;
 
-use scenarios::{Problem, Scenario, ScenarioOptions};
+use scenarios::{Scenario, ScenarioOptions};
 
 fn page(name: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs").join(name);
@@ -34,44 +34,15 @@ fn the_examples_of_the_reference_are_good_scenarios() {
 #[test]
 fn every_key_is_in_the_reference() {
     let reference = reference();
-    let start = "name: a\ncluster: { managers: 1 }\n";
-    let places = [
-        "name: a\ncluster: { managers: 1 }\nzzz: 1\n",
-        "name: a\ncluster: { zzz: 1 }\n",
-        "name: a\ncluster: { managers: [{ zzz: 1 }] }\n",
-        "name: a\ncluster: { links: [{ zzz: 1 }] }\n",
-        "name: a\ncluster: { settings: { zzz: 1 } }\n",
-        &format!("{start}images: {{ x: {{ zzz: 1 }} }}\n"),
-        &format!("{start}images: {{ x: {{ exit: {{ zzz: 1 }} }} }}\n"),
-        &format!("{start}images: {{ x: {{ needs: [{{ zzz: 1 }}] }} }}\n"),
-        &format!("{start}images: {{ x: {{ memory: {{ zzz: 1 }} }} }}\n"),
-        &format!("{start}images: {{ x: {{ health: {{ zzz: 1 }} }} }}\n"),
-        &format!("{start}images: {{ x: {{ server: {{ zzz: 1 }} }} }}\n"),
-        &format!("{start}images: {{ x: {{ server: {{ takes: {{ zzz: 1 }} }} }} }}\n"),
-        &format!("{start}images: {{ x: {{ server: {{ slow_start: {{ zzz: 1 }} }} }} }}\n"),
-        &format!("{start}images: {{ x: {{ server: {{ calls: [{{ zzz: 1 }}] }} }} }}\n"),
-        &format!("{start}timeline: [{{ traffic: {{ check: {{ zzz: 1 }} }} }}]\n"),
-        &format!("{start}timeline: [{{ traffic: {{ backoff: {{ zzz: 1 }} }} }}]\n"),
-        &format!("{start}timeline: [{{ zzz: 1 }}]\n"),
-        &format!("{start}timeline: [{{ fault: {{ zzz: 1 }} }}]\n"),
-        &format!("{start}timeline: [{{ traffic: {{ zzz: 1 }} }}]\n"),
-        &format!("{start}expect: [{{ zzz: 1 }}]\n"),
-        &format!("{start}expect: [{{ cluster: {{ zzz: 1 }} }}]\n"),
-        &format!("{start}expect: [{{ running: {{ zzz: 1 }} }}]\n"),
-    ];
-    for text in places {
-        let errors =
-            Scenario::parse(text, "f.yaml", &ScenarioOptions::default()).expect_err("an unknown key");
-        let unknown = Problem::UnknownKey("zzz".to_owned());
-        let error = errors.iter().find(|error| error.problem == unknown);
-        let error = error.unwrap_or_else(|| panic!("{text}{errors}"));
-        let keys = error.help.strip_prefix("valid keys: ").expect("the keys are listed");
-        for key in keys.split(", ") {
-            let is_documented = [format!("`{key}`"), format!("`{key}:"), format!(" {key}:")];
-            assert!(
-                is_documented.iter().any(|form| reference.contains(form)),
-                "{key} is not in the reference"
-            );
+    let schema = scenarios::json_schema();
+    let mut missing = Vec::new();
+    for table in schema["definitions"].as_object().expect("tables").values().chain([&schema]) {
+        for key in table["properties"].as_object().expect("keys").keys() {
+            let forms = [format!("`{key}`"), format!("`{key}:"), format!(" {key}:")];
+            if !forms.iter().any(|form| reference.contains(form)) {
+                missing.push(key);
+            }
         }
     }
+    assert!(missing.is_empty(), "not in the reference: {missing:?}");
 }

@@ -1,4 +1,7 @@
 //! Invalid scenario files and their errors: `testdata/errors/*.yaml`, each with a `.txt`.
+mod hints;
+mod short_forms;
+
 use std::fs;
 use std::path::Path;
 

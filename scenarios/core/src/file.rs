@@ -9,11 +9,14 @@ mod cluster;
 mod data;
 mod expectations;
 mod failures;
+mod fault_kinds;
+mod fields;
 mod images;
 mod kubernetes;
 mod programs;
 mod proxy;
 pub(crate) mod shapes;
+mod subjects;
 mod timeline;
 mod unknown_keys;
 
@@ -21,6 +24,7 @@ pub(crate) use self::cluster::*;
 pub(crate) use self::data::*;
 pub use self::expectations::*;
 pub(crate) use self::failures::*;
+pub(crate) use self::fault_kinds::{FaultSyntax, Targets, is_name};
 pub(crate) use self::images::*;
 pub(crate) use self::kubernetes::*;
 pub(crate) use self::programs::*;
@@ -30,6 +34,7 @@ pub(crate) use self::shapes::{
     EXTENSION_PREFIX, FromNode, ListOrTable, Mistakes, NamedTable, Shape, TableShape, TextOrList,
     TextOrTable, YamlText,
 };
+pub(crate) use self::subjects::{conditions_help, conditions_of};
 pub(crate) use self::timeline::*;
 use crate::yaml::Spanned;
 

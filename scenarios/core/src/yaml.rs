@@ -48,6 +48,13 @@ pub enum YamlValue {
     Table(YamlEntries),
 }
 
+impl YamlValue {
+    /// The text of a scalar. Empty for all other values.
+    pub(crate) fn text(&self) -> &str {
+        if let YamlValue::Text(text) = self { text } else { "" }
+    }
+}
+
 impl YamlNode {
     /// The value of a key, if this is a table that has it.
     pub fn get(&self, key: &str) -> Option<&YamlNode> {

@@ -110,7 +110,7 @@ tables! {
     }
 
     /// Conditions on the cluster.
-    struct ClusterStateFile {
+    struct ClusterStateFile like "{ leader: manager-1, ready: 3 }" {
         /// The host that leads, a list of hosts of which one does, or `none`.
         leader: Option<NameList>,
         /// The number of nodes that are `Ready`.

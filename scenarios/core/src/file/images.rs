@@ -77,7 +77,7 @@ tables! {
     }
 
     /// How a process responds to health checks, and the check defined by the image.
-    struct HealthFile {
+    struct HealthFile like "{ after: 10s, until: 60s }" {
         /// The time until checks pass. Default: `listens_after` of the server.
         after: Option<YamlText>,
         /// The time until checks fail again. Default: never.

@@ -1,7 +1,7 @@
 //! Converts the values of a YAML document into the types of a scenario file, and records every value of the wrong type.
+pub use super::fields::Fields;
 use crate::error::{Problem, ScenarioError, ScenarioErrors};
 use crate::source::SourceText;
-use crate::suggest;
 use crate::yaml::{self, Spanned, YamlEntries, YamlNode, YamlPosition, YamlValue};
 
 /// A scalar as written, with its position.
@@ -63,13 +63,22 @@ impl TextOrList<YamlText> {
 /// Collects type errors of a file.
 #[derive(Debug)]
 pub struct Mistakes<'a> {
-    source: &'a SourceText<'a>,
+    pub(super) source: &'a SourceText<'a>,
     pub errors: Vec<ScenarioError>,
+    /// What holds the table that is being read. None for an item of a list, and for an entry with a free name.
+    pub(super) outer: Option<Outer>,
+}
+
+/// A table, and its key whose value is another table.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Outer {
+    pub(super) table: &'static TableShape,
+    pub(super) key: &'static str,
 }
 
 impl<'a> Mistakes<'a> {
     pub fn new(source: &'a SourceText<'a>) -> Self {
-        Mistakes { source, errors: Vec::new() }
+        Mistakes { source, errors: Vec::new(), outer: None }
     }
 
     pub fn add(&mut self, at: YamlPosition, problem: Problem, help: impl Into<String>) {
@@ -91,10 +100,6 @@ impl<'a> Mistakes<'a> {
         let hint = yaml::hints::of_text(self.source.written(at), |_| true);
         let help = match (value, item) {
             _ if !hint.is_empty() => hint.to_owned(),
-            // Only the sides of a link are a list of names or lists.
-            (YamlValue::Text(text), Shape::Either(Shape::Scalar, Shape::List(_))) if !text.contains(',') => {
-                format!("write both sides in brackets, such as `[{text}, all]`")
-            }
             (YamlValue::Text(text), Shape::Scalar | Shape::Either(Shape::Scalar, _)) => {
                 let items: Vec<&str> = text.split(',').map(str::trim).collect();
                 format!("write a list in brackets: `{items:?}`")
@@ -102,16 +107,9 @@ impl<'a> Mistakes<'a> {
             (YamlValue::Table(_), Shape::Either(Shape::Scalar, Shape::Table(_))) => {
                 "write a list in brackets: `[{ ... }]`".to_owned()
             }
-            _ => String::new(),
+            _ => "begin each item with `- ` on a line of its own, or put the items in brackets".to_owned(),
         };
         self.add(at, Problem::WrongShape { expected: "a list".to_owned() }, help);
-    }
-
-    /// Records a value that should be a table with these keys.
-    fn not_a_table(&mut self, at: YamlPosition, value: &YamlValue, known: &[&str], example: &str) {
-        let hint = yaml::hints::of_text(self.source.written(at), |key| known.contains(&key));
-        let help = if hint.is_empty() { as_table(value, known, example) } else { hint.to_owned() };
-        self.add(at, Problem::WrongShape { expected: "a table".to_owned() }, help);
     }
 }
 
@@ -147,8 +145,7 @@ macro_rules! tables {
                 const SHAPE: Shape = Shape::Table(|| &TABLE);
 
                 fn read(node: $crate::internal::YamlNode, mistakes: &mut Mistakes<'_>) -> Option<Self> {
-                    let mut fields =
-                        Fields::of(node, &[$(key!($field $($key)?)),*], concat!($($example)?), mistakes)?;
+                    let mut fields = Fields::of(node, &TABLE, concat!($($example)?), mistakes)?;
                     $(let $field = fields.take(key!($field $($key)?), mistakes);)*
                     Some($name { $($field: $field?,)* })
                 }
@@ -190,6 +187,17 @@ pub enum Shape {
     Either(&'static Shape, &'static Shape),
 }
 
+impl Shape {
+    /// The table with fixed keys that a value of this shape can be.
+    pub(super) fn table(self) -> Option<&'static TableShape> {
+        match self {
+            Shape::Table(table) => Some(table()),
+            Shape::Either(first, second) => first.table().or_else(|| second.table()),
+            Shape::Any | Shape::Empty | Shape::Scalar | Shape::List(_) | Shape::Map(_) => None,
+        }
+    }
+}
+
 /// A table with fixed keys.
 #[derive(Debug)]
 pub struct TableShape {
@@ -197,6 +205,22 @@ pub struct TableShape {
     pub name: &'static str,
     pub description: &'static str,
     pub keys: &'static [KeyShape],
+}
+
+impl TableShape {
+    /// True if this is the table of that shape.
+    pub(super) fn is(&self, shape: Shape) -> bool {
+        shape.table().is_some_and(|table| std::ptr::eq(table, self))
+    }
+
+    pub(super) fn key(&self, name: &str) -> Option<&'static KeyShape> {
+        self.keys.iter().find(|key| key.name == name)
+    }
+
+    /// The names of all keys.
+    pub(super) fn names(&self) -> Vec<&'static str> {
+        self.keys.iter().map(|key| key.name).collect()
+    }
 }
 
 /// A key of a [`TableShape`].
@@ -341,134 +365,8 @@ fn entries(node: YamlNode, mistakes: &mut Mistakes<'_>) -> Option<YamlEntries> {
     if let YamlValue::Table(entries) = node.value {
         return Some(entries);
     }
-    mistakes.wrong_shape(node.at, "a table");
+    let hint = yaml::hints::of_text(mistakes.source.written(node.at), |_| true);
+    let help = if hint.is_empty() { "each name is a key with a value: `{ NAME: ... }`" } else { hint };
+    mistakes.add(node.at, Problem::WrongShape { expected: "a table".to_owned() }, help);
     None
-}
-
-/// How to write a value as the table that it should be: the fault `crash worker-1` as `{ crash: worker-1 }`. Otherwise the
-/// example, if there is one.
-fn as_table(value: &YamlValue, known: &[&str], example: &str) -> String {
-    let is_fault = known.contains(&"crash");
-    let text = if let YamlValue::Text(text) = value { text.as_str() } else { "" };
-    let words: Vec<&str> =
-        if is_fault && !text.contains(',') { text.split_whitespace().collect() } else { Vec::new() };
-    match words[..] {
-        [key, host] if LINK_FAULTS.contains(&key) => format!("write `{{ {key}: [{host}, all] }}`"),
-        [key, host] if known.contains(&key) => format!("write `{{ {key}: {host} }}`"),
-        _ if example.is_empty() => String::new(),
-        _ => format!("for example `{example}`"),
-    }
-}
-
-/// The entries of a table with fixed keys.
-#[derive(Debug)]
-pub struct Fields {
-    entries: YamlEntries,
-    /// The position at which a missing key is reported: the first key, or the table if it is empty. None if there is an
-    /// unknown key, because that can be a misspelling of the missing one.
-    at: Option<YamlPosition>,
-    /// An example of the whole table, until an error has shown it. Empty if there is none.
-    example: &'static str,
-}
-
-impl Fields {
-    /// Records all unknown keys.
-    pub fn of(
-        node: YamlNode,
-        known: &[&'static str],
-        example: &'static str,
-        mistakes: &mut Mistakes<'_>,
-    ) -> Option<Self> {
-        let table = node.at;
-        let entries = match node.value {
-            YamlValue::Table(entries) => entries,
-            other @ (YamlValue::Empty | YamlValue::Text(_) | YamlValue::List(_)) => {
-                mistakes.not_a_table(table, &other, known, example);
-                return None;
-            }
-        };
-        let mistakes_before = mistakes.errors.len();
-        for (key, _) in &entries {
-            if !known.contains(&key.value.as_str()) && !key.value.starts_with(EXTENSION_PREFIX) {
-                let help = help_for_unknown_key(&key.value, known);
-                mistakes.add(key.at, Problem::UnknownKey(key.value.clone()), help);
-            }
-        }
-        let at = entries.first().map_or(table, |(key, _)| key.at);
-        let is_all_known = mistakes.errors.len() == mistakes_before;
-        Some(Fields { entries, at: is_all_known.then_some(at), example })
-    }
-
-    /// The value of a key. `None` if it is invalid, or missing although required; both are recorded.
-    pub fn take<T: FromNode>(&mut self, key: &'static str, mistakes: &mut Mistakes<'_>) -> Option<T> {
-        let found = self.entries.iter().position(|(found, _)| found.value == key);
-        let value = match found {
-            Some(index) => {
-                let before = mistakes.errors.len();
-                let value = T::read(self.entries.swap_remove(index).1, mistakes);
-                if LINK_FAULTS.contains(&key) {
-                    let unexplained =
-                        mistakes.errors[before..].iter_mut().filter(|error| error.help.is_empty());
-                    unexplained.for_each(|error| {
-                        error.help = format!("name two sides, such as `{key}: [w3, all]`");
-                    });
-                }
-                return value;
-            }
-            None => T::MISSING.map(|default| default()),
-        };
-        if let (None, Some(at)) = (&value, self.at) {
-            let help = example(key, std::mem::take(&mut self.example));
-            mistakes.add(at, Problem::MissingKey(key), help);
-        }
-        value
-    }
-}
-
-/// The hint for a key that is not among the `known` keys of its table.
-fn help_for_unknown_key(key: &str, known: &[&'static str]) -> String {
-    if key.starts_with("//") {
-        "comments begin with `#`".to_owned()
-    } else if key.contains([' ', '=', '/', '"']) {
-        "if this belongs to the text before it, put that text in quotes".to_owned()
-    } else if known.contains(&"at") && key.starts_with(|c: char| c.is_ascii_digit()) {
-        format!("a time needs its own key: `at: {key}`")
-    } else if let Some(word) = key_for_synonym(key, known) {
-        format!("use `{word}`")
-    } else {
-        super::unknown_keys::help(key, known)
-            .unwrap_or_else(|| suggest::help(key, known.iter().copied(), "valid keys"))
-    }
-}
-
-/// The key of which a word is a synonym.
-fn key_for_synonym(word: &str, known: &[&'static str]) -> Option<&'static str> {
-    const WORDS: [(&str, &[&str]); 8] = [
-        ("for", &["duration", "lasts", "length"]),
-        ("at", &["time", "when", "after"]),
-        ("docker", &["command", "cmd", "run", "exec"]),
-        ("cut", &["partition", "disconnect", "isolate"]),
-        ("crash", &["power_off", "fail"]),
-        ("stop", &["shutdown"]),
-        ("freeze", &["pause", "suspend"]),
-        ("to", &["target", "url", "service"]),
-    ];
-    let found = WORDS.iter().find(|(key, words)| known.contains(key) && words.contains(&word));
-    found.map(|(key, _)| *key)
-}
-
-/// The faults of links, which have two sides.
-const LINK_FAULTS: [&str; 6] = ["cut", "heal", "slow", "loss", "block", "gossip_loss"];
-
-/// An example for a missing key, or of the whole table.
-fn example(key: &str, table: &str) -> String {
-    let hint = match key {
-        "name" if table.is_empty() => "add a name, such as `name: worker-failure`",
-        "cluster" => "add a cluster, such as `cluster: { managers: 3, workers: 3 }`",
-        "at" => "add a time, such as `at: 30s`",
-        "between" => "add the two zones of the link, such as `between: [az1, az2]`",
-        _ if table.is_empty() => "",
-        _ => return format!("for example `{table}`"),
-    };
-    hint.to_owned()
 }

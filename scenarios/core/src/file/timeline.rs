@@ -44,7 +44,9 @@ tables! {
         kill: Option<NameList>,
         /// The engines of these hosts shut down gracefully.
         stop: Option<NameList>,
-        /// These hosts, or their engines, start again.
+        /// The engines of these hosts shut down gracefully, and start again after `for`. Default: `60s`.
+        reboot: Option<NameList>,
+        /// A repair: these hosts, or their engines, start again if they are down. For running hosts, use `reboot`.
         restart: Option<NameList>,
         /// Nothing runs on these hosts until they are thawed.
         freeze: Option<NameList>,
@@ -58,7 +60,7 @@ tables! {
         slow: Option<Spanned<Vec<NameList>>>,
         /// Packets between two sides are lost; needs `rate`.
         loss: Option<Spanned<Vec<NameList>>>,
-        /// A firewall between two sides closes ports; needs `port`.
+        /// A firewall between two sides closes ports; needs `port`. `[all, all]` closes them between all hosts.
         block: Option<Spanned<Vec<NameList>>>,
         /// Gossip over UDP between two sides is lost; needs `rate`.
         gossip_loss: Option<Spanned<Vec<NameList>>>,

@@ -10,11 +10,14 @@ use super::cluster::read_address;
 use super::infrastructure::{ClosedPorts, closed_ports, log_on_full_disk};
 use super::names::{self, ALL, PlaceNames};
 use super::reader::{HERE, Reader, position, unit, word};
-use crate::error::{Location, Problem};
+use crate::error::{Location, NameKind, Problem};
 pub(super) use crate::file::FaultFile;
-use crate::file::{NameList, TextOrList, YamlText};
-use crate::units;
+use crate::file::{FaultSyntax, NameList, Targets, TextOrList, YamlText, is_name};
 use crate::yaml::Spanned;
+use crate::{suggest, units};
+
+/// The time from the shutdown of a `reboot` to the start of the engine, unless the file states it.
+const REBOOT: SimDuration = SimDuration::from_secs(60);
 
 /// The faults of one entry. A fault of links between groups of hosts is one fault per pair.
 #[derive(Debug)]
@@ -108,9 +111,9 @@ pub(super) fn resolve(
     let at = reader.place(file.at, HERE);
     let file = &file.value;
     let (key, kind) = kind(reader, file, &at)?;
-    check_keys(reader, file, kind, &at);
+    check_keys(reader, file, syntax(key), &at);
     check_names(reader, file, kind, key);
-    let lasts = reader.given(&file.lasts, "for", Reader::positive_duration);
+    let lasts = reader.given(&file.lasts, "for", Reader::positive_duration).or(default_duration(file));
     let hosts_in = |reader: &mut Reader<'_>, list| {
         let places = only.map_or_else(|| places(reader, list, names, key), |place| vec![place]);
         let mut seen = BTreeSet::new();
@@ -132,7 +135,8 @@ pub(super) fn resolve(
             moved.into_iter().chain([host_fault(reader, file, kind, hosts)]).collect()
         }
         Kind::Task(kind, task) => {
-            let task = reader.given(task, key, Reader::text)?;
+            let task =
+                reader.given(task, key, |reader, text, at| read_task(reader, text, at, names, kind))?;
             vec![task_fault(reader, file, kind, task)]
         }
         Kind::Registry(name) => vec![registry_fault(reader, file, name)?],
@@ -140,11 +144,21 @@ pub(super) fn resolve(
             vec![FaultKind::Push { image: reader.given(image, key, read_tag)? }]
         }
         Kind::Links(kind, sides) => {
-            let pairs = pairs(reader, sides, names, key, only).unwrap_or_default();
-            link_faults(reader, file, kind, pairs)
+            let one_way = reader.given(&file.one_way, "one_way", Reader::boolean).unwrap_or(false);
+            let pairs = pairs(reader, sides, names, key, only, one_way).unwrap_or_default();
+            link_faults(reader, file, kind, pairs, one_way)
         }
     };
     (reader.errors.len() == errors).then_some(ResolvedFaults { faults, lasts })
+}
+
+/// How long a fault lasts if the file does not say. None if it lasts until a repair.
+pub(super) fn default_duration(file: &FaultFile) -> Option<SimDuration> {
+    file.reboot.is_some().then_some(REBOOT)
+}
+
+fn syntax(key: &str) -> &'static FaultSyntax {
+    FaultSyntax::named(key).expect("every kind of fault is in the table")
 }
 
 /// The key that determines the kind of fault, and the kind.
@@ -157,6 +171,7 @@ fn kind<'a>(reader: &mut Reader<'_>, file: &'a FaultFile, at: &Location) -> Opti
         ("lose_disk", host(HostKind::LoseDisk, &file.lose_disk)),
         ("kill", host(HostKind::Kill, &file.kill)),
         ("stop", host(HostKind::Stop, &file.stop)),
+        ("reboot", host(HostKind::Stop, &file.reboot)),
         ("restart", host(HostKind::Restart, &file.restart)),
         ("freeze", host(HostKind::Freeze, &file.freeze)),
         ("thaw", host(HostKind::Thaw, &file.thaw)),
@@ -175,55 +190,59 @@ fn kind<'a>(reader: &mut Reader<'_>, file: &'a FaultFile, at: &Location) -> Opti
         ("registry", file.registry.as_ref().map(Kind::Registry)),
         ("push", file.push.as_ref().map(Kind::Push)),
     ];
-    let keys = kinds.map(|(key, kind)| (key, kind.is_some()));
-    let key = reader.exactly_one(&keys, at, "write one entry per fault")?;
-    kinds.into_iter().find(|(known, _)| *known == key).and_then(|(key, kind)| Some((key, kind?)))
+    let given: Vec<_> = kinds.into_iter().filter_map(|(key, kind)| Some((key, kind?))).collect();
+    if given.is_empty() {
+        let problem = Problem::NotExactlyOne { of: "the kinds of faults".into(), found: Vec::new() };
+        return reader.reject(at, problem, FaultSyntax::overview());
+    }
+    let keys: Vec<_> = given.iter().map(|(key, _)| (*key, true)).collect();
+    reader.exactly_one(&keys, at, "write one entry per fault")?;
+    Some(given[0])
 }
 
-/// Checks the keys that only belong to some kinds: they must be present for these kinds, and absent for others.
-fn check_keys(reader: &mut Reader<'_>, file: &FaultFile, kind: Kind<'_>, at: &Location) {
-    let state_is = |word: &str| file.is.as_ref().is_some_and(|is| is.value.eq_ignore_ascii_case(word));
-    let is_registry = matches!(kind, Kind::Registry(_));
-    let is_slow = matches!(kind, Kind::Hosts(HostKind::SlowDisk, _) | Kind::Links(LinkKind::Slow, _))
-        || (is_registry && state_is("slow"));
-    let is_loss = matches!(kind, Kind::Links(LinkKind::Loss | LinkKind::GossipLoss, _));
-    let is_block = matches!(kind, Kind::Links(LinkKind::Block, _));
-    let is_link = matches!(kind, Kind::Links(..));
-    let is_kill = matches!(kind, Kind::Hosts(HostKind::Kill, _));
-    let is_restart = matches!(kind, Kind::Hosts(HostKind::Restart, _));
-    let is_kill_task = matches!(kind, Kind::Task(TaskKind::Kill, _));
-    let ends_something = match kind {
-        Kind::Hosts(kind, _) => matches!(kind, HostKind::Restart | HostKind::Thaw),
-        Kind::Links(kind, _) => kind == LinkKind::Heal,
-        Kind::DiskFull(_) => false,
-        Kind::Task(..) | Kind::Push(_) | Kind::FreeDisk(_) => true,
-        Kind::Registry(_) => state_is("well"),
-    };
-    let keys = [
-        ("by", &file.by, is_slow, "it only applies to `slow`, `slow_disk` and slow registries"),
-        ("rate", &file.rate, is_loss, "it only applies to `loss` and `gossip_loss`"),
-        ("one_way", &file.one_way, is_link, "it only applies to faults between hosts"),
-        ("containers", &file.containers, is_kill, "it only applies to `kill`"),
-        ("ip", &file.ip, is_restart, "it only applies to `restart`"),
-        ("signal", &file.signal, is_kill_task, "it only applies to `kill_task`"),
-        ("log", &file.log, matches!(kind, Kind::DiskFull(_)), "it only applies to `disk_full`"),
-        ("is", &file.is, is_registry, "it only applies to `registry`"),
-        ("for", &file.lasts, !ends_something, "there is nothing to repair afterwards"),
+/// Checks that a fault has the option that its kind needs, and no options of other kinds.
+fn check_keys(reader: &mut Reader<'_>, file: &FaultFile, kind: &FaultSyntax, at: &Location) {
+    let mut allowed = kind.options();
+    let mut required = kind.required.map(|(option, _)| option);
+    let mut help = kind.options_help();
+    if kind.targets == Targets::Registry {
+        let state_is = |word: &str| file.is.as_ref().is_some_and(|is| is.value.eq_ignore_ascii_case(word));
+        required = state_is("slow").then_some("by");
+        allowed.retain(|option| match *option {
+            "by" => state_is("slow"),
+            "for" => !state_is("well"),
+            _ => true,
+        });
+        help.push_str("; `by` needs `is: slow`");
+    } else if file.restart.is_some() && file.lasts.is_some() {
+        help = "`restart` starts a host that is down; for one that shuts down and returns, replace it with `reboot`".to_owned();
+    }
+    let options = [
+        ("by", position(&file.by), "it only applies to `slow`, `slow_disk` and slow registries"),
+        ("rate", position(&file.rate), "it only applies to `loss` and `gossip_loss`"),
+        ("port", file.port.as_ref().map(NameList::at), "it only applies to `block`"),
+        ("one_way", position(&file.one_way), "it only applies to faults between hosts"),
+        ("containers", position(&file.containers), "it only applies to `kill`"),
+        ("ip", position(&file.ip), "it only applies to `restart`"),
+        ("signal", position(&file.signal), "it only applies to `kill_task`"),
+        ("log", position(&file.log), "it only applies to `disk_full`"),
+        ("is", position(&file.is), "it only applies to `registry`"),
+        ("for", position(&file.lasts), "there is nothing to repair afterwards"),
     ];
-    for (key, text, belongs, reason) in keys {
-        reader.forbid(key, position(text).filter(|_| !belongs), reason, "");
-    }
-    let port = file.port.as_ref().filter(|_| !is_block).map(NameList::at);
-    reader.forbid("port", port, "it only applies to `block`", "");
-    if is_block && file.port.is_none() {
-        let help = "write the port to block: 2377, 7946, 4789 or a list of them";
-        reader.fail(at.clone(), Problem::MissingKey("port"), help);
-    }
-    if is_slow && file.by.is_none() {
-        reader.fail(at.clone(), Problem::MissingKey("by"), "write the added delay, such as `by: 50ms`");
-    }
-    if is_loss && file.rate.is_none() {
-        reader.fail(at.clone(), Problem::MissingKey("rate"), "write how much is lost, such as `rate: 5%`");
+    for (option, position, reason) in options {
+        if !allowed.contains(&option) {
+            reader.forbid(option, position, reason, &help);
+        } else if position.is_none() && required == Some(option) {
+            let help = match option {
+                "by" => "write the added delay, such as `by: 50ms`",
+                "rate" => "write how much is lost, such as `rate: 5%`",
+                _ => {
+                    "write the port to block, such as `port: 4789`: 2377 is for managers, 7946 for gossip, and 4789 for \
+                      overlay networks"
+                }
+            };
+            reader.fail(at.clone(), Problem::MissingKey(option), help);
+        }
     }
 }
 
@@ -294,6 +313,27 @@ fn read_tag(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<String
     image.map(|_| text.to_owned()).or_else(|| reader.invalid(text, at, "image with a tag", help))
 }
 
+/// The name of a task. That of a host is refused with the fault that does the same to its engine.
+fn read_task(
+    reader: &mut Reader<'_>,
+    text: &str,
+    at: &Location,
+    names: &PlaceNames,
+    kind: TaskKind,
+) -> Option<String> {
+    if text.contains('.') || !names.hosts.contains_key(text) {
+        return Some(text.to_owned());
+    }
+    let key = match kind {
+        TaskKind::Kill => "kill",
+        TaskKind::Stop => "stop",
+        TaskKind::Restart => "reboot",
+    };
+    let help =
+        format!("a task has a name such as `web.1`; for the engine of this host, write `{key}: {text}`");
+    reader.invalid(text, at, "task name", help)
+}
+
 fn task_fault(reader: &mut Reader<'_>, file: &FaultFile, kind: TaskKind, task: String) -> FaultKind {
     let signal = reader
         .given(&file.signal, "signal", |reader, text, at| {
@@ -320,8 +360,8 @@ fn link_faults(
     file: &FaultFile,
     kind: LinkKind,
     pairs: Vec<(Place, Place)>,
+    one_way: bool,
 ) -> Vec<FaultKind> {
-    let one_way = reader.given(&file.one_way, "one_way", Reader::boolean).unwrap_or(false);
     let by = reader.given(&file.by, "by", Reader::duration).unwrap_or_default();
     let rate = reader.given(&file.rate, "rate", unit(units::percentage));
     let rate = rate.unwrap_or_default();
@@ -346,17 +386,20 @@ fn link_faults(
     rules.map(FaultKind::BlockPackets).chain(pairs.iter().copied().flat_map(faults)).collect()
 }
 
-/// All pairs of places of two sides. `all` means every host that is not on the other side.
+/// All pairs of places of two sides. `all` means every host that is not on the other side. The same hosts on both
+/// sides, as in `[all, all]`, mean the links among them.
 fn pairs(
     reader: &mut Reader<'_>,
     sides: &Spanned<Vec<NameList>>,
     names: &PlaceNames,
     key: &str,
     only: Option<Place>,
+    one_way: bool,
 ) -> Option<Vec<(Place, Place)>> {
     let at = reader.place(sides.at, key);
-    let help = "write two hosts or zones, such as `[az1, az2]`, or lists of them, or `all`";
-    let [left, right] = reader.pair(sides, key, "sides", help)?;
+    let help =
+        format!("a side is a host, a zone, a list of them, or `all`: `{}`", syntax(key).example("", &[]));
+    let [left, right] = reader.pair(sides, key, "sides", &help)?;
     let (from, to) = (side(reader, left, names, key), side(reader, right, names, key));
     let (from, to) = match only {
         // One target is cut from the others, even if both sides name it.
@@ -373,19 +416,28 @@ fn pairs(
         (Some(from), Some(to)) => (from, to),
         (Some(from), None) => (from.clone(), rest(&from)),
         (None, Some(to)) => (rest(&to), to),
-        (None, None) => {
-            let problem = Problem::Contradiction("both sides are `all`");
-            return reader.reject(&at, problem, "name the hosts of one side");
-        }
+        (None, None) => (rest(&[]), rest(&[])),
     };
     if let Err(exceeded) = crate::limits::FAULTS.check(from.len() as u64 * to.len() as u64) {
         reader.exceed(at, exceeded);
         return None;
     }
-    let pairs: Vec<_> = from.iter().flat_map(|left| to.iter().map(|right| (*left, *right))).collect();
+    let is_one_group =
+        from == to && from.len() > 1 && from.iter().all(|place| matches!(place, Place::Host(_)));
+    let mut pairs = Vec::new();
+    for (left_index, left) in from.iter().enumerate() {
+        for (right_index, right) in to.iter().enumerate() {
+            let is_new_link = left_index < right_index || (one_way && left_index > right_index);
+            if !is_one_group || is_new_link {
+                pairs.push((*left, *right));
+            }
+        }
+    }
     if pairs.iter().any(|(left, right)| left == right && matches!(left, Place::Host(_))) {
         let problem = Problem::Contradiction("a host is on both sides");
-        return reader.reject(&at, problem, "a host has no link to itself");
+        let help =
+            "a host has no link to itself: name it on one side only, or write `all` for all other hosts";
+        return reader.reject(&at, problem, help);
     }
     Some(pairs)
 }
@@ -397,5 +449,47 @@ fn side(reader: &mut Reader<'_>, list: &NameList, names: &PlaceNames, key: &str)
 }
 
 fn places(reader: &mut Reader<'_>, list: &NameList, names: &PlaceNames, key: &str) -> Vec<Place> {
-    reader.each(list.texts(), key, names::fault_target(names)).concat()
+    let read = |reader: &mut Reader<'_>, text: &str, at: &Location| {
+        let Some(places) = names.fault_target(text) else {
+            let problem = Problem::UnknownName { kind: NameKind::Place, name: text.to_owned() };
+            return reader.reject(at, problem, unknown_target_help(text, names, key));
+        };
+        if places.is_empty() {
+            let problem = Problem::Refused(format!("the cluster has no {text} at the start"));
+            return reader.reject(at, problem, "name the hosts, or write `all`");
+        }
+        Some(places)
+    };
+    reader.each(list.texts(), key, read).concat()
+}
+
+/// The hint for a target that is no host or zone. It may be a typo, several names without brackets, a task or a service.
+fn unknown_target_help(text: &str, names: &PlaceNames, key: &str) -> String {
+    let mut known: Vec<&str> = names.hosts.keys().chain(names.zones.keys()).map(String::as_str).collect();
+    let list = format!("hosts and zones: {}", suggest::listed(&known));
+    // Whoever writes `worker` means one of them.
+    known.extend(names::GROUPS.into_iter().filter(|group| group.strip_suffix('s') != Some(text)));
+    if let Some(name) = names::similar_place(text, &known) {
+        return format!("did you mean `{name}`? {list}");
+    }
+    let words: Vec<&str> = text.split([' ', ',']).filter(|word| !word.is_empty()).collect();
+    if words.len() > 1 && words.iter().all(|word| known.contains(word)) {
+        return format!("several names are a list: write `[{}]`", words.join(", "));
+    }
+    let for_task = match key {
+        "crash" | "kill" => "kill_task",
+        "stop" => "stop_task",
+        "restart" | "reboot" => "restart_task",
+        _ => return list,
+    };
+    let may_be_task = match text.split_once('.') {
+        Some((_, replica)) => replica.parse::<u64>().is_ok() || names.hosts.contains_key(replica),
+        None => {
+            !text.ends_with(|c: char| c.is_ascii_digit()) && !known.iter().any(|name| name.starts_with(text))
+        }
+    };
+    if is_name(text) && may_be_task {
+        return format!("for a container, write `{}`; {list}", syntax(for_task).example(text, &[]));
+    }
+    list
 }

@@ -7,11 +7,14 @@ use sim_core::model::{HostId, Place, Setup, ZoneId};
 use super::reader::{Read, Reader};
 use crate::error::{Location, NameKind, Problem};
 use crate::fault_plan::leader::LEADER;
-use crate::file::NameList;
+use crate::file::{NameList, is_name};
 use crate::suggest;
 
 /// The word for all hosts.
 pub(super) const ALL: &str = "all";
+
+/// The words that a fault can have as its target, besides names.
+pub(super) const GROUPS: [&str; 5] = [ALL, "managers", "workers", "zones", "leader"];
 
 /// All hosts and zones by name and by address.
 #[derive(Debug, Default)]
@@ -64,6 +67,27 @@ impl PlaceNames {
         (0..self.zone_of.len()).map(|index| HostId(index as u32))
     }
 
+    /// The places that the target of a fault names: a host, a zone, or one of the [`GROUPS`], in this order of precedence.
+    pub(super) fn fault_target(&self, text: &str) -> Option<Vec<Place>> {
+        if let Some(place) = self.place(text) {
+            return Some(vec![place]);
+        }
+        let with_part = |part| self.all().filter(move |host| self.part_of[host.0 as usize] == part);
+        Some(match text {
+            ALL => self.all().map(Place::Host).collect(),
+            "managers" => with_part(SwarmPart::Manager).map(Place::Host).collect(),
+            "workers" => with_part(SwarmPart::Worker).map(Place::Host).collect(),
+            "zones" => self.zones.values().copied().map(Place::Zone).collect(),
+            "leader" => vec![Place::Host(LEADER)],
+            _ => return None,
+        })
+    }
+
+    fn place(&self, name: &str) -> Option<Place> {
+        let zone = || self.zones.get(name).map(|zone| Place::Zone(*zone));
+        self.hosts.get(name).map(|host| Place::Host(*host)).or_else(zone)
+    }
+
     /// The hosts of a place.
     pub(super) fn hosts_of(&self, place: Place) -> Vec<HostId> {
         match place {
@@ -92,34 +116,46 @@ pub(super) fn zone(names: &PlaceNames) -> impl Read<ZoneId> {
 /// Reads the name of a host or zone.
 pub(super) fn place(names: &PlaceNames) -> impl Read<Place> {
     move |reader, text, at| {
-        let zone = || names.zones.get(text).map(|zone| Place::Zone(*zone));
-        let place = names.hosts.get(text).map(|host| Place::Host(*host)).or_else(zone);
+        let place = names.place(text);
         let known = names.hosts.keys().chain(names.zones.keys());
         place.or_else(|| reader.unknown(text, at, NameKind::Place, known, "hosts and zones"))
     }
 }
 
-/// Reads a target of a fault: a host, a zone, or one of the words for several of them. A name takes precedence over a word.
-pub(super) fn fault_target(names: &PlaceNames) -> impl Read<Vec<Place>> {
-    move |reader, text, at| {
-        let with_part = |part| names.all().filter(move |host| names.part_of[host.0 as usize] == part);
-        let places: Vec<Place> = match text {
-            _ if names.hosts.contains_key(text) || names.zones.contains_key(text) => {
-                vec![place(names)(reader, text, at)?]
-            }
-            ALL => names.all().map(Place::Host).collect(),
-            "managers" => with_part(SwarmPart::Manager).map(Place::Host).collect(),
-            "workers" => with_part(SwarmPart::Worker).map(Place::Host).collect(),
-            "zones" => names.zones.values().copied().map(Place::Zone).collect(),
-            "leader" => vec![Place::Host(LEADER)],
-            _ => vec![place(names)(reader, text, at)?],
-        };
-        if places.is_empty() {
-            let problem = Problem::Refused(format!("the cluster has no {text} at the start"));
-            return reader.reject(at, problem, "name the hosts, or write `all`");
-        }
-        Some(places)
+/// The known name that `wrong` misspells or abbreviates. A name with another number is another host, and not a typo.
+pub(super) fn similar_place<'a>(wrong: &str, known: &[&'a str]) -> Option<&'a str> {
+    let (stem, number) = stem_and_number(wrong);
+    let mut candidates = known.to_vec();
+    candidates.retain(|name| stem_and_number(name).1 == number);
+    if let Some(name) = suggest::closest(wrong, &candidates) {
+        return Some(name);
     }
+    // `w1` for `worker-1`, and the reverse.
+    candidates.retain(|name| name.starts_with(stem) || stem.starts_with(stem_and_number(name).0));
+    let is_clear = candidates.len() == 1 && number.is_some() && !wrong.contains(['.', ' ', ',']);
+    is_clear.then(|| candidates[0])
+}
+
+/// `worker` and 2 for `worker-2`.
+fn stem_and_number(name: &str) -> (&str, Option<u64>) {
+    let stem = name.trim_end_matches(|c: char| c.is_ascii_digit());
+    (stem.trim_end_matches(['-', '_']), name[stem.len()..].parse().ok())
+}
+
+/// The hint for an unknown host or zone. `what` names the kind of the known ones.
+fn unknown_place_help(name: &str, at: &Location, known: &[&str], what: &str) -> String {
+    let list = format!("{what}: {}", suggest::listed(known));
+    if let Some(similar) = similar_place(name, known) {
+        return format!("did you mean `{similar}`? {list}");
+    }
+    let runs_command = at.pointer.starts_with("/timeline/") && at.pointer.ends_with("/on");
+    if !runs_command || !is_name(name) || GROUPS.contains(&name) {
+        return list;
+    }
+    format!(
+        "{list}; for a host that joins later, make `managers` or `workers` a list of names, and add \
+         `{{ name: {name}, swarm: false }}`"
+    )
 }
 
 impl Reader<'_> {
@@ -132,7 +168,13 @@ impl Reader<'_> {
         known: impl Iterator<Item = &'n String>,
         what: &str,
     ) -> Option<T> {
-        let help = suggest::help(name, known.map(String::as_str), what);
+        let known: Vec<&str> = known.map(String::as_str).collect();
+        let is_place = matches!(kind, NameKind::Host | NameKind::Zone | NameKind::Place);
+        let help = if is_place && !known.is_empty() {
+            unknown_place_help(name, at, &known, what)
+        } else {
+            suggest::help(name, known, what)
+        };
         self.reject(at, Problem::UnknownName { kind, name: name.to_owned() }, help)
     }
 

@@ -2,23 +2,23 @@
 
 use super::ExpectationReader;
 use crate::error::Problem;
-use crate::file::{ExpectationFile, NumberOrBounds, TextOrList, TextOrTable, YamlText};
+use crate::file::{
+    ExpectationFile, NumberOrBounds, TextOrList, TextOrTable, YamlText, conditions_help, conditions_of,
+};
 use crate::yaml::YamlPosition;
 
-/// A key, its place if it is present, and the subjects that it applies to.
-type Key = (&'static str, Option<YamlPosition>, &'static [&'static str]);
+/// A key, and its place if it is present.
+type Key = (&'static str, Option<YamlPosition>);
 
 impl ExpectationReader<'_, '_> {
     /// Checks that there is a condition, and that all conditions apply to the subject.
     pub(super) fn check_conditions(&mut self, subject: &str) -> Option<()> {
-        let keys = keys(self.file);
-        let allowed =
-            keys.iter().filter(|(_, _, subjects)| subjects.contains(&subject)).map(|(key, ..)| *key);
-        let help = format!("conditions for `{subject}`: {}", allowed.collect::<Vec<_>>().join(", "));
+        let allowed = conditions_of(subject);
+        let help = conditions_help(subject);
         let mut count = 0;
-        for (key, position, subjects) in keys {
+        for (key, position) in keys(self.file) {
             count += usize::from(position.is_some());
-            if position.is_some() && !subjects.contains(&subject) {
+            if position.is_some() && !allowed.contains(&key) {
                 self.reader.forbid(key, position, "it does not apply to this subject", &help);
                 return None;
             }
@@ -43,44 +43,44 @@ fn keys(file: &ExpectationFile) -> [Key; 39] {
     let text = |text: &Option<YamlText>| text.as_ref().map(|text| text.at);
     let state = file.cluster.as_ref().map(|cluster| &cluster.value);
     [
-        ("running", number(&file.running), &["service", "node"]),
-        ("alive", number(&file.alive), &["service", "node"]),
-        ("replicas", text(&file.replicas), &["service"]),
-        ("completed", number(&file.completed), &["service"]),
-        ("pending", number(&file.pending), &["service"]),
-        ("tasks", number(&file.tasks), &["service", "traffic"]),
-        ("update", text(&file.update), &["service"]),
-        ("data", text(&file.data), &["service"]),
-        ("status", text(&file.status), &["node"]),
-        ("availability", number(&file.availability), &["service", "node", "traffic"]),
-        ("downtime", number(&file.downtime), &["service"]),
-        ("manager", text(&file.manager), &["node"]),
-        ("state", text(&file.state), &["task"]),
-        ("desired", text(&file.desired), &["task"]),
-        ("node", file.node.as_ref().filter(|_| file.task.is_some()).map(TextOrList::at), &["task"]),
-        ("error", text(&file.error), &["task"]),
-        ("leader", state.and_then(|state| state.leader.as_ref()).map(TextOrList::at), &["cluster"]),
-        ("ready", state.and_then(|state| number(&state.ready)), &["cluster"]),
-        ("succeeds", text(&file.succeeds), &["command"]),
-        ("fails", text(&file.fails), &["command"]),
-        ("prints", file.prints.as_ref().map(TextOrList::at), &["command"]),
-        ("waits", text(&file.waits), &["command"]),
-        ("sent", number(&file.sent), &["traffic"]),
-        ("ok", number(&file.ok), &["traffic"]),
-        ("late", number(&file.late), &["traffic"]),
-        ("failed", number(&file.failed), &["traffic"]),
-        ("refused", number(&file.refused), &["traffic"]),
-        ("black_hole", number(&file.black_hole), &["traffic"]),
-        ("reset", number(&file.reset), &["traffic"]),
-        ("timeout", number(&file.timeout), &["traffic"]),
-        ("entry_down", number(&file.entry_down), &["traffic"]),
-        ("unresolved", number(&file.unresolved), &["traffic"]),
-        ("retried", number(&file.retried), &["traffic"]),
-        ("p50", number(&file.p50), &["traffic"]),
-        ("p90", number(&file.p90), &["traffic"]),
-        ("p95", number(&file.p95), &["traffic"]),
-        ("p99", number(&file.p99), &["traffic"]),
-        ("p99.9", number(&file.p99_9), &["traffic"]),
-        ("max", number(&file.max), &["traffic"]),
+        ("running", number(&file.running)),
+        ("alive", number(&file.alive)),
+        ("replicas", text(&file.replicas)),
+        ("completed", number(&file.completed)),
+        ("pending", number(&file.pending)),
+        ("tasks", number(&file.tasks)),
+        ("update", text(&file.update)),
+        ("data", text(&file.data)),
+        ("status", text(&file.status)),
+        ("availability", number(&file.availability)),
+        ("downtime", number(&file.downtime)),
+        ("manager", text(&file.manager)),
+        ("state", text(&file.state)),
+        ("desired", text(&file.desired)),
+        ("node", file.node.as_ref().filter(|_| file.task.is_some()).map(TextOrList::at)),
+        ("error", text(&file.error)),
+        ("leader", state.and_then(|state| state.leader.as_ref()).map(TextOrList::at)),
+        ("ready", state.and_then(|state| number(&state.ready))),
+        ("succeeds", text(&file.succeeds)),
+        ("fails", text(&file.fails)),
+        ("prints", file.prints.as_ref().map(TextOrList::at)),
+        ("waits", text(&file.waits)),
+        ("sent", number(&file.sent)),
+        ("ok", number(&file.ok)),
+        ("late", number(&file.late)),
+        ("failed", number(&file.failed)),
+        ("refused", number(&file.refused)),
+        ("black_hole", number(&file.black_hole)),
+        ("reset", number(&file.reset)),
+        ("timeout", number(&file.timeout)),
+        ("entry_down", number(&file.entry_down)),
+        ("unresolved", number(&file.unresolved)),
+        ("retried", number(&file.retried)),
+        ("p50", number(&file.p50)),
+        ("p90", number(&file.p90)),
+        ("p95", number(&file.p95)),
+        ("p99", number(&file.p99)),
+        ("p99.9", number(&file.p99_9)),
+        ("max", number(&file.max)),
     ]
 }

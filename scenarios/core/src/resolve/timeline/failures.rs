@@ -26,8 +26,10 @@ impl Timeline<'_> {
         let Some(end) = self.end_of_repetitions(reader, &at) else { return };
         self.resolved.plan.end = end;
         let between = reader.within("between", |reader| distribution(reader, between));
-        let time_to_repair =
-            repair.as_ref().and_then(|repair| reader.within("repair", |reader| distribution(reader, repair)));
+        let time_to_repair = match repair {
+            Some(repair) => reader.within("repair", |reader| distribution(reader, repair)),
+            None => faults::default_duration(&fault.value).map(|span| Distribution::Fixed(as_seconds(span))),
+        };
         let targets = reader.within("fault", |reader| {
             let reason = "the time to repair is a key of the process";
             reader.forbid("for", position(&fault.value.lasts), reason, "write `repair` beside `between`");
@@ -45,7 +47,7 @@ impl Timeline<'_> {
             let earlier = self.process_counts.entry(label.clone()).or_default();
             let stream = format!("{kind}/{name}/{earlier}");
             *earlier += 1;
-            let entries_per_failure = faults.len() * (1 + usize::from(repair.is_some()));
+            let entries_per_failure = faults.len() * (1 + usize::from(time_to_repair.is_some()));
             let (line, faults, repair) = (at.line, faults.into(), time_to_repair);
             let process = FailureProcess { entry, line, label, stream, faults, between, repair };
             let spent =
@@ -67,7 +69,7 @@ fn check_repair(reader: &mut Reader<'_>, file: &ProcessFile, faults: &[FaultKind
     } else if faults.iter().all(|fault| fault.repair().is_none()) {
         let position = file.repair.as_ref().map(TextOrTable::at);
         reader.forbid("repair", position, "there is nothing to repair after this fault", "");
-    } else if file.repair.is_none() {
+    } else if file.repair.is_none() && faults::default_duration(&file.fault.value).is_none() {
         let help = "write how long a failure lasts, such as `repair: 1h`";
         reader.fail(at.clone(), Problem::MissingKey("repair"), help);
     }

@@ -1,0 +1,148 @@
+//! The kinds of faults as files write them: their targets, their options, and the words with which errors describe them.
+use self::Targets::{Hosts, Image, Registry, Sides, Task};
+use crate::units;
+use crate::yaml::YamlValue;
+
+/// A kind of fault or repair.
+#[derive(Debug)]
+pub(crate) struct FaultSyntax {
+    pub(crate) key: &'static str,
+    pub(crate) targets: Targets,
+    /// The option that it needs, with a typical value.
+    pub(crate) required: Option<(&'static str, &'static str)>,
+    optional: &'static [&'static str],
+    /// What happens, in a few words.
+    pub(crate) meaning: &'static str,
+}
+
+/// What the key of a fault names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Targets {
+    Hosts,
+    Sides,
+    Task,
+    Registry,
+    Image,
+}
+
+const LINK_OPTIONS: &[&str] = &["one_way", "for"];
+
+/// All kinds, in the order in which errors list them.
+pub(super) static FAULT_KINDS: &[FaultSyntax] = &[
+    kind("crash", Hosts, &["for"], "the host loses power"),
+    kind("reboot", Hosts, &["for"], "the engine shuts down and starts again"),
+    kind("stop", Hosts, &["for"], "the engine shuts down"),
+    kind("kill", Hosts, &["containers", "for"], "the engine is killed"),
+    kind("freeze", Hosts, &["for"], "the host hangs"),
+    kind("lose_disk", Hosts, &["for"], "the host loses power and its disk"),
+    kind("disk_full", Hosts, &["log", "for"], "the disk has no space left"),
+    kind("slow_disk", Hosts, &["for"], "a manager's writes take longer").needs("by", "50ms"),
+    kind("cut", Sides, LINK_OPTIONS, "a network partition"),
+    kind("block", Sides, LINK_OPTIONS, "a firewall closes a port").needs("port", "4789"),
+    kind("slow", Sides, LINK_OPTIONS, "packets take longer").needs("by", "50ms"),
+    kind("loss", Sides, LINK_OPTIONS, "packets are lost").needs("rate", "5%"),
+    kind("gossip_loss", Sides, LINK_OPTIONS, "gossip over UDP is lost").needs("rate", "5%"),
+    kind("kill_task", Task, &["signal"], "a container is killed"),
+    kind("stop_task", Task, &[], "a container is stopped"),
+    kind("restart_task", Task, &[], "a container is restarted"),
+    kind("registry", Registry, &["is", "by", "for"], "a registry is down"),
+    kind("push", Image, &[], "another image gets this tag"),
+    kind("restart", Hosts, &["ip"], "repair: a host that is down starts again"),
+    kind("thaw", Hosts, &[], "repair: a frozen host continues"),
+    kind("free_disk", Hosts, &[], "repair: the disk has space again"),
+    kind("heal", Sides, &["one_way"], "repair: the links work again"),
+];
+
+const fn kind(
+    key: &'static str,
+    targets: Targets,
+    optional: &'static [&'static str],
+    meaning: &'static str,
+) -> FaultSyntax {
+    FaultSyntax { key, targets, required: None, optional, meaning }
+}
+
+impl FaultSyntax {
+    const fn needs(self, option: &'static str, value: &'static str) -> Self {
+        FaultSyntax { required: Some((option, value)), ..self }
+    }
+
+    pub(crate) fn named(key: &str) -> Option<&'static FaultSyntax> {
+        FAULT_KINDS.iter().find(|kind| kind.key == key)
+    }
+
+    /// A line for each kind, with an example and its meaning.
+    pub(crate) fn overview() -> String {
+        let mut text = "the kinds of faults are:".to_owned();
+        for kind in FAULT_KINDS {
+            let example = format!("`{}`", kind.example("", &[]));
+            text.push_str(&format!("\n  {example:<41} {}", kind.meaning));
+        }
+        text
+    }
+
+    /// The keys that may stand beside the key of the kind.
+    pub(crate) fn options(&self) -> Vec<&'static str> {
+        let required = self.required.map(|(option, _)| option);
+        required.into_iter().chain(self.optional.iter().copied()).collect()
+    }
+
+    /// The hint that lists the options.
+    pub(crate) fn options_help(&self) -> String {
+        match self.options().as_slice() {
+            [] => format!("`{}` has no options", self.key),
+            options => format!("options of `{}`: {}", self.key, options.join(", ")),
+        }
+    }
+
+    /// The hint for a value that this kind does not take. Only a scalar is rewritten; for other values it has an example.
+    pub(super) fn correction(&self, value: &YamlValue, given: &[&str]) -> String {
+        let introduction = if value.text().is_empty() { "for example" } else { "write" };
+        format!("{introduction} `{}`", self.example(value.text(), given))
+    }
+
+    /// A valid fault of this kind, without braces. It keeps the value that the author has `written`, if that can be its
+    /// targets or its required option. That option is left out if it is among the `given` keys.
+    pub(crate) fn example(&self, written: &str, given: &[&str]) -> String {
+        let is_option = match self.required {
+            Some(("by", _)) => units::duration(written).is_ok(),
+            Some(("rate", _)) => units::percentage(written).is_ok(),
+            Some(("port", _)) => written.parse::<u16>().is_ok(),
+            _ => false,
+        };
+        let targets = self.example_targets(if is_option { "all" } else { written });
+        let mut text = format!("{}: {targets}", self.key);
+        if let Some((option, typical)) = self.required.filter(|(option, _)| !given.contains(option)) {
+            text.push_str(&format!(", {option}: {}", if is_option { written } else { typical }));
+        }
+        text
+    }
+
+    fn example_targets(&self, written: &str) -> String {
+        let mut names: Vec<&str> = written.split([',', ' ']).filter(|name| !name.is_empty()).collect();
+        if !names.iter().all(|name| is_name(name)) {
+            names.clear();
+        }
+        match (self.targets, names.as_slice()) {
+            (Hosts, []) if self.key == "slow_disk" => "manager-1".to_owned(),
+            (Hosts, []) => "worker-1".to_owned(),
+            (Hosts | Registry | Image, [name]) => (*name).to_owned(),
+            (Hosts, _) | (Sides, [_, _]) => format!("[{}]", names.join(", ")),
+            (Sides, []) => "[worker-1, all]".to_owned(),
+            (Sides, [name]) => format!("[{name}, all]"),
+            (Sides, _) => format!("[[{}], all]", names.join(", ")),
+            (Task, [task]) if task.contains('.') => (*task).to_owned(),
+            (Task, [service]) => format!("{service}.1"),
+            (Task, _) => "web.1".to_owned(),
+            (Registry, _) => "docker.io".to_owned(),
+            (Image, _) => "web:1.2".to_owned(),
+        }
+    }
+}
+
+/// True if a value looks like a name, and not like a quantity, a boolean or a sentence.
+pub(crate) fn is_name(text: &str) -> bool {
+    text.starts_with(char::is_alphabetic)
+        && text.chars().all(|c| c.is_alphanumeric() || "-_.:/".contains(c))
+        && !["true", "false", "yes", "no", "on", "off"].contains(&text)
+}
