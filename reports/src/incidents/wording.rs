@@ -128,7 +128,7 @@ impl Incident {
             "latency": cost.latency.map(|rise| json!({
                 "percentile": rise.percentile, "from_ns": rise.from.as_nanos(), "to_ns": rise.to.as_nanos(),
             })),
-            "lost_data": cost.lost_data,
+            "lost_data": Vec::from_iter(&cost.lost_data),
             "because": self.because,
             "proof": proof,
             "experiment": self.experiment,
