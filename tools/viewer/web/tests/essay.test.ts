@@ -243,7 +243,7 @@ test.for(SCREENS)('each figure fits into $viewport.width px, and axe-core finds 
 
 test('each paragraph of the Korean essay is Korean', async () => {
   const { page } = await openEssay({ locale: 'ko' });
-  expect(await page.locator('dfn').first().textContent()).toBe('컨테이너');
+  expect(await page.locator('section dfn').first().textContent()).toBe('컨테이너');
   const paragraphs = await page.locator('section > p').allTextContents();
   expect(paragraphs.length).toBeGreaterThan(FIGURES.length);
   expect(paragraphs.filter((text) => !/\p{Script=Hangul}/u.test(text))).toEqual([]);
