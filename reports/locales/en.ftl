@@ -1189,6 +1189,18 @@ report-violations = { $count ->
     [one] { $count } broken invariant
    *[other] { $count } broken invariants
   }
+report-load = { $count ->
+    [one] { $file }: { $count } point, { $max }/s
+   *[other] { $file }: { $count } points over { $span }, { $min }/s to { $max }/s
+  }
+report-load-columns = times from column { $times }, rates from column { $rates }, { $unit }
+report-load-stated = per { $period } as stated
+report-load-header = per { $period } according to the header
+report-load-cells = with the unit in each cell
+report-load-assumed = assumed to be per second (set `per` otherwise)
+report-load-scaled = { $unit }, multiplied by { $scale }
+report-load-start = the traffic is assumed to start at { $time }, the time of the first row
+report-load-offset = the first point is { $span } after the traffic starts
 report-story = Story
 report-metrics = Metrics
 report-data = Data

@@ -24,6 +24,7 @@ mod impact;
 mod incidents;
 mod json;
 mod latency_sources;
+mod load_files;
 pub mod locale;
 mod long_run;
 mod losses;
@@ -98,6 +99,7 @@ pub mod internal {
     pub use crate::data::fates_of_data;
     pub use crate::impact::Impact;
     pub use crate::latency_sources::has_latency_history;
+    pub use crate::load_files::{LoadSummary, LoadUnit, annex_settings, set_annex_settings};
     pub use crate::locale::strict::panic_on_broken_messages;
     pub use crate::long_run::{IncidentReport, Leadership};
     pub use crate::losses::{depends_on_polls, is_advised};

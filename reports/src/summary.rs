@@ -13,6 +13,7 @@ pub use self::metrics::metrics_table;
 use self::tables::{TABLE_LINES_MAX, final_tables};
 use crate::harms::append_harms;
 use crate::json::hash;
+use crate::load_files::append_load_files;
 use crate::locale::Locale;
 use crate::long_run::{fast_forward_sentence, long_run_text};
 use crate::losses::{Remedy, abridged_losses_text, append_delays};
@@ -153,6 +154,7 @@ pub(crate) fn heading(run: &Run<'_>, text: &mut Text, locale: Locale) {
         line.push_str(&format!(", {name}={value}"));
     }
     text.line(Tone::Faint, on_one_line(&line));
+    append_load_files(text, run.view.setup().extensions(), locale);
     if let Some(sentence) = fast_forward_sentence(run, locale) {
         text.line(Tone::Faint, sentence);
     }

@@ -1,5 +1,7 @@
 //! Load that varies: ramps, curves that repeat, and CSV files as spreadsheets save them.
-use expect_test::expect;
+use expect_test::expect_file;
+use reports::locale::Locale;
+use scenarios::reporting::{describe, finished_run};
 use scenarios::runner::{NoRunObserver, RunOptions, run};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions};
 use sim_core::kernel::SimTime;
@@ -55,7 +57,7 @@ fn all_ways_to_save_a_table_give_the_same_curve() {
         .encode_utf16()
         .flat_map(u16::to_le_bytes)
         .collect();
-    let files: [&[u8]; 14] = [
+    let files: &[&[u8]] = &[
         b"0s,1.5\n90m,1250",
         b"\xef\xbb\xbftime,rate\r\n00:00,1.5\r\n01:30,\"1,250\"\r\n",
         b"Last f\xfcr 2026;;\n;;\n\nZeit;Rate;\n00:00:00;1,5;\n\n01:30:00;1.250;\n;;\n",
@@ -70,6 +72,21 @@ fn all_ways_to_save_a_table_give_the_same_curve() {
         b"Time,sum(rate(http_requests_total[5m]))\n0:00,1.5\n1:30,1250\n",
         b"Time,web\n0:00,1.5 req/s\n1:30,1250 req/s\n",
         &utf16,
+        b",requests per minute\n2026-03-31 13:00:00,90\n2026-03-31 14:30:00,75000\n",
+        b"requests per minute\n2026-03-31 13:00:00,90\n2026-03-31 14:30:00,75000\n",
+        b"requests per minute,\n90,2026-03-31 13:00:00\n75000,2026-03-31 14:30:00\n",
+        b"Load of the shop\n0:00,1.5\n1:30,1250\n",
+        b",when,rps\n0,0 days 00:00:00,15e-01\n1,0 days 01:30:00,125E+1\n",
+        b",errors,rps\n2026-03-31 13:00:00+0200,0,1.5\n2026-03-31 12:30:00 UTC,7,1250\n",
+        b"2026 in the shop\nTime,2xx\n0:00,90 req/min\n1:30,1.25K req/s\n",
+        b"Timestamp,Users,Requests/s,50%,99%\n1767225600,1,1.5,N/A,N/A\n1767231000,9,1250,3,8\n",
+        b"Time,rate(x[5m])\n1767225600000000,1.5\n1767231000000000,1.25 K\n",
+        b"Time,sum by (job) (irate(x{path='/'}[5m]))\n1767225600000000000,1.5\n1767231000000000000,1250\n",
+        b"time;rate\n01.03.2026 23:00;1,5\n02.03.2026 00:30;1250\n",
+        b"time,rate\n3/12/2026 11:00 PM,1.5\n3/13/2026 12:30 AM,1250\n",
+        b"time,rate\n03/04/26 10:00,1.5\n03/04/26 11:30,1250\n",
+        b"time,rate\n202603312300,1.5\n202604010030,1250\n",
+        b"time,rate\r2026-03-31 14:30,1250\r2026-03-31 13:00,1.5\r",
     ];
     let requests = |scenario: &Scenario| {
         let curve = &scenario.setup.extensions().rate_curves["users"];
@@ -77,9 +94,24 @@ fn all_ways_to_save_a_table_give_the_same_curve() {
             curve.requests(Default::default(), SimTime::from_secs(60 * minutes).since(SimTime::ZERO))
         })
     };
-    for file in files {
-        let scenario = parse("rates: load.csv", file)
-            .unwrap_or_else(|errors| panic!("{}\n{errors}", file.escape_ascii()));
+    let stated = [
+        ("per: 5m", "timestamp,value\n2014-04-10 00:04:00,450.0\n2014-04-10 01:34:00,375000.0\n"),
+        ("per: 1s", ",0\n0:00,1.5\n1:30,1250\n"),
+        ("per: 1s", "Time,web\n0:00,1.5 ops/s\n1:30,1.25K ops/s\n"),
+        ("per: 1m, scale: 1000", "time,rps\n0:00,0.09\n1:30,75\n"),
+        ("scale: 0.5", "0:00,3/s\n1:30,2500/s\n"),
+        ("column: 200, per: 1s", "Time,500,200\n0:00,,1.5\n1:30,3,1250\n"),
+        ("time: END, column: web, per: 1s", "begin,end,rate,web\n0s,0s,7,1.5\n1s,90m,7,1250\n"),
+        ("time: 3, column: 1, time_format: hours", "1.5,7,0\n1250,7,1.5\n"),
+        ("time_format: seconds", "893971800,1.5\n893977200,1250\n"),
+        ("time_format: days", "46112.5,1.5\n46112.5625,1250\n"),
+        ("time_format: day-first", "03/04/2026 23:00,1.5\n04/04/2026 00:30,1250\n"),
+        ("time_format: month-first", "04/03/2026 23:00,1.5\n04/04/2026 00:30,1250\n"),
+    ];
+    let stated = stated.map(|(keys, file)| (format!("rates: {{ file: load.csv, {keys} }}"), file.as_bytes()));
+    for (keys, file) in files.iter().map(|file| ("rates: load.csv".to_owned(), *file)).chain(stated) {
+        println!("{keys}: {}", file.escape_ascii());
+        let scenario = parse(&keys, file).unwrap_or_else(|errors| panic!("{errors}"));
         assert_close(requests(&scenario), requests(&expected), 1);
     }
 }
@@ -93,7 +125,7 @@ fn what_could_be_read_in_two_ways_is_refused_with_the_reason() {
         "time;rate\n0:00;1,500\n1:00;7\n",
         "time,rate\n0:00,1,5\n1:00,7\n",
         "0:00,1,5\n1:00,7,5\n",
-        "time,rate\n\n03/04/2026 10:00,5\n",
+        "time,rate\n\n03/04/2026 10:00,5\n04/04/2026 10:00,5\n",
         "time,rate\n23:00,5\n01:00,7\n",
         "time,rate\n0:00,5\n1:00,\n",
         "time,rate\n0:00,-5\n",
@@ -104,28 +136,114 @@ fn what_could_be_read_in_two_ways_is_refused_with_the_reason() {
         "time,rate (k/s)\n0:00,5\n",
         "time (mm:ss),rate\n01:00,5\n",
         "time,rate\n1.77492E+12,5\n1.77492E+12,6\n1.77492E+12,5\n",
+        "time,host,rate\n0:00,a,1\n0:00,b,9\n1:00,a,2\n1:00,b,8\n",
+        ",count\n2026-03-31,5\n",
+        ",rps,rpm\n2026-03-31,1,60\n",
+        "time,rate\nnoon,5\n13:00,7\n",
+        "time,rate\n2026-02-28,5\n2026-02-29,7\n",
+        "Time,rate(x[5m]) * 60\n0:00,5\n",
+        "Time,web\n0:00,900 B/s\n",
+        "Time,web\n0:00,5 req/s\n1:00,7\n",
     ];
-    let report = |file: &str| {
-        let errors = parse("rates: load.csv", file.as_bytes()).expect_err(file);
-        errors.iter().map(|error| format!("{}; {}\n", error.problem, error.help)).collect::<String>()
+    let mut transcript = String::new();
+    for file in files {
+        transcript += &format!("{file:?}\n{}\n", refusal("rates: load.csv", file));
+    }
+    let file = "Time,web,web,api\n0:00,1,2,3/s\n";
+    for keys in [
+        "per: 1s",
+        "column: wbe",
+        "column: web",
+        "column: 5",
+        "time: 2, column: 2",
+        "column: api, per: 5m",
+        "per: 0s",
+        "scale: 0",
+        "scale: NaN",
+        "time_format: iso",
+    ] {
+        let errors = refusal(&format!("rates: {{ file: load.csv, {keys} }}"), file);
+        transcript += &format!("{file:?} with {keys}\n{errors}\n");
+    }
+    expect_file!["../testdata/rates/refusals.txt"].assert_eq(&transcript);
+}
+
+fn refusal(keys: &str, file: &str) -> String {
+    let errors = parse(keys, file.as_bytes()).expect_err(file);
+    errors.iter().map(|error| format!("{}\nhelp: {}\n", error.problem, error.help)).collect()
+}
+
+#[test]
+fn the_example_in_a_hint_makes_the_file_load() {
+    for file in [
+        "0.5,4\n1.5,31\n",
+        "period,count\n1998-04-30,2\n",
+        "Time,host,\"a, b\",c\n0:00,x,1/s,2/s\n",
+        "0s,5 ops/m\n",
+        "1/2/2026,5\n2/2/2026,5\n",
+    ] {
+        let hint = refusal("rates: load.csv", file);
+        let example = hint.rsplit('`').nth(1).expect("it ends with an example");
+        parse(example, file.as_bytes()).unwrap_or_else(|errors| panic!("{hint}{errors}"));
+    }
+}
+
+#[test]
+fn too_many_rows_or_columns_are_refused_before_their_cells_are_read() {
+    let errors = refusal("rates: load.csv", &"x\n".repeat(300_000));
+    assert!(errors.starts_with("load.csv: the maximum number of `rates`"), "{errors}");
+    let errors = refusal("rates: load.csv", &"x,".repeat(20_000));
+    assert!(errors.starts_with("load.csv: the maximum number of columns"), "{errors}");
+}
+
+#[test]
+fn an_excerpt_of_a_day_begins_at_its_first_row_and_a_daily_curve_at_midnight() {
+    let afternoon = b"time,rate\n13:00:00,1\n13:01:00,2\n13:02:00,3\n";
+    assert_close(sent_per_minute("rates: load.csv", afternoon), [90, 150, 180, 180], 1);
+    assert_close(sent_per_minute("rates: load.csv, repeat: 2m", afternoon), [90, 150, 90, 150], 1);
+
+    let curves = |keys: &str, file: &str| {
+        parse(keys, file.as_bytes()).expect(keys).setup.extensions().rate_curves.clone()
     };
-    expect![[r#"
-        load.csv: no row has a time and a rate; write a time and a rate in each row, such as `09:00,120`
-        load.csv, line 2: the time `0` has no unit; name the column `seconds`, `minutes`, `hours` or `days`, or write times such as `90s`
-        load.csv: the name `requests` does not say how many requests per second its numbers are; name the column `requests per second`, `requests per minute` or `requests per hour`
-        load.csv, line 2: `1,500` could have a decimal mark or a thousands separator; save the numbers without thousands separators, or with two decimal places
-        load.csv, line 2: this row has 3 cells instead of 2; if a comma is a decimal mark here, put the number in quotes, or separate cells with `;`
-        load.csv, line 1: it is not clear which of these 3 columns are the time and the rate; name one `time` and one `rate` in a header, or remove the others; a number with a decimal comma needs quotes or the separator `;`
-        load.csv, line 3: `03/04/2026 10:00` is not a time; write durations (`90s`), times of day (`13:30`) or dates (`2026-03-31 13:30`) in all rows
-        load.csv, line 3: this time is before that of the previous row; sort the rows by time; after midnight, write the date too, or go on with `24:00`
-        load.csv, line 3: a number is missing; fill in the cell, or remove the row
-        load.csv, line 2: `-5` is not a number; write a number that is not negative, with the same decimal mark in all rows
-        load.csv, line 4: `Total` is not a time; write durations (`90s`), times of day (`13:30`) or dates (`2026-03-31 13:30`) in all rows
-        load.csv, line 2: `n/a` is not a rate; write all rates like `50/s`, or all as plain numbers
-        this source never sends a request; write a rate above zero, such as `[{ at: 0s, rate: 0/s }, { at: 1m, rate: 50/s }]`
-        load.csv: the name `requests per 5 minutes` does not say how many requests per second its numbers are; name the column `requests per second`, `requests per minute` or `requests per hour`
-        load.csv: the name `rate (k/s)` does not say how many requests per second its numbers are; name the column `requests per second`, `requests per minute` or `requests per hour`
-        load.csv, line 2: `01:00` could be hours and minutes, or minutes and seconds; write durations (`90s`), times of day (`13:30`) or dates (`2026-03-31 13:30`) in all rows
-        load.csv, line 4: this is the third row with the same time; save times with all their digits, and only one series of rates
-    "#]].assert_eq(&files.map(report).concat());
+    for (first, last, keys) in [(13, 14, "repeat: 1d"), (13, 14, "for: 1d"), (6, 22, "for: 2m")] {
+        let list = format!("rates: [{{ at: {first}h, rate: 1/s }}, {{ at: {last}h, rate: 2/s }}], {keys}");
+        let file = format!("{first}:00,1\n{last}:00,2\n");
+        assert_eq!(curves(&format!("rates: load.csv, {keys}"), &file), curves(&list, ""), "{list}");
+    }
+}
+
+#[test]
+fn the_report_says_what_was_read() {
+    let mut transcript = String::new();
+    for (rates, file) in [
+        (
+            "load.csv",
+            ",requests per minute\n2026-03-31 13:00,600\n2026-03-31 13:01,1200\n2026-03-31 13:02,1800\n",
+        ),
+        ("load.csv", "time,rate\n13:00,10\n13:02,30\n"),
+        ("load.csv", "30s,6/s\n"),
+        ("{ file: load.csv, per: 5m, scale: 0.1 }", "timestamp,views\n2015070100,100\n2015070200,50000\n"),
+    ] {
+        let scenario = parse(&format!("rates: {rates}, for: 1s"), file.as_bytes()).expect(file);
+        let outcome = run(&scenario, RunOptions::default(), &mut NoRunObserver);
+        let info = describe(&scenario, "rates.yaml");
+        for locale in Locale::all() {
+            let report =
+                reports::report_in(&finished_run(&info, &outcome, &[]), &[], reports::Text::new(), locale)
+                    .to_string();
+            for line in report.lines().skip(2).take_while(|line| !line.is_empty()) {
+                transcript += &format!("{line}\n");
+            }
+        }
+    }
+    expect_file!["../testdata/rates/summaries.txt"].assert_eq(&transcript);
+}
+
+#[test]
+fn the_settings_of_kubernetes_survive_a_load_file() {
+    let mut scenario = parse("rates: load.csv", b"0s,1\n").expect("it is valid");
+    let mut settings = scenarios::kubernetes::Settings::default();
+    settings.toleration = Some(SimTime::from_secs(7).since(SimTime::ZERO));
+    settings.override_in(&mut scenario.setup);
+    assert_eq!(scenarios::kubernetes::Settings::of(&scenario.setup), settings);
 }

@@ -102,6 +102,7 @@ limits! {
     FAST_FORWARD_REQUESTS: Count(1_000_000_000_000), "number of requests in a run with fast-forward",
         "lower `rate`, or shorten `for`";
     RATE_POINTS: Count(200_000), "number of `rates` of a traffic source", "use fewer rows, such as one per hour";
+    RATE_COLUMNS: Count(16_384), "number of columns of a load file", "export fewer series";
     DATA_FOLDERS: Count(100), "number of `paths` or `volumes` of an image, or of `shared_folders`",
         "name a folder that contains the others";
     RETRIES: Count(20), "number of retries", "use fewer retries";

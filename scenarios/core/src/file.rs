@@ -15,6 +15,7 @@ mod images;
 mod kubernetes;
 mod programs;
 mod proxy;
+mod rates;
 pub(crate) mod shapes;
 mod subjects;
 mod timeline;
@@ -29,6 +30,7 @@ pub(crate) use self::images::*;
 pub(crate) use self::kubernetes::*;
 pub(crate) use self::programs::*;
 pub(crate) use self::proxy::*;
+pub(crate) use self::rates::*;
 use self::shapes::tables;
 pub(crate) use self::shapes::{
     EXTENSION_PREFIX, FromNode, ListOrTable, Mistakes, NamedTable, Shape, TableShape, TextOrList,

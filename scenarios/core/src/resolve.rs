@@ -43,7 +43,7 @@ use self::timeline::{KnownServices, PlannedRun, ResolvedTimeline};
 use crate::error::{NameKind, Problem, ScenarioErrors};
 use crate::expect::named_times;
 use crate::fault_plan::leader;
-use crate::file::{ScenarioFile, TextOrList, TrafficFile};
+use crate::file::{RatesFile, ScenarioFile, TrafficFile};
 use crate::scenario::{Scenario, ScenarioOptions};
 use crate::source::SourceText;
 use crate::{Expectation, When, parse};
@@ -249,7 +249,7 @@ pub(crate) fn traffic(
     let file = parse::table::<TrafficFile>(&text, &source)?;
     let mut reader = Reader::new(&source);
     reader.extensions.proxies.clone_from(&setup.extensions().proxies);
-    let rates = file.value.rates.as_ref().map(TextOrList::at);
+    let rates = file.value.rates.as_ref().map(RatesFile::at);
     reader.forbid("rates", rates, "it only applies in a scenario file", "use `rate`");
     if rates.is_some() {
         return Err(ScenarioErrors::new(reader.errors));

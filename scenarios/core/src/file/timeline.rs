@@ -1,6 +1,6 @@
 //! The key `timeline` of a scenario file: commands, faults and traffic.
 use super::shapes::tables;
-use super::{DurationOrSpread, NameList, TextOrList, TextOrTable, YamlText};
+use super::{DurationOrSpread, NameList, RatesFile, TextOrList, TextOrTable, YamlText};
 use crate::yaml::Spanned;
 
 tables! {
@@ -122,8 +122,8 @@ tables! {
         from: Option<YamlText>,
         /// Requests per time, such as `50/s`.
         rate: Option<YamlText>,
-        /// Instead of `rate`: points between which the rate changes linearly, or the name of a CSV file of times and rates.
-        rates: Option<TextOrList<Spanned<RatePointFile>>>,
+        /// Instead of `rate`: points between which the rate changes linearly, or a CSV file of times and rates: its path, or a table with `file`.
+        rates: Option<RatesFile>,
         /// With `rates`: the time after which they begin again, such as `1d`. Default: the last rate stays.
         repeat: Option<YamlText>,
         /// With `rate` or `rates`: `constant` (the default) or `poisson`.
@@ -156,14 +156,6 @@ tables! {
         backoff: Option<TextOrTable<BackoffFile>>,
         /// How long the source sends. Default: until the end of the run, if the scenario has `until`.
         lasts as "for": Option<YamlText>,
-    }
-
-    /// The rate of a traffic source at one time.
-    struct RatePointFile like "{ at: 9h, rate: 50/s }" {
-        /// The time since the source began.
-        at: YamlText,
-        /// Requests per time, such as `50/s` or `0/s`.
-        rate: YamlText,
     }
 
     /// Exponential backoff between the attempts of a request.

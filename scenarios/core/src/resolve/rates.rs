@@ -1,17 +1,22 @@
 //! `rates` of a traffic source: a rate that varies, from a list of points or from a CSV file.
-mod cells;
+mod calendar;
+mod column;
+mod load_file;
+mod numbers;
+mod selection;
 mod table;
+mod times;
+mod values;
 
 use sim_core::internal::{RATE_UNIT, RateCurve};
 use sim_core::kernel::SimDuration;
-use stacks::{Client, FileError};
+use stacks::Client;
 
 use super::reader::Reader;
-use crate::error::{Location, Problem};
-use crate::file::{RatePointFile, TextOrList, TrafficFile, YamlText};
-use crate::units::{self, UnitError, UnitFault};
+use crate::error::Problem;
+use crate::file::{RatePointFile, RatesFile, TrafficFile};
+use crate::limits;
 use crate::yaml::Spanned;
-use crate::{limits, parse};
 
 /// A ramp is made of steps, each of which changes the rate by at most this fraction of its peak.
 const STEPS_TO_PEAK: u64 = 50;
@@ -23,15 +28,20 @@ struct RatePoint {
     rate: u64,
 }
 
-/// The curve of a source that has `rates`.
-pub(super) fn curve(reader: &mut Reader<'_>, file: &TrafficFile, client: &Client<'_>) -> Option<RateCurve> {
+/// The curve of a source that has `rates`, and sends for the time `lasts`.
+pub(super) fn curve(
+    reader: &mut Reader<'_>,
+    file: &TrafficFile,
+    client: &Client<'_>,
+    lasts: Option<SimDuration>,
+) -> Option<RateCurve> {
     let rates = file.rates.as_ref()?;
     let at = reader.place(rates.at(), "rates");
     let period = reader.given(&file.repeat, "repeat", Reader::positive_duration);
-    let points = match rates {
-        TextOrList::Text(path) => from_file(reader, path, client)?,
-        TextOrList::List(list) => reader.within("rates", |reader| from_list(reader, &list.value))?,
-    };
+    let points = reader.within("rates", |reader| match rates {
+        RatesFile::Csv(csv) => load_file::points(reader, csv, client, period.or(lasts)),
+        RatesFile::Points(list) => from_list(reader, &list.value),
+    })?;
     if let Err(exceeded) = limits::RATE_POINTS.check(points.len() as u64) {
         reader.exceed(at, exceeded);
         return None;
@@ -60,7 +70,8 @@ fn from_list(reader: &mut Reader<'_>, list: &[Spanned<RatePointFile>]) -> Option
     for (index, Spanned { value: file, .. }) in list.iter().enumerate() {
         reader.within(index, |reader| {
             let at = reader.given(&file.at, "at", Reader::duration);
-            let rate = reader.given(&file.rate, "rate", |reader, text, at| reader.unit(text, at, rate));
+            let rate =
+                reader.given(&file.rate, "rate", |reader, text, at| reader.unit(text, at, values::rate));
             if let Some(before) = points.last().filter(|before| at.is_some_and(|at| at < before.at)) {
                 let problem = Problem::OutOfOrder { after: before.at.to_string() };
                 reader.fail(reader.place(file.at.at, "at"), problem, "rates must be in order of time");
@@ -69,44 +80,6 @@ fn from_list(reader: &mut Reader<'_>, list: &[Spanned<RatePointFile>]) -> Option
         });
     }
     (reader.errors.len() == errors).then_some(points)
-}
-
-/// A rate with its unit, such as `50/s` or `0/s`.
-fn rate(text: &str) -> Result<u64, UnitError> {
-    match units::rate(text) {
-        Ok(interval) => Ok((RATE_UNIT * 1_000_000_000).div_ceil(interval.as_nanos())),
-        Err(UnitError { fault: UnitFault::Zero, .. }) => Ok(0),
-        Err(_) if text == "0" => Ok(0),
-        Err(error) => Err(error),
-    }
-}
-
-fn from_file(reader: &mut Reader<'_>, path: &YamlText, client: &Client<'_>) -> Option<Vec<RatePoint>> {
-    let at = reader.place(path.at, "rates");
-    let name = reader.given(path, "rates", Reader::text)?;
-    let bytes = match (client.files)(&client.path_of(&name)) {
-        Ok(bytes) => bytes,
-        Err(error) => return unreadable(reader, &at, &name, error),
-    };
-    // Spreadsheets on Windows save in a code page, which only changes the letters of a title.
-    let text = parse::any_size(&bytes).unwrap_or_else(|| String::from_utf8_lossy(&bytes));
-    match table::points(&text) {
-        Ok(points) => Some(points),
-        Err(table::TableError { line, problem, help }) => {
-            let place = line.map_or(name.clone(), |line| format!("{name}, line {line}"));
-            reader.reject(&at, Problem::Refused(format!("{place}: {problem}")), help)
-        }
-    }
-}
-
-fn unreadable<T>(reader: &mut Reader<'_>, at: &Location, name: &str, error: FileError) -> Option<T> {
-    let reason = match error {
-        FileError::NotFound => "there is no such file".to_owned(),
-        FileError::IsFolder => "it is a folder".to_owned(),
-        FileError::Other(reason) => reason,
-    };
-    let help = "`rates` is a CSV file, relative to the scenario, or a list such as `[{ at: 0s, rate: 5/s }]`";
-    reader.reject(at, Problem::Refused(format!("cannot read {name}: {reason}")), help)
 }
 
 /// The points with one at time zero and, for a curve that repeats, one at its end. It leads from the last point to the first one.

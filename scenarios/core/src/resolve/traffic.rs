@@ -51,9 +51,6 @@ pub(super) fn source(
     let target = target(reader, &file.to, file.protocol.as_ref());
     let protocol = target.as_ref().map_or(TransportProtocol::Tcp, |target| target.protocol);
     let origin = origin(reader, file, names, &at);
-    let curve = rates::curve(reader, file, files);
-    let load = load(reader, file, curve.as_ref().map(rates::shortest_interval), &at);
-    reader.extensions.rate_curves.extend(name.clone().zip(curve.map(Arc::new)));
     let lasts = match &file.lasts {
         Some(text) => reader.given(text, "for", Reader::positive_duration),
         None => rest_of_run.or_else(|| {
@@ -64,6 +61,9 @@ pub(super) fn source(
             )
         }),
     };
+    let curve = rates::curve(reader, file, files, lasts);
+    let load = load(reader, file, curve.as_ref().map(rates::shortest_interval), &at);
+    reader.extensions.rate_curves.extend(name.clone().zip(curve.map(Arc::new)));
     let TrafficFile { keep_alive, dns, timeout, connect_timeout, retries, .. } = file;
     let keys = ClientFile { keep_alive, dns, timeout, connect_timeout, retries };
     let client = client(reader, keys, protocol);

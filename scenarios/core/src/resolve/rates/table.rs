@@ -1,129 +1,160 @@
-//! Finds the times and rates in a CSV file, as spreadsheets and dashboards save it.
-use csv::{ReaderBuilder, StringRecord, Trim};
+//! Splits a CSV file into its header and its data, as spreadsheets and dashboards save it.
+use csv::{ReaderBuilder, StringRecord};
 
-use super::RatePoint;
-use super::cells::{self, Column};
+use super::column::{Column, RATE_NAMES, TableError, begins_with, unit_in};
+use super::{times, values};
+use crate::limits::{Limit, RATE_COLUMNS, RATE_POINTS};
 
 /// The possible separators. A comma is last, because it can also be a decimal mark.
 const SEPARATORS: [u8; 4] = [b'\t', b';', b'|', b','];
-/// The first words of the names of columns.
-const TIME_NAMES: [&str; 8] = ["time", "timestamp", "date", "datetime", "at", "hour", "minute", "second"];
-const RATE_NAMES: [&str; 8] = ["rate", "request", "req", "rps", "rpm", "qps", "load", "value"];
+/// The most rows that are parsed: the points, and room for titles and the header.
+const ROWS_MAX: usize = RATE_POINTS.max as usize + 1_000;
 
-/// Why a file cannot be read.
-#[derive(Debug)]
-pub(super) struct TableError {
-    /// Counted from 1. None if it is about the whole file.
-    pub(super) line: Option<u64>,
-    pub(super) problem: String,
-    pub(super) help: &'static str,
+/// The cells of a file, without its titles.
+pub(super) struct CsvTable {
+    /// The row above the data. It has no cells if there is none.
+    pub(super) header: Row,
+    /// At least one row.
+    pub(super) data: Vec<Row>,
+    separator: u8,
 }
 
-/// A row that is not empty, without the empty cells at its end.
-struct Row {
-    line: u64,
-    cells: Vec<String>,
+/// A row, without the empty cells at its end.
+#[derive(Default)]
+pub(super) struct Row {
+    pub(super) line: u64,
+    pub(super) cells: StringRecord,
 }
 
-/// The points of a file, in order of time.
-pub(super) fn points(text: &str) -> Result<Vec<RatePoint>, TableError> {
-    let text = text.trim_start_matches('\u{feff}');
-    let split = SEPARATORS.into_iter().map(|separator| (separator, rows(text, separator)));
-    let mut tables = split.filter_map(|(separator, rows)| {
-        let complete = rows.iter().position(|row| row.number_count() > 1)?;
-        // An incomplete row before it is a mistake, and not a header.
-        let first =
-            rows[..complete].iter().rposition(|row| row.number_count() == 0).map_or(0, |last| last + 1);
-        Some((separator, rows, first))
-    });
-    let Some((separator, rows, first)) = tables.next() else {
+impl CsvTable {
+    pub(super) fn parse(text: &str) -> Result<Self, TableError> {
+        let text = text.trim_start_matches('\u{feff}');
+        if text.lines().filter(|line| line.contains(char::is_alphanumeric)).nth(ROWS_MAX).is_some() {
+            return Err(above(&RATE_POINTS));
+        }
+        for separator in SEPARATORS {
+            if !text.contains(char::from(separator)) {
+                continue;
+            }
+            let is_too_wide =
+                |line: &str| line.split(char::from(separator)).nth(RATE_COLUMNS.max as usize).is_some();
+            if text.lines().any(is_too_wide) {
+                return Err(above(&RATE_COLUMNS));
+            }
+            let mut rows = rows(text, separator);
+            let Some(first) = first_data_row(&rows) else { continue };
+            if rows.len() > ROWS_MAX || (rows.len() - first) as u64 > RATE_POINTS.max {
+                return Err(above(&RATE_POINTS));
+            }
+            let data = rows.split_off(first);
+            let mut table = CsvTable { header: rows.pop().unwrap_or_default(), data, separator };
+            table.align_lone_name();
+            table.check_widths()?;
+            return Ok(table);
+        }
         let help = "write a time and a rate in each row, such as `09:00,120`";
-        return Err(TableError { line: None, problem: "no row has a time and a rate".to_owned(), help });
-    };
-    let (above, data) = rows.split_at(first);
-    let header = above.last().filter(|row| row.filled().count() > 1);
-    let (time, rate) = columns(header, &data[0])?;
-    let width = header.unwrap_or(&data[0]).cells.len();
-    if let Some(row) = data.iter().find(|row| row.cells.len() > width) {
+        Err(TableError::new(None, "no row has a time and a rate", help))
+    }
+
+    /// The number of columns.
+    pub(super) fn width(&self) -> usize {
+        let named = self.header.cells.len();
+        if self.has_several_names() { named } else { named.max(self.data[0].cells.len()).max(2) }
+    }
+
+    /// False if the header is missing, or has a single cell, which may also be a title.
+    pub(super) fn has_several_names(&self) -> bool {
+        self.header.cells.iter().filter(|name| !name.is_empty()).nth(1).is_some()
+    }
+
+    pub(super) fn column(&self, index: usize) -> Column<'_> {
+        Column {
+            name: self.header.cell(index),
+            cells: self.data.iter().map(|row| (row.line, row.cell(index))).collect(),
+            has_decimal_point: self.separator == b',',
+        }
+    }
+
+    /// Moves a header such as `requests per minute` from the times to the rates. R writes no cell above the names of rows.
+    fn align_lone_name(&mut self) {
+        let name = self.header.cell(0);
+        let is_lone = self.header.cells.len() == 1 && self.data[0].cells.len() == 2;
+        let is_above_times = !times::is_time(self.data[0].cell(1));
+        if is_lone && is_above_times && begins_with(name, &RATE_NAMES) && unit_in(name).is_some() {
+            self.header.cells = StringRecord::from(vec!["", name]);
+        }
+    }
+
+    fn check_widths(&self) -> Result<(), TableError> {
+        let width = self.width();
+        let Some(row) = self.data.iter().find(|row| row.cells.len() > width) else { return Ok(()) };
         let problem = format!("this row has {} cells instead of {width}", row.cells.len());
         let help = "if a comma is a decimal mark here, put the number in quotes, or separate cells with `;`";
-        return Err(TableError { line: Some(row.line), problem, help });
+        Err(TableError::new(Some(row.line), &problem, help))
     }
-    let column = |index: usize| Column {
-        name: header.and_then(|header| header.cells.get(index)).map(|name| name.to_lowercase()),
-        cells: data.iter().map(|row| (row.line, row.cells.get(index).map_or("", String::as_str))).collect(),
-        has_decimal_point: separator == b',',
-    };
-    let (times, rates) = (cells::times(&column(time))?, cells::rates(&column(rate))?);
-    if let Some(index) = times.windows(2).position(|pair| pair[1] < pair[0]) {
-        let problem = "this time is before that of the previous row".to_owned();
-        let help = "sort the rows by time; after midnight, write the date too, or go on with `24:00`";
-        return Err(TableError { line: Some(data[index + 1].line), problem, help });
-    }
-    if let Some(index) = times.windows(3).position(|three| three[0] == three[2]) {
-        let problem = "this is the third row with the same time".to_owned();
-        let help = "save times with all their digits, and only one series of rates";
-        return Err(TableError { line: Some(data[index + 2].line), problem, help });
-    }
-    Ok(times.into_iter().zip(rates).map(|(at, rate)| RatePoint { at, rate }).collect())
 }
 
+impl Row {
+    pub(super) fn cell(&self, index: usize) -> &str {
+        self.cells.get(index).unwrap_or_default()
+    }
+
+    /// True if it could have a time and a rate.
+    fn is_complete(&self) -> bool {
+        self.cells.iter().filter(|cell| begins_like_number(cell)).nth(1).is_some()
+    }
+}
+
+fn above(limit: &'static Limit) -> TableError {
+    let exceeded = limit.exceeded();
+    TableError::new(None, &exceeded.to_string(), exceeded.help())
+}
+
+/// The rows that are not empty, but at most one more than [`ROWS_MAX`].
 fn rows(text: &str, separator: u8) -> Vec<Row> {
-    let mut reader = ReaderBuilder::new();
-    reader.delimiter(separator).has_headers(false).flexible(true).trim(Trim::All);
+    let mut reader = ReaderBuilder::new()
+        .delimiter(separator)
+        .has_headers(false)
+        .flexible(true)
+        .from_reader(text.as_bytes());
+    let mut record = StringRecord::new();
+    let mut rows = Vec::new();
     let (mut line, mut counted) = (1, 0);
-    let mut row = |record: StringRecord| {
+    // Reading cannot fail: the text is in memory, and rows may have any length.
+    while rows.len() <= ROWS_MAX && matches!(reader.read_record(&mut record), Ok(true)) {
+        let Some(last) = (0..record.len()).rfind(|index| !record[*index].trim().is_empty()) else { continue };
         // The position of a record is before the empty lines that precede it.
         let begins = record.position().map_or(0, |position| position.byte() as usize);
         let begins = text.len() - text[begins..].trim_start_matches(['\r', '\n']).len();
         line += text[counted..begins].matches('\n').count() as u64;
         counted = begins;
-        let mut cells: Vec<String> = record.iter().map(str::to_owned).collect();
-        cells.truncate(cells.iter().rposition(|cell| !cell.is_empty())? + 1);
-        Some(Row { line, cells })
-    };
-    // Reading cannot fail: the text is in memory, and rows may have any length.
-    reader.from_reader(text.as_bytes()).records().flatten().filter_map(&mut row).collect()
+        rows.push(Row { line, cells: record.iter().take(last + 1).map(str::trim).collect() });
+    }
+    rows
 }
 
-/// The indices of the columns of times and of rates.
-fn columns(header: Option<&Row>, first: &Row) -> Result<(usize, usize), TableError> {
-    let named = |names: &[&str]| -> Vec<usize> {
-        let is_named = |index: &usize| header.is_some_and(|header| begins_with(&header.cells[*index], names));
-        header.into_iter().flat_map(Row::filled).filter(is_named).collect()
-    };
-    let filled: Vec<usize> = header.unwrap_or(first).filled().collect();
-    match (&named(&TIME_NAMES)[..], &named(&RATE_NAMES)[..], &filled[..]) {
-        ([time], [rate], _) => Ok((*time, *rate)),
-        (times, rates, [left, right]) if times == [*right] || rates == [*left] => Ok((*right, *left)),
-        (_, _, [left, right]) => Ok((*left, *right)),
-        _ => Err(TableError {
-            line: Some(header.unwrap_or(first).line),
-            problem: format!(
-                "it is not clear which of these {} columns are the time and the rate",
-                filled.len()
-            ),
-            help: "name one `time` and one `rate` in a header, or remove the others; \
-                   a number with a decimal comma needs quotes or the separator `;`",
-        }),
+/// The index of the row at which the data begins. An incomplete row at its beginning is a mistake, and not a header.
+fn first_data_row(rows: &[Row]) -> Option<usize> {
+    let complete = rows.iter().position(Row::is_complete)?;
+    let only_words = rows[..complete].iter().rposition(|row| !row.cells.iter().any(begins_like_number));
+    let after_words = only_words.map_or(0, |index| index + 1);
+    // Names such as `2xx` or `50%` begin like numbers too, but their header has no number above the times.
+    let sample = &rows.get(complete + 1).filter(|row| row.is_complete()).unwrap_or(&rows[complete]).cells;
+    let time =
+        sample.iter().position(times::is_time).or_else(|| sample.iter().position(begins_like_number))?;
+    let has_full_header = only_words.is_some_and(|index| rows[index].cells.len() >= sample.len());
+    let mut first = after_words;
+    for (index, row) in rows[..=complete].iter().enumerate().skip(after_words) {
+        if times::is_time(row.cell(time)) || has_full_header && row.cells.iter().any(values::is_rate) {
+            break;
+        }
+        if !begins_like_number(row.cell(time)) {
+            first = index + 1;
+        }
     }
+    Some(first)
 }
 
-/// True if the first word of a name is one of these, or its plural.
-fn begins_with(name: &str, words: &[&str]) -> bool {
-    let first = name.split(|c: char| !c.is_alphabetic()).next().unwrap_or_default().to_lowercase();
-    words.contains(&first.as_str()) || first.strip_suffix('s').is_some_and(|first| words.contains(&first))
-}
-
-impl Row {
-    /// The indices of the cells that are not empty.
-    fn filled(&self) -> impl Iterator<Item = usize> {
-        (0..self.cells.len()).filter(|index| !self.cells[*index].is_empty())
-    }
-
-    /// How many of its cells begin like a number, which those of a title or a header do not.
-    fn number_count(&self) -> usize {
-        let is_number = |cell: &&String| cell.starts_with(|c: char| c.is_ascii_digit() || ".,-".contains(c));
-        self.cells.iter().filter(is_number).count()
-    }
+fn begins_like_number(cell: &str) -> bool {
+    cell.starts_with(|c: char| c.is_ascii_digit() || ".,-".contains(c))
 }

@@ -1,0 +1,143 @@
+//! What was read from the load files of a scenario, for the heading of its report.
+use std::sync::Arc;
+
+use sim_core::internal::{RATE_UNIT, decimal};
+use sim_core::kernel::SimDuration;
+use sim_core::model::setup::{Extensions, UserData};
+
+use crate::locale::Locale;
+use crate::say;
+use crate::text::{Text, Tone, on_one_line};
+
+/// How a load file was read.
+#[derive(Debug, PartialEq)]
+pub struct LoadSummary {
+    /// Its path, as the scenario has it.
+    pub file: String,
+    /// The quoted name or the number of the column of times.
+    pub time_column: String,
+    /// The quoted name or the number of the column of rates.
+    pub rate_column: String,
+    /// The unit of its rates.
+    pub unit: LoadUnit,
+    /// The factor that the scenario states.
+    pub scale: Option<f64>,
+    /// The number of its points.
+    pub points: usize,
+    /// The age of the source at the first point.
+    pub first: SimDuration,
+    /// The age of the source at the last point.
+    pub last: SimDuration,
+    /// The lowest rate after scaling, in millionths of a request per second.
+    pub rate_min: u64,
+    /// The highest rate, in the same unit.
+    pub rate_max: u64,
+    /// The time of day at which the source is assumed to start, if that is not midnight.
+    pub assumed_start: Option<String>,
+}
+
+/// The period in which the numbers of a load file count requests, and how it is known.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LoadUnit {
+    /// The scenario states it.
+    Stated(SimDuration),
+    /// The header has it.
+    Header(SimDuration),
+    /// Each cell has its own.
+    Cells,
+    /// Nothing says what it is, so it is one second.
+    Assumed,
+}
+
+/// The annex of a set-up that has load files: their summaries, and what the annex would be without them.
+struct AnnexWithLoads {
+    loads: Vec<Arc<LoadSummary>>,
+    settings: UserData,
+}
+
+/// Appends what was read from each load file.
+pub(crate) fn append_load_files(text: &mut Text, extensions: &Extensions, locale: Locale) {
+    for load in loads(extensions) {
+        text.line(Tone::Faint, on_one_line(&load.curve_sentence(locale)));
+        text.line(Tone::Faint, format!("  {}", on_one_line(&load.columns_sentence(locale))));
+        if let Some(sentence) = load.start_sentence(locale) {
+            text.line(Tone::Faint, format!("  {}", on_one_line(&sentence)));
+        }
+    }
+}
+
+/// The annex of a set-up, without the summaries of its load files.
+#[must_use]
+pub fn annex_settings(extensions: &Extensions) -> &UserData {
+    extensions.annex.get::<AnnexWithLoads>().map_or(&extensions.annex, |annex| &annex.settings)
+}
+
+/// Replaces the annex of a set-up, but keeps the summaries of its load files.
+pub fn set_annex_settings(extensions: &mut Extensions, settings: UserData) {
+    let loads = loads(extensions).to_vec();
+    extensions.annex =
+        if loads.is_empty() { settings } else { UserData::new(AnnexWithLoads { loads, settings }) };
+}
+
+fn loads(extensions: &Extensions) -> &[Arc<LoadSummary>] {
+    extensions.annex.get::<AnnexWithLoads>().map(|annex| annex.loads.as_slice()).unwrap_or_default()
+}
+
+impl LoadSummary {
+    /// Adds it to a set-up, unless another source has read the same.
+    pub fn store_in(self, extensions: &mut Extensions) {
+        let summary = Arc::new(self);
+        let mut loads = loads(extensions).to_vec();
+        if !loads.contains(&summary) {
+            loads.push(summary);
+        }
+        let settings = annex_settings(extensions).clone();
+        extensions.annex = UserData::new(AnnexWithLoads { loads, settings });
+    }
+
+    fn curve_sentence(&self, locale: Locale) -> String {
+        let span = nearest_span(self.last.saturating_sub(self.first), locale);
+        let min = per_second(self.rate_min);
+        let max = per_second(self.rate_max);
+        say!(locale, "report-load", file = self.file, count = self.points, span, min, max)
+    }
+
+    fn columns_sentence(&self, locale: Locale) -> String {
+        let mut unit = match self.unit {
+            LoadUnit::Stated(period) => {
+                say!(locale, "report-load-stated", period = locale.rounded_span(period))
+            }
+            LoadUnit::Header(period) => {
+                say!(locale, "report-load-header", period = locale.rounded_span(period))
+            }
+            LoadUnit::Cells => say!(locale, "report-load-cells"),
+            LoadUnit::Assumed => say!(locale, "report-load-assumed"),
+        };
+        if let Some(scale) = self.scale {
+            unit = say!(locale, "report-load-scaled", unit, scale = scale.to_string());
+        }
+        say!(locale, "report-load-columns", times = self.time_column, rates = self.rate_column, unit)
+    }
+
+    fn start_sentence(&self, locale: Locale) -> Option<String> {
+        match &self.assumed_start {
+            Some(time) => Some(say!(locale, "report-load-start", time)),
+            None if self.first.is_zero() => None,
+            None => Some(say!(locale, "report-load-offset", span = nearest_span(self.first, locale))),
+        }
+    }
+}
+
+/// A span in words. Times that were floating-point numbers can be just below a round value.
+fn nearest_span(span: SimDuration, locale: Locale) -> String {
+    locale.rounded_span(SimDuration::from_nanos(span.as_nanos() + 500_000))
+}
+
+/// A rate as a whole number, or with three significant digits.
+fn per_second(rate: u64) -> String {
+    let mut step = 1;
+    while step < RATE_UNIT && rate / step >= 1_000 {
+        step *= 10;
+    }
+    decimal((rate + step / 2) / step * step, RATE_UNIT.ilog10())
+}
