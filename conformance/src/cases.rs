@@ -5,7 +5,6 @@ use std::path::PathBuf;
 use rayon::prelude::*;
 use serde::de::DeserializeOwned;
 use sim_core::bench::LoopSettings;
-use sim_core::internal::SortIndirect;
 
 use crate::recordings::{self, RecordedLine, RecordingError};
 use crate::report::{CaseReport, ClassReport, Difference, Report};
@@ -64,7 +63,7 @@ pub(crate) fn run<C: RecordedCase>(
     for (class, checked) in checked.collect::<Result<Vec<_>, _>>()? {
         report.classes.entry(class).or_default().add(checked);
     }
-    report.sort_indirect();
+    report.sort();
     Ok(report)
 }
 

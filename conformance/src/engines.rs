@@ -12,14 +12,13 @@ mod plan;
 mod recording;
 mod replay;
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use rayon::prelude::*;
 use serde_json::Value;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
 
 use self::compare::EngineDifference;
 use self::history::{History, without_ids};
@@ -96,7 +95,7 @@ pub fn run(paths: &[PathBuf], options: &EngineOptions) -> Result<EngineReport, R
             None => variants.push(vec![recording]),
         }
     }
-    variants.sort_indirect_by(|left, right| left[0].topic.cmp(&right[0].topic));
+    variants.sort_by(|left, right| left[0].topic.cmp(&right[0].topic));
     let variants = variants.par_iter().map(|runs| {
         let (verdict, left_out) = compare(runs, options);
         let EngineRecording { topic, variant, .. } = &runs[0];
@@ -112,7 +111,7 @@ struct Planned<'a> {
 }
 
 /// Differences by service, or by what else was compared.
-type Differences = SortedMap<String, EngineDifference>;
+type Differences = BTreeMap<String, EngineDifference>;
 
 /// How the runs of a variant compare, and why a part of them does not.
 fn compare(runs: &[EngineRecording], options: &EngineOptions) -> (Verdict, Option<String>) {
@@ -122,7 +121,7 @@ fn compare(runs: &[EngineRecording], options: &EngineOptions) -> (Verdict, Optio
     if runs[0].topic == "m-networks" {
         return outputs::compare(&runs[0], options);
     }
-    let (mut planned, mut reasons) = (Vec::new(), SortedSet::new());
+    let (mut planned, mut reasons) = (Vec::new(), BTreeSet::new());
     for recording in runs {
         match plan::plans(recording) {
             Ok(plans) => planned.push(Planned { recording, plans }),
@@ -132,7 +131,7 @@ fn compare(runs: &[EngineRecording], options: &EngineOptions) -> (Verdict, Optio
         }
     }
     let mut is_compared = false;
-    let mut all: SortedMap<EngineDifference, SortedSet<String>> = SortedMap::new();
+    let mut all: BTreeMap<EngineDifference, BTreeSet<String>> = BTreeMap::new();
     for run in &planned {
         match differences(run, &planned, options) {
             Ok(differences) => {
@@ -202,8 +201,8 @@ fn replacements(run: &Planned<'_>) -> Result<Differences, String> {
 
 /// Differences in words. Several services often differ in the same way, and runs in their times only, so that one
 /// example for each set of services is enough.
-fn words(differences: &SortedMap<EngineDifference, SortedSet<String>>) -> String {
-    let mut covered_roles: SortedSet<&String> = SortedSet::new();
+fn words(differences: &BTreeMap<EngineDifference, BTreeSet<String>>) -> String {
+    let mut covered_roles: BTreeSet<&String> = BTreeSet::new();
     let mut text = String::new();
     for (EngineDifference { recorded, simulated }, roles) in differences {
         if roles.iter().all(|role| covered_roles.contains(role)) {
@@ -247,7 +246,7 @@ fn differences_of(run: &Planned<'_>, replay: &Replay, all: &[Planned<'_>]) -> Di
 
 /// The tasks that a service got while it was watched, and whether each has completed.
 fn tasks_since_action(history: &History, service: &str) -> Vec<bool> {
-    let lives = history.services.get(service).into_iter().flat_map(SortedMap::values).flatten();
+    let lives = history.services.get(service).into_iter().flat_map(BTreeMap::values).flatten();
     let is_new = |at: i64| (0..=history.watched_ms).contains(&at);
     lives
         .filter(|life| life.steps.first().is_some_and(|step| is_new(step.at)))
@@ -261,7 +260,7 @@ fn tasks_since_action(history: &History, service: &str) -> Vec<bool> {
 /// Differences in the lives of tasks. A service that lived as the one with the same role in another run agrees.
 fn tasks(run: &Planned<'_>, simulated: &History, all: &[Planned<'_>]) -> Differences {
     let recorded = &run.recording.history;
-    let services: SortedSet<&String> = recorded.services.keys().chain(simulated.services.keys()).collect();
+    let services: BTreeSet<&String> = recorded.services.keys().chain(simulated.services.keys()).collect();
     let mut found = Differences::new();
     for service in services {
         if run.plans[0].left_out.contains_key(service) {
@@ -336,7 +335,7 @@ impl EngineReport {
     #[must_use]
     pub fn text(&self) -> String {
         let mut text = String::new();
-        let mut topics: SortedMap<&str, [usize; 4]> = SortedMap::new();
+        let mut topics: BTreeMap<&str, [usize; 4]> = BTreeMap::new();
         for variant in &self.variants {
             let name = variant.name();
             let (place, words) = match &variant.verdict {

@@ -13,12 +13,11 @@ mod known;
 mod recording;
 mod replay;
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 pub use self::known::KNOWN_DIFFERENCES;
-use sim_core::kernel::{SortedMap, SortedSet};
-
 use self::recording::GossipRecording;
 use crate::distributions::{self, Figure, FigureRow, RunGroup};
 pub use crate::distributions::{DistributionReport, KnownDifference};
@@ -42,14 +41,14 @@ impl GossipOptions {
 }
 
 /// All values of a figure in one run, by its name.
-pub(crate) type Figures = SortedMap<&'static str, Vec<Figure>>;
+pub(crate) type Figures = BTreeMap<&'static str, Vec<Figure>>;
 
 /// Compares all recordings in files or folders.
 ///
 /// # Errors
 /// If a file cannot be read, has no recording, or has one that cannot be replayed.
 pub fn run(paths: &[PathBuf], options: &GossipOptions) -> Result<DistributionReport, RecordingError> {
-    let mut groups: SortedMap<(String, u32), Vec<GossipRecording>> = SortedMap::new();
+    let mut groups: BTreeMap<(String, u32), Vec<GossipRecording>> = BTreeMap::new();
     let all = recording::read(paths)?;
     let (comparable, other): (Vec<_>, Vec<_>) = all.into_iter().partition(GossipRecording::is_comparable);
     let (small, large): (Vec<_>, Vec<_>) =
@@ -81,7 +80,7 @@ fn compare(recordings: &[GossipRecording], options: &GossipOptions) -> Vec<Figur
         rounds.push(replayed.collect());
     }
     let recorded = || recordings.iter().map(|recording| &recording.figures);
-    let names: SortedSet<&'static str> =
+    let names: BTreeSet<&'static str> =
         recorded().chain(rounds.iter().flatten()).flat_map(|figures| figures.keys().copied()).collect();
     let of = |runs: &mut dyn Iterator<Item = &Figures>, name: &str| -> Vec<Figure> {
         runs.filter_map(|figures| figures.get(name)).flatten().cloned().collect()

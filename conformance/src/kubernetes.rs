@@ -9,13 +9,13 @@ mod replay;
 mod runs;
 mod times;
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::ops::Range;
 use std::path::PathBuf;
 
 use rayon::prelude::*;
 use reports::Table;
-use sim_core::kernel::SortedMap;
 
 use self::decisions::Decision;
 use self::recording::{Recording, is_recording};
@@ -39,7 +39,7 @@ impl Default for KubernetesOptions {
 #[derive(Clone, Debug, Default)]
 pub struct KubernetesReport {
     /// How many decisions of each kind agree, and how many there are.
-    decisions: SortedMap<Decision, (usize, usize)>,
+    decisions: BTreeMap<Decision, (usize, usize)>,
     /// How many whole runs agree, and how many there are.
     runs: (usize, usize),
     /// Each with the id of its run.

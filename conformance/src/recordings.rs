@@ -2,13 +2,12 @@
 //!
 //! Nothing is skipped. Folders without recordings and files without lines are rejected, because a comparison
 //! of nothing would always agree.
+use std::collections::BTreeSet;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedSet;
 
 /// The most tasks that a service may have (decisions: commands).
 const TASKS_MAX: f64 = 1_000_000.0;
@@ -113,7 +112,7 @@ pub(crate) fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, RecordingError> {
         if recordings.is_empty() {
             return Err(problem(path, None, &"the folder has no .jsonl file"));
         }
-        recordings.sort_indirect();
+        recordings.sort();
         files.append(&mut recordings);
     }
     Ok(files)
@@ -137,7 +136,7 @@ impl std::error::Error for RecordingError {}
 
 /// Rejects duplicate names.
 pub(crate) fn distinct<'a>(what: &str, names: impl Iterator<Item = &'a str>) -> Result<(), String> {
-    let mut seen = SortedSet::new();
+    let mut seen = BTreeSet::new();
     for name in names {
         if !seen.insert(name) {
             return Err(format!("duplicate {what}: {name}"));

@@ -1,6 +1,4 @@
 //! The results of a set of recorded cases, as text and as a verdict.
-use sim_core::internal::SortIndirect;
-
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -76,8 +74,8 @@ impl Report {
     /// Sorts cases by id, because they are replayed in parallel.
     pub(crate) fn sort(&mut self) {
         for class in self.classes.values_mut() {
-            class.failed.sort_indirect_by(|left, right| left.id.cmp(&right.id));
-            class.warned.sort_indirect_by(|left, right| left.id.cmp(&right.id));
+            class.failed.sort_by(|left, right| left.id.cmp(&right.id));
+            class.warned.sort_by(|left, right| left.id.cmp(&right.id));
         }
     }
 

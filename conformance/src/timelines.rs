@@ -15,11 +15,11 @@ mod recording;
 mod replay;
 mod writer;
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use rayon::prelude::*;
-use sim_core::kernel::{SortedMap, SortedSet};
 
 use self::figures::Figures;
 pub use self::known::KNOWN_DIFFERENCES;
@@ -51,7 +51,7 @@ impl Default for TimelineOptions {
 /// # Errors
 /// If a file cannot be read, has no recording, or has one that cannot be replayed.
 pub fn run(paths: &[PathBuf], options: &TimelineOptions) -> Result<DistributionReport, RecordingError> {
-    let mut by_variant: SortedMap<(String, String), Vec<TimelineRecording>> = SortedMap::new();
+    let mut by_variant: BTreeMap<(String, String), Vec<TimelineRecording>> = BTreeMap::new();
     for recording in recording::read(paths)? {
         let key = (recording.experiment.clone(), recording.variant.clone());
         by_variant.entry(key).or_default().push(recording);
@@ -61,7 +61,7 @@ pub fn run(paths: &[PathBuf], options: &TimelineOptions) -> Result<DistributionR
         groups.par_iter().map(|(_, recordings)| compare(recordings, options)).collect();
     let mut report = DistributionReport::new(KNOWN_DIFFERENCES);
     for (_, recordings) in &groups {
-        let unknown: SortedSet<&String> = recordings.iter().flat_map(|run| &run.unknown_figures).collect();
+        let unknown: BTreeSet<&String> = recordings.iter().flat_map(|run| &run.unknown_figures).collect();
         for name in unknown {
             let TimelineRecording { experiment, variant, .. } = &recordings[0];
             report.note(format!("not compared: {experiment}, {variant}: {name}: unknown figure"));
@@ -90,7 +90,7 @@ fn compare(
         rounds.push(replayed.collect::<Result<_, RecordingError>>()?);
     }
     let all = recorded.iter().chain(rounds.iter().flatten());
-    let names: SortedSet<&String> = all
+    let names: BTreeSet<&String> = all
         .flat_map(|figures| figures.keys())
         .filter(|name| !OPERATING_SYSTEM.contains(&name.as_str()))
         .collect();

@@ -2877,7 +2877,7 @@ shell-hint = { $kind ->
     [percentage] 0%에서 100% 사이의 백분율을 쓰세요. 예: `0.1%`
     [per-second] 초, 분 또는 시간당 요청 수를 쓰세요. 예: `50/s`
     [fault] 장애는 한 번에 하나씩 `fault 종류: 대상, 키: 값` 형태로 쓰세요. `crash`나 `cut`처럼 지속되는 장애는 `for: 30s`를 붙이면 그 뒤에 복구됩니다.
-      호스트: `crash`, `stop`, `kill`, `restart`, `freeze`, `thaw`, `lose_disk`, `slow_disk`, `disk_full`, `free_disk`. 예: `fault kill: worker1, containers: survive`
+      호스트: `crash`, `stop`, `reboot`, `kill`, `restart`, `freeze`, `thaw`, `lose_disk`, `slow_disk`, `disk_full`, `free_disk`. 예: `fault kill: worker1, containers: survive`
       서로 다른 두 쪽 사이: `cut`, `heal`, `slow`, `loss`, `block`, `gossip_loss`. 예: `fault block: [worker1, all], port: 4789` (포트: 2377, 7946, 4789, `esp`). `slow`에는 `by: 50ms`, `loss`에는 `rate: 5%`를 붙입니다.
       태스크: `kill_task`, `stop_task`, `restart_task`. 예: `fault kill_task: web.1, signal: TERM` (`TERM`, `INT`, `QUIT`, `KILL`)
       이미지: `registry`, `push`. 예: `fault registry: docker.io, is: away` (`away`, `closed`, `slow`, `well`), `fault push: web:1.2`

@@ -101,7 +101,7 @@ pub mod internal {
     pub use crate::fault_groups::no_effect;
     pub use crate::impact::Impact;
     pub use crate::latency_sources::has_latency_history;
-    pub use crate::load_files::{LoadSummary, LoadUnit, annex_settings, set_annex_settings};
+    pub use crate::load_files::{LoadSummary, LoadUnit};
     pub use crate::locale::strict::panic_on_broken_messages;
     pub use crate::long_run::{IncidentReport, Leadership};
     pub use crate::losses::{depends_on_polls, is_advised};

@@ -49,12 +49,6 @@ pub enum LoadUnit {
     Assumed,
 }
 
-/// The annex of a set-up that has load files: their summaries, and what the annex would be without them.
-struct AnnexWithLoads {
-    loads: Vec<Arc<LoadSummary>>,
-    settings: UserData,
-}
-
 /// Appends what was read from each load file.
 pub(crate) fn append_load_files(text: &mut Text, extensions: &Extensions, locale: Locale) {
     for load in loads(extensions) {
@@ -66,21 +60,8 @@ pub(crate) fn append_load_files(text: &mut Text, extensions: &Extensions, locale
     }
 }
 
-/// The annex of a set-up, without the summaries of its load files.
-#[must_use]
-pub fn annex_settings(extensions: &Extensions) -> &UserData {
-    extensions.annex.get::<AnnexWithLoads>().map_or(&extensions.annex, |annex| &annex.settings)
-}
-
-/// Replaces the annex of a set-up, but keeps the summaries of its load files.
-pub fn set_annex_settings(extensions: &mut Extensions, settings: UserData) {
-    let loads = loads(extensions).to_vec();
-    extensions.annex =
-        if loads.is_empty() { settings } else { UserData::new(AnnexWithLoads { loads, settings }) };
-}
-
 fn loads(extensions: &Extensions) -> &[Arc<LoadSummary>] {
-    extensions.annex.get::<AnnexWithLoads>().map(|annex| annex.loads.as_slice()).unwrap_or_default()
+    extensions.load_files.get::<Vec<Arc<LoadSummary>>>().map(Vec::as_slice).unwrap_or_default()
 }
 
 impl LoadSummary {
@@ -91,8 +72,7 @@ impl LoadSummary {
         if !loads.contains(&summary) {
             loads.push(summary);
         }
-        let settings = annex_settings(extensions).clone();
-        extensions.annex = UserData::new(AnnexWithLoads { loads, settings });
+        extensions.load_files = UserData::new(loads);
     }
 
     fn curve_sentence(&self, locale: Locale) -> String {

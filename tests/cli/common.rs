@@ -30,6 +30,7 @@ pub fn command(folder: &Path, arguments: &[&str]) -> Command {
     command
         .args(arguments)
         .current_dir(folder)
+        .env("SWARM_SIM_CHECK_MESSAGES", "1")
         .env_remove("NO_COLOR")
         .env_remove("COLUMNS")
         .env_remove("CARGO")

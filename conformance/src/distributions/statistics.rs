@@ -10,8 +10,6 @@
 //! central 80 % of a perfect simulator would miss every fifth figure.
 use std::fmt;
 
-use sim_core::internal::SortIndirect;
-
 use super::{Figure, RunGroup};
 
 /// The result of comparing a figure.
@@ -55,11 +53,11 @@ impl Summary {
         let mut numbers: Vec<f64> = figures.iter().filter_map(Figure::number).collect();
         if numbers.is_empty() {
             let mut texts: Vec<String> = figures.iter().map(Figure::to_string).collect();
-            texts.sort_indirect();
+            texts.sort();
             texts.dedup();
             return Summary::Texts(texts);
         }
-        numbers.sort_indirect_by(f64::total_cmp);
+        numbers.sort_by(f64::total_cmp);
         Summary::Numbers {
             minimum: numbers[0],
             median: median(&numbers),
@@ -189,7 +187,7 @@ fn range_outside(runs: usize) -> f64 {
 
 fn sorted(numbers: &[f64]) -> Vec<f64> {
     let mut numbers = numbers.to_vec();
-    numbers.sort_indirect_by(f64::total_cmp);
+    numbers.sort_by(f64::total_cmp);
     numbers
 }
 

@@ -7,12 +7,13 @@ mod cut;
 mod flow;
 mod names;
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
 use scenarios::Scenario;
 use serde_json::Value;
-use sim_core::kernel::{SimTime, SortedMap};
+use sim_core::kernel::SimTime;
 use sim_core::model::{CommandId, Fact, FactRecord, HostId};
 use sim_core::{Observer, Simulation, View};
 
@@ -74,11 +75,10 @@ fn never_recorded(
     seeds: Range<u64>,
     replay: ReplayFigures,
 ) -> Result<Vec<Figure>, String> {
-    let mut left: Option<SortedMap<String, Figure>> = None;
+    let mut left: Option<BTreeMap<String, Figure>> = None;
     for seed in seeds {
         let found = replay(run, seed)?.into_iter().filter(|figure| !figure.agrees);
-        let mut found: SortedMap<String, Figure> =
-            found.map(|figure| (figure.what.clone(), figure)).collect();
+        let mut found: BTreeMap<String, Figure> = found.map(|figure| (figure.what.clone(), figure)).collect();
         if let Some(before) = left {
             found.retain(|what, _| before.contains_key(what));
         }
@@ -99,7 +99,7 @@ struct Replica {
 
 /// What the docker clients printed.
 #[derive(Debug, Default)]
-struct Answers(SortedMap<CommandId, String>);
+struct Answers(BTreeMap<CommandId, String>);
 
 impl Observer for Answers {
     fn fact(&mut self, record: &FactRecord, _: View<'_>) {

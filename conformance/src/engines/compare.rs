@@ -2,8 +2,8 @@
 //!
 //! Polls miss what is short, and the recording machine was busy. So a short state may be missing on either side, and
 //! times need to agree in their order of magnitude only.
+use std::collections::BTreeMap;
 
-use sim_core::kernel::SortedMap;
 use sim_core::model::TaskState;
 
 use super::history::{History, Row, Step, TaskLife};
@@ -43,7 +43,7 @@ fn is_late(at: i64, watched_ms: i64) -> bool {
 /// The first difference in the life of a service.
 pub(super) fn service(name: &str, recorded: &History, simulated: &History) -> Option<EngineDifference> {
     let watched = recorded.watched_ms;
-    let none = SortedMap::new();
+    let none = BTreeMap::new();
     let mut left: Vec<&Vec<TaskLife>> = simulated.services.get(name).unwrap_or(&none).values().collect();
     let mut unmatched = Vec::new();
     // Which slot gets which node is chance, so that any of them may be the one that was recorded.

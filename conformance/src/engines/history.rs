@@ -1,15 +1,15 @@
 //! The lives of tasks, recorded or simulated.
+use std::collections::BTreeMap;
 
-use sim_core::kernel::SortedMap;
 use sim_core::model::TaskState;
 
 /// What became of all tasks. Times are milliseconds since the action, and negative before it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct History {
     /// By service and slot, in order of creation.
-    pub(super) services: SortedMap<String, SortedMap<String, Vec<TaskLife>>>,
+    pub(super) services: BTreeMap<String, BTreeMap<String, Vec<TaskLife>>>,
     /// The tables at the end, by service.
-    pub(super) tables: SortedMap<String, Vec<Row>>,
+    pub(super) tables: BTreeMap<String, Vec<Row>>,
     /// When the tables were read.
     pub(super) watched_ms: i64,
 }

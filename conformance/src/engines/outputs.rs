@@ -1,9 +1,9 @@
 //! Compares what the docker client prints, line by line.
 //!
 //! Ids, times and the numbers of replicas do not count, nor does the order of the lines: they are left to chance.
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
-use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::Fact;
 
 use super::recording::EngineRecording;
@@ -47,7 +47,7 @@ pub(super) fn compare(run: &EngineRecording, options: &EngineOptions) -> (Verdic
         };
         difference = typed.iter().zip(&outputs).find_map(|((_, line, recorded), simulated)| {
             let (recorded, simulated) = (output_lines(recorded), output_lines(simulated));
-            let only = |left: &SortedSet<String>, right: &SortedSet<String>| {
+            let only = |left: &BTreeSet<String>, right: &BTreeSet<String>| {
                 left.difference(right).next().map_or("nothing else".to_owned(), |line| format!("`{line}`"))
             };
             (recorded != simulated).then(|| {
@@ -66,7 +66,7 @@ pub(super) fn compare(run: &EngineRecording, options: &EngineOptions) -> (Verdic
 /// The output of each command, in order.
 fn printed(scenario: &Value, seed: u64) -> Result<Vec<String>, String> {
     let recording = crate::scenario::record(&crate::scenario::parse_seeded(scenario, seed)?);
-    let mut outputs = SortedMap::new();
+    let mut outputs = BTreeMap::new();
     for record in &recording.facts {
         if let Fact::Answer { command, stdout, stderr, .. } = &record.fact {
             outputs.insert(*command, format!("{stdout}{stderr}"));
@@ -77,10 +77,10 @@ fn printed(scenario: &Value, seed: u64) -> Result<Vec<String>, String> {
 
 /// The lines of an output without what differs between two runs. The fields of JSON come with their paths.
 #[must_use]
-pub fn output_lines(output: &str) -> SortedSet<String> {
+pub fn output_lines(output: &str) -> BTreeSet<String> {
     match serde_json::from_str::<Value>(output) {
         Ok(value) => {
-            let mut found = SortedSet::new();
+            let mut found = BTreeSet::new();
             fields(&value, "", &mut found);
             found
         }
@@ -88,7 +88,7 @@ pub fn output_lines(output: &str) -> SortedSet<String> {
     }
 }
 
-fn fields(value: &Value, path: &str, found: &mut SortedSet<String>) {
+fn fields(value: &Value, path: &str, found: &mut BTreeSet<String>) {
     match value {
         Value::Object(object) if !object.is_empty() => {
             // The recorded client was older than the engines, and did not know this field of networks.

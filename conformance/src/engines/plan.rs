@@ -9,7 +9,6 @@ mod services;
 use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
-use sim_core::internal::SortIndirect;
 
 use super::recording::EngineRecording;
 
@@ -120,7 +119,7 @@ impl File {
     }
 
     fn finish(mut self) -> Plan {
-        self.timeline.sort_indirect_by_key(|(at, _)| *at);
+        self.timeline.sort_by_key(|(at, _)| *at);
         let timeline: Vec<Value> = self
             .timeline
             .into_iter()

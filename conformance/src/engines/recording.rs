@@ -3,11 +3,11 @@
 //! A line is one run: what was done, what polls saw afterwards, and the tables at the end. Only what concerns tasks is
 //! checked in detail. All else may differ from topic to topic, so that new topics can be read before they can be
 //! replayed.
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use serde::Deserialize;
 use serde_json::{Map, Value};
-use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::TaskState;
 
 use super::history::{History, Row, Step, TaskLife};
@@ -76,7 +76,7 @@ impl EngineRecording {
     }
 
     /// Names of all hosts of which the recording speaks, in order. There is always `h1`.
-    pub(super) fn hosts(&self) -> SortedSet<String> {
+    pub(super) fn hosts(&self) -> BTreeSet<String> {
         let seen = self.timeline.iter().flat_map(|event| {
             ["node", "on", "engine", "asked_on"].into_iter().filter_map(move |key| event.get(key)?.as_str())
         });
@@ -86,7 +86,7 @@ impl EngineRecording {
     }
 
     /// Hosts that were managers. There is always `h1`.
-    pub(super) fn managers(&self) -> SortedSet<String> {
+    pub(super) fn managers(&self) -> BTreeSet<String> {
         let managers = self.timeline.iter().filter(|event| event.contains_key("manager"));
         let managers = managers.filter_map(|event| event.get("node")?.as_str()).chain(["h1"]);
         managers.map(str::to_owned).collect()
@@ -154,11 +154,11 @@ fn task_name(name: &str) -> Result<(String, String, usize), String> {
     Ok((service.to_owned(), slot.to_owned(), number))
 }
 
-type Services = SortedMap<String, SortedMap<String, Vec<TaskLife>>>;
+type Services = BTreeMap<String, BTreeMap<String, Vec<TaskLife>>>;
 
 /// The lives of all tasks in a timeline.
 fn tasks(timeline: &[Map<String, Value>]) -> Result<Services, String> {
-    let mut lives: SortedMap<(String, String, usize), TaskLife> = SortedMap::new();
+    let mut lives: BTreeMap<(String, String, usize), TaskLife> = BTreeMap::new();
     let mut before = i64::MIN;
     for event in timeline {
         let Some(seen) = ms(event, "ms")? else { continue };
@@ -214,14 +214,14 @@ fn state_of_container(status: &str) -> Option<TaskState> {
 }
 
 /// The rows of the `docker service ps` tables at the end, by service.
-fn rows(tables: &Map<String, Value>) -> Result<SortedMap<String, Vec<Row>>, String> {
+fn rows(tables: &Map<String, Value>) -> Result<BTreeMap<String, Vec<Row>>, String> {
     let lists: Vec<&Value> = match tables.get("ps") {
         Some(Value::Object(services)) => services.values().collect(),
         Some(list @ Value::Array(_)) => vec![list],
         Some(other) => return Err(format!("ps: {other} is not a table")),
         None => Vec::new(),
     };
-    let mut found: SortedMap<String, Vec<Row>> = SortedMap::new();
+    let mut found: BTreeMap<String, Vec<Row>> = BTreeMap::new();
     for line in lists.into_iter().filter_map(Value::as_array).flatten() {
         let line = line.as_str().ok_or_else(|| format!("ps: {line} is not a row"))?;
         let cells: Vec<&str> = line.splitn(5, '|').collect();
@@ -256,7 +256,7 @@ fn age(text: &str) -> i64 {
 /// How long the tasks were watched: the last event, or the age of the youngest row after the last report.
 fn watched(timeline: &[Map<String, Value>], history: &History) -> i64 {
     let last = timeline.iter().filter_map(|event| ms(event, "ms").ok()?).max().unwrap_or(0);
-    let steps = history.services.values().flat_map(SortedMap::values).flatten().flat_map(|life| &life.steps);
+    let steps = history.services.values().flat_map(BTreeMap::values).flatten().flat_map(|life| &life.steps);
     let reported = steps.map(|step| step.at).max();
     let youngest = history.tables.values().flatten().map(|row| row.age_ms).min();
     let by_age = reported.zip(youngest).map(|(at, age)| at + age);

@@ -1,10 +1,10 @@
 //! Plays a plan, and reads the lives of its tasks from the facts.
 #![allow(clippy::wildcard_enum_match_arm)] // Few kinds of facts are about tasks.
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::json;
 use sim_core::Recording;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimTime, SortedMap, SortedSet};
+use sim_core::kernel::SimTime;
 use sim_core::model::{Fact, FactRecord, TaskId, TaskState};
 
 use super::history::{History, Row, Step, TaskLife, without_ids};
@@ -45,7 +45,7 @@ fn play(plan: &Plan, watched_ms: i64, seed: u64) -> Result<Recording, String> {
 
 /// True if the leader at the action has lost the leadership before.
 fn leads_again(recording: &Recording, action_ms: i64) -> bool {
-    let (mut lost, mut again) = (SortedSet::new(), false);
+    let (mut lost, mut again) = (BTreeSet::new(), false);
     for record in recording.facts.iter().take_while(|record| since(record.time, action_ms) < 0) {
         let Fact::Leadership { host, active } = record.fact else { continue };
         if active {
@@ -65,10 +65,10 @@ fn since(time: SimTime, action_ms: i64) -> i64 {
 /// The lives of all tasks, and the tables when the recorded ones were read.
 fn read(recording: &Recording, plan: &Plan, watched_ms: i64) -> Replay {
     let action_ms = plan.action_ms;
-    let mut lives: SortedMap<TaskId, TaskLife> = SortedMap::new();
+    let mut lives: BTreeMap<TaskId, TaskLife> = BTreeMap::new();
     let mut tables = None;
     let mut client = String::new();
-    let mut early = SortedSet::new();
+    let mut early = BTreeSet::new();
     for record in recording.facts.iter().filter(|record| !recording.census.is_elsewhere(record)) {
         let at = since(record.time, action_ms);
         if at > watched_ms && tables.is_none() {
@@ -94,12 +94,12 @@ fn read(recording: &Recording, plan: &Plan, watched_ms: i64) -> Replay {
         let (service, slot) = place(recording, task);
         history.services.entry(service).or_default().entry(slot).or_default().push(life);
     }
-    for lives in history.services.values_mut().flat_map(SortedMap::values_mut) {
-        lives.sort_indirect_by_key(|life| life.steps.first().map(|step| step.at));
+    for lives in history.services.values_mut().flat_map(BTreeMap::values_mut) {
+        lives.sort_by_key(|life| life.steps.first().map(|step| step.at));
     }
     if let Some((name, recorded)) = &plan.renamed {
         client = client.replace(name, recorded);
-        let lives = history.services.values_mut().flat_map(SortedMap::values_mut).flatten();
+        let lives = history.services.values_mut().flat_map(BTreeMap::values_mut).flatten();
         let steps = lives.flat_map(|life| &mut life.steps).map(|step| &mut step.error);
         let rows = history.tables.values_mut().flatten().map(|row| &mut row.error);
         steps.chain(rows).for_each(|error| *error = error.replace(name, recorded));
@@ -115,7 +115,7 @@ fn place(recording: &Recording, task: TaskId) -> (String, String) {
 }
 
 /// Adds a fact to the life of its task.
-fn learn(lives: &mut SortedMap<TaskId, TaskLife>, record: &FactRecord, at: i64) {
+fn learn(lives: &mut BTreeMap<TaskId, TaskLife>, record: &FactRecord, at: i64) {
     match &record.fact {
         Fact::TaskCreated { task, desired, .. } => {
             let first = Step { state: TaskState::New, desired: *desired, error: String::new(), at };
@@ -141,8 +141,8 @@ fn learn(lives: &mut SortedMap<TaskId, TaskLife>, record: &FactRecord, at: i64) 
 }
 
 /// The tables that `docker service ps` would print now.
-fn rows(recording: &Recording, lives: &SortedMap<TaskId, TaskLife>, now: i64) -> SortedMap<String, Vec<Row>> {
-    let mut tables: SortedMap<String, Vec<Row>> = SortedMap::new();
+fn rows(recording: &Recording, lives: &BTreeMap<TaskId, TaskLife>, now: i64) -> BTreeMap<String, Vec<Row>> {
+    let mut tables: BTreeMap<String, Vec<Row>> = BTreeMap::new();
     for (task, life) in lives.iter().filter(|(_, life)| life.deleted.is_none()) {
         let Some(last) = life.steps.last() else { continue };
         let (service, slot) = place(recording, *task);

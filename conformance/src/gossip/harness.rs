@@ -1,10 +1,10 @@
 //! A cluster of gossip peers alone, as in the recordings: formed within two seconds, with one network and two
 //! records per node.
+use std::collections::BTreeSet;
 
 use sim_core::gossip::{Gossip, Links, Notice, Operation, Payload, PeerId, RecordKey, TableChange};
-use sim_core::internal::SortIndirect;
 use sim_core::kernel::random::Stream;
-use sim_core::kernel::{SimDuration, SimTime, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{HostId, NetworkId};
 
 /// The network that all nodes join.
@@ -33,7 +33,7 @@ impl Payload for TestRecord {
 /// The links of one machine, which can be cut between two groups of nodes.
 #[derive(Default)]
 struct Bridge {
-    side_a: Option<SortedSet<HostId>>,
+    side_a: Option<BTreeSet<HostId>>,
 }
 
 impl Bridge {
@@ -114,7 +114,7 @@ impl GossipHarness {
     /// Starts every node at its time, and creates two records on each.
     pub(super) fn start_all(&mut self, starts: &[SimTime]) {
         let mut order: Vec<(SimTime, u32)> = starts.iter().copied().zip(0..).collect();
-        order.sort_indirect();
+        order.sort();
         for (at, node) in order {
             self.run_until(at);
             self.start(node);

@@ -1,9 +1,9 @@
 //! Reads recorded runs of gossip, and derives their figures.
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use serde::Deserialize;
 use serde_json::Value;
-use sim_core::kernel::SortedMap;
 
 use super::{Figures, fields};
 use crate::distributions::Figure;
@@ -36,7 +36,7 @@ pub(super) enum Given {
     Spread { operation: String, origin: u32 },
     /// A process dies. Afterwards its host refuses connections or, if `silent`, does not answer. `uptimes`
     /// has the age of each node's process.
-    Crash { victim: u32, silent: bool, uptimes: SortedMap<u32, f64> },
+    Crash { victim: u32, silent: bool, uptimes: BTreeMap<u32, f64> },
     /// A node leaves the cluster, or only the network.
     Leave { leaver: u32, cluster: bool },
     /// A process dies and starts again.
@@ -47,7 +47,7 @@ pub(super) enum Given {
     Join { entries: u32, owners: u32, late: bool },
     /// A node creates many records at once. `compared_ms` has the time at which each process began its next
     /// comparison of tables.
-    Burst { origin: u32, entries: u32, compared_ms: SortedMap<u32, f64> },
+    Burst { origin: u32, entries: u32, compared_ms: BTreeMap<u32, f64> },
 }
 
 /// The writes that were made while links were cut.
@@ -213,9 +213,9 @@ pub(super) struct Pair {
 
 /// The observations of writes that were made during a partition on the other side: (gone, time) by observer.
 pub(super) struct Cross {
-    pub(super) created_on_a: SortedMap<u32, Vec<(bool, f64)>>,
-    pub(super) created_on_b: SortedMap<u32, Vec<(bool, f64)>>,
-    pub(super) deleted_on_a: SortedMap<u32, Vec<(bool, f64)>>,
+    pub(super) created_on_a: BTreeMap<u32, Vec<(bool, f64)>>,
+    pub(super) created_on_b: BTreeMap<u32, Vec<(bool, f64)>>,
+    pub(super) deleted_on_a: BTreeMap<u32, Vec<(bool, f64)>>,
 }
 
 /// The figures of a partition.
@@ -350,7 +350,7 @@ fn timed(events: &Value, gone: &str) -> Vec<(bool, f64)> {
 }
 
 fn cross(value: &Value) -> Cross {
-    let by_observer = |field: &str| -> SortedMap<u32, Vec<(bool, f64)>> {
+    let by_observer = |field: &str| -> BTreeMap<u32, Vec<(bool, f64)>> {
         let observers = value[field].as_object().into_iter().flatten();
         observers.filter_map(|(name, events)| Some((node(name)?, timed(events, "d")))).collect()
     };

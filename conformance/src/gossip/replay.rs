@@ -1,7 +1,8 @@
 //! Repeats the actions of a recorded run in a simulated cluster, and derives the same figures from it.
+use std::collections::BTreeMap;
 
 use sim_core::gossip::Notice;
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SimDuration, SimTime};
 
 use super::Figures;
 use super::harness::{GossipHarness, PROCESS_START, Seen};
@@ -45,8 +46,8 @@ fn since(start: SimTime, at: SimTime) -> f64 {
 }
 
 /// When each node saw the last of the matching events, in milliseconds after `start`.
-fn last_seen(harness: &GossipHarness, start: SimTime, wanted: impl Fn(&Seen) -> bool) -> SortedMap<u32, f64> {
-    let mut last = SortedMap::new();
+fn last_seen(harness: &GossipHarness, start: SimTime, wanted: impl Fn(&Seen) -> bool) -> BTreeMap<u32, f64> {
+    let mut last = BTreeMap::new();
     for seen in harness.seen.iter().filter(|seen| seen.at >= start && wanted(seen)) {
         last.insert(seen.observer, since(start, seen.at));
     }
@@ -76,7 +77,7 @@ fn crash(
     nodes: u32,
     seed: u64,
     (victim, silent): (u32, bool),
-    uptimes: &SortedMap<u32, f64>,
+    uptimes: &BTreeMap<u32, f64>,
     figures: &mut GossipFigures,
 ) {
     let mut harness = GossipHarness::new(nodes, seed);
@@ -203,7 +204,7 @@ fn partition(
     // The simulated run is observed for longer: the recorded one ended when all tables were complete.
     harness.run_until(start + millis(watched_until_ms.max(heal_ms + 120_000.0)));
     let on_a = |node: u32| side_a.contains(&node);
-    let mut pairs: SortedMap<(u32, u32), Pair> = SortedMap::new();
+    let mut pairs: BTreeMap<(u32, u32), Pair> = BTreeMap::new();
     for (observer, owner) in (0..nodes).flat_map(|observer| (0..nodes).map(move |owner| (observer, owner))) {
         if on_a(observer) != on_a(owner) {
             let pair = Pair { observer_on_a: on_a(observer), events: Vec::new(), members: Vec::new() };
@@ -220,7 +221,7 @@ fn partition(
             whole = whole.max(since(healed, seen.at));
         }
     }
-    let peers: SortedMap<_, u32> =
+    let peers: BTreeMap<_, u32> =
         (0..nodes).filter_map(|node| Some((harness.process(node)?, node))).collect();
     for (at, notice) in &harness.notices {
         let (gone, seen_by, host) = match notice {
@@ -238,7 +239,7 @@ fn partition(
     }
     let pairs: Vec<Pair> = pairs.into_values().collect();
     let of = |owner: u32, number: u32| {
-        let mut by_observer: SortedMap<u32, Vec<(bool, f64)>> = SortedMap::new();
+        let mut by_observer: BTreeMap<u32, Vec<(bool, f64)>> = BTreeMap::new();
         let seen = harness.seen.iter().filter(|seen| (seen.owner, seen.number) == (owner, number));
         for seen in seen.filter(|seen| on_a(seen.observer) != on_a(owner)) {
             by_observer.entry(seen.observer).or_default().push((seen.gone, since(start, seen.at)));
@@ -300,7 +301,7 @@ fn burst(
     nodes: u32,
     seed: u64,
     (origin, entries): (u32, u32),
-    compared_ms: &SortedMap<u32, f64>,
+    compared_ms: &BTreeMap<u32, f64>,
     figures: &mut GossipFigures,
 ) {
     let mut harness = if compared_ms.is_empty() {
@@ -311,7 +312,7 @@ fn burst(
     let start = harness.now;
     (0..entries).for_each(|entry| harness.write(origin, 10 + entry));
     harness.run_until(start + WATCHED);
-    let mut by_receiver: SortedMap<u32, Vec<f64>> = SortedMap::new();
+    let mut by_receiver: BTreeMap<u32, Vec<f64>> = BTreeMap::new();
     for seen in harness.seen.iter().filter(|seen| seen.owner == origin && seen.number >= 10) {
         by_receiver.entry(seen.observer).or_default().push(since(start, seen.at));
     }
@@ -326,7 +327,7 @@ fn burst(
 
 /// A cluster whose nodes compare their tables at these times from now on. Nodes without a recorded time do so
 /// after the others, but have started within two seconds of the first.
-fn aged(nodes: u32, seed: u64, compared_ms: &SortedMap<u32, f64>) -> GossipHarness {
+fn aged(nodes: u32, seed: u64, compared_ms: &BTreeMap<u32, f64>) -> GossipHarness {
     let mut harness = GossipHarness::new(nodes, seed);
     let first = compared_ms.values().copied().fold(f64::MAX, f64::min);
     let last = compared_ms.values().copied().fold(first, f64::max);

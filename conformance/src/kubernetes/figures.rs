@@ -1,9 +1,8 @@
 //! The outcomes of a run over time, in a form that ignores the names of equal nodes and pods.
+use std::collections::{BTreeMap, BTreeSet};
 
 use kubernetes::fact::Deletion;
 use kubernetes::setup::Kind;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
 
 use super::history::{Event, History, Set};
 use super::recording::Recording;
@@ -56,7 +55,7 @@ const NONE: &str = "none";
 
 /// The changes of each figure.
 #[derive(Debug, Default)]
-pub(super) struct Figures(SortedMap<Figure, Vec<(u64, String)>>);
+pub(super) struct Figures(BTreeMap<Figure, Vec<(u64, String)>>);
 
 impl Figures {
     pub(super) fn of(recording: &Recording, history: &History) -> Self {
@@ -67,9 +66,9 @@ impl Figures {
             classes: recording.nodes.iter().map(like).collect(),
             places: vec![None; history.pods.len()],
             counts: vec![vec![0; recording.nodes.len()]; history.sets.len()],
-            numbers: SortedMap::new(),
-            members: SortedMap::new(),
-            reasons: vec![SortedMap::new(); recording.workloads.len()],
+            numbers: BTreeMap::new(),
+            members: BTreeMap::new(),
+            reasons: vec![BTreeMap::new(); recording.workloads.len()],
             now: 0,
             figures: Figures::default(),
         };
@@ -114,11 +113,11 @@ struct Follower<'a> {
     /// The active pods of each set on each node.
     counts: Vec<Vec<u64>>,
     /// A number for each image.
-    numbers: SortedMap<Figure, SortedMap<&'a str, u64>>,
+    numbers: BTreeMap<Figure, BTreeMap<&'a str, u64>>,
     /// The pods or nodes that a figure counts.
-    members: SortedMap<Figure, SortedSet<usize>>,
+    members: BTreeMap<Figure, BTreeSet<usize>>,
     /// Why the Pending pods of each workload wait.
-    reasons: Vec<SortedMap<usize, &'a str>>,
+    reasons: Vec<BTreeMap<usize, &'a str>>,
     now: u64,
     figures: Figures,
 }
@@ -200,7 +199,7 @@ impl<'a> Follower<'a> {
             None => self.reasons[id].remove(&pod),
         };
         if before != reason {
-            let reasons: SortedSet<&str> = self.reasons[id].values().copied().collect();
+            let reasons: BTreeSet<&str> = self.reasons[id].values().copied().collect();
             self.set(Figure::Reasons(id), Vec::from_iter(reasons).join(" "));
         }
     }
@@ -211,14 +210,14 @@ impl<'a> Follower<'a> {
             (self.history.set_of(pod), &mut self.counts[self.history.pods[pod].set]);
         std::mem::replace(&mut self.places[pod], node).into_iter().for_each(|before| counts[before] -= 1);
         node.into_iter().for_each(|node| counts[node] += 1);
-        let mut classes: SortedMap<usize, Vec<u64>> = SortedMap::new();
+        let mut classes: BTreeMap<usize, Vec<u64>> = BTreeMap::new();
         for (class, count) in
             self.classes.iter().zip(&*counts).filter(|_| counts.iter().any(|count| *count > 0))
         {
             classes.entry(*class).or_default().push(*count);
         }
         let text = |mut counts: Vec<u64>| {
-            counts.sort_indirect();
+            counts.sort_unstable();
             counts.iter().map(u64::to_string).collect::<Vec<_>>().join("/")
         };
         self.set(

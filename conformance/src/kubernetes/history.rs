@@ -1,9 +1,9 @@
 //! What happened in a run, in one form for recordings and for the model. Objects are indexes, and times milliseconds.
+use std::collections::BTreeMap;
 
 use kubernetes::fact::{Deletion, Endpoint, NodeEvent, PodEvent, Progress, SetEvent, WorkloadEvent};
 use kubernetes::{Fact, Outcome};
 use serde_json::Value;
-use sim_core::kernel::SortedMap;
 
 use super::recording::{Recording, TIME_MAX_MS};
 
@@ -91,7 +91,7 @@ impl History {
     }
 
     pub(super) fn read(recording: &Recording, events: &[Vec<Value>]) -> Result<Self, String> {
-        let mut reader = Reader { recording, history: History::default(), names: SortedMap::new(), time: 0 };
+        let mut reader = Reader { recording, history: History::default(), names: BTreeMap::new(), time: 0 };
         for event in events {
             reader
                 .read(event)
@@ -135,7 +135,7 @@ struct Reader<'a> {
     recording: &'a Recording,
     history: History,
     /// Pods and sets. Only the names of sets have a slash.
-    names: SortedMap<String, usize>,
+    names: BTreeMap<String, usize>,
     time: u64,
 }
 

@@ -1,4 +1,5 @@
 //! The nodes, images and steps of a recording as the set-up of the model.
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kubernetes::setup::{
@@ -6,7 +7,7 @@ use kubernetes::setup::{
     Template, Workload, ZONE,
 };
 use kubernetes::{NodeId, Setup};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SimDuration, SimTime};
 
 use super::recording::{self, Create, Do, Image, Node, Recording, Restart};
 
@@ -31,7 +32,7 @@ pub(super) fn node(node: &Node) -> NodeSpec {
     spec
 }
 
-fn program(name: &str, images: &SortedMap<String, Image>) -> Result<Program, String> {
+fn program(name: &str, images: &BTreeMap<String, Image>) -> Result<Program, String> {
     let image = images.get(name).ok_or_else(|| format!("unknown image: {name}"))?;
     let mut program = Program::new(span(image.start), span(image.stop));
     program.healthy_from = image.ready_after.map(span);
@@ -43,7 +44,7 @@ fn program(name: &str, images: &SortedMap<String, Image>) -> Result<Program, Str
     Ok(program)
 }
 
-pub(super) fn workload(create: &Create, images: &SortedMap<String, Image>) -> Result<Workload, String> {
+pub(super) fn workload(create: &Create, images: &BTreeMap<String, Image>) -> Result<Workload, String> {
     let mut template = Template::new(&create.image, program(&create.image, images)?);
     template.requests = resources(create.cpu.unwrap_or(0), create.memory.unwrap_or(0));
     let requirement = |(label, value): (&String, &String)| Requirement::new(label, true, vec![value.clone()]);

@@ -1,8 +1,9 @@
 //! Whole runs: the steps of a recording are replayed with many seeds, and the outcomes are compared.
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use kubernetes::setup::Kind;
-use sim_core::kernel::{SimDuration, SimTime, SortedSet, Stream};
+use sim_core::kernel::{SimDuration, SimTime, Stream};
 
 use super::figures::{Figure, Figures};
 use super::history::{Event, History};
@@ -129,7 +130,7 @@ fn claims(recording: &Recording, replays: &[(u64, Replay)]) -> Vec<Claim> {
     let has_texts =
         !recording.history.events.iter().any(|(_, event)| matches!(event, Event::Unschedulable(_, None)));
     let figures = recorded.all().chain(replays.iter().flat_map(|(_, replay)| replay.figures.all()));
-    let figures: SortedSet<&Figure> =
+    let figures: BTreeSet<&Figure> =
         figures.filter(|figure| has_texts || !matches!(figure, Figure::Reasons(_))).collect();
     let mut claims = Vec::new();
     for (taken, last) in recording.steps.iter().enumerate() {
@@ -162,7 +163,7 @@ fn only_creates(recording: &Recording, time: u64) -> bool {
 
 /// True if the scheduler has tried all pods by this time.
 fn is_placed(history: &History, time: u64) -> bool {
-    let mut untried = SortedSet::new();
+    let mut untried = BTreeSet::new();
     for (_, event) in history.between(0, time) {
         if let Event::Created(pod) = event {
             untried.insert(pod);

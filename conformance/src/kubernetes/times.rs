@@ -1,11 +1,11 @@
 //! The waits that have a rule, and the course of each update, drain and job.
 mod courses;
 
+use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use kubernetes::fact::{Deletion, Progress};
 use kubernetes::setup::Kind;
-use sim_core::kernel::SortedMap;
 
 use super::history::{Event, History};
 use super::recording::{Do, Recording};
@@ -91,7 +91,7 @@ fn waits(recording: &Recording, history: &History, is_model: bool) -> Vec<Wait> 
         (by_return && returns) || history.between(from, to).iter().any(|(_, event)| *event == Event::Elected)
     };
     let (mut lost, mut tainted) = (vec![None; recording.nodes.len()], vec![None; recording.nodes.len()]);
-    let (mut places, mut turns) = (SortedMap::new(), SortedMap::new());
+    let (mut places, mut turns) = (BTreeMap::new(), BTreeMap::new());
     let mut progressed = vec![0; recording.workloads.len()];
     for (now, event) in &history.events {
         let mut add = |what, began: i64, low: u64, high: Option<u64>| {

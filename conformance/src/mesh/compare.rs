@@ -1,7 +1,6 @@
 //! Compares the lost and late requests of one source: their numbers, their kinds and their windows.
+use std::collections::BTreeSet;
 
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedSet;
 use sim_core::model::FailureCause;
 
 use super::recording::{Event, MeshRecording, Outcome, Source, Window};
@@ -118,7 +117,7 @@ impl Losses {
     /// Merges some of the spans into windows, in order of time.
     fn windows(&self, is_wanted: impl Fn(&Span) -> bool) -> Vec<Span> {
         let mut spans: Vec<&Span> = self.spans.iter().filter(|span| is_wanted(span)).collect();
-        spans.sort_indirect_by_key(|span| span.first_ms);
+        spans.sort_by_key(|span| span.first_ms);
         let mut windows: Vec<Span> = Vec::new();
         for span in spans {
             match windows.last_mut().filter(|window| span.first_ms - window.last_ms <= GAP_MS) {
@@ -165,11 +164,11 @@ pub(super) fn differences(
         compare(what, total(&real), total(&replayed), allowed.max(least));
     };
     let spans = || recorded.spans.iter().chain(&simulated.spans);
-    let kinds: SortedSet<Kind> = spans().map(|span| span.kind).collect();
+    let kinds: BTreeSet<Kind> = spans().map(|span| span.kind).collect();
     for kind in &kinds {
         compare_counts(kind.name(), &|span| span.kind == *kind, least);
     }
-    let entries: SortedSet<&String> = spans().filter_map(|span| span.entry.as_ref()).collect();
+    let entries: BTreeSet<&String> = spans().filter_map(|span| span.entry.as_ref()).collect();
     for entry in &entries {
         let is_there = |span: &Span| is_lost(span) && span.entry.as_ref() == Some(*entry);
         compare_counts(&format!("lost through {entry}"), &is_there, least / entries.len() as u64);

@@ -1,8 +1,8 @@
 //! One recorded run, as a line of a file. Times are milliseconds since the first action.
+use std::collections::BTreeMap;
 
 use serde::Deserialize;
 use serde::de::IgnoredAny;
-use sim_core::kernel::SortedMap;
 
 use crate::recordings::distinct;
 
@@ -23,15 +23,15 @@ pub(super) struct MeshRecording {
     pub(super) kernel: String,
     /// The manager, then the workers.
     pub(super) nodes: Vec<String>,
-    pub(super) images: SortedMap<String, Image>,
+    pub(super) images: BTreeMap<String, Image>,
     /// Docker commands before the first request.
     pub(super) setup: Vec<String>,
     pub(super) steps: Vec<Step>,
     pub(super) traffic: Vec<Source>,
     /// By names such as `web.1#2`, the second task of slot 1.
-    pub(super) tasks: SortedMap<String, Task>,
+    pub(super) tasks: BTreeMap<String, Task>,
     /// By the name of the source.
-    pub(super) requests: SortedMap<String, Requests>,
+    pub(super) requests: BTreeMap<String, Requests>,
     /// Time, subject and event.
     timeline: Vec<(i64, String, Event)>,
 }
@@ -127,7 +127,7 @@ pub(super) struct Task {
 pub(super) struct Requests {
     pub(super) sent: u32,
     lost: u32,
-    outcomes: SortedMap<Outcome, u32>,
+    outcomes: BTreeMap<Outcome, u32>,
     first_lost_ms: Option<i64>,
     last_lost_ms: Option<i64>,
     pub(super) windows: Vec<Window>,
@@ -216,7 +216,7 @@ impl MeshRecording {
         let mut found = Vec::new();
         for (name, requests) in &self.requests {
             let Requests { sent, lost, outcomes, first_lost_ms, last_lost_ms, windows, .. } = requests;
-            let mut in_windows = SortedMap::<Outcome, u64>::new();
+            let mut in_windows = BTreeMap::<Outcome, u64>::new();
             for window in windows {
                 *in_windows.entry(window.outcome).or_default() += u64::from(window.count);
             }

@@ -1,7 +1,6 @@
 //! Runs the scenario of a recording with its tasks on the recorded nodes, and reads the lost requests from the facts.
 use scenarios::Scenario;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
-use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::{Origin, Stimulus, TimelineEntry};
 use sim_core::model::{Fact, ObjectId, TaskId, TrafficId};
@@ -69,8 +68,8 @@ fn is_placed_as(recorded: &MeshRecording, simulated: &Recording) -> bool {
         census.tasks().map(|(task, _)| (role(&census.task_name(task)), host(task))).collect();
     let mut wanted: Vec<_> =
         recorded.first_tasks().map(|(replica, task)| (role(replica), task.node.as_deref())).collect();
-    placed.sort_indirect();
-    wanted.sort_indirect();
+    placed.sort();
+    wanted.sort();
     placed == wanted
 }
 

@@ -1,9 +1,8 @@
 //! Builds the scenario of a recorded run from its set-up. The recorded requests play no part in it.
+use std::collections::BTreeMap;
 
 use scenarios::Scenario;
 use serde_json::{Value, json};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedMap;
 
 use super::recording::{Event, Image, MeshRecording, Source, Step};
 use crate::scenario::millis;
@@ -29,7 +28,7 @@ const LINEAR_SINCE: (u32, u32) = (6, 5);
 pub(super) fn of(recording: &MeshRecording) -> Result<Scenario, String> {
     let (manager, workers) = recording.nodes.split_first().ok_or("`nodes` is empty")?;
     let start_ms = start_ms(recording);
-    let mut images: SortedMap<&str, Value> =
+    let mut images: BTreeMap<&str, Value> =
         recording.images.iter().map(|(name, recorded)| (name.as_str(), image(recorded, start_ms))).collect();
     let setup: Vec<String> = recording.setup.iter().map(String::as_str).map(command).collect();
     let mut timeline = vec![(setup_ms(recording, start_ms), "docker", json!(setup))];
@@ -42,7 +41,7 @@ pub(super) fn of(recording: &MeshRecording) -> Result<Scenario, String> {
             Action::Sicken(replica) => sicken(replica, step.at_ms, recording, &mut images)?,
         }
     }
-    timeline.sort_indirect_by_key(|(at, ..)| *at);
+    timeline.sort_by_key(|(at, ..)| *at);
     let ends = recording.traffic.iter().map(|source| source.until_ms);
     let step_ends = recording.steps.iter().map(|step| step.at_ms + i64::from(step.for_ms.unwrap_or(0)));
     let until = ends.chain(step_ends).max().unwrap_or(0) + TIMEOUT_MS;
@@ -63,7 +62,7 @@ pub(super) fn of(recording: &MeshRecording) -> Result<Scenario, String> {
 /// How long containers took to start in this run, on average. Three engines shared one processor, so this depends on
 /// how many start at once and on their networks.
 fn start_ms(recording: &MeshRecording) -> i64 {
-    let starting: SortedMap<&str, i64> =
+    let starting: BTreeMap<&str, i64> =
         recording.times_of(Event::TaskStarting).map(|(at, task)| (task, at)).collect();
     let started = recording.times_of(Event::ContainerStarted);
     let spans = started.filter_map(|(at, task)| Some((at - starting.get(task)?).max(0)));
@@ -182,7 +181,7 @@ fn sicken(
     replica: &str,
     at_ms: i64,
     recording: &MeshRecording,
-    images: &mut SortedMap<&str, Value>,
+    images: &mut BTreeMap<&str, Value>,
 ) -> Result<(), String> {
     let unknown = || format!("`sick_task`: {replica} must be a task that ran before the first request");
     let (_, task) = recording.first_tasks().find(|(name, _)| *name == replica).ok_or_else(unknown)?;

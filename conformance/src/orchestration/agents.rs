@@ -3,10 +3,11 @@
 //! A task goes through phases. Each phase ends with an alarm of the bench; then the agent reports a state,
 //! and the report starts the next phase. While a node is not ready, its agent neither acts nor reports. When
 //! it is ready again, the current phase starts again.
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use sim_core::bench::{Bench, ChangeSet, Delta, ObjectChange, StoreError, World};
-use sim_core::kernel::{SimDuration, SortedMap};
+use sim_core::kernel::SimDuration;
 use sim_core::model::{Node, NodeId, NodeState, ServiceId, Task, TaskId, TaskState, TaskStatus};
 
 use super::case::{AgentModel, ImageModel};
@@ -19,9 +20,9 @@ const LATE_MS: u64 = 31_536_000_000;
 pub(super) struct Agents {
     model: AgentModel,
     pub(super) journal: Journal,
-    tasks: SortedMap<TaskId, WorkingTask>,
+    tasks: BTreeMap<TaskId, WorkingTask>,
     /// Number of tasks per service and image that have reached PREPARING.
-    prepared: SortedMap<(ServiceId, String), u64>,
+    prepared: BTreeMap<(ServiceId, String), u64>,
     /// The task and phase that each alarm is for.
     alarms: Vec<(TaskId, u64)>,
 }
@@ -61,7 +62,7 @@ struct TaskOutcome {
 
 impl Agents {
     pub(super) fn new(model: AgentModel, journal: Journal) -> Self {
-        Agents { model, journal, tasks: SortedMap::new(), prepared: SortedMap::new(), alarms: Vec::new() }
+        Agents { model, journal, tasks: BTreeMap::new(), prepared: BTreeMap::new(), alarms: Vec::new() }
     }
 
     /// Lets a running container exit with an error. Its agent reports this at once, or when its node is ready again.

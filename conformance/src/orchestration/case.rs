@@ -1,9 +1,10 @@
 //! The format of a recorded case of the orchestrators: one line of a file.
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::Deserialize;
 use serde_json::Value;
-use sim_core::kernel::{SimDuration, SortedMap};
+use sim_core::kernel::SimDuration;
 use sim_core::model::{
     Annotations, ContainerSpec, EndpointSpec, FailureAction, Labels, Placement, ResourceRequirements,
     RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, TaskSpec, UpdateConfig, UpdateOrder,
@@ -43,7 +44,7 @@ pub(super) struct AgentModel {
     pub(super) prepare_ms: u64,
     pub(super) start_ms: u64,
     pub(super) stop_ms: u64,
-    pub(super) images: SortedMap<String, ImageModel>,
+    pub(super) images: BTreeMap<String, ImageModel>,
 }
 
 /// How the tasks of an image behave. Tasks of images that are not listed run without errors.
@@ -217,10 +218,10 @@ pub(super) struct Expected {
     _runs: u64,
     pub(super) log: Vec<TaskRow>,
     pub(super) log_identical: bool,
-    pub(super) stable: SortedMap<String, SortedMap<String, Value>>,
+    pub(super) stable: BTreeMap<String, BTreeMap<String, Value>>,
     pub(super) unstable: Vec<String>,
     #[serde(default)]
-    pub(super) ranges: SortedMap<String, SortedMap<String, Value>>,
+    pub(super) ranges: BTreeMap<String, BTreeMap<String, Value>>,
     pub(super) time_spread_ms: u64,
     #[serde(default)]
     pub(super) api_errors: Vec<String>,
@@ -272,9 +273,9 @@ impl Case {
                 return Err(format!("unknown node {node}"));
             }
         }
-        let stable = expected.stable.values().flat_map(SortedMap::keys).map(String::as_str);
+        let stable = expected.stable.values().flat_map(BTreeMap::keys).map(String::as_str);
         let unstable = expected.unstable.iter().map(|name| name.rsplit('.').next().unwrap_or_default());
-        let ranges = expected.ranges.values().flat_map(SortedMap::keys).map(String::as_str);
+        let ranges = expected.ranges.values().flat_map(BTreeMap::keys).map(String::as_str);
         let unknown = stable.chain(unstable).find(|fact| !FACTS.contains(fact));
         match unknown.or_else(|| ranges.into_iter().find(|fact| !RANGES.contains(fact))) {
             Some(fact) => Err(format!("unknown fact '{fact}'")),

@@ -1,8 +1,8 @@
 //! Compares a replay with its recording. Every fact that was the same in all recorded runs is one check.
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
 use serde_json::{Value, json};
-use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::TaskState;
 
 use super::case::{Case, TaskRow};
@@ -26,10 +26,10 @@ pub(super) fn compare(case: &Case, observed: &Observed) -> Comparison {
     let (expected, none) = (&case.expected, Facts::new());
     let tolerance = TOLERANCE_MS + expected.time_spread_ms;
     let services = expected.stable.keys().chain(expected.ranges.keys()).chain(simulated.keys());
-    for service in services.collect::<SortedSet<_>>() {
+    for service in services.collect::<BTreeSet<_>>() {
         let stable = expected.stable.get(service).unwrap_or(&none);
         let simulated = simulated.get(service).unwrap_or(&none);
-        for fact in stable.keys().chain(simulated.keys()).collect::<SortedSet<_>>() {
+        for fact in stable.keys().chain(simulated.keys()).collect::<BTreeSet<_>>() {
             let name = format!("{service}.{fact}");
             let (recorded, ours) = (stable.get(fact), simulated.get(fact));
             if recorded.is_none() && expected.unstable.contains(&name) {
@@ -75,7 +75,7 @@ fn logs_differ(recorded: &[TaskRow], journal: &Journal) -> Option<Difference> {
     let (recorded, ours) = (recorded_lines(recorded), simulated_lines(journal));
     let missing = recorded.difference(&ours).map(|line| (line, '-'));
     let added = ours.difference(&recorded).map(|line| (line, '+'));
-    let lines: SortedSet<(&LogLine, char)> = missing.chain(added).collect();
+    let lines: BTreeSet<(&LogLine, char)> = missing.chain(added).collect();
     if lines.is_empty() {
         return None;
     }
@@ -89,14 +89,14 @@ fn logs_differ(recorded: &[TaskRow], journal: &Journal) -> Option<Difference> {
 /// A time, and the state of a task at the end of that instant.
 type LogLine = (u64, String);
 
-fn recorded_lines(rows: &[TaskRow]) -> SortedSet<LogLine> {
+fn recorded_lines(rows: &[TaskRow]) -> BTreeSet<LogLine> {
     let lines = rows.iter().map(|(at, service, place, ordinal, desired, observed, image, _)| {
         (*at, format!("{service} {place} {ordinal} {desired} {observed} {image}"))
     });
     lines.collect()
 }
 
-fn simulated_lines(journal: &Journal) -> SortedSet<LogLine> {
+fn simulated_lines(journal: &Journal) -> BTreeSet<LogLine> {
     let lines = journal.rows.iter().map(|row| {
         let TaskLife { service, place, ordinal, image, .. } = &journal.tasks[&row.task];
         let (place, desired) = (place.to_value(), row.desired.name());
@@ -109,7 +109,7 @@ fn simulated_lines(journal: &Journal) -> SortedSet<LogLine> {
 /// Checks that facts that were not stable stay near their recorded values.
 fn ranges(
     service: &str,
-    ranges: Option<&SortedMap<String, Value>>,
+    ranges: Option<&BTreeMap<String, Value>>,
     ours: &Facts,
     comparison: &mut Comparison,
 ) {

@@ -1,8 +1,7 @@
 //! The facts of a replay that are compared with the recording.
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::TaskState;
 
 use super::case::Given;
@@ -10,15 +9,15 @@ use super::journal::{Journal, TaskLife, TaskPlace};
 use super::replay::Observed;
 
 /// Facts of a service by name, in the format of the recordings.
-pub(super) type Facts = SortedMap<String, Value>;
+pub(super) type Facts = BTreeMap<String, Value>;
 
-type FactCounts = SortedMap<String, u64>;
+type FactCounts = BTreeMap<String, u64>;
 
 /// The facts of all services.
-pub(super) fn facts(given: &Given, observed: &Observed) -> SortedMap<String, Facts> {
+pub(super) fn facts(given: &Given, observed: &Observed) -> BTreeMap<String, Facts> {
     let journal = &observed.journal;
     let with_tasks = journal.tasks.values().map(|task| &task.service);
-    let services: SortedSet<&String> = with_tasks.chain(journal.spec_images.keys()).collect();
+    let services: BTreeSet<&String> = with_tasks.chain(journal.spec_images.keys()).collect();
     services.into_iter().map(|name| (name.clone(), facts_of(name, given, observed))).collect()
 }
 
@@ -54,11 +53,11 @@ fn facts_of(service: &str, given: &Given, observed: &Observed) -> Facts {
     fact("ever_state", json!(count(ended.map(|task| task.observed.name().to_owned()))));
     fact("running_series", series.iter().map(|(t, n)| json!({"t": t, "n": n})).collect());
     fact("running_sequence", series.iter().map(|(_, n)| json!(n)).collect());
-    let timed = |batches: &SortedMap<u64, u64>| -> Value {
+    let timed = |batches: &BTreeMap<u64, u64>| -> Value {
         batches.iter().map(|(t, n)| json!({"t": t, "n": n})).collect()
     };
     fact("first_running", first.iter().map(|(image, batches)| (image.clone(), timed(batches))).collect());
-    let sizes = |batches: &SortedMap<u64, u64>| -> Value { batches.values().copied().collect() };
+    let sizes = |batches: &BTreeMap<u64, u64>| -> Value { batches.values().copied().collect() };
     fact(
         "first_running_batches",
         first.iter().map(|(image, batches)| (image.clone(), sizes(batches))).collect(),
@@ -71,7 +70,7 @@ fn facts_of(service: &str, given: &Given, observed: &Observed) -> Facts {
 
 /// Number of tasks observed RUNNING per image, at every change.
 fn running_series(service: &str, journal: &Journal) -> Vec<(u64, FactCounts)> {
-    let mut running: SortedMap<_, &str> = SortedMap::new();
+    let mut running: BTreeMap<_, &str> = BTreeMap::new();
     let mut series: Vec<(u64, FactCounts)> = Vec::new();
     let rows: Vec<_> =
         journal.rows.iter().filter(|row| journal.tasks[&row.task].service == service).collect();
@@ -95,8 +94,8 @@ fn running_series(service: &str, journal: &Journal) -> Vec<(u64, FactCounts)> {
 }
 
 /// For each image, the number of tasks that first ran at each time.
-fn first_running(tasks: &[&TaskLife]) -> SortedMap<String, SortedMap<u64, u64>> {
-    let mut first: SortedMap<String, SortedMap<u64, u64>> = SortedMap::new();
+fn first_running(tasks: &[&TaskLife]) -> BTreeMap<String, BTreeMap<u64, u64>> {
+    let mut first: BTreeMap<String, BTreeMap<u64, u64>> = BTreeMap::new();
     for task in tasks {
         if let Some(at_ms) = task.ran_at_ms {
             *first.entry(task.image.clone()).or_default().entry(at_ms).or_default() += 1;
@@ -124,7 +123,7 @@ fn windows(given: &Given, series: &[(u64, FactCounts)]) -> Value {
 
 fn final_tasks(left: &[&TaskLife]) -> Value {
     let mut tasks = left.to_vec();
-    tasks.sort_indirect_by_key(|task| (task.place.clone(), task.ordinal));
+    tasks.sort_by_key(|task| (task.place.clone(), task.ordinal));
     let entries = tasks.into_iter().map(|task| {
         let mut entry = json!({
             "slot": task.place.to_value(),
@@ -151,7 +150,7 @@ fn count(keys: impl Iterator<Item = String>) -> FactCounts {
 
 fn descending(counts: &FactCounts) -> Vec<u64> {
     let mut sorted: Vec<u64> = counts.values().copied().collect();
-    sorted.sort_indirect_by_key(|count| std::cmp::Reverse(*count));
+    sorted.sort_by_key(|count| std::cmp::Reverse(*count));
     sorted
 }
 

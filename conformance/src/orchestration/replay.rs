@@ -1,11 +1,12 @@
 //! Replays a case on a bench with all control loops and the model agents.
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use sim_core::bench::{
     ApiError, Bench, CONTROL_LOOPS, LoopSettings, MemberList, Transaction, create_service, remove_node,
     remove_service, rollback_service, update_node, update_service,
 };
-use sim_core::kernel::{SimTime, SortedMap};
+use sim_core::kernel::SimTime;
 use sim_core::model::{
     Cluster, ClusterId, ClusterSpec, Node, NodeId, NodeSpec, NodeStatus, ServiceId, Slot, TaskId, TaskState,
 };
@@ -46,8 +47,8 @@ struct Replay {
     bench: Bench,
     agents: Agents,
     seed: u64,
-    nodes: SortedMap<String, NodeId>,
-    services: SortedMap<String, ServiceId>,
+    nodes: BTreeMap<String, NodeId>,
+    services: BTreeMap<String, ServiceId>,
     api_errors: Vec<String>,
 }
 
@@ -56,7 +57,7 @@ impl Replay {
         let added = given.timeline.iter().filter_map(|event| event.op.new_node());
         // Ids are assigned in order of creation, so those of later nodes are known in advance.
         let names = given.nodes.iter().chain(added).map(|node| node.id.clone());
-        let node_names: SortedMap<NodeId, String> =
+        let node_names: BTreeMap<NodeId, String> =
             names.enumerate().map(|(number, name)| (NodeId(number as u32), name)).collect();
         let nodes = node_names.iter().map(|(id, name)| (name.clone(), *id)).collect();
         let mut replay = Replay {
@@ -64,7 +65,7 @@ impl Replay {
             agents: Agents::new(given.agent.clone(), Journal::new(node_names)),
             seed: settings.seed,
             nodes,
-            services: SortedMap::new(),
+            services: BTreeMap::new(),
             api_errors: Vec::new(),
         };
         replay.set_up(given);

@@ -1,9 +1,9 @@
 //! Compares what Traefik makes of labels and networks: the share of each answer for each host name, and its log.
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use sim_core::Recording;
-use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{ExtendedFact, Fact, ObjectId, ProxyFact, ProxyProblem};
 
 use super::scenario::{self, TIMEOUT_MS};
@@ -41,7 +41,7 @@ pub(super) struct LabelCase {
     proxy: Proxy,
     polls: u32,
     /// By host name and answer.
-    requests: SortedMap<String, SortedMap<String, Answers>>,
+    requests: BTreeMap<String, BTreeMap<String, Answers>>,
     log: Vec<String>,
 }
 
@@ -101,7 +101,7 @@ impl LabelCase {
             false => format!("network create -d overlay {name}"),
         };
         let mut commands: Vec<String> =
-            networks.iter().chain(external).collect::<SortedSet<_>>().into_iter().map(create).collect();
+            networks.iter().chain(external).collect::<BTreeSet<_>>().into_iter().map(create).collect();
         commands
             .push(scenario::traefik(networks, &format!("--providers.swarm.refreshseconds={poll_s} {flags}")));
         let file = json!({ "version": "3.9", "services": self.services, "networks": self.networks });
@@ -117,8 +117,8 @@ impl LabelCase {
     }
 
     /// The numbers of answers to a source, in the words of the recording.
-    fn answers(&self, source: usize, recording: &Recording) -> SortedMap<String, u64> {
-        let mut answers = SortedMap::new();
+    fn answers(&self, source: usize, recording: &Recording) -> BTreeMap<String, u64> {
+        let mut answers = BTreeMap::new();
         for (task, count) in recording.tallies[source].answered_by() {
             let service = recording.census.task(task).and_then(|task| task.service);
             let name = service.map(|service| recording.census.service_name(service)).unwrap_or_default();
@@ -139,8 +139,8 @@ impl LabelCase {
         answers
     }
 
-    fn are_alike(&self, recorded: &SortedMap<String, u64>, simulated: &SortedMap<String, u64>) -> bool {
-        let share = |counts: &SortedMap<String, u64>, answer: &String| {
+    fn are_alike(&self, recorded: &BTreeMap<String, u64>, simulated: &BTreeMap<String, u64>) -> bool {
+        let share = |counts: &BTreeMap<String, u64>, answer: &String| {
             counts.get(answer).copied().unwrap_or(0) as f64 / counts.values().sum::<u64>().max(1) as f64
         };
         recorded.keys().chain(simulated.keys()).all(|answer| {
@@ -155,7 +155,7 @@ impl LabelCase {
     }
 
     /// The problems in the recorded log. A line that stands for none is kept as it is.
-    fn logged(&self) -> SortedSet<&str> {
+    fn logged(&self) -> BTreeSet<&str> {
         let lines = self.log.iter().filter(|line| !line.contains("deprecated"));
         let known = |line: &str| LOGGED.iter().find(|(part, _)| line.contains(part));
         lines.map(|line| known(line).map_or(line.as_str(), |(_, problem)| problem.name())).collect()
@@ -163,7 +163,7 @@ impl LabelCase {
 }
 
 /// The problems that the simulated proxy has noticed, as far as the real one would log them.
-fn logged(recording: &Recording) -> SortedSet<&'static str> {
+fn logged(recording: &Recording) -> BTreeSet<&'static str> {
     let noticed = recording.extended_facts().iter().filter_map(|record| {
         let ExtendedFact::Proxy(ProxyFact::Notices { problem, .. }) = record.fact else { return None };
         LOGGED.iter().any(|(_, logged)| *logged == problem).then(|| problem.name())

@@ -13,7 +13,6 @@ use std::path::PathBuf;
 
 use reports::Table;
 use serde_json::Value;
-use sim_core::internal::SortIndirect;
 
 use self::recording::StackRecording;
 use self::redeployment::Redeployment;
@@ -83,7 +82,7 @@ pub(super) fn compare_dumps(paths: &[PathBuf]) -> Result<(Vec<StackRun>, Vec<Pat
     for path in paths {
         let mut inner: Vec<PathBuf> =
             std::fs::read_dir(path).into_iter().flatten().flatten().map(|entry| entry.path()).collect();
-        inner.sort_indirect();
+        inner.sort();
         let before = runs.len();
         for recording in inner.iter().chain([path]).filter_map(|folder| Redeployment::in_folder(folder)) {
             let run = recording.replay();

@@ -3,7 +3,6 @@ use std::ops::Range;
 
 use rayon::prelude::*;
 use serde_json::Value;
-use sim_core::internal::SortIndirect;
 
 use super::changes::{self, ChangeRun};
 use super::labels::{self, LabelCase};
@@ -25,7 +24,7 @@ pub(super) fn compare(lines: &[&RecordedLine], seeds: &Range<u64>) -> Result<Rep
             report.classes.entry(name).or_default().add(class);
         }
     }
-    report.sort_indirect();
+    report.sort();
     Ok(report)
 }
 

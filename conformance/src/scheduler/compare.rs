@@ -1,8 +1,6 @@
 //! Compares a replay with its recording by every rule that applies, and reports the differences.
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
-
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
 
 use super::case::{Expected, Outcome, RecordedPlacement, ServiceFacts, Unscheduled};
 use super::replay::{Created, Observed, UnscheduledCounts};
@@ -54,8 +52,8 @@ fn checks(expected: &Expected) -> usize {
 
 /// Checks that the same tasks are on the same nodes.
 fn exact(expected: &Expected, end: &Created, differences: &mut Vec<Difference>) {
-    let services: SortedSet<&String> = expected.placement.keys().chain(end.placement.keys()).collect();
-    let none = SortedMap::new();
+    let services: BTreeSet<&String> = expected.placement.keys().chain(end.placement.keys()).collect();
+    let none = BTreeMap::new();
     for service in services {
         let recorded = expected.placement.get(service).unwrap_or(&none);
         let simulated = end.placement.get(service).unwrap_or(&none);
@@ -76,7 +74,7 @@ fn up_to_classes(
     let mut differences = Vec::new();
     counts("placement up to swaps of equivalent nodes", &theirs, &ours, &mut differences);
     if differences.is_empty() {
-        let without_node = |counts: &UnscheduledCounts| -> SortedMap<String, u64> {
+        let without_node = |counts: &UnscheduledCounts| -> BTreeMap<String, u64> {
             let tasks = counts.iter().filter(|((_, node, _), _)| node.is_none());
             tasks.map(|(key, count)| (entry_text(key), *count)).collect()
         };
@@ -91,8 +89,8 @@ fn by_class(
     expected: &Expected,
     placement: &RecordedPlacement,
     unscheduled: &UnscheduledCounts,
-) -> SortedMap<String, u64> {
-    let mut loads: SortedMap<&str, Vec<String>> = SortedMap::new();
+) -> BTreeMap<String, u64> {
+    let mut loads: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for node in expected.node_class.keys() {
         loads.insert(node, Vec::new());
     }
@@ -106,9 +104,9 @@ fn by_class(
             loads.entry(node).or_default().push(format!("{service} x {count} refused: {err}"));
         }
     }
-    let mut counts = SortedMap::new();
+    let mut counts = BTreeMap::new();
     for (node, mut load) in loads {
-        load.sort_indirect();
+        load.sort();
         let class = expected.node_class.get(node).map_or_else(|| node.to_owned(), u32::to_string);
         let text = if load.is_empty() { "nothing".to_owned() } else { load.join(", ") };
         *counts.entry(format!("nodes of class {class} with {text}")).or_default() += 1;
@@ -153,7 +151,7 @@ fn service_facts(
     end: &Created,
     differences: &mut Vec<Difference>,
 ) {
-    let none = SortedMap::new();
+    let none = BTreeMap::new();
     let new = end.placement.get(service).unwrap_or(&none);
     let placed = sum(new);
     if facts.placed_stable {
@@ -197,7 +195,7 @@ fn unscheduled(
     simulated: &UnscheduledCounts,
     differences: &mut Vec<Difference>,
 ) {
-    let text = |counts: &UnscheduledCounts| -> SortedMap<String, u64> {
+    let text = |counts: &UnscheduledCounts| -> BTreeMap<String, u64> {
         counts.iter().map(|(key, count)| (entry_text(key), *count)).collect()
     };
     counts(what, &text(&counted(recorded)), &text(simulated), differences);
@@ -221,13 +219,13 @@ fn counted(unscheduled: &[Unscheduled]) -> UnscheduledCounts {
 /// Adds a difference if two tables of counts differ. An absent count is zero.
 fn counts(
     what: &str,
-    recorded: &SortedMap<String, u64>,
-    simulated: &SortedMap<String, u64>,
+    recorded: &BTreeMap<String, u64>,
+    simulated: &BTreeMap<String, u64>,
     differences: &mut Vec<Difference>,
 ) {
     let mut details = String::new();
-    for key in recorded.keys().chain(simulated.keys()).collect::<SortedSet<_>>() {
-        let of = |table: &SortedMap<String, u64>| table.get(key).copied().unwrap_or(0);
+    for key in recorded.keys().chain(simulated.keys()).collect::<BTreeSet<_>>() {
+        let of = |table: &BTreeMap<String, u64>| table.get(key).copied().unwrap_or(0);
         if of(recorded) != of(simulated) {
             let _ = writeln!(details, "recorded {:>4}, simulated {:>4}: {key}", of(recorded), of(simulated));
         }
@@ -251,13 +249,13 @@ fn value<A: std::fmt::Debug, B: std::fmt::Debug>(
     }
 }
 
-fn sum(counts: &SortedMap<String, u64>) -> u64 {
+fn sum(counts: &BTreeMap<String, u64>) -> u64 {
     counts.values().sum()
 }
 
 /// Counts in descending order, without zeros.
-fn sorted(counts: &SortedMap<String, u64>) -> Vec<u64> {
+fn sorted(counts: &BTreeMap<String, u64>) -> Vec<u64> {
     let mut sorted: Vec<u64> = counts.values().copied().filter(|count| *count > 0).collect();
-    sorted.sort_indirect_by(|left, right| right.cmp(left));
+    sorted.sort_unstable_by(|left, right| right.cmp(left));
     sorted
 }

@@ -1,8 +1,9 @@
 //! Replays a case on a bench with a store and a scheduler, and collects the facts that the recording contains.
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use sim_core::bench::{Bench, EmptyWorld, LoopKind, LoopSettings, Store, StoreError, Transaction};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::constraint::{Constraint, label_name};
 use sim_core::model::{
     Annotations, Endpoint, EndpointSpec, Node, NodeId, Placement as PlacementSpec, ResourceRequirements,
@@ -24,7 +25,7 @@ pub(super) struct Observed {
     /// Active tasks of each service by node, including the initial ones.
     pub(super) totals: RecordedPlacement,
     /// For each service and preference: active tasks by branch.
-    pub(super) branches: SortedMap<String, Vec<SortedMap<String, u64>>>,
+    pub(super) branches: BTreeMap<String, Vec<BTreeMap<String, u64>>>,
 }
 
 /// Tasks created by steps.
@@ -35,7 +36,7 @@ pub(super) struct Created {
 }
 
 /// Number of tasks by service, preassigned node and error.
-pub(super) type UnscheduledCounts = SortedMap<(String, Option<String>, String), u64>;
+pub(super) type UnscheduledCounts = BTreeMap<(String, Option<String>, String), u64>;
 
 /// Replays a case.
 pub(super) fn replay(given: &Given, settings: &LoopSettings) -> Result<Observed, String> {
@@ -57,10 +58,10 @@ pub(super) fn replay(given: &Given, settings: &LoopSettings) -> Result<Observed,
 
 struct Replay {
     bench: Bench,
-    nodes: SortedMap<String, NodeId>,
-    node_names: SortedMap<NodeId, String>,
-    services: SortedMap<String, RunningService>,
-    initial_tasks: SortedMap<String, TaskId>,
+    nodes: BTreeMap<String, NodeId>,
+    node_names: BTreeMap<NodeId, String>,
+    services: BTreeMap<String, RunningService>,
+    initial_tasks: BTreeMap<String, TaskId>,
     created: Vec<TaskId>,
 }
 
@@ -78,15 +79,15 @@ impl Replay {
         let added = steps.filter_map(Op::new_node);
         // Ids are assigned in order of creation, so those of later nodes are known in advance.
         let names = given.nodes.iter().chain(added).map(|node| node.id.clone());
-        let node_names: SortedMap<NodeId, String> =
+        let node_names: BTreeMap<NodeId, String> =
             names.enumerate().map(|(number, name)| (NodeId(number as u32), name)).collect();
         let nodes = node_names.iter().map(|(id, name)| (name.clone(), *id)).collect();
         let mut replay = Replay {
             bench: Bench::new(&[LoopKind::Scheduler], settings),
             nodes,
             node_names,
-            services: SortedMap::new(),
-            initial_tasks: SortedMap::new(),
+            services: BTreeMap::new(),
+            initial_tasks: BTreeMap::new(),
             created: Vec::new(),
         };
         replay.set_up(given, settings.seed)?;
@@ -195,7 +196,7 @@ impl Replay {
     }
 
     /// One table per preference. A descriptor without a label has one too, but adds nothing to the path.
-    fn branches(&self, given: &Given) -> SortedMap<String, Vec<SortedMap<String, u64>>> {
+    fn branches(&self, given: &Given) -> BTreeMap<String, Vec<BTreeMap<String, u64>>> {
         let services = given.services.iter().map(|service| {
             let depths = 1..=service.preferences.len();
             let counts = depths.map(|depth| self.branch_counts(&service.id, &service.preferences[..depth]));
@@ -204,8 +205,8 @@ impl Replay {
         services.collect()
     }
 
-    fn branch_counts(&self, service: &str, preferences: &[String]) -> SortedMap<String, u64> {
-        let mut counts = SortedMap::new();
+    fn branch_counts(&self, service: &str, preferences: &[String]) -> BTreeMap<String, u64> {
+        let mut counts = BTreeMap::new();
         for (task, node) in self.active_tasks() {
             if self.service_name(task) != service {
                 continue;
@@ -306,8 +307,8 @@ fn create_initial(
     transaction: &mut Transaction<'_>,
     recorded: &InitialTask,
     service: &mut RunningService,
-    nodes: &SortedMap<String, NodeId>,
-    initial_tasks: &mut SortedMap<String, TaskId>,
+    nodes: &BTreeMap<String, NodeId>,
+    initial_tasks: &mut BTreeMap<String, TaskId>,
 ) -> Result<(), String> {
     let node = match &recorded.node {
         Some(name) => Some(*nodes.get(name).ok_or_else(|| unknown("node", name))?),
@@ -331,7 +332,7 @@ fn create_initial(
 fn change_task(
     transaction: &mut Transaction<'_>,
     name: &str,
-    initial_tasks: &SortedMap<String, TaskId>,
+    initial_tasks: &BTreeMap<String, TaskId>,
     change: impl FnOnce(&mut Task),
 ) -> Result<(), String> {
     let id = initial_tasks.get(name).ok_or_else(|| unknown("task", name))?;
@@ -343,7 +344,7 @@ fn change_task(
 fn change_node(
     transaction: &mut Transaction<'_>,
     change: &NodeChange,
-    nodes: &SortedMap<String, NodeId>,
+    nodes: &BTreeMap<String, NodeId>,
 ) -> Result<(), String> {
     let id = nodes.get(&change.node).ok_or_else(|| unknown("node", &change.node))?;
     let mut node = Node::clone(transaction.store().node(*id).ok_or_else(|| unknown("node", &change.node))?);
@@ -371,7 +372,7 @@ fn change_node(
 }
 
 /// A constraint on `node.id` contains the recording's name for the node. This replaces it with the node's id.
-fn with_node_id(expression: &str, nodes: &SortedMap<String, NodeId>, seed: u64) -> String {
+fn with_node_id(expression: &str, nodes: &BTreeMap<String, NodeId>, seed: u64) -> String {
     match Constraint::parse(expression) {
         Ok(constraint) if constraint.key().eq_ignore_ascii_case("node.id") => {
             let id = nodes.get(constraint.value()).map(|id| id.text(seed));

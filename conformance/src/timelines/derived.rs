@@ -4,7 +4,6 @@
 //! values must be equal. If not, either the recording is damaged or a definition differs, and a comparison
 //! with a simulation would prove nothing.
 use serde_json::Value;
-use sim_core::internal::SortIndirect;
 
 use super::figures::{self, Figure};
 use super::probes;
@@ -91,7 +90,7 @@ fn canonical(name: &str, value: &Value) -> String {
         }
         Value::Object(map) => {
             let mut counts: Vec<u64> = map.values().filter_map(Value::as_u64).collect();
-            counts.sort_indirect();
+            counts.sort_unstable();
             format!("{counts:?}")
         }
         other => other.to_string(),

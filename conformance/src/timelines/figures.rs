@@ -9,8 +9,7 @@ mod scale;
 mod tasks;
 mod update;
 
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::history::History;
 use super::kind::Kind;
@@ -19,14 +18,14 @@ use super::recording::TimelineRecording;
 pub(super) use crate::distributions::Figure;
 
 /// Figures by name.
-pub(super) type Figures = SortedMap<String, Figure>;
+pub(super) type Figures = BTreeMap<String, Figure>;
 
 /// Collects figures. Those without a value are left out, but their names are remembered.
 #[derive(Default)]
 pub(super) struct FigureTable {
     pub(super) figures: Figures,
     /// Names of all figures that this kind of run may have.
-    pub(super) tried: SortedSet<String>,
+    pub(super) tried: BTreeSet<String>,
 }
 
 impl FigureTable {
@@ -51,7 +50,7 @@ impl FigureTable {
 
     /// Adds the minimum, median and maximum.
     fn spread(&mut self, name: &str, mut values: Vec<f64>) {
-        values.sort_indirect_by(f64::total_cmp);
+        values.sort_by(f64::total_cmp);
         let middle = values.len() / 2;
         let median = match values.len() {
             0 => None,

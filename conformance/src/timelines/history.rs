@@ -1,5 +1,5 @@
 //! The events of a run, recorded or simulated, in the terms of the recordings.
-use sim_core::kernel::SortedMap;
+use std::collections::BTreeMap;
 
 /// One event. Times are milliseconds after the first action.
 #[derive(Clone, Debug, PartialEq)]
@@ -121,7 +121,7 @@ impl History {
 
     /// Tasks that were created during the run, with their times, in order.
     pub(super) fn created(&self) -> Vec<(f64, &RecordedTask)> {
-        let mut known: SortedMap<&str, ()> =
+        let mut known: BTreeMap<&str, ()> =
             self.initial.iter().map(|task| (task.name.as_str(), ())).collect();
         self.tasks().filter(|(_, task)| known.insert(&task.name, ()).is_none()).collect()
     }
@@ -138,8 +138,8 @@ impl History {
     }
 
     /// All tasks that exist at the end of an instant, by name.
-    pub(super) fn tasks_at(&self, at_ms: f64) -> SortedMap<&str, &RecordedTask> {
-        let mut tasks: SortedMap<&str, &RecordedTask> =
+    pub(super) fn tasks_at(&self, at_ms: f64) -> BTreeMap<&str, &RecordedTask> {
+        let mut tasks: BTreeMap<&str, &RecordedTask> =
             self.initial.iter().map(|task| (task.name.as_str(), task)).collect();
         for event in self.events.iter().take_while(|event| event.at_ms <= at_ms) {
             match &event.what {

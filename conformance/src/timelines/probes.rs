@@ -6,7 +6,6 @@
 use std::sync::Arc;
 
 use serde_json::Value;
-use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::{
     ClientWait, DockerCommand, Listing, NodeCommand, ServiceCommand, ServiceCreate,
@@ -52,7 +51,7 @@ pub(super) fn entries(setup: &Setup, recording: &TimelineRecording, lead: SimDur
             });
         }
     }
-    entries.sort_indirect_by_key(|entry| entry.at);
+    entries.sort_by_key(|entry| entry.at);
     entries
 }
 

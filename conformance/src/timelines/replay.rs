@@ -4,12 +4,12 @@
 //! with which a commit takes 1 to 5 ms, as on the machine of the recordings. The dispatcher's passes were
 //! late on that machine, by 26 to 40 ms in 49 passes. Heartbeat phases, the placement of tasks and the start
 //! times of processes come from the recording; everything else depends on the seed.
+use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 use sim_core::Simulation;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::{
     ClientWait, DockerCommand, JoinToken, LabelChange, NodeChange, NodeCommand, NodeReference, RemoteAddress,
     ServiceCommand, ServiceCreate, SpecChange, SwarmCommand,
@@ -77,7 +77,7 @@ fn setup(recording: &TimelineRecording) -> Result<Setup, String> {
         setup.timeline.push(entry);
     }
     setup.timeline.extend(probes::entries(&setup, recording, LEAD));
-    setup.timeline.sort_indirect_by_key(|entry| entry.at);
+    setup.timeline.sort_by_key(|entry| entry.at);
     setup.until = at(given.duration_ms);
     Ok(setup)
 }
@@ -93,9 +93,9 @@ fn images() -> Images {
     let missing = ImageProfile { cached: false, missing: true, pull: SimDuration::ZERO, ..unlisted.clone() };
     let exit = Exit { code: 1, after: SimDuration::from_secs(1) };
     let crash = ImageProfile { exit: Some(exit), ..unlisted.clone() };
-    let image = |profile| ImageSetup { profile, on: SortedMap::new() };
+    let image = |profile| ImageSetup { profile, on: BTreeMap::new() };
     let listed = [("missing".to_owned(), image(missing)), ("crash".to_owned(), image(crash))];
-    Images { listed: SortedMap::from(listed), unlisted }
+    Images { listed: BTreeMap::from(listed), unlisted }
 }
 
 /// The managers, the workers, and the nodes that join later.
@@ -114,7 +114,7 @@ fn hosts(given: &Given) -> Vec<HostSetup> {
 }
 
 /// The names of the initial nodes. Their ids follow the order of the hosts that are in the swarm.
-fn settled_nodes(setup: &Setup) -> SortedMap<NodeId, String> {
+fn settled_nodes(setup: &Setup) -> BTreeMap<NodeId, String> {
     let members = setup.hosts.values().filter(|host| host.part != SwarmPart::None);
     members.enumerate().map(|(number, host)| (NodeId::from_index(number), host.name.clone())).collect()
 }
@@ -233,7 +233,7 @@ fn make(node: &str, availability: Availability) -> NodeCommand {
     let change = NodeChange {
         role: None,
         availability: Some(availability),
-        labels: LabelChange { add: SortedMap::new(), remove: Vec::new() },
+        labels: LabelChange { add: BTreeMap::new(), remove: Vec::new() },
     };
     NodeCommand::Update { node: NodeReference::Name(node.to_owned()), change }
 }

@@ -1,6 +1,7 @@
 //! Translates the facts of a simulated run into the events of the recordings.
+use std::collections::BTreeMap;
 
-use sim_core::kernel::{SimTime, SortedMap};
+use sim_core::kernel::SimTime;
 use sim_core::model::{
     ContainerEvent, Fact, FactRecord, NodeId, NodeRole, ObjectId, RaftRole, SessionEvent, Slot, TaskId,
 };
@@ -16,17 +17,17 @@ use super::replay::LEAD;
 pub(super) struct Writer {
     pub(super) history: History,
     /// Names of all nodes that ever existed.
-    nodes: SortedMap<NodeId, String>,
-    names: SortedMap<TaskId, String>,
+    nodes: BTreeMap<NodeId, String>,
+    names: BTreeMap<TaskId, String>,
     /// Number of tasks that each slot has had so far.
-    made: SortedMap<String, u32>,
+    made: BTreeMap<String, u32>,
 }
 
 impl Writer {
     /// An empty history. `nodes` are those of time zero.
-    pub(super) fn new(recording: &TimelineRecording, nodes: SortedMap<NodeId, String>) -> Self {
+    pub(super) fn new(recording: &TimelineRecording, nodes: BTreeMap<NodeId, String>) -> Self {
         let history = History { initial: recording.history.initial.clone(), ..History::default() };
-        let mut writer = Writer { history, nodes, names: SortedMap::new(), made: SortedMap::new() };
+        let mut writer = Writer { history, nodes, names: BTreeMap::new(), made: BTreeMap::new() };
         writer.settle(&recording.given);
         writer
     }

@@ -34,7 +34,10 @@ fn system(system: Option<System>) -> &'static str {
 }
 
 fn notes(notes: &Notes) -> Json {
-    notes.iter().map(|(text, subjects)| json!({ "text": text, "subjects": subjects })).collect()
+    notes
+        .iter()
+        .map(|(text, subjects)| json!({ "text": text, "subjects": Vec::from_iter(subjects) }))
+        .collect()
 }
 
 /// States in order of time. Of several at one instant, the last one counts.
@@ -92,7 +95,7 @@ impl Comparison {
             "ended_ns": self.ended().as_nanos(),
             "trace_hash": format!("{:016x}", self.outcome.trace_hash),
             "verdict": self.verdict(),
-            "withheld": withheld.map(|(text, subjects)| json!({ "text": text, "subjects": subjects })).collect::<Json>(),
+            "withheld": withheld.map(|(text, subjects)| json!({ "text": text, "subjects": Vec::from_iter(subjects) })).collect::<Json>(),
             "has_all_faults": self.translation.gaps.withholds_no_service(),
             "warning": self.second_writer_warning(),
             "story": story.collect::<Json>(),

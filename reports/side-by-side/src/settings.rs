@@ -1,6 +1,5 @@
 //! The settings of Kubernetes that Swarm has no counterpart for.
 use kubernetes::setup::{Budget, Template, Workload};
-use reports::internal::{annex_settings, set_annex_settings};
 use sim_core::kernel::SimDuration;
 use sim_core::model::Setup;
 use sim_core::model::setup::UserData;
@@ -32,7 +31,7 @@ impl Settings {
     /// The settings in the user data of a set-up, or else the defaults.
     #[must_use]
     pub fn of(setup: &Setup) -> Self {
-        let annex = annex_settings(setup.extensions());
+        let annex = &setup.extensions().annex;
         annex
             .get()
             .copied()
@@ -43,13 +42,15 @@ impl Settings {
     /// Makes these the settings of a set-up.
     pub fn override_in(self, setup: &mut Setup) {
         let before = Settings::before_overrides(setup);
-        set_annex_settings(setup.extensions_mut(), UserData::new(Overridden { before, now: self }));
+        setup.extensions_mut().annex = UserData::new(Overridden { before, now: self });
     }
 
     /// The settings that a set-up had before any [`Settings::override_in`].
     #[must_use]
     pub fn before_overrides(setup: &Setup) -> Self {
-        annex_settings(setup.extensions())
+        setup
+            .extensions()
+            .annex
             .get::<Overridden>()
             .map_or_else(|| Settings::of(setup), |overridden| overridden.before)
     }

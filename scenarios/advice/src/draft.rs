@@ -7,7 +7,7 @@ use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::model::command::{
     DockerCommand, ServiceCommand, ServiceCreate, SpecChange, StackCommand, StackDeploy,
 };
-use sim_core::model::setup::{ImageProfile, ImageSetup, OnStop, Setup, Stimulus, Traffic, image_name};
+use sim_core::model::setup::{ImageProfile, ImageSetup, OnStop, Setup, Stimulus, Traffic};
 use sim_core::model::spec::ContainerSpec;
 use sim_core::model::{HostId, ObjectId, PublishMode, ServiceMode, ServiceSpec, TrafficId, UpdateOrder};
 

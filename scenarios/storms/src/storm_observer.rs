@@ -92,7 +92,7 @@ impl RunObserver for StormObserver {
                 SessionEvent::Registered => {}
             }
         } else if let Fact::Lost { loss: Loss::Reports { nodes, .. }, .. } = &record.fact {
-            self.unwritten.extend(nodes);
+            self.unwritten.extend(nodes.iter().copied());
             self.has_lost_reports = true;
         } else if let Fact::Lost { loss: Loss::Log, .. } = &record.fact {
             self.has_lost_log = true;

@@ -47,6 +47,7 @@ static NONE: Extensions = Extensions {
     fast_forward: None,
     has_failure_processes: false,
     generated: UserData::EMPTY,
+    load_files: UserData::EMPTY,
     declared: UserData::EMPTY,
 };
 

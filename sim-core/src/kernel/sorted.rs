@@ -189,6 +189,17 @@ impl<K: Ord, V> SortedMap<K, V> {
         Some(&entries[search(entries, key).ok()?].1)
     }
 
+    /// The stored key and its value.
+    #[doc(hidden)]
+    pub fn get_key_value<Q: Ord + ?Sized>(&self, key: &Q) -> Option<(&K, &V)>
+    where
+        K: Borrow<Q>,
+    {
+        let (chunk, index) = self.find(key).ok()?;
+        let (key, value) = &self.chunks.filled()[chunk][index];
+        Some((key, value))
+    }
+
     /// The mutable value of a key.
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
@@ -323,7 +334,6 @@ impl<'a, K, V> Entry<'a, K, V> {
     }
 
     /// Changes the value if there is one.
-    #[must_use]
     pub fn and_modify(self, change: impl FnOnce(&mut V)) -> Self {
         if let Ok((chunk, index)) = self.found {
             change(&mut self.map.chunks.as_mut()[chunk][index].1);

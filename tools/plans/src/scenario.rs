@@ -11,7 +11,7 @@ use serde_json::Value;
 use sim_core::internal::find_by_image;
 use sim_core::internal::local::tagged;
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
-use sim_core::model::setup::{HostSetup, SwarmPart, image_name};
+use sim_core::model::setup::{HostSetup, SwarmPart};
 use sim_core::model::spec::ServiceMode;
 use sim_core::model::{GenericResource, Labels, Setup};
 use stacks::{Client, StackFile};

@@ -1,9 +1,9 @@
 //! Storms as the runs of a sweep, and what they say together.
+use std::collections::BTreeMap;
 use std::fmt::Display;
 
 use reports::counted;
 use scenarios::storm::{Excuse, StormReport, Waiver};
-use sim_core::kernel::SortedMap;
 
 use crate::rows::Row;
 
@@ -20,7 +20,7 @@ impl Row {
         let reasons = excuses.chain(report.waivers.iter().map(waiver_key));
         Row {
             seed,
-            parameters: SortedMap::new(),
+            parameters: BTreeMap::new(),
             hash: format!("{:016x}", report.trace_hash),
             passed: failure.is_none(),
             expectations: failure

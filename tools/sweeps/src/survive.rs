@@ -442,6 +442,6 @@ fn failure_domains(scenario: &Scenario, unit: Unit) -> SortedMap<String, Vec<Str
     let hosts = scenario.setup.hosts.values();
     match unit {
         Unit::Host => hosts.map(|host| (host.name.clone(), vec![host.name.clone()])).collect(),
-        Unit::Zone => scenarios::zones::hosts(&scenario.setup),
+        Unit::Zone => scenarios::zones::hosts(&scenario.setup).into_iter().collect(),
     }
 }

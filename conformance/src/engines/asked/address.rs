@@ -1,6 +1,5 @@
 //! A manager that advertises an unreachable address.
 use serde_json::{Value, json};
-use sim_core::internal::SortIndirect;
 
 use super::{Figure, Replica};
 use crate::engines::recording::EngineRecording;
@@ -69,7 +68,7 @@ pub(super) fn replay(recording: &EngineRecording, seed: u64) -> Result<Vec<Figur
     }
     let lines = |text: &str| {
         let mut lines: Vec<&str> = text.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
-        lines.sort_indirect();
+        lines.sort_unstable();
         lines.join(", ")
     };
     let nodes = recorded("nodes").into_iter().flatten().filter_map(Value::as_str);

@@ -1,7 +1,7 @@
 //! Names after a cut: which ones an engine loses, and when all of them are right again.
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
-use sim_core::kernel::{SortedMap, SortedSet};
 
 use super::{Figure, Replica};
 use crate::engines::compare::is_close;
@@ -17,7 +17,7 @@ const TOGETHER_MS: i64 = 5_000;
 const HOSTS: [&str; 3] = ["h1", "h2", "h3"];
 
 /// Answers by host and name: the hosts of the tasks, or what stands for them.
-type Answers = SortedMap<(String, String), SortedSet<String>>;
+type Answers = BTreeMap<(String, String), BTreeSet<String>>;
 
 pub(super) fn replay(recording: &EngineRecording, seed: u64) -> Result<Vec<Figure>, String> {
     let repaired = recording.remarks().find(|(_, what)| *what == "link up").map(|(at, _)| at);
@@ -35,7 +35,7 @@ pub(super) fn replay(recording: &EngineRecording, seed: u64) -> Result<Vec<Figur
         .collect();
     let up = CUT_MS + repaired;
     let lost = answers(&mut replica, up, &asked)?;
-    let (mut last, mut changed) = (lost.clone(), SortedMap::new());
+    let (mut last, mut changed) = (lost.clone(), BTreeMap::new());
     for step in 1..=WATCHED_MS / LOOK_UP_MS {
         let now = answers(&mut replica, up + step * LOOK_UP_MS, &asked)?;
         for key in asked.iter().filter(|key| now[*key] != last[*key]) {
@@ -135,11 +135,11 @@ fn lost_names(recording: &EngineRecording, repaired: i64, simulated: &Answers) -
             recorded.insert((host.to_owned(), name.to_owned()), answer.map(plain).collect());
         }
     }
-    let words = |answer: &SortedSet<String>| match answer.is_empty() {
+    let words = |answer: &BTreeSet<String>| match answer.is_empty() {
         true => "nothing".to_owned(),
         false => answer.iter().cloned().collect::<Vec<_>>().join(" and "),
     };
-    let figure = |(key, answer): (&(String, String), &SortedSet<String>)| {
+    let figure = |(key, answer): (&(String, String), &BTreeSet<String>)| {
         let (host, name) = key;
         let simulated = simulated.get(key).map(words).unwrap_or_default();
         Figure::equal(format!("{name} on {host} during the cut"), words(answer), simulated)

@@ -1,7 +1,6 @@
 //! Names of services, tasks, containers and hosts, looked up on two engines.
 use serde_json::{Value, json};
 use sim_core::View;
-use sim_core::internal::SortIndirect;
 use sim_core::model::{HostId, TaskId};
 
 use super::{Figure, Replica};
@@ -33,7 +32,7 @@ pub(super) fn replay(recording: &EngineRecording, seed: u64) -> Result<Vec<Figur
             let Some(name) = name_of(what, view, seed) else { continue };
             let mut answer: Vec<&str> =
                 answer.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
-            answer.sort_indirect();
+            answer.sort_unstable();
             let simulated = answers(replica.host(host)?, &name, view);
             figures.push(Figure::equal(format!("{what} on {host}"), answer.join(", "), simulated.join(", ")));
         }
@@ -73,6 +72,6 @@ fn answers(host: HostId, name: &str, view: View<'_>) -> Vec<String> {
     let found = view.resolve(host, name).into_iter();
     let mut texts: Vec<String> =
         found.map(|known| known.task.map_or_else(|| "virtual address of db".to_owned(), of_task)).collect();
-    texts.sort_indirect();
+    texts.sort();
     if texts.is_empty() { vec!["unknown".to_owned()] } else { texts }
 }

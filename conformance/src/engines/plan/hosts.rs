@@ -1,6 +1,5 @@
 //! Hosts that lose power, and engines that are stopped, killed or frozen.
 use serde_json::{Value, json};
-use sim_core::internal::SortIndirect;
 
 use super::{ACTION_MS, File, Measure, Plan, number, unknown};
 use crate::engines::recording::EngineRecording;
@@ -27,7 +26,7 @@ fn create(file: &mut File, recording: &EngineRecording, how: &Services<'_>) -> R
         let pinned = service.rsplit_once('-').filter(|(condition, _)| conditions.contains(condition));
         let Some((condition, host)) = pinned else {
             let mut slots: Vec<&str> = rows.iter().map(|row| row.slot.as_str()).collect();
-            slots.sort_indirect();
+            slots.sort_unstable();
             slots.dedup();
             let replicas = slots.len();
             file.docker(

@@ -2,13 +2,12 @@
 //!
 //! A pass ranks the pods once, as they were a moment ago, and deletes all that are too many. The next one waits until it has
 //! seen these deletions. So the victims of a set must divide into passes.
+use std::collections::BTreeSet;
 
 use kubernetes::NodeId;
 use kubernetes::controllers::replica_set::{Rank, ranks};
 use kubernetes::fact::Deletion;
 use kubernetes::setup::Kind;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedSet;
 
 use super::{Decision, Life, Verdict, empty_store, oldest_unseen};
 use crate::kubernetes::history::Event;
@@ -30,7 +29,7 @@ pub(super) fn check(recording: &Recording, lives: &[Life]) -> Vec<Verdict> {
         };
         let mut victims: Vec<usize> =
             (0..lives.len()).filter(|pod| lives[*pod].set == set).filter(is_victim).collect();
-        victims.sort_indirect_by_key(|pod| lives[*pod].left);
+        victims.sort_by_key(|pod| lives[*pod].left);
         // Whether a pass can begin with each victim, and how many are explained.
         let (mut begins, mut explained) = (vec![false; victims.len() + 1], 0);
         for (place, victim) in victims.iter().enumerate() {
@@ -70,7 +69,7 @@ fn passes(recording: &Recording, lives: &[Life], victims: &[usize], seen: usize)
         let ranks = ranks_before(recording, lives, first.set, before);
         for size in sizes.iter().map(|size| *size as usize).filter(|size| *size < ranks.len()) {
             let surplus = ranks.len() - size;
-            let chosen: SortedSet<&usize> = victims.iter().take(surplus).collect();
+            let chosen: BTreeSet<&usize> = victims.iter().take(surplus).collect();
             let taken: Vec<Rank> =
                 ranks.iter().filter(|(_, pod)| chosen.contains(pod)).map(|(rank, _)| *rank).collect();
             let agrees = if chosen.len() == surplus {
@@ -105,6 +104,6 @@ fn ranks_before(recording: &Recording, lives: &[Life], set: usize, before: usize
     }
     let mut ranked: Vec<_> =
         ranks(&store, sets[set]).into_iter().map(|(pod, rank)| (rank, active[pod.0])).collect();
-    ranked.sort_indirect();
+    ranked.sort_unstable();
     ranked
 }

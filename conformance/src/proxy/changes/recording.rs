@@ -1,7 +1,7 @@
 //! One recorded run. Times are milliseconds from the action.
+use std::collections::BTreeMap;
 
 use serde::Deserialize;
-use sim_core::kernel::SortedMap;
 
 use super::{ACTION_MS, Kind, SEEN_LATE_MS, Span};
 
@@ -22,7 +22,7 @@ pub(in crate::proxy) struct ChangeRun {
     pub(super) poll_s: u16,
     pub(super) rate: u32,
     pub(super) calm: bool,
-    pub(super) tasks: SortedMap<String, Task>,
+    pub(super) tasks: BTreeMap<String, Task>,
     /// The times of each poll: its start, its request for the tasks, and its last answer.
     pub(super) polls: Vec<[Option<i32>; 3]>,
     pub(super) servers: Vec<Servers>,

@@ -1,8 +1,8 @@
 //! The whole simulation, with its polls in the recorded phase: which statuses come between which polls, and that their
 //! windows end at a poll.
+use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{ContainerEvent, Fact, TaskState};
 
 use super::{ChangeRun, Kind, Span, late, recorded};
@@ -36,7 +36,7 @@ pub(super) fn compare(run: &ChangeRun, recording: &Recording) -> Option<Comparis
         changes.iter().any(|(change, at)| *change == Change::Ends && (from - MARGIN_MS..=to).contains(at))
     };
     let before = |changes: &[(Change, i64)], time: i64| {
-        let mut counts = SortedMap::<Change, usize>::new();
+        let mut counts = BTreeMap::<Change, usize>::new();
         changes
             .iter()
             .filter(|(_, at)| *at < time)
@@ -121,7 +121,7 @@ fn recorded_changes(run: &ChangeRun) -> Vec<(Change, i64)> {
 }
 
 fn simulated_changes(run: &ChangeRun, recording: &Recording) -> Vec<(Change, i64)> {
-    let mut changes = SortedMap::new();
+    let mut changes = BTreeMap::new();
     for record in recording.facts.iter().filter(|record| recorded(record.time) >= run.requests.first) {
         let change = if let Fact::TaskState { task, to: TaskState::Running, .. } = record.fact {
             (task, Change::Runs)
@@ -154,6 +154,6 @@ fn simulated_spans(recording: &Recording) -> Vec<Span> {
 }
 
 /// The kinds of requests that were sent in a period.
-fn kinds(spans: &[Span], from: i64, to: i64) -> SortedSet<Kind> {
+fn kinds(spans: &[Span], from: i64, to: i64) -> BTreeSet<Kind> {
     spans.iter().filter(|span| span.from <= to && from <= span.to).map(|span| span.kind).collect()
 }

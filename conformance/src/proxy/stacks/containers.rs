@@ -2,11 +2,11 @@
 //!
 //! The simulator has no files. It knows which copy of data a container sees at a path, so the replay keeps the names of
 //! the files that were put into each copy.
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
 
 use scenarios::cluster::TaskState;
-use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::spec::ContainerOptions;
 use sim_core::model::{DataCopy, Storage, Task};
 
@@ -21,7 +21,7 @@ const CONTAINER_ID_LENGTH: usize = 64;
 
 /// The names of the files in each folder.
 #[derive(Debug, Default)]
-pub(super) struct VolumeFiles(SortedMap<Folder, SortedSet<String>>);
+pub(super) struct VolumeFiles(BTreeMap<Folder, BTreeSet<String>>);
 
 /// A folder, wherever containers mount it.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]

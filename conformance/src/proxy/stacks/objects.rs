@@ -5,7 +5,6 @@ use std::sync::Arc;
 use scenarios::cluster::{Cluster, SimDuration, TaskState};
 use serde_json::{Map, Value, json};
 use sim_core::EngineQuery;
-use sim_core::internal::SortIndirect;
 use sim_core::model::Task;
 
 use super::StepVerdict;
@@ -127,7 +126,7 @@ pub(super) fn tasks_of(cluster: &Cluster, service: &str) -> std::vec::IntoIter<A
         Some(store.tasks_of_service(store.service_by_name(service)?.id).cloned().collect::<Vec<_>>())
     };
     let mut tasks = cluster.store().and_then(of_store).unwrap_or_default();
-    tasks.sort_indirect_by_key(|task| task.id);
+    tasks.sort_by_key(|task| task.id);
     tasks.into_iter()
 }
 
@@ -146,7 +145,7 @@ fn pattern(answers: &[Vec<Ipv4Addr>]) -> Vec<Vec<Option<usize>>> {
     let numbered = |answer: &Vec<Ipv4Addr>| {
         let position = |address| answers.iter().position(|other| other.contains(address));
         let mut positions: Vec<Option<usize>> = answer.iter().map(position).collect();
-        positions.sort_indirect();
+        positions.sort_unstable();
         positions
     };
     answers.iter().map(numbered).collect()

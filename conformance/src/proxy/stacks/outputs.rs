@@ -1,7 +1,6 @@
 //! Compares what the real and the simulated client print, without what differs from run to run: ids, ages, the order of
 //! lines, and which subnets of the pool were free.
 use serde_json::{Map, Value};
-use sim_core::internal::SortIndirect;
 
 use super::recording::CommandResult;
 
@@ -40,8 +39,8 @@ impl Subnets {
             same_tasks(&left, &right)
         } else {
             // The client creates the objects of a stack in a random order.
-            left.sort_indirect();
-            right.sort_indirect();
+            left.sort();
+            right.sort();
             left.len() == right.len() && left.iter().zip(&right).all(|(left, right)| same_line(left, right))
         };
         if is_same && recorded.exit == simulated.exit {

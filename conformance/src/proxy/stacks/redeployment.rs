@@ -1,12 +1,11 @@
 //! A dump of a real cluster beside the stack file from which its services were deployed. The real engine changed nothing
 //! when the file was deployed again.
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use scenarios::cluster::{Cluster, secs};
 use scenarios::dump::{Dump, DumpFile, Values};
 use scenarios::{Scenario, ScenarioOptions, is_stack_file, shell};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedSet;
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::{TaskId, TaskState};
 use sim_core::record::Keep;
@@ -27,7 +26,7 @@ impl Redeployment {
     pub(super) fn in_folder(folder: &Path) -> Option<Self> {
         let mut paths: Vec<PathBuf> =
             std::fs::read_dir(folder).ok()?.flatten().map(|entry| entry.path()).collect();
-        paths.sort_indirect();
+        paths.sort();
         let read = |path: PathBuf| {
             let file = std::fs::File::open(&path).ok().filter(|_| path.is_file())?;
             Some((limits::SCENARIO_FILE.read(file).ok()?, path))
@@ -43,7 +42,7 @@ impl Redeployment {
 
     /// Deploys the file to the cluster of the dump.
     pub(super) fn replay(&self) -> Result<StackRun, String> {
-        let stacks: SortedSet<&String> =
+        let stacks: BTreeSet<&String> =
             self.dump.services.iter().filter_map(|service| service.spec.labels.get(STACK_LABEL)).collect();
         let [stack] = stacks.into_iter().collect::<Vec<_>>()[..] else {
             return Err("the dump must have exactly one stack".to_owned());

@@ -1,6 +1,5 @@
 //! Figures about leaders, elections and node states.
-
-use sim_core::kernel::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::FigureTable;
 use super::tasks::{difference, is_running, latest};
@@ -63,12 +62,12 @@ fn backoff(table: &mut FigureTable, history: &History) {
 pub(super) fn quorum_loss(table: &mut FigureTable, history: &History, recording: &TimelineRecording) {
     let given = &recording.given;
     let Some(restart) = given.first(Deed::is_return) else { return };
-    let nodes = |wanted: fn(&Deed) -> bool| -> SortedSet<&str> {
+    let nodes = |wanted: fn(&Deed) -> bool| -> BTreeSet<&str> {
         let deeds = given.actions.iter().map(|action| &action.deed);
         deeds.filter(|deed| wanted(deed)).filter_map(Deed::node).collect()
     };
     let (ended, returned) = (nodes(Deed::is_end), nodes(Deed::is_return));
-    let dead: SortedSet<&str> = ended.difference(&returned).copied().collect();
+    let dead: BTreeSet<&str> = ended.difference(&returned).copied().collect();
     if !ended.contains(given.leader()) {
         let survivor = given.leader();
         let down = history.first(0.0, |what| matches!(what, What::Follower { node } if node == survivor));
@@ -114,14 +113,14 @@ fn nodes_return(table: &mut FigureTable, history: &History, target: &str, leader
     let since = unknown.unwrap_or(f64::MAX);
     let ready: Vec<f64> = history.times(is_ready).into_iter().filter(|at| *at >= since).collect();
     table.time("first_node_ready_ms", ready.first().copied());
-    let last = last_of_each(history, &SortedSet::from([target]), since);
+    let last = last_of_each(history, &BTreeSet::from([target]), since);
     table.time("last_node_ready_ms", last);
     table.time("leader_to_all_ready_ms", difference(last, leader));
 }
 
 /// When the last node became READY. Only the first time counts for each node.
-fn last_of_each(history: &History, except: &SortedSet<&str>, from: f64) -> Option<f64> {
-    let mut seen = SortedMap::new();
+fn last_of_each(history: &History, except: &BTreeSet<&str>, from: f64) -> Option<f64> {
+    let mut seen = BTreeMap::new();
     for event in history.events.iter().filter(|event| event.at_ms >= from) {
         if let What::Node { node, state } = &event.what
             && !except.contains(node.as_str())

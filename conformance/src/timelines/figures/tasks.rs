@@ -1,7 +1,5 @@
 //! Figures about tasks, and about the replacements of lost and drained ones.
-
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::FigureTable;
 use crate::timelines::given::Deed;
@@ -107,7 +105,7 @@ pub(super) fn node_down(
 
 /// When the replacements of lost tasks reached each stage.
 pub(super) fn replacements(table: &mut FigureTable, history: &History, lost: &[String]) {
-    let slots: SortedSet<u64> =
+    let slots: BTreeSet<u64> =
         history.initial.iter().filter(|task| lost.contains(&task.name)).map(|task| task.slot).collect();
     let created = history.created();
     let new: Vec<&RecordedTask> =
@@ -148,7 +146,7 @@ fn replacement_steps(table: &mut FigureTable, history: &History) {
 /// Desired and observed states of tasks at the end, without duplicates.
 pub(super) fn final_states(history: &History, recording: &TimelineRecording, tasks: &[String]) -> String {
     let end = history.tasks_at(recording.given.duration_ms);
-    let states: SortedSet<String> = tasks
+    let states: BTreeSet<String> = tasks
         .iter()
         .filter_map(|name| end.get(name.as_str()))
         .map(|task| format!("{}/{}", task.desired, task.state))
@@ -158,14 +156,14 @@ pub(super) fn final_states(history: &History, recording: &TimelineRecording, tas
 
 /// Numbers of running tasks on the nodes that have any, ascending. Which node has how many is random.
 pub(super) fn running_per_node(history: &History, at_ms: f64) -> String {
-    let mut counts: SortedMap<&str, u64> = SortedMap::new();
+    let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
     for task in history.tasks_at(at_ms).values() {
         if let (Some(node), "RUNNING", "RUNNING") = (&task.node, task.desired.as_str(), task.state.as_str()) {
             *counts.entry(node).or_default() += 1;
         }
     }
     let mut counts: Vec<u64> = counts.into_values().collect();
-    counts.sort_indirect();
+    counts.sort_unstable();
     format!("{counts:?}")
 }
 

@@ -1,7 +1,6 @@
 //! Figures about updates of a service: their states, the tasks they create, and the number of tasks that run
 //! meanwhile.
-
-use sim_core::kernel::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::FigureTable;
 use super::tasks::{difference, earliest, is_running, latest, running_per_node};
@@ -33,7 +32,7 @@ pub(super) fn rolling_update(table: &mut FigureTable, history: &History, recordi
     let created = history.created();
     table.count("tasks_created", created.len());
     table.text("task_creation_bursts", bursts(&created));
-    let mut failed: SortedMap<&str, f64> = SortedMap::new();
+    let mut failed: BTreeMap<&str, f64> = BTreeMap::new();
     for (at, task) in history.tasks() {
         if matches!(task.state.as_str(), "FAILED" | "REJECTED") {
             failed.entry(&task.name).or_insert(at);
@@ -73,7 +72,7 @@ fn bursts(created: &[(f64, &RecordedTask)]) -> String {
 
 /// The fewest and the most tasks that were observed running, whatever their desired state.
 fn running(table: &mut FigureTable, history: &History) {
-    let mut running: SortedSet<&str> =
+    let mut running: BTreeSet<&str> =
         history.initial.iter().filter(|task| is_running(task)).map(|task| task.name.as_str()).collect();
     let (mut fewest, mut most) = (running.len(), running.len());
     let mut events = history.events.iter().peekable();
@@ -96,7 +95,7 @@ fn running(table: &mut FigureTable, history: &History) {
 
 /// Number of running tasks per image.
 fn running_images(history: &History, at_ms: f64) -> String {
-    let mut counts: SortedMap<&str, u64> = SortedMap::new();
+    let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
     for task in history.tasks_at(at_ms).values() {
         if is_running(task) && task.desired == "RUNNING" {
             *counts.entry(&task.image).or_default() += 1;
@@ -115,7 +114,7 @@ pub(super) fn node_pause(table: &mut FigureTable, history: &History, recording: 
     for (place, Action { t_ms, deed }) in actions.iter().enumerate() {
         let next = actions.get(place + 1).map_or(f64::MAX, |action| action.t_ms);
         let names = created.iter().filter(|(at, _)| (*t_ms..next).contains(at));
-        let names: SortedSet<&str> = names.map(|(_, task)| task.name.as_str()).collect();
+        let names: BTreeSet<&str> = names.map(|(_, task)| task.name.as_str()).collect();
         match deed {
             Deed::NodePause { node } => {
                 (paused, activated) = (Some(node.as_str()), None);

@@ -1,8 +1,7 @@
 //! Checks that the input of a recording can be replayed: all names are known, numbers are plausible, and the
 //! simulation can start in the given state. If a replay ignored a part of the input, its figures might agree
 //! by accident.
-
-use sim_core::kernel::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
     Action, Deed, Given, InitialNode, InitialTask, Probes, RecordedMode, RecordedName, RecordedRole, Update,
@@ -123,8 +122,8 @@ impl Given {
         }
         let mut at_ms = f64::NEG_INFINITY;
         let initial = self.initial.nodes.iter().map(|node| (node.node.as_str(), Process::Runs));
-        let mut processes: SortedMap<&str, Process> = initial.collect();
-        let mut services: SortedSet<&str> =
+        let mut processes: BTreeMap<&str, Process> = initial.collect();
+        let mut services: BTreeSet<&str> =
             self.initial_services().map(|service| service.name.as_str()).collect();
         for Action { t_ms, deed } in &self.actions {
             if *t_ms < at_ms || *t_ms > self.duration_ms {

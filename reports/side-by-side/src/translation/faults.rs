@@ -27,7 +27,7 @@ impl Translator<'_> {
             FaultKind::Crash { hosts } => self.stop(hosts, Action::PowerOff),
             FaultKind::LoseDisk { hosts } => {
                 self.stop(hosts, Action::PowerOff);
-                self.left.extend(hosts);
+                self.left.extend(hosts.iter().copied());
             }
             FaultKind::Kill { hosts, .. } | FaultKind::Stop { hosts } => {
                 self.stop(hosts, Action::StopKubelet);
@@ -196,7 +196,7 @@ impl Translator<'_> {
     }
 
     fn stop(&mut self, hosts: &[HostId], action: fn(kubernetes::NodeId) -> Action) {
-        self.down.extend(hosts);
+        self.down.extend(hosts.iter().copied());
         for host in hosts {
             self.note_disruption(*host);
             self.add_step(action(node_of(*host)));

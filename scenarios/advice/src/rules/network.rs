@@ -5,7 +5,7 @@ use sim_core::internal::has_image_key;
 use sim_core::internal::{FaultKind, fault_of};
 use sim_core::kernel::{Ppm, SimDuration};
 use sim_core::model::command::NetworkReference;
-use sim_core::model::setup::{EntryCheck, Origin, Stimulus, SwarmPart, image_name};
+use sim_core::model::setup::{EntryCheck, Origin, Stimulus, SwarmPart};
 use sim_core::model::spec::{PortConfig, PublishMode};
 use sim_core::model::{Failure, Fault, HostId, Packets, SwarmPort, TransportProtocol};
 

@@ -82,7 +82,7 @@ impl Baseline {
         let exhausted = nodes_out_of_memory(recording);
         let placement = |service: &str| {
             let own = nodes.get(service).cloned().unwrap_or_default();
-            let shared = &own & &exhausted;
+            let shared: SortedSet<NodeId> = own.intersection(&exhausted).copied().collect();
             let neighbours = nodes.iter().filter(|(_, theirs)| !theirs.is_disjoint(&shared));
             let short_of_memory = neighbours.map(|(name, _)| specs(name)).collect();
             (service.to_owned(), Placement { nodes: own.len() as u64, short_of_memory })

@@ -1,8 +1,9 @@
 //! Controllers: functions that see the cluster at intervals, and give it docker commands.
+use std::collections::BTreeMap;
 use std::fmt;
 
 use serde_json::{Value, json};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::CommandId;
 use sim_core::model::details::ErrorKind;
 use sim_core::model::setup::{ClientCommand, Stimulus};
@@ -100,9 +101,9 @@ impl Controllers {
 
 impl Cluster {
     /// Treats the commands of entries with an id like `controller-1`, which replay an earlier run, as sent by controllers.
-    pub(crate) fn adopt_replayed_commands(&mut self, ids: &SortedMap<String, Vec<CommandId>>) {
+    pub(crate) fn adopt_replayed_commands(&mut self, ids: &BTreeMap<String, Vec<CommandId>>) {
         let replayed = ids.iter().filter(|(id, _)| id.starts_with(ID_PREFIX));
-        self.controllers.commands.extend(replayed.flat_map(|(_, commands)| commands));
+        self.controllers.commands.extend(replayed.flat_map(|(_, commands)| commands).copied());
     }
 
     /// The next time at which a controller runs or the claims begin, whether or not anything else happens then.

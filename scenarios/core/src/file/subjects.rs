@@ -8,10 +8,10 @@ pub(super) const ENTRY_TIMES: &[&str] = &["at", "every"];
 
 /// The actions of the timeline.
 pub(super) const ACTIONS: Subjects = &[
-    ("docker", &["at", "every", "id", "on", "ip", "input", "placeholders"]),
-    ("script", &["at", "on", "allow_mistakes"]),
-    ("fault", ENTRY_TIMES),
-    ("traffic", &["at"]),
+    ("docker", &["at", "every", "id", "on", "ip", "input", "placeholders", "allow_no_effect"]),
+    ("script", &["at", "on", "allow_mistakes", "allow_no_effect"]),
+    ("fault", &["at", "every", "allow_no_effect"]),
+    ("traffic", &["at", "allow_no_effect"]),
     ("note", ENTRY_TIMES),
 ];
 

@@ -2,6 +2,7 @@
 mod oversight;
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
@@ -9,7 +10,7 @@ use reports::ScenarioInfo;
 use reports::locale::Locale;
 use sim_core::Simulation;
 use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimTime, SortedMap};
+use sim_core::kernel::SimTime;
 use sim_core::model::setup::{Exchange, HostSetup, ScriptSource, ShellSession, Start, Stimulus, SwarmPart};
 use sim_core::model::{HostId, ObjectId, Setup, ZoneId};
 use sim_core::record::Keep;
@@ -137,7 +138,7 @@ impl Player {
                 on_progress(progress);
             }
         };
-        let read = RefCell::new(SortedMap::new());
+        let read = RefCell::new(BTreeMap::new());
         let files = |path: &str| {
             let contents = (client.files)(path);
             match &contents {

@@ -3,7 +3,9 @@
 //! By default, every host has an image at the start. An image with a pull time, a pull failure or a password would then
 //! never be pulled, so for such an image the default is that no host has it. `cached` overrides the default.
 
-use sim_core::kernel::{SimDuration, SortedMap};
+use std::collections::BTreeMap;
+
+use sim_core::kernel::SimDuration;
 use sim_core::model::HostId;
 use sim_core::model::setup::{Exit, HealthBehaviour, ImageLogs, ImageProfile, ImageSetup, Images, OnStop};
 use sim_core::model::spec::HealthConfig;
@@ -31,7 +33,7 @@ pub(super) fn resolve(
     names: &PlaceNames,
     calls: &mut Calls,
 ) -> Images {
-    let mut images = Images { listed: SortedMap::new(), unlisted };
+    let mut images = Images { listed: BTreeMap::new(), unlisted };
     for (Spanned { value: name, at: position }, Spanned { value: file, at }) in &table.0 {
         reader.within(format!("images/{name}"), |reader| {
             let is_optional =
@@ -66,7 +68,7 @@ pub(super) fn resolve(
 }
 
 /// Keeps the entry of a tag from inheriting a property from the entry of its image, like all other keys.
-fn add_default_entries<T: Default>(by_image: &mut SortedMap<String, T>, images: &Images) {
+fn add_default_entries<T: Default>(by_image: &mut BTreeMap<String, T>, images: &Images) {
     if !by_image.is_empty() {
         for image in images.listed.keys() {
             by_image.entry(image.clone()).or_default();
@@ -89,7 +91,7 @@ fn image(
     let on_stop = server::read_on_stop(reader, name, file, &mut profile);
     server::read_error_rate(reader, name, file, None);
     reader.within("proxy", |reader| super::proxy::of_image(reader, name, file));
-    let mut image = ImageSetup { profile, on: SortedMap::new() };
+    let mut image = ImageSetup { profile, on: BTreeMap::new() };
     match &file.cached {
         None => {
             image.profile.cached = !must_be_pulled(file, &image.profile);

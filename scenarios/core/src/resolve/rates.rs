@@ -31,6 +31,7 @@ struct RatePoint {
 /// The curve of a source that has `rates`, and sends for the time `lasts`.
 pub(super) fn curve(
     reader: &mut Reader<'_>,
+    name: &str,
     file: &TrafficFile,
     client: &Client<'_>,
     lasts: Option<SimDuration>,
@@ -56,6 +57,7 @@ pub(super) fn curve(
         let help = format!("`repeat` is {period}, and the last time is {last}: write at least that");
         return reader.reject(&reader.place(text.at, "repeat"), problem, help);
     }
+    reader.declared.curves.insert(name.to_owned(), points.iter().map(|point| point.at).collect());
     Some(RateCurve::new(&steps(&closed(points, period)), period))
 }
 

@@ -61,7 +61,7 @@ pub(super) fn source(
             )
         }),
     };
-    let curve = rates::curve(reader, file, files, lasts);
+    let curve = rates::curve(reader, name.as_deref().unwrap_or_default(), file, files, lasts);
     let load = load(reader, file, curve.as_ref().map(rates::shortest_interval), &at);
     reader.extensions.rate_curves.extend(name.clone().zip(curve.map(Arc::new)));
     let TrafficFile { keep_alive, dns, timeout, connect_timeout, retries, .. } = file;

@@ -1,5 +1,7 @@
 //! Writes a service with its tasks, so that it goes on as it was.
 
+use std::collections::BTreeMap;
+
 use serde_json::{Map, Value, json};
 use sim_core::internal::{FailureScope, SortIndirect, TaskFlag};
 use sim_core::kernel::{SortedMap, SortedSet};
@@ -17,7 +19,7 @@ use crate::secrets::remove;
 /// Writes the entries of `cluster.services`.
 pub(super) struct ServiceWriter<'a> {
     /// The names of nodes in the scenario, by their IDs.
-    pub(super) nodes: SortedMap<&'a str, String>,
+    pub(super) nodes: BTreeMap<&'a str, String>,
     /// The names of networks, by their IDs.
     pub(super) networks: SortedMap<&'a str, &'a str>,
     /// The platforms of all nodes.

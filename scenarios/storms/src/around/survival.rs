@@ -151,5 +151,5 @@ fn completing_services(recording: &Recording) -> SortedSet<ServiceId> {
         set.extend(task.service);
     }
     // The facts of a long loop are left out, so not each of its tasks is known to be stopped.
-    &services - &with_stopped_task
+    services.difference(&with_stopped_task).copied().collect()
 }

@@ -80,6 +80,9 @@ pub struct Extensions {
     /// The inputs that the file of the scenario declares, with their lines.
     #[doc(hidden)]
     pub declared: super::UserData,
+    /// How the load files of the scenario were read.
+    #[doc(hidden)]
+    pub load_files: super::UserData,
 }
 
 impl Extensions {

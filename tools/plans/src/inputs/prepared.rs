@@ -10,7 +10,7 @@ use sim_core::internal::TaskFlag;
 use sim_core::internal::has_image_key;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::StackDeploy;
-use sim_core::model::setup::{ExistingTask, image_name};
+use sim_core::model::setup::ExistingTask;
 use sim_core::model::{Constraint, ServiceSpec, Setup, TaskState, UpdateState};
 use stacks::{Objects, Stack};
 

@@ -263,7 +263,7 @@ fn push_for_platform(group: &Group<'_, '_>, hostname: &str) -> Option<Candidate>
         setup
             .images
             .listed
-            .entry(image_key(image).into_owned())
+            .entry(image_key(&image).into_owned())
             .or_default()
             .profile
             .platforms
