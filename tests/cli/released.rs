@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use crate::common::{files, folder, run};
 
 /// The releases after the first, oldest first.
-const PINNED: [&str; 2] = ["f7024f69", "73a179de"];
+const PINNED: [&str; 3] = ["f7024f69", "73a179de", "47748424"];
 
 fn compat() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/compat")
@@ -21,12 +21,17 @@ fn released(name: &str) -> PathBuf {
     compat().join("fb6fe456").join(name)
 }
 
-/// A copy of the stored files of a release, with its library. A release keeps only the scenarios that are new or changed.
-fn stored(release: &str, test: &str) -> PathBuf {
+/// The releases of [`PINNED`] up to and including `last`.
+fn releases_up_to(last: &'static str) -> impl Iterator<Item = &'static str> {
+    PINNED.into_iter().take_while(move |release| *release != last).chain([last])
+}
+
+/// A copy of the stored files of a release, with its library. A release keeps only the files that are new or changed.
+fn stored(release: &'static str, test: &str) -> PathBuf {
     let folder = folder(&format!("released-{release}-{test}"));
-    copy(&compat().join(release).join("stored"), &folder);
-    let earlier = PINNED.into_iter().take_while(|earlier| *earlier != release);
-    for release in ["fb6fe456"].into_iter().chain(earlier).chain([release]) {
+    copy(&released("library"), &folder.join("library"));
+    for release in releases_up_to(release) {
+        copy(&compat().join(release).join("stored"), &folder);
         copy(&compat().join(release).join("library"), &folder.join("library"));
     }
     folder
@@ -50,10 +55,18 @@ fn the_first_library_passes_with_its_pinned_hashes_except_for_the_listed_correct
 fn later_libraries_pass_with_their_pinned_hashes_and_keep_their_names() {
     for release in PINNED {
         let folder = stored(release, "library");
-        check_library(release, &folder);
-        for name in files(&folder.join("library")).iter().filter_map(|name| name.strip_suffix(".yaml")) {
+        let library = folder.join("library");
+        let hashes = fs::read_to_string(library.join("hashes.txt")).expect("the hashes are pinned");
+        for file in files(&library) {
+            let Some(name) = file.strip_suffix(".yaml") else { continue };
             assert!(scenarios::library::text(name).is_some(), "the library has lost {name}");
+            let has_new_text = compat().join(release).join("library").join(&file).exists();
+            let has_new_hash = hashes.lines().any(|line| line.split(' ').next() == Some(name));
+            if !has_new_text && !has_new_hash {
+                fs::remove_file(library.join(&file)).expect("the copy can be removed");
+            }
         }
+        check_library(release, &folder);
     }
 }
 

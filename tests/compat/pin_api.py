@@ -1,8 +1,8 @@
-"""Writes, for each crate of a release, a Rust module that uses every public item of that crate.
+"""Writes, for each crate of a release, a Rust module that uses the public items that no earlier release has pinned.
 
-The module compiles only as long as all programs written against the release do: it names each path, calls each function
-with the released types, writes each struct as a literal, matches each enum exhaustively, implements each trait and
-requires each implemented trait, including `Send` and `Sync`.
+The modules compile only as long as all programs written against the releases do: they name each path, call each
+function with the released types, write each struct as a literal, match each enum exhaustively, implement each trait and
+require each implemented trait, including `Send` and `Sync`.
 
     python3 tests/compat/pin_api.py CHECKOUT_OF_THE_RELEASE tests/compat/src/NAME
 """
@@ -41,8 +41,8 @@ PRELUDE = {
 # A procedural macro, a WebAssembly module, tests and examples have no items that a program could use like this.
 NOT_LIBRARIES = {"browser", "compat", "effort", "fuzz", "own_policy", "sim_derive", "workspace_hack"}
 # Programs reach these only through the crates that re-export them.
-INNER_CRATES = {"advice", "dumps", "missions", "scenarios_core", "shell", "storms"}
-# Implements all traits of a crate.
+INNER_CRATES = {"advice", "dumps", "missions", "scenarios_core", "shell", "storms", "trials"}
+# Implements the traits that a module pins.
 OWN_TYPE = "#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)] struct Own;"
 # Traits that programs cannot name, or need not.
 UNNAMED_TRAITS = {"Drop", "Freeze", "StructuralPartialEq", "TrivialClone", "UnsafeUnpin"}
@@ -64,12 +64,13 @@ def documented(checkout: Path, selection: str = "--workspace --no-deps --all-fea
 
 
 def exports(crates: dict[str, Json], name: str, module: Json, path: str) -> Iterator[tuple[str, str, Json | None]]:
-    """Each public path below a module, with the crate of its item, and the item unless it is pinned elsewhere."""
+    """Each public path below a module, with the crate of its item, and the item if the workspace defines it."""
     for member in (crates[name]["index"][str(key)] for key in module["inner"]["module"]["items"]):
         use = member["inner"].get("use")
         home, item = resolved(crates, name, use["id"]) if use else (name, member)
+        is_own = is_part_of(home, name)
         if use and use["is_glob"]:
-            assert item, f"{path} re-exports everything of a crate that is pinned by itself"
+            assert item and is_own, f"{path} re-exports everything of a crate that is pinned by itself"
             yield from exports(crates, home, item, path)
             continue
         inner = f"{path}::{use['name'] if use else member['name']}"
@@ -77,17 +78,22 @@ def exports(crates: dict[str, Json], name: str, module: Json, path: str) -> Iter
             # What only crosses the crates of the workspace is not promised.
             continue
         yield inner, home, item
-        if item and "module" in item["inner"]:
+        if item and is_own and "module" in item["inner"]:
             yield from exports(crates, home, item, inner)
 
 
+def is_part_of(home: str, name: str) -> bool:
+    """True if the items of the crate `home` count as those of the crate `name`, which exports them."""
+    return home == name or home in INNER_CRATES
+
+
 def resolved(crates: dict[str, Json], name: str, key: int) -> tuple[str, Json | None]:
-    """The item that a crate re-exports, with its crate, if it is its own or that of an inner crate."""
+    """The item that a crate re-exports, with its crate, if the workspace defines it."""
     if item := crates[name]["index"].get(str(key)):
         return name, item
     wanted = crates[name]["paths"][str(key)]
     home = wanted["path"][0]
-    if home not in INNER_CRATES:
+    if home not in crates:
         return name, None
     paths = crates[home]["paths"].items()
     own = next(key for key, known in paths if (known["path"], known["kind"]) == (wanted["path"], wanted["kind"]))
@@ -363,24 +369,50 @@ def merged(lines: list[str]) -> Iterator[str]:
             yield from group
 
 
+def read_pins(file: Path) -> Iterator[str]:
+    """The pins of a module, as they were before `merged`."""
+    # The further lines of a pin are indented, or close it.
+    for pin in re.split(r"\n(?![ }])", file.read_text().rstrip()):
+        if pin.startswith("implements!"):
+            start, traits = pin.removesuffix(");").split(": ", 1)
+            yield from (f"{start}: {trait});" for trait in traits.split(" + "))
+        elif pin != OWN_TYPE and not pin.startswith("//!"):
+            yield pin
+
+
+def write_new_pins(file: Path, pins: list[str], earlier: set[str]) -> None:
+    """Writes a module with the pins that are not among the earlier ones, if there are any."""
+    new = [pin for pin in dict.fromkeys(pins) if pin not in earlier]
+    if not new:
+        return
+    lines = [f"//! The public items that this release adds to `{file.stem}`. Written by `pin_api.py`; never change it."]
+    if any(pin.startswith("impl ") for pin in new):
+        lines.append(OWN_TYPE)
+    file.write_text("\n".join([*lines, *merged(new)]) + "\n")
+
+
 def main(checkout: Path, folder: Path) -> None:
     crates = documented(checkout)
     roots = {name: crate["index"][str(crate["root"])] for name, crate in crates.items() if name not in INNER_CRATES}
-    exported = {name: list(exports(crates, name, root, name)) for name, root in roots.items()}
+    exported = [(name, *export) for name, root in roots.items() for export in exports(crates, name, root, name)]
+    # An item is pinned by its path in its own crate. If that path is `internal`, it is pinned by a re-export.
+    exported.sort(key=lambda export: not is_part_of(home=export[2], name=export[0]))
     public: dict[tuple[str, ...], str] = {}
-    for path, home, item in itertools.chain(*exported.values()):
+    for _, path, home, item in exported:
         if item and str(item["id"]) in crates[home]["paths"]:
             public.setdefault(definition(crates[home], item["id"]), path)
     folder.mkdir(parents=True, exist_ok=True)
+    earlier = {pin for file in folder.parent.glob("*/*.rs") if file.parent != folder for pin in read_pins(file)}
     seen = set()
-    for name, paths in exported.items():
-        lines = [f"//! Every public item of `{name}`. Written by `pin_api.py`; never change it.", OWN_TYPE]
-        for path, home, item in paths:
-            lines.append(f"use {path} as _;")
-            if item and (home, item["id"]) not in seen:
-                seen.add((home, item["id"]))
-                lines.extend(Uses(Printer(crates[home], public, set(crates))).of(path, item))
-        (folder / f"{name}.rs").write_text("\n".join(merged(lines)) + "\n")
+    pins: dict[str, list[str]] = {name: [] for name in roots}
+    for name, path, home, item in exported:
+        pins[name].append(f"use {path} as _;")
+        if item and (home, item["id"]) not in seen:
+            seen.add((home, item["id"]))
+            pins[name].extend(Uses(Printer(crates[home], public, set(crates))).of(path, item))
+    for name in roots:
+        write_new_pins(folder / f"{name}.rs", pins[name], earlier)
+        earlier.update(pins[name])
 
 
 if __name__ == "__main__":

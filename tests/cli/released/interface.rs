@@ -1,69 +1,68 @@
 //! Today's program has the commands, flags, exit codes, routes and keys of each release.
+use std::collections::HashMap;
 use std::fs;
 use std::path::Path;
 
 use serde_json::Value;
 
-use super::pins::{Items, add_keys, check};
+use super::pins::{Items, add_keys, check_commands};
 use super::{PINNED, stored};
 use crate::common::{command, files, finish, folder, run};
 
 #[test]
 fn commands_keep_their_flags() {
     let folder = folder("released-flags");
-    for release in PINNED {
-        check(release, "flags.txt", |call| {
-            let mut help = command(&folder, &words(call));
-            help.env("COLUMNS", "1000");
-            let help = finish(help);
-            assert_eq!(help.code, 0, "{call}: {}", help.stderr);
-            flags(&help.stdout)
-        });
-    }
+    check_commands("flags.txt", |_, call| {
+        let mut help = command(&folder, &words(call));
+        help.env("COLUMNS", "1000");
+        let help = finish(help);
+        assert_eq!(help.code, 0, "{call}: {}", help.stderr);
+        flags(&help.stdout)
+    });
 }
 
 #[test]
 fn commands_keep_their_exit_codes_and_keys_and_stored_files_their_results() {
-    for release in PINNED {
-        let folder = stored(release, "commands");
-        check(release, "commands.txt", |call| {
-            let _ = fs::remove_dir_all(folder.join("out"));
-            fs::create_dir(folder.join("out")).expect("the folder can be made");
-            let ran = run(&folder, &words(call));
-            let mut items = Items::from([format!("exit {}", ran.code)]);
-            if let Ok(json) = serde_json::from_str(&ran.stdout) {
-                add_keys("stdout ", &json, &mut items);
-            }
-            add_files(&folder, "out", &mut items);
-            items
-        });
-    }
+    let folders = HashMap::from(PINNED.map(|release| (release, stored(release, "commands"))));
+    check_commands("commands.txt", |release, call| {
+        let folder = &folders[release];
+        let _ = fs::remove_dir_all(folder.join("out"));
+        fs::create_dir(folder.join("out")).expect("the folder can be made");
+        let ran = run(folder, &words(call));
+        let mut items = Items::from([format!("exit {}", ran.code)]);
+        if let Ok(json) = serde_json::from_str(&ran.stdout) {
+            add_keys("stdout ", &json, &mut items);
+        }
+        add_files(folder, "out", &mut items);
+        items
+    });
 }
 
 #[test]
 fn scenarios_keep_their_keys() {
-    for release in PINNED {
-        check(release, "schema.txt", |call| {
-            let schema = run(&folder("released-schema"), &words(call)).stdout;
-            let schema = serde_json::from_str(&schema).expect("the schema is JSON");
-            let mut items = Items::new();
-            add_schema("", &schema, &schema, &mut Vec::new(), &mut items);
-            items
-        });
-    }
+    check_commands("schema.txt", |_, call| {
+        let schema = run(&folder("released-schema"), &words(call)).stdout;
+        let schema = serde_json::from_str(&schema).expect("the schema is JSON");
+        let mut items = Items::new();
+        add_schema("", &schema, &schema, &mut Vec::new(), &mut items);
+        items
+    });
 }
 
 #[test]
 #[cfg(unix)]
 fn a_served_cluster_keeps_its_routes() {
+    use super::pins::{Call, Pins};
+
+    let mut pins = Pins::default();
     for release in PINNED {
         let arguments = ["--speed", "0", "--managers", "1", "--workers", "1"];
         let served = crate::serve::Served::with("released-routes", &arguments);
         let mut last = Value::Null;
-        check(release, "routes.txt", |call| {
+        pins.check(release, "routes.txt", &[], |text| {
             let object = last.get(0).unwrap_or(&last);
             let id = object["ID"].as_str().or(object["Id"].as_str()).unwrap_or_default();
-            let call = call.replace("@id", id).replace("@version", &object["Version"]["Index"].to_string());
+            let call = text.replace("@id", id).replace("@version", &object["Version"]["Index"].to_string());
             let end = call.match_indices(' ').nth(1).map_or(call.len(), |(end, _)| end);
             let (status, answer) = served.ask(&call[..end], call[end..].trim_start());
             let mut items = Items::from([format!("status {status}")]);
@@ -71,7 +70,7 @@ fn a_served_cluster_keeps_its_routes() {
             if !last.is_null() {
                 add_keys("body ", &last, &mut items);
             }
-            items
+            (Call { text: text.to_owned(), release }, items)
         });
     }
 }
@@ -153,11 +152,15 @@ fn add_schema<'a>(path: &str, node: &'a Value, root: &'a Value, open: &mut Vec<&
         add_schema(path, root.pointer(&reference[1..]).expect("it is defined"), root, open, items);
         open.pop();
     }
+    // A key without `type` accepts every type. Definitions and references leave the type to the key that uses them.
+    let accepts_all = ["type", "$ref", "properties"].iter().all(|keyword| node[keyword].is_null());
     let types = node["type"].as_array().map_or(std::slice::from_ref(&node["type"]), Vec::as_slice);
     // Every scalar may be written as a string, and nearly every key as null.
-    let types =
-        types.iter().filter_map(Value::as_str).filter(|kind| ["string", "array", "object"].contains(kind));
-    items.extend(types.filter(|_| !path.is_empty()).map(|kind| format!("{path}: {kind}")));
+    for kind in ["string", "array", "object"] {
+        if !path.is_empty() && (accepts_all || types.contains(&Value::from(kind))) {
+            items.insert(format!("{path}: {kind}"));
+        }
+    }
     let keys = node["properties"].as_object().into_iter().flatten();
     let keys = keys.map(|(key, child)| (format!("{path}.{key}"), child));
     let parts = node["allOf"].as_array().into_iter().flatten().map(|child| (path.to_owned(), child));

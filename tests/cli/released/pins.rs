@@ -1,59 +1,164 @@
 //! The files in `tests/compat/RELEASE` that list what a release does: a line `$ CALL`, and indented below it, the items of its result.
 //!
-//! Today's result must have every pinned item, and may have more. `PIN_RELEASE=RELEASE` writes the items instead.
-use std::collections::{BTreeSet, HashSet};
+//! Today's result must have every pinned item, and may have more. A release lists only the items that no earlier one has pinned.
+//! `PIN_RELEASE=RELEASE` writes them.
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::fs;
 
 use serde_json::Value;
 
-use super::{compat, corrected};
+use super::{PINNED, compat, corrected, releases_up_to};
 
 pub(super) type Items = BTreeSet<String>;
 
 /// The keys whose values are pinned, and not only their types.
 const RESULTS: [&str; 6] = ["schema", "hash", "trace", "passed", "verdict", "changed"];
 
-/// Makes each call of a file with `items_of`, in order, and compares the result with the pinned one.
-pub(super) fn check(release: &str, file: &str, mut items_of: impl FnMut(&str) -> Items) {
-    let name = format!("{release}/{file}");
-    let text = fs::read_to_string(compat().join(&name)).expect("the release has the file");
-    if std::env::var("PIN_RELEASE").is_ok_and(|pinned| pinned == release) {
-        return fs::write(compat().join(&name), pinned(&text, items_of)).expect("it can be written");
-    }
-    let (mut call, mut items) = ("", Items::new());
-    let (mut changes, mut details) = (BTreeSet::new(), String::new());
-    assert!(text.contains("\n  "), "{name} pins nothing");
-    for (index, line) in text.lines().enumerate() {
-        if let Some(next) = line.strip_prefix("$ ") {
-            (call, items) = (next, items_of(next));
-        } else if let Some(item) = line.strip_prefix("  ").filter(|item| !items.contains(*item)) {
-            changes.insert(format!("{name}:{}", index + 1));
-            details += &format!("`{call}` no longer has `{item}`\n");
-        }
-    }
-    corrected::assert_listed(&name, &changes, &details);
+/// A command or request.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) struct Call {
+    pub text: String,
+    /// The release whose stored files or served cluster the call uses.
+    pub release: &'static str,
 }
 
-/// The text with today's items, except for those that others imply, and keys that the same command has shown before.
-fn pinned(text: &str, mut items_of: impl FnMut(&str) -> Items) -> String {
-    let (mut pinned, mut shown) = (String::new(), HashSet::new());
-    for line in text.lines().filter(|line| !line.starts_with("  ")) {
-        pinned += &format!("{line}\n");
-        let Some(call) = line.strip_prefix("$ ") else { continue };
-        let command = call.split(' ').next().unwrap_or(call);
-        let items = items_of(call);
-        for item in &items {
-            let mut longer = items.range(item.clone()..).map_while(|other| other.strip_prefix(item.as_str()));
-            let is_implied = longer.any(|rest| rest.starts_with(['.', '[', ':']) || rest.starts_with(" = "));
-            let is_key_of_file = item.starts_with("stdout ") || item.starts_with("out/");
-            let is_repeated =
-                is_key_of_file && !item.contains(" = ") && !shown.insert((command, item.clone()));
-            if !is_implied && !is_repeated {
-                pinned += &format!("  {item}\n");
+impl Call {
+    /// A command that `release` lists. It equals the command of an earlier release unless a file that it names has been replaced.
+    fn command(release: &'static str, text: &str) -> Call {
+        let mut newest = PINNED[0];
+        for release in releases_up_to(release) {
+            let folder = compat().join(release);
+            let has_file =
+                |word: &str| folder.join("stored").join(word).is_file() || folder.join(word).is_file();
+            if text.split(' ').any(has_file) {
+                newest = release;
             }
         }
+        Call { text: text.to_owned(), release: newest }
     }
-    pinned
+
+    /// What makes a pin of `item` distinct. Keys are pinned once for a subcommand or route, and results once for a call.
+    fn pin_id(&self, item: &str) -> String {
+        let is_key = !item.contains(" = ");
+        if is_key && (item.starts_with("stdout ") || item.starts_with("out/")) {
+            format!("{} {item}", self.text.split(' ').next().unwrap_or_default())
+        } else if is_key && item.starts_with("body ") {
+            format!("{} {item}", self.text)
+        } else {
+            format!("{} {} {item}", self.release, self.text)
+        }
+    }
+}
+
+/// Checks `file` of each release with `items_of(release, command)`. A command that several releases list runs only for the first.
+pub(super) fn check_commands(file: &str, mut items_of: impl FnMut(&str, &str) -> Items) {
+    let mut results = HashMap::new();
+    let mut pins = Pins::default();
+    let mut earlier_calls = Vec::new();
+    for release in PINNED {
+        let calls = pins.check(release, file, &earlier_calls, |text| {
+            let call = Call::command(release, text);
+            let items = results.entry(call.clone()).or_insert_with(|| items_of(release, text));
+            (call, items.clone())
+        });
+        earlier_calls.extend(calls);
+    }
+}
+
+/// The pins of the releases that have been checked so far.
+#[derive(Default)]
+pub(super) struct Pins {
+    /// The [`Call::pin_id`] of each pin that still holds.
+    held: HashSet<String>,
+}
+
+impl Pins {
+    /// Makes the calls of a file in order, compares their results with the pinned ones, and returns the calls.
+    /// If the release is being pinned, it also gets what is new in the results of `earlier_calls`.
+    pub(super) fn check(
+        &mut self,
+        release: &str,
+        file: &str,
+        earlier_calls: &[String],
+        make_call: impl FnMut(&str) -> (Call, Items),
+    ) -> Vec<String> {
+        let name = format!("{release}/{file}");
+        let text = fs::read_to_string(compat().join(&name)).expect("the release has the file");
+        if std::env::var("PIN_RELEASE").is_ok_and(|pinned| pinned == release) {
+            let pinned = self.with_new_items(&text, earlier_calls, make_call);
+            fs::write(compat().join(&name), pinned).expect("it can be written");
+        } else {
+            self.compare(&name, &text, make_call);
+        }
+        text.lines().filter_map(|line| line.strip_prefix("$ ")).map(str::to_owned).collect()
+    }
+
+    fn compare(&mut self, name: &str, text: &str, mut make_call: impl FnMut(&str) -> (Call, Items)) {
+        assert!(text.contains("\n  ") || !text.contains("$ "), "{name} has calls, but pins nothing");
+        let mut result = None;
+        let mut changes = BTreeSet::new();
+        let mut details = String::new();
+        for (index, line) in text.lines().enumerate() {
+            if let Some(call) = line.strip_prefix("$ ") {
+                result = Some(make_call(call));
+            } else if let Some(item) = line.strip_prefix("  ") {
+                let (call, items) = result.as_ref().expect("an item follows a call");
+                if items.contains(item) {
+                    self.hold(call, item);
+                } else {
+                    changes.insert(format!("{name}:{}", index + 1));
+                    details += &format!("`{}` no longer has `{item}`\n", call.text);
+                }
+            }
+        }
+        corrected::assert_listed(name, &changes, &details);
+    }
+
+    /// Records a pin, and the keys above it, which it implies.
+    fn hold(&mut self, call: &Call, item: &str) {
+        self.held.insert(call.pin_id(item));
+        for (end, _) in item.match_indices(['.', '[', ':']) {
+            self.held.insert(call.pin_id(&item[..end]));
+        }
+    }
+
+    /// The text with the new items of its calls, followed by those of `earlier_calls` that have new items.
+    fn with_new_items(
+        &mut self,
+        text: &str,
+        earlier_calls: &[String],
+        mut make_call: impl FnMut(&str) -> (Call, Items),
+    ) -> String {
+        let mut pinned = String::new();
+        for line in text.lines().filter(|line| !line.starts_with("  ")) {
+            pinned += &format!("{line}\n");
+            if let Some(call) = line.strip_prefix("$ ") {
+                let (call, items) = make_call(call);
+                pinned += &self.pin_new_items(&call, &items);
+            }
+        }
+        for call in earlier_calls {
+            let (call, items) = make_call(call);
+            let lines = self.pin_new_items(&call, &items);
+            if !lines.is_empty() {
+                pinned += &format!("$ {}\n{lines}", call.text);
+            }
+        }
+        pinned
+    }
+
+    /// Returns a line for each item that is neither pinned already nor implied by another one.
+    fn pin_new_items(&mut self, call: &Call, items: &Items) -> String {
+        let mut lines = String::new();
+        for item in items {
+            let mut longer = items.range(item.clone()..).map_while(|other| other.strip_prefix(item.as_str()));
+            let is_implied = longer.any(|rest| rest.trim_start().starts_with(['.', '[', ':', '=']));
+            if self.held.insert(call.pin_id(item)) && !is_implied {
+                lines += &format!("  {item}\n");
+            }
+        }
+        lines
+    }
 }
 
 /// Adds the path of each key in a value, with the type of each leaf. The entries of a list share one path.

@@ -29,7 +29,6 @@ mod fb6fe456 {
 
 #[rustfmt::skip]
 mod f7024f69 {
-    mod benches;
     mod conformance;
     mod daemon;
     mod docker_api;
@@ -49,8 +48,6 @@ mod f7024f69 {
 #[rustfmt::skip]
 #[path = "73a179de"]
 mod release_73a179de {
-    mod benches;
-    mod conformance;
     mod daemon;
     mod docker_api;
     mod docker_commands;
@@ -64,4 +61,18 @@ mod release_73a179de {
     mod swarm_sim;
     mod sweeps;
     mod viewer;
+}
+
+#[rustfmt::skip]
+#[path = "47748424"]
+mod release_47748424 {
+    mod daemon;
+    mod docker_commands;
+    mod plans;
+    mod reports;
+    mod scenarios;
+    mod sim_core;
+    mod stacks;
+    mod swarm_sim;
+    mod sweeps;
 }

@@ -1,4 +1,4 @@
-"""The package has the public names of each release. `PIN_RELEASE=RELEASE` writes them to `tests/compat/RELEASE`."""
+"""The package has the public names of each release. `PIN_RELEASE=RELEASE` writes the new ones to `tests/compat`."""
 
 import dataclasses
 import inspect
@@ -33,10 +33,17 @@ def items(name: str, value: Any) -> Iterator[str]:
             yield f"{name} takes {written}{position}"
 
 
+def pinned_items() -> list[str]:
+    return [item for file in COMPAT.glob("*/python.txt") for item in file.read_text().splitlines()]
+
+
 def test_the_package_keeps_its_names_and_parameters() -> None:
     today = [item for name in swarm_sim.__all__ for item in items(name, getattr(swarm_sim, name))]
     if release := os.environ.get("PIN_RELEASE"):
-        (COMPAT / release / "python.txt").write_text("".join(f"{item}\n" for item in today))
-    pinned = [item for file in COMPAT.glob("*/python.txt") for item in file.read_text().splitlines()]
+        file = COMPAT / release / "python.txt"
+        file.unlink(missing_ok=True)
+        earlier = set(pinned_items())
+        file.write_text("".join(f"{item}\n" for item in today if item not in earlier))
+    pinned = pinned_items()
     assert pinned
     assert [item for item in pinned if item not in today] == []

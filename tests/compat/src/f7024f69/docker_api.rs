@@ -1,4 +1,4 @@
-//! Every public item of `docker_api`. Written by `pin_api.py`; never change it.
+//! The public items that this release adds to `docker_api`. Written by `pin_api.py`; never change it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)] struct Own;
 use docker_api::FromJson as _;
 impl docker_api::FromJson for Own {

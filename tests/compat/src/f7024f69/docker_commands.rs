@@ -1,5 +1,4 @@
-//! Every public item of `docker_commands`. Written by `pin_api.py`; never change it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)] struct Own;
+//! The public items that this release adds to `docker_commands`. Written by `pin_api.py`; never change it.
 use docker_commands::api as _;
 use docker_commands::api::convert as _;
 use docker_commands::api::convert::address_range as _;

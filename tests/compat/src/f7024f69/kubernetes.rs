@@ -1,5 +1,4 @@
-//! Every public item of `kubernetes`. Written by `pin_api.py`; never change it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)] struct Own;
+//! The public items that this release adds to `kubernetes`. Written by `pin_api.py`; never change it.
 use kubernetes::controllers as _;
 use kubernetes::controllers::deployment as _;
 use kubernetes::controllers::deployment::Bounds as _;
@@ -335,7 +334,7 @@ const _: () = { fn f(a0: &kubernetes::store::Store, a1: kubernetes::store::PodId
 const _: () = { fn f(a0: &kubernetes::store::Store, a1: kubernetes::store::PodId) { let _: &std::sync::Arc<kubernetes::setup::Template> = <kubernetes::store::Store>::template(a0, a1); } };
 const _: () = { fn f(a0: &kubernetes::store::Store, a1: kubernetes::store::PodId) { let _: String = <kubernetes::store::Store>::pod_name(a0, a1); } };
 const _: () = { fn f(a0: &kubernetes::store::Store, a1: &str) { let _: Option<kubernetes::store::PodId> = <kubernetes::store::Store>::find_pod(a0, a1); } };
-implements!(kubernetes::store::Store: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + std::ops::Index<kubernetes::store::NodeId> + std::ops::IndexMut<kubernetes::store::NodeId> + std::ops::Index<kubernetes::store::WorkloadId> + std::ops::IndexMut<kubernetes::store::WorkloadId> + std::ops::Index<kubernetes::store::SetId> + std::ops::IndexMut<kubernetes::store::SetId> + std::ops::Index<kubernetes::store::PodId> + std::ops::IndexMut<kubernetes::store::PodId> + Clone + std::fmt::Debug);
+implements!(kubernetes::store::Store: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug);
 use kubernetes::traffic as _;
 use kubernetes::traffic::Traffic as _;
 const _: () = { fn f(v: &kubernetes::traffic::Traffic) { let kubernetes::traffic::Traffic { service: f0, port: f1, origin: f2, begins: f3, lasts: f4, load: f5, client: f6, retransmission: f7, .. } = v; let _: &String = f0; let _: &u16 = f1; let _: &kubernetes::traffic::Origin = f2; let _: &sim_core::kernel::time::SimTime = f3; let _: &sim_core::kernel::time::SimDuration = f4; let _: &sim_core::model::setup::Load = f5; let _: &sim_core::model::setup::ClientBehaviour = f6; let _: &sim_core::model::setup::SynRetransmission = f7; } };

@@ -1,5 +1,4 @@
-//! Every public item of `side_by_side`. Written by `pin_api.py`; never change it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)] struct Own;
+//! The public items that this release adds to `side_by_side`. Written by `pin_api.py`; never change it.
 use side_by_side::Amount as _;
 use side_by_side::Budget as _;
 use side_by_side::End as _;

@@ -1,135 +1,61 @@
-//! Every public item of `stacks`. Written by `pin_api.py`; never change it.
+//! The public items that this release adds to `stacks`. Written by `pin_api.py`; never change it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)] struct Own;
-use stacks::api as _;
-use stacks::api::ClusterOptions as _;
-use stacks::api::ConfigReference as _;
-use stacks::api::ConfigSpec as _;
-use stacks::api::CredentialSpec as _;
-use stacks::api::DiscreteResource as _;
-use stacks::api::DnsConfig as _;
-use stacks::api::Driver as _;
-use stacks::api::FileTarget as _;
-use stacks::api::Global as _;
-use stacks::api::GlobalJob as _;
-use stacks::api::Healthcheck as _;
-use stacks::api::NetworkAttachment as _;
-use stacks::api::Pairs as _;
-use stacks::api::Placement as _;
-use stacks::api::PlacementPreference as _;
-use stacks::api::Platform as _;
-use stacks::api::Replicated as _;
-use stacks::api::ReplicatedJob as _;
-use stacks::api::RestartPolicy as _;
-use stacks::api::RuntimeTarget as _;
-use stacks::api::SecretReference as _;
-use stacks::api::SecretSpec as _;
-use stacks::api::SelinuxContext as _;
-use stacks::api::ServiceMode as _;
-use stacks::api::SpreadOver as _;
-use stacks::api::Ulimit as _;
-use stacks::api::UpdateConfig as _;
-use stacks::api::NetworkSpec as _;
 const _: () = { fn f(v: &stacks::api::NetworkSpec) { let stacks::api::NetworkSpec { name: f0, driver: f1, options: f2, labels: f3, ipam: f4, internal: f5, attachable: f6 } = v; let _: &String = f0; let _: &String = f1; let _: &docker_api::Pairs = f2; let _: &docker_api::Pairs = f3; let _: &Option<stacks::api::Ipam> = f4; let _: &bool = f5; let _: &bool = f6; } };
-implements!(stacks::api::NetworkSpec: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::NetworkSpec: From<stacks::api::NetworkSpec>);
-implements!(stacks::api::NetworkSpec: From<docker_api::NetworkSpec> + serde::Serialize);
+implements!(stacks::api::NetworkSpec: From<docker_api::NetworkSpec>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::NetworkSpec {} };
-use stacks::api::Ipam as _;
-const _: () = { fn f(v: &stacks::api::Ipam) { let stacks::api::Ipam { driver: f0, config: f1 } = v; let _: &String = f0; let _: &Vec<stacks::api::IpamPool> = f1; } };
-implements!(stacks::api::Ipam: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::Ipam: From<stacks::api::Ipam>);
-implements!(stacks::api::Ipam: From<docker_api::Ipam> + serde::Serialize);
+implements!(stacks::api::Ipam: From<docker_api::Ipam>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::Ipam {} };
-use stacks::api::IpamPool as _;
-const _: () = { fn f(v: &stacks::api::IpamPool) { let stacks::api::IpamPool { subnet: f0 } = v; let _: &String = f0; } };
-implements!(stacks::api::IpamPool: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::IpamPool: From<stacks::api::IpamPool>);
-implements!(stacks::api::IpamPool: From<docker_api::IpamPool> + serde::Serialize);
+implements!(stacks::api::IpamPool: From<docker_api::IpamPool>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::IpamPool {} };
-use stacks::api::ServiceSpec as _;
 const _: () = { fn f(v: &stacks::api::ServiceSpec) { let stacks::api::ServiceSpec { name: f0, labels: f1, task_template: f2, mode: f3, update_config: f4, rollback_config: f5, endpoint_spec: f6 } = v; let _: &String = f0; let _: &docker_api::Pairs = f1; let _: &stacks::api::TaskSpec = f2; let _: &docker_api::ServiceMode = f3; let _: &Option<docker_api::UpdateConfig> = f4; let _: &Option<docker_api::UpdateConfig> = f5; let _: &stacks::api::EndpointSpec = f6; } };
-implements!(stacks::api::ServiceSpec: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::ServiceSpec: From<stacks::api::ServiceSpec>);
-implements!(stacks::api::ServiceSpec: From<docker_api::ServiceSpec> + serde::Serialize);
+implements!(stacks::api::ServiceSpec: From<docker_api::ServiceSpec>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::ServiceSpec {} };
-use stacks::api::TaskSpec as _;
 const _: () = { fn f(v: &stacks::api::TaskSpec) { let stacks::api::TaskSpec { container_spec: f0, resources: f1, restart_policy: f2, placement: f3, networks: f4, log_driver: f5, force_update: f6 } = v; let _: &stacks::api::ContainerSpec = f0; let _: &stacks::api::ResourceRequirements = f1; let _: &Option<docker_api::RestartPolicy> = f2; let _: &docker_api::Placement = f3; let _: &Vec<docker_api::NetworkAttachment> = f4; let _: &Option<docker_api::Driver> = f5; let _: &u64 = f6; } };
-implements!(stacks::api::TaskSpec: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::TaskSpec: From<stacks::api::TaskSpec>);
-implements!(stacks::api::TaskSpec: From<docker_api::TaskSpec> + serde::Serialize);
+implements!(stacks::api::TaskSpec: From<docker_api::TaskSpec>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::TaskSpec {} };
-use stacks::api::ContainerSpec as _;
 const _: () = { fn f(v: &stacks::api::ContainerSpec) { let stacks::api::ContainerSpec { image: f0, labels: f1, command: f2, args: f3, hostname: f4, env: f5, dir: f6, user: f7, privileges: f8, init: f9, stop_signal: f10, tty: f11, open_stdin: f12, read_only: f13, mounts: f14, stop_grace_period: f15, healthcheck: f16, hosts: f17, dns_config: f18, secrets: f19, configs: f20, isolation: f21, sysctls: f22, capability_add: f23, capability_drop: f24, ulimits: f25 } = v; let _: &String = f0; let _: &docker_api::Pairs = f1; let _: &Vec<String> = f2; let _: &Vec<String> = f3; let _: &String = f4; let _: &Vec<String> = f5; let _: &String = f6; let _: &String = f7; let _: &stacks::api::Privileges = f8; let _: &Option<bool> = f9; let _: &String = f10; let _: &bool = f11; let _: &bool = f12; let _: &bool = f13; let _: &Vec<stacks::api::Mount> = f14; let _: &Option<docker_api::Nanoseconds> = f15; let _: &Option<docker_api::Healthcheck> = f16; let _: &Vec<String> = f17; let _: &docker_api::DnsConfig = f18; let _: &Vec<docker_api::SecretReference> = f19; let _: &Vec<docker_api::ConfigReference> = f20; let _: &String = f21; let _: &docker_api::Pairs = f22; let _: &Vec<String> = f23; let _: &Vec<String> = f24; let _: &Vec<docker_api::Ulimit> = f25; } };
-implements!(stacks::api::ContainerSpec: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::ContainerSpec: From<stacks::api::ContainerSpec>);
-implements!(stacks::api::ContainerSpec: From<docker_api::ContainerSpec> + serde::Serialize);
+implements!(stacks::api::ContainerSpec: From<docker_api::ContainerSpec>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::ContainerSpec {} };
-use stacks::api::Privileges as _;
 const _: () = { fn f(v: &stacks::api::Privileges) { let stacks::api::Privileges { credential_spec: f0, selinux_context: f1, no_new_privileges: f2 } = v; let _: &Option<docker_api::CredentialSpec> = f0; let _: &Option<docker_api::SelinuxContext> = f1; let _: &bool = f2; } };
-implements!(stacks::api::Privileges: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::Privileges: From<stacks::api::Privileges>);
-implements!(stacks::api::Privileges: From<docker_api::Privileges> + serde::Serialize);
+implements!(stacks::api::Privileges: From<docker_api::Privileges>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::Privileges {} };
-use stacks::api::Mount as _;
 const _: () = { fn f(v: &stacks::api::Mount) { let stacks::api::Mount { r#type: f0, source: f1, target: f2, read_only: f3, consistency: f4, bind_options: f5, volume_options: f6, tmpfs_options: f7, cluster_options: f8 } = v; let _: &String = f0; let _: &String = f1; let _: &String = f2; let _: &bool = f3; let _: &String = f4; let _: &Option<stacks::api::BindOptions> = f5; let _: &Option<stacks::api::VolumeOptions> = f6; let _: &Option<stacks::api::TmpfsOptions> = f7; let _: &Option<docker_api::ClusterOptions> = f8; } };
-implements!(stacks::api::Mount: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::Mount: From<stacks::api::Mount>);
-implements!(stacks::api::Mount: From<docker_api::Mount> + serde::Serialize);
+implements!(stacks::api::Mount: From<docker_api::Mount>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::Mount {} };
-use stacks::api::BindOptions as _;
-const _: () = { fn f(v: &stacks::api::BindOptions) { let stacks::api::BindOptions { propagation: f0 } = v; let _: &String = f0; } };
-implements!(stacks::api::BindOptions: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::BindOptions: From<stacks::api::BindOptions>);
-implements!(stacks::api::BindOptions: From<docker_api::BindOptions> + serde::Serialize);
+implements!(stacks::api::BindOptions: From<docker_api::BindOptions>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::BindOptions {} };
-use stacks::api::VolumeOptions as _;
 const _: () = { fn f(v: &stacks::api::VolumeOptions) { let stacks::api::VolumeOptions { no_copy: f0, labels: f1, subpath: f2, driver_config: f3 } = v; let _: &bool = f0; let _: &docker_api::Pairs = f1; let _: &String = f2; let _: &Option<docker_api::Driver> = f3; } };
-implements!(stacks::api::VolumeOptions: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::VolumeOptions: From<stacks::api::VolumeOptions>);
-implements!(stacks::api::VolumeOptions: From<docker_api::VolumeOptions> + serde::Serialize);
+implements!(stacks::api::VolumeOptions: From<docker_api::VolumeOptions>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::VolumeOptions {} };
-use stacks::api::TmpfsOptions as _;
-const _: () = { fn f(v: &stacks::api::TmpfsOptions) { let stacks::api::TmpfsOptions { size_bytes: f0 } = v; let _: &i64 = f0; } };
-implements!(stacks::api::TmpfsOptions: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::TmpfsOptions: From<stacks::api::TmpfsOptions>);
-implements!(stacks::api::TmpfsOptions: From<docker_api::TmpfsOptions> + serde::Serialize);
+implements!(stacks::api::TmpfsOptions: From<docker_api::TmpfsOptions>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::TmpfsOptions {} };
-use stacks::api::ResourceRequirements as _;
-const _: () = { fn f(v: &stacks::api::ResourceRequirements) { let stacks::api::ResourceRequirements { limits: f0, reservations: f1 } = v; let _: &Option<stacks::api::Resources> = f0; let _: &Option<stacks::api::Resources> = f1; } };
-implements!(stacks::api::ResourceRequirements: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::ResourceRequirements: From<stacks::api::ResourceRequirements>);
-implements!(stacks::api::ResourceRequirements: From<docker_api::ResourceRequirements> + serde::Serialize);
+implements!(stacks::api::ResourceRequirements: From<docker_api::ResourceRequirements>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::ResourceRequirements {} };
-use stacks::api::Resources as _;
-const _: () = { fn f(v: &stacks::api::Resources) { let stacks::api::Resources { nano_cpus: f0, memory_bytes: f1, pids: f2, generic_resources: f3 } = v; let _: &i64 = f0; let _: &i64 = f1; let _: &i64 = f2; let _: &Vec<stacks::api::GenericResource> = f3; } };
-implements!(stacks::api::Resources: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::Resources: From<stacks::api::Resources>);
-implements!(stacks::api::Resources: From<docker_api::Resources> + serde::Serialize);
+implements!(stacks::api::Resources: From<docker_api::Resources>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::Resources {} };
-use stacks::api::GenericResource as _;
 const _: () = { fn f(v: &stacks::api::GenericResource) { let stacks::api::GenericResource { discrete_resource_spec: f0 } = v; let _: &Option<docker_api::DiscreteResource> = f0; } };
-implements!(stacks::api::GenericResource: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::GenericResource: From<stacks::api::GenericResource>);
-implements!(stacks::api::GenericResource: From<docker_api::GenericResource> + serde::Serialize);
+implements!(stacks::api::GenericResource: From<docker_api::GenericResource>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::GenericResource {} };
-use stacks::api::EndpointSpec as _;
-const _: () = { fn f(v: &stacks::api::EndpointSpec) { let stacks::api::EndpointSpec { mode: f0, ports: f1 } = v; let _: &String = f0; let _: &Vec<stacks::api::PortConfig> = f1; } };
-implements!(stacks::api::EndpointSpec: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::EndpointSpec: From<stacks::api::EndpointSpec>);
-implements!(stacks::api::EndpointSpec: From<docker_api::EndpointSpec> + serde::Serialize);
+implements!(stacks::api::EndpointSpec: From<docker_api::EndpointSpec>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::EndpointSpec {} };
-use stacks::api::PortConfig as _;
-const _: () = { fn f(v: &stacks::api::PortConfig) { let stacks::api::PortConfig { protocol: f0, target_port: f1, published_port: f2, publish_mode: f3 } = v; let _: &String = f0; let _: &u32 = f1; let _: &u32 = f2; let _: &String = f3; } };
-implements!(stacks::api::PortConfig: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
 implements!(docker_api::PortConfig: From<stacks::api::PortConfig>);
-implements!(stacks::api::PortConfig: From<docker_api::PortConfig> + serde::Serialize);
+implements!(stacks::api::PortConfig: From<docker_api::PortConfig>);
 const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::api::PortConfig {} };
-use stacks::conform as _;
-use stacks::conform::Verdict as _;
-const _: () = { fn f(v: &stacks::conform::Verdict) { let stacks::conform::Verdict { name: f0, differences: f1 } = v; let _: &String = f0; let _: &Vec<String> = f1; } };
-implements!(stacks::conform::Verdict: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + PartialEq + Eq + std::fmt::Display);
-use stacks::conform::conform as _;
-const _: () = { fn f(a0: &std::path::Path) { let _: std::io::Result<Vec<stacks::conform::Verdict>> = stacks::conform::conform(a0); } };
 use stacks::limits as _;
 use stacks::limits::Limit as _;
 const _: () = { fn f(v: &stacks::limits::Limit) { let stacks::limits::Limit { what: f0, max: f1, help: f2, .. } = v; let _: &&'static str = f0; let _: &u64 = f1; let _: &&'static str = f2; } };
@@ -282,50 +208,10 @@ use stacks::units::size as _;
 const _: () = { fn f(a0: &str) { let _: std::result::Result<i64, stacks::units::ParseError> = stacks::units::size(a0); } };
 use stacks::units::cpus as _;
 const _: () = { fn f(a0: &str) { let _: std::result::Result<i64, stacks::units::ParseError> = stacks::units::cpus(a0); } };
-use stacks::Client as _;
-const _: () = { fn f<'a>(v: &stacks::Client<'a>) { let stacks::Client { folder: f0, variables: f1, files: f2 } = v; let _: &String = f0; let _: &std::collections::BTreeMap<String, String> = f1; let _: &&'a dyn Fn(&str) -> std::result::Result<Vec<u8>, stacks::FileError> = f2; } };
-const _: () = { fn f() { let _: stacks::Client<'static> = <stacks::Client<'static>>::without_files(); } };
-const _: () = { fn f(a0: &str) { let _: stacks::Client<'static> = <stacks::Client<'static>>::on_disk(a0); } };
-const _: () = { fn f(a0: &stacks::Client<'_>, a1: &str) { let _: String = <stacks::Client<'_>>::folder_of(a0, a1); } };
-const _: () = { fn f(a0: &stacks::Client<'_>, a1: &str) { let _: String = <stacks::Client<'_>>::path_of(a0, a1); } };
 const _: () = { fn f<R>(a0: &stacks::Client<'_>, a1: impl FnOnce(&stacks::Client<'_>) -> R) { let _: R = <stacks::Client<'_>>::with_file_budget(a0, a1); } };
-const _: () = { trait Has<'x, 'a>: Unpin {} impl<'x, 'a> Has<'x, 'a> for stacks::Client<'a> {} };
-const _: () = { trait Has<'x, 'a>: Clone {} impl<'x, 'a> Has<'x, 'a> for stacks::Client<'a> {} };
-use stacks::FileError as _;
-const _: () = { fn f(v: &stacks::FileError) { match v {
-    stacks::FileError::NotFound {  } => {  }
-    stacks::FileError::IsFolder {  } => {  }
-    stacks::FileError::Other { 0: f0 } => { let _: &String = f0; }
-} } };
-const _: () = { fn f(a0: &stacks::FileError, a1: &str) { let _: String = <stacks::FileError>::message(a0, a1); } };
-implements!(stacks::FileError: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + PartialEq + Eq);
-use stacks::IMAGE_LABEL as _;
-const _: () = { fn f() { let _: &str = stacks::IMAGE_LABEL; } };
-use stacks::STACK_LABEL as _;
-const _: () = { fn f() { let _: &str = stacks::STACK_LABEL; } };
-use stacks::DeployOptions as _;
-const _: () = { fn f(v: &stacks::DeployOptions) { let stacks::DeployOptions { prune: f0, resolve_image: f1 } = v; let _: &bool = f0; let _: &stacks::ResolveImage = f1; } };
-implements!(stacks::DeployOptions: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq);
-use stacks::Deployment as _;
-const _: () = { fn f(v: &stacks::Deployment) { let stacks::Deployment { steps: f0, error: f1 } = v; let _: &Vec<stacks::Step> = f0; let _: &Option<stacks::StackError> = f1; } };
-implements!(stacks::Deployment: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq);
-use stacks::Existing as _;
 const _: () = { fn f(v: &stacks::Existing) { let stacks::Existing { networks: f0, secrets: f1, configs: f2, services: f3 } = v; let _: &Vec<stacks::ExistingNetwork> = f0; let _: &Vec<stacks::ExistingObject<docker_api::SecretSpec>> = f1; let _: &Vec<stacks::ExistingObject<docker_api::ConfigSpec>> = f2; let _: &Vec<stacks::ExistingObject<stacks::api::ServiceSpec>> = f3; } };
-implements!(stacks::Existing: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq + serde::Serialize);
-const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> where stacks::Existing: Default {} impl<'x, 'de> Has<'x, 'de> for stacks::Existing where stacks::Existing: Default {} };
-use stacks::ExistingNetwork as _;
 const _: () = { fn f(v: &stacks::ExistingNetwork) { let stacks::ExistingNetwork { id: f0, name: f1, scope: f2, labels: f3 } = v; let _: &String = f0; let _: &String = f1; let _: &String = f2; let _: &docker_api::Pairs = f3; } };
-implements!(stacks::ExistingNetwork: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq + serde::Serialize);
-const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> where stacks::ExistingNetwork: Default {} impl<'x, 'de> Has<'x, 'de> for stacks::ExistingNetwork where stacks::ExistingNetwork: Default {} };
-use stacks::ExistingObject as _;
 const _: () = { fn f<T: Default>(v: &stacks::ExistingObject<T>) { let stacks::ExistingObject { id: f0, version: f1, spec: f2 } = v; let _: &String = f0; let _: &docker_api::Version = f1; let _: &T = f2; } };
-const _: () = { trait Has<'x, T: Clone + Default>: Clone {} impl<'x, T: Clone + Default> Has<'x, T> for stacks::ExistingObject<T> {} };
-const _: () = { trait Has<'x, T: std::fmt::Debug + Default>: std::fmt::Debug {} impl<'x, T: std::fmt::Debug + Default> Has<'x, T> for stacks::ExistingObject<T> {} };
-const _: () = { trait Has<'x, T: Default + Default>: Default {} impl<'x, T: Default + Default> Has<'x, T> for stacks::ExistingObject<T> {} };
-const _: () = { trait Has<'x, T: PartialEq + Default>: PartialEq {} impl<'x, T: PartialEq + Default> Has<'x, T> for stacks::ExistingObject<T> {} };
-const _: () = { trait Has<'x, T>: serde::Serialize where T: serde::Serialize + Default {} impl<'x, T> Has<'x, T> for stacks::ExistingObject<T> where T: serde::Serialize + Default {} };
-const _: () = { trait Has<'x, 'de, T>: serde::Deserialize<'de> where stacks::ExistingObject<T>: Default, T: serde::Deserialize<'de> + Default {} impl<'x, 'de, T> Has<'x, 'de, T> for stacks::ExistingObject<T> where stacks::ExistingObject<T>: Default, T: serde::Deserialize<'de> + Default {} };
-use stacks::Request as _;
 const _: () = { fn f(v: &stacks::Request) { match v {
     stacks::Request::CreateNetwork { 0: f0 } => { let _: &stacks::api::NetworkSpec = f0; }
     stacks::Request::CreateSecret { 0: f0 } => { let _: &docker_api::SecretSpec = f0; }
@@ -339,22 +225,6 @@ const _: () = { fn f(v: &stacks::Request) { match v {
     stacks::Request::RemoveConfig { 0: f0 } => { let _: &String = f0; }
     stacks::Request::RemoveNetwork { 0: f0 } => { let _: &String = f0; }
 } } };
-const _: () = { fn f(a0: &stacks::Request) { let _: (&'static str, String, serde_json::Value) = <stacks::Request>::to_http(a0); } };
-implements!(stacks::Request: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + PartialEq);
-use stacks::ResolveImage as _;
-const _: () = { fn f(v: &stacks::ResolveImage) { match v {
-    stacks::ResolveImage::Always {  } => {  }
-    stacks::ResolveImage::Changed {  } => {  }
-    stacks::ResolveImage::Never {  } => {  }
-} } };
-implements!(stacks::ResolveImage: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq);
-use stacks::Step as _;
-const _: () = { fn f(v: &stacks::Step) { let stacks::Step { message: f0, request: f1, resolves_image: f2 } = v; let _: &String = f0; let _: &stacks::Request = f1; let _: &bool = f2; } };
-implements!(stacks::Step: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + PartialEq);
-use stacks::remove as _;
-const _: () = { fn f(a0: &str, a1: &stacks::Existing) { let _: Vec<stacks::Step> = stacks::remove(a0, a1); } };
-use stacks::Nanoseconds as _;
-use stacks::Version as _;
 use stacks::DetailedError as _;
 const _: () = { fn f(v: &stacks::DetailedError) { let stacks::DetailedError { error: f0, detail: f1, .. } = v; let _: &stacks::StackError = f0; let _: &Option<stacks::ErrorDetail> = f1; } };
 implements!(stacks::DetailedError: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + PartialEq + Eq + From<stacks::StackError>);
@@ -365,59 +235,21 @@ const _: () = { fn f(v: &stacks::ErrorDetail) { match v {
     stacks::ErrorDetail::Quotation { 0: f0 } => { let _: &String = f0; } _ => {}
 } } };
 implements!(stacks::ErrorDetail: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + PartialEq + Eq);
-use stacks::ErrorKind as _;
-const _: () = { fn f(v: &stacks::ErrorKind) { match v {
-    stacks::ErrorKind::Yaml {  } => {  }
-    stacks::ErrorKind::Version {  } => {  }
-    stacks::ErrorKind::Interpolation {  } => {  }
-    stacks::ErrorKind::Schema {  } => {  }
-    stacks::ErrorKind::Decode {  } => {  }
-    stacks::ErrorKind::Conflict {  } => {  }
-    stacks::ErrorKind::Image {  } => {  }
-    stacks::ErrorKind::Reference {  } => {  }
-    stacks::ErrorKind::File {  } => {  }
-} } };
-const _: () = { fn f(a0: stacks::ErrorKind) { let _: &'static str = <stacks::ErrorKind>::name(a0); } };
-implements!(stacks::ErrorKind: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + Copy + std::fmt::Debug + PartialEq + Eq);
-use stacks::Location as _;
-const _: () = { fn f(v: &stacks::Location) { let stacks::Location { file: f0, line: f1, column: f2, excerpt: f3, mark: f4, width: f5 } = v; let _: &String = f0; let _: &usize = f1; let _: &usize = f2; let _: &String = f3; let _: &usize = f4; let _: &usize = f5; } };
-implements!(stacks::Location: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq + Eq);
-use stacks::StackError as _;
-const _: () = { fn f(v: &stacks::StackError) { let stacks::StackError { kind: f0, message: f1, at: f2, help: f3 } = v; let _: &stacks::ErrorKind = f0; let _: &String = f1; let _: &Option<Box<stacks::Location>> = f2; let _: &String = f3; } };
 const _: () = { fn f(a0: stacks::StackError, a1: stacks::ErrorDetail) { let _: stacks::DetailedError = <stacks::StackError>::with(a0, a1); } };
-const _: () = { fn f(a0: String) { let _: stacks::StackError = <stacks::StackError>::plain(a0); } };
-implements!(stacks::StackError: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + PartialEq + Eq);
-implements!(stacks::DetailedError: From<stacks::StackError>);
-implements!(stacks::StackError: From<stacks::DetailedError> + std::error::Error + std::fmt::Display);
 use stacks::BoundPort as _;
 const _: () = { fn f(v: &stacks::BoundPort) { let stacks::BoundPort { address: f0, published: f1, target: f2, .. } = v; let _: &String = f0; let _: &u32 = f1; let _: &u32 = f2; } };
 implements!(stacks::BoundPort: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + PartialEq + Eq);
 use stacks::IgnoredNetworking as _;
 const _: () = { fn f(v: &stacks::IgnoredNetworking) { let stacks::IgnoredNetworking { bound_ports: f0, network_mode: f1, container_name: f2, links: f3, expose: f4, .. } = v; let _: &Vec<stacks::BoundPort> = f0; let _: &String = f1; let _: &String = f2; let _: &Vec<String> = f3; let _: &Vec<String> = f4; } };
 implements!(stacks::IgnoredNetworking: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq + Eq);
-use stacks::Objects as _;
 const _: () = { fn f(v: &stacks::Objects) { let stacks::Objects { networks: f0, external_networks: f1, secrets: f2, configs: f3, services: f4 } = v; let _: &Vec<stacks::api::NetworkSpec> = f0; let _: &Vec<String> = f1; let _: &Vec<docker_api::SecretSpec> = f2; let _: &Vec<docker_api::ConfigSpec> = f3; let _: &Vec<stacks::api::ServiceSpec> = f4; } };
-implements!(stacks::Objects: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + Default + PartialEq + serde::Serialize);
-const _: () = { trait Has<'x, 'de>: serde::Deserialize<'de> {} impl<'x, 'de> Has<'x, 'de> for stacks::Objects {} };
-use stacks::Stack as _;
-const _: () = { fn f(a0: &stacks::Stack, a1: &str, a2: &stacks::Client<'_>, a3: &stacks::Existing, a4: stacks::DeployOptions) { let _: stacks::Deployment = <stacks::Stack>::deploy(a0, a1, a2, a3, a4); } };
 const _: () = { fn f(a0: &stacks::Stack, a1: &str) { let _: Option<stacks::IgnoredNetworking> = <stacks::Stack>::ignored_networking(a0, a1); } };
-const _: () = { fn f(a0: &[stacks::StackFile], a1: &stacks::Client<'_>) { let _: std::result::Result<stacks::Stack, stacks::StackError> = <stacks::Stack>::read(a0, a1); } };
 const _: () = { fn f(a0: &[stacks::StackFile], a1: &stacks::Client<'_>, a2: Option<&dyn stacks::StandIns>) { let _: std::result::Result<stacks::Stack, stacks::DetailedError> = <stacks::Stack>::read_with(a0, a1, a2); } };
-const _: () = { fn f(a0: &stacks::Stack) { let _: String = <stacks::Stack>::to_yaml(a0); } };
-const _: () = { fn f(a0: &stacks::Stack) { let _: Vec<String> = <stacks::Stack>::warnings(a0); } };
-const _: () = { fn f(a0: &stacks::Stack) { let _: Vec<(String, String)> = <stacks::Stack>::service_keys(a0); } };
 const _: () = { fn f(a0: &stacks::Stack) { let _: Vec<(String, String)> = <stacks::Stack>::ignored_keys(a0); } };
-const _: () = { fn f(a0: &stacks::Stack, a1: &str, a2: &[&str]) { let _: Vec<String> = <stacks::Stack>::service_words(a0, a1, a2); } };
 const _: () = { fn f(a0: &stacks::Stack, a1: &[&str]) { let _: Vec<String> = <stacks::Stack>::words(a0, a1); } };
 const _: () = { fn f(a0: &stacks::Stack) { let _: bool = <stacks::Stack>::allows_extensions_in_services(a0); } };
-const _: () = { fn f(a0: &stacks::Stack, a1: &str, a2: &stacks::Client<'_>) { let _: std::result::Result<stacks::Objects, stacks::StackError> = <stacks::Stack>::objects(a0, a1, a2); } };
 const _: () = { fn f(a0: &stacks::Stack, a1: &[&str], a2: String, a3: &str) { let _: stacks::StackError = <stacks::Stack>::error_at(a0, a1, a2, a3); } };
 const _: () = { fn f(a0: &stacks::Stack, a1: &[String]) { let _: Option<stacks::Location> = <stacks::Stack>::location(a0, a1); } };
-implements!(stacks::Stack: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + std::fmt::Debug);
-use stacks::StackFile as _;
-const _: () = { fn f(v: &stacks::StackFile) { let stacks::StackFile { name: f0, contents: f1 } = v; let _: &String = f0; let _: &Vec<u8> = f1; } };
-implements!(stacks::StackFile: Send + Sync + Unpin + std::panic::UnwindSafe + std::panic::RefUnwindSafe + Clone + std::fmt::Debug + PartialEq + Eq);
 use stacks::Place as _;
 const _: () = { fn f<'a>(v: &stacks::Place<'a>) { let stacks::Place { keys: f0, kind: f1, .. } = v; let _: &&'a [String] = f0; let _: &Option<&'a str> = f1; } };
 const _: () = { fn f(a0: &stacks::Place<'_>, a1: &str) { let _: _ = <stacks::Place<'_>>::declared(a0, a1); } };

@@ -1,5 +1,4 @@
-//! Every public item of `swarm_sim`. Written by `pin_api.py`; never change it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)] struct Own;
+//! The public items that this release adds to `swarm_sim`. Written by `pin_api.py`; never change it.
 use swarm_sim::cases as _;
 use swarm_sim::cases::ClusterCase as _;
 const _: () = { fn f(a0: &swarm_sim::cases::ClusterCase) { let _: scenarios::Scenario = <swarm_sim::cases::ClusterCase>::scenario(a0); } };

@@ -1,26 +1,5 @@
-//! Every public item of `viewer`. Written by `pin_api.py`; never change it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)] struct Own;
-use viewer::answer as _;
-const _: () = { fn f(a0: &str, a1: &stacks::Client<'_>) { let _: String = viewer::answer(a0, a1); } };
-use viewer::RunSource as _;
-const _: () = { fn f<'a>(v: &viewer::RunSource<'a>) { let viewer::RunSource { text: f0, label: f1, seed: f2 } = v; let _: &&'a str = f0; let _: &&'a str = f1; let _: &Option<u64> = f2; } };
-const _: () = { trait Has<'x, 'a>: Send {} impl<'x, 'a> Has<'x, 'a> for viewer::RunSource<'a> {} };
-const _: () = { trait Has<'x, 'a>: Sync {} impl<'x, 'a> Has<'x, 'a> for viewer::RunSource<'a> {} };
-const _: () = { trait Has<'x, 'a>: Unpin {} impl<'x, 'a> Has<'x, 'a> for viewer::RunSource<'a> {} };
-const _: () = { trait Has<'x, 'a>: std::panic::UnwindSafe {} impl<'x, 'a> Has<'x, 'a> for viewer::RunSource<'a> {} };
-const _: () = { trait Has<'x, 'a>: std::panic::RefUnwindSafe {} impl<'x, 'a> Has<'x, 'a> for viewer::RunSource<'a> {} };
-const _: () = { trait Has<'x, 'a>: Clone {} impl<'x, 'a> Has<'x, 'a> for viewer::RunSource<'a> {} };
-const _: () = { trait Has<'x, 'a>: Copy {} impl<'x, 'a> Has<'x, 'a> for viewer::RunSource<'a> {} };
-const _: () = { trait Has<'x, 'a>: std::fmt::Debug {} impl<'x, 'a> Has<'x, 'a> for viewer::RunSource<'a> {} };
-use viewer::first_run as _;
-const _: () = { fn f(a0: viewer::RunSource<'_>, a1: &stacks::Client<'_>) { let _: std::result::Result<String, scenarios::ScenarioErrors> = viewer::first_run(a0, a1); } };
+//! The public items that this release adds to `viewer`. Written by `pin_api.py`; never change it.
 use viewer::first_run_in as _;
 const _: () = { fn f(a0: viewer::RunSource<'_>, a1: &stacks::Client<'_>, a2: reports::locale::Locale) { let _: std::result::Result<String, scenarios::ScenarioErrors> = viewer::first_run_in(a0, a1, a2); } };
-use viewer::report as _;
-const _: () = { fn f(a0: &str) { let _: String = viewer::report(a0); } };
 use viewer::report_of as _;
 const _: () = { fn f(a0: viewer::RunSource<'_>) { let _: std::result::Result<String, scenarios::ScenarioErrors> = viewer::report_of(a0); } };
-use viewer::live_page as _;
-const _: () = { fn f(a0: &str) { let _: String = viewer::live_page(a0); } };
-use viewer::session_page as _;
-const _: () = { fn f() { let _: String = viewer::session_page(); } };

@@ -1,1 +1,0 @@
-services: { cache: { image: "example/cache:1" } }

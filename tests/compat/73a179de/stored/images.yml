@@ -1,2 +1,0 @@
-images:
-  "example/web:2": { exit: { after: 1s, code: 1 } }

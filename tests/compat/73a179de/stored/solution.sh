@@ -1,1 +1,0 @@
-docker service scale web=2
