@@ -1,10 +1,11 @@
-"""Runs the goals with two builds of swarm-sim in turns, and prints their median wall times and the median ratio.
+"""Runs the goals with two builds of swarm-sim in turns, and prints their median wall times and the median ratios.
 
 python3 benches/goals/in_turns.py OLD_PROGRAM NEW_PROGRAM [WORD]
 """
 
 from __future__ import annotations
 
+import resource
 import statistics
 import subprocess
 import sys
@@ -25,7 +26,13 @@ GOALS = {
 }
 
 
-def seconds(program: Path, command: str) -> float:
+def cpu_time_of_children() -> float:
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
+
+
+def seconds(program: Path, command: str) -> tuple[float, float]:
+    """The wall time and the CPU time of a command."""
     here = Path(__file__).resolve().parent
     words = [here / word if word.endswith((".yaml", ".yml")) else word for word in command.split()]
     if "--basic" in words and b"--basic" not in subprocess.check_output([program, "storm", "--help"]):
@@ -33,9 +40,9 @@ def seconds(program: Path, command: str) -> float:
         words.remove("--basic")
     # A new folder each time, because a sweep would resume from its earlier results.
     with tempfile.TemporaryDirectory() as folder:
-        start = time.perf_counter()
+        start, cpu_start = time.perf_counter(), cpu_time_of_children()
         ended = subprocess.run([program, *words], cwd=folder, capture_output=True, check=False)
-        elapsed = time.perf_counter() - start
+        elapsed = time.perf_counter() - start, cpu_time_of_children() - cpu_start
     # The plan finds a problem.
     if ended.returncode != (1 if words[0] == "plan" else 0):
         raise RuntimeError(f"{command} ended with {ended.returncode}:\n{ended.stderr.decode()}")
@@ -44,13 +51,13 @@ def seconds(program: Path, command: str) -> float:
 
 def main(old: str, new: str, word: str = "") -> None:
     programs = Path(old).resolve(), Path(new).resolve()
-    print(f"{'':34}{'old':>11}{'new':>11}{'new / old':>11}")
+    print(f"{'':34}{'old':>11}{'new':>11}{'wall ratio':>11}{'CPU ratio':>11}")
     for command, turns in GOALS.items():
         if word in command:
             pairs = [[seconds(program, command) for program in programs] for _ in range(turns)]
-            before, after = (statistics.median(times) for times in zip(*pairs, strict=True))
-            ratio = statistics.median(second / first for first, second in pairs)
-            print(f"{command:34.33}{before:9.4g} s{after:9.4g} s{ratio:11.2f}", flush=True)
+            before, after = (statistics.median(wall for wall, _ in times) for times in zip(*pairs, strict=True))
+            wall, cpu = (statistics.median(second[kind] / first[kind] for first, second in pairs) for kind in (0, 1))
+            print(f"{command:34.33}{before:9.4g} s{after:9.4g} s{wall:11.2f}{cpu:11.2f}", flush=True)
 
 
 if __name__ == "__main__":

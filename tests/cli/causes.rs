@@ -7,7 +7,8 @@ use std::path::Path;
 use expect_test::expect_file;
 use serde_json::{Value, json};
 
-use crate::common::{folder, run};
+use crate::common::folder;
+use crate::common::with_advice::run;
 
 #[test]
 fn each_case_is_explained() {

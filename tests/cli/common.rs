@@ -1,4 +1,7 @@
 //! Runs the program in a separate folder for each test.
+//!
+//! Advice and the tie check are most of the cost of `run` and `why`, so [`run`] and [`command`] turn them off. A test that is about
+//! them, or about their absence, uses [`with_advice`] or [`as_typed`].
 use std::fs;
 use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
@@ -25,10 +28,41 @@ pub fn folder(name: &str) -> PathBuf {
 
 /// The program with arguments, ready to run in a folder, as in a pipe.
 pub fn command(folder: &Path, arguments: &[&str]) -> Command {
+    command_with(&["--no-advice", "--no-tie-check"], folder, arguments)
+}
+
+/// Runs the program with advice, but without the tie check.
+pub mod with_advice {
+    use super::{Path, ProgramOutput, command_with, finish};
+
+    pub fn run(folder: &Path, arguments: &[&str]) -> ProgramOutput {
+        finish(command_with(&["--no-tie-check"], folder, arguments))
+    }
+}
+
+/// Runs the program with exactly the given arguments.
+pub mod as_typed {
+    use super::{Command, Path, ProgramOutput, command_with, finish};
+
+    pub fn command(folder: &Path, arguments: &[&str]) -> Command {
+        command_with(&[], folder, arguments)
+    }
+
+    pub fn run(folder: &Path, arguments: &[&str]) -> ProgramOutput {
+        finish(command(folder, arguments))
+    }
+}
+
+/// Gives `run` and `why` those of the flags that their arguments lack.
+fn command_with(flags: &[&str], folder: &Path, arguments: &[&str]) -> Command {
+    let mut words = arguments.to_vec();
+    if let ["run" | "why", _, ..] = arguments {
+        words.splice(1..1, flags.iter().copied().filter(|flag| !arguments.contains(flag)));
+    }
     let program = std::env::var_os("TESTED_PROGRAM").unwrap_or(env!("CARGO_BIN_EXE_swarm-sim").into());
     let mut command = Command::new(program);
     command
-        .args(arguments)
+        .args(words)
         .current_dir(folder)
         .env("SWARM_SIM_CHECK_MESSAGES", "1")
         .env_remove("NO_COLOR")
@@ -44,11 +78,10 @@ pub fn run(folder: &Path, arguments: &[&str]) -> ProgramOutput {
 }
 
 /// Runs a scenario file and returns one section of the report, without its heading.
-pub fn section(heading: &str, file: &Path) -> String {
+pub fn section(heading: &str, file: &Path, run: fn(&Path, &[&str]) -> ProgramOutput) -> String {
     let name = file.file_stem().and_then(|name| name.to_str()).expect("names are text");
     let ran = run(&folder(&format!("{heading}-{name}")), &["run", file.to_str().expect("the path is text")]);
-    let has_errors = ran.stderr.lines().any(|line| !line.starts_with("a docker command failed: "));
-    assert!(ran.code == 0 && !has_errors, "{}", ran.stderr);
+    assert!(ran.code == 0 && ran.stderr.is_empty(), "{}", ran.stderr);
     let (_, section) = ran.stdout.split_once(&format!("\n{heading}\n")).expect("the report has the section");
     let section = section.split("\n\n").next().unwrap_or(section).trim_end();
     format!("{section}\n")

@@ -4,7 +4,8 @@ use std::fs;
 use expect_test::expect;
 use serde_json::{Value, json};
 
-use crate::common::{folder, run};
+use crate::common::as_typed::run;
+use crate::common::folder;
 
 /// What each command says about a stack whose service `web` has this image and restart policy.
 fn answers(name: &str, image: &str, policy: &str) -> String {

@@ -1,7 +1,8 @@
 //! What the commands say about the data of services.
 use std::fs;
 
-use crate::common::{folder, run};
+use crate::common::folder;
+use crate::common::with_advice::run;
 
 const POSTGRES: &str = "environment: [POSTGRES_PASSWORD=x], volumes: ['dd:/var/lib/postgresql/data']";
 const PINNED: &str = "deploy: { placement: { constraints: [node.labels.db==1] } }";

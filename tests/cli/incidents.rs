@@ -3,7 +3,8 @@ use std::fs;
 
 use serde_json::Value;
 
-use crate::common::{folder, run};
+use crate::common::folder;
+use crate::common::with_advice::run;
 
 fn case(name: &str) -> String {
     fs::read_to_string(format!("tests/testdata/incidents/{name}.yaml")).expect("the case exists")

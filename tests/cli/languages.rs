@@ -6,7 +6,8 @@ use std::collections::BTreeSet;
 use expect_test::{expect, expect_file};
 use serde_json::{Value, json};
 
-use crate::common::{command, finish, folder, run};
+use crate::common::as_typed::{command, run};
+use crate::common::{finish, folder};
 
 /// The data of the page for a question.
 pub fn page(question: Value) -> Value {

@@ -2,7 +2,8 @@
 use std::fs;
 use std::path::Path;
 
-use crate::common::{folder, run, section};
+use crate::common::with_advice::run;
+use crate::common::{folder, section};
 use expect_test::expect_file;
 
 #[test]
@@ -11,7 +12,7 @@ fn losses_have_their_causes_and_what_prevents_them() {
 }
 
 fn check_losses([file, expected]: [&Path; 2]) {
-    expect_file![expected].assert_eq(&section("Requests lost", file));
+    expect_file![expected].assert_eq(&section("Requests lost", file, run));
 }
 
 #[test]
@@ -41,7 +42,7 @@ fn failed_commands_and_requests_to_a_wrong_port_are_named_for_what_they_are() {
 fn losses(name: &str, scenario: &str) -> String {
     let file = folder(&format!("losses-of-{name}")).join(format!("{name}.yaml"));
     fs::write(&file, scenario).expect("the file can be written");
-    section("Requests lost", &file)
+    section("Requests lost", &file, run)
 }
 
 #[test]

@@ -8,13 +8,13 @@ use test_each_file::test_each_path;
 test_each_path! { for ["yaml", "txt"] in "./tests/testdata/story" => a_story_tells_causes_that_are_true }
 
 fn a_story_tells_causes_that_are_true([file, expected]: [&Path; 2]) {
-    expect_file![expected].assert_eq(&section("Story", file));
+    expect_file![expected].assert_eq(&section("Story", file, run));
 }
 
 #[test]
 fn a_task_can_end_after_the_one_that_replaces_it_was_created() {
     let file = "scenarios/testdata/control/two-jobs-orchestrators.yaml";
-    let story = section("Story", &Path::new(env!("CARGO_MANIFEST_DIR")).join(file));
+    let story = section("Story", &Path::new(env!("CARGO_MANIFEST_DIR")).join(file), run);
     assert!(story.contains(" is complete"), "{story}");
 }
 
@@ -24,7 +24,7 @@ fn a_manager_does_not_join_again_because_it_was_removed() {
     let scenario = "name: rejoin\ncluster: { managers: 3, workers: 2 }\nuntil: 100s
 timeline: [{ at: 20s, on: manager-1, docker: swarm init --force-new-cluster }]";
     std::fs::write(&file, scenario).expect("the folder is writable");
-    let story = section("Story", &file);
+    let story = section("Story", &file, run);
     let joins: Vec<&str> = story.lines().filter(|line| line.contains("is now a Raft member")).collect();
     assert!(!joins.is_empty() && joins.iter().all(|line| !line.contains("because")), "{story}");
 }

@@ -4,7 +4,8 @@ use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
-use crate::common::{folder, run};
+use crate::common::folder;
+use crate::common::with_advice::run;
 
 const QUICK: [&str; 3] = ["run", "--no-advice", "--no-tie-check"];
 

@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use scenarios::library;
 use serde_json::Value;
 
-use crate::common::{folder, run};
+use crate::common::as_typed::run;
+use crate::common::folder;
 
 const ONE_REPLICA: &str = r#"name: one-replica
 cluster: { managers: 1, workers: 2 }

@@ -5,7 +5,8 @@ use std::path::PathBuf;
 use expect_test::expect;
 use serde_json::Value;
 
-use crate::common::{ProgramOutput, folder, run};
+use crate::common::with_advice::run;
+use crate::common::{ProgramOutput, folder};
 
 const STACK: &str = "services:
   proxy:

@@ -90,8 +90,11 @@ fn is_connected(file: &Value, input: &str) -> bool {
     behaviour(file) != behaviour(&without)
 }
 
-/// What the cluster has done, and how many requests were sent and have failed. None if the file is refused.
-fn behaviour(file: &Value) -> Option<(Vec<(SimTime, Fact)>, [u64; 2])> {
+/// What the cluster has done, and how many requests were sent and have failed.
+type Behaviour = (Vec<(SimTime, Fact)>, [u64; 2]);
+
+/// None if the file is refused.
+fn behaviour(file: &Value) -> Option<Behaviour> {
     let recording = outcome(&load(file)?).recording;
     let facts = recording.facts.into_iter().map(|record| (record.time, record.fact));
     let is_effect = |fact: &Fact| {

@@ -7,7 +7,8 @@ use serde_json::Value;
 
 use super::pins::{Items, add_keys, check_commands};
 use super::{PINNED, stored};
-use crate::common::{command, files, finish, folder, run};
+use crate::common::as_typed::{command, run};
+use crate::common::{files, finish, folder};
 
 #[test]
 fn commands_keep_their_flags() {

@@ -1,7 +1,8 @@
 //! The section "In short" of `swarm-sim why`: one scenario for each kind of conclusion.
 use expect_test::expect_file;
 
-use crate::common::{folder, run};
+use crate::common::folder;
+use crate::common::with_advice::run;
 
 /// The whole answer to a question, `SUBJECT [OPTIONS]`, about a file in `tests/testdata`.
 fn answer(file: &str, question: &str) -> String {

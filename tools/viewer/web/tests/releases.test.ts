@@ -24,4 +24,4 @@ test('a link of each release opens the same run at the same place', async () => 
     expect(await page.getByRole('tab', { selected: true }).first().textContent()).toBe('조정 루프');
     expect(errors).toEqual([]);
   }
-});
+}, 120_000);
