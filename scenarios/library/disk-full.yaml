@@ -11,7 +11,7 @@ timeline:
   - { at: 20s, fault: { disk_full: w2, for: 70s } }
   - { at: 30s, docker: "service create --name web nginx" }
   - { at: 100s, fault: { disk_full: m1, log: "${log}", for: 60s } }
-  - { at: 105s, on: m1, docker: "service scale --detach web=2" }
+  - { at: 105s, on: m1, docker: "service scale --detach web=2", allow_no_effect: true }
   - { at: 140s, id: info, on: m1, docker: "info" }
 until: 220s
 expect:

@@ -18,7 +18,7 @@ timeline:
   - at: 280s
     docker: "service create --name kept --replicas 2 --placement-pref spread=node.labels.azone --constraint node.labels.zoned==yes nginx"
   # A preference that does not name a label is accepted but has no effect.
-  - { at: 290s, id: no-label, docker: "service create --name plain --replicas 4 --placement-pref spread=node.id nginx" }
+  - { at: 290s, id: no-label, docker: "service create --name plain --replicas 4 --placement-pref spread=node.id nginx", allow_no_effect: true }
 until: 310s
 expect:
   - { at: 59s, node: w1, running: 1, because: "Each zone has two replicas, one on each of its nodes." }

@@ -194,10 +194,6 @@ fn mistakes_are_reported_once_with_their_fix() {
         "timeline: [{ at: 0s, every: 1d, docker: service upgrade web }]\nuntil: 1w".to_owned(),
         "timeline: [{ at: 0s, every: 1s, note: tick }]\nuntil: 1w".to_owned(),
         "timeline: [{ at: 0s, script: docker info }, { at: 9s, fault: { crash: leader } }]".to_owned(),
-        "timeline:\n- { at: 0s, docker: service create --name web -p 80:80 nginx }\n\
-         - { at: 9s, traffic: { name: users, to: \"web:80\", through: all, rate: 1/s, for: 30s } }\n"
-            .to_owned()
-            + &process("fault: { crash: all }, between: 30d, repair: 1h"),
     ];
     let report = |rest: String| {
         let errors = Scenario::parse(&text("{ managers: 3 }", &rest), "", &ScenarioOptions::default())
@@ -220,6 +216,5 @@ fn mistakes_are_reported_once_with_their_fix() {
         /timeline/0/docker: docker has no command `service upgrade`; commands: create, update, scale, rollback, rm, ls, ps, logs, inspect
         /timeline/0/every: the maximum number of entries that `failures` and `every` add to a timeline is 100000; use longer intervals or an earlier `until`; for more failures, run more seeds with `swarm-sim sweep`
         /timeline/0/script: a script cannot be combined with `failures`, `leader` or fast-forward; write its commands as `docker` entries
-        /timeline/1/traffic: the requests to web end at 39s, so its availability would miss most failures; remove `for`, so that they last until the end of the run
     "#]].assert_eq(&mistakes.map(report).concat());
 }

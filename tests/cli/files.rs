@@ -150,11 +150,18 @@ fn a_failed_command_is_reported_with_its_errors() {
     );
     fs::write(folder.join("s.yaml"), format!("{{name: s, cluster: {{managers: 1}}, timeline: {timeline}}}"))
         .expect("written");
+    let ran = run(&folder, &["run", "s.yaml"]);
+    let errors: Vec<&str> = ran
+        .stdout
+        .lines()
+        .filter_map(|line| line.strip_prefix("  s.yaml:1: a docker command failed: "))
+        .collect();
     assert_eq!(
-        run(&folder, &["run", "s.yaml"]).stderr,
-        "a docker command failed: service api: secret not found: password\n\
-         a docker command failed: Error response from daemon: service a not found; \
-         Error response from daemon: service b not found\n"
+        errors,
+        [
+            "service api: secret not found: password",
+            "Error response from daemon: service a not found; Error response from daemon: service b not found"
+        ]
     );
 }
 

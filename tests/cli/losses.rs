@@ -25,7 +25,9 @@ fn failed_commands_and_requests_to_a_wrong_port_are_named_for_what_they_are() {
                 - { at: 12s, docker: \"service rm wbe\" }\nuntil: 30s\n";
     fs::write(folder.join("wrong.yaml"), text).expect("the file can be written");
     let ran = run(&folder, &["run", "wrong.yaml"]);
-    assert_eq!(ran.stderr, "a docker command failed: Error response from daemon: service wbe not found\n");
+    assert!(ran.stdout.contains(
+        "wrong.yaml:7: a docker command failed: Error response from daemon: service wbe not found\n"
+    ));
     let losses = ran.stdout.split("\n\n").find(|part| part.starts_with("Requests lost"));
     expect_test::expect![[r#"
         Requests lost

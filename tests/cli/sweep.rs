@@ -185,7 +185,7 @@ fn a_sweep_warns_of_failed_commands_and_of_equal_placements() {
     fs::write(folder.join("wrong.yaml"), UPDATE.replace("app:2 web", "app:2 shop_web")).expect("written");
     let sweep = ["sweep", "wrong.yaml", "--seeds", "0..2", "--out", "a"];
     let said = run(&folder, &sweep).stdout;
-    assert!(said.contains("A docker command fails in every run."), "{said}");
+    assert!(said.contains("a docker command failed: "), "{said}");
     assert!(said.contains("All runs place tasks alike."), "{said}");
     let tested = run(&folder, &["test", "wrong.yaml"]).stdout;
     assert!(

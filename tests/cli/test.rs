@@ -115,9 +115,9 @@ fn hashes_that_are_not_pinned_again_keep_their_version() {
 }
 
 #[test]
-fn the_library_has_its_pinned_hashes() {
+fn the_library_has_its_pinned_hashes_and_tests_all_its_inputs() {
     let library = concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/library");
-    let ran = run(&folder("test-library"), &["test", library]);
+    let ran = run(&folder("test-library"), &["test", "--strict", library]);
     assert_eq!(ran.code, 0, "{}{}", ran.stdout, ran.stderr);
 }
 

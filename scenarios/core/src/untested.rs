@@ -126,9 +126,10 @@ impl Usage {
 }
 
 impl Finished<'_> {
-    /// The references that services, hosts and clients have used, in order.
+    /// The references that services and hosts have used, in order.
     fn used_images(&self) -> Vec<&str> {
-        let all = self.simulation.image_usage().images.keys().chain(self.usage.stored_images.keys());
+        let of_hosts = self.simulation.image_usage().images.iter().filter(|(_, hosts)| !hosts.is_empty());
+        let all = of_hosts.map(|(image, _)| image).chain(self.usage.stored_images.keys());
         all.map(String::as_str).collect::<SortedSet<_>>().into_iter().collect()
     }
 

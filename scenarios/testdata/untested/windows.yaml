@@ -6,7 +6,7 @@ timeline:
   - { at: 0s, docker: "service create -d --name web -p 80:80 nginx" }
   - { at: 0s, docker: "service create -d --name api -p 81:80 stuck" }
   - { at: 5s, traffic: { name: users, to: "web:80", through: manager-1, for: 10s, rates: [{ at: 1h, rate: 5/s }, { at: 2h, rate: 50/s }] } }
-  - { at: 10s, traffic: { name: calls, to: "api:80", through: manager-1, rate: 2/s, timeout: 5m } }
+  - { at: 10s, traffic: { name: calls, to: "api:81", through: manager-1, rate: 2/s, timeout: 5m } }
   - { at: 25s, fault: { kill_task: web.1 } }
 until: 40s
 expect:

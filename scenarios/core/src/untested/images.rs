@@ -129,22 +129,26 @@ fn has_used(host: HostId, reference: &str, run: &Finished<'_>) -> bool {
 
 /// The reference that a key differs from only by its tag, its registry or a typo. It has a tag only if the key does.
 pub(super) fn similar(key: &str, references: &[&str]) -> Option<String> {
-    let references: Vec<_> = references.iter().map(|reference| image_key(reference)).collect();
-    let names: Vec<&str> = references.iter().map(|reference| image_name(reference)).collect();
+    let all: Vec<_> = references.iter().map(|reference| image_key(reference)).collect();
     let (written, version) = key.split_at(image_name(key).len());
-    let elsewhere =
-        || names.iter().copied().find(|name| has_prefix(name, written) || has_prefix(written, name));
-    let name = suggest::closest(written, &names).or_else(elsewhere)?;
-    if version.is_empty() {
-        return Some(name.to_owned());
+    // One with the same tag is more likely to be meant than another release of the same name.
+    for ending in [version, ""] {
+        let candidates: Vec<&str> = all
+            .iter()
+            .map(|reference| &**reference)
+            .filter(|reference| reference.ends_with(ending))
+            .collect();
+        let names: Vec<&str> = candidates.iter().map(|reference| image_name(reference)).collect();
+        let resembles = |name: &&str| {
+            has_prefix(name, written) || has_prefix(written, name) || suggest::is_typo(name, written)
+        };
+        let found =
+            names.iter().rposition(|name| *name == written).or_else(|| names.iter().rposition(resembles));
+        if let Some(index) = found {
+            return Some(if version.is_empty() { names[index] } else { candidates[index] }.to_owned());
+        }
     }
-    let tagged: Vec<&str> = references
-        .iter()
-        .map(|reference| &**reference)
-        .filter(|reference| image_name(reference) == name)
-        .collect();
-    let same_version = tagged.iter().find(|reference| reference.ends_with(version));
-    same_version.or(tagged.last()).map(|reference| (*reference).to_owned())
+    None
 }
 
 /// True for `localhost:5000/shop/api` and `shop/api`.

@@ -56,6 +56,13 @@ enum Rule {
 }
 
 impl Rule {
+    fn key(&self) -> &str {
+        match self {
+            Rule::Exclusion(constraint) => constraint.key(),
+            Rule::Spread(key) => key,
+        }
+    }
+
     fn applies_to(&self, node: &Node, seed: u64) -> bool {
         match self {
             Rule::Exclusion(constraint) => !constraint.holds_for(node, seed),
@@ -99,10 +106,14 @@ fn texts(spec: &ServiceSpec) -> impl Iterator<Item = &String> {
 
 pub(super) fn gaps(run: &Finished<'_>) -> Vec<Gap> {
     let mut gaps = idle_rules(run);
+    // A rule that applies to no node is listed itself, so its key is no model for the labels of hosts.
+    let rules = &run.usage.rules;
+    let idle: SortedSet<String> = rules.idle.values().map(|rule| rule.key().to_owned()).collect();
+    let models: Vec<&String> = rules.keys.difference(&idle).collect();
     for host in run.scenario.setup.hosts.values() {
         if let Some(line) = run.declared.hosts.get(&host.name) {
             gaps.extend(unknown_platform(host, *line));
-            gaps.extend(misspelt_labels(host, *line, &run.usage.rules.keys));
+            gaps.extend(misspelt_labels(host, *line, &rules.keys, &models));
         }
     }
     gaps
@@ -172,12 +183,12 @@ fn missing_label(key: &str, run: &Finished<'_>) -> Words {
     }
 }
 
-/// The labels of a host that no rule reads, and that resemble one which a rule reads and the host lacks.
-fn misspelt_labels(host: &HostSetup, line: usize, read: &SortedSet<String>) -> Vec<Gap> {
+/// The labels of a host that no rule reads, and that resemble one of the `models` that the host lacks.
+fn misspelt_labels(host: &HostSetup, line: usize, read: &SortedSet<String>, models: &[&String]) -> Vec<Gap> {
     let labels = label_keys(host);
     let mut gaps = Vec::new();
     for label in labels.iter().filter(|label| !read.contains(*label)) {
-        if let Some(key) = read.iter().find(|key| !labels.contains(key) && resembles(label, key)) {
+        if let Some(key) = models.iter().copied().find(|key| !labels.contains(key) && resembles(label, key)) {
             let problem = words!("untested-label", host = &*host.name, key = &**label);
             let reason = Reason::new(problem, words!("untested-label.fix", key = &**key));
             gaps.push(reason.about(UntestedKind::Placement, label, line));
