@@ -25,7 +25,13 @@ fn typed(folder: &Path, line: &str) -> ProgramOutput {
 fn every_command_has_the_list_and_only_strict_fails() {
     let folder = folder_with("untested-commands", &[("a.yaml", BAD_RELEASE)]);
     let tested = typed(&folder, "test a.yaml").stdout;
-    expect![[""]].assert_eq(&tested);
+    expect![[r#"
+        PASS bad-release (seed 0)
+          a.yaml:6: no service or container used the image `shop/web:2`
+            Did you mean `ghcr.io/shop/web:2`?
+        Something was not tested in 1 run, which would fail with --strict.
+        1 passed
+    "#]].assert_eq(&tested);
     let entry: String = tested.split_inclusive('\n').skip(1).take(2).collect();
     typed(&folder, "sweep a.yaml --seeds 0..2 --plan shards --shards 1");
     typed(&folder, "sweep --shard shards/shard-0000.json");
@@ -60,7 +66,10 @@ fn a_sweep_counts_the_runs_without_an_effect_and_may_choose_among_images() {
     let folder = folder_with("untested-sweep", &[("a.yaml", scenario)]);
     let ran = typed(&folder, "sweep a.yaml --seeds 0..2 --vary slot=1,2,3 --vary tag=1,2");
     let section = ran.stdout.split("\n\n").find(|part| part.starts_with("Not tested"));
-    expect![[""]].assert_eq(section.expect("there is a list"));
+    expect![[r#"
+        Not tested
+          a.yaml:7: this fault had no effect: web.2 has no running container (in 8 of 12 runs)
+            Name a replica that exists, at a time when its container runs."#]].assert_eq(section.expect("there is a list"));
 }
 
 #[test]
@@ -104,7 +113,7 @@ fn the_spelling_of_an_image_changes_no_verdict_about_a_stack() {
         })
     };
     let plain = verdicts("", "");
-    assert!(plain.iter().all(|(code, _)| *code == 1) && plain[0].1.contains("code 7"), "{plain:?}");
+    assert!(plain.iter().all(|(code, _)| *code == 1) && plain[0].1.contains("exit (7)"), "{plain:?}");
     assert_eq!(verdicts("docker.io/", ""), plain);
     assert_eq!(verdicts("", "docker.io/"), plain);
 }

@@ -27,7 +27,7 @@ fn a_change_that_disconnects_an_input_is_refused_fails_or_is_listed() {
     let mut silent = Vec::new();
     for name in effort::named(library::short_runs().filter(|name| !name.starts_with("hundred"))) {
         let mut file = edit::value(library::text(name).expect("it is listed")).expect("it is YAML");
-        let end = load(&file).expect("it is valid").setup.until;
+        let end = load(&file).expect(name).setup.until;
         file["until"] = end.to_string().into();
         for seed in first..first + u64::from(effort::cases(5)) {
             let mut random = Stream::named(seed, name);
@@ -59,7 +59,7 @@ fn a_change_that_disconnects_an_input_is_refused_fails_or_is_listed() {
 }
 
 fn load(file: &Value) -> Option<Scenario> {
-    Scenario::parse(&edit::yaml::file(file), "mutant.yaml", &ScenarioOptions::default()).ok()
+    Scenario::parse(&format!("{file:#}"), "mutant.yaml", &ScenarioOptions::default()).ok()
 }
 
 fn outcome(scenario: &Scenario) -> RunOutcome {
