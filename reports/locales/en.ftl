@@ -2507,7 +2507,7 @@ untested-command = a docker command failed: { $error }
 untested-spread = { $service } is spread over `{ $key }`, but no node had such a label
     .fix = Swarm only spreads over `node.labels.NAME` and `engine.labels.NAME`.
 untested-constraint = the constraint `{ $constraint }` of { $service } excluded no node
-    .fix = Correct the value, or add such a node. The nodes have: { $values }.
+    .fix = The nodes have: { $values }. Correct the value, add such a node, or give the entry `allow_no_effect: true`.
 untested-label = no constraint or preference read `{ $key }` of { $host }
     .fix = Did you mean `{ $key }`, which a service asks for?
     .add = Give hosts the label: `{ $example }`. The `zone` of a host is not a label.
@@ -2534,7 +2534,13 @@ untested-not-reached = the run ended at { $at }, before this expectation{ $count
    *[other] {" "}and { $count } more
     }
     .fix = Leave out `--until`.
-untested-before-faults = the requests to { $service } ended at { $at }, before the first fault at { $first }
+untested-too-early = the requests to { $service } ended at { $at }, before the fault at { $then }
+    .update = the requests to { $service } ended at { $at }, before its update at { $then }
+    .fix = Let the traffic last longer, or limit the expectation to the time before with `at` or `over`.
+untested-never-answered = no request of its source was ever answered
+    .fix = Check the name and the port in `to`, or also expect a number of `ok` requests.
+untested-same-spec = this update changed nothing, because { $service } already had these values
+    .fix = Give it another value, such as a new tag, or add `--force` to replace its tasks.
 untested-downtime = { $service } was down for { $time } in which no request was sent to it
     .fix = Send requests during the whole period, or expect a `downtime` instead.
 untested-empty-window = no request was sent in its window

@@ -4,7 +4,9 @@ use std::fs;
 use expect_test::{expect, expect_file};
 use serde_json::Value;
 
-use crate::common::{command, files, finish, folder, run, scenario};
+use crate::common::as_typed::command;
+use crate::common::with_advice::run;
+use crate::common::{files, finish, folder, scenario};
 
 const ALSO: [&str; 2] = ["--also", "kubernetes"];
 

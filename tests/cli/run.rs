@@ -3,7 +3,7 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
-use crate::common::{ProgramOutput, command, files, finish, folder, run, scenario};
+use crate::common::{ProgramOutput, as_typed, command, files, finish, folder, run, scenario, with_advice};
 use expect_test::expect_file;
 use serde_json::Value;
 
@@ -71,7 +71,7 @@ fn a_run_that_goes_as_expected_tells_its_story_and_exits_with_0() {
 
 #[test]
 fn json_tells_the_same_to_programs() {
-    let ran = run(&folder("json"), &["run", "worker-failure", "--format", "json"]);
+    let ran = as_typed::run(&folder("json"), &["run", "worker-failure", "--format", "json"]);
     assert_eq!((ran.code, ran.stderr.as_str()), (0, ""));
     expect_file!["../testdata/worker-failure.json"].assert_eq(&ran.stdout);
 }
@@ -457,7 +457,7 @@ fn a_waiting_client_shows_its_tasks_until_they_are_stable_or_its_wait_is_in_vain
 #[test]
 fn lost_requests_have_a_reason_and_what_would_have_saved_them() {
     let folder = folder("requests");
-    let ran = run(&folder, &["run", "zero-downtime-recipe", "--report", "report"]);
+    let ran = with_advice::run(&folder, &["run", "zero-downtime-recipe", "--report", "report"]);
     assert_eq!(ran.code, 0);
     let lines = ran.stdout.lines().skip_while(|line| *line != "Traffic");
     let text: String =

@@ -31,7 +31,8 @@ fn every_command_has_the_list_and_only_strict_fails() {
             Did you mean `ghcr.io/shop/web:2`?
         Something was not tested in 1 run, which would fail with --strict.
         1 passed
-    "#]].assert_eq(&tested);
+    "#]]
+    .assert_eq(&tested);
     let entry: String = tested.split_inclusive('\n').skip(1).take(2).collect();
     typed(&folder, "sweep a.yaml --seeds 0..2 --plan shards --shards 1");
     typed(&folder, "sweep --shard shards/shard-0000.json");
@@ -69,7 +70,8 @@ fn a_sweep_counts_the_runs_without_an_effect_and_may_choose_among_images() {
     expect![[r#"
         Not tested
           a.yaml:7: this fault had no effect: web.2 has no running container (in 8 of 12 runs)
-            Name a replica that exists, at a time when its container runs."#]].assert_eq(section.expect("there is a list"));
+            Name a replica that exists, at a time when its container runs."#]]
+    .assert_eq(section.expect("there is a list"));
 }
 
 #[test]

@@ -4,7 +4,8 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::common::{folder, run};
+use crate::common::folder;
+use crate::common::with_advice::run;
 
 /// A folder whose `s.yaml` is a scenario from `tests/testdata/verdicts`, with some texts replaced.
 fn with_scenario(test: &str, name: &str, changes: &[(&str, &str)]) -> PathBuf {

@@ -4,7 +4,8 @@ mod conclusions;
 use std::fs;
 use std::path::Path;
 
-use crate::common::{ProgramOutput, files, folder, run, scenario};
+use crate::common::as_typed::run;
+use crate::common::{ProgramOutput, files, folder, scenario};
 use expect_test::expect_file;
 
 /// Runs `why` for the scenario in which a node crashes during an update.

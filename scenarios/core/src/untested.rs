@@ -7,6 +7,9 @@ pub(crate) mod images;
 mod placement;
 pub(crate) mod traffic;
 
+use std::ops::RangeInclusive;
+use std::sync::Arc;
+
 use reports::internal::Untested;
 use reports::locale::Locale;
 use sim_core::internal::{Event, event_of};
@@ -15,6 +18,7 @@ use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::{ClientCommand, Stimulus};
 use sim_core::model::{
     CommandId, ExtendedRecord, Fact, FactId, FactRecord, HostId, ManagerEvent, NoEffect, NodeId, ServiceId,
+    ServiceSpec,
 };
 use sim_core::{Simulation, View};
 
@@ -30,8 +34,12 @@ pub(crate) struct Usage {
     /// For each `free_disk`, the number of its disks that were not full.
     free_disks: SortedMap<FactId, usize>,
     last_manager_start: SortedMap<HostId, FactId>,
-    /// The commands that have failed, each with the time at which it began.
-    failed_commands: Vec<(CommandId, SimTime)>,
+    /// The commands that were answered, each with the times from its start to its answer.
+    answered: Vec<(CommandId, RangeInclusive<SimTime>)>,
+    /// The latest spec of each service, by its name.
+    specs: SortedMap<String, Arc<ServiceSpec>>,
+    /// When each service got another spec.
+    spec_changes: SortedSet<(String, SimTime)>,
     /// The image of each service in the store, with the hosts that run it from the start.
     stored_images: SortedMap<String, SortedSet<HostId>>,
     rules: Rules,
@@ -60,9 +68,9 @@ impl Usage {
             Fact::Manager { host, event: ManagerEvent::Started } => {
                 self.last_manager_start.insert(*host, record.id);
             }
-            Fact::Answer { command, exit: 1.., took, .. } => {
+            Fact::Answer { command, took, .. } => {
                 let began = SimTime::ZERO + record.time.since(SimTime::ZERO).saturating_sub(*took);
-                self.failed_commands.push((*command, began));
+                self.answered.push((*command, began..=record.time));
             }
             Fact::ServiceCreated { service } | Fact::ServiceUpdated { service } => {
                 self.changed_services.push(*service)
@@ -83,7 +91,7 @@ impl Usage {
     }
 
     /// Reads the services and nodes that have changed at this instant.
-    pub(crate) fn instant_over(&mut self, view: View<'_>) {
+    pub(crate) fn instant_over(&mut self, time: SimTime, view: View<'_>) {
         if self.has_read_store && self.changed_services.is_empty() && self.changed_nodes.is_empty() {
             return;
         }
@@ -97,6 +105,12 @@ impl Usage {
         }
         for service in self.changed_services.drain(..).filter_map(|id| store.service(id)) {
             self.stored_images.entry(service.spec.task.container.image.clone()).or_default();
+            let name = &service.spec.annotations.name;
+            let earlier = self.specs.insert(name.clone(), Arc::clone(&service.spec));
+            // Any update of a job runs it again.
+            if earlier.as_ref() != Some(&service.spec) || service.spec.mode.is_job() {
+                self.spec_changes.insert((name.clone(), time));
+            }
             self.rules.add(&service.spec, store, view.seed());
         }
         for node in self.changed_nodes.drain(..).filter_map(|id| store.node(id)) {

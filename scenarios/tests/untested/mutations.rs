@@ -26,7 +26,7 @@ fn a_change_that_disconnects_an_input_is_refused_fails_or_is_listed() {
     let (mut refused, mut failed, mut listed, mut connected) = (0, 0, 0, 0);
     let mut silent = Vec::new();
     for name in effort::named(library::short_runs().filter(|name| !name.starts_with("hundred"))) {
-        let mut file = edit::value(library::text(name).expect("it is listed")).expect("it is YAML");
+        let mut file = of_library(name);
         let end = load(&file).expect(name).setup.until;
         file["until"] = end.to_string().into();
         for seed in first..first + u64::from(effort::cases(5)) {
@@ -56,6 +56,17 @@ fn a_change_that_disconnects_an_input_is_refused_fails_or_is_listed() {
     println!("{refused} refused, {listed} listed, {failed} failed, {connected} disconnected nothing");
     assert_eq!(silent, [""; 0]);
     assert!(refused > 0 && listed > 10 && failed > 0);
+}
+
+/// A scenario as JSON, in which a block of commands has to be a list.
+fn of_library(name: &str) -> Value {
+    let mut file = edit::value(library::text(name).expect("it is listed")).expect("it is YAML");
+    for entry in file["timeline"].as_array_mut().into_iter().flatten() {
+        if let Some(block) = entry["docker"].as_str().filter(|text| text.contains('\n')) {
+            entry["docker"] = block.replace("\\\n", "").lines().collect();
+        }
+    }
+    file
 }
 
 fn load(file: &Value) -> Option<Scenario> {

@@ -37,7 +37,9 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     fix::check(named.iter().flat_map(|stack| &stack.files).filter(|_| arguments.fix))?;
     arguments.scenarios.iter().try_for_each(|folder| check_folder(folder, "the scenarios"))?;
     let mut older = Older::of(&arguments.was, arguments.stacks.render.as_deref(), named.len())?;
-    let loader = Loader::new(&arguments.stacks, &named, &[&arguments.was[..], &arguments.cluster].concat())?;
+    let mut loader =
+        Loader::new(&arguments.stacks, &named, &[&arguments.was[..], &arguments.cluster].concat())?;
+    loader.has_earlier_release = !arguments.was.is_empty() || !arguments.cluster.is_empty();
     let sources = named.iter().map(|stack| read_files(&stack.files)).collect::<Result<Vec<_>, _>>()?;
     // The old side comes first, so that it does not find what the rendering of the new one leaves in ignored files.
     let old_sides =

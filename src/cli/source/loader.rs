@@ -4,6 +4,8 @@ use std::path::Path;
 use scenarios::ScenarioError;
 use scenarios::known_images::ImagesFile;
 use scenarios::limits::{self, Budget};
+use sim_core::internal::image_key;
+use sim_core::model::setup::image_name;
 use stacks::{Client, StackFile};
 
 use super::names::{self, NamedStack};
@@ -20,6 +22,8 @@ pub(crate) struct Loader<'a> {
     /// The variables of the env files and of the environment.
     pub(crate) variables: Variables,
     pub(crate) images: Option<ImagesFile>,
+    /// True if the stacks replace earlier releases, whose tags `images` may describe too.
+    pub(crate) has_earlier_release: bool,
 }
 
 /// A stack whose files have been read.
@@ -61,7 +65,7 @@ impl<'a> Loader<'a> {
         let env_files = EnvFiles(read_files(&arguments.env_file)?);
         let variables = env_files.variables()?;
         let images = images.as_deref().map(read_images).transpose()?;
-        Ok(Loader { arguments, env_files, variables, images })
+        Ok(Loader { arguments, env_files, variables, images, has_earlier_release: false })
     }
 
     /// The stacks of one cluster, each with a name of its own. `files` has the contents of each.
@@ -99,7 +103,7 @@ impl<'a> Loader<'a> {
             stack.name = plans::internal::stated_name(&stack.files, &stack.client());
             stack.is_guessed &= stack.name.is_none();
         }
-        stack.warn_of_misspelt_images();
+        stack.warn_of_misspelt_images(self.has_earlier_release);
         Ok(stack)
     }
 
@@ -124,11 +128,15 @@ impl LoadedStack {
         Client { variables: self.variables.clone(), ..client(&self.paths[0]) }
     }
 
-    fn warn_of_misspelt_images(&self) {
+    fn warn_of_misspelt_images(&self, has_earlier_release: bool) {
         let Some(file) = &self.images else { return };
         let used = plans::internal::service_images(&self.files, &self.client());
         for entry in file.untested(&used) {
-            print_remark(&format!("warning: {entry}"));
+            let is_other_tag =
+                used.iter().any(|image| image_name(&image_key(image)) == image_name(&entry.subject));
+            if !(has_earlier_release && is_other_tag) {
+                print_remark(&format!("warning: {entry}"));
+            }
         }
     }
 

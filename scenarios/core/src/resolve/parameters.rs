@@ -2,7 +2,7 @@
 use std::collections::BTreeMap;
 
 use reports::internal::UntestedKind;
-use sim_core::kernel::SortedMap;
+use sim_core::kernel::{SortedMap, SortedSet};
 
 use super::reader::Reader;
 use super::settings;
@@ -150,6 +150,9 @@ pub(super) fn declare_unused(reader: &mut Reader<'_>, params: &NamedTable<YamlTe
             used.extend(references(&value.value));
         }
     }
+    // Using the outermost parameter of a chain uses the others too.
+    let inner: SortedSet<&str> = unused.values().flat_map(|value| references(&value.value)).collect();
+    unused.retain(|name, _| !inner.contains(name));
     for (name, value) in unused {
         let fix = words!("untested-parameter.fix", reference = format!("${{{name}}}"));
         let reason = Reason::new(words!("untested-parameter", name), fix);

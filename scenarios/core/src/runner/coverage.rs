@@ -12,7 +12,7 @@ use super::condition::objectives::{find_impact, period};
 use crate::declared::Reason;
 use crate::untested::traffic::other_service;
 use crate::words::{Words, words};
-use crate::{Expectation, ExpectationSubject, Objective, RequestCount, TrafficCondition, When};
+use crate::{Bounds, Expectation, ExpectationSubject, Objective, RequestCount, TrafficCondition, When};
 
 const SECOND: SimDuration = SimDuration::from_secs(1);
 const MILLION: u64 = 1_000_000;
@@ -34,7 +34,7 @@ pub(super) fn missing(expectation: &Expectation, context: &ConditionContext<'_>)
     sources
         .find_map(|(source, _)| answered_by_other(*source, context))
         .or_else(|| unobserved_downtime(&impact, minimum, context))
-        .or_else(|| ends_before_faults(name, &period, context))
+        .or_else(|| ends_too_early(name, &period, context))
 }
 
 fn of_source(
@@ -48,6 +48,9 @@ fn of_source(
     if conditions.iter().all(counts_sent) && expectation.extended_conditions().is_empty() {
         return None;
     }
+    if context.tally(source).total().answered == 0 && only_limits_some_harm(conditions, expectation) {
+        return Some(Reason::new(words!("untested-never-answered"), words!("untested-never-answered.fix")));
+    }
     // Counts are totals since the start, so they also have a value in a window without requests.
     if let When::Always(first, last) | When::Never(first, last) = expectation.when {
         let requests = context.tally(source).between(whole_second(first), last + SECOND);
@@ -59,7 +62,7 @@ fn of_source(
     let is_final =
         matches!(expectation.when, When::AtEnd | When::Over(..)) || context.now >= context.view.setup().until;
     let hanging = is_final.then(|| hanging_requests(source, conditions, &period, context)).flatten();
-    hanging.or_else(|| ends_before_faults(service, &period, context))
+    hanging.or_else(|| ends_too_early(service, &period, context))
 }
 
 fn answered_by_other(source: TrafficId, context: &ConditionContext<'_>) -> Option<Reason> {
@@ -95,27 +98,42 @@ fn hanging_requests(
         .then(|| Reason::new(problem, words!("untested-fix-in-flight")))
 }
 
-/// The reason if the period has faults, but the users of a service have stopped before the first fault of the run.
-fn ends_before_faults(
-    service: &str,
-    period: &Range<SimTime>,
-    context: &ConditionContext<'_>,
-) -> Option<Reason> {
-    let fault = context.objects.faults().all().iter().find(|fault| !fault.kind.is_repair())?;
+/// The reason if the period has a fault, or an update of the service, after all its users have stopped.
+fn ends_too_early(service: &str, period: &Range<SimTime>, context: &ConditionContext<'_>) -> Option<Reason> {
     let sources = context.view.setup().traffic.iter().enumerate();
     let of_users = sources.filter(|(_, source)| source.service == service && is_from_users(source));
     let end = of_users
         .filter_map(|(index, _)| sending(TrafficId::from_index(index), context))
         .map(|span| span.end)
         .max()?;
-    let problem = words!(
-        "untested-before-faults",
-        service,
-        at = time_as_written(end),
-        first = time_as_written(fault.time)
-    );
-    (end <= fault.time && fault.time < period.end.min(context.now))
-        .then(|| Reason::new(problem, words!("untested-fix-traffic")))
+    let unobserved = end..period.end.min(context.now);
+    if unobserved.is_empty() {
+        return None;
+    }
+    let at = time_as_written(end);
+    let mut faults = context.objects.faults().all().iter();
+    let problem = if let Some(fault) =
+        faults.find(|fault| unobserved.contains(&fault.time) && !fault.kind.is_repair())
+    {
+        words!("untested-too-early", service, at, then = time_as_written(fault.time))
+    } else {
+        let is_target = |id| context.objects.service(id).is_some_and(|entry| entry.name == service);
+        let (time, _) =
+            context.begun.updates.iter().find(|(time, id)| unobserved.contains(time) && is_target(*id))?;
+        words!("untested-too-early.update", service, at, then = time_as_written(whole_second(*time)))
+    };
+    Some(Reason::new(problem, words!("untested-too-early.fix")))
+}
+
+/// True if an expectation only limits late requests or single causes of failures, which a source that reaches nothing also meets.
+fn only_limits_some_harm(conditions: &[TrafficCondition], expectation: &Expectation) -> bool {
+    let is_limit = |condition: &TrafficCondition| {
+        matches!(
+            condition,
+            TrafficCondition::Count(RequestCount::FailedBy(_) | RequestCount::Retries, Bounds { min: 0, .. })
+        )
+    };
+    conditions.iter().all(is_limit) && !expectation.objectives().any(Objective::requires_harm)
 }
 
 /// The reason if a service was down without requests for so long that it may have missed its `minimum` of availability.

@@ -5,7 +5,7 @@ use reports::internal::{Untested, UntestedKind, time_as_written};
 use reports::locale::Locale;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::details::ErrorKind;
-use sim_core::model::{CommandId, Fact, FactRecord, TrafficId};
+use sim_core::model::{CommandId, Fact, FactRecord, ServiceId, TrafficId};
 use sim_core::record::Recorder;
 use sim_core::{Simulation, View};
 
@@ -35,6 +35,8 @@ pub(super) struct Begun {
     pub(super) commands: SortedSet<CommandId>,
     /// Each traffic source, with its start.
     pub(super) sources: SortedMap<TrafficId, SimTime>,
+    /// The changes of the specs of services, in order.
+    pub(super) updates: Vec<(SimTime, ServiceId)>,
 }
 
 /// All expectations of a run.
@@ -110,6 +112,7 @@ impl Judge {
                 self.begun.sources.entry(*traffic).or_insert(record.time);
                 self.changes.traffic = true;
             }
+            Fact::ServiceUpdated { service } => self.begun.updates.push((record.time, *service)),
             Fact::RequestsFailed(_) => self.changes.traffic = true,
             _ => {}
         }
@@ -118,7 +121,7 @@ impl Judge {
     /// Nothing more happens at this instant: checks the expectations that it may concern.
     pub(super) fn instant_over(&mut self, time: SimTime, recorder: &Recorder, view: View<'_>) {
         if let Some(usage) = &mut self.usage {
-            usage.instant_over(view);
+            usage.instant_over(time, view);
         }
         let changes = std::mem::take(&mut self.changes);
         let objects = recorder.objects();

@@ -1,9 +1,13 @@
-//! Docker commands that were refused, and that no expectation is about.
+//! Docker commands that have failed or have left their service as it was, and that no expectation is about.
+use std::ops::RangeInclusive;
+
 use reports::internal::UntestedKind;
 use reports::phrases::shortened;
-use sim_core::kernel::{SortedMap, SortedSet};
-use sim_core::model::CommandId;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
+use sim_core::model::command::ServiceCommand;
 use sim_core::model::details::ErrorKind;
+use sim_core::model::setup::ClientCommand;
+use sim_core::model::{CommandId, DockerCommand};
 
 use super::Finished;
 use crate::declared::{Gap, Reason};
@@ -11,49 +15,71 @@ use crate::expect::ExpectationSubject;
 use crate::words::{Words, words};
 
 pub(super) fn gaps(run: &Finished<'_>) -> Vec<Gap> {
-    let mut judged: SortedSet<CommandId> = SortedSet::new();
+    let mut commands: SortedMap<CommandId, &ClientCommand> =
+        run.commands().into_iter().map(|(_, command)| (command.id, command)).collect();
     for expectation in &run.scenario.expectations {
-        if let ExpectationSubject::Command { commands, .. } = &expectation.subject {
-            judged.extend(commands.iter().copied());
+        if let ExpectationSubject::Command { commands: judged, .. } = &expectation.subject {
+            for id in judged {
+                commands.remove(id);
+            }
         }
     }
-    // Each refused command by its first occurrence, with the number of its refusals and its gap.
-    let mut refused: SortedMap<CommandId, (usize, Gap)> = SortedMap::new();
-    let occurrences = occurrences(run);
-    for (command, began) in run.usage.failed_commands.iter().filter(|(command, _)| !judged.contains(command))
-    {
-        let errors = &run.simulation.view().command_details(*command).errors;
-        // A request without an answer may still take effect, and a script may handle an error.
-        let Some((line, exit @ (None | Some(1..)))) = run.line_of(*command, *began) else { continue };
-        if errors.iter().all(|error| error.kind == ErrorKind::TimedOut) {
+    // A command that repeats has the same line and text each time. One effect is enough.
+    let mut effective = SortedSet::new();
+    let mut idle = Vec::new();
+    for (id, period) in &run.usage.answered {
+        let Some((command, (line, exit))) = commands.get(id).zip(run.line_of(*id, *period.start())) else {
             continue;
+        };
+        let entry = (line, &*command.line);
+        match reason(command, period, exit, run) {
+            Some(reason) => idle.push((entry, reason.about(UntestedKind::Command, "", line))),
+            None => {
+                effective.insert(entry);
+            }
         }
-        let printed: Vec<&str> = errors.iter().map(|error| error.printed.trim()).collect();
-        let fix =
-            if exit.is_some() { words!("untested-command.script") } else { words!("untested-command.fix") };
-        let reason = Reason::new(words!("untested-command", error = shortened(&printed.join("; "))), fix);
-        let first = occurrences.get(command).map_or(*command, |(first, _)| *first);
-        refused.entry(first).or_insert((0, reason.about(UntestedKind::Command, "", line))).0 += 1;
     }
-    // A command that repeats has had an effect unless it was refused every time.
-    refused.retain(|first, (count, _)| occurrences.get(first).is_none_or(|(_, all)| count == all));
-    refused.into_values().map(|(_, gap)| gap).collect()
+    let mut listed = SortedSet::new();
+    idle.retain(|(entry, _)| !effective.contains(entry) && listed.insert(*entry));
+    idle.into_iter().map(|(_, gap)| gap).collect()
 }
 
-/// For each command of the timeline, the first one with the same line and text, and how many of them there are.
-fn occurrences(run: &Finished<'_>) -> SortedMap<CommandId, (CommandId, usize)> {
-    if run.usage.failed_commands.is_empty() {
-        return SortedMap::new();
+/// Why a command had no effect. `script_exit` is the exit code of its line, if that is one of a script.
+fn reason(
+    command: &ClientCommand,
+    period: &RangeInclusive<SimTime>,
+    script_exit: Option<u8>,
+    run: &Finished<'_>,
+) -> Option<Reason> {
+    let errors = &run.simulation.view().command_details(command.id).errors;
+    if errors.is_empty() {
+        return same_spec(&command.command, period, run);
     }
-    let mut groups: SortedMap<(usize, &str), Vec<CommandId>> = SortedMap::new();
-    for (_, command) in run.commands() {
-        if let Some(line) = run.declared.commands.get(&command.id.0) {
-            groups.entry((*line, &command.line)).or_default().push(command.id);
-        }
+    // A request without an answer may still take effect, and a script may handle an error.
+    if script_exit == Some(0) || errors.iter().all(|error| error.kind == ErrorKind::TimedOut) {
+        return None;
     }
-    let mut occurrences = SortedMap::new();
-    for ids in groups.values() {
-        occurrences.extend(ids.iter().map(|id| (*id, (ids[0], ids.len()))));
-    }
-    occurrences
+    let printed: Vec<&str> = errors.iter().map(|error| error.printed.trim()).collect();
+    let fix = if script_exit.is_some() {
+        words!("untested-command.script")
+    } else {
+        words!("untested-command.fix")
+    };
+    Some(Reason::new(words!("untested-command", error = shortened(&printed.join("; "))), fix))
+}
+
+/// The reason if `service update` has set only values that its service had. Without any, it may resume a paused update.
+fn same_spec(
+    command: &DockerCommand,
+    period: &RangeInclusive<SimTime>,
+    run: &Finished<'_>,
+) -> Option<Reason> {
+    let DockerCommand::Service(ServiceCommand::Update { service, changes, .. }) = command else {
+        return None;
+    };
+    let meanwhile = (service.clone(), *period.start())..=(service.clone(), *period.end());
+    let is_unchanged =
+        run.usage.specs.contains_key(service) && run.usage.spec_changes.range(meanwhile).next().is_none();
+    let problem = words!("untested-same-spec", service = &**service);
+    (is_unchanged && !changes.is_empty()).then(|| Reason::new(problem, words!("untested-same-spec.fix")))
 }

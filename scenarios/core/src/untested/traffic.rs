@@ -84,11 +84,11 @@ pub(crate) fn other_service(
     Some(Reason::new(problem, words!("untested-other-service.fix", service)))
 }
 
-/// The reason if a source ends before its rate begins to move towards some points of its curve.
+/// The reason if a source ends before its rate is even halfway to some points of its curve.
 fn unplayed_points(source: &Traffic, start: SimTime, run: &Finished<'_>) -> Option<Reason> {
     let points = run.declared.curves.get(&source.name)?;
     let played = source.lasts.min(run.simulation.now().since(start));
-    let count = points.windows(2).filter(|pair| pair[0] >= played && pair[1] > played).count() as u64;
+    let count = points.windows(2).filter(|pair| pair[0] + pair[1] > played.times(2)).count() as u64;
     let [played, last] = [played, *points.last()?].map(|span| time_as_written(SimTime::ZERO + span));
     let problem = words!("untested-curve", source = &*source.name, played, count, all = points.len() as u64);
     (count > 0).then(|| Reason::new(problem, words!("untested-curve.fix", last)))
