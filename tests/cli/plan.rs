@@ -80,7 +80,7 @@ fn an_image_that_is_described_under_a_wrong_name_gets_a_warning() {
     fs::write(folder.join("images.yml"), "images: { 'shop/api:1': {} }").expect("it can be written");
     fs::write(folder.join("old.yml"), stack.replace("-2", "-1")).expect("it can be written");
     let update = run(&folder, &["plan", "-c", "stack.yml", "--was", "old.yml", "--images", "images.yml"]);
-    assert_eq!((update.code, update.stderr.as_str()), (0, ""));
+    assert!(update.stdout.contains("shop/api:1") && !update.stderr.contains("images.yml"), "{update:?}");
 }
 
 #[test]

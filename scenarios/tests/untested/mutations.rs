@@ -85,6 +85,11 @@ fn is_connected(file: &Value, input: &str) -> bool {
     if file.pointer(input).is_some_and(|entry| entry.get("allow_no_effect").is_some()) {
         return false;
     }
+    // A fault that degrades a link or a disk applies at any time. If the cluster does not react, that is a result.
+    let is_degradation = |kind: &&str| file.pointer(&format!("{input}/fault/{kind}")).is_some();
+    if ["slow", "loss", "gossip_loss", "block", "disk_full"].iter().any(is_degradation) {
+        return true;
+    }
     let mut without = file.clone();
     without["expect"] = json!([]);
     if let Some(images) = without[section].as_object_mut() {

@@ -3,8 +3,8 @@ use std::ops::Range;
 
 use reports::internal::time_as_written;
 use sim_core::internal::measure::{ServiceImpact, is_from_users};
-use sim_core::internal::{Faults, SortIndirect};
-use sim_core::kernel::{Ppm, SimDuration, SimTime};
+use sim_core::internal::{FaultKind, Faults, SortIndirect};
+use sim_core::kernel::{Ppm, SimDuration, SimTime, SortedSet};
 use sim_core::model::{ObjectId, TrafficId};
 
 use super::condition::ConditionContext;
@@ -12,7 +12,10 @@ use super::condition::objectives::{find_impact, period};
 use crate::declared::Reason;
 use crate::untested::traffic::other_service;
 use crate::words::{Words, words};
-use crate::{Bounds, Expectation, ExpectationSubject, Objective, RequestCount, TrafficCondition, When};
+use crate::{
+    Bounds, Expectation, ExpectationSubject, ExtendedCondition, Objective, RequestCount, TrafficCondition,
+    When,
+};
 
 const SECOND: SimDuration = SimDuration::from_secs(1);
 const MILLION: u64 = 1_000_000;
@@ -57,6 +60,9 @@ fn of_source(
         return (requests.sent == 0)
             .then(|| Reason::new(words!("untested-empty-window"), words!("untested-fix-traffic")));
     }
+    if requires_harm(conditions, expectation) {
+        return None;
+    }
     let period = period(expectation);
     let service = &context.view.setup().traffic[source.index()].service;
     let is_final =
@@ -98,7 +104,7 @@ fn hanging_requests(
         .then(|| Reason::new(problem, words!("untested-fix-in-flight")))
 }
 
-/// The reason if the period has a fault, or an update of the service, after all its users have stopped.
+/// The reason if all users of a service have stopped before the period has a fault of hosts or links, or loses a task that serves them.
 fn ends_too_early(service: &str, period: &Range<SimTime>, context: &ConditionContext<'_>) -> Option<Reason> {
     let sources = context.view.setup().traffic.iter().enumerate();
     let of_users = sources.filter(|(_, source)| source.service == service && is_from_users(source));
@@ -112,17 +118,64 @@ fn ends_too_early(service: &str, period: &Range<SimTime>, context: &ConditionCon
     }
     let at = time_as_written(end);
     let mut faults = context.objects.faults().all().iter();
-    let problem = if let Some(fault) =
-        faults.find(|fault| unobserved.contains(&fault.time) && !fault.kind.is_repair())
-    {
-        words!("untested-too-early", service, at, then = time_as_written(fault.time))
-    } else {
-        let is_target = |id| context.objects.service(id).is_some_and(|entry| entry.name == service);
-        let (time, _) =
-            context.begun.updates.iter().find(|(time, id)| unobserved.contains(time) && is_target(*id))?;
-        words!("untested-too-early.update", service, at, then = time_as_written(whole_second(*time)))
+    let is_disruptive =
+        |kind: &FaultKind| !(kind.is_repair() || kind.hosts().is_empty() && kind.links().is_empty());
+    let problem = match faults.find(|fault| unobserved.contains(&fault.time) && is_disruptive(&fault.kind)) {
+        Some(fault) => words!("untested-too-early", service, at, then = time_as_written(fault.time)),
+        None => {
+            let (time, stopped) = first_stop(service, &unobserved, context)?;
+            words!(
+                "untested-too-early.stop",
+                service,
+                at,
+                stopped,
+                then = time_as_written(whole_second(time))
+            )
+        }
     };
     Some(Reason::new(problem, words!("untested-too-early.fix")))
+}
+
+/// When a task first stops in a period, among the services that have answered the users of `service` or a call, and its service.
+fn first_stop<'a>(
+    service: &str,
+    period: &Range<SimTime>,
+    context: &ConditionContext<'a>,
+) -> Option<(SimTime, &'a str)> {
+    let service_of = |task| context.objects.service(context.objects.task(task)?.service?);
+    let mut serving = SortedSet::from([service]);
+    for (source, (_, tally)) in context.view.setup().traffic.iter().zip(context.view.tallies()) {
+        if source.service == service || !is_from_users(source) {
+            serving.extend(tally.answered_by().filter_map(|(task, _)| Some(service_of(task)?.name.as_str())));
+        }
+    }
+    for (time, task) in context.begun.stops.iter().filter(|(time, _)| period.contains(time)) {
+        // Removing a service is how a scenario cleans up.
+        if let Some(entry) =
+            service_of(*task).filter(|entry| !entry.removed && serving.contains(entry.name.as_str()))
+        {
+            return Some((*time, &entry.name));
+        }
+    }
+    None
+}
+
+/// True if an expectation only holds when requests fail or are late. Those requests are its evidence.
+fn requires_harm(conditions: &[TrafficCondition], expectation: &Expectation) -> bool {
+    let counts_failures = |condition: &TrafficCondition| {
+        matches!(
+            condition,
+            TrafficCondition::Count(
+                RequestCount::Failed | RequestCount::FailedBy(_) | RequestCount::Retries,
+                Bounds { min: 1.., .. }
+            )
+        )
+    };
+    let counts_late =
+        |condition: &ExtendedCondition| matches!(condition, ExtendedCondition::Late(Bounds { min: 1.., .. }));
+    conditions.iter().any(counts_failures)
+        || expectation.extended_conditions().iter().any(counts_late)
+        || expectation.objectives().any(Objective::requires_harm)
 }
 
 /// True if an expectation only limits late requests or single causes of failures, which a source that reaches nothing also meets.

@@ -5,7 +5,7 @@ use reports::internal::{Untested, UntestedKind, time_as_written};
 use reports::locale::Locale;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::details::ErrorKind;
-use sim_core::model::{CommandId, Fact, FactRecord, ServiceId, TrafficId};
+use sim_core::model::{CommandId, ContainerEvent, Fact, FactRecord, TaskId, TrafficId};
 use sim_core::record::Recorder;
 use sim_core::{Simulation, View};
 
@@ -29,14 +29,14 @@ pub(super) struct Answered {
     pub(super) output: String,
 }
 
-/// What the timeline has started so far.
+/// What has begun so far.
 #[derive(Clone, Default)]
 pub(super) struct Begun {
     pub(super) commands: SortedSet<CommandId>,
     /// Each traffic source, with its start.
     pub(super) sources: SortedMap<TrafficId, SimTime>,
-    /// The changes of the specs of services, in order.
-    pub(super) updates: Vec<(SimTime, ServiceId)>,
+    /// The tasks whose containers were told to stop or have ended since the first source began, in order.
+    pub(super) stops: Vec<(SimTime, TaskId)>,
 }
 
 /// All expectations of a run.
@@ -112,7 +112,13 @@ impl Judge {
                 self.begun.sources.entry(*traffic).or_insert(record.time);
                 self.changes.traffic = true;
             }
-            Fact::ServiceUpdated { service } => self.begun.updates.push((record.time, *service)),
+            Fact::Container {
+                task,
+                event: ContainerEvent::StopSignal | ContainerEvent::Exited { .. },
+                ..
+            } if !self.begun.sources.is_empty() && !self.trackers.is_empty() => {
+                self.begun.stops.push((record.time, *task));
+            }
             Fact::RequestsFailed(_) => self.changes.traffic = true,
             _ => {}
         }

@@ -52,7 +52,7 @@ impl CsvTable {
             table.check_widths()?;
             return Ok(table);
         }
-        let help = "write a time and a rate in each row, such as `09:00,120`";
+        let help = "write a time and a rate in each row, such as `09:00,120` or `2026-03-31 09:00,120`; months must be numbers";
         Err(TableError::new(None, "no row has a time and a rate", help))
     }
 

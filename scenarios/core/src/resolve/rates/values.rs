@@ -85,7 +85,7 @@ fn unit(
         Ok(LoadUnit::Assumed)
     } else {
         let problem = format!("the unit of the column `{name:.60}` is not clear");
-        let help = "add `per: 1s` if it has requests per second, `per: 5m` if it counts those of five minutes, and so on; `scale` multiplies them";
+        let help = "add `per: 1s` if it has requests per second, `per: 5m` if it counts those of five minutes, and so on; `scale` multiplies them; of a cumulative counter, export the `rate()` instead";
         Err(TableError::new(None, &problem, help).solved_by("per: 1s"))
     }
 }
