@@ -39,11 +39,11 @@ const ARCHITECTURES: [&str; 17] = [
 /// The constraints and preferences that services have had.
 #[derive(Clone, Default)]
 pub(super) struct Rules {
-    /// Their texts.
+    /// The expression of every constraint and preference seen so far, such as `node.role!=manager`.
     known: SortedSet<String>,
-    /// The keys that they read, such as `node.labels.zone`.
+    /// The node attributes that constraints and preferences read, such as `node.labels.zone`.
     keys: SortedSet<String>,
-    /// Those that have applied to no node so far, by their texts.
+    /// The `!=` constraints that have excluded no node so far, and the preferences whose label no node has had, by expression.
     idle: SortedMap<String, Rule>,
 }
 
