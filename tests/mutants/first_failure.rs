@@ -1,0 +1,27 @@
+//! Runs the storms with the seeds `0..STORMS` until one fails, and prints its finding as a line of JSON, or `null`.
+//!
+//! `run.py` adds this program to its copy of the crate `storms`, as an example.
+use serde_json::{Value, json};
+use sim_core::model::Sabotage;
+use storms::{Finding, StormPlan};
+
+const MINUTES: u32 = 10;
+
+fn main() {
+    let storms = std::env::args().nth(1).and_then(|count| count.parse().ok());
+    println!("{}", first_failure(storms.expect("the argument is the number of storms")));
+}
+
+fn first_failure(storms: u64) -> Value {
+    for seed in 0..storms {
+        let plan = StormPlan::with_scheduling(seed, MINUTES);
+        let Some(finding) = storms::first_finding(&plan, Sabotage::default()) else { continue };
+        let (kind, invariant) = match &finding {
+            Finding::Violation { invariant, .. } => ("invariant", Some(*invariant)),
+            Finding::Assertion { .. } => ("assertion", None),
+            Finding::Expectation { .. } => ("expectation", None),
+        };
+        return json!({ "seed": seed, "kind": kind, "invariant": invariant, "text": finding.to_string() });
+    }
+    Value::Null
+}
