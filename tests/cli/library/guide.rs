@@ -1,4 +1,4 @@
-//! The examples of `docs/guides/rust.md` and `docs/reference/rust.md`.
+//! The examples of `README.md`, `docs/guides/rust.md` and `docs/reference/rust.md`.
 use std::error::Error;
 
 use proptest::prelude::*;
@@ -8,6 +8,25 @@ use swarm_sim::policy::{NodeView, PlacementPolicy, Rank, TaskView};
 use swarm_sim::{Cluster, Harness, secs};
 
 use super::PAGES;
+
+mod readme {
+    use swarm_sim::Harness;
+    use swarm_sim::cases::{ClusterCases, ServiceOption};
+
+    #[test]
+    fn no_node_is_overbooked() -> Result<(), Box<dyn std::error::Error>> {
+        let harness = Harness::new()
+            .always("reservations fit on their node", |swarm| {
+                let nodes = swarm.node_details();
+                nodes.iter().all(|node| node.reserved.memory_bytes <= node.capacity.memory_bytes)
+            })
+            .sometimes("a task waits for memory", |swarm| {
+                swarm.tasks("app-1").iter().any(|task| task.error.contains("insufficient resources"))
+            });
+        ClusterCases::new().service_options(&[ServiceOption::ReserveMemory]).runs(30).check(&harness)?;
+        Ok(())
+    }
+}
 
 mod first {
     use swarm_sim::cases::{ClusterCases, FaultKind};
