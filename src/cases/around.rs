@@ -1,12 +1,16 @@
 //! Faults and commands around a scenario or a stack of the user.
 use std::fmt;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
 use proptest::prelude::any;
 use proptest::strategy::{NewTree, Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
-use scenarios::storm::internal::{Base, Bounds, Case, Outcome, Properties, coverage, search, simpler};
+use scenarios::runner::{NoRunObserver, RunObserver};
+use scenarios::storm::internal::{
+    Base, Bounds, Case, Changes, CrashPoints, Forks, Outcome, Properties, Window, coverage, search, simpler,
+};
 use sim_core::kernel::Stream;
 
 use super::check::{self, Check, Failed};
@@ -168,8 +172,9 @@ impl CasesAround {
         CasesAround { runs: count.into(), ..self }
     }
 
-    /// Runs the scenario itself, then with each single step, then with pairs, and so on. The first case that fails is reduced to
-    /// the fewest steps.
+    /// Runs the scenario itself, then with each single step, then with a crash of the leader after each Raft commit and of a
+    /// task's host after each change of the task, then with pairs, and so on. The first case that fails is reduced to the fewest
+    /// steps.
     ///
     /// # Errors
     /// The first failure with its scenario file, or else a claim that should hold sometimes and did in no case.
@@ -180,44 +185,87 @@ impl CasesAround {
         let mut check = Check::new(harness, !base.read(&base.text(&without_faults)).expectations.is_empty())?;
         let mut has_fault =
             base.next(&without_faults, &without_faults.moments(base)).any(|case| case.has_fault());
-        let mut run = |mut case: Case| {
-            let mut moments = case.moments(base);
+        let mut changes = Changes::default();
+        let reference = run_case(base, &mut check, without_faults, &mut changes)
+            .map_err(|failure| reduce(base, &mut check, *failure, &[], 0))?;
+        let points = CrashPoints::new(base, changes);
+        let mut forks = Forks::new(base, Some(harness));
+        let mut passed = Vec::new();
+        let mut run = |case: Case| {
             first.is_none().then_some(())?;
             has_fault |= case.has_fault();
-            match run_case(base, &mut check, &mut case, &mut |swarm| {
-                swarm.facts().iter().for_each(|record| moments.add(record))
-            }) {
-                Ok(()) => Some(Outcome { case, broken: Vec::new(), moments }),
-                Err(failed) => first.replace((case, failed)).and(None),
-            }
+            let result = if passes_as_fork(&mut forks, &mut check, &case) {
+                Ok(Outcome { moments: case.moments(base), broken: Vec::new(), case })
+            } else {
+                run_case(base, &mut check, case, &mut NoRunObserver)
+            };
+            let outcome = result.map_err(|failure| first = Some(*failure)).ok()?;
+            passed.push(outcome.case.clone());
+            Some(outcome)
         };
-        let report = search(base, 1, self.runs as usize, &mut |cases| {
+        let runs = self.runs as usize;
+        let report = search(base, reference, &points, 1, runs, &mut |cases| {
             cases.into_iter().filter_map(&mut run).collect()
         });
         match first {
-            Some(first) => {
-                let (case, failed) = check.shrink(
-                    first,
-                    |case| simpler(base, case),
-                    |check, case| run_case(base, check, case, &mut |_| ()),
-                );
-                // After another failure, nobody has looked whether the services recover in less time.
-                let case = if matches!(failed.failure, RunFailure::Expectations(_)) {
-                    case
-                } else {
-                    with_recovery_time(base, case)
-                };
-                Err(failed.in_file(&base.text(&case)))
-            }
-            None if report.levels.is_empty() => {
+            Some(first) => Err(reduce(base, &mut check, first, &passed, runs / 2)),
+            None if !report.has_tried_anything() => {
                 Err(RunFailure::NothingToCheck("the bounds leave no fault or command to try".to_owned())
                     .into())
             }
             None if !self.bounds.faults.is_empty() && !has_fault => {
                 Err(Check::without_faults(&self.bounds.faults))
             }
-            None => check.finish(coverage(&report.levels)),
+            None => check.finish(coverage(&report)),
         }
+    }
+}
+
+/// Reduces a failing case to the fewest steps, and finds the window of a single step with at most so many `runs`.
+fn reduce(
+    base: &Base,
+    check: &mut Check<'_>,
+    first: (Case, Failed),
+    passed: &[Case],
+    runs: usize,
+) -> CheckFailure {
+    let run =
+        |check: &mut Check<'_>, case: &mut Case| run_text(base, check, case, &mut NoRunObserver, &mut |_| ());
+    let (case, failed) = check.shrink(first, |case| simpler(base, case), run);
+    let mut does_harm = |mut moved: Case| match run(check, &mut moved) {
+        Ok(()) => Some(false),
+        Err(other) => other.is_like(&failed).then_some(true),
+    };
+    let known = passed.iter().map(|case| (case, Some(false)));
+    let window =
+        if case.is_aimed_single() { Window::measure(base, &case, known, runs, &mut does_harm) } else { None };
+    // After another failure, nobody has looked whether the services recover in less time.
+    let is_of_expectations = matches!(failed.failure, RunFailure::Expectations(_));
+    let case = if is_of_expectations { case } else { with_recovery_time(base, case) };
+    let mut failure = failed.in_file(&base.text(&case));
+    failure.window = window.filter(|_| failure.scenario.is_some()).map(Box::new);
+    failure
+}
+
+/// True if a case can start from a fork, and passes. Otherwise the run of its text decides, and reports any panic.
+fn passes_as_fork(forks: &mut Forks<'_>, check: &mut Check<'_>, case: &Case) -> bool {
+    let trial = catch_unwind(AssertUnwindSafe(|| Some(forks.fork(case)?.finish_trial())));
+    let Ok(Some(trial)) = trial else { return false };
+    trial.failure.is_none() && check.judge(|_| trial, &mut |_| ()).is_ok()
+}
+
+/// Runs a case from its text, and collects the moments for further steps.
+fn run_case(
+    base: &Base,
+    check: &mut Check<'_>,
+    mut case: Case,
+    observer: &mut dyn RunObserver,
+) -> Result<Outcome, Box<(Case, Failed)>> {
+    let mut moments = case.moments(base);
+    let mut collect = |swarm: &Cluster| swarm.facts().iter().for_each(|record| moments.add(record));
+    match run_text(base, check, &mut case, observer, &mut collect) {
+        Ok(()) => Ok(Outcome { case, broken: Vec::new(), moments }),
+        Err(failed) => Err(Box::new((case, failed))),
     }
 }
 
@@ -227,14 +275,15 @@ fn with_recovery_time(base: &Base, case: Case) -> Case {
 }
 
 /// If a service has not recovered, the case gets much more time, and runs again.
-fn run_case(
+fn run_text(
     base: &Base,
     check: &mut Check<'_>,
     case: &mut Case,
-    observe: &mut dyn FnMut(&Cluster),
+    observer: &mut dyn RunObserver,
+    look: &mut dyn FnMut(&Cluster),
 ) -> Result<(), Failed> {
     let scenario = base.read(&base.text(case));
-    let outcome = check.run(&scenario, observe);
+    let outcome = check.judge(|harness| harness.observed_trial(&scenario, observer), look);
     let Err(Failed { failure: RunFailure::Expectations(failed), .. }) = &outcome else { return outcome };
     let mut broken = scenario
         .expectations
@@ -305,7 +354,7 @@ impl ValueTree for CaseAroundTree {
     }
 }
 
-/// Each step is aimed by a run of those before it, without a harness.
+/// Each step is aimed by a run of those before it, without a harness. It draws no crash points, which depend on the harness.
 impl Strategy for CasesAround {
     type Tree = CaseAroundTree;
     type Value = CaseAround;

@@ -6,6 +6,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use scenarios::edit;
 use scenarios::internal::Trial;
+use scenarios::storm::internal::Window;
 
 use super::FaultKind;
 use crate::{Cluster, Harness, QueryError, RunFailure, Scenario, SimTime, secs};
@@ -41,11 +42,16 @@ pub struct CheckFailure {
     /// After a wrong command, a panic or two runs that differ, it lacks these commands and needs the controllers.
     /// None if no single case is to blame.
     pub scenario: Option<String>,
+    /// When the only step of that scenario does harm, if it is aimed at something.
+    pub(super) window: Option<Box<Window>>,
 }
 
 impl fmt::Display for CheckFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.failure.to_string().trim_end())?;
+        if let Some(window) = &self.window {
+            write!(f, "\nThe added step is {window}.")?;
+        }
         self.scenario.iter().try_for_each(|text| write!(f, "\nThe smallest scenario that shows it:\n{text}"))
     }
 }
@@ -61,7 +67,7 @@ impl std::error::Error for CheckFailure {}
 
 impl From<RunFailure> for CheckFailure {
     fn from(failure: RunFailure) -> Self {
-        CheckFailure { failure: Box::new(failure), scenario: None }
+        CheckFailure { failure: Box::new(failure), scenario: None, window: None }
     }
 }
 
@@ -74,7 +80,7 @@ pub(super) struct Failed {
 
 impl Failed {
     /// A smaller case counts only if it fails for the same reason.
-    fn is_like(&self, other: &Failed) -> bool {
+    pub(super) fn is_like(&self, other: &Failed) -> bool {
         match (&self.failure, &other.failure) {
             (RunFailure::Invariant(failure), RunFailure::Invariant(other)) => {
                 failure.invariant == other.invariant
@@ -98,7 +104,7 @@ impl Failed {
             }
         }
         let scenario = edit::with_entries(&text, "", entries).expect("the file of a case can be edited");
-        CheckFailure { failure: Box::new(failure), scenario: Some(scenario) }
+        CheckFailure { failure: Box::new(failure), scenario: Some(scenario), window: None }
     }
 }
 
@@ -140,7 +146,16 @@ impl<'a> Check<'a> {
 
     /// Runs a case, and shows its cluster to a function.
     pub(super) fn run(&mut self, scenario: &Scenario, look: &mut dyn FnMut(&Cluster)) -> Result<(), Failed> {
-        let mut trial = catch_unwind(AssertUnwindSafe(|| self.harness.trial(scenario))).map_err(|panic| {
+        self.judge(|harness| harness.trial(scenario), look)
+    }
+
+    /// Like [`Check::run`], with a function that makes the run.
+    pub(super) fn judge(
+        &mut self,
+        run: impl FnOnce(&Harness) -> Trial,
+        look: &mut dyn FnMut(&Cluster),
+    ) -> Result<(), Failed> {
+        let mut trial = catch_unwind(AssertUnwindSafe(|| run(self.harness))).map_err(|panic| {
             let text =
                 panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref::<&str>().copied());
             Failed { failure: RunFailure::Panic(text.unwrap_or_default().to_owned()), trial: None }

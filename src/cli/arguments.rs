@@ -106,7 +106,8 @@ pub(crate) enum CliCommand {
     Schema,
     /// Find the fewest faults that break a stack or scenario
     #[command(long_about = "Find the fewest faults that break a stack or scenario\n\n\
-                            The search tries single faults, then pairs, then triples, and writes each \
+                            The search tries single faults, then a crash after each Raft commit and each change \
+                            of a task, then pairs, then triples, and writes each \
                             counterexample as a scenario. A scenario must meet its expectations. If there are \
                             none, as in a stack file, every service must have no downtime, keep its data, and recover.")]
     Storm(StormArguments),

@@ -300,7 +300,7 @@ timeline:
     let lines = ["storm s.yaml --faults drain --at-once 1 --runs 4"];
     expect![[r#"
         $ storm s.yaml --faults drain --at-once 1 --runs 4 (exit 0)
-        No failure of s.yaml in 4 of 12 single faults
+        No failure of s.yaml in 4 of 12 single faults at 3 moments
     "#]]
     .assert_eq(&sentences(
         &home("repair", &[("s.yaml", scenario)]),

@@ -1,4 +1,6 @@
 //! `storm FILE`: what it finds in stacks and scenarios, and that each written file shows it.
+mod crash_points;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -71,7 +73,10 @@ fn a_stack_must_keep_a_replica_and_its_data_and_recover() {
            also:  it takes both faults; 3 other pairs do the same
            swarm-sim run storms/2-shop.yaml
 
-        Tried all 26 single faults, 26 of 2022 pairs and 8 triples. 2 other checks held in all of them.
+        Tried 26 single faults at 1 moment, 26 of 2022 pairs and 8 triples. 2 other checks held in all of
+        them.
+        The single faults began at 13 s.
+        Not tried: crashes while services first start.
         The search looks for a service that has downtime, loses its data, or does not recover.
         Each fault is repaired. With another placement of the tasks, other hosts can matter.
         With 1 manager and 2 workers, each with 4 CPUs and 8g of memory.
@@ -93,20 +98,26 @@ fn a_scenario_must_meet_its_expectations_and_faults_aim_at_its_update() {
         1. line 7, always from 5s to 60s, service web: alive at least 1: expected at least 1 task alive, saw
            none at 33.250 s
            if:    at 32 s, during an update: the container of web.1 is killed
+           when:  harmful at all 7 moments tried from 31.907 s to 33.639 s; harmless at 31.875 s and
+                  33.928 s
            why:   no replica of web serves; its update has not finished; the update waits for web.2#2, which
                   starts when the old web.2#1 on worker-2 has stopped, at 91.892 s at the latest
            swarm-sim run storms/1-pair.yaml
 
-        Tried all 4 single faults, 12 of 24 pairs and 4 triples. 1 other expectation held in all of them.
+        Tried 4 single faults at 2 moments, 12 of 24 pairs and 4 triples. 1 other expectation held in all of
+        them.
+        The single faults began at 3 s and 32 s.
         Each fault is repaired. With another placement of the tasks, other hosts can matter.
         exit 1
     "#]]
     .assert_eq(&storm(&folder, "pair.yaml --faults kill_task --runs 20"));
     // A search that finds nothing removes the files of the one before.
     expect![[r#"
-        No failure of pair.yaml in all 10 single faults and 2 of 105 pairs.
+        No failure of pair.yaml in 10 single faults at 2 moments and 2 of 105 pairs. Faults at other moments
+        may still break it.
 
         2 expectations held in all of them.
+        The single faults began at 3 s and 32 s.
         Each fault is repaired. With another placement of the tasks, other hosts can matter.
         exit 0
     "#]]
@@ -126,11 +137,11 @@ fn a_service_that_is_only_slow_does_not_count_as_lost() {
         storm(&folder, "slow.yaml --faults kill_task --runs 2").lines().take(5).collect::<Vec<_>>().join("\n")
     };
     expect![[r#"
-        No failure of slow.yaml in all 2 single faults.
+        No failure of slow.yaml in 2 single faults at 1 moment. Faults at other moments may still break it.
 
         2 checks held in all of them.
-        The search looks for a service that has downtime, loses its data, or does not recover.
-        Each fault is repaired. With another placement of the tasks, other hosts can matter."#]]
+        The single faults began at 3 s.
+        The search looks for a service that has downtime, loses its data, or does not recover."#]]
     .assert_eq(&first_lines("--restart-delay 10m"));
     expect![[r#"
         One fault is enough to break slow.yaml.
@@ -151,7 +162,8 @@ fn what_fails_by_itself_is_no_finding() {
            line 8, at 200s, service web: running 3: expected 3 tasks listed as running, saw 2 since 33.804 s
            why:   nothing is wrong with web now: its 2 replicas serve
 
-        Tried 3 of 10 single faults. 1 other expectation held in all of them.
+        Tried 3 of 10 single faults at 2 moments. 1 other expectation held in all of them.
+        The single faults began at 3 s and 32 s.
         Each fault is repaired. With another placement of the tasks, other hosts can matter.
         exit 1
     "#]]
@@ -298,7 +310,7 @@ expect:
     expect![[r#"
            if:    at 10 s: the container of web.1 is killed
            if:    at 153 s: the container of late.1 is killed
-        Tried all 6 single faults.
+        Tried 6 single faults at 4 moments.
         Not tested: 1 expectation that ends before the first faults, at 3 s."#]]
     .assert_eq(&lines.join("\n"));
 }
@@ -314,6 +326,7 @@ fn a_command_is_explained_as_of_its_failure() {
         1. line 5, at the end, command list: succeeds: it exited with code 1 and printed "Cannot connect to
            the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?"
            if:    at 2 s: manager-1 loses power for 60 s
+           when:  harmful at 2 s and 2.25 s; not tried earlier or later
            why:   `docker service ls` fails at 30 s
                   there is no leader, and none can be elected: 0 of 1 manager is up, and a quorum needs 1
                   manager-1 is down, because of the crash of manager-1 at 2 s"#]]

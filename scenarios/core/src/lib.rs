@@ -84,6 +84,7 @@ pub mod internal {
     pub use crate::parse::{any_size, shape_errors, tree};
     pub use crate::runner::further::Purpose;
     pub use crate::runner::live::LiveRun;
+    pub use crate::runner::paused::{PausedRun, can_fork};
     pub use crate::runner::progress::{ScenarioRun, Unmet, WithoutRepetitions, run_for_unmet, work};
     pub use crate::runner::without::Fork;
     pub use crate::source::SourceText;

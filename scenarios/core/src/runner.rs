@@ -12,6 +12,7 @@ pub(crate) mod further;
 mod judge;
 pub(crate) mod live;
 mod observation;
+pub(crate) mod paused;
 pub(crate) mod progress;
 mod text;
 mod tracker;
@@ -29,7 +30,7 @@ use sim_core::record::{Keep, Recording};
 use sim_core::{Simulation, View};
 
 pub use self::alike::{Alike, families};
-use self::progress::{ScenarioRun, run_on};
+use self::progress::{RunState, ScenarioRun};
 use crate::cluster::{Cluster, Harness, RunFailure, Trial};
 pub use crate::compat::runner::*;
 pub use crate::scenario::{Judgement, Verdict};
@@ -181,14 +182,20 @@ impl Harness {
     #[doc(hidden)]
     #[must_use]
     pub fn trial(&self, scenario: &Scenario) -> Trial {
-        let run = || {
-            Trial::of(self.start_with(scenario, self.looks_at_every_instant()), &scenario.name, |cluster| {
-                run_on(cluster, scenario)
-            })
+        self.observed_trial(scenario, &mut NoRunObserver)
+    }
+
+    /// Like [`Harness::trial`], and shows the run to an observer.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn observed_trial(&self, scenario: &Scenario, observer: &mut dyn RunObserver) -> Trial {
+        let run = |observer: &mut dyn RunObserver| {
+            let cluster = self.start_with(scenario, self.looks_at_every_instant());
+            RunState::on(cluster, scenario, RunOptions::default()).into_trial(observer)
         };
-        let mut trial = run();
+        let mut trial = run(observer);
         if self.runs_twice
-            && let Some(time) = trial.diverges_at(&run())
+            && let Some(time) = trial.diverges_at(&run(&mut NoRunObserver))
         {
             trial.failure = Some(RunFailure::NotDeterministic(time));
             trial.entries = Vec::new();

@@ -1,8 +1,11 @@
 //! Searches for the fewest faults and commands that break a scenario.
 //!
-//! A case is the scenario with some more steps. It is always run from its text, so the file of a failure shows that failure.
-//! Each run offers the moments at which a further step is aimed.
+//! A case is the scenario with some more steps. Each run offers the moments at which a further step is aimed, and the run
+//! without steps also offers crash points. Their cases start from forks. Every finding is run from its text, so its file shows it.
 mod base;
+mod changes;
+mod crash_points;
+mod forks;
 mod kinds;
 mod moments;
 mod observer;
@@ -10,10 +13,15 @@ mod own_run;
 mod search;
 mod step;
 mod survival;
+mod window;
 
 pub use self::base::{Base, Case, Outcome, Parse, Properties};
+pub use self::changes::Changes;
+pub use self::crash_points::{CrashPoints, PointCoverage, Share};
+pub use self::forks::Forks;
 pub use self::kinds::{CommandKind, FaultKind, host_fault};
 pub use self::moments::{Aim, Moment, Moments};
 pub use self::search::{Found, Level, Report, coverage, noun, search, simpler};
-pub use self::step::{Bounds, Step};
+pub use self::step::{Bounds, Step, exact_seconds};
 pub use self::survival::{Need, Survival};
+pub use self::window::Window;

@@ -67,10 +67,10 @@ fn bounds_decide_what_is_tried() {
         three().faults(&[]).commands(&[CommandKind::Scale, CommandKind::Pause]).max_steps(1).check(&keeps(3)),
     ];
     expect![[r#"
-        no failure in all 6 single faults
-        no failure in all 6 single faults, 18 of 72 pairs and 6 triples
-        no failure in all 3 single faults and all 18 pairs
-        no failure in all 4 single faults"#]]
+        no failure in 6 single faults at 1 moment
+        no failure in 6 single faults at 1 moment, 18 of 72 pairs and 6 triples
+        no failure in 3 single faults at 1 moment and 18 pairs
+        no failure in 4 single faults at 1 moment"#]]
     .assert_eq(&lines.map(|result| result.expect("it holds").to_string()).join("\n"));
     assert!(three().faults(&[]).check(&keeps(1)).is_err(), "without any step, nothing is checked");
 }
@@ -135,7 +135,7 @@ fn a_slow_service_survives_as_it_does_in_a_storm() {
             .expect_survival()
     };
     let slow = cases("--restart-delay 5m");
-    expect!["no failure in all 2 single faults"]
+    expect!["no failure in 2 single faults at 1 moment"]
         .assert_eq(&slow.check(&Harness::new()).expect("it recovers").to_string());
     let case = slow.new_tree(&mut TestRunner::deterministic()).expect("a case").current();
     Harness::new().run(&case.scenario()).expect("it recovers");

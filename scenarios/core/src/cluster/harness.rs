@@ -255,16 +255,21 @@ impl Cluster {
     pub fn untested(&self) -> &[Untested] {
         &self.untested
     }
+
+    /// From now on, asking for a service that does not exist is noted instead of causing a panic.
+    pub(crate) fn collect_missed_services(&mut self) {
+        self.missed = Some(Arc::default());
+    }
 }
 
 impl Trial {
-    /// Lets a function run a cluster that has not started, and judge the expectations of its scenario.
+    /// Lets a function run a cluster to its end, and judge the expectations of its scenario.
     pub(crate) fn of(
         mut cluster: Cluster,
         name: &str,
         run: impl FnOnce(&mut Cluster) -> Vec<Judgement>,
     ) -> Self {
-        cluster.missed = Some(Arc::default());
+        cluster.collect_missed_services();
         let mut sent = Vec::new();
         let judgements = cluster.try_run(|cluster| {
             let judgements = run(cluster);

@@ -7,10 +7,10 @@ use sim_core::internal::measure::SeriesOptions;
 use sim_core::model::Setup;
 use sim_core::model::setup::TimelineEntry;
 
+use super::paused::can_fork;
 use super::progress::{JudgingWatcher, RunState};
 use super::{NoRunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
-use crate::fault_plan::FaultPlan;
 
 /// A scenario with its index in the list.
 type Indexed<'a> = (usize, &'a Scenario);
@@ -58,11 +58,8 @@ fn differ_only_in_timeline(left: &Scenario, right: &Scenario) -> bool {
         && (initial, links) == (&other.initial, &other.links)
         && hosts.iter().eq(other.hosts.iter())
         && zones.iter().eq(other.zones.iter())
-        // Scripts are played again for each seed, on their own timeline.
-        && other.extensions().shell.is_none()
-        // Failures are drawn for each seed, and a jump needs to know the next entry.
-        && [&left.setup, other].iter().all(|setup| FaultPlan::of(setup).is_none())
-        && other.extensions().fast_forward.is_none()
+        && can_fork(&left.setup)
+        && can_fork(other)
         && left.setup.extensions() == other.extensions()
         && (&left.expectations, left.is_cut_short) == (&right.expectations, right.is_cut_short)
 }

@@ -11,9 +11,9 @@ use sim_core::{Simulation, View};
 
 use super::condition::objectives;
 use super::judge::Judge;
-use super::{ALL_FACTS_MAX, Judgement, NoRunObserver, RunObserver, RunOptions, RunOutcome};
+use super::{ALL_FACTS_MAX, NoRunObserver, RunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
-use crate::cluster::{Cluster, Watcher};
+use crate::cluster::{Cluster, Trial, Watcher};
 use crate::expect::named_times;
 
 /// Number of slices of a run. Observers learn after each how far the run is.
@@ -49,17 +49,6 @@ pub fn run_for_unmet(scenario: &Scenario, locale: Locale) -> (RunOutcome, Vec<Op
     while run.next_slice() {}
     let unmet = run.state.judge.unmet();
     (run.state.finish(locale), unmet)
-}
-
-/// Runs a scenario on its cluster, which has not started, and returns the result of each expectation.
-pub(super) fn run_on(cluster: &mut Cluster, scenario: &Scenario) -> Vec<Judgement> {
-    let mut state = RunState::on(cluster.clone(), scenario, RunOptions::default());
-    state.run_to_end(&mut NoRunObserver);
-    *cluster = state.cluster;
-    let (simulation, recorder) = cluster.parts_mut();
-    let (judgements, untested) = state.judge.finish(scenario, recorder, simulation, Locale::ENGLISH);
-    cluster.untested = untested;
-    judgements
 }
 
 /// The number of events and requests that were simulated so far.
@@ -250,6 +239,23 @@ impl<'a> RunState<'a> {
         if self.hashed.contains(&stop) {
             self.state_hashes.push((stop, simulation.state_hash()));
         }
+    }
+
+    /// Runs the cluster of a harness to the end, and judges its claims and the expectations.
+    pub(super) fn into_trial(self, observer: &mut dyn RunObserver) -> Trial {
+        let RunState { scenario, cluster, judge, stops, hashed, state_hashes } = self;
+        let name = scenario.name.clone();
+        Trial::of(cluster, &name, |cluster| {
+            let mut state =
+                RunState { scenario, cluster: cluster.clone(), judge, stops, hashed, state_hashes };
+            state.run_to_end(observer);
+            *cluster = state.cluster;
+            let (simulation, recorder) = cluster.parts_mut();
+            let (judgements, untested) =
+                state.judge.finish(&state.scenario, recorder, simulation, Locale::ENGLISH);
+            cluster.untested = untested;
+            judgements
+        })
     }
 
     pub(super) fn finish(self, locale: Locale) -> RunOutcome {

@@ -3,17 +3,18 @@ use std::fmt;
 use std::sync::Arc;
 
 use scenarios_core::edit::{self, yaml};
-use scenarios_core::internal::work;
+use scenarios_core::internal::{PausedRun, work};
 use scenarios_core::runner::{self, RunOptions, RunOutcome, Verdict};
 use scenarios_core::{Cluster, Scenario, ScenarioErrors, When};
 use serde_json::Value;
-use sim_core::kernel::{SimDuration, SimTime, SortedSet};
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::ServiceId;
 use sim_core::record::Keep;
 use trials::internal::{DELAY_MAX, Goal, Trial, Unsettled};
 
+use super::changes::Changes;
 use super::moments::{Aim, Moment, Moments};
-use super::observer::CaseObserver;
+use super::observer::{CaseObserver, ReferenceObserver};
 use super::own_run::{second, started, targets};
 use super::step::{Bounds, Step, Targets};
 use super::survival::{Need, Survival};
@@ -24,6 +25,9 @@ const SETTLE_SECONDS: u64 = 120;
 const HARNESS_RECOVERY_SECONDS: u64 = 3_600;
 /// Seconds after a repair at which a cluster is taken to be calm again.
 const CALM_AGAIN_SECONDS: u64 = 30;
+
+/// Runs of crash points that go on until they have settled end at a multiple of this, so that many can share their past.
+const SHARED_END_SECONDS: u64 = 30;
 
 /// How often a case is run until its repairs succeed.
 const REPAIR_ATTEMPTS: usize = 6;
@@ -60,11 +64,36 @@ pub struct Case {
     trial_end: Option<u64>,
     /// True if the cluster was still busy then.
     pub is_unfinished: bool,
+    /// For a crash point, the change that its crash follows, in words.
+    change: Option<String>,
+    /// True if it need not be run from its text.
+    pub(super) may_fork: bool,
 }
 
 impl Case {
     pub(super) fn of(steps: Vec<Step>) -> Self {
         Case { steps, ..Case::default() }
+    }
+
+    pub(super) fn at_point(crash: Step, change: &str) -> Self {
+        Case { change: Some(change.to_owned()), may_fork: true, ..Case::of(vec![crash]) }
+    }
+
+    /// A copy that is run from its text.
+    pub(super) fn unforked(&self) -> Self {
+        Case { may_fork: false, ..self.clone() }
+    }
+
+    /// True if it is the crash of a crash point.
+    #[must_use]
+    pub fn is_at_point(&self) -> bool {
+        self.change.is_some()
+    }
+
+    /// True if it has one step, which is aimed at something that goes on in the scenario.
+    #[must_use]
+    pub fn is_aimed_single(&self) -> bool {
+        matches!(self.steps[..], [only] if only.aim != Aim::Calm || self.is_at_point())
     }
 
     /// The number of its steps, without their repairs.
@@ -106,14 +135,16 @@ pub struct Base {
     pub scenario: Scenario,
     /// Which steps can be added.
     pub bounds: Bounds,
-    properties: Properties,
+    pub(super) properties: Properties,
     is_stack: bool,
     /// What the cases expect instead of the file, if that is their survival.
     pub survival: Vec<Survival>,
     /// The services of which survival asks nothing: jobs, other programs that end with success, and those without replicas.
     pub unchecked: Vec<String>,
-    targets: Targets,
-    /// The second of the earliest step: the first services have started then.
+    pub(super) targets: Targets,
+    /// The second by which each service has started.
+    pub(super) started: SortedMap<ServiceId, u64>,
+    /// The second by which the first services have started. Only crash points can be earlier.
     pub calm: u64,
     /// The seconds at which a first step can come: `calm`, and when services that are created later have started.
     starts: Vec<u64>,
@@ -183,12 +214,13 @@ impl Base {
             bounds,
             properties,
             is_stack,
+            started,
             calm,
             starts,
         };
         // What fails for any case is an error of the file, and not a defect of the search.
         let sample_case = base.next(&Case::default(), &Moments::after(0)).next().unwrap_or_default();
-        (base.parse)(&base.try_text(&sample_case)?)?;
+        (base.parse)(&base.try_text(&sample_case.steps, base.end(&sample_case))?)?;
         if properties == Properties::Survival {
             base.unchecked = unchecked_services(&run, &base.survival);
         }
@@ -225,9 +257,20 @@ impl Base {
         }
     }
 
-    /// The scenario file with the steps of a case, and an end that leaves it time to settle. Fails if the file cannot
-    /// be edited.
-    fn try_text(&self, case: &Case) -> Result<String, ScenarioErrors> {
+    /// True if nothing is expected any more at a time.
+    pub(super) fn is_too_late(&self, time: SimTime) -> bool {
+        time.since(SimTime::ZERO).as_secs() >= self.last
+    }
+
+    /// A case with its only step at another time. None if the step is impossible then.
+    pub(super) fn moved(&self, case: &Case, time: SimTime) -> Option<Case> {
+        let step = case.steps.first()?.moved_to(time);
+        let is_possible = !self.is_too_late(time) && self.targets.is_possible(&step, &self.bounds);
+        is_possible.then(|| Case { steps: vec![step], change: None, ..case.unforked() })
+    }
+
+    /// An end that leaves a case time to settle.
+    pub(super) fn end(&self, case: &Case) -> SimTime {
         let settle = match self.properties {
             Properties::OfFile => 0,
             _ if case.has_long_timeout && case.trial_end.is_none() => {
@@ -247,12 +290,16 @@ impl Base {
         let last = timeline
             .map(second)
             .chain(self.starts.iter().copied())
-            .fold(self.targets.last_second(&case.steps), u64::max);
-        let end = self
-            .scenario
-            .setup
-            .until
-            .max(SimTime::ZERO + SimDuration::from_secs(case.trial_end.unwrap_or(0).max(last + settle)));
+            .fold(second(self.targets.last_time(&case.steps)), u64::max);
+        let mut settled = last + settle;
+        if case.is_at_point() && self.properties != Properties::OfFile {
+            settled = settled.next_multiple_of(SHARED_END_SECONDS);
+        }
+        self.scenario.setup.until.max(SimTime::from_secs(case.trial_end.unwrap_or(0).max(settled)))
+    }
+
+    /// The scenario file with more steps and another end. Fails if the file cannot be edited.
+    fn try_text(&self, steps: &[Step], end: SimTime) -> Result<String, ScenarioErrors> {
         let name = &self.scenario.name;
         let mut text = self.text.clone();
         if self.properties == Properties::Survival {
@@ -260,13 +307,23 @@ impl Base {
             text += &yaml::entry("expect", &Value::Array(expect));
         }
         let end = if self.properties == Properties::Survival { SimTime::from_secs(second(end)) } else { end };
-        edit::with_end(&edit::with_entries(&text, name, &self.targets.entries(&case.steps))?, name, end)
+        edit::with_end(&edit::with_entries(&text, name, &self.targets.entries(steps))?, name, end)
     }
 
     /// The scenario file of a case.
     #[must_use]
     pub fn text(&self, case: &Case) -> String {
-        self.try_text(case).unwrap_or_else(|errors| panic!("the file could be edited before, but:\n{errors}"))
+        self.edited(&case.steps, self.end(case))
+    }
+
+    /// What all cases with this end have in common.
+    pub(super) fn without_steps(&self, end: SimTime) -> Scenario {
+        self.read(&self.edited(&[], end))
+    }
+
+    fn edited(&self, steps: &[Step], end: SimTime) -> String {
+        self.try_text(steps, end)
+            .unwrap_or_else(|errors| panic!("the file could be edited before, but:\n{errors}"))
     }
 
     /// Reads the file of a case, perhaps with further entries.
@@ -282,14 +339,14 @@ impl Base {
     /// A line for each step of a case.
     #[must_use]
     pub fn words(&self, case: &Case) -> Vec<String> {
-        case.steps.iter().map(|step| self.targets.words(step, &case.steps)).collect()
+        case.steps.iter().map(|step| self.targets.words(step, &case.steps, case.change.as_deref())).collect()
     }
 
     /// Runs a case. Its properties are the expectations of its file. A repair that docker refuses, as during an election, is the
     /// fault of the search, so the case is run again with that repair put off.
     #[must_use]
     pub fn run(&self, case: &Case) -> Outcome {
-        let mut case = case.clone();
+        let mut case = case.unforked();
         let mut attempts = 1;
         loop {
             if case.has_long_timeout {
@@ -303,17 +360,23 @@ impl Base {
                 attempts += 1;
                 continue;
             }
-            let failed = run
-                .judgements
-                .iter()
-                .enumerate()
-                .filter(|(_, judgement)| judgement.verdict == Verdict::Failed);
-            return Outcome {
-                case,
-                broken: failed.map(|(index, _)| index).collect(),
-                moments: observer.moments,
-            };
+            return Outcome { case, broken: broken_properties(&run), moments: observer.moments };
         }
+    }
+
+    /// Runs the scenario without added steps, and collects the changes that crash points follow.
+    #[must_use]
+    pub fn run_reference(&self) -> (Outcome, Changes) {
+        let case = Case::default();
+        let mut observer = ReferenceObserver { moments: case.moments(self), changes: Changes::default() };
+        let run = runner::run(&self.read(&self.text(&case)), RunOptions::default(), &mut observer);
+        (Outcome { case, broken: broken_properties(&run), moments: observer.moments }, observer.changes)
+    }
+
+    /// Completes the fork of a case. It offers no moments, since no step follows a crash point.
+    #[must_use]
+    pub fn run_fork(&self, case: Case, fork: PausedRun) -> Outcome {
+        Outcome { broken: broken_properties(&fork.finish()), moments: case.moments(self), case }
     }
 
     /// Lets a case go on until its services have all their replicas, or a trial shows that they will not get them.
@@ -338,7 +401,13 @@ impl Base {
     #[must_use]
     pub fn with_long_timeout(&self, case: &Case, property: usize) -> Option<Case> {
         let is_recovery = matches!(self.survival.get(property)?.need, Need::Recovery(_));
-        (is_recovery && !case.has_long_timeout).then(|| Case { has_long_timeout: true, ..case.clone() })
+        (is_recovery && !case.has_long_timeout).then(|| Case { has_long_timeout: true, ..case.unforked() })
+    }
+
+    /// The number of cases with one step, without crash points. `reference` is the outcome of the case without steps.
+    #[must_use]
+    pub fn single_count(&self, reference: &Outcome) -> usize {
+        self.next(&reference.case, &reference.moments).count()
     }
 
     /// All cases that add one step to `case`, at the usual moments and at those that its run has `offered`.
@@ -379,6 +448,11 @@ impl Base {
         let steps = steps.flat_map(|moment| self.targets.steps(&self.bounds, &case.steps, moment));
         steps.map(|step| Case::of(case.steps.iter().copied().chain([step]).collect()))
     }
+}
+
+/// The numbers of the expectations that have failed in a run.
+fn broken_properties(run: &RunOutcome) -> Vec<usize> {
+    (0..run.judgements.len()).filter(|index| run.judgements[*index].verdict == Verdict::Failed).collect()
 }
 
 /// The services at the end of a run that have no need.

@@ -1,10 +1,12 @@
 //! What a search notes while a case runs.
 
 use scenarios_core::runner::RunObserver;
+use sim_core::View;
 use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{CommandId, Fact, FactRecord};
 
+use super::changes::Changes;
 use super::moments::Moments;
 
 /// A docker command of a timeline.
@@ -34,5 +36,22 @@ impl RunObserver for CaseObserver {
         } else if let Fact::Answer { command, exit, .. } = &record.fact {
             self.failed_commands.extend(self.unanswered.remove(command).filter(|_| *exit != 0));
         }
+    }
+}
+
+/// Collects the moments and the changes of the run without added steps.
+pub(super) struct ReferenceObserver {
+    pub(super) moments: Moments,
+    pub(super) changes: Changes,
+}
+
+impl RunObserver for ReferenceObserver {
+    fn fact(&mut self, record: &FactRecord, objects: &ObjectIndex) {
+        self.moments.add(record);
+        self.changes.fact(record, objects);
+    }
+
+    fn instant_over(&mut self, time: SimTime, view: View<'_>) {
+        self.changes.instant_over(time, view);
     }
 }

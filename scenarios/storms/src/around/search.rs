@@ -1,19 +1,24 @@
-//! Tries single steps, then pairs, then more, and reduces what breaks a property to the fewest steps.
+//! Tries single steps, then crash points, then pairs, then more, and reduces what breaks a property to the fewest steps.
 
-use sim_core::kernel::{SortedSet, Stream};
+use sim_core::kernel::{SimTime, SortedSet, Stream};
 
-use super::base::{Base, Case, Outcome};
+use super::base::{Base, Case, Outcome, Properties};
+use super::crash_points::{CrashPoints, PointCoverage, Share};
 use super::moments::Aim;
+use super::step::Step;
+use super::window::Window;
 
 /// A case that breaks properties, and from which no step can be left out.
 #[derive(Clone, Debug)]
 pub struct Found {
     /// The case.
     pub case: Case,
-    /// The properties that it breaks, and no earlier finding does. Without any one of its steps, they hold.
+    /// The properties that it breaks. Without any one of its steps, they hold. Only a crash point repeats those of an earlier finding.
     pub broken: Vec<usize>,
     /// How many other cases with as many steps were seen to break them all.
     pub alike: usize,
+    /// When its step breaks any of them. None if it has several steps, or breaks the survival of a calm cluster.
+    pub window: Option<Window>,
 }
 
 /// The cases with one number of steps.
@@ -34,41 +39,140 @@ pub struct Report {
     pub found: Vec<Found>,
     /// What was tried: single steps first.
     pub levels: Vec<Level>,
+    /// When the single steps of the first level began.
+    pub moments: SortedSet<SimTime>,
+    /// The crash points, which belong to no level.
+    pub crash_points: PointCoverage,
+    /// The budget that covers all crash points, if some were left untried for lack of runs.
+    pub runs_for_all_points: Option<usize>,
 }
 
 /// Runs cases, and returns their outcomes in the order of the cases. A case that cannot be run is left out.
 type Run<'a> = &'a mut dyn FnMut(Vec<Case>) -> Vec<Outcome>;
 
-/// Searches until all `properties` (their number) are broken, or `runs` cases were tried. The result is deterministic.
-pub fn search(base: &Base, properties: usize, mut runs: usize, run: Run<'_>) -> Report {
-    let mut parents = run(vec![Case::default()]);
-    let mut report = Report {
-        broken_anyway: parents.iter().flat_map(|outcome| outcome.broken.clone()).collect(),
-        ..Report::default()
-    };
-    let mut unbroken: SortedSet<usize> =
-        (0..properties).filter(|property| !report.broken_anyway.contains(property)).collect();
-    for steps in 1..=base.bounds.steps {
-        let all = || parents.iter().flat_map(|parent| base.next(&parent.case, &parent.moments));
-        let count = if unbroken.is_empty() || runs == 0 { 0 } else { all().count() };
-        if count == 0 {
-            break;
-        }
-        // Single steps come before anything else. Each further level leaves a quarter to the next.
-        let share = if steps == 1 || steps == base.bounds.steps { runs } else { (runs * 3).div_ceil(4) };
-        let chosen = sample(count, share, steps);
-        runs -= chosen.len();
-        let outcomes = run(all()
-            .enumerate()
-            .filter(|(index, _)| chosen.contains(index))
-            .map(|(_, case)| case)
-            .collect());
-        let is_known = report.levels.iter().all(|level| level.all == Some(level.tried));
-        report.levels.push(Level { tried: outcomes.len(), all: is_known.then_some(count) });
-        report.found.extend(findings(base, outcomes.clone(), &mut unbroken, run));
-        parents = outcomes;
+/// Searches until all `properties` (their number) are broken, or `runs` cases were tried. `reference` is the outcome of the case
+/// without steps, and `points` are those of its run. The result is deterministic.
+pub fn search(
+    base: &Base,
+    reference: Outcome,
+    points: &CrashPoints,
+    properties: usize,
+    runs: usize,
+    run: Run<'_>,
+) -> Report {
+    let unbroken: SortedSet<usize> =
+        (0..properties).filter(|property| !reference.broken.contains(property)).collect();
+    let report = Report { broken_anyway: reference.broken.clone(), ..Report::default() };
+    if unbroken.is_empty() {
+        return report;
     }
-    report
+    let mut search = Search { base, run, runs, unbroken, report };
+    // Single steps come first. If they have to be sampled anyway, they leave up to half of the runs to crash points.
+    let reserved = if base.single_count(&reference) > runs { points.case_count().min(runs / 2) } else { 0 };
+    let singles = search.try_level(&[reference], 1, runs - reserved);
+    search.report.moments = singles.iter().map(|outcome| outcome.case.steps[0].time()).collect();
+    let crashes = search.try_crash_points(points, &singles);
+    let known: Vec<Outcome> = singles.iter().cloned().chain(crashes).collect();
+    let mut parents = singles;
+    for steps in 2..=base.bounds.steps {
+        // Each level leaves a quarter to the next.
+        let share = if steps == base.bounds.steps { search.runs } else { (search.runs * 3).div_ceil(4) };
+        parents = search.try_level(&parents, steps, share);
+    }
+    search.measure_windows(&known, runs / 2);
+    search.report
+}
+
+impl Report {
+    /// False if no case with a step was run.
+    #[must_use]
+    pub fn has_tried_anything(&self) -> bool {
+        !self.levels.is_empty() || self.crash_points.crashes.tried > 0
+    }
+}
+
+/// A search in progress.
+struct Search<'a> {
+    base: &'a Base,
+    run: Run<'a>,
+    /// How many more cases may be tried.
+    runs: usize,
+    unbroken: SortedSet<usize>,
+    report: Report,
+}
+
+impl Search<'_> {
+    /// Tries at most `share` of the cases that add a step to one of the `parents`, and then have so many `steps`.
+    fn try_level(&mut self, parents: &[Outcome], steps: usize, share: usize) -> Vec<Outcome> {
+        let base = self.base;
+        let all = || parents.iter().flat_map(|parent| base.next(&parent.case, &parent.moments));
+        let count = if self.unbroken.is_empty() || share == 0 { 0 } else { all().count() };
+        if count == 0 {
+            return Vec::new();
+        }
+        let chosen = sample(count, share, steps);
+        self.runs -= chosen.len();
+        let cases = all().enumerate().filter(|(index, _)| chosen.contains(index)).map(|(_, case)| case);
+        let outcomes = (self.run)(cases.collect());
+        let is_known = self.report.levels.iter().all(|level| level.all == Some(level.tried));
+        self.report.levels.push(Level { tried: outcomes.len(), all: is_known.then_some(count) });
+        self.report.found.extend(findings(base, outcomes.clone(), &mut self.unbroken, self.run));
+        outcomes
+    }
+
+    /// Tries as many crash points as the runs allow, against the properties that no crash among the `singles` has broken. That
+    /// another kind of step breaks a property must not hide that a crash does.
+    fn try_crash_points(&mut self, points: &CrashPoints, singles: &[Outcome]) -> Vec<Outcome> {
+        let mut open = self.unbroken.clone();
+        let crashes = singles.iter().filter(|single| single.case.steps.iter().all(Step::is_crash));
+        for found in self.report.found.iter().filter(|found| !found.case.steps.iter().all(Step::is_crash)) {
+            for &property in &found.broken {
+                if crashes.clone().all(|crash| breaks_any(self.base, crash, &[property]) != Some(true)) {
+                    open.insert(property);
+                }
+            }
+        }
+        if !open.is_empty() && self.runs < points.case_count() {
+            let all_singles = self.report.levels.first().and_then(|level| level.all).unwrap_or(0);
+            self.report.runs_for_all_points = Some(all_singles + points.case_count());
+        }
+        let cases = points.cases(if open.is_empty() { 0 } else { self.runs });
+        self.runs -= cases.len();
+        let outcomes = (self.run)(cases);
+        self.report.crash_points = points.coverage(outcomes.iter().map(|outcome| &outcome.case));
+        self.report.found.extend(findings(self.base, outcomes.clone(), &mut open, self.run));
+        self.unbroken.retain(|property| open.contains(property));
+        outcomes
+    }
+
+    /// Gives findings of one step their windows. They share at most so many further `runs`.
+    fn measure_windows(&mut self, known: &[Outcome], runs: usize) {
+        let Search { base, run, report, .. } = self;
+        // Survival asks the same at all times, so what breaks it in a calm cluster has no window.
+        let has_window = |case: &Case| {
+            case.is_aimed_single() || case.step_count() == 1 && base.properties == Properties::OfFile
+        };
+        let timed: Vec<&mut Found> =
+            report.found.iter_mut().filter(|found| has_window(&found.case)).collect();
+        let share = runs / timed.len().max(1);
+        for Found { case, broken, window, .. } in timed {
+            let verdicts = known.iter().map(|outcome| (&outcome.case, breaks_any(base, outcome, broken)));
+            let mut does_harm = |moved: Case| breaks_any(base, run(vec![moved]).first()?, broken);
+            *window = Window::measure(base, case, verdicts, share, &mut does_harm);
+        }
+    }
+}
+
+/// Whether an outcome breaks any of some properties. None if only a longer run could tell.
+fn breaks_any(base: &Base, outcome: &Outcome, properties: &[usize]) -> Option<bool> {
+    let mut verdict = Some(false);
+    for property in properties.iter().filter(|property| outcome.broken.contains(property)) {
+        if base.with_long_timeout(&outcome.case, *property).is_none() {
+            return Some(true);
+        }
+        verdict = None;
+    }
+    verdict
 }
 
 /// A uniform sample of at most `most` of the numbers below `count`, by Floyd's algorithm. `level` is the seed.
@@ -109,6 +213,10 @@ fn findings(
         let longer_case = |seen: &Outcome| {
             seen.broken.iter().find_map(|property| base.with_long_timeout(&outcomes[index].case, *property))
         };
+        if best.case.may_fork && longer_case(&best).is_none() {
+            outcomes.splice(index..=index, run(vec![best.case.unforked()]));
+            continue;
+        }
         let steps = best.case.step_count();
         let mut smaller = Vec::new();
         while longer_case(&best).is_none() {
@@ -140,7 +248,7 @@ fn findings(
             .iter()
             .filter(|other| other.case.steps != best.case.steps && steps == best.case.step_count());
         let alike = others.filter(is_alike).count();
-        found.push(Found { case: best.case, broken, alike });
+        found.push(Found { case: best.case, broken, alike, window: None });
     }
     found
 }
@@ -155,8 +263,8 @@ pub fn simpler(base: &Base, case: &Case) -> Vec<Case> {
     };
     match &case.steps[..] {
         [] => Vec::new(),
-        [only] if only.at == base.calm => Vec::new(),
-        [_] => vec![changed(&|case| (case.steps[0].at, case.steps[0].aim) = (base.calm, Aim::Calm))],
+        [only] if only.time() <= SimTime::from_secs(base.calm) => Vec::new(),
+        [_] => Vec::from_iter(base.moved(case, SimTime::from_secs(base.calm))),
         steps => {
             // The steps after the missing one were aimed at what it had caused.
             let without = |index: usize| {
@@ -170,15 +278,25 @@ pub fn simpler(base: &Base, case: &Case) -> Vec<Case> {
     }
 }
 
-/// `all 46 single faults, 2000 of 31000 pairs and 500 triples`
+/// `46 single faults at 2 moments, 120 timed crashes, 2000 of 31000 pairs and 500 triples`
 #[must_use]
-pub fn coverage(levels: &[Level]) -> String {
-    let words = levels.iter().zip(1..).map(|(Level { tried, all }, steps)| match all {
-        Some(all) if all == tried && *all > 1 => format!("all {all} {}", noun(steps, *all)),
-        Some(all) if all > tried => format!("{tried} of {all} {}", noun(steps, *all)),
-        Some(_) | None => format!("{tried} {}", noun(steps, *tried)),
-    });
-    let mut words: Vec<String> = words.collect();
+pub fn coverage(report: &Report) -> String {
+    let number =
+        |tried: usize, all: usize| if tried < all { format!("{tried} of {all}") } else { tried.to_string() };
+    let mut words = Vec::new();
+    for (level, steps) in report.levels.iter().zip(1..) {
+        let all = level.all.unwrap_or(level.tried);
+        words.push(format!("{} {}", number(level.tried, all), noun(steps, all)));
+    }
+    if let Some(singles) = words.first_mut() {
+        let count = report.moments.len();
+        *singles += &format!(" at {count} moment{}", if count == 1 { "" } else { "s" });
+    }
+    let Share { tried, all } = report.crash_points.crashes;
+    if all > 0 {
+        let crashes = format!("{} timed crash{}", number(tried, all), if all == 1 { "" } else { "es" });
+        words.insert(words.len().min(1), crashes);
+    }
     let last = words.pop().unwrap_or_default();
     if words.is_empty() { last } else { format!("{} and {last}", words.join(", ")) }
 }

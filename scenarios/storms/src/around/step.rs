@@ -4,7 +4,7 @@ use std::ops::Range;
 use scenarios_core::shell::quote;
 use serde_json::{Value, json};
 use sim_core::internal::SortIndirect;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimDuration, SimTime};
 
 use super::kinds::{CommandKind, FaultKind, host_fault};
 use super::moments::{Aim, Moment};
@@ -89,6 +89,8 @@ enum Kind {
 pub struct Step {
     /// Its second.
     pub(super) at: u64,
+    /// How long after the start of their seconds it and its repair come.
+    offset: SimDuration,
     pub(super) aim: Aim,
     kind: Kind,
     /// The index of its host, service or task.
@@ -97,9 +99,41 @@ pub struct Step {
     pub(super) lasts: Option<u64>,
 }
 
+/// A time with as many decimals as it needs: `32.105328 s`.
+#[must_use]
+pub fn exact_seconds(time: SimTime) -> String {
+    let nanos = time.as_nanos();
+    let number = format!("{}.{:09}", nanos / 1_000_000_000, nanos % 1_000_000_000);
+    format!("{} s", number.trim_end_matches('0').trim_end_matches('.'))
+}
+
 impl Step {
+    /// When it begins.
+    pub(super) fn time(&self) -> SimTime {
+        self.time_in(self.at)
+    }
+
+    fn time_in(&self, second: u64) -> SimTime {
+        SimTime::from_secs(second) + self.offset
+    }
+
+    /// The same step at another time, where it is aimed at nothing.
+    pub(super) fn moved_to(self, time: SimTime) -> Step {
+        let at = time.since(SimTime::ZERO).as_secs();
+        Step { at, offset: time.since(SimTime::from_secs(at)), aim: Aim::Calm, ..self }
+    }
+
+    /// True if two steps differ at most in their time.
+    pub(super) fn does_the_same_as(&self, other: &Step) -> bool {
+        (self.kind, self.target, self.lasts) == (other.kind, other.target, other.lasts)
+    }
+
+    pub(super) fn is_crash(&self) -> bool {
+        self.kind == Kind::Fault(FaultKind::Crash)
+    }
+
     /// The index of the host that it hits. None if it hits a service or a task.
-    fn host(&self) -> Option<usize> {
+    pub(super) fn host(&self) -> Option<usize> {
         let has_other_target = matches!(
             self.kind,
             Kind::Fault(FaultKind::KillTask) | Kind::Command(CommandKind::Update | CommandKind::Scale)
@@ -146,7 +180,7 @@ impl Targets {
                 }
             };
             for target in 0..count {
-                let step = Step { at, aim, kind, target, lasts };
+                let step = Step { at, offset: SimDuration::ZERO, aim, kind, target, lasts };
                 let is_host_taken =
                     step.host().is_some() && in_force().any(|other| other.host() == step.host());
                 if !is_host_taken && self.is_possible(&step, bounds) {
@@ -157,8 +191,19 @@ impl Targets {
         steps
     }
 
+    /// The crashes that a host can have at a time, the longest first.
+    pub(super) fn crashes(&self, bounds: &Bounds, host: usize, time: SimTime) -> Vec<Step> {
+        let durations: &[Option<u64>] =
+            if bounds.are_repaired { &[Some(LONG_SECONDS), Some(SHORT_SECONDS)] } else { &[None] };
+        let kind = Kind::Fault(FaultKind::Crash);
+        let crash =
+            Step { at: 0, offset: SimDuration::ZERO, aim: Aim::Calm, kind, target: host, lasts: None };
+        let crashes = durations.iter().map(|&lasts| Step { lasts, ..crash.moved_to(time) });
+        crashes.filter(|step| self.is_possible(step, bounds)).collect()
+    }
+
     /// True if the target of a step is there at its time, can take that kind of step, and is not spared by the bounds.
-    fn is_possible(&self, step: &Step, bounds: &Bounds) -> bool {
+    pub(super) fn is_possible(&self, step: &Step, bounds: &Bounds) -> bool {
         match step.host().map(|index| &self.hosts[index]) {
             Some(host) => {
                 let absences = if step.is_fault() { &host.down } else { &host.inactive };
@@ -197,7 +242,7 @@ impl Targets {
                 continue;
             };
             let line = self.command(step, kind, true);
-            if failed.iter().any(|command| command.at == SimTime::from_secs(second) && command.line == line) {
+            if failed.iter().any(|command| command.at == step.time_in(second) && command.line == line) {
                 step.lasts = Some(second - step.at + ELECTION_SECONDS);
                 has_changed = true;
             }
@@ -206,8 +251,9 @@ impl Targets {
     }
 
     /// When the last of some steps begins or is repaired.
-    pub(super) fn last_second(&self, steps: &[Step]) -> u64 {
-        steps.iter().map(|step| self.repair_second(step, steps).unwrap_or(step.at)).max().unwrap_or(0)
+    pub(super) fn last_time(&self, steps: &[Step]) -> SimTime {
+        let times = steps.iter().map(|step| step.time_in(self.repair_second(step, steps).unwrap_or(step.at)));
+        times.max().unwrap_or(SimTime::ZERO)
     }
 
     fn target_name(&self, step: &Step) -> &str {
@@ -245,23 +291,23 @@ impl Targets {
                     let mut fault =
                         json!({ key: if let [only] = names[..] { json!(only) } else { json!(names) } });
                     step.lasts.into_iter().for_each(|lasts| fault["for"] = format!("{lasts}s").into());
-                    entries.push((step.at, "fault", fault));
+                    entries.push((step.time(), "fault", fault));
                 }
                 Kind::Command(kind) => {
-                    entries.push((step.at, "docker", self.command(step, kind, false).into()));
+                    entries.push((step.time(), "docker", self.command(step, kind, false).into()));
                     entries.extend(
                         self.repair_second(step, steps)
-                            .map(|at| (at, "docker", self.command(step, kind, true).into())),
+                            .map(|at| (step.time_in(at), "docker", self.command(step, kind, true).into())),
                     );
                 }
             }
         }
         entries.sort_indirect_by_key(|(at, ..)| *at);
-        entries.into_iter().map(|(at, key, value)| json!({ "at": format!("{at}s"), key: value })).collect()
+        entries.into_iter().map(|(at, key, value)| json!({ "at": at.to_string(), key: value })).collect()
     }
 
-    /// `at 16 s, during an update: worker-1 loses power for 60 s`
-    pub(super) fn words(&self, step: &Step, all: &[Step]) -> String {
+    /// `at 16 s, during an update: worker-1 loses power for 60 s`. At a crash point, `change` says what has just happened.
+    pub(super) fn words(&self, step: &Step, all: &[Step], change: Option<&str>) -> String {
         let name = self.target_name(step);
         let what = match step.kind {
             Kind::Fault(FaultKind::Crash) => format!("{name} loses power"),
@@ -280,6 +326,7 @@ impl Targets {
             None if step.host().is_some() => " for good".to_owned(),
             None => String::new(),
         };
-        format!("at {} s{}: {what}{lasts}", step.at, step.aim.words())
+        let occasion = change.map_or(step.aim.words().to_owned(), |change| format!(", just after {change}"));
+        format!("at {}{occasion}: {what}{lasts}", exact_seconds(step.time()))
     }
 }

@@ -2,7 +2,11 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use scenarios::storm::internal::{Base, Bounds, Case, CommandKind, FaultKind, Properties, search};
+use indicatif::ProgressBar;
+use scenarios::internal::PausedRun;
+use scenarios::storm::internal::{
+    Base, Bounds, Case, CommandKind, CrashPoints, FaultKind, Forks, Outcome, Properties, search,
+};
 use scenarios::{Scenario, ScenarioOptions};
 
 use super::super::{scenario_folder, simulate};
@@ -22,6 +26,8 @@ const WORK_MAX: u64 = 5_500_000;
 const WORK_BESIDES: u64 = 5_000;
 /// The fewest cases that a search tries by default, however long they take.
 const RUNS_MIN: u64 = 100;
+/// The most forks that wait for a thread at a time, which bounds their memory.
+const FORKS_MAX: usize = 64;
 
 pub(super) fn run(
     file: Option<&str>,
@@ -68,19 +74,18 @@ pub(super) fn run(
             format!("{} has neither an expectation nor a service that should keep running", source.label);
         return Err(CliError::refused(problem, "write what must hold under `expect` in a scenario"));
     }
-    let runs = runs.map_or((WORK_MAX / (base.work + WORK_BESIDES)).max(RUNS_MIN), u64::from);
+    let (reference, changes) = simulate(&scenario, &source.label, || {
+        progress::during("running it without faults", || base.run_reference())
+    })?;
+    let points = CrashPoints::new(&base, changes);
+    let runs = runs.map_or_else(|| default_runs(&base, &reference, &points), |runs| runs as usize);
     let bar = progress::bar(0, "{bar:40} {pos} of {len} runs, {elapsed}");
-    let run_all = |cases: Vec<Case>| {
-        bar.inc_length(cases.len() as u64);
-        let variant = |case: &Case| format!("with these faults ({})", base.words(case).join("; "));
-        parallel::further_runs(cases, &bar, variant, |case| Some(base.run(&case)))
-            .into_iter()
-            .flatten()
-            .collect()
-    };
-    let found =
-        parallel::run(jobs, &bar, || search(&base, base.property_count(), runs as usize, &mut { run_all }));
-    if found.levels.is_empty() && found.broken_anyway.is_empty() {
+    let found = parallel::run(jobs, &bar, || {
+        search(&base, reference, &points, base.property_count(), runs, &mut |cases| {
+            run_all(&base, cases, &bar)
+        })
+    });
+    if !found.has_tried_anything() && found.broken_anyway.is_empty() {
         let problem = format!(
             "no fault can be tried on {} between the start of its services and its last expectation",
             source.label
@@ -119,6 +124,39 @@ pub(super) fn run(
     } else {
         ExitStatus::Failed
     })
+}
+
+/// As many runs as take a few seconds, and up to as many again for crash points.
+fn default_runs(base: &Base, reference: &Outcome, points: &CrashPoints) -> usize {
+    let runs = (WORK_MAX / (base.work + WORK_BESIDES)).max(RUNS_MIN) as usize;
+    let for_points = points.case_count().min(runs);
+    let singles = base.single_count(reference);
+    // Single faults are all tried if they fit, which must not be at the expense of the points.
+    let for_others = if singles <= runs + for_points { runs.max(singles) } else { runs };
+    for_others + for_points
+}
+
+/// Runs cases in the current thread pool. One thread makes all forks, so they do not depend on the number of threads.
+fn run_all(base: &Base, cases: Vec<Case>, bar: &ProgressBar) -> Vec<Outcome> {
+    type Job = (Case, Option<Box<PausedRun>>);
+    let variant = |(case, _): &Job| format!("with these faults ({})", base.words(case).join("; "));
+    let run = |(case, fork): Job| match fork {
+        Some(fork) => Some(base.run_fork(case, *fork)),
+        None => Some(base.run(&case)),
+    };
+    bar.inc_length(cases.len() as u64);
+    let mut forks = Forks::new(base, None);
+    let mut outcomes = Vec::new();
+    let mut batch = Vec::new();
+    for case in cases {
+        let fork = forks.fork(&case).map(Box::new);
+        if fork.is_some() && batch.len() >= FORKS_MAX {
+            outcomes.extend(parallel::further_runs(std::mem::take(&mut batch), bar, variant, run));
+        }
+        batch.push((case, fork));
+    }
+    outcomes.extend(parallel::further_runs(batch, bar, variant, run));
+    outcomes.into_iter().flatten().collect()
 }
 
 fn bounds(arguments: &AroundArguments) -> Bounds {

@@ -1,13 +1,15 @@
 //! What `swarm-sim storm FILE` prints: the verdict, each failure with its faults and its cause, and what was tried.
+mod moments;
+
 use std::path::PathBuf;
 
 use reports::document::{Block, Language};
 use reports::phrases::list;
 use reports::{Tone, counted, on_one_line, plural};
 use scenarios::Expectation;
-use scenarios::storm::internal::{Base, Found, Need, Report, coverage, noun};
+use scenarios::storm::internal::{Base, Found, Need, Report, Window, coverage, exact_seconds, noun};
 use serde_json::{Value, json};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedSet};
 use trials::internal::whole_seconds;
 
 use super::super::capacity;
@@ -32,16 +34,17 @@ impl Answer<'_> {
         if let Some(finding) = &findings.anyway {
             blocks.push(Block::Gap);
             blocks.push(Block::plain("These fail without any added fault, and were left out of the search:"));
-            blocks.extend(finding_blocks(finding, "   "));
+            blocks.extend(finding_blocks(finding, None, "   "));
         }
         for (index, finding) in findings.found.iter().enumerate() {
             blocks.push(Block::Gap);
-            blocks.extend(finding_blocks(finding, &format!("{}. ", index + 1)));
+            blocks.extend(finding_blocks(finding, report.found[index].window, &format!("{}. ", index + 1)));
             blocks.extend(labelled(Tone::Faint, "   also:  ", &[evidence(&report.found[index])]));
             blocks.push(Block::Code(Language::Text, format!("   swarm-sim run {}", quoted(&paths[index]))));
         }
         blocks.push(Block::Gap);
-        blocks.extend(what_held(base, report, &coverage(&report.levels)).into_iter().map(Block::plain));
+        blocks.extend(what_held(base, report, &coverage(report)).into_iter().map(Block::plain));
+        blocks.extend(moments::sentences(report).into_iter().map(Block::plain));
         blocks.extend(assumptions(base, report, source).iter().map(|line| Block::faint(on_one_line(line))));
         blocks
     }
@@ -53,6 +56,7 @@ impl Answer<'_> {
         for (index, finding) in findings.found.iter().enumerate() {
             let mut object = finding_json(finding);
             object["alike"] = report.found[index].alike.into();
+            object["window"] = report.found[index].window.map(moments::window_json).into();
             object["scenario"] = paths[index].to_string_lossy().into();
             found.push(object);
         }
@@ -66,6 +70,8 @@ impl Answer<'_> {
             "without_faults": findings.anyway.as_ref().map(finding_json),
             "findings": found,
             "tried": tried.collect::<Value>(),
+            "moments_ns": report.moments.iter().map(|time| time.as_nanos()).collect::<Value>(),
+            "crash_points": moments::crash_points_json(&report.crash_points),
             "unchecked": base.unchecked,
             "assumptions": assumptions(base, report, source),
         })
@@ -77,7 +83,10 @@ impl Answer<'_> {
             Some(1) => format!("One fault is enough to break {label}."),
             Some(steps) => format!("{steps} faults together break {label}."),
             None if self.findings.anyway.is_some() => format!("{label} fails even without an added fault."),
-            None => format!("No failure of {label} in {}.", coverage(&self.report.levels)),
+            None => format!(
+                "No failure of {label} in {}. Faults at other moments may still break it.",
+                coverage(self.report)
+            ),
         }
     }
 }
@@ -103,15 +112,17 @@ fn finding_json(finding: &Finding) -> Value {
 
 /// Sentences on how many properties no fault has broken, and how many were not tested. `tried` describes the cases.
 fn what_held(base: &Base, report: &Report, tried: &str) -> Vec<String> {
-    let broken =
-        report.broken_anyway.len() + report.found.iter().map(|finding| finding.broken.len()).sum::<usize>();
+    let found = report.found.iter().flat_map(|finding| &finding.broken);
+    let broken: SortedSet<usize> = found.chain(&report.broken_anyway).copied().collect();
+    let calm = SimTime::from_secs(base.calm);
+    let first_fault = report.crash_points.span.map_or(calm, |(first, _)| first.min(calm));
     let is_early = |(index, expectation): &(usize, &Expectation)| {
-        let is_over = expectation.when.last().is_some_and(|last| last < SimTime::from_secs(base.calm));
-        is_over && base.survival.is_empty() && !report.broken_anyway.contains(index)
+        let is_over = expectation.when.last().is_some_and(|last| last < first_fault);
+        is_over && base.survival.is_empty() && !broken.contains(index)
     };
     let early = base.scenario.expectations.iter().enumerate().filter(is_early).count();
-    let held = (base.property_count() - broken - early) as u64;
-    let ending = match (report.levels.is_empty(), report.found.is_empty()) {
+    let held = (base.property_count() - broken.len() - early) as u64;
+    let ending = match (!report.has_tried_anything(), report.found.is_empty()) {
         (true, _) => String::new(),
         (false, true) if report.broken_anyway.is_empty() => {
             format!("{} held in all of them.", properties(base, held, ""))
@@ -123,8 +134,10 @@ fn what_held(base: &Base, report: &Report, tried: &str) -> Vec<String> {
     if early > 0 {
         let count = counted(early as u64, "expectation");
         let verb = plural(early as u64, "ends", "end");
-        sentences
-            .push(format!("Not tested: {count} that {verb} before the first faults, at {} s.", base.calm));
+        sentences.push(format!(
+            "Not tested: {count} that {verb} before the first faults, at {}.",
+            exact_seconds(first_fault)
+        ));
     }
     sentences
 }
@@ -148,7 +161,7 @@ fn assumptions(base: &Base, report: &Report, source: &ScenarioSource) -> Vec<Str
             list(base.unchecked.clone())
         ));
     }
-    if !report.levels.is_empty() {
+    if report.has_tried_anything() {
         let repairs =
             if base.bounds.are_repaired { "Each fault is repaired." } else { "No fault is repaired." };
         lines.push(format!("{repairs} With another placement of the tasks, other hosts can matter."));
@@ -178,10 +191,13 @@ fn labelled(tone: Tone, label: &str, lines: &[String]) -> Vec<Block> {
 }
 
 /// What a case breaks, its faults, and the causes. `number` begins the first line.
-fn finding_blocks(finding: &Finding, number: &str) -> Vec<Block> {
+fn finding_blocks(finding: &Finding, window: Option<Window>, number: &str) -> Vec<Block> {
     let mut blocks = labelled(Tone::Bad, number, &finding.failures);
     for (index, fault) in finding.faults.chunks(1).enumerate() {
         blocks.extend(labelled(Tone::Fault, if index == 0 { "   if:    " } else { "   and:   " }, fault));
+    }
+    if let Some(window) = window {
+        blocks.extend(labelled(Tone::Plain, "   when:  ", &[window.to_string()]));
     }
     blocks.extend(labelled(Tone::Plain, "   why:   ", &finding.causes));
     blocks
@@ -193,7 +209,12 @@ fn evidence(Found { case, alike, .. }: &Found) -> String {
     let needs_all =
         (steps > 1).then(|| format!("it takes {} faults", if steps == 2 { "both" } else { "all these" }));
     let others = (*alike > 0).then(|| {
-        format!("{alike} other {} {} the same", noun(steps, *alike), plural(*alike as u64, "does", "do"))
+        let cases = if case.is_at_point() {
+            plural(*alike as u64, "timed crash", "timed crashes").to_owned()
+        } else {
+            noun(steps, *alike)
+        };
+        format!("{alike} other {cases} {} the same", plural(*alike as u64, "does", "do"))
     });
     needs_all.into_iter().chain(others).collect::<Vec<_>>().join("; ")
 }
