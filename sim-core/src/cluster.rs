@@ -306,6 +306,7 @@ impl SimulatedCluster {
     /// Delivers the events that a frozen host has missed, in order. Heartbeats and answers to the agent are caused by
     /// the thaw, because without it the agent would not react to them.
     pub(crate) fn replay(&mut self, backlog: VecDeque<Event>, effects: &mut Effects) {
+        effects.log_loop(|| crate::protocol::LoopEntry::Thawed);
         for mut event in backlog {
             if let Event::Fire { timer: Timer::Agent(AgentTimer::Heartbeat), cause, .. } = &mut event {
                 *cause = effects.cause();

@@ -6,6 +6,7 @@ pub use crate::compat::events::{event_of, is_fault_or_note};
 pub use crate::compat::faults::plain_fault;
 pub use crate::compat::notes::{end_stimulus, fault_of, fault_stimulus, note_stimulus};
 pub use crate::compat::setup::{end_in, fault_in, secure_extensions};
+pub use crate::invariants::{Coverage, Exception, invariant_names, scheduling_invariants};
 pub use crate::kernel::decimal::decimal;
 pub use crate::kernel::sort::SortIndirect;
 pub use crate::kernel::sorted::set::SetOperations;

@@ -3,6 +3,9 @@
 //! Invariants only observe: they run between events, never through the queue, and check the manager that the
 //! last event touched. A run therefore has the same hashes with and without them. Checked runs also sweep the
 //! whole cluster after each virtual second.
+//!
+//! The invariants in `placement`, `reconciliation`, `updates` and `liveness` judge the work of a leader's control loops.
+//! `scheduling` lists and runs them, and `ledger` has what they read.
 mod acknowledged;
 mod activated;
 mod addresses;
@@ -14,24 +17,35 @@ mod commit;
 mod committed;
 mod data;
 mod election_safety;
+mod exception;
 mod forwarding;
 mod full_disks;
 mod leader_completeness;
+mod ledger;
+mod liveness;
 mod log_matching;
+mod placement;
 mod programs;
+mod reconciliation;
 mod requests;
+mod rule;
+mod scheduling;
 mod seen;
 mod store_sum;
 mod task_states;
+mod updates;
 
 use std::fmt;
 
+pub use self::exception::Exception;
+use self::scheduling::SchedulingChecks;
+pub use self::scheduling::{Coverage, scheduling_invariants};
 use self::seen::Seen;
 use crate::cluster::SimulatedCluster;
 use crate::kernel::{SimTime, SortedMap};
 use crate::manager::Manager;
 use crate::model::{EventRecord, HostId, IdMap, Setup};
-use crate::protocol::LogId;
+use crate::protocol::{Effects, LogId};
 
 /// Log indexes kept for comparison. A member that lags further behind is compared again once it has caught up.
 const REMEMBERED: usize = 20_000;
@@ -111,6 +125,13 @@ fn of_run(setup: &Setup) -> Vec<Named> {
     ]
 }
 
+/// The names of all invariants.
+#[must_use]
+pub fn invariant_names(setup: &Setup) -> Vec<&'static str> {
+    let others = of_history().into_iter().chain(of_run(setup)).map(|(name, _)| name);
+    scheduling_invariants().chain(others).collect()
+}
+
 /// Checks all invariants during a run.
 #[derive(Clone, Debug)]
 pub(crate) struct Checks {
@@ -118,12 +139,26 @@ pub(crate) struct Checks {
     /// State of each host's manager at the last check.
     seen: IdMap<HostId, Seen>,
     run: Vec<Named>,
+    pub(crate) scheduling: SchedulingChecks,
     violations: Vec<Violation>,
 }
 
 impl Checks {
-    pub(crate) fn new(setup: &Setup) -> Self {
-        Checks { histories: SortedMap::new(), seen: IdMap::new(), run: of_run(setup), violations: Vec::new() }
+    pub(crate) fn new(cluster: &SimulatedCluster, effects: &Effects) -> Self {
+        Checks {
+            histories: SortedMap::new(),
+            seen: IdMap::new(),
+            run: of_run(&cluster.setup),
+            scheduling: SchedulingChecks::new(cluster, effects),
+            violations: Vec::new(),
+        }
+    }
+
+    /// Checks what the control loops have done in the last event.
+    pub(crate) fn after_loops(&mut self, cluster: &SimulatedCluster, effects: &mut Effects, event: u64) {
+        for (invariant, what) in self.scheduling.after_event(cluster, effects) {
+            self.violations.push(Violation { invariant, time: effects.now(), event, what });
+        }
     }
 
     pub(crate) fn after_event(

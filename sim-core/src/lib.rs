@@ -18,6 +18,44 @@
 //!
 //! Most programs use the engine through `scenarios::Cluster`. What they read here is the [`model`] with its facts, the
 //! [`metrics`], and the [`View`] of a run.
+//!
+//! # Example
+//!
+//! The leader of three managers crashes, and the other two elect a new one.
+//!
+//! ```
+//! use std::net::Ipv4Addr;
+//! use std::sync::Arc;
+//!
+//! use sim_core::kernel::SimTime;
+//! use sim_core::model::setup::{HostSetup, Stimulus, SwarmPart};
+//! use sim_core::model::{Fault, HostId, Setup, ZoneId};
+//! use sim_core::{NoObserver, Simulation};
+//!
+//! let end = SimTime::from_secs(60);
+//! let mut setup = Setup { until: end, ..Setup::default() };
+//! setup.zones.insert(ZoneId(0), "default".to_owned());
+//! for number in 0..3 {
+//!     let address = Ipv4Addr::new(192, 168, 0, number + 1);
+//!     let mut host = HostSetup::new(&format!("m{number}"), ZoneId(0), address);
+//!     host.part = SwarmPart::Manager;
+//!     setup.hosts.insert(HostId(number.into()), host);
+//! }
+//!
+//! let seed = 42;
+//! let mut simulation = Simulation::new(Arc::new(setup), seed);
+//! simulation.check_invariants();
+//! simulation.run_until(SimTime::from_secs(10), &mut NoObserver);
+//! let old_leader = simulation.view().leader().expect("the swarm starts with a leader");
+//!
+//! let crash = Fault::Crash { hosts: vec![old_leader] };
+//! simulation.stimulate(Stimulus::Fault(Arc::new(crash)), &mut NoObserver);
+//! simulation.run_until(end, &mut NoObserver);
+//!
+//! let new_leader = simulation.view().leader().expect("two of three managers are a quorum");
+//! assert_ne!(new_leader, old_leader);
+//! assert_eq!(simulation.violations(), []);
+//! ```
 #![deny(clippy::float_arithmetic)]
 
 pub mod bench;

@@ -11,6 +11,7 @@ mod generations;
 mod history;
 mod ids;
 mod infrastructure;
+mod loop_log;
 mod messages;
 mod network_orders;
 mod outages;
@@ -38,6 +39,7 @@ pub(crate) use entry::{ManagerSnapshot, Member, StoreEntry};
 pub(crate) use event_log::{ContainerChange, EventLog, EventSubject, LoggedEvent, LoggedTask};
 pub(crate) use generations::Generations;
 pub(crate) use infrastructure::{FullDisk, Infrastructure};
+pub(crate) use loop_log::{LoopEntry, UpdaterAction, Writer};
 pub(crate) use messages::{
     Assignment, Assignments, CallError, CallId, CallResult, Component, DueHeartbeat, Elided, Envelope,
     FileAssignment, JoinResponse, LogId, ReplyTo, Response, RpcMessage, SessionId, SessionMessage, Status,

@@ -115,9 +115,21 @@ impl Simulation {
         self.cluster.traffic.open();
     }
 
-    /// Checks all invariants from now on.
+    /// Checks all invariants from now on. If the run has begun, those of scheduling start with the next leader.
     pub fn check_invariants(&mut self) {
-        self.checks = Some(Checks::new(&self.cluster.setup));
+        let mut checks = Checks::new(&self.cluster, &self.effects);
+        if self.events == 0 {
+            checks.scheduling.follow_first_leader(&self.cluster);
+        }
+        self.checks = Some(checks);
+        self.effects.loop_log = Some(Vec::new());
+    }
+
+    /// How often each invariant of scheduling and each exception has applied. None if the run is not checked.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn invariant_coverage(&self) -> Option<crate::invariants::Coverage> {
+        self.checks.as_ref().map(|checks| checks.scheduling.coverage())
     }
 
     /// The invariants that were broken so far; empty if they are not checked.
@@ -434,6 +446,7 @@ impl Simulation {
         let Some(checks) = &mut self.checks else { return };
         let now = self.effects.now();
         checks.after_event(&self.cluster, self.effects.host(), now, self.events);
+        checks.after_loops(&self.cluster, &mut self.effects, self.events);
         if now >= self.next_sweep {
             checks.sweep(&self.cluster, now, self.events);
             self.next_sweep = now + SimDuration::from_secs(1);

@@ -224,7 +224,8 @@ impl Store {
         self.tasks.get(task).expect("an index entry has a task")
     }
 
-    fn put(&mut self, object: &ObjectChange) {
+    /// Applies one change, and leaves the hashes as they are.
+    pub(crate) fn put(&mut self, object: &ObjectChange) {
         match object {
             ObjectChange::Cluster(delta) => self.cluster.clone_from(&delta.new),
             ObjectChange::Node(delta) => {

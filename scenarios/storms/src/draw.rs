@@ -3,9 +3,23 @@ use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SimTime, Stream};
 
 use super::plan::StormPlan;
-use super::{application, fault_generator, programs};
+use super::{application, fault_generator, programs, scheduling};
 
 impl StormPlan {
+    /// The storm that `swarm-sim storm --seeds` runs: [that with an application](Self::with_application) on unequal hosts,
+    /// and further services with tight reservations, placement rules, restart policies, update settings and bad releases.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_scheduling(seed: u64, minutes: u32) -> Self {
+        let mut plan = Self::with_application(seed, minutes);
+        let mut random = Stream::named(seed, "storm/scheduling");
+        plan.settings += &scheduling::settings(&mut random);
+        plan.host_entries = Some(scheduling::hosts(&plan, &mut random));
+        plan.steps.extend(scheduling::steps(&plan, &mut random));
+        plan.steps.sort_indirect_by_key(|step| step.at);
+        plan
+    }
+
     /// The storm of a seed, with this many minutes of faults: its [basic storm](Self::drawn), and an application with a
     /// stack, chains of calls, secrets, configs, jobs, networks that are removed and a registry that fails, and programs
     /// behind proxies, with data, needs and memory.
@@ -41,6 +55,7 @@ impl StormPlan {
             healed,
             falls_apart: false,
             has_application: false,
+            host_entries: None,
             rest: SimDuration::ZERO,
             cut_short: None,
         };

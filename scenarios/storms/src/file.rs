@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 use sim_core::kernel::{SimDuration, SimTime};
 
 use super::plan::{CONVERGENCE_BOUND, RETURNS, Step, StormPlan};
-use super::{application, programs};
+use super::{application, programs, scheduling};
 
 /// Time of the last command, after the repairs.
 const LAST_COMMAND: SimDuration = SimDuration::from_secs(120);
@@ -27,20 +27,19 @@ impl StormPlan {
     }
 
     fn write(&self, text: &mut String) -> std::fmt::Result {
-        let StormPlan { seed, managers, workers, settings, .. } = self;
         writeln!(text, "name: {}", self.name())?;
         writeln!(text, "about: A random storm. Run it with --check.")?;
-        writeln!(text, "seed: {seed}")?;
-        writeln!(
-            text,
-            "cluster: {{ managers: {managers}, workers: {workers}, settings: {{ {settings} }} }}"
-        )?;
+        writeln!(text, "seed: {}", self.seed)?;
+        self.write_cluster(text)?;
         writeln!(text, "images:")?;
         writeln!(text, "  flaky: {{ exit: {{ code: 1, after: 40s }} }}")?;
         writeln!(text, "  stubborn: {{ ignores_stop: true }}")?;
         if self.has_application {
             text.push_str(application::IMAGES);
             text.push_str(programs::IMAGES);
+        }
+        if self.host_entries.is_some() {
+            text.push_str(scheduling::IMAGES);
         }
         writeln!(text, "timeline:")?;
         writeln!(
@@ -65,6 +64,24 @@ impl StormPlan {
             None if self.falls_apart => writeln!(text, "until: {}", millis(self.healed + CONVERGENCE_BOUND)),
             None => self.write_end(text),
         }
+    }
+
+    fn write_cluster(&self, text: &mut String) -> std::fmt::Result {
+        let StormPlan { managers, workers, settings, .. } = self;
+        let Some(entries) = &self.host_entries else {
+            return writeln!(
+                text,
+                "cluster: {{ managers: {managers}, workers: {workers}, settings: {{ {settings} }} }}"
+            );
+        };
+        writeln!(text, "cluster:\n  settings: {{ {settings} }}\n  managers:")?;
+        for (index, entry) in (0_u32..).zip(entries) {
+            if index == *managers {
+                writeln!(text, "  workers:")?;
+            }
+            writeln!(text, "    - {entry}")?;
+        }
+        Ok(())
     }
 
     /// Writes the last command and the expectations. The command replaces all tasks: otherwise, a task that found no

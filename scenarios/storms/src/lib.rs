@@ -15,6 +15,7 @@ mod file;
 mod minimise;
 mod plan;
 mod programs;
+mod scheduling;
 mod storm_observer;
 mod waiver;
 
@@ -26,9 +27,10 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use scenarios_core::internal::ScenarioRun;
 use scenarios_core::runner::{Judgement, RunOptions, RunOutcome, Verdict};
 use scenarios_core::{Scenario, ScenarioOptions};
-use sim_core::Violation;
+use sim_core::internal::Coverage;
 use sim_core::kernel::SimTime;
 use sim_core::model::Sabotage;
+use sim_core::{Simulation, Violation};
 
 pub use self::compat::*;
 pub use self::excuse::Excuse;
@@ -99,6 +101,9 @@ pub struct StormReport {
     pub waivers: BTreeSet<Waiver>,
     /// The hash of its trace, as far as it ran.
     pub trace_hash: u64,
+    /// What the invariants of scheduling have met.
+    #[doc(hidden)]
+    pub coverage: Coverage,
 }
 
 /// Generates the basic storm of a seed and runs it. Returns it if it fails.
@@ -122,9 +127,9 @@ pub fn report(seed: u64, minutes: u32, sabotage: Sabotage) -> StormReport {
 /// Runs any storm, and says what was checked.
 #[must_use]
 pub fn report_of(plan: StormPlan, sabotage: Sabotage) -> StormReport {
-    let Observed { findings, excuses, waivers, trace_hash } = observe(&plan, sabotage, |_| true);
+    let Observed { findings, excuses, waivers, trace_hash, coverage } = observe(&plan, sabotage, |_| true);
     let failure = findings.into_iter().next().map(|finding| StormFailure { finding, plan });
-    StormReport { outcome: StormOutcome { failure, excuses }, waivers, trace_hash }
+    StormReport { outcome: StormOutcome { failure, excuses }, waivers, trace_hash, coverage }
 }
 
 impl StormFailure {
@@ -155,6 +160,14 @@ struct Observed {
     excuses: BTreeSet<Excuse>,
     waivers: BTreeSet<Waiver>,
     trace_hash: u64,
+    coverage: Coverage,
+}
+
+impl Observed {
+    fn of(simulation: &Simulation) -> Self {
+        let coverage = simulation.invariant_coverage().expect("a storm is checked");
+        Observed { trace_hash: simulation.trace_hash(), coverage, ..Observed::default() }
+    }
 }
 
 /// Runs a storm to its end, to a violation for which `is_enough` holds, or to a failed assertion. If a late leader or
@@ -176,7 +189,7 @@ fn observe(plan: &StormPlan, sabotage: Sabotage, is_enough: impl Fn(&Violation) 
         findings.push(Finding::assertion(payload.as_ref(), running.simulation().now()));
     }
     if !findings.is_empty() {
-        return Observed { findings, trace_hash: running.simulation().trace_hash(), ..Observed::default() };
+        return Observed { findings, ..Observed::of(running.simulation()) };
     }
     let outcome = running.finish();
     let observed = judge(plan, &outcome, &observer);
@@ -195,7 +208,7 @@ fn judge(plan: &StormPlan, outcome: &RunOutcome, observer: &StormObserver) -> Ob
     let all_ready = ready == plan.hosts().len() as u64 + misreported.ghosts;
     let nowhere_to_run = misreported.down + misreported.old > 0 && no_node_accepts_tasks(view);
     let gave_up = view.setup().hosts.iter().any(|(host, _)| view.considers_itself_gone(host));
-    let mut observed = Observed { trace_hash: outcome.simulation.trace_hash(), ..Observed::default() };
+    let mut observed = Observed::of(&outcome.simulation);
     observed.waivers.extend(observer.has_lost_log.then_some(Waiver::LostLog));
     observed.waivers.extend(plan.falls_apart.then_some(Waiver::Split));
     for (expected, judged) in Expected::ALL.into_iter().zip(&outcome.judgements) {

@@ -54,6 +54,8 @@ pub struct StormPlan {
     pub(super) falls_apart: bool,
     /// True if the cluster also runs a stack, jobs and what they need.
     pub(super) has_application: bool,
+    /// The entry of each host in `cluster`, managers first, if the storm has work for the scheduler. Otherwise all are equal.
+    pub(super) host_entries: Option<Vec<String>>,
     /// How long the repaired cluster is left alone before the final commands.
     pub(super) rest: SimDuration,
     /// The end of a reduced storm, after its failure. It has no expectations.

@@ -10,7 +10,9 @@ use super::scheduler::Scheduler;
 use super::tie_breaker::TieBreaker;
 use crate::kernel::{Shared, SimDuration, SimTime, StateDigest};
 use crate::model::{Defect, Fact, FactId, ManagerEvent, NodeId};
-use crate::protocol::{DueHeartbeat, Effects, Elided, LoopKind, LoopTimer, ManagerTimer, StoreEntry, Timer};
+use crate::protocol::{
+    DueHeartbeat, Effects, Elided, LoopEntry, LoopKind, LoopTimer, ManagerTimer, StoreEntry, Timer,
+};
 use crate::raft::{Role, SoftState};
 use crate::store::ChangeSet;
 
@@ -92,6 +94,11 @@ impl Manager {
         self.schedule_turn(effects);
     }
 
+    /// True if this manager leads, and its loops have handled every commit and have nothing to write.
+    pub(crate) fn has_idle_loops(&self) -> bool {
+        self.leadership.as_ref().is_some_and(Leadership::is_idle)
+    }
+
     /// The loops of this manager, if it leads.
     pub(crate) fn loops(&self) -> Option<&LeaderLoops> {
         self.leadership.as_ref().map(|leadership| &*leadership.loops)
@@ -150,6 +157,7 @@ impl Manager {
     ) {
         let Some(leadership) = &mut self.leadership else { return };
         effects.set_epoch(self.epoch);
+        effects.log_loop(|| LoopEntry::Committed(Arc::clone(changes)));
         let is_own_proposal = leadership.proposal.is_some_and(|(proposed, _)| proposed == index);
         if is_own_proposal && !self.resources.sabotage.is(Defect::KeepLock) {
             leadership.proposal = None;

@@ -32,7 +32,7 @@ use super::orchestrator::update::UpdateWaits;
 use super::scheduler::Scheduler;
 use crate::kernel::StateDigest;
 use crate::model::{FactId, HostId, NodeId, Service, ServiceId, ServiceMode, Task, TaskId};
-use crate::protocol::{Effects, LoopKind, LoopTimer, MemberList, ReplyTo, Request};
+use crate::protocol::{Effects, LoopEntry, LoopKind, LoopTimer, MemberList, ReplyTo, Request};
 use crate::store::{ChangeSet, Store};
 
 /// The loops of one leadership, with their queues of events and writes.
@@ -73,6 +73,7 @@ impl LeaderLoops {
 
     /// Starts all loops in the order of spec control-plane 5.1, with the current members of the Raft cluster.
     pub(crate) fn start(&mut self, members: &MemberList, store: &Store, effects: &mut Effects) {
+        effects.log_loop(|| LoopEntry::Started(Box::new(store.clone())));
         self.members_changed(members);
         for kind in self.loops.dispatcher_first() {
             self.with_loop(kind, store, effects, |control_loop, context| control_loop.start(context));
@@ -177,7 +178,12 @@ impl LeaderLoops {
         while !self.requests.writes.is_locked() {
             let mut write = self.requests.writes.take_next()?;
             let owner = self.loops.get_mut(write.routine.owner).expect("a write has a running loop");
+            let writer = write.writer();
             let result = write.run(owner, store, effects, version);
+            effects.log_loop(|| match &result {
+                Ok(changes) if changes.len() > 0 => LoopEntry::Proposed(writer),
+                Ok(_) | Err(_) => LoopEntry::Unchanged(writer),
+            });
             match result {
                 Ok(changes) if changes.len() > 0 => {
                     transitions::assert_permitted(write.routine.owner, &changes);
@@ -216,6 +222,7 @@ impl LeaderLoops {
 
     /// Handles a proposal that was not committed.
     pub(crate) fn failed(&mut self, error: WriteError, store: &Store, effects: &mut Effects) {
+        effects.log_loop(|| LoopEntry::Dropped);
         let write = self.requests.writes.unlock().expect("a proposal was outstanding");
         self.finish_write(write, WriteOutcome::Failed(error), store, effects);
     }
@@ -281,7 +288,12 @@ impl LeaderLoops {
                 }
                 // The routine no longer watches.
                 QueuedEvent::Watched(..) => {}
-                QueuedEvent::End => owner.handle(routine.number, StoreEvent::Commit, context),
+                QueuedEvent::End => {
+                    if routine.owner == LoopKind::Scheduler {
+                        context.effects.log_loop(|| LoopEntry::SchedulerRead);
+                    }
+                    owner.handle(routine.number, StoreEvent::Commit, context);
+                }
             }
         }
         self.requests.writes.interrupt(routine);

@@ -41,7 +41,7 @@ use crate::model::initial_state::TaskFlag;
 use crate::model::setup::PlacementStrategy;
 use crate::model::{Explanations, FactId, IdMap, Node, Task, TaskId, TaskState};
 use crate::policy::SharedPolicy;
-use crate::protocol::LoopTimer;
+use crate::protocol::{LoopEntry, LoopTimer};
 use crate::store::{Delta, ObjectChange, Store, StoreError, Transaction};
 
 /// The scheduler of a leading manager.
@@ -272,6 +272,10 @@ impl Scheduler {
     fn tick_if_required(&mut self, context: &mut Context<'_>) {
         let Some(cause) = self.tick_required.take() else { return };
         let decisions = self.tick(cause, context.now(), context.store, &mut context.effects.explanations);
+        context.effects.log_loop(|| {
+            let tasks = decisions.iter().map(|decision| &decision.new);
+            LoopEntry::SchedulerTick(tasks.filter(|task| task.node.is_some()).cloned().collect())
+        });
         self.write_decisions(Purpose::Tick, decisions, context);
     }
 

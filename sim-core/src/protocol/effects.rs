@@ -49,6 +49,8 @@ pub(crate) struct Effects {
     pub(crate) explanations: Explanations,
     /// What is captured beside the facts, if anything. Nothing in the cluster depends on it.
     pub(crate) capture: Option<Shared<Capture>>,
+    /// The entries that the invariants have not read yet, each with its leader. None in a run that is not checked.
+    pub(crate) loop_log: Option<Vec<(HostId, super::LoopEntry)>>,
     /// The placement policy that each scheduler takes when it starts.
     pub(crate) policy: Option<SharedPolicy>,
     outbox: Vec<(HostId, HostId, FactId, RpcMessage)>,
@@ -118,6 +120,13 @@ impl Effects {
     /// Records a fact.
     pub(crate) fn fact(&mut self, fact: Fact) -> FactId {
         self.history.record(self.now, self.cause, None, fact)
+    }
+
+    /// Tells the invariants what a control loop of the acting host does, if the run is checked.
+    pub(crate) fn log_loop(&mut self, entry: impl FnOnce() -> super::LoopEntry) {
+        if let Some(log) = &mut self.loop_log {
+            log.push((self.host, entry()));
+        }
     }
 
     /// Records an extended fact. It has no id to return, because it is never a cause.

@@ -27,7 +27,7 @@ pub(crate) fn run(arguments: &StormArguments) -> Result<ExitStatus, CliError> {
     check_folder(out, "the scenarios")?;
     let bar = progress::bar(seeds.end - seeds.start, "{bar:40} {pos} of {len} storms, {eta} left");
     let run = |seed| {
-        let plan = if *basic { StormPlan::drawn } else { StormPlan::with_application };
+        let plan = if *basic { StormPlan::drawn } else { StormPlan::with_scheduling };
         let report = storm::report_of(plan(seed, *minutes), Sabotage::default());
         let row = Row::of_storm(seed, &report);
         if let Some(failed) = report.outcome.failure {

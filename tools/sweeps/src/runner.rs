@@ -154,7 +154,7 @@ struct SeedRuns {
 
 fn rows_of_seed(sweep: &Sweep, cells: &[Values], families: &[Alike<'_>], seed: u64) -> SeedRuns {
     if let Some(minutes) = sweep.storm_minutes() {
-        let report = storm::report_of(storm::StormPlan::with_application(seed, minutes), Sabotage::default());
+        let report = storm::report_of(storm::StormPlan::with_scheduling(seed, minutes), Sabotage::default());
         return SeedRuns { rows: vec![Row::of_storm(seed, &report)], untested: Vec::new(), has_tasks: true };
     }
     let mut rows: Vec<Option<Row>> = vec![None; cells.len()];

@@ -18,7 +18,7 @@ use crate::manager::reaper::ReaperStep;
 use crate::manager::role_manager::RoleStep;
 use crate::manager::scheduler::SchedulerStep;
 use crate::model::FactId;
-use crate::protocol::{Effects, LoopKind};
+use crate::protocol::{Effects, LoopKind, Writer};
 use crate::store::{
     BATCH_BYTES, CHANGES_PER_TRANSACTION_MAX, ChangeSet, Store, StoreError, TRANSACTION_BYTES_MAX,
     Transaction,
@@ -96,6 +96,15 @@ impl Write {
         cause: FactId,
     ) -> Self {
         Write { routine, cause, splits: true, steps: steps.into_iter().collect() }
+    }
+
+    /// The author of its next transaction.
+    pub(super) fn writer(&self) -> Writer {
+        let updater = match self.steps.front() {
+            Some((Step::Orchestrator(OrchestratorStep::Update(step)), _)) => step.purpose(),
+            _ => None,
+        };
+        Writer { kind: self.routine.owner, updater }
     }
 
     pub(super) fn is_complete(&self) -> bool {

@@ -11,7 +11,7 @@ use crate::manager::loops::{
 };
 use crate::model::{Service, ServiceId, Task, TaskId};
 use crate::protocol::LoopTimer;
-use crate::store::{StoreError, Transaction};
+use crate::store::{Delta, ObjectChange, StoreError, Transaction};
 
 /// The main routine of an orchestrator with a restart and an update supervisor.
 pub(super) trait Supervised: StateDigest + std::fmt::Debug + Clone + 'static + Send + Sync {
@@ -50,7 +50,12 @@ impl<T: Supervised> ControlLoop for T {
 
     fn handle(&mut self, routine: u32, event: StoreEvent<'_>, context: &mut Context<'_>) {
         match routine {
-            MAIN_ROUTINE => self.handle_own(event, context),
+            MAIN_ROUTINE => {
+                if let StoreEvent::Change(ObjectChange::Task(Delta { old: Some(task), new: None })) = event {
+                    self.supervisors_mut().update.task_deleted(task, context);
+                }
+                self.handle_own(event, context);
+            }
             _ => self.supervisors_mut().handle(routine, event, context),
         }
     }

@@ -20,7 +20,7 @@ use super::restart;
 use super::slot::SlotTasks;
 use crate::kernel::{SortedMap, StateDigest};
 use crate::manager::loops::{Context, StoreEvent, WriteOutcome};
-use crate::model::{Service, ServiceId, TaskId};
+use crate::model::{Service, ServiceId, Task, TaskId};
 use crate::protocol::{LoopKind, LoopTimer};
 
 /// The update supervisor of one orchestrator.
@@ -95,6 +95,23 @@ impl Supervisor {
         let Some((service, worker)) = self.directory.starts.remove(&task) else { return };
         self.with_updater(service, context, |updater, directory, context| {
             updater.start_done(worker, directory, context)
+        });
+    }
+
+    /// Lets a worker know that its new task had ended before it was deleted. SwarmKit's worker watches the task from its
+    /// creation, so it finds that event after the delayed start, when the store no longer has the task.
+    pub(crate) fn task_deleted(&mut self, task: &Task, context: &mut Context<'_>) {
+        let is_awaited = |service: &ServiceId| {
+            self.updaters.get(service).is_some_and(|updater| updater.failures.is_awaited(task.id))
+        };
+        let Some(service) = task.service.filter(is_awaited).filter(|_| task.status.state.is_terminal())
+        else {
+            return;
+        };
+        context.because(context.cause(), |context| {
+            self.with_updater(service, context, |updater, directory, context| {
+                updater.ended_task_deleted(task, directory, context)
+            });
         });
     }
 

@@ -26,6 +26,11 @@ impl Failures {
         self.started_at.insert(task, Some(now));
     }
 
+    /// True for a task of the updater that no worker has seen in state RUNNING or later.
+    pub(super) fn is_awaited(&self, task: TaskId) -> bool {
+        self.started_at.get(&task) == Some(&None)
+    }
+
     /// The number of failures so far.
     pub(super) fn count(&self) -> u64 {
         self.failed.len() as u64

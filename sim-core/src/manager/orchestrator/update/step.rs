@@ -8,6 +8,7 @@ use super::super::task::NewTask;
 use super::status;
 use crate::kernel::SimDuration;
 use crate::model::{Cluster, ServiceId, Task, TaskId, TaskState, UpdateOrder};
+use crate::protocol::UpdaterAction;
 use crate::store::{StoreError, Transaction};
 
 /// A write of an update.
@@ -27,6 +28,21 @@ pub(crate) enum UpdateStep {
     RollBack(ServiceId, Cow<'static, str>),
     /// Completes an update or rollback.
     Complete(ServiceId),
+}
+
+impl UpdateStep {
+    /// Its service, and what it does there.
+    pub(crate) fn purpose(&self) -> Option<(ServiceId, UpdaterAction)> {
+        Some(match self {
+            UpdateStep::Begin(service) => (*service, UpdaterAction::Begin),
+            UpdateStep::Replace(replacement) => (replacement.task.service.id, UpdaterAction::Replace),
+            UpdateStep::UseExisting { existing, .. } => (existing.service?, UpdaterAction::Keep),
+            UpdateStep::ShutDownOld(old) => (old.first()?.service?, UpdaterAction::StopOld),
+            UpdateStep::Pause(service, _) => (*service, UpdaterAction::Pause),
+            UpdateStep::RollBack(service, _) => (*service, UpdaterAction::RollBack),
+            UpdateStep::Complete(service) => (*service, UpdaterAction::Complete),
+        })
+    }
 }
 
 /// A new task for a slot.

@@ -20,7 +20,7 @@ use crate::model::spec::DEFAULT_MONITOR;
 use crate::model::{
     Cluster, FactId, FailureAction, Service, ServiceSpec, Task, TaskId, UpdateConfig, UpdateState,
 };
-use crate::protocol::LoopTimer;
+use crate::protocol::{LoopEntry, LoopTimer};
 use crate::store::Store;
 
 /// If the delay between slots is at least as long as the monitoring period, monitoring lasts this much longer
@@ -109,6 +109,9 @@ impl Updater {
 
     /// Finds the outdated slots and starts with them.
     pub(super) fn begin(&mut self, directory: &mut Directory, context: &mut Context<'_>) -> UpdaterState {
+        context
+            .effects
+            .log_loop(|| LoopEntry::UpdaterStarted(Arc::clone(&self.service), self.waiting.clone().into()));
         context.effects.set_cause(self.cause);
         let state = self.service.update_status.as_ref().map(|status| status.state);
         if matches!(state, Some(UpdateState::Paused | UpdateState::RollbackPaused)) {

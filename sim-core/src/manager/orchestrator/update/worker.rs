@@ -53,7 +53,7 @@ enum State {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Awaited {
     task: TaskId,
-    /// True if the worker created the task and so waits until it runs.
+    /// True if the worker created the task and so waits until it runs, unless it has ended and is deleted.
     is_new: bool,
 }
 
@@ -136,6 +136,9 @@ impl Updater {
             unreachable!("the directory only contains workers that wait for a start")
         };
         if !is_new {
+            if self.failures.is_awaited(id) {
+                self.failures.started(id, context.now());
+            }
             return self.slot_is_done(worker_index, directory, context);
         }
         worker.state = State::AwaitingRun(id);
@@ -161,6 +164,23 @@ impl Updater {
         }
         context.unwatch(worker.routine);
         self.new_task_runs(worker_index, task, directory, context)
+    }
+
+    /// Ends the wait for the run of a new task that has ended and is deleted. The wait for its delayed start goes on.
+    pub(super) fn ended_task_deleted(
+        &mut self,
+        task: &Task,
+        directory: &mut Directory,
+        context: &mut Context<'_>,
+    ) -> UpdaterState {
+        if let Some((_, index)) = directory.starts.get(&task.id) {
+            self.workers[*index as usize].state =
+                State::AwaitingStart(Awaited { task: task.id, is_new: false });
+        }
+        match self.workers.iter().position(|worker| worker.state == State::AwaitingRun(task.id)) {
+            Some(index) => self.new_task_changed(index as u32, task, directory, context),
+            None => UpdaterState::Continues,
+        }
     }
 
     /// Lets a worker take the next slot, once it has finished one and the delay after that is over.
