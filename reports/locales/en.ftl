@@ -2171,6 +2171,7 @@ why-uncounted = { $failed ->
    *[other] { $failed } tasks have failed since the update began, but { $rule }
   }
 why-action-continue = its failure action is `continue`
+why-leader-changed = a new leader took over at { $at }, and a leader monitors only the tasks that it has created itself
 why-had-completed = it had completed at { $at }
 why-monitor-over = { $completion ->
     [0] that task ended after running for { $age }, but an update monitors each task for only { $monitor } (`--update-monitor`)

@@ -1514,6 +1514,7 @@ why-counts-later = 새 실패는 진행 중인 슬롯이 끝난 뒤에야 확인
 why-counts-own = 직접 만들어 아직 지켜보는 태스크만 셈
 why-uncounted = 업데이트가 시작된 뒤 태스크 { $failed }개가 실패했지만, 업데이트는 { $rule }
 why-action-continue = 실패 시 동작이 `continue`임
+why-leader-changed = { $at }에 리더가 바뀌었고, 리더는 자신이 만든 태스크만 지켜봄
 why-had-completed = 업데이트가 { $at }에 이미 완료됨
 why-monitor-over = { $completion ->
     [0] 그 태스크는 { $age } 동안 실행된 뒤 종료되었지만 업데이트는 각 태스크를 { $monitor } 동안만 지켜봄(`--update-monitor`)

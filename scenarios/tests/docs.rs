@@ -4,7 +4,7 @@ use std::path::Path;
 
 use scenarios::{Scenario, ScenarioOptions};
 
-fn page(name: &str) -> String {
+pub(crate) fn page(name: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs").join(name);
     fs::read_to_string(path).expect("the page exists")
 }

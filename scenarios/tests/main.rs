@@ -11,6 +11,7 @@ mod failures;
 mod fast_forward;
 mod flag_effects;
 mod good;
+mod guarantees;
 mod known_images;
 mod kubernetes;
 mod metrics;

@@ -32,9 +32,9 @@ fn storms_of_an_hour_pass() {
 }
 
 #[test]
-fn storms_with_an_application_pass() {
+fn storms_with_an_application_and_work_for_the_scheduler_pass() {
     for seed in effort::sample(0..10) {
-        let plan = StormPlan::with_application(seed, 10);
+        let plan = StormPlan::with_scheduling(seed, 10);
         assert_eq!(first_finding(&plan, Sabotage::default()), None, "storm {seed}");
     }
 }

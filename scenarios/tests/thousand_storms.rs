@@ -1,4 +1,4 @@
-//! A thousand storms: basic ones of a virtual hour, and shorter ones with an application.
+//! A thousand storms: basic ones of a virtual hour, and shorter ones with an application and work for the scheduler.
 //! One of the `cargo long-tests`.
 use scenarios::storm::{StormPlan, first_finding};
 use sim_core::model::Sabotage;
@@ -7,11 +7,8 @@ const STORMS: u64 = 1_000;
 
 fn pass(seeds: impl Iterator<Item = u64>) {
     for seed in seeds {
-        let plan = if seed < STORMS / 2 {
-            StormPlan::drawn(seed, 60)
-        } else {
-            StormPlan::with_application(seed, 10)
-        };
+        let plan =
+            if seed < STORMS / 2 { StormPlan::drawn(seed, 60) } else { StormPlan::with_scheduling(seed, 10) };
         assert_eq!(first_finding(&plan, Sabotage::default()), None, "storm {seed}");
     }
 }

@@ -24,11 +24,14 @@ mod leader_completeness;
 mod ledger;
 mod liveness;
 mod log_matching;
+mod names;
 mod placement;
 mod programs;
 mod reconciliation;
 mod requests;
+mod round_robin;
 mod rule;
+mod sampled;
 mod scheduling;
 mod seen;
 mod store_sum;
@@ -117,6 +120,8 @@ fn of_run(setup: &Setup) -> Vec<Named> {
         ("nodes are attached to the routing mesh", Box::new(attachments::IngressAttachments::default())),
         ("backends were activated by their owners", Box::new(activated::ActivatedBackends::default())),
         ("quiet nodes know all backends", Box::new(backends::KnownBackends::default())),
+        ("load balancers take turns", Box::new(sampled::SampledMeshes::new(round_robin::check))),
+        ("backends have names", Box::new(sampled::SampledMeshes::new(names::check))),
         ("requests are conserved", Box::new(requests::Requests::default())),
         ("proxies forward for open requests", Box::new(forwarding::Forwarding)),
         ("programs follow their needs and their memory", Box::new(programs::Programs::new(setup))),

@@ -71,7 +71,7 @@ fn later_libraries_pass_with_their_pinned_hashes_and_keep_their_names() {
 }
 
 fn check_library(release: &str, folder: &Path) {
-    let ran = run(folder, &["test", "library"]);
+    let ran = run(folder, &["test", "--check", "library"]);
     let (mut changes, mut runs, mut name) = (BTreeSet::new(), 0, "");
     for line in ran.stdout.lines() {
         if let Some(heading) = line.strip_prefix("PASS ").or_else(|| line.strip_prefix("FAIL ")) {

@@ -11,9 +11,16 @@ fn storms_say_the_same_by_themselves_in_a_sweep_and_in_parts() {
 
     let basic = typed("storm --seeds 6182..6183 --minutes 10 --basic").stdout;
     assert!(basic.contains("delayed it (1 storm: 6182)\n"), "{basic}");
+    let (_, idle) = basic.split_once("Never exercised (").expect("a basic storm has no placement rules");
+    assert!(idle.contains("\n  reservations fit\n") && !idle.contains("slots match replicas"), "{basic}");
 
     let alone = typed("storm --seeds 6170..6190 --minutes 2").stdout;
-    for part in ["20 storms passed\n", "  recovery, because operators"] {
+    for part in [
+        "20 storms passed\n",
+        "  recovery, because operators",
+        "invariants of scheduling were exercised",
+        "\n  paused-update  ",
+    ] {
         assert!(alone.contains(part), "{alone}");
     }
 

@@ -68,7 +68,12 @@ pub(super) fn failure_action(
         completed_earlier = (is_completed && end.id < failed.end.id).then_some(end);
     }
     let failure = clause(failed.symptom, narrator);
-    let excuse = tolerance(&failed, config, completed_earlier, locale)?;
+    let successor = new_leadership(&failed, facts, completed_earlier)
+        .filter(|_| config.failure_action != FailureAction::Continue);
+    let excuse = match successor {
+        Some(leadership) => say!(locale, "why-leader-changed", at = locale.time(leadership.time)),
+        None => tolerance(&failed, config, completed_earlier, locale)?,
+    };
     let rollback = config.failure_action == FailureAction::Rollback;
     Some(say!(locale, "why-update-went-on", name, rollback, failure, excuse))
 }
@@ -125,6 +130,20 @@ fn is_task_end(record: &FactRecord) -> bool {
         record.fact,
         Fact::TaskState { to: TaskState::Complete | TaskState::Failed | TaskState::Rejected, .. }
     )
+}
+
+/// The leadership that began after a task was created, and before the task failed or its update completed.
+fn new_leadership<'a>(
+    failed: &FailedTask<'_>,
+    facts: &'a [FactRecord],
+    completed: Option<&FactRecord>,
+) -> Option<&'a FactRecord> {
+    let end = completed.unwrap_or(failed.end).id;
+    let since_creation =
+        facts.iter().skip_while(|record| record.fact.subject() != Subject::Task(failed.task));
+    since_creation
+        .take_while(|record| record.id < end)
+        .find(|record| matches!(record.fact, Fact::Leadership { active: true, .. }))
 }
 
 /// Why an update did not react to a failure. `completed` is its end, if that came first.

@@ -231,3 +231,23 @@ fn the_checks_of_the_bench_fail_bad_policies() {
         .refuses_only_without_room(scene)));
     assert!(!holds(CASES, lives(), |plan| services_recover_with_policy(plan, Exclusive)));
 }
+
+#[test]
+fn built_in_invariants_respect_what_a_policy_replaces_or_rejects() {
+    for (filter, flag) in [
+        (BuiltinFilter::Resources, "--reserve-cpu 3"),
+        (BuiltinFilter::Constraints, "--constraint node.role==worker"),
+        (BuiltinFilter::MaxReplicas, "--replicas-max-per-node 1"),
+    ] {
+        let mut swarm = Cluster::builder().managers(1).workers(0).policy(Ignores([filter])).checked().start();
+        swarm
+            .docker(&format!("service create -d --name web --replicas 3 {flag} nginx"))
+            .expect("a good command");
+        swarm.run_for(secs(30));
+        assert!(swarm.service("web").is_complete(), "{flag}");
+    }
+    let mut swarm = Cluster::builder().managers(1).workers(0).policy(Exclusive).checked().start();
+    swarm.docker("service create -d --name web --replicas 2 nginx").expect("a good command");
+    swarm.run_for(secs(30));
+    assert!(!swarm.service("web").is_complete());
+}

@@ -2,10 +2,14 @@
 //! be disabled (spec networking 11, I6).
 
 use super::Invariant;
+use crate::cluster::SimulatedCluster;
 use crate::kernel::{SortedMap, SortedSet};
 use crate::model::{
     BackendEvent, ContainerEvent, Event, EventRecord, Fact, FactId, FaultKind, HostId, NetworkId, TaskId,
 };
+
+/// How many disabled backends a sweep looks up in their load balancers.
+const SAMPLE: usize = 4;
 
 /// Follows the facts about backends.
 #[derive(Clone, Debug, Default)]
@@ -35,6 +39,18 @@ impl Invariant for ActivatedBackends {
             }
         }
         tasks.iter().try_for_each(|task| self.follow(*host, *network, *event, *task))
+    }
+
+    fn sweep(&mut self, cluster: &SimulatedCluster) -> Result<(), String> {
+        for (host, network, task) in self.disabled.iter().take(SAMPLE) {
+            let mesh = &cluster.hosts.get(*host).expect("facts name existing hosts").mesh;
+            if mesh.has_enabled_backend(*task)
+                && mesh.backends(*network).any(|backend| backend.task == *task && !backend.disabled)
+            {
+                return Err(format!("{host:?} sends connections to {task:?}, which it knows to be disabled"));
+            }
+        }
+        Ok(())
     }
 }
 

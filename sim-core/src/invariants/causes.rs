@@ -3,8 +3,8 @@
 //! A cause is an earlier fact, so every chain ends at the start. A fact may name the start itself as its
 //! cause only if it comes from outside the cluster, or from a state that has lasted since the start: a
 //! running process, for example, may hold an election by bad luck alone. Changes of services, tasks and
-//! networks always have another cause, unless the swarm has services from the start. This is checked for each fact, so
-//! it holds for every chain.
+//! networks always have another cause, unless the swarm has services from the start, or a session has failed by
+//! bad luck. This is checked for each fact, so it holds for every chain.
 
 use super::Invariant;
 use crate::kernel::{SimTime, SortedSet};
@@ -17,12 +17,20 @@ pub(super) struct CauseChains {
     /// Faults so far. A repair may name the fault that it ends as its cause.
     faults: SortedSet<FactId>,
     has_services_from_the_start: bool,
+    /// True once a session has had the start as its cause. Its registration rewrites the node without a fact, and the
+    /// constraint enforcer and the global orchestrator react to that.
+    has_uncaused_session: bool,
 }
 
 impl CauseChains {
     pub(super) fn of(setup: &Setup) -> Self {
         let has_services_from_the_start = !setup.initial.existing.services.is_empty();
-        CauseChains { last: None, faults: SortedSet::new(), has_services_from_the_start }
+        CauseChains {
+            last: None,
+            faults: SortedSet::new(),
+            has_services_from_the_start,
+            has_uncaused_session: false,
+        }
     }
 
     /// Checks that an event has the next id, and is not earlier than the last one. A fault may take two ids.
@@ -48,6 +56,8 @@ enum CauseOrigin {
     Outside,
     /// The start may be its only cause: a process has been running since then, or a host has been off.
     SinceStart,
+    /// Like `Reason`, but it can also follow from a write of a node that no fact records.
+    NodeWrite,
     /// It always has a cause other than the start.
     Reason,
 }
@@ -58,11 +68,15 @@ impl Invariant for CauseChains {
         self.follow(*id, *time)?;
         let is_root = *cause == FactId::START;
         let is_fault = matches!(fact, Event::Fault(_));
+        self.has_uncaused_session |= is_root && matches!(fact, Event::Core(Fact::Session { .. }));
         let fits = match origin(*fact) {
             CauseOrigin::Start => *id == FactId::START && is_root,
             CauseOrigin::Outside => cause < id && (is_root || (is_fault && self.faults.contains(cause))),
             CauseOrigin::SinceStart => cause < id,
-            CauseOrigin::Reason => cause < id && (!is_root || self.has_services_from_the_start),
+            CauseOrigin::NodeWrite if self.has_uncaused_session => cause < id,
+            CauseOrigin::Reason | CauseOrigin::NodeWrite => {
+                cause < id && (!is_root || self.has_services_from_the_start)
+            }
         };
         if !fits {
             return Err(format!("fact {id:?} ({fact:?}) is caused by {cause:?}"));
@@ -94,6 +108,10 @@ fn origin(event: Event<'_>) -> CauseOrigin {
         | Fact::NodeStatus { .. }
         | Fact::NodeUpdated { .. }
         | Fact::RequestsFailed(_) => CauseOrigin::SinceStart,
+        Fact::TaskCreated { .. }
+        | Fact::TaskAssigned { .. }
+        | Fact::TaskDesired { .. }
+        | Fact::TaskState { .. } => CauseOrigin::NodeWrite,
         _ => CauseOrigin::Reason,
     }
 }

@@ -26,7 +26,8 @@ pub enum Exception {
     /// With a short task history, the reaper can delete a failed task before it is replaced. A global service then lacks it
     /// until the service or node next changes (spec orchestration 16.3).
     ReapedTask,
-    /// A replacement that fails or loses its node while it waits is replaced only after that wait (spec orchestration 6.6).
+    /// A replacement that fails or loses its node while it waits is replaced only after that wait, in a global service even
+    /// on a node that takes no new task (spec orchestration 6.6).
     PostponedRestart,
     /// A replacement that was written after the orchestrator had read the tasks stays until the service or node next
     /// changes (spec orchestration 18).
@@ -36,8 +37,8 @@ pub enum Exception {
     LostOldTask,
     /// A replacement waits at most a minute for the old task (spec orchestration 6.5).
     StopTimeout,
-    /// A new leader does not wait for old tasks, and does not monitor the tasks that its predecessor has updated (spec
-    /// orchestration 12).
+    /// A new leader does not wait for old tasks to stop, and neither waits for nor monitors the tasks that its predecessor
+    /// has updated (spec orchestration 12).
     NewLeader,
     /// If a slot already has a task with the new spec, an update stops the others at once, and cancels what that task was
     /// waiting for (spec orchestration 9.4).
@@ -61,7 +62,7 @@ pub enum Exception {
     /// A global service is not updated on nodes that take no new task. If no task is left to update, its update status
     /// stays (spec orchestration 8.1).
     SkippedNode,
-    /// A task with a network or a port stays New until the allocator has an address for it (spec networking 2).
+    /// A task with a network or a port stays New until the allocator has an address for it (spec networking 3.5).
     NoAddress,
     /// Swarm sets no time limit for a pull or for the first health check (spec orchestration 2.2).
     SlowStart,

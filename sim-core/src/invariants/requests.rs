@@ -8,7 +8,8 @@ use crate::model::setup::Origin;
 use crate::model::{ContainerEvent, Event, EventRecord, Fact, IdMap, ObjectId, TaskId, TrafficId};
 use crate::traffic::{Counts, Tally};
 
-/// Interval at which all seconds of a run are summed. A long run that did this at every sweep would do little else.
+/// The shortest interval at which all seconds of a run are summed. It grows with the run, because the sum costs ever more, and a
+/// wrong one stays wrong.
 const BETWEEN_SUMS: SimDuration = SimDuration::from_secs(60);
 
 /// Recounts requests, and remembers which processes have ended.
@@ -55,7 +56,8 @@ impl Invariant for Requests {
             self.hindered = cluster.traffic.now();
         }
         let now = cluster.traffic.now();
-        let adds_up_now = now.since(self.added_up) >= BETWEEN_SUMS;
+        let adds_up_now =
+            now.since(self.added_up) >= BETWEEN_SUMS.max(SimDuration::from_nanos(now.as_nanos() / 10));
         if adds_up_now {
             self.added_up = now;
         }

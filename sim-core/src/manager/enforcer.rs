@@ -129,7 +129,8 @@ impl ControlLoop for ConstraintEnforcer {
             unreachable!("the constraint enforcer's own step")
         };
         let Some(task) = transaction.store().task(*id) else { return Ok(()) };
-        if task.desired_state > TaskState::Complete {
+        // SwarmKit would even take an orphaned task back to REJECTED, but states never go back here.
+        if task.desired_state > TaskState::Complete || task.status.state > TaskState::Rejected {
             return Ok(());
         }
         let mut task = Task::clone(task);

@@ -29,6 +29,12 @@ impl Mesh {
         resolver::find(name, networks.map(|(id, network)| (*id, network)))
     }
 
+    /// The addresses of a name on one network. None on the ingress network, which has no names.
+    pub(crate) fn addresses_on(&self, network: NetworkId, name: &str) -> Option<Vec<Ipv4Addr>> {
+        let network = self.networks.get(&network).filter(|network| !network.ingress)?;
+        Some(network.names.addresses(name).unwrap_or_default())
+    }
+
     /// The endpoint with an address on a network, as far as this node knows.
     #[must_use]
     pub(crate) fn endpoint_at(&self, network: NetworkId, address: Ipv4Addr) -> Option<Target> {

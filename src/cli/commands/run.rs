@@ -60,7 +60,9 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     observer.write_line(|| trace_header(&info));
     let shows_all = check || arguments.report.is_some() || arguments.perfetto.is_some();
 
-    let options = RunOptions { keep: Keep::Facts, check, hash_every_second: check, explain };
+    // Hashing each second would take far longer than a long run itself.
+    let hash_every_second = check && !reports::internal::is_long_run(&scenario.setup);
+    let options = RunOptions { keep: Keep::Facts, check, hash_every_second, explain };
     let mut outcome =
         simulate(&scenario, &source.label, || match shows_all || arguments.lang != Locale::ENGLISH {
             true => runner::run_in(&scenario, options, &mut observer, arguments.lang),

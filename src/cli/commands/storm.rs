@@ -52,6 +52,7 @@ pub(super) fn publish(rows: &[Row], command: impl Fn(u64) -> String) -> Result<E
     }
     output::print(&summary(rows.len() as u64, failed.len() as u64))?;
     output::print_plain(&storm_remarks(rows))?;
+    output::print_plain(&sweeps::internal::storm_coverage(rows))?;
     Ok(if failed.is_empty() { ExitStatus::Passed } else { ExitStatus::Failed })
 }
 

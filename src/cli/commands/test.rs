@@ -188,7 +188,7 @@ fn run_one(
 ) -> Finished {
     let scenario = &with_seed(&job.scenario, job.seed);
     let TestArguments { check, .. } = *arguments;
-    let options = RunOptions { check, hash_every_second: check, ..RunOptions::default() };
+    let options = RunOptions { check, ..RunOptions::default() };
     let Ok(outcome) =
         simulate(scenario, &job.label, || runner::run(scenario, options, &mut VirtualTime(bar)))
     else {

@@ -66,6 +66,7 @@ pub mod internal {
     pub use crate::serving::Replicas;
     pub use crate::size::attempt::Attempt;
     pub use crate::size::updates::UpdateEnd;
+    pub use crate::storms::storm_coverage;
     pub use crate::untested::UntestedRuns;
     pub use crate::witness::{WITNESS_MARK, Witnesses};
 }

@@ -4,6 +4,7 @@ use std::fmt::Display;
 
 use reports::counted;
 use scenarios::storm::{Excuse, StormReport, Waiver};
+use sim_core::internal::{Exception, scheduling_invariants};
 
 use crate::rows::Row;
 
@@ -12,12 +13,22 @@ const LISTED: usize = 10;
 
 impl Row {
     /// The row of a storm. What made it fail is its only expectation. Its metrics are `excused{reason=NAME}` and
-    /// `unchecked{reason=NAME}`, with the value 1, for the reasons that apply.
+    /// `unchecked{reason=NAME}`, with the value 1, for the reasons that apply. `exercised{invariant=NAME}` and
+    /// `exceptions{reason=NAME}` count the checks in which an invariant of scheduling could have failed, or needed an exception.
     #[must_use]
     pub fn of_storm(seed: u64, report: &StormReport) -> Self {
         let failure = report.outcome.failure.as_ref();
         let excuses = report.outcome.excuses.iter().map(excuse_key);
         let reasons = excuses.chain(report.waivers.iter().map(waiver_key));
+        let mut figures: BTreeMap<String, f64> = reasons.map(|name| (name, 1.0)).collect();
+        for (invariant, checks) in &report.coverage.exercised {
+            figures.insert(exercised_key(invariant), *checks as f64);
+        }
+        for (exception, name) in Exception::ALL {
+            figures.extend(
+                report.coverage.exceptions.get(exception).map(|uses| (exception_key(name), *uses as f64)),
+            );
+        }
         Row {
             seed,
             parameters: BTreeMap::new(),
@@ -27,7 +38,7 @@ impl Row {
                 .map(|failed| (failed.finding.to_string(), Some(false)))
                 .into_iter()
                 .collect(),
-            figures: reasons.map(|name| (name, 1.0)).collect(),
+            figures,
         }
     }
 }
@@ -38,6 +49,44 @@ fn excuse_key(excuse: &Excuse) -> String {
 
 fn waiver_key(waiver: &Waiver) -> String {
     format!("unchecked{{reason={}}}", waiver.name())
+}
+
+fn exercised_key(invariant: &str) -> String {
+    format!("exercised{{invariant={}}}", invariant.replace(' ', "-"))
+}
+
+fn exception_key(name: &str) -> String {
+    format!("exceptions{{reason={name}}}")
+}
+
+/// Which invariants of scheduling the storms never exercised, and a table of the exceptions that they needed.
+#[must_use]
+pub fn storm_coverage(rows: &[Row]) -> String {
+    let counts = |key: String| {
+        rows.iter().filter_map(move |row| row.figures.get(&key).copied()).filter(|count| *count > 0.0)
+    };
+    let all = scheduling_invariants().count();
+    let idle: Vec<&str> =
+        scheduling_invariants().filter(|name| counts(exercised_key(name)).next().is_none()).collect();
+    let mut text = match idle.len() {
+        0 => format!("All {all} invariants of scheduling were exercised.\n"),
+        count => {
+            format!("Never exercised ({count} of {all} invariants of scheduling):\n  {}\n", idle.join("\n  "))
+        }
+    };
+    let mut table = String::new();
+    for (_, name) in Exception::ALL {
+        let uses = counts(exception_key(name));
+        let (storms, checks) = (uses.clone().count(), uses.sum::<f64>());
+        if storms > 0 {
+            table += &format!("  {name:<20}{storms:>8}{checks:>11}\n");
+        }
+    }
+    if !table.is_empty() {
+        text += "Exceptions that Swarm itself makes (see \"What Swarm guarantees\" in the manual):\n";
+        text += &format!("  {:<20}{:>8}{:>11}\n{table}", "exception", "storms", "checks");
+    }
+    text
 }
 
 /// The tolerated behaviour of the real system in the storms that passed: a line for each reason, with its first seeds. Empty if

@@ -52,6 +52,7 @@ pub(super) fn gaps(run: &Finished<'_>) -> Vec<Gap> {
     // An entry for a later release is no mistake of the file if the command line ends the run before it.
     let planned = if run.scenario.is_cut_short { services_of(&run.scenario.setup) } else { Vec::new() };
     references.extend(planned.iter().map(|spec| spec.task.container.image.as_str()));
+    let references = Vec::from_iter(SortedSet::from_iter(references));
     let matches = Matches::new(run.declared, &references);
     let mut gaps = Vec::new();
     for entry in required(run.declared) {

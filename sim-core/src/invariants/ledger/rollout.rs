@@ -28,7 +28,7 @@ pub(crate) struct Rollout {
     pub(crate) starting: SortedSet<TaskId>,
     /// When the other new tasks first ran or ended, in order.
     pub(crate) arrivals: Vec<SimTime>,
-    /// The tasks that the previous updater was still starting.
+    /// The tasks that the previous updater, possibly that of another leader, was still starting.
     pub(crate) left_starting: Vec<TaskId>,
     /// True if the previous updater had the same spec, and had not finished.
     pub(crate) is_duplicate: bool,
@@ -98,6 +98,13 @@ impl Rollout {
         }
         let is_imported =
             slots.iter().flatten().any(|task| ledger.settings.has_flag(task, TaskFlag::Awaited));
+        let is_starting = |task: &&Arc<Task>| {
+            task.status.state < TaskState::Running && task.spec_version == service.spec_version
+        };
+        let left_starting = match ledger.rollouts.get(&service.id) {
+            Some(previous) => previous.starting.iter().copied().collect(),
+            None => slots.iter().flatten().filter(is_starting).map(|task| task.id).collect(),
+        };
         slots.retain(|tasks| match &tasks[..] {
             [task] => is_outdated(task, &service, ledger.node_of(task), ledger.settings.seed),
             _ => !tasks.is_empty(),
@@ -110,7 +117,7 @@ impl Rollout {
             new_tasks: SortedMap::new(),
             starting: SortedSet::new(),
             arrivals: Vec::new(),
-            left_starting: previous.iter().flat_map(|previous| previous.starting.iter().copied()).collect(),
+            left_starting,
             is_duplicate: previous.is_some_and(|previous| previous.service.spec == service.spec),
             stop_waits: SortedMap::new(),
             last_progress: ledger.now,

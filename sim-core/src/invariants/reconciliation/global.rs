@@ -16,8 +16,6 @@ impl Rule for Global {
         let task = match change.act {
             _ if change.writer != LoopKind::Global => return Ok(()),
             Act::Add => change.task,
-            // A restart that had to wait for the start of its task does not look at the node again.
-            Act::Stop(Some(_)) if ledger.has_just_waited(change.task) => return Ok(()),
             Act::Stop(Some(replacement)) => replacement,
             Act::Stop(None) | Act::Release | Act::Remove | Act::Delete | Act::Reject => return Ok(()),
         };
@@ -25,7 +23,8 @@ impl Rule for Global {
         let was_eligible =
             |node| ledger.recent_services(task).any(|service| ledger.is_eligible(service, node));
         let holds = present.is_some_and(|(service, node)| ledger.is_eligible(service, node))
-            || tally.excuses(Exception::StaleView, ledger.recent_nodes(task).any(was_eligible));
+            || tally.excuses(Exception::StaleView, ledger.recent_nodes(task).any(was_eligible))
+            || tally.excuses(Exception::PostponedRestart, ledger.has_just_waited(change.task));
         ensure(holds, || format!("{} is created, although the node is not eligible", ledger.name(task)))
     }
 

@@ -29,7 +29,9 @@ impl Rule for Parallelism {
         })?;
         let earlier = rollout.left_starting.iter().filter_map(|task| ledger.store.task(*task));
         let still_starting = earlier.filter(|task| is_live(task) && task.status.state < TaskState::Running);
-        tally.excuses(Exception::ChangedSpec, busy + still_starting.count() >= limit);
+        let is_inherited = rollout.service.meta.updated_at < ledger.began;
+        let exception = if is_inherited { Exception::NewLeader } else { Exception::ChangedSpec };
+        tally.excuses(exception, busy + still_starting.count() >= limit);
         Ok(())
     }
 

@@ -77,7 +77,8 @@ fn may_observe(writer: LoopKind, from: TaskState, to: TaskState) -> bool {
         LoopKind::Scheduler => {
             from == TaskState::Pending && matches!(to, TaskState::Assigned | TaskState::Shutdown)
         }
-        LoopKind::ConstraintEnforcer => from < TaskState::Complete && to == TaskState::Rejected,
+        // A task can end between the decision and the write, which checks only its desired state.
+        LoopKind::ConstraintEnforcer => from < to && to == TaskState::Rejected,
         LoopKind::Api => from < TaskState::Complete && to == TaskState::Orphaned,
         // Agents only know assigned tasks, but the dispatcher does not check that.
         LoopKind::Dispatcher => from < to && to >= TaskState::Assigned && to != TaskState::Remove,
@@ -105,7 +106,7 @@ mod tests {
             (LoopKind::Api, 8),
             (LoopKind::Allocator, 1),
             (LoopKind::Scheduler, 2),
-            (LoopKind::ConstraintEnforcer, 8),
+            (LoopKind::ConstraintEnforcer, 11),
             (LoopKind::Reaper, 0),
             (LoopKind::Replicated, 0),
             (LoopKind::Jobs, 0),

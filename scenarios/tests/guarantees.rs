@@ -1,0 +1,88 @@
+//! The invariants of scheduling: their page in the manual, and that an exception is counted where it applies, and only there.
+use std::fmt::Write as _;
+
+use expect_test::expect;
+use scenarios::runner::{self, NoRunObserver, RunOptions};
+use scenarios::{Scenario, ScenarioOptions, library};
+use sim_core::internal::{Exception, invariant_names};
+use sim_core::model::Setup;
+
+use crate::docs::page;
+
+/// The exceptions that a scenario needs. It must break no invariant.
+fn exceptions(text: &str) -> String {
+    let scenario = Scenario::parse(text, "test", &ScenarioOptions::default())
+        .unwrap_or_else(|errors| panic!("{errors}"));
+    let options = RunOptions { check: true, ..RunOptions::default() };
+    let simulation = runner::run(&scenario, options, &mut NoRunObserver).simulation;
+    assert_eq!(simulation.violations(), []);
+    let used = simulation.invariant_coverage().expect("the run is checked").exceptions;
+    let names: Vec<&str> = Exception::ALL
+        .iter()
+        .filter(|(exception, _)| used.contains_key(exception))
+        .map(|(_, name)| *name)
+        .collect();
+    if names.is_empty() { "none".to_owned() } else { names.join(", ") }
+}
+
+#[test]
+fn the_manual_has_a_row_for_each_invariant_and_exception() {
+    let page = page("swarm/guarantees.md");
+    let rows = page.lines().filter_map(|line| line.strip_prefix("| `")?.split_once("` |"));
+    let mut documented: Vec<&str> = rows.map(|(name, _)| name).filter(|name| !name.contains('|')).collect();
+    let mut known = invariant_names(&Setup::default());
+    known.extend(Exception::ALL.iter().map(|(_, name)| name));
+    documented.sort_unstable();
+    known.sort_unstable();
+    assert_eq!(documented, known);
+}
+
+#[test]
+fn scenarios_about_a_quirk_need_its_exception() {
+    let mut transcript = String::new();
+    for name in [
+        "worker-crash",
+        "drain-for-maintenance",
+        "scaling-forgets-waiting-tasks",
+        "update-stalls",
+        "update-on-top-of-update",
+        "rollback-is-not-certain",
+        "crash-loop",
+    ] {
+        writeln!(transcript, "{name}: {}", exceptions(library::text(name).expect("it is built in")))
+            .expect("a text takes everything");
+    }
+    expect![[""]].assert_eq(&transcript);
+}
+
+#[test]
+fn an_update_needs_an_exception_only_if_swarm_departs_from_the_plain_rule() {
+    let mut transcript = String::new();
+    for (create, update) in [
+        ("app:1", "--image app:2"),
+        ("--update-order start-first --update-delay 3s app:1", "--image app:2"),
+        ("--mode global app:1", "--image app:2"),
+        ("--update-failure-action rollback app:1", "--image crashes"),
+        ("--update-delay 3s app:1", "--image crashes"),
+        ("--stop-grace-period 50s stubborn", "--force"),
+        ("--stop-grace-period 70s stubborn", "--force"),
+        ("--restart-condition none --update-failure-action continue app:1", "--image crashes"),
+        ("app:1", "--image slow"),
+    ] {
+        let replicas = if create.contains("global") { "" } else { "--replicas 3" };
+        let text = format!(
+            "
+name: update
+cluster: {{ managers: 1, workers: 2 }}
+images: {{ crashes: {{ exit: {{ code: 1, after: 1s }} }}, stubborn: {{ ignores_stop: true }}, slow: {{ prepare: 10m }} }}
+timeline:
+  - {{ at: 1s, docker: 'service create -d --name web {replicas} {create}' }}
+  - {{ at: 10s, docker: 'service update -d {update} web' }}
+until: 250s
+"
+        );
+        writeln!(transcript, "{create}, then {update}: {}", exceptions(&text))
+            .expect("a text takes everything");
+    }
+    expect![[""]].assert_eq(&transcript);
+}
