@@ -176,11 +176,18 @@ impl SimulatedCluster {
             }
             effects.enter(node.host, Generations::default(), FactId::START);
             let agent = self.agent_at_start(node.host);
-            if task.status.state == TaskState::Running {
+            let is_stuck = effects.task_flags.contains(&(task.id, TaskFlag::Stuck));
+            if task.status.state == TaskState::Running && !task.is_active() && !is_stuck && is_up(&node.host)
+            {
+                // An agent acts on changes of a task, so it learns of the desired state as one.
+                let before = Task { desired_state: TaskState::Running, ..Task::clone(task) };
+                agent.executor.set_up(Arc::new(before), effects);
+                agent.assign_at_start(task, effects);
+            } else if task.status.state == TaskState::Running {
                 agent.executor.set_up(Arc::clone(task), effects);
             } else if is_writer {
                 agent.executor.set_up_data(task, is_last_writer, effects);
-            } else if !effects.task_flags.contains(&(task.id, TaskFlag::Stuck)) {
+            } else if !is_stuck {
                 agent.assign_at_start(task, effects);
             }
         }

@@ -75,7 +75,10 @@ impl SimulatedCluster {
     }
 
     fn first_disturbance(&self, effects: &Effects) -> SimTime {
-        if !self.departing.is_empty() || !self.net.are_smooth() {
+        // A jump of fast-forward passes for routine, although a manager without a leader goes on with its elections.
+        let may_campaign = self.fast_forward.is_some()
+            && self.managers().any(|(_, manager)| manager.leader_host().is_none());
+        if may_campaign || !self.departing.is_empty() || !self.net.are_smooth() {
             return SimTime::ZERO;
         }
         let disturbing = effects.queue.pending().filter(|(_, event)| !self.is_routine(event, effects));

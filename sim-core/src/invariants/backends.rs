@@ -5,7 +5,7 @@ use crate::cluster::{Host, Power, SimulatedCluster};
 use crate::gossip::PeerId;
 use crate::kernel::SortedSet;
 use crate::mesh::KnownBackend;
-use crate::model::{HostId, NetworkId, TaskId};
+use crate::model::{BackendEvent, Event, EventRecord, Fact, HostId, NetworkId, TaskId};
 use crate::protocol::LogId;
 
 /// Sweeps after the last change of hosts, links or gossip processes. A node that was briefly gone has its
@@ -39,6 +39,14 @@ pub(super) struct KnownBackends {
 }
 
 impl Invariant for KnownBackends {
+    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
+        // A backend can come and go between two sweeps.
+        if let Event::Core(Fact::Backends { event: BackendEvent::Added, .. }) = record.fact {
+            self.unchanged_for = 0;
+        }
+        Ok(())
+    }
+
     fn sweep(&mut self, cluster: &SimulatedCluster) -> Result<(), String> {
         let power = |(id, host): (HostId, &Host)| (host.power, cluster.gossip_process(id));
         let powers: Vec<_> = cluster.hosts.iter().map(power).collect();

@@ -64,6 +64,8 @@ pub enum Exception {
     SkippedNode,
     /// A task with a network or a port stays New until the allocator has an address for it (spec networking 3.5).
     NoAddress,
+    /// A container that is started again by hand after its task has ended runs on without a task (spec orchestration 2.2).
+    UnmanagedContainer,
     /// Swarm sets no time limit for a pull or for the first health check (spec orchestration 2.2).
     SlowStart,
     /// Raft drops writes while a leader tries to hand over, and most loops do not repeat them. This applies to the loop
@@ -102,6 +104,7 @@ impl Exception {
         (Exception::UnrecordedOutcome, "unrecorded-outcome"),
         (Exception::SkippedNode, "skipped-node"),
         (Exception::NoAddress, "no-address"),
+        (Exception::UnmanagedContainer, "unmanaged-container"),
         (Exception::SlowStart, "slow-start"),
         (Exception::DroppedWrite, "dropped-write"),
         (Exception::ImportedState, "imported-state"),

@@ -171,6 +171,11 @@ impl Executor {
         self.tasks.get(&task).is_some_and(|manager| manager.has_process())
     }
 
+    /// True if a task has ended, and its container was started again by hand.
+    pub(crate) fn is_unmanaged(&self, task: TaskId) -> bool {
+        self.tasks.get(&task).is_some_and(|manager| manager.is_unmanaged())
+    }
+
     /// The tasks whose container processes are running or starting.
     pub(crate) fn tasks_with_process(&self) -> impl Iterator<Item = &Task> {
         self.tasks.values().filter_map(|manager| manager.task_with_process())

@@ -21,8 +21,8 @@ pub(crate) struct Containers {
     next_look: SimTime,
     /// The longest heartbeat period that an agent may still be using.
     heartbeat: SimDuration,
-    /// Since when each difference has been seen.
-    since: SortedMap<(TaskId, &'static str), SimTime>,
+    /// Since when each difference has been seen, by task, its state, and whether it is active.
+    since: SortedMap<(TaskId, TaskState, bool), SimTime>,
 }
 
 impl Rule for Containers {
@@ -38,8 +38,9 @@ impl Rule for Containers {
             return Ok(());
         }
         for (task, problem) in differences(cluster, ledger, tally) {
-            let since = earlier.get(&(task.id, problem)).copied().unwrap_or(ledger.now).max(ledger.last_thaw);
-            self.since.insert((task.id, problem), since);
+            let key = (task.id, task.status.state, task.is_active());
+            let since = earlier.get(&key).copied().unwrap_or(ledger.now).max(ledger.last_thaw);
+            self.since.insert(key, since);
             let grace = task.spec.container.stop_grace_period.unwrap_or_default();
             let holds = ledger.now.since(since) <= PATIENCE + self.heartbeat.times(HEARTBEATS) + grace
                 || may_last(task, ledger, tally);
@@ -70,9 +71,13 @@ fn differences<'a>(
         .nodes()
         .filter(|node| node.status.state == NodeState::Ready && view.node_of_host(node.host) == Some(node.id))
     {
-        let agent = cluster.hosts.get(node.host).and_then(|host| host.node.agent.as_ref());
-        for task in agent.iter().flat_map(|agent| agent.executor.tasks_with_process()) {
-            if ledger.store.task(task.id).is_none_or(|stored| !stored.is_active()) {
+        let Some(agent) = cluster.hosts.get(node.host).and_then(|host| host.node.agent.as_ref()) else {
+            continue;
+        };
+        for task in agent.executor.tasks_with_process() {
+            if ledger.store.task(task.id).is_none_or(|stored| !stored.is_active())
+                && !tally.excuses(Exception::UnmanagedContainer, agent.executor.is_unmanaged(task.id))
+            {
                 found.push((task, "has had a process that should have stopped"));
             }
         }

@@ -300,6 +300,10 @@ impl TaskManager {
         self.controller.is_alive()
     }
 
+    pub(super) fn is_unmanaged(&self) -> bool {
+        self.status.state.is_terminal() && self.has_process()
+    }
+
     pub(super) fn task_with_process(&self) -> Option<&Task> {
         self.has_process().then_some(&self.task)
     }
@@ -313,7 +317,7 @@ impl TaskManager {
             return;
         }
         self.controller.fire(timer, self.operation(), &self.task, context);
-        if self.status.state.is_terminal() && matches!(timer, AgentTimer::Engine(_)) && self.has_process() {
+        if matches!(timer, AgentTimer::Engine(_)) && self.is_unmanaged() {
             let Self { task, .. } = self;
             Owner { task, site: context.site }.record_event(ContainerEvent::Unmanaged, context.effects);
         }
