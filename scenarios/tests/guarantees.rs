@@ -52,7 +52,16 @@ fn scenarios_about_a_quirk_need_its_exception() {
         writeln!(transcript, "{name}: {}", exceptions(library::text(name).expect("it is built in")))
             .expect("a text takes everything");
     }
-    expect![[""]].assert_eq(&transcript);
+    expect![[r#"
+        worker-crash: none
+        drain-for-maintenance: none
+        scaling-forgets-waiting-tasks: stranded-task
+        update-stalls: hanging-update
+        update-on-top-of-update: changed-spec
+        rollback-is-not-certain: failing-node, new-leader
+        crash-loop: given-up
+    "#]]
+    .assert_eq(&transcript);
 }
 
 #[test]
@@ -84,5 +93,16 @@ until: 250s
         writeln!(transcript, "{create}, then {update}: {}", exceptions(&text))
             .expect("a text takes everything");
     }
-    expect![[""]].assert_eq(&transcript);
+    expect![[r#"
+        app:1, then --image app:2: none
+        --update-order start-first --update-delay 3s app:1, then --image app:2: none
+        --mode global app:1, then --image app:2: none
+        --update-failure-action rollback app:1, then --image crashes: none
+        --update-delay 3s app:1, then --image crashes: failing-node, paused-update
+        --stop-grace-period 50s stubborn, then --force: none
+        --stop-grace-period 70s stubborn, then --force: stop-timeout
+        --restart-condition none --update-failure-action continue app:1, then --image crashes: given-up
+        app:1, then --image slow: slow-start
+    "#]]
+    .assert_eq(&transcript);
 }

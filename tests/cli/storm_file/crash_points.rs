@@ -73,9 +73,9 @@ fn a_narrow_window_is_found_although_another_fault_breaks_the_same_expectation()
                   web` at 30 s; web.1 to web.4 are in a crash loop: 102 of their tasks have failed since
                   61.285 s (exit 1), and the restart policy replaces each after 5s, without a limit of
                   attempts
-                  the update of web was not rolled back, although web.1#2 failed at 61.285 s (exit 1): that
-                  task ended after running for 30.598 s, but an update monitors each task for only 5s
-                  (`--update-monitor`)
+                  the update of web was not rolled back, although web.1#2 failed at 61.285 s (exit 1): a new
+                  leader took over at 58.174 s, and a leader monitors only the tasks that it has created
+                  itself
            also:  19 other timed crashes do the same
            swarm-sim run storms/2-bad.yaml
 
