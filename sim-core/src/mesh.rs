@@ -86,11 +86,13 @@ impl Default for Mesh {
 
 impl Mesh {
     /// Sets the networks on which the node's load balancers have addresses. Every node has one on the ingress
-    /// network, even without tasks (spec networking 3.6).
+    /// network, even without tasks (spec networking 3.6). Another network stays while it has active endpoints.
     pub(crate) fn configure(&mut self, networks: &[AttachedNetwork]) {
         let attached = |id: &NetworkId| {
             networks.iter().any(|network| network.network == *id)
                 || self.standalone.iter().any(|task| self.is_attached(*task, *id))
+                || self.own_records().any(|record| record.id.network == *id && !record.disabled)
+                    && !self.networks[id].ingress
         };
         let stale: Vec<NetworkId> = self.networks.keys().filter(|id| !attached(id)).copied().collect();
         stale.into_iter().for_each(|id| self.leave(id));

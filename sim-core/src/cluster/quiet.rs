@@ -53,7 +53,10 @@ impl SimulatedCluster {
 
     /// An event is about to be handled that is not routine.
     pub(super) fn disturb(&mut self, now: SimTime) {
-        assert!(now >= self.quiet.until, "at {now}, the cluster should be quiet until {}", self.quiet.until);
+        // A jump of fast-forward passes for routine, although managers that cannot reach each other try again after it. The
+        // cluster was steady with these attempts, so they do not affect the heartbeats that were handled in advance.
+        let is_expected = now >= self.quiet.until || self.fast_forward.is_some();
+        assert!(is_expected, "at {now}, the cluster should be quiet until {}", self.quiet.until);
         self.end_quiet(now);
     }
 
@@ -75,10 +78,7 @@ impl SimulatedCluster {
     }
 
     fn first_disturbance(&self, effects: &Effects) -> SimTime {
-        // A jump of fast-forward passes for routine, although a manager without a leader goes on with its elections.
-        let may_campaign = self.fast_forward.is_some()
-            && self.managers().any(|(_, manager)| manager.leader_host().is_none());
-        if may_campaign || !self.departing.is_empty() || !self.net.are_smooth() {
+        if !self.departing.is_empty() || !self.net.are_smooth() {
             return SimTime::ZERO;
         }
         let disturbing = effects.queue.pending().filter(|(_, event)| !self.is_routine(event, effects));

@@ -75,7 +75,10 @@ impl Invariant for KnownBackends {
             return Ok(());
         }
         let given_up = given_up(cluster);
-        running(cluster).try_for_each(|(id, _)| self.compare(cluster, id, &given_up))
+        // The others send no news to a node that has declared itself gone.
+        running(cluster)
+            .filter(|(id, _)| !cluster.has_given_itself_up(*id))
+            .try_for_each(|(id, _)| self.compare(cluster, id, &given_up))
     }
 }
 

@@ -8,7 +8,7 @@
 
 use super::Invariant;
 use crate::kernel::{SimTime, SortedSet};
-use crate::model::{Event, EventRecord, Fact, FactId, Setup};
+use crate::model::{Event, EventRecord, Fact, FactId, Setup, TaskState};
 
 /// The earlier facts that the next one is compared with.
 #[derive(Clone, Debug)]
@@ -107,6 +107,7 @@ fn origin(event: Event<'_>) -> CauseOrigin {
         | Fact::Session { .. }
         | Fact::NodeStatus { .. }
         | Fact::NodeUpdated { .. }
+        | Fact::TaskState { to: TaskState::Orphaned, .. }
         | Fact::RequestsFailed(_) => CauseOrigin::SinceStart,
         Fact::TaskCreated { .. }
         | Fact::TaskAssigned { .. }

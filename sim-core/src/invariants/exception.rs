@@ -26,6 +26,12 @@ pub enum Exception {
     /// With a short task history, the reaper can delete a failed task before it is replaced. A global service then lacks it
     /// until the service or node next changes (spec orchestration 16.3).
     ReapedTask,
+    /// If a node has two tasks of a global service, the orchestrator and the updater can each stop another one. The node
+    /// then has none until the service or node next changes (spec orchestration 8.2).
+    CrossedChoices,
+    /// After it has rejected a task for a generic resource, the constraint enforcer skips the remaining tasks of the node
+    /// (spec scheduler 16).
+    AbortedEnforcement,
     /// A replacement that fails or loses its node while it waits is replaced only after that wait, in a global service even
     /// on a node that takes no new task (spec orchestration 6.6).
     PostponedRestart,
@@ -64,7 +70,7 @@ pub enum Exception {
     SkippedNode,
     /// A task with a network or a port stays New until the allocator has an address for it (spec networking 3.5).
     NoAddress,
-    /// A container that is started again by hand after its task has ended runs on without a task (spec orchestration 2.2).
+    /// If a container is restarted by hand, its task ends, and it runs on without one (spec orchestration 2.2).
     UnmanagedContainer,
     /// Swarm sets no time limit for a pull or for the first health check (spec orchestration 2.2).
     SlowStart,
@@ -90,6 +96,8 @@ impl Exception {
         (Exception::DiscardedDecision, "discarded-decision"),
         (Exception::GivenUp, "given-up"),
         (Exception::ReapedTask, "reaped-task"),
+        (Exception::CrossedChoices, "crossed-choices"),
+        (Exception::AbortedEnforcement, "aborted-enforcement"),
         (Exception::PostponedRestart, "postponed-restart"),
         (Exception::UnseenReplacement, "unseen-replacement"),
         (Exception::LostOldTask, "lost-old-task"),

@@ -14,6 +14,8 @@ pub(crate) struct Unreconciled {
     pub(crate) given_up: SortedSet<SlotKey>,
     /// The slots from which the reaper has deleted a task that had ended, but was not replaced yet.
     pub(crate) reaped: SortedSet<SlotKey>,
+    /// The slots in which an updater has stopped a task in favour of another one.
+    pub(crate) deduplicated: SortedSet<SlotKey>,
 }
 
 impl Ledger {

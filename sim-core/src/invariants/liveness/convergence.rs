@@ -4,7 +4,7 @@ use crate::invariants::Exception;
 use crate::invariants::ledger::{
     Ledger, Rollout, ServiceSlots, has_only_old_placement, is_live, is_outdated, update_state,
 };
-use crate::invariants::rule::{Rule, Tally, Verdict, ensure};
+use crate::invariants::rule::{Rule, Tally, Verdict};
 use crate::model::{ServiceMode, UpdateState};
 
 #[derive(Clone, Debug, Default)]
@@ -20,17 +20,18 @@ impl Rule for Convergence {
             return Ok(());
         }
         tally.exercise();
-        let Some(problem) = difference(slots, ledger, tally) else { return Ok(()) };
-        let holds = tally.excuses(
-            Exception::PausedUpdate,
-            matches!(state, Some(UpdateState::Paused | UpdateState::RollbackPaused)),
-        ) || tally
-            .excuses(Exception::ImportedState, rollout.is_some_and(|rollout| rollout.is_imported))
-            || tally.excuses(
-                Exception::UnrecordedOutcome,
-                rollout.is_some_and(|rollout| rollout.has_failed || rollout.has_completed && state.is_none()),
-            );
-        ensure(holds, || problem)
+        let stopped_because = match rollout {
+            _ if matches!(state, Some(UpdateState::Paused | UpdateState::RollbackPaused)) => {
+                Exception::PausedUpdate
+            }
+            Some(rollout) if rollout.is_imported => Exception::ImportedState,
+            Some(rollout) if rollout.has_failed || rollout.has_completed && state.is_none() => {
+                Exception::UnrecordedOutcome
+            }
+            Some(_) | None => return difference(slots, ledger, tally).map_or(Ok(()), Err),
+        };
+        tally.excuses(stopped_because, difference(slots, ledger, &mut Tally::default()).is_some());
+        Ok(())
     }
 }
 

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use crate::cluster::SimulatedCluster;
+use crate::invariants::Exception;
 use crate::invariants::ledger::{Act, Ledger, Load, TaskChange, is_open, meets, reserved};
 use crate::invariants::rule::{Rule, Tally, Verdict, ensure};
 use crate::kernel::SortedMap;
@@ -41,22 +42,34 @@ impl Rule for Enforcer {
         ensure(active.any(has_reason), || format!("{} is rejected without a reason", ledger.name(task)))
     }
 
-    fn at_rest(&mut self, _cluster: &SimulatedCluster, ledger: &Ledger, _tally: &mut Tally) -> Verdict {
-        for (node, tasks) in std::mem::take(&mut self.changed) {
-            let Some(node) = ledger.store.node(node) else { continue };
-            let left = tasks.iter().filter_map(|task| ledger.store.task(*task)).filter(|task| is_open(task));
-            for task in left.clone().filter(|task| ledger.service_of(task).is_some()) {
-                let may_stay = ledger.recent_services(task).any(|service| ledger.matches(service, node));
-                ensure(may_stay, || {
-                    format!("{} stays, although the node no longer meets its constraints", ledger.name(task))
-                })?;
+    fn at_rest(&mut self, _cluster: &SimulatedCluster, ledger: &Ledger, tally: &mut Tally) -> Verdict {
+        for (node, mut tasks) in std::mem::take(&mut self.changed) {
+            let Some(node) = ledger.store.node(node).filter(|node| may_stay(&tasks, node, ledger).is_err())
+            else {
+                continue;
+            };
+            let ended = ledger.recent.ended.get(&node.id).into_iter().flatten();
+            let last_checked =
+                ended.filter(|task| !task.assigned_generic.is_empty()).map(|task| task.id).min();
+            if tally.excuses(Exception::AbortedEnforcement, last_checked.is_some()) {
+                tasks.retain(|task| Some(*task) < last_checked);
             }
-            ensure(!exceed(left, node), || {
-                format!("the tasks on {} still reserve more than it has", node.hostname())
-            })?;
+            may_stay(&tasks, node, ledger)?;
         }
         Ok(())
     }
+}
+
+/// Checks that a node can keep those of some tasks that it still has.
+fn may_stay(tasks: &[TaskId], node: &Node, ledger: &Ledger) -> Verdict {
+    let left = tasks.iter().filter_map(|task| ledger.store.task(*task)).filter(|task| is_open(task));
+    for task in left.clone().filter(|task| ledger.service_of(task).is_some()) {
+        let matches = ledger.recent_services(task).any(|service| ledger.matches(service, node));
+        ensure(matches, || {
+            format!("{} stays, although the node no longer meets its constraints", ledger.name(task))
+        })?;
+    }
+    ensure(!exceed(left, node), || format!("the tasks on {} still reserve more than it has", node.hostname()))
 }
 
 /// True if tasks reserve more CPU or memory than a node has.

@@ -44,7 +44,11 @@ impl Rule for Global {
                     let is_given_up = tasks.iter().any(|task| may_give_up(task))
                         || slots.unreconciled.given_up.contains(&key);
                     let holds = tally.excuses(Exception::GivenUp, is_given_up)
-                        || tally.excuses(Exception::ReapedTask, slots.unreconciled.reaped.contains(&key));
+                        || tally.excuses(Exception::ReapedTask, slots.unreconciled.reaped.contains(&key))
+                        || tally.excuses(
+                            Exception::CrossedChoices,
+                            slots.unreconciled.deduplicated.contains(&key),
+                        );
                     ensure(holds, || format!("{} has no task on {}", service.name(), node.hostname()))?;
                 }
                 // After a change of the node, this is the job of the constraint enforcer.

@@ -206,6 +206,8 @@ impl Allocator {
     fn networks_of_node(&self, node: NodeId, store: &Store) -> Vec<NetworkId> {
         let alive = store.tasks_of_node(node).filter(|task| !task.status.state.is_terminal());
         let used = alive.flat_map(|task| &task.networks).map(|attachment| &attachment.network);
+        // The ingress network can be removed while a lost node still has tasks on it.
+        let used = used.filter(|network| !network.spec.ingress || store.network(network.id).is_some());
         let used: SortedSet<NetworkId> =
             used.filter(|network| network.is_overlay()).map(|network| network.id).collect();
         let others = used.into_iter().filter(|network| Some(*network) != self.ingress);

@@ -280,7 +280,11 @@ impl Controller {
             ControllerCall::Prepare => (!matches!(container, Container::Creating { .. })).then_some(Ok(())),
             ControllerCall::Start => self.outcome_of_start(container),
             ControllerCall::Wait => container.exited().map(|(code, _)| self.outcome_of_exit(code)),
-            ControllerCall::Shutdown => (self.pause.is_none() && !container.is_alive()).then_some(Ok(())),
+            ControllerCall::Shutdown => {
+                // The engine answers when the process has ended, even if a restart by hand brings another one.
+                let has_ended = !container.is_alive() || container.exited().is_some();
+                (self.pause.is_none() && has_ended).then_some(Ok(()))
+            }
         };
         if let Some(Err(OperationError::Exit { code: reported_code, unhealthy })) = &mut outcome
             && let Some(FailureEnd::Exit { code, is_unhealthy, .. }) =

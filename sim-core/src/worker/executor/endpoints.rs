@@ -23,7 +23,12 @@ pub(super) fn has_service_binding(task: &Task) -> bool {
 
 /// The overlay networks of the task. The node needs an address on each before it can create the container.
 pub(super) fn overlays(task: &Task) -> impl Iterator<Item = &NetworkAttachment> {
-    task.networks.iter().filter(|attachment| attachment.network.is_overlay())
+    // The engine indexes attachments by network, so the last one of each counts.
+    let is_last = |attachment: &NetworkAttachment| {
+        let last = task.networks.iter().rfind(|other| other.network.id == attachment.network.id);
+        last.is_some_and(|last| std::ptr::eq(last, attachment))
+    };
+    task.networks.iter().filter(move |attachment| attachment.network.is_overlay() && is_last(attachment))
 }
 
 /// Why the networks of a task cannot be combined. The host network excludes all others, even the ingress network,
