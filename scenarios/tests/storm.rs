@@ -40,6 +40,12 @@ fn storms_with_an_application_and_work_for_the_scheduler_pass() {
 }
 
 #[test]
+fn a_record_from_before_a_restart_may_enable_a_backend_again() {
+    let plan = StormPlan::with_scheduling(1_798_878_301_001, 10);
+    assert_eq!(first_finding(&plan, Sabotage::default()), None);
+}
+
+#[test]
 fn an_application_is_added_to_the_basic_storm() {
     let (basic, full) = (StormPlan::drawn(3, 60).text(), StormPlan::with_application(3, 60).text());
     assert!(basic.lines().all(|line| full.lines().any(|other| other == line)));

@@ -19,6 +19,8 @@ pub(super) struct ActivatedBackends {
     activated: SortedSet<(NetworkId, TaskId)>,
     /// Backends that each node knows to be disabled.
     disabled: SortedSet<(HostId, NetworkId, TaskId)>,
+    /// The latest fault that has ended or started the engine of each host.
+    restarts: SortedMap<HostId, FactId>,
 }
 
 impl Invariant for ActivatedBackends {
@@ -27,7 +29,7 @@ impl Invariant for ActivatedBackends {
             self.owners.insert(*task, *host);
         }
         if let Event::Fault(fault) = record.fact {
-            self.forget(fault);
+            self.forget(fault, record.id);
         }
         let Event::Core(Fact::Backends { host, network, event, tasks, .. }) = record.fact else {
             return Ok(());
@@ -36,6 +38,13 @@ impl Invariant for ActivatedBackends {
         if record.cause == FactId::START {
             for task in tasks.iter() {
                 self.owners.insert(*task, *host);
+            }
+        }
+        // A restarted engine counts its Lamport time from zero, so a record of its previous process about a container that has
+        // survived can overwrite its own (moby: `networkdb/delegate.go`, `handleTableEvent`).
+        for task in tasks.iter().filter(|_| *event == BackendEvent::Added) {
+            if self.owners.get(task).and_then(|owner| self.restarts.get(owner)) > Some(&record.cause) {
+                self.disabled.remove(&(*host, *network, *task));
             }
         }
         tasks.iter().try_for_each(|task| self.follow(*host, *network, *event, *task))
@@ -89,7 +98,7 @@ impl ActivatedBackends {
     }
 
     /// A restarted engine no longer knows which backends are disabled.
-    fn forget(&mut self, fault: &FaultKind) {
+    fn forget(&mut self, fault: &FaultKind, id: FactId) {
         let (FaultKind::Crash { hosts }
         | FaultKind::Kill { hosts, .. }
         | FaultKind::LoseDisk { hosts }
@@ -99,5 +108,6 @@ impl ActivatedBackends {
             return;
         };
         self.disabled.retain(|(host, ..)| !hosts.contains(host));
+        self.restarts.extend(hosts.iter().map(|host| (*host, id)));
     }
 }

@@ -26,9 +26,9 @@ pub enum Exception {
     /// With a short task history, the reaper can delete a failed task before it is replaced. A global service then lacks it
     /// until the service or node next changes (spec orchestration 16.3).
     ReapedTask,
-    /// If a node has two tasks of a global service, the orchestrator and the updater can each stop another one. The node
-    /// then has none until the service or node next changes (spec orchestration 8.2).
-    CrossedChoices,
+    /// An update stops the old task of a slot without looking at the new one again. If that one was deleted, or stopped as
+    /// a duplicate, the slot stays empty until the next reconciliation (spec orchestration 9.4).
+    LostSuccessor,
     /// After it has rejected a task for a generic resource, the constraint enforcer skips the remaining tasks of the node
     /// (spec scheduler 16).
     AbortedEnforcement,
@@ -96,7 +96,7 @@ impl Exception {
         (Exception::DiscardedDecision, "discarded-decision"),
         (Exception::GivenUp, "given-up"),
         (Exception::ReapedTask, "reaped-task"),
-        (Exception::CrossedChoices, "crossed-choices"),
+        (Exception::LostSuccessor, "lost-successor"),
         (Exception::AbortedEnforcement, "aborted-enforcement"),
         (Exception::PostponedRestart, "postponed-restart"),
         (Exception::UnseenReplacement, "unseen-replacement"),

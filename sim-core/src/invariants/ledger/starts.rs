@@ -88,11 +88,13 @@ impl Ledger {
 
     /// Notes a replacement by an updater, if the write has one.
     pub(super) fn note_updated_slot(&mut self, write: &UpdaterWrite<'_>) {
-        if write.action == UpdaterAction::Keep
+        if write.created().is_none()
             && let Some((service, slot)) = write.stopped().next().and_then(|task| self.slot_of(task))
         {
-            self.second_waits.insert((service, slot), Start::timeout(write.at));
-            self.unreconciled.entry(service).or_default().deduplicated.insert(slot);
+            if write.action == UpdaterAction::Keep {
+                self.second_waits.insert((service, slot), Start::timeout(write.at));
+            }
+            self.unreconciled.entry(service).or_default().handed_over.insert(slot);
         }
         let Some(new) = write.created() else { return };
         let old = write.stopped().last().filter(|old| !old.status.state.is_terminal()).map(|old| old.id);

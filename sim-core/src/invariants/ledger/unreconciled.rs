@@ -15,7 +15,7 @@ pub(crate) struct Unreconciled {
     /// The slots from which the reaper has deleted a task that had ended, but was not replaced yet.
     pub(crate) reaped: SortedSet<SlotKey>,
     /// The slots in which an updater has stopped a task in favour of another one.
-    pub(crate) deduplicated: SortedSet<SlotKey>,
+    pub(crate) handed_over: SortedSet<SlotKey>,
 }
 
 impl Ledger {
@@ -33,13 +33,19 @@ impl Ledger {
     }
 
     /// An orchestrator reads the slots of a changed service without the store's lock, so it can miss a replacement that is
-    /// written before the leader's next rest. The updater that it starts itself writes later.
+    /// written before the leader's next rest. The updater that it starts itself writes later, but can revive a slot whose
+    /// tasks were reaped, and for which the orchestrator has filled another.
     fn may_be_missed(&self, task: &Task, service: &Service) -> bool {
         let updater = self
             .rollouts
             .get(&service.id)
             .filter(|rollout| rollout.service.spec_version == service.spec_version);
-        self.recent.services.contains_key(&service.id)
-            && !updater.is_some_and(|rollout| rollout.new_tasks.contains_key(&task.id))
+        match updater.filter(|rollout| rollout.new_tasks.contains_key(&task.id)) {
+            Some(_) => self
+                .store
+                .tasks_of_slot(service.id, task.slot)
+                .all(|other| other.id == task.id || !is_live(other)),
+            None => self.recent.services.contains_key(&service.id),
+        }
     }
 }

@@ -45,10 +45,8 @@ impl Rule for Global {
                         || slots.unreconciled.given_up.contains(&key);
                     let holds = tally.excuses(Exception::GivenUp, is_given_up)
                         || tally.excuses(Exception::ReapedTask, slots.unreconciled.reaped.contains(&key))
-                        || tally.excuses(
-                            Exception::CrossedChoices,
-                            slots.unreconciled.deduplicated.contains(&key),
-                        );
+                        || tally
+                            .excuses(Exception::LostSuccessor, slots.unreconciled.handed_over.contains(&key));
                     ensure(holds, || format!("{} has no task on {}", service.name(), node.hostname()))?;
                 }
                 // After a change of the node, this is the job of the constraint enforcer.

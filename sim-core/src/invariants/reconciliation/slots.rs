@@ -33,10 +33,12 @@ impl Rule for Slots {
         let ServiceMode::Replicated { replicas } = service.spec.mode else { return Ok(()) };
         tally.exercise();
         let (mut live, mut given_up) = (0, slots.unreconciled.given_up.clone());
+        let mut emptied = slots.unreconciled.handed_over.clone();
         for (slot, tasks) in &slots.slots {
             if tasks.iter().any(|task| is_live(task)) {
                 live += 1;
                 given_up.remove(slot);
+                emptied.remove(slot);
             } else if tasks.iter().any(|task| may_give_up(task)) {
                 given_up.insert(*slot);
             }
@@ -44,6 +46,10 @@ impl Rule for Slots {
         let (given_up, unseen) = (given_up.len() as u64, slots.unreconciled.unseen.len() as u64);
         let holds = live == replicas
             || tally.excuses(Exception::GivenUp, (live..=live + given_up).contains(&replicas))
+            || tally.excuses(
+                Exception::LostSuccessor,
+                (live..=live + given_up + emptied.len() as u64).contains(&replicas),
+            )
             || tally.excuses(Exception::UnseenReplacement, (replicas..=replicas + unseen).contains(&live));
         ensure(holds, || {
             format!("{} has {live} slots with a live task instead of {replicas}", service.name())
