@@ -35,8 +35,8 @@ pub enum Exception {
     /// A replacement that fails or loses its node while it waits is replaced only after that wait, in a global service even
     /// on a node that takes no new task (spec orchestration 6.6).
     PostponedRestart,
-    /// A replacement that was written after the orchestrator had read the tasks stays until the service or node next
-    /// changes (spec orchestration 18).
+    /// Orchestrator and updater work on tasks that they have read earlier. A surplus or outdated replacement that results
+    /// from this stays until the service or node next changes (spec orchestration 18).
     UnseenReplacement,
     /// A replacement does not wait for a task whose node goes Down, although its container may still run (spec
     /// orchestration 6.5).
