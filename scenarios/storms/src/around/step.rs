@@ -117,7 +117,7 @@ impl Step {
         SimTime::from_secs(second) + self.offset
     }
 
-    /// The same step at another time, where it is aimed at nothing.
+    /// A copy of this step that begins at another time, and is not timed to hit any event.
     pub(super) fn moved_to(self, time: SimTime) -> Step {
         let at = time.since(SimTime::ZERO).as_secs();
         Step { at, offset: time.since(SimTime::from_secs(at)), aim: Aim::Calm, ..self }

@@ -57,7 +57,7 @@ pub(crate) fn is_outdated(task: &Task, service: &Service, node: Option<&Node>, s
         return !node.is_some_and(|node| meets(&wanted.constraints(), node, seed));
     }
     let endpoint = service.spec.endpoint.clone().unwrap_or_default();
-    if task.endpoint.as_ref().is_some_and(|own| own.spec != endpoint) {
+    if task.endpoint.as_ref().is_some_and(|current| current.spec != endpoint) {
         return true;
     }
     let has_image = is_live(task) && (TaskState::Ready..=TaskState::Running).contains(&task.status.state);

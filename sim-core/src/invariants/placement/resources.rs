@@ -17,7 +17,7 @@ fn admits(demand: &Demand<'_>, load: &Load) -> bool {
     }
     let is_left = |resource: &GenericResource| {
         let GenericResource::Discrete { kind, value } = resource else { return false };
-        let total: i64 = capacity.generic.iter().filter(|own| own.kind() == kind).map(amount).sum();
+        let total: i64 = capacity.generic.iter().filter(|offered| offered.kind() == kind).map(amount).sum();
         total - load.generic.get(kind).copied().unwrap_or(0) >= (*value).max(1)
     };
     wanted.nano_cpus <= capacity.nano_cpus - load.nano_cpus
