@@ -4281,6 +4281,7 @@ long-worst = { $count ->
     }
 long-more = and { $count } more (--details)
 long-open = `swarm-sim why SCENARIO incident --at { $at }` tells the story of one.
+long-open-stack = For a stack file or a dump, SCENARIO includes `--mtbf` and `--mttr`.
 long-one-sample = This is one seed. `swarm-sim sweep` runs many, and gives confidence intervals.
 long-fast-forward = Fast-forward skipped { $share } of the time. For an exact run, add `--set settings.fast_forward=false`.
 long-incident = Incident of { $at }

@@ -4114,6 +4114,7 @@ long-no-incident = 중단된 서비스도, 잃은 요청도 없습니다.
 long-worst = 장애 { $count }건 중 가장 심한 것
 long-more = 그 밖에 { $count }개 (--details)
 long-open = `swarm-sim why SCENARIO incident --at { $at }` 명령은 장애 하나의 경과를 보여 줍니다.
+long-open-stack = 스택 파일이나 덤프라면 SCENARIO에 `--mtbf`와 `--mttr`도 함께 적습니다.
 long-one-sample = 시드 하나의 결과입니다. `swarm-sim sweep` 명령은 여러 시드를 실행해 신뢰 구간을 구합니다.
 long-fast-forward = 빨리 감기로 전체 시간의 { $share }만큼 건너뛰었습니다. 정확한 실행에는 `--set settings.fast_forward=false` 옵션을 쓰세요.
 long-incident = { $at }의 장애

@@ -83,6 +83,9 @@ pub(crate) fn long_run_text(run: &Run<'_>, style: ReportStyle) -> Text {
             Tone::Faint,
             format!("  {}", say!(locale, "long-open", at = as_argument(incidents[0].period.start))),
         );
+        if has_sites {
+            text.line(Tone::Faint, format!("  {}", say!(locale, "long-open-stack")));
+        }
     }
     text.end_line();
     text.line(Tone::Faint, say!(locale, "long-one-sample"));

@@ -1,9 +1,9 @@
-//! The chart of a long run: how the harm to each service adds up over time, by obstacle, against its error budget.
+//! The chart of a long run: how the harm to each site or service adds up over time, by obstacle, against its error budget.
 use std::ops::Range;
 
 use plotters::prelude::*;
 use sim_core::internal::SortIndirect;
-use sim_core::internal::measure::{RequestOutcomes, ServiceImpact};
+use sim_core::internal::measure::{Ratio, RequestOutcomes, ServiceImpact};
 use sim_core::kernel::{Ppm, SimDuration, SimTime, SortedMap};
 use sim_core::model::{ObjectId, TrafficId};
 
@@ -14,7 +14,10 @@ use super::scale::Scale;
 use crate::Run;
 use crate::incidents::{Incident, incidents};
 use crate::locale::Locale;
+use crate::long_run::sites::cost_label;
 use crate::run::is_long_run;
+use crate::sites::SiteList;
+use crate::sites::availability::{SiteImpact, SiteMeter};
 
 /// The file of the chart in a report.
 pub const HARM_CHART: &str = "harm.svg";
@@ -37,11 +40,17 @@ pub enum ErrorBudget {
 /// Amounts of harm, each spread over its period.
 type Amounts = Vec<(Range<SimTime>, f64)>;
 
-/// The harm to one service, in lost requests if it has users, and in minutes otherwise.
-struct ServiceHarm<'a> {
-    impact: &'a ServiceImpact,
-    /// The worst first.
-    by_obstacle: Vec<(&'a str, Amounts)>,
+/// The harm to a site or a service.
+struct Harm {
+    name: String,
+    /// True if the amounts are requests, and false if they are minutes.
+    is_of_requests: bool,
+    /// All requests, or all time.
+    whole: f64,
+    lost: f64,
+    /// The smallest share of `whole` that an objective allows.
+    objective: Option<f64>,
+    by_obstacle: Vec<(String, Amounts)>,
 }
 
 /// The chart as SVG. `budgets` are by service. None unless the run is long, and has lost requests or uptime.
@@ -50,120 +59,140 @@ pub fn harm_chart(run: &Run<'_>, budgets: &[(String, ErrorBudget)]) -> Option<St
     if !is_long_run(run.view.setup()) {
         return None;
     }
-    let (incidents, impacts) = (incidents(run, &[], Locale::ENGLISH), run.recording.impact());
-    let mut services: Vec<_> =
-        impacts.iter().map(|impact| ServiceHarm::of(impact, &incidents, run)).collect();
-    services.retain(|service| !service.by_obstacle.is_empty());
-    let rank = |service: &ServiceHarm<'_>| (!service.has_users(), service.impact.availability());
-    services.sort_indirect_by_key(rank);
-    let notes = Vec::from_iter(keep_first(&mut services, PANELS_MAX, "service", rank));
-    let panels: Vec<Panel> =
-        services.iter().map(|service| service.panel(budgets, run.recording.ended)).collect();
+    let mut harms = harm_to_sites(run);
+    let noun = if harms.is_empty() { "service" } else { "further panel" };
+    harms.extend(harm_to_services(run, budgets));
+    let notes = Vec::from_iter(keep_first(&mut harms, PANELS_MAX, noun, |_| ()));
+    let panels: Vec<Panel> = harms.into_iter().map(|harm| harm.panel(run.recording.ended)).collect();
     (!panels.is_empty())
         .then(|| Chart { notes, legend: Vec::new(), panels }.draw(run.recording, run.scenario))
 }
 
-impl<'a> ServiceHarm<'a> {
-    fn of(impact: &'a ServiceImpact, incidents: &'a [Incident], run: &Run<'_>) -> Self {
-        let mut harm = ServiceHarm { impact, by_obstacle: Vec::new() };
-        let mut by_obstacle = SortedMap::<&str, Amounts>::new();
-        for incident in incidents.iter().filter(|incident| incident.services.contains(&impact.name)) {
-            let amount = harm.amount(incident, run);
-            if amount > 0.0 {
-                by_obstacle.entry(incident.mechanism()).or_default().push((incident.period.clone(), amount));
+/// The sites that have lost anything, the least available first.
+fn harm_to_sites(run: &Run<'_>) -> Vec<Harm> {
+    let meter = SiteMeter::new(run.recording, run.view);
+    let mut impacts = meter.impacts();
+    impacts.retain(|impact| impact.lost() > 0);
+    impacts.sort_indirect_by_key(SiteImpact::availability);
+    let mut harms = Vec::new();
+    for impact in impacts {
+        let amount = |lost: u64| match impact.is_of_requests {
+            true => lost as f64,
+            false => minutes(SimDuration::from_nanos(lost)),
+        };
+        let mut by_obstacle = SortedMap::<String, Amounts>::new();
+        for column in 0..COLUMNS {
+            let period = column_time(column, run.recording.ended)..column_time(column + 1, run.recording.ended);
+            for cost in meter.impact(impact.site, &period).costs {
+                let amounts = by_obstacle.entry(cost_label(&cost, Locale::ENGLISH)).or_default();
+                amounts.push((period.clone(), amount(cost.lost)));
             }
         }
-        harm.by_obstacle.extend(by_obstacle);
-        harm.by_obstacle.sort_indirect_by(|first, second| total(&second.1).total_cmp(&total(&first.1)));
-        if harm.by_obstacle.len() > COLOURS.len() {
-            let others =
-                harm.by_obstacle.drain(COLOURS.len() - 1..).flat_map(|(_, amounts)| amounts).collect();
-            harm.by_obstacle.push(("others", others));
-        }
-        harm
-    }
-
-    fn has_users(&self) -> bool {
-        self.impact.requests().total() > 0
-    }
-
-    /// Its part of the cost of an incident. Requests are divided among services as they were lost in that period.
-    fn amount(&self, incident: &Incident, run: &Run<'_>) -> f64 {
-        let cost = &incident.cost;
-        if !self.has_users() {
-            return [&cost.downtime, &cost.failed_starts]
-                .iter()
-                .filter_map(|times| times.get(&self.impact.name))
-                .copied()
-                .map(minutes)
-                .sum();
-        }
-        let lost = |source: &TrafficId| {
-            let counts =
-                run.recording.tallies[source.index()].between(incident.period.start, incident.period.end);
-            RequestOutcomes::of(&counts).harmed().max(1)
-        };
-        let own = incident
-            .sources
-            .iter()
-            .filter(|source| self.impact.sources.iter().any(|(own, _)| own == *source));
-        let [own, all]: [u64; 2] = [own.map(lost).sum(), incident.sources.iter().map(lost).sum()];
-        cost.requests.harmed() as f64 * own as f64 / all.max(1) as f64
-    }
-
-    /// Its smallest budget, and what that stands for. Without an objective, that of the first number of nines that it misses.
-    fn budget(&self, budgets: &[(String, ErrorBudget)], harm: f64) -> (f64, String) {
-        let impact = self.impact;
-        let whole = if self.has_users() {
-            impact.requests().total() as f64
-        } else {
-            minutes(impact.uptime + impact.unavailable_time())
-        };
-        let own = budgets.iter().filter(|(service, _)| *service == impact.name).filter_map(|(_, budget)| {
-            match budget {
-                ErrorBudget::Availability(least) => Some(1.0 - f64::from(least.0) / 1e6),
-                ErrorBudget::Downtime(most) => (!self.has_users()).then(|| minutes(*most) / whole),
-            }
+        harms.push(Harm {
+            name: format!("Site {}", impact.site.name),
+            is_of_requests: impact.is_of_requests,
+            whole: amount(impact.whole),
+            lost: amount(impact.lost()),
+            objective: None,
+            by_obstacle: by_obstacle.into_iter().collect(),
         });
-        let objective = own.reduce(f64::min);
-        let missed = (1..8).map(|nines| 0.1_f64.powi(nines)).find(|share| share * whole < harm);
-        let share = objective.or(missed).unwrap_or(1e-8);
-        let of = if objective.is_some() {
+    }
+    harms
+}
+
+/// The harmed services, those with users first. A part of a site is shown with that site, unless it has an objective of its own.
+fn harm_to_services(run: &Run<'_>, budgets: &[(String, ErrorBudget)]) -> Vec<Harm> {
+    let sites = SiteList::of(run.view.setup()).map_or(&[][..], |list| &list.sites);
+    let incidents = incidents(run, &[], Locale::ENGLISH);
+    let mut ranked: Vec<(Option<Ratio>, Harm)> = Vec::new();
+    for impact in run.recording.impact().iter() {
+        let is_part_of_site = sites.iter().any(|site| site.parts().any(|part| part.contains(&impact.name)));
+        let harm = Harm::of_service(impact, &incidents, budgets, run);
+        if harm.lost > 0.0 && (!is_part_of_site || harm.objective.is_some()) {
+            ranked.push((impact.availability(), harm));
+        }
+    }
+    ranked.sort_indirect_by_key(|(availability, harm)| (!harm.is_of_requests, *availability));
+    ranked.into_iter().map(|(_, harm)| harm).collect()
+}
+
+impl Harm {
+    /// The harm to one service, in lost requests if it has users, and in minutes otherwise.
+    fn of_service(
+        impact: &ServiceImpact,
+        incidents: &[Incident],
+        budgets: &[(String, ErrorBudget)],
+        run: &Run<'_>,
+    ) -> Self {
+        let is_of_requests = impact.requests().total() > 0;
+        let prefix = format!("{}: ", impact.name);
+        let mut by_obstacle = SortedMap::<String, Amounts>::new();
+        let mut lost = 0.0;
+        for incident in incidents.iter().filter(|incident| incident.services.contains(&impact.name)) {
+            let amount =
+                if is_of_requests { lost_requests(impact, incident, run) } else { downtime(impact, incident) };
+            if amount > 0.0 {
+                let obstacle = incident.mechanism().strip_prefix(&prefix).unwrap_or(incident.mechanism());
+                by_obstacle.entry(obstacle.to_owned()).or_default().push((incident.period.clone(), amount));
+                lost += amount;
+            }
+        }
+        let whole = match is_of_requests {
+            true => impact.requests().total() as f64,
+            false => minutes(impact.uptime + impact.unavailable_time()),
+        };
+        let own_budgets = budgets.iter().filter(|(service, _)| *service == impact.name);
+        let shares = own_budgets.filter_map(|(_, budget)| match budget {
+            ErrorBudget::Availability(least) => Some(1.0 - f64::from(least.0) / 1e6),
+            ErrorBudget::Downtime(most) => (!is_of_requests).then(|| minutes(*most) / whole),
+        });
+        Harm {
+            name: impact.name.clone(),
+            is_of_requests,
+            whole,
+            lost,
+            objective: shares.reduce(f64::min),
+            by_obstacle: by_obstacle.into_iter().collect(),
+        }
+    }
+
+    /// Its error budget, and what that stands for. Without an objective, that of the first number of nines that it misses.
+    fn budget(&self) -> (f64, String) {
+        let missed = (1..8).map(|nines| 0.1_f64.powi(nines)).find(|share| share * self.whole < self.lost);
+        let share = self.objective.or(missed).unwrap_or(1e-8);
+        let of = if self.objective.is_some() {
             "The objective of"
         } else {
             "There is no objective. An availability of"
         };
-        let [allowed, used] = [share * whole, harm].map(|amount| match self.has_users() {
+        let [allowed, used] = [share * self.whole, self.lost].map(|amount| match self.is_of_requests {
             true => format!("{amount:.0} requests"),
             false => format!("{amount:.1} min"),
         });
-        (
-            share * whole,
-            format!(
-                "{of} {} % allows {allowed}, and the run has lost {used}.",
-                number(100.0 * (1.0 - share))
-            ),
-        )
+        let percent = number(100.0 * (1.0 - share));
+        (share * self.whole, format!("{of} {percent} % allows {allowed}, and the run has lost {used}."))
     }
 
-    fn panel(&self, budgets: &[(String, ErrorBudget)], end: SimTime) -> Panel {
-        let harm: f64 = self.by_obstacle.iter().map(|(_, amounts)| total(amounts)).sum();
-        let (budget, note) = self.budget(budgets, harm);
-        let top = budget.clamp(harm, BUDGET_IN_VIEW * harm);
-        let (what, scale) = if self.has_users() {
+    fn panel(mut self, end: SimTime) -> Panel {
+        self.by_obstacle.sort_indirect_by(|first, second| total(&second.1).total_cmp(&total(&first.1)));
+        if self.by_obstacle.len() > COLOURS.len() {
+            let others = self.by_obstacle.drain(COLOURS.len() - 1..).flat_map(|(_, amounts)| amounts).collect();
+            self.by_obstacle.push(("others".to_owned(), others));
+        }
+        let (budget, note) = self.budget();
+        let top = budget.clamp(self.lost, BUDGET_IN_VIEW * self.lost);
+        let (what, scale) = if self.is_of_requests {
             ("lost requests", Scale::count(top))
         } else {
             ("downtime", Scale::linear(top, " min"))
         };
-        let mut panel = Panel::new(format!("{}: cumulative {what}", self.impact.name), scale, HEIGHT);
+        let mut panel = Panel::new(format!("{}: cumulative {what}", self.name), scale, HEIGHT);
         panel.note = Some(note);
-        let (mut below, prefix) = (Amounts::new(), format!("{}: ", self.impact.name));
+        let mut below = Amounts::new();
         for ((obstacle, amounts), colour) in self.by_obstacle.iter().zip(COLOURS) {
             below.extend_from_slice(amounts);
             panel.layers.insert(0, Layer::Area(cumulative(&below, end), colour.into()));
-            panel
-                .legend
-                .push((Swatch::Area(colour), elided(obstacle.strip_prefix(&prefix).unwrap_or(obstacle), 50)));
+            panel.legend.push((Swatch::Area(colour), elided(obstacle, 50)));
         }
         // The budget accrues evenly, so a large one leaves the chart at the top.
         let shown = (top / budget).min(1.0);
@@ -172,6 +201,28 @@ impl<'a> ServiceHarm<'a> {
         panel.legend.push((Swatch::Line(INK, 2), "error budget so far".to_owned()));
         panel
     }
+}
+
+/// The minutes for which an incident has kept a service down.
+fn downtime(impact: &ServiceImpact, incident: &Incident) -> f64 {
+    let times = [&incident.cost.downtime, &incident.cost.failed_starts];
+    times.iter().filter_map(|times| times.get(&impact.name)).copied().map(minutes).sum()
+}
+
+/// A service's part of the requests that an incident has cost. They are divided among services as they were lost in that period.
+fn lost_requests(impact: &ServiceImpact, incident: &Incident, run: &Run<'_>) -> f64 {
+    let lost = |source: &TrafficId| {
+        let counts = run.recording.tallies[source.index()].between(incident.period.start, incident.period.end);
+        RequestOutcomes::of(&counts).harmed().max(1)
+    };
+    let own = incident.sources.iter().filter(|source| impact.sources.iter().any(|(own, _)| own == *source));
+    let [own, all]: [u64; 2] = [own.map(lost).sum(), incident.sources.iter().map(lost).sum()];
+    incident.cost.requests.harmed() as f64 * own as f64 / all.max(1) as f64
+}
+
+/// The time at the left edge of a column of a chart that ends at `end`.
+fn column_time(column: u64, end: SimTime) -> SimTime {
+    SimTime::from_nanos(end.as_nanos().div_ceil(COLUMNS) * column)
 }
 
 fn minutes(span: SimDuration) -> f64 {
@@ -186,7 +237,7 @@ fn total(amounts: &Amounts) -> f64 {
 fn cumulative(amounts: &Amounts, end: SimTime) -> Vec<Point> {
     let mut points: Vec<Point> = Vec::new();
     for column in 0..=COLUMNS {
-        let time = SimTime::from_nanos(end.as_nanos().div_ceil(COLUMNS) * column);
+        let time = column_time(column, end);
         let passed = |period: &Range<SimTime>| {
             (minutes(time.since(period.start)) / minutes(period.end.since(period.start)).max(1e-9)).min(1.0)
         };

@@ -117,7 +117,7 @@ fn explain(text: &mut Text, run: &Run<'_>, impact: &SiteImpact<'_>, style: Repor
         }
         let mut parts = Vec::new();
         for cost in others.iter().take(style.limit(OTHER_COSTS_MAX)) {
-            parts.push(format!("{} {}", time(cost), label(cost, locale)));
+            parts.push(format!("{} {}", time(cost), cost_label(cost, locale)));
         }
         if !parts.is_empty() {
             add_line(text, 4, Tone::Faint, &say!(locale, "site-next", costs = parts.join(", ")));
@@ -159,13 +159,13 @@ fn clause(run: &Run<'_>, cost: &SiteCost, locale: Locale) -> String {
         SiteObstacle::Failed(FailureCause::EntryDown) => say!(locale, "site-entry-down"),
         SiteObstacle::Failed(FailureCause::BlackHole) => say!(locale, "site-black-hole"),
         SiteObstacle::Failed(_) | SiteObstacle::Late => {
-            say!(locale, "site-requests", label = label(cost, locale))
+            say!(locale, "site-requests", label = cost_label(cost, locale))
         }
     }
 }
 
 /// `restart delay (web)`
-fn label(cost: &SiteCost, locale: Locale) -> String {
+pub(crate) fn cost_label(cost: &SiteCost, locale: Locale) -> String {
     let of_service = match cost.reason {
         SiteObstacle::Waits(kind) => obstacle_label(kind, locale),
         SiteObstacle::Absent => say!(locale, "site-label-absent"),

@@ -130,7 +130,8 @@ impl<'a> SiteMeter<'a> {
         self.sites.iter().map(|site| self.impact(site, period)).collect()
     }
 
-    fn impact(&self, site: &'a Site, period: &Period) -> SiteImpact<'a> {
+    /// The impact of a part of the run on one site.
+    pub(crate) fn impact(&self, site: &'a Site, period: &Period) -> SiteImpact<'a> {
         let tally = self.tally(site);
         let opening = self.opening(site, tally);
         let window = opening.max(period.start)..self.recording.ended.min(period.end);
