@@ -25,6 +25,7 @@ mod programs;
 mod proxies;
 mod quiet;
 mod routing;
+mod stalls;
 mod standalone;
 mod timeline;
 mod traffic;
@@ -52,7 +53,7 @@ use crate::model::details::DetailsByCommand;
 use crate::model::{
     CommandId, DockerCommand, FactId, FaultKind, FaultLog, Heading, HostId, NodeId, RecordChange,
 };
-use crate::net::Net;
+use crate::net::{Direction, Net, Stalls};
 use crate::node::{DockerClients, refused_handshake};
 use crate::protocol::{
     AgentTimer, CallId, Component, DispatcherRequest, Effects, Envelope, Event, ManagerTimer, NodeTimer,
@@ -69,6 +70,8 @@ pub(crate) struct SimulatedCluster {
     /// The hosts whose manager runs, or ran before the current step. Searching all hosts would be too slow.
     running_managers: SortedSet<HostId>,
     pub(crate) net: Net,
+    /// The connections between managers that wait for a retransmission.
+    stalls: Stalls,
     /// The number of messages delivered so far, not counting periodic ones such as heartbeats.
     pub(crate) messages: u64,
     /// The facts of the faults that have occurred, by their position in the timeline.
@@ -119,6 +122,9 @@ impl SimulatedCluster {
                 self.fire(host, generation, timer, cause, effects)
             }
             Event::Deliver(envelope) => self.deliver(envelope, effects),
+            Event::Retransmit(from, to, heading) => {
+                return self.retransmit(Direction { from, to, heading }, effects);
+            }
             Event::Program { host, timer } => self.wake_program(host, timer, effects),
             Event::Traffic => self.end_second(effects),
             Event::Poll(task) => self.poll(task, effects),
@@ -162,6 +168,7 @@ impl SimulatedCluster {
             Event::Fire { host, timer: Timer::Agent(AgentTimer::Heartbeat), .. } => Some(*host),
             Event::Fire { .. }
             | Event::Deliver(_)
+            | Event::Retransmit(..)
             | Event::Program { .. }
             | Event::Poll(_)
             | Event::Traffic
@@ -261,6 +268,9 @@ impl SimulatedCluster {
         if is_of_old_connection(&mut self.half_open_connections, to, from, &message) {
             return self.route(to, from, cause, RpcMessage::Reset, effects);
         }
+        if matches!(message, RpcMessage::Reset) {
+            self.stalls.close(|direction| (direction.from, direction.to) == (to, from));
+        }
         self.messages += u64::from(!is_liveness(&message));
         if message.answers() == Some(Component::Client) {
             return self.with_clients(to, effects, |clients, engine_state, effects| {
@@ -345,6 +355,7 @@ impl SimulatedCluster {
             });
         }
         self.release_blocked(effects);
+        self.schedule_retransmissions(effects);
         true
     }
 }

@@ -1,16 +1,18 @@
 //! The network between hosts: its links, their faults, and the arrival times of messages.
 //!
 //! Calls use connections, so a lost packet is only a delay: it is sent again after 200 ms, then after another 400 ms,
-//! and so on, up to every 6.4 s (decisions: messages and faults). While a link is cut, the message of a call waits
-//! for the first such attempt after the repair, which is early enough for connections that are opened again (spec
-//! control-plane 9.3). Raft's transport has connections of its own. It sends one message at a time, gives up on it
-//! after two seconds and never repeats it, so its messages are lost for good. So are datagrams.
+//! and so on, up to every 6.4 s (decisions: messages and faults). While a link is cut, the message of an agent or a joining
+//! host waits for the first such attempt after the repair, which is early enough for connections that are opened again (spec
+//! control-plane 9.3). The connections between managers last, and take longer to resume: see [`Stalls`]. A link that loses some
+//! of its packets loses datagrams and Raft's messages for good.
 //!
 //! A firewall that closes a port checks only the destination of packets ([`Heading`]): packets that return over a
 //! connection opened by the other side still pass.
 mod overlay;
+mod stalls;
 mod topology;
 
+pub(crate) use stalls::{Direction, Stalls, opens_peer_connection};
 pub(crate) use topology::{Link, Topology};
 
 use std::collections::VecDeque;

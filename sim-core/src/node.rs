@@ -290,7 +290,7 @@ impl SwarmNode {
         };
         let reply = ReplyTo { host: from, call: *call };
         match request {
-            RaftRequest::Health => reply.answer(Ok(Response::Alive), effects),
+            RaftRequest::Health | RaftRequest::Connect => reply.answer(Ok(Response::Alive), effects),
             RaftRequest::Message(_) => {
                 reply.refuse(Status::new(StatusCode::FailedPrecondition, NO_RAFT_MEMBER), effects);
             }

@@ -47,13 +47,14 @@ pub(crate) use messages::{
 };
 pub(crate) use network_orders::{NetworkOrder, Program};
 pub(crate) use request::{
-    ApiCall, CaRequest, CertificateRequest, DispatcherRequest, RaftRequest, Request, ServiceVersion,
+    ApiCall, CaRequest, CertificateRequest, DispatcherRequest, RAFT_SEND_TIMEOUT, RaftRequest, Request,
+    ServiceVersion,
 };
 pub use timers::LoopKind;
 pub(crate) use timers::{AgentTimer, ClientTimer, LoopTimer, ManagerTimer, NodeTimer, ProgramTimer, Timer};
 pub(crate) use validity::{VALIDITY_MIN, Validity};
 
-use crate::model::{FactId, HostId};
+use crate::model::{FactId, Heading, HostId};
 
 /// An event of the simulation. Events are ordered by time and sequence, never by content.
 #[derive(Clone, Debug)]
@@ -63,6 +64,8 @@ pub(crate) enum Event {
     Fire { host: HostId, generation: u32, timer: Timer, cause: FactId },
     /// A message reaches a host. `generation` identifies the process for which it was meant when it was sent.
     Deliver(Box<Envelope>),
+    /// A stalled connection between managers sends a packet again: from a host, to a host, with a heading.
+    Retransmit(HostId, HostId, Heading),
     /// A timer of a program in a container, or of the kernel below it. These outlive the engine process.
     Program { host: HostId, timer: ProgramTimer },
     /// The proxy in a task may be due to poll.

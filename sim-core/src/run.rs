@@ -385,6 +385,7 @@ impl Simulation {
             }
             event @ (Event::Fire { .. }
             | Event::Deliver(_)
+            | Event::Retransmit(..)
             | Event::Program { .. }
             | Event::Poll(_)
             | Event::Traffic

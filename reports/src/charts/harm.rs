@@ -82,7 +82,8 @@ fn harm_to_sites(run: &Run<'_>) -> Vec<Harm> {
         };
         let mut by_obstacle = SortedMap::<String, Amounts>::new();
         for column in 0..COLUMNS {
-            let period = column_time(column, run.recording.ended)..column_time(column + 1, run.recording.ended);
+            let period =
+                column_time(column, run.recording.ended)..column_time(column + 1, run.recording.ended);
             for cost in meter.impact(impact.site, &period).costs {
                 let amounts = by_obstacle.entry(cost_label(&cost, Locale::ENGLISH)).or_default();
                 amounts.push((period.clone(), amount(cost.lost)));
@@ -129,8 +130,11 @@ impl Harm {
         let mut by_obstacle = SortedMap::<String, Amounts>::new();
         let mut lost = 0.0;
         for incident in incidents.iter().filter(|incident| incident.services.contains(&impact.name)) {
-            let amount =
-                if is_of_requests { lost_requests(impact, incident, run) } else { downtime(impact, incident) };
+            let amount = if is_of_requests {
+                lost_requests(impact, incident, run)
+            } else {
+                downtime(impact, incident)
+            };
             if amount > 0.0 {
                 let obstacle = incident.mechanism().strip_prefix(&prefix).unwrap_or(incident.mechanism());
                 by_obstacle.entry(obstacle.to_owned()).or_default().push((incident.period.clone(), amount));
@@ -176,7 +180,8 @@ impl Harm {
     fn panel(mut self, end: SimTime) -> Panel {
         self.by_obstacle.sort_indirect_by(|first, second| total(&second.1).total_cmp(&total(&first.1)));
         if self.by_obstacle.len() > COLOURS.len() {
-            let others = self.by_obstacle.drain(COLOURS.len() - 1..).flat_map(|(_, amounts)| amounts).collect();
+            let others =
+                self.by_obstacle.drain(COLOURS.len() - 1..).flat_map(|(_, amounts)| amounts).collect();
             self.by_obstacle.push(("others".to_owned(), others));
         }
         let (budget, note) = self.budget();
@@ -212,7 +217,8 @@ fn downtime(impact: &ServiceImpact, incident: &Incident) -> f64 {
 /// A service's part of the requests that an incident has cost. They are divided among services as they were lost in that period.
 fn lost_requests(impact: &ServiceImpact, incident: &Incident, run: &Run<'_>) -> f64 {
     let lost = |source: &TrafficId| {
-        let counts = run.recording.tallies[source.index()].between(incident.period.start, incident.period.end);
+        let counts =
+            run.recording.tallies[source.index()].between(incident.period.start, incident.period.end);
         RequestOutcomes::of(&counts).harmed().max(1)
     };
     let own = incident.sources.iter().filter(|source| impact.sources.iter().any(|(own, _)| own == *source));

@@ -51,6 +51,7 @@ impl SimulatedCluster {
         let mut cluster = SimulatedCluster {
             dialled: SortedMap::new(),
             late_answers: SortedMap::new(),
+            stalls: Default::default(),
             departing: Vec::new(),
             hosts: HostTable::new(setup.hosts.ids().map(|id| idle_host(&setup, id, &mut streams))),
             running_managers: SortedSet::new(),

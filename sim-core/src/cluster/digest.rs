@@ -12,6 +12,7 @@ impl StateDigest for SimulatedCluster {
             hosts,
             running_managers: _,
             net,
+            stalls,
             messages,
             fault_facts: _,
             faults: _,
@@ -42,6 +43,9 @@ impl StateDigest for SimulatedCluster {
         } = self;
         hosts.digest(digest);
         net.digest(digest);
+        if !stalls.is_empty() {
+            stalls.digest(digest);
+        }
         gossip_bridge.digest(digest);
         digest.u64(*messages);
         half_open_connections.digest(digest);

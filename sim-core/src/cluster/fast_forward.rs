@@ -70,7 +70,7 @@ pub(crate) struct FastForward {
 struct Horizon {
     /// When something may change.
     change: SimTime,
-    /// True if a certificate is renewed or expires then, for which there need not be a fact.
+    /// True if a certificate is renewed or expires then, or a connection resumes, for which there need not be a fact.
     is_of_node: bool,
     /// True if proxies poll or programs look for others meanwhile.
     has_polls: bool,
@@ -289,8 +289,10 @@ impl SimulatedCluster {
                 horizon.renewal = Some(horizon.renewal.map_or(time, |earliest| earliest.min(time)));
             } else if time < horizon.change {
                 horizon.change = time;
-                horizon.is_of_node =
-                    matches!(event, Event::Fire { timer: Timer::Node(_) | Timer::Manager(_), .. });
+                horizon.is_of_node = matches!(
+                    event,
+                    Event::Fire { timer: Timer::Node(_) | Timer::Manager(_), .. } | Event::Retransmit(..)
+                );
             }
         }
         if !renewals_are_routine {
@@ -311,6 +313,7 @@ impl SimulatedCluster {
             && self.slow_disks.values().all(Vec::is_empty)
             && !effects.infrastructure.has_full_disk()
             && !self.net.has_faults()
+            && self.stalls.is_empty()
     }
 
     /// Postpones all periodic events, and the deadlines that they keep moving.
@@ -350,6 +353,7 @@ impl SimulatedCluster {
                 timer: ProgramTimer::Exit(..) | ProgramTimer::Memory(_) | ProgramTimer::HostMemory,
                 ..
             }
+            | Event::Retransmit(..)
             | Event::FastForward
             | Event::Stimulus(_) => false,
         }

@@ -11,6 +11,7 @@ use super::{Power, SimulatedCluster};
 use crate::kernel::{SimDuration, SimTime};
 use crate::manager::Manager;
 use crate::model::{Heading, HostId, SwarmPort};
+use crate::net::Direction;
 use crate::protocol::{DueHeartbeat, Effects, Elided};
 use crate::raft::RaftId;
 
@@ -112,6 +113,8 @@ impl SimulatedCluster {
     fn steady_delay(&self, from: HostId, to: HostId, effects: &Effects) -> Option<SimDuration> {
         let is_open = effects.outages.is_open(from, to, Heading::To(SwarmPort::Management))
             && effects.outages.is_open(to, from, Heading::Back);
-        self.net.steady_delay(from, to).filter(|_| is_open)
+        let direction = Direction { from, to, heading: Heading::To(SwarmPort::Management) };
+        let is_stalled = || self.stalls.contains(direction) || self.stalls.contains(direction.reversed());
+        self.net.steady_delay(from, to).filter(|_| is_open && (self.stalls.is_empty() || !is_stalled()))
     }
 }

@@ -75,7 +75,7 @@ impl SimulatedCluster {
     }
 
     fn first_disturbance(&self, effects: &Effects) -> SimTime {
-        if !self.departing.is_empty() || !self.net.are_smooth() {
+        if !self.departing.is_empty() || !self.net.are_smooth() || !self.stalls.is_empty() {
             return SimTime::ZERO;
         }
         let disturbing = effects.queue.pending().filter(|(_, event)| !self.is_routine(event, effects));

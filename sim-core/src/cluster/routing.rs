@@ -2,7 +2,7 @@
 use super::SimulatedCluster;
 use crate::kernel::SimDuration;
 use crate::model::{FactId, Heading, HostId, SwarmPort};
-use crate::net::{OnPacketLoss, Transmission};
+use crate::net::{Direction, OnPacketLoss, Transmission};
 use crate::protocol::{
     Component, DispatcherRequest, Effects, Envelope, Event, RaftRequest, Request, RpcMessage,
 };
@@ -13,6 +13,7 @@ const LATE: SimDuration = SimDuration::from_secs(1);
 impl SimulatedCluster {
     /// Marks the connections of a host that has lost power as half open, because its peers are not notified.
     pub(crate) fn forget_connections(&mut self, dead: HostId) {
+        self.close_stalls_of(dead);
         let others = self.connected_to(dead);
         self.half_open_connections.extend(others.into_iter().map(|other| (dead, other)));
     }
@@ -67,14 +68,24 @@ impl SimulatedCluster {
         {
             self.drop_answers(to, from, effects);
         }
-        let on_loss = on_loss(&message);
         let to_generation = self.hosts.get(to).expect("messages go to hosts").node.generations.process();
         let heading = self.heading(from, &message);
         let envelope = Box::new(Envelope { from, to, to_generation, cause, heading, message });
         if self.net.lacks_way_back(&envelope) {
             return self.stop_at_cut(envelope, effects);
         }
-        match self.net.transmit(effects.now(), from, to, heading, on_loss) {
+        if !self.net.has_faults() && self.stalls.is_empty() {
+            self.transmit(envelope, effects);
+        } else if let Some(envelope) = self.unless_stalled(envelope, effects) {
+            self.transmit(envelope, effects);
+        }
+    }
+
+    /// Puts a message on its link.
+    #[inline]
+    pub(super) fn transmit(&mut self, envelope: Box<Envelope>, effects: &mut Effects) {
+        let Envelope { from, to, heading, .. } = *envelope;
+        match self.net.transmit(effects.now(), from, to, heading, on_loss(&envelope.message)) {
             Transmission::Arrives(at) => {
                 if at > effects.now() + LATE
                     && let Some(fault) = self.net.fault_between(from, to, heading)
@@ -120,7 +131,9 @@ impl SimulatedCluster {
             effects.outages.path_unreachable(from, to, heading, fault);
             effects.outages.path_unreachable(to, from, Heading::Back, fault);
         }
-        if on_loss(&envelope.message) == OnPacketLoss::Repeated {
+        if let Some(direction) = Direction::of(&envelope).filter(|_| self.net.is_cut(from, to, heading)) {
+            self.stalls.hold(effects.now(), direction, envelope, true);
+        } else if on_loss(&envelope.message) == OnPacketLoss::Repeated {
             self.net.block(effects.now(), envelope);
         }
     }
@@ -142,6 +155,7 @@ impl SimulatedCluster {
 
     /// Notifies all connected hosts that the process of a host has died.
     pub(crate) fn broadcast_reset(&mut self, dead: HostId, effects: &mut Effects) {
+        self.close_stalls_of(dead);
         let cause = effects.cause();
         for other in self.connected_to(dead) {
             self.route(dead, other, cause, RpcMessage::Reset, effects);
@@ -161,7 +175,7 @@ fn on_loss(message: &RpcMessage) -> OnPacketLoss {
         return OnPacketLoss::Repeated;
     };
     match request {
-        RaftRequest::Message(_) | RaftRequest::Health => OnPacketLoss::Once,
+        RaftRequest::Message(_) | RaftRequest::Health | RaftRequest::Connect => OnPacketLoss::Once,
         RaftRequest::ResolveAddress(_) => OnPacketLoss::Repeated,
     }
 }

@@ -12,6 +12,7 @@ impl Manager {
     /// Handles everything that Raft hands out, until it has nothing more or must wait for the disk or for a
     /// removed peer.
     pub(super) fn pump(&mut self, effects: &mut Effects) {
+        self.release_reads(effects);
         self.take_requests(effects);
         if !self.is_held_up() && std::mem::take(&mut self.tick_waits) {
             self.tick_raft(effects);

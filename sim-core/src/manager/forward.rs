@@ -28,6 +28,9 @@ pub(crate) struct Forwarding {
     /// Requests that wait for a leader, in order of arrival. Each has its own timer.
     #[digest(value = Renamed(waiting, &[("leader_wait: ", "patience: ")]))]
     waiting: SortedMap<u64, Waiting>,
+    /// The places of the waiting requests that have no timer, because they wait for the removal of a peer.
+    #[digest(skip = "they are among the waiting requests")]
+    held: Vec<u64>,
     /// The last number that was given to a waiting request.
     next_place: u64,
 }
@@ -131,6 +134,19 @@ impl Forwarding {
         let place = self.next_place;
         effects.set_timer(Timer::Manager(ManagerTimer::LeaderPoll(place)), effects.now() + pause);
         self.waiting.insert(place, Waiting { reply, request, cause: effects.cause(), leader_wait });
+    }
+
+    /// Keeps a request until the removal of a peer is over. Then it is tried as if it were new.
+    pub(crate) fn hold(&mut self, reply: ReplyTo, request: Request, effects: &Effects) {
+        self.next_place += 1;
+        self.held.push(self.next_place);
+        let waiting = Waiting { reply, request, cause: effects.cause(), leader_wait: LeaderWait::Once };
+        self.waiting.insert(self.next_place, waiting);
+    }
+
+    /// Takes the places of the requests that [`Self::hold`] has kept.
+    pub(crate) fn take_held(&mut self) -> Vec<u64> {
+        std::mem::take(&mut self.held)
     }
 
     /// Takes a request that looks for a leader again, if its caller still waits.

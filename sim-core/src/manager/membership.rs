@@ -86,8 +86,13 @@ impl Manager {
 
     /// Calls back a node that wants to join, even if it is a member already.
     fn check_joining_node(&mut self, reply: ReplyTo, member: Member, effects: &mut Effects) {
-        let (call, timeout) =
-            call_manager(member.host, self.resources.node, RaftRequest::Health, JOIN_HEALTH_TIMEOUT, effects);
+        let (call, timeout) = call_manager(
+            member.host,
+            self.resources.node,
+            RaftRequest::Connect,
+            JOIN_HEALTH_TIMEOUT,
+            effects,
+        );
         self.membership.under_way = Some(UnderWay::CheckingNode { reply, member, call, timeout });
     }
 

@@ -79,7 +79,7 @@ impl Manager {
     fn raft_requested(&mut self, reply: ReplyTo, request: RaftRequest, effects: &mut Effects) {
         match request {
             RaftRequest::Message(message) => self.raft_message(reply, *message, effects),
-            RaftRequest::Health => reply.answer(Ok(Response::Alive), effects),
+            RaftRequest::Health | RaftRequest::Connect => reply.answer(Ok(Response::Alive), effects),
             RaftRequest::ResolveAddress(member) => match self.transport.host(member) {
                 Some(host) => reply.answer(Ok(Response::Address(host)), effects),
                 None => reply.refuse(Status::new(StatusCode::Unknown, "peer not found"), effects),
@@ -91,6 +91,9 @@ impl Manager {
     /// fails. A request that was already forwarded is not forwarded again.
     fn for_leader(&mut self, reply: ReplyTo, request: Request, effects: &mut Effects) {
         match (self.route(), request) {
+            (Route::Here, request) if self.transport.is_draining() && request.reads_nodes() => {
+                self.forwarding.hold(reply, request, effects);
+            }
             (Route::Here, request) => {
                 // A manager forwards the requests of its own clients and agent as its own.
                 let is_for_other = matches!(request, Request::Forwarded { from, .. } if from != reply.host);
@@ -199,6 +202,16 @@ impl Manager {
             loops.set_members(&members);
             loops.request(reply, from, Request::Api(request), store, effects);
         });
+    }
+
+    /// Answers the reads of nodes that have waited for the removal of a peer, once that is over (spec control-plane 3.4).
+    pub(super) fn release_reads(&mut self, effects: &mut Effects) {
+        if self.transport.is_draining() {
+            return;
+        }
+        for place in self.forwarding.take_held() {
+            effects.because(effects.cause(), |effects| self.look_for_leader(place, effects));
+        }
     }
 
     /// Retries a waiting request. Once a request has started to wait, it no longer fails because of the tick

@@ -11,12 +11,11 @@ use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest, Stream};
 use crate::model::{FactId, HostId, NodeId};
 use crate::protocol::capture::RaftMessage;
 use crate::protocol::{
-    CallId, Component, Effects, ManagerTimer, RaftRequest, Request, RpcMessage, StoreEntry, Timer,
+    CallId, Component, Effects, ManagerTimer, RAFT_SEND_TIMEOUT, RaftRequest, Request, RpcMessage,
+    StoreEntry, Timer,
 };
 use crate::raft::{self, Body, RaftId};
 
-/// The timeout for the answer to a message (spec control-plane 1.1).
-pub(super) const SEND_TIMEOUT: SimDuration = SimDuration::from_secs(2);
 /// How long queued messages are still sent to a removed peer (spec control-plane 1.1).
 const DRAIN_TIMEOUT: SimDuration = SimDuration::from_secs(16);
 /// Maximum length of a peer's queue; further messages are dropped (spec control-plane 1.1).
@@ -119,7 +118,7 @@ impl Transport {
             peer.host = host;
         } else {
             self.peers.insert(id, Peer::new(host, false));
-            self.call(id, RaftRequest::Health, Carries::FirstCheck, effects);
+            self.call(id, RaftRequest::Connect, Carries::FirstCheck, effects);
         }
     }
 
@@ -249,7 +248,7 @@ impl Transport {
     pub(crate) fn redial(&mut self, id: RaftId, effects: &mut Effects) {
         let disconnected = |peer: &&mut Peer| peer.disconnected.is_some() && peer.under_way.is_none();
         if self.peers.get_mut(&id).filter(disconnected).is_some() {
-            self.call(id, RaftRequest::Health, Carries::Dial, effects);
+            self.call(id, RaftRequest::Connect, Carries::Dial, effects);
         }
     }
 
@@ -272,7 +271,7 @@ impl Transport {
 
     fn call(&mut self, id: RaftId, request: RaftRequest, carries: Carries, effects: &mut Effects) {
         let Some(peer) = self.peers.get_mut(&id) else { return };
-        let (call, timeout) = call_manager(peer.host, self.own, request, SEND_TIMEOUT, effects);
+        let (call, timeout) = call_manager(peer.host, self.own, request, RAFT_SEND_TIMEOUT, effects);
         peer.under_way = Some(UnderWay { call, timeout, carries, to_removed: peer.removed.is_some() });
         self.calls.insert(call, id);
     }

@@ -5,11 +5,11 @@
 //! what the manager is missing. One such message is under way at a time; all others to unknown members are
 //! dropped.
 use super::Manager;
-use super::transport::{SEND_TIMEOUT, call_manager};
+use super::transport::call_manager;
 use crate::kernel::StateDigest;
 use crate::kernel::queue::TimerId;
 use crate::model::{FactId, HostId};
-use crate::protocol::{CallId, CallResult, Effects, RaftRequest, Response, StoreEntry};
+use crate::protocol::{CallId, CallResult, Effects, RAFT_SEND_TIMEOUT, RaftRequest, Response, StoreEntry};
 use crate::raft;
 
 /// A message to an unknown member.
@@ -43,7 +43,7 @@ impl Manager {
         payload: Option<(Box<raft::Message<StoreEntry>>, FactId)>,
         effects: &mut Effects,
     ) {
-        let (call, timeout) = call_manager(host, self.resources.node, request, SEND_TIMEOUT, effects);
+        let (call, timeout) = call_manager(host, self.resources.node, request, RAFT_SEND_TIMEOUT, effects);
         self.pending_send = Some(PendingSend { call, timeout, host, payload });
     }
 

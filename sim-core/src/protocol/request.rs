@@ -6,6 +6,7 @@ use std::fmt::{self, Debug};
 use std::sync::Arc;
 
 use super::{ApiRequest, Member, SessionId, StatusUpdate, StoreEntry};
+use crate::kernel::SimDuration;
 use crate::model::command::ExtendedCommand;
 use crate::model::{Availability, ClusterId, HostId, NodeDescription, NodeId, Service, ServiceId};
 use crate::raft::{self, RaftId};
@@ -94,6 +95,9 @@ pub(crate) enum CertificateRequest {
     Renew { node: NodeId },
 }
 
+/// The timeout for the answer to a Raft message (spec control-plane 1.1).
+pub(crate) const RAFT_SEND_TIMEOUT: SimDuration = SimDuration::from_secs(2);
+
 /// A request of one manager to another.
 #[derive(Clone, Debug)]
 pub(crate) enum RaftRequest {
@@ -101,6 +105,8 @@ pub(crate) enum RaftRequest {
     Message(Box<raft::Message<StoreEntry>>),
     /// Checks whether the Raft service is reachable.
     Health,
+    /// The same check, on a new connection.
+    Connect,
     /// Asks for the address of a member of the Raft cluster.
     ResolveAddress(RaftId),
 }
@@ -131,12 +137,23 @@ impl Request {
         }
     }
 
+    /// True if its answer has the status of managers, for which the leader asks its transport.
+    pub(crate) fn reads_nodes(&self) -> bool {
+        match self {
+            Request::Api(call) => matches!(&call.request, ApiRequest::Read(read) if read.reads_nodes()),
+            Request::Forwarded { request, .. } => request.reads_nodes(),
+            Request::Dispatcher(_) | Request::Ca(_) | Request::JoinRaft { .. } | Request::Raft { .. } => {
+                false
+            }
+        }
+    }
+
     /// True if it is sent periodically in a quiet cluster.
     pub(crate) fn is_periodic(&self) -> bool {
         match self {
             Request::Dispatcher(request) => matches!(request, DispatcherRequest::Heartbeat { .. }),
             Request::Raft { request: RaftRequest::Message(message), .. } => message.body.is_heartbeat(),
-            Request::Raft { request, .. } => matches!(request, RaftRequest::Health),
+            Request::Raft { request, .. } => matches!(request, RaftRequest::Health | RaftRequest::Connect),
             Request::Forwarded { request, .. } => request.is_periodic(),
             Request::Ca(_) | Request::Api(_) | Request::JoinRaft { .. } => false,
         }

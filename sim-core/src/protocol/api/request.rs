@@ -154,6 +154,26 @@ pub enum ApiRead {
     },
 }
 
+impl ApiRead {
+    /// True if docker reads a node for it, if only to show its name.
+    pub(crate) fn reads_nodes(&self) -> bool {
+        match self {
+            ApiRead::ListNodes(_)
+            | ApiRead::InspectNodes { .. }
+            | ApiRead::ListNodeTasks { .. }
+            | ApiRead::ListServiceTasks { .. } => true,
+            ApiRead::ListServices(_)
+            | ApiRead::ListTasks(_)
+            | ApiRead::InspectServices { .. }
+            | ApiRead::ListNetworks(_)
+            | ApiRead::InspectNetworks { .. }
+            | ApiRead::ListFiles(..)
+            | ApiRead::InspectFiles { .. }
+            | ApiRead::InspectSwarm { .. } => false,
+        }
+    }
+}
+
 /// How a request refers to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NodeQuery {
