@@ -1,5 +1,5 @@
 # The side with the majority keeps working, and the other side keeps its running tasks. After the repair, there are
-# duplicates for some seconds, another election, and an unbalanced cluster.
+# duplicates for some seconds, another election a minute and a half later, and an unbalanced cluster.
 # CLU-029
 name: zone-partition
 about: The link between data centres is cut. The side with the majority keeps working, and the other side keeps its running tasks.
@@ -22,7 +22,7 @@ timeline:
   - { at: 61s, on: m2, docker: "node ls" }
   - { at: 160s, id: majority, on: m2, docker: "node ls" }
   - { at: 180s, fault: { heal: [ az1, [ az2, az3 ] ] } }
-until: 300s
+until: 380s
 expect:
   - { at: 59s, service: web, running: 6 }
   - { at: 59s, node: w1, running: 2 }
@@ -41,6 +41,7 @@ expect:
   - { command: majority, prints: [ "m1         Down      Drain          Unreachable", "w1         Down      Active " ] }
   - { by: 170s, service: web, running: 6 }
   - { at: 179s, service: web, replicas: 8/6, because: "Two tasks keep running in the lost zone, and still count." }
-  - { by: 270s, cluster: { leader: [ m1, m2, m3 ], ready: 6 } }
+  - { at: 270s, node: m1, manager: unreachable, because: "The connections between managers resume with TCP's retransmission, 215 s after the cut began." }
+  - { by: 370s, cluster: { leader: [ m1, m2, m3 ], ready: 6 } }
   - { by: 280s, service: web, running: 6, replicas: 6/6 }
-  - { at: 300s, node: w1, running: 0, because: "Its tasks were replaced, and nothing moves back." }
+  - { at: 380s, node: w1, running: 0, because: "Its tasks were replaced, and nothing moves back." }

@@ -13,8 +13,8 @@ timeline:
   - { at: 190s, on: manager-1, docker: "swarm leave" }
   - { at: 210s, id: first, on: manager-1, docker: "swarm join --token manager-token manager-2:2377" }
   - { at: 240s, fault: { heal: [ manager-3, all ] } }
-until: 330s
+until: 430s
 expect:
   - { command: second, succeeds: true }
   - { command: first, succeeds: true }
-  - { at: 330s, node: manager-3, status: Ready, manager: none }
+  - { at: 430s, node: manager-3, status: Ready, manager: none }

@@ -139,6 +139,12 @@ impl Metric for TimeToLead {
             (fault, since) = (context.fault_behind(lost).unwrap_or(fault), at);
             fault = context.blamed(fault, record.id).unwrap_or(fault);
         }
+        if let FaultKind::Heal { .. } = *fault.kind
+            && let Some((_, at)) = context.objects.leader_lost
+        {
+            // A leader works on until the connections of the returning manager resume.
+            since = since.max(at);
+        }
         // If a leader has taken over since the fault, the time since then was not without one.
         if is_new(fault.id) {
             self.times.insert(fault.id, (host, record.time.since(since)));
