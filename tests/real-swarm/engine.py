@@ -6,9 +6,9 @@ import json
 import os
 import shlex
 import socket
-from http.client import HTTPConnection, HTTPException
+from http.client import HTTPConnection, HTTPException, HTTPMessage
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from hosts import SUBNET, Host
 from processes import Failure, run
@@ -16,8 +16,14 @@ from processes import Failure, run
 Json = dict[str, Any]
 
 
+class Answer(NamedTuple):
+    headers: HTTPMessage
+    body: str
+
+
 class Engine(Host):
-    def __init__(self, name: str, folder: Path, log: Path) -> None:
+    def __init__(self, name: str, folder: Path, log: Path, interface: str = "", more: Json | None = None) -> None:
+        """`more` has further keys of the engine's configuration."""
         self.socket = folder / f"{name}.sock"
         self.environment = {**os.environ, "DOCKER_HOST": f"unix://{self.socket}"}
         config = folder / f"{name}.json"
@@ -28,8 +34,8 @@ class Engine(Host):
             "cgroup-parent": f"{folder.name}/{name}",
             "exec-opts": ["native.cgroupdriver=cgroupfs"],
         }
-        config.write_text(json.dumps(settings))
-        super().__init__(name, folder, log, ["dockerd", "--config-file", str(config)])
+        config.write_text(json.dumps(settings | (more or {})))
+        super().__init__(name, folder, log, ["dockerd", "--config-file", str(config)], interface)
 
     def docker(self, line: str, stdin: str = "") -> str:
         return run("docker", *shlex.split(line), env=self.environment, stdin=stdin)
@@ -43,19 +49,23 @@ class Engine(Host):
             return True
         return False
 
-    def get(self, path: str) -> Any:
+    def get(self, path: str, limit: float = 10) -> Any:
+        return json.loads(self.request("GET", path, limit).body)
+
+    def request(self, method: str, path: str, limit: float = 10) -> Answer:
+        """The answer to a request that must succeed."""
         connection = HTTPConnection(self.name)
         try:
             connection.sock = socket.socket(socket.AF_UNIX)
-            connection.sock.settimeout(10)
+            connection.sock.settimeout(limit)
             connection.sock.connect(str(self.socket))
-            connection.request("GET", path)
+            connection.request(method, path)
             response = connection.getresponse()
             body = response.read().decode()
         except (OSError, HTTPException) as error:
             raise Failure(f"the engine of {self.name} does not answer: {error}") from None
         finally:
             connection.close()
-        if response.status != 200:
+        if response.status >= 300:
             raise Failure(f"{self.name} answers {path} with {body.strip()}")
-        return json.loads(body)
+        return Answer(response.headers, body)

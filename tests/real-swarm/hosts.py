@@ -6,6 +6,7 @@ import os
 import shutil
 import signal
 import subprocess
+from ipaddress import IPv4Interface
 from pathlib import Path
 
 from isolation import NAMESPACES, end_namespaces
@@ -14,7 +15,10 @@ from processes import children, run, wait_until
 # A range that is reserved for documentation.
 SUBNET = "192.0.2.0/24"
 NUMBERS = {"registry": 5, "private": 6, "m1": 11, "m2": 12, "m3": 13, "w1": 21, "w2": 22}
+NAMES = "".join(f"192.0.2.{number} {name} {name}.test\n" for name, number in NUMBERS.items())
 BRIDGE = "switch"
+# The address of the bridge, and so of the test itself.
+GATEWAY = "192.0.2.1"
 
 # A host runs this with its name, its disk and its program. A fresh /sys shows the host's own links, and gets the
 # cgroup mounts of the old one. The line on standard input says that the cable is plugged in.
@@ -42,23 +46,26 @@ def address(name: str) -> str:
     return f"192.0.2.{NUMBERS[name]}"
 
 
-def make_network(folder: Path) -> None:
-    """Makes the bridge, and the names that all hosts know."""
+def make_network(folder: Path, names: str = NAMES) -> None:
+    """Makes the bridge, and the lines of `/etc/hosts` that all hosts know."""
     run("ip", "link", "set", "lo", "up")
     run("ip", "link", "add", BRIDGE, "up", "type", "bridge")
-    run("ip", "address", "add", "192.0.2.1/24", "dev", BRIDGE)
-    names = "".join(f"{address(name)} {name} {name}.test\n" for name in NUMBERS)
-    for name, text in {"hosts": f"127.0.0.1 localhost\n{names}", "resolv.conf": "nameserver 192.0.2.1\n"}.items():
+    run("ip", "address", "add", f"{GATEWAY}/24", "dev", BRIDGE)
+    for name, text in {"hosts": f"127.0.0.1 localhost\n{names}", "resolv.conf": f"nameserver {GATEWAY}\n"}.items():
         (folder / name).write_text(text)
         run("mount", "--bind", folder / name, f"/etc/{name}")
 
 
 class Host:
-    """Runs one program. Its disk is a small file system in memory, which outlasts a power loss."""
+    """Runs one program. Its disk is a small file system in memory, which outlasts a power loss.
 
-    def __init__(self, name: str, folder: Path, log: Path, program: list[str]) -> None:
+    A host that is not in `NUMBERS` needs an address with a prefix length, such as `10.1.0.5/32`.
+    """
+
+    def __init__(self, name: str, folder: Path, log: Path, program: list[str], interface: str = "") -> None:
         self.name = name
-        self.address = address(name)
+        self.interface = IPv4Interface(interface or f"{address(name)}/24")
+        self.address = str(self.interface.ip)
         self.disk = folder / name
         self.log = log
         self.program = program
@@ -74,17 +81,17 @@ class Host:
         wait_until(f"{self.name} has a process; see {self.log}", lambda: children(unshare.pid))
         [self.first_process] = children(unshare.pid)
         # With a fixed MAC address, the ARP caches of the others stay right after a power loss.
-        peer = f"name eth0 address 02:00:00:00:00:{NUMBERS[self.name]:02x} netns {self.first_process}"
-        run("ip", *f"link add {self.name} up master {BRIDGE} type veth peer {peer}".split())
+        peer = f"name eth0 address 02:00:{self.interface.ip.packed.hex(':')} netns {self.first_process}"
+        run("ip", *f"link add name {self.name} up master {BRIDGE} type veth peer {peer}".split())
         assert unshare.stdin
         with unshare.stdin as cable:
-            cable.write(f"{self.address}/24\n".encode())
+            cable.write(f"{self.interface}\n".encode())
 
     def power_off(self) -> None:
         """The cable goes first, so that no other host hears a connection close."""
         if self.unshare:
             if self.unshare.poll() is None:
-                run("ip", "link", "delete", self.name)
+                run("ip", "link", "delete", "dev", self.name)
             end_namespaces(self.unshare, signal.SIGKILL)
             self.unshare = None
 

@@ -10,7 +10,10 @@ import os
 import shutil
 import signal
 import subprocess
+import sys
 import tempfile
+import time
+from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 
@@ -19,6 +22,7 @@ from processes import Failure, attempt, children, run
 
 NAMESPACES = ["unshare", "--mount", "--uts", "--ipc", "--net", "--pid", "--mount-proc", "--kill-child"]
 STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+INTERRUPTED = 130
 
 
 def check_machine() -> None:
@@ -41,31 +45,53 @@ def check_machine() -> None:
             raise Failure(f"a real swarm needs {need}, which this machine refuses: {result.stderr.strip()}")
 
 
-def run_isolated(commands: list[list[str]], tools: Path) -> int:
-    """Runs commands side by side, and returns their highest exit code.
+def run_isolated(commands: Iterable[list[str]], tools: Path, jobs: int = sys.maxsize, pause: float = 0) -> int:
+    """Runs up to `jobs` commands side by side, and returns their highest exit code.
 
-    Each command has namespaces of its own, and gets an empty folder as its last argument.
+    Each command has namespaces of its own, and gets an empty folder as its last argument. Commands start at least
+    `pause` seconds apart.
     """
-    for number in STOP_SIGNALS:
-        signal.signal(number, signal.default_int_handler)
+    handlers = {number: signal.signal(number, signal.default_int_handler) for number in STOP_SIGNALS}
     # With `--pdeathsig` the namespaces end even if this process is killed.
     start = ["setpriv", "--pdeathsig", "KILL", *NAMESPACES, str(tools / "usr/bin/tini-static"), "--"]
-    processes: dict[Path, subprocess.Popen[bytes]] = {}
+    running: dict[Path, subprocess.Popen[bytes]] = {}
+    exit_codes = [0]
     try:
         for command in commands:
             folder = Path(tempfile.mkdtemp(prefix="real-swarm-"))
             words = [*start, *command, str(folder)]
-            processes[folder] = subprocess.Popen(words, stdin=subprocess.DEVNULL, start_new_session=True)
-        return max(abs(process.wait()) for process in processes.values())
+            running[folder] = subprocess.Popen(words, stdin=subprocess.DEVNULL, start_new_session=True)
+            time.sleep(pause)
+            exit_codes += wait_until_fewer(running, jobs)
+        return max(exit_codes + wait_until_fewer(running, 1))
     except KeyboardInterrupt:
-        return 130
+        return INTERRUPTED
     finally:
         for number in STOP_SIGNALS:
             signal.signal(number, signal.SIG_IGN)
-        for folder, process in processes.items():
-            end_namespaces(process, signal.SIGTERM)
-            remove_cgroups(folder.name)
-            folder.rmdir()
+        for folder, process in running.items():
+            clean_up(folder, process)
+        for number, handler in handlers.items():
+            signal.signal(number, handler)
+
+
+def wait_until_fewer(running: dict[Path, subprocess.Popen[bytes]], count: int) -> list[int]:
+    """Removes commands as they end, until fewer than `count` run. Returns their exit codes."""
+    exit_codes = []
+    while len(running) >= count:
+        time.sleep(0.2)
+        for folder, process in list(running.items()):
+            if process.poll() is not None:
+                exit_codes.append(abs(process.returncode))
+                clean_up(folder, process)
+                del running[folder]
+    return exit_codes
+
+
+def clean_up(folder: Path, process: subprocess.Popen[bytes]) -> None:
+    end_namespaces(process, signal.SIGTERM)
+    remove_cgroups(folder.name)
+    folder.rmdir()
 
 
 def end_namespaces(unshare: subprocess.Popen[bytes], how: signal.Signals) -> None:

@@ -1,4 +1,4 @@
-"""Starts a real swarm of five nodes in namespaces, and checks `swarm-sim doctor` and the simulator against it.
+"""Starts a real swarm of five nodes in namespaces, and checks `swarm-sim doctor` against it.
 
 SWARM_SIM=PROGRAM python3 tests/real-swarm/real_swarm.py [--list] [--jobs N] [--folder FOLDER] [CASE...]
 """
@@ -19,30 +19,25 @@ import independent_cases
 import isolation
 import node_cases
 import packages
-import scenario_cases
 import service_cases
 from case import Case
 from live_doctor import Doctor
 from processes import Failure
-from replays import REPLAYS, Replay, compare
 from swarm import Swarm
 
-CASES = [*healthy_cases.CASES, *service_cases.CASES, *image_cases.CASES, *node_cases.CASES, *scenario_cases.CASES]
+CASES = [*healthy_cases.CASES, *service_cases.CASES, *image_cases.CASES, *node_cases.CASES]
 CASES += independent_cases.CASES
-ALL: dict[str, Case | Replay] = {case.name: case for case in CASES} | {replay.name: replay for replay in REPLAYS}
+ALL = {case.name: case for case in CASES}
 
 
-def play(case: Case | Replay, swarm: Swarm, program: Path, output: Path) -> bool:
+def play(case: Case, swarm: Swarm, program: Path, output: Path) -> bool:
     """Prints the row of a case, and returns whether it has passed."""
     began = time.monotonic()
     doctor = Doctor(program, swarm, output / case.name)
     notes, has_passed = doctor.notes, True
     try:
-        if isinstance(case, Replay):
-            notes.append(compare(case, swarm, program, output / case.name))
-        else:
-            case.play(swarm, doctor)
-            doctor.confirms_recovery()
+        case.play(swarm, doctor)
+        doctor.confirms_recovery()
     except Failure as failure:
         notes.append(str(failure))
         has_passed = False
@@ -64,7 +59,7 @@ def play_all(names: list[str], program: Path, output: Path, state: Path) -> int:
             swarm.start()
         if not play(case, swarm, program, output):
             failed.append(name)
-        if isinstance(case, Case) and case.only_services and name not in failed:
+        if case.only_services and name not in failed:
             swarm.remove_services()
         else:
             swarm.remove()

@@ -22,7 +22,7 @@ const CRATES: Layers = &[
     &["reports", "docker-commands", "kubernetes"],
     &["side-by-side"],
     &["scenarios-core"],
-    &["advice", "dumps", "missions", "trials"],
+    &["advice", "dumps", "missions", "trials", "resolver"],
     &["storms"],
     &["scenarios"],
     &["plans", "sweeps", "viewer", "conformance", "benches"],

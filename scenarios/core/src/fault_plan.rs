@@ -29,10 +29,13 @@ pub(crate) struct FailureProcess {
 
 /// Faults that begin together, and end together.
 #[derive(Clone, Debug)]
-pub(crate) struct Outage {
-    pub(crate) at: SimTime,
-    pub(crate) lasts: Option<SimDuration>,
-    pub(crate) faults: Arc<[FaultKind]>,
+pub struct Outage {
+    /// When they begin.
+    pub at: SimTime,
+    /// How long they last, unless they are never repaired.
+    pub lasts: Option<SimDuration>,
+    /// The faults.
+    pub faults: Arc<[FaultKind]>,
 }
 
 /// The failure processes of a scenario, and its faults of the leader.

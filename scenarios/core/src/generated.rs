@@ -28,6 +28,16 @@ pub(crate) fn generate(setup: &mut Setup, seed: u64) {
     }
 }
 
+/// Takes the faults of the leader out of a timeline, and returns them with their placeholder, for a swarm that elects other
+/// leaders than the simulated one.
+pub fn take_faults_of_leader(setup: &mut Setup, seed: u64) -> Vec<Outage> {
+    let outages = FaultPlan::of(setup).map(|plan| plan.outages(seed)).unwrap_or_default();
+    let (of_leader, others): (Vec<_>, Vec<_>) =
+        outages.into_iter().partition(|outage| leader::is_target(&outage.faults));
+    generate_from(setup, seed, &others);
+    of_leader
+}
+
 /// Like [`generate`], with these outages instead of those that the plan has for the seed.
 pub(crate) fn generate_from(setup: &mut Setup, seed: u64, outages: &[Outage]) {
     let stored = setup.extensions().generated.clone();

@@ -79,9 +79,11 @@ pub mod internal {
     pub use crate::docker::ParsedCommand;
     pub use crate::entries::{EntryKind, WrittenEntry};
     pub use crate::expect::extended_key;
-    pub use crate::fault_plan::takes_scripts;
+    pub use crate::fault_plan::leader::LEADER;
+    pub use crate::fault_plan::{Outage, takes_scripts};
     pub use crate::file::shapes::*;
     pub use crate::file::{BoundsFile, NameList, NumberOrBounds};
+    pub use crate::generated::take_faults_of_leader;
     pub use crate::kubernetes::stack::with_update_and_loss;
     pub use crate::load::parse_without;
     pub use crate::parse::{any_size, shape_errors, tree};

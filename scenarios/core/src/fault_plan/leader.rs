@@ -6,7 +6,7 @@ use sim_core::internal::FaultKind;
 use sim_core::model::{HostId, Place};
 
 /// Stands for the leader in a fault.
-pub(crate) const LEADER: HostId = HostId(u32::MAX - 1);
+pub const LEADER: HostId = HostId(u32::MAX - 1);
 
 /// True if one of the faults has the placeholder.
 pub(crate) fn is_target(faults: &[FaultKind]) -> bool {

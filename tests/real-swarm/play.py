@@ -1,0 +1,90 @@
+"""Plays scenarios on real Docker engines, and checks their expectations.
+
+SWARM_SIM=PROGRAM python3 tests/real-swarm/play.py [--jobs N] [--plays N] [SCENARIO_OR_FILE...]
+"""
+
+from __future__ import annotations
+
+import argparse
+import sys
+from collections import Counter
+from collections.abc import Iterator
+from pathlib import Path
+
+import ties
+from isolation import INTERRUPTED
+from judge import NO_REQUESTS
+from outcomes import Outcome, Status, outcome_of
+from plays import Scenario, play_all
+from processes import Failure
+from script import LIBRARY, ROOT, resolve
+
+REMARK_MAX = 600
+
+
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
+    add = parser.add_argument
+    add("scenarios", nargs="*", metavar="SCENARIO_OR_FILE", help="what to play (default: the whole library)")
+    add("--jobs", type=int, default=4, help="how many swarms run side by side (default: 4)")
+    add("--plays", type=int, default=1, help="play until all holds or there are so many recordings (default: 1)")
+    add("--folder", type=Path, default=ROOT / "target/real-swarm", help="where the packages and recordings go")
+    return parser.parse_args()
+
+
+def file_of(name: str) -> Path:
+    for file in (Path(name), LIBRARY / f"{name}.yaml"):
+        if file.is_file():
+            return file
+    raise Failure(f"`{name}` is neither a file nor a scenario of the library")
+
+
+def unfinished(scenarios: list[Scenario], root: Path, plays: int) -> Iterator[Scenario]:
+    for scenario in scenarios:
+        outcome = outcome_of(scenario, root)
+        if outcome.plays < plays and outcome.can_improve():
+            yield scenario
+
+
+def report(scenario: Scenario, outcome: Outcome) -> None:
+    summary = list(outcome.reasons)
+    if outcome.plays:
+        late = sum(result.needs_slack for result in outcome.holding)
+        total = len(scenario.script["expectations"])
+        summary.insert(0, f"{len(outcome.holding)} of {total} hold, {late} of them within the slack")
+    if outcome.plays > 1:
+        summary.insert(1, f"in {outcome.best_plays} of {outcome.plays} plays")
+    print(f"{outcome.status:16}  {scenario.script['name']:30}  {'; '.join(summary)}")
+    for result in outcome.failing + outcome.tied + outcome.unchecked:
+        line, verdict = result.expectation["line"], str(result.verdict)
+        if result in outcome.tied:
+            verdict += f", as in {ties.failures_by_chance(scenario.file)[line]} of {ties.DRAWS} simulated runs"
+        if result.remark != NO_REQUESTS:
+            print(f"    {scenario.file.name}:{line} {verdict}: {result.remark[:REMARK_MAX]}")
+    if count := sum(result.remark == NO_REQUESTS for result in outcome.unchecked):
+        print(f"    {count} not checked: {NO_REQUESTS}")
+
+
+def main() -> int:
+    arguments = parse_arguments()
+    root = arguments.folder.resolve()
+    files = [file_of(name) for name in arguments.scenarios] or sorted(LIBRARY.glob("*.yaml"))
+    scenarios = [Scenario(file, script) for file, script in zip(files, resolve(files), strict=True)]
+    for _ in range(arguments.plays):
+        chosen = list(unfinished(scenarios, root, arguments.plays))
+        if chosen and play_all(chosen, root, arguments.jobs) == INTERRUPTED:
+            return INTERRUPTED
+    outcomes = [outcome_of(scenario, root) for scenario in scenarios]
+    for scenario, outcome in zip(scenarios, outcomes, strict=True):
+        report(scenario, outcome)
+    counts = Counter(outcome.status for outcome in outcomes)
+    print(", ".join(f"{counts[status]} {status}" for status in Status))
+    return 1 if counts[Status.DIFFERS] else 0
+
+
+if __name__ == "__main__":
+    try:
+        sys.exit(main())
+    except Failure as failure:
+        print(f"error: {failure}", file=sys.stderr)
+        sys.exit(2)

@@ -1,0 +1,285 @@
+//! The docker commands of the timeline, and what the rig has to prepare for them.
+use std::collections::{BTreeMap, BTreeSet};
+
+use scenarios_core::internal::{EntryKind, WrittenEntry};
+use scenarios_core::{Scenario, edit};
+use serde_json::{Value, json};
+use sim_core::internal::local::LocalCommand;
+use sim_core::model::command::{
+    ClientWait, ExtendedCommand, ServiceCommand, SpecChange, StackCommand, SwarmCommand, VolumeCommand,
+};
+use sim_core::model::setup::{ClientCommand, Stimulus};
+use sim_core::model::spec::{Mount, MountKind};
+use sim_core::model::{CommandId, ContainerSpec, DockerCommand, HostId, Setup, TaskSpec};
+
+use crate::images::exit_json;
+use crate::{Refusals, instant};
+
+/// What the commands of a scenario are and need.
+#[derive(Default)]
+pub(crate) struct Commands {
+    /// A client for each entry. It runs its commands in order.
+    pub(crate) clients: Vec<Value>,
+    /// The references of all images.
+    pub(crate) images: BTreeSet<String>,
+    /// How containers end by themselves, by their arguments.
+    pub(crate) endings: BTreeMap<String, Value>,
+    /// The programs that health checks run without a shell.
+    pub(crate) check_programs: BTreeSet<String>,
+    /// The paths of hosts that containers mount.
+    pub(crate) folders: BTreeSet<String>,
+    /// What `swarm join` names in place of a host of the scenario.
+    pub(crate) strangers: BTreeSet<String>,
+}
+
+/// Collects [`Commands`].
+struct Collector<'a> {
+    setup: &'a Setup,
+    refusals: &'a mut Refusals,
+    commands: Commands,
+}
+
+impl Commands {
+    pub(crate) fn of(text: &str, scenario: &Scenario, refusals: &mut Refusals) -> Self {
+        let setup = &scenario.setup;
+        let inputs = inputs(text, scenario, refusals);
+        let mut collector = Collector { setup, refusals, commands: Commands::default() };
+        for entry in &setup.timeline {
+            let Stimulus::Commands { host, commands } = &entry.stimulus else { continue };
+            let mut host = *host;
+            let mut list = Vec::new();
+            for command in commands {
+                host = setup.extensions().host_changes.get(&command.id).copied().unwrap_or(host);
+                list.push(collector.add_command(command, host, inputs.get(&command.id)));
+            }
+            collector.commands.clients.push(json!({ "at": instant(entry.at), "commands": list }));
+        }
+        collector.commands
+    }
+}
+
+/// The standard input of each command that has one. The loader keeps only what it has made of that text.
+fn inputs(text: &str, scenario: &Scenario, refusals: &mut Refusals) -> BTreeMap<CommandId, String> {
+    let file = edit::value(text).unwrap_or_default();
+    let mut inputs = BTreeMap::new();
+    for entry in WrittenEntry::all(text, scenario).iter().filter(|entry| entry.kind == EntryKind::Timeline) {
+        let written = &file["timeline"][entry.index];
+        refusals.add_if(written["placeholders"] == "true", "docker has no `placeholders`");
+        let Some(input) = written["input"].as_str() else { continue };
+        let mut input = input.to_owned();
+        for (name, value) in &scenario.parameters {
+            input = input.replace(&format!("${{{name}}}"), value);
+        }
+        inputs.extend(entry.commands.iter().map(|id| (*id, input.clone())));
+    }
+    inputs
+}
+
+/// What the player has to know about a command to run it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Effect {
+    Reads,
+    Changes,
+    /// Its client goes on until the tasks have converged.
+    ChangesAndWaits,
+}
+
+impl Effect {
+    fn of(wait: ClientWait) -> Self {
+        match wait {
+            ClientWait::Detach => Effect::Changes,
+            ClientWait::Quiet | ClientWait::Progress => Effect::ChangesAndWaits,
+        }
+    }
+}
+
+impl Collector<'_> {
+    fn add_command(
+        &mut self,
+        command: &ClientCommand,
+        host: Option<HostId>,
+        input: Option<&String>,
+    ) -> Value {
+        let effect = match self.setup.extensions().commands.get(&command.id) {
+            Some(extended) => self.add_extended(extended),
+            None => self.add_plain(&command.command),
+        };
+        json!({
+            "id": command.id.0,
+            "host": host.map(|host| &self.setup.hosts[host].name),
+            "line": &*command.line,
+            "input": input.map_or("", String::as_str),
+            "changes": effect != Effect::Reads,
+            "waits": effect == Effect::ChangesAndWaits,
+        })
+    }
+
+    fn add_plain(&mut self, command: &DockerCommand) -> Effect {
+        use sim_core::model::command::{NetworkCommand, NodeCommand};
+        match command {
+            DockerCommand::Service(command) => self.add_service_command(command),
+            DockerCommand::Stack(StackCommand::Deploy(deploy)) => {
+                for create in &deploy.services {
+                    self.add_task(&create.spec.task);
+                    let reserved =
+                        create.spec.task.resources.iter().flat_map(|resources| &resources.reservations);
+                    let reserves_cpus = reserved.into_iter().any(|reserved| reserved.nano_cpus > 0);
+                    self.refusals
+                        .add_if(reserves_cpus, "the player does not play reserved CPUs in stack files");
+                }
+                Effect::of(deploy.wait)
+            }
+            DockerCommand::Swarm(SwarmCommand::Join { remote, .. }) => {
+                if remote.host.is_none() {
+                    self.commands.strangers.insert(remote.text.clone());
+                }
+                Effect::Changes
+            }
+            DockerCommand::Info
+            | DockerCommand::FormattedInfo(_)
+            | DockerCommand::Version(_)
+            | DockerCommand::ContainerList { .. }
+            | DockerCommand::Node(
+                NodeCommand::List(_) | NodeCommand::Inspect { .. } | NodeCommand::Tasks { .. },
+            )
+            | DockerCommand::Network(NetworkCommand::List(_) | NetworkCommand::Inspect { .. }) => {
+                Effect::Reads
+            }
+            DockerCommand::Node(_)
+            | DockerCommand::Network(_)
+            | DockerCommand::Swarm(_)
+            | DockerCommand::Container(_)
+            | DockerCommand::File(_)
+            | DockerCommand::Stack(_) => Effect::Changes,
+        }
+    }
+
+    fn add_service_command(&mut self, command: &ServiceCommand) -> Effect {
+        match command {
+            ServiceCommand::Create(create) | ServiceCommand::Replace(create) => {
+                self.add_task(&create.spec.task);
+                Effect::of(create.wait)
+            }
+            ServiceCommand::Update { changes, wait, .. } => {
+                changes.iter().for_each(|change| self.add_change(change));
+                Effect::of(*wait)
+            }
+            ServiceCommand::Scale { wait, .. } | ServiceCommand::Rollback { wait, .. } => Effect::of(*wait),
+            ServiceCommand::Remove { .. } => Effect::Changes,
+            ServiceCommand::List(_)
+            | ServiceCommand::Tasks { .. }
+            | ServiceCommand::Inspect { .. }
+            | ServiceCommand::Logs { .. } => Effect::Reads,
+        }
+    }
+
+    fn add_extended(&mut self, command: &ExtendedCommand) -> Effect {
+        match command {
+            ExtendedCommand::Volume(VolumeCommand::List(_) | VolumeCommand::Inspect { .. }) => {
+                return Effect::Reads;
+            }
+            ExtendedCommand::Volume(VolumeCommand::Create(volume)) => {
+                self.add_volume_options(&volume.options)
+            }
+            ExtendedCommand::Volume(_)
+            | ExtendedCommand::InitSwarm { .. }
+            | ExtendedCommand::UpdateSwarm(_) => {}
+            ExtendedCommand::Local(local) => self.add_local(local),
+            _ => self.refusals.add("the player does not play requests to the API"),
+        }
+        Effect::Changes
+    }
+
+    fn add_local(&mut self, command: &LocalCommand) {
+        match command {
+            LocalCommand::Create(spec) | LocalCommand::Run { spec, .. } => self.add_task(&spec.task),
+            LocalCommand::Start(_)
+            | LocalCommand::Rename { .. }
+            | LocalCommand::Port { .. }
+            | LocalCommand::Prune { .. }
+            | LocalCommand::Inspect { .. }
+            | LocalCommand::CreateNetwork(_)
+            | LocalCommand::RemoveNetwork(_)
+            | LocalCommand::Connect { .. }
+            | LocalCommand::Disconnect { .. }
+            | LocalCommand::InspectNetworks { .. } => {}
+            LocalCommand::Image(_) => self.refusals.add("the player does not play commands for images"),
+            LocalCommand::Exit { .. } | LocalCommand::MissingPaths(_) => {
+                self.refusals.add("the player does not play scripts");
+            }
+        }
+    }
+
+    #[expect(
+        clippy::wildcard_enum_match_arm,
+        reason = "the real engine makes the other changes without help"
+    )]
+    fn add_change(&mut self, change: &SpecChange) {
+        let mut container = ContainerSpec::default();
+        match change {
+            SpecChange::Image(image) => container.image.clone_from(image),
+            SpecChange::Args(arguments) => container.args.clone_from(arguments),
+            SpecChange::Entrypoint(command) => container.command.clone_from(command),
+            SpecChange::Mounts { add, .. } => container.mounts.clone_from(add),
+            SpecChange::HealthCommand(line) => {
+                container.health.get_or_insert_default().test = vec!["CMD-SHELL".to_owned(), line.clone()];
+            }
+            SpecChange::ReserveCpu(_) => {
+                self.refusals.add("the player does not play a change of reserved CPUs")
+            }
+            _ => {}
+        }
+        self.add_container(&container);
+    }
+
+    fn add_task(&mut self, task: &TaskSpec) {
+        self.add_container(&task.container);
+    }
+
+    fn add_container(&mut self, container: &ContainerSpec) {
+        if !container.image.is_empty() {
+            self.commands.images.insert(container.image.clone());
+        }
+        self.refusals.add_if(!container.command.is_empty(), "the player's images need their own entry point");
+        if !container.args.is_empty()
+            && let Some(exit) = self.setup.images.natural_end(container)
+        {
+            self.commands.endings.insert(container.args.join(" "), exit_json(&exit));
+        }
+        if let Some(health) = &container.health {
+            let reason = "the player's images do not run the commands of health checks";
+            self.refusals.add_if(health.always_fails(), reason);
+            if let [kind, program, ..] = &health.test[..]
+                && kind == "CMD"
+            {
+                self.commands.check_programs.insert(program.clone());
+            }
+        }
+        container.mounts.iter().for_each(|mount| self.add_mount(mount));
+    }
+
+    fn add_mount(&mut self, mount: &Mount) {
+        match mount.kind {
+            MountKind::Bind => {
+                self.commands.folders.insert(mount.source.clone());
+            }
+            MountKind::Volume => {
+                self.refusals.add_if(!["", "local"].contains(&&*mount.driver), "the rig has no plugins");
+                self.add_volume_options(&mount.options.driver);
+            }
+            MountKind::Tmpfs => {}
+            MountKind::NamedPipe | MountKind::Cluster => {
+                self.refusals.add("the rig has no such kind of mount")
+            }
+        }
+    }
+
+    fn add_volume_options(&mut self, options: &sim_core::model::Labels) {
+        let option = |key: &str| options.get(key).map_or("", String::as_str);
+        if option("o") == "bind" {
+            self.commands.folders.insert(option("device").to_owned());
+        } else {
+            self.refusals.add_if(!["", "tmpfs"].contains(&option("type")), "the rig has no file server");
+        }
+    }
+}

@@ -1,0 +1,147 @@
+//! The expectations, each as a time, a subject and conditions on named values.
+use scenarios_core::{
+    Bounds, ClusterCondition, CommandOutcome, DataCondition, Expectation, ExpectationSubject,
+    ExtendedCondition, ManagerCondition, NodeCondition, Replica, ServiceCondition, TaskCondition, When,
+};
+use serde_json::{Value, json};
+use sim_core::model::{HostId, Setup};
+
+use crate::instant;
+
+pub(crate) fn json(expectation: &Expectation, setup: &Setup) -> Value {
+    let (form, first, last) = match expectation.when {
+        When::At(time) | When::By(time) => ("at", time, time),
+        When::Between(first, last) => ("between", first, last),
+        When::Always(first, last) => ("always", first, last),
+        When::Never(first, last) => ("never", first, last),
+        When::Sometimes(first, last) => ("sometimes", first, last),
+        When::Over(first, last) => ("over", first, last),
+        When::AtEnd => ("at", setup.until, setup.until),
+    };
+    let (mut subject, mut conditions) = subject_json(&expectation.subject, setup);
+    for condition in expectation.extended_conditions() {
+        match extended(condition) {
+            Some(condition) => conditions.push(condition),
+            None => subject = json!({ "kind": "requests" }),
+        }
+    }
+    json!({
+        "line": expectation.at.line,
+        "form": form,
+        "first": instant(first),
+        "last": instant(last),
+        "subject": subject,
+        "conditions": conditions,
+    })
+}
+
+fn subject_json(subject: &ExpectationSubject, setup: &Setup) -> (Value, Vec<Value>) {
+    match subject {
+        ExpectationSubject::Service { name, conditions } => {
+            (json!({ "kind": "service", "name": name }), conditions.iter().map(of_service).collect())
+        }
+        ExpectationSubject::Node { host, number, conditions } => (
+            json!({ "kind": "node", "name": setup.hosts[*host].name, "number": number }),
+            conditions.iter().map(of_node).collect(),
+        ),
+        ExpectationSubject::Task { task, conditions } => {
+            let replica = match task.replica {
+                Replica::Slot(slot) => json!(slot),
+                Replica::Host(host) => json!(setup.hosts[host].name),
+            };
+            (
+                json!({ "kind": "task", "name": task.service, "replica": replica }),
+                conditions.iter().map(|condition| of_task(condition, setup)).collect(),
+            )
+        }
+        ExpectationSubject::Cluster { conditions } => (
+            json!({ "kind": "cluster" }),
+            conditions.iter().map(|condition| of_cluster(condition, setup)).collect(),
+        ),
+        ExpectationSubject::Command { name, commands, outcome } => {
+            let ids: Vec<_> = commands.iter().map(|command| command.0).collect();
+            (json!({ "kind": "command", "name": name, "ids": ids }), of_command(outcome))
+        }
+        ExpectationSubject::Traffic { .. } => (json!({ "kind": "requests" }), Vec::new()),
+    }
+}
+
+fn of_service(condition: &ServiceCondition) -> Value {
+    match condition {
+        ServiceCondition::Running(bounds) => within("running", *bounds),
+        ServiceCondition::Completed(bounds) => within("completed", *bounds),
+        ServiceCondition::Replicas { running, desired } => is("replicas", &format!("{running}/{desired}")),
+        ServiceCondition::Pending(bounds) => within("pending", *bounds),
+        ServiceCondition::Tasks(bounds) => within("tasks", *bounds),
+        ServiceCondition::Update(state) => is("update", state.map_or("none", |state| state.name())),
+    }
+}
+
+fn of_node(condition: &NodeCondition) -> Value {
+    match condition {
+        NodeCondition::Status(state) => is("status", state.map_or("none", |state| state.name())),
+        NodeCondition::Availability(availability) => is("availability", availability.name()),
+        NodeCondition::Manager(Some(ManagerCondition::Leader)) => is("manager", "leader"),
+        NodeCondition::Manager(Some(ManagerCondition::Reachable)) => is("manager", "reachable"),
+        NodeCondition::Manager(Some(ManagerCondition::Unreachable)) => is("manager", "unreachable"),
+        NodeCondition::Manager(None) => is("manager", "none"),
+        NodeCondition::Running(bounds) => within("running", *bounds),
+    }
+}
+
+fn of_task(condition: &TaskCondition, setup: &Setup) -> Value {
+    match condition {
+        TaskCondition::State(state) => is("state", state.name()),
+        TaskCondition::Desired(state) => is("desired", state.name()),
+        TaskCondition::Node(hosts) => one_of_hosts("node", hosts, setup),
+        TaskCondition::Error(part) => contains("error", part),
+    }
+}
+
+fn of_cluster(condition: &ClusterCondition, setup: &Setup) -> Value {
+    match condition {
+        ClusterCondition::Leader(hosts) if hosts.is_empty() => json!({ "key": "leader", "one_of": [null] }),
+        ClusterCondition::Leader(hosts) => one_of_hosts("leader", hosts, setup),
+        ClusterCondition::Ready(bounds) => within("ready", *bounds),
+    }
+}
+
+fn of_command(outcome: &CommandOutcome) -> Vec<Value> {
+    match outcome {
+        CommandOutcome::Succeeds => vec![is("outcome", "succeeds")],
+        CommandOutcome::Fails(part) => vec![is("outcome", "fails"), contains("each_output", part)],
+        CommandOutcome::Prints(parts) => {
+            let printed = parts.iter().map(|part| contains("output", part));
+            std::iter::once(is("outcome", "succeeds")).chain(printed).collect()
+        }
+        CommandOutcome::Waits => vec![is("outcome", "waits")],
+    }
+}
+
+/// None for a condition that is measured with requests.
+fn extended(condition: &ExtendedCondition) -> Option<Value> {
+    if let ExtendedCondition::Alive(bounds) = condition {
+        return Some(within("alive", *bounds));
+    }
+    let ExtendedCondition::Data(data) = condition else { return None };
+    Some(match data {
+        DataCondition::Lost => json!({ "key": "data", "one_of": ["empty", "older"] }),
+        _ => is("data", data.word()),
+    })
+}
+
+fn within(key: &str, Bounds { min, max }: Bounds) -> Value {
+    json!({ "key": key, "min": min, "max": (max < u64::MAX).then_some(max) })
+}
+
+fn is(key: &str, word: &str) -> Value {
+    json!({ "key": key, "one_of": [word.to_lowercase()] })
+}
+
+fn one_of_hosts(key: &str, hosts: &[HostId], setup: &Setup) -> Value {
+    json!({ "key": key, "one_of": hosts.iter().map(|host| &setup.hosts[*host].name).collect::<Vec<_>>() })
+}
+
+fn contains(key: &str, part: &str) -> Value {
+    json!({ "key": key, "contains": part })
+}

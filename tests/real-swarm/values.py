@@ -1,0 +1,154 @@
+"""What a recording says about the subject of an expectation: its values, such as `running`, over time."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from recording import CommandResult, Recording, State, Store, Task
+from script import Subject
+
+# A longer time between two samples counts as not seen.
+GAP_MAX = 5
+DATA_FROM_WORST = ["damaged", "empty", "older", "kept"]
+
+# A subject that does not exist has no values, and so meets no condition.
+Values = dict[str, int | str | list[str] | None]
+
+
+class Period(NamedTuple):
+    """From `first` until just before `end`. The values are None if nothing was seen."""
+
+    first: float
+    end: float
+    values: Values | None
+
+
+def periods(subject: Subject, recording: Recording) -> list[Period]:
+    """Covers all time from zero on."""
+    if subject["kind"] == "command":
+        return command_periods(subject["ids"], recording)
+    history = History(recording)
+    samples = recording["samples"]
+    found = [] if samples and samples[0]["first"] == 0 else [Period(0, samples[0]["first"] if samples else 0, None)]
+    for sample, end in zip(samples, [later["first"] for later in samples[1:]] + [recording["end"]], strict=False):
+        seen_until = end if end - sample["last"] <= GAP_MAX else sample["last"] + 0.001
+        found.append(Period(sample["first"], seen_until, history.values(subject, sample["state"])))
+        found.append(Period(seen_until, end, None))
+    found.append(Period(found[-1].end, float("inf"), None))
+    return [period for period in found if period.first < period.end]
+
+
+def command_periods(ids: list[int], recording: Recording) -> list[Period]:
+    results = [result for result in recording["commands"] if result["id"] in ids]
+    began = min((result["began"] for result in results), default=recording["end"])
+    ends = [result["ended"] for result in results if result["ended"] is not None]
+    found = [Period(0, began, {"outcome": "has not begun"})]
+    if len(ends) < len(ids):
+        waiting = Period(began, recording["end"], {"outcome": "waits"})
+        return [*found, waiting, Period(recording["end"], float("inf"), None)]
+    return [*found, Period(began, max(ends), {"outcome": "waits"}), Period(max(ends), float("inf"), outcome(results))]
+
+
+def outcome(results: list[CommandResult]) -> Values:
+    words = {"succeeds" if result["exit_code"] == 0 else "fails" for result in results}
+    outputs = [result["output"] for result in results]
+    return {"outcome": " and ".join(sorted(words)), "output": "".join(outputs), "each_output": outputs}
+
+
+class History:
+    """What a single state may not tell yet: the host of each node, and the task of each container."""
+
+    def __init__(self, recording: Recording) -> None:
+        self.hosts: dict[str | None, str] = {}
+        self.tasks: dict[str, Task] = {}
+        for sample in recording["samples"]:
+            store = sample["state"]["store"]
+            self.hosts.update({node["id"]: node["host"] for node in store["nodes"] if node["host"]})
+            self.tasks.update({task["container"]: task for task in store["tasks"] if task["container"]})
+
+    def values(self, subject: Subject, state: State) -> Values:
+        match subject["kind"]:
+            case "service":
+                return self.of_service(subject["name"], state)
+            case "node":
+                return self.of_node(subject["name"], subject["number"], state)
+            case "task":
+                return self.of_task(subject["name"], subject["replica"], state["store"])
+            case _:
+                ready = sum(node["status"] == "ready" for node in state["store"]["nodes"])
+                return {"leader": state["leader"], "ready": ready}
+
+    def of_service(self, name: str, state: State) -> Values:
+        values: Values = {}
+        if state["alive"] is not None:
+            alive = sum(services.count(name) for services in state["alive"].values())
+            values |= {"alive": alive, "data": self.data(name, state) or ("none" if alive else "kept")}
+        tasks = [task for task in state["store"]["tasks"] if task["service"] == name]
+        for service in state["store"]["services"]:
+            if service["name"] == name:
+                values |= {
+                    "running": sum(map(is_running, tasks)),
+                    "pending": sum(is_wanted(task) and not task["node"] for task in tasks),
+                    "tasks": len(tasks),
+                    "completed": service["completed"],
+                    "replicas": service["replicas"],
+                    "update": service["update"],
+                }
+        return values
+
+    def data(self, service: str, state: State) -> str | None:
+        """Follows the copy of the data of each replica from task to task."""
+        copies: dict[int | str | None, str] = {}
+        losses: dict[int | str | None, str] = {}
+        for report in state["data"]:
+            task = self.tasks.get(report["container"])
+            if not task or task["service"] != service:
+                continue
+            replica = task["slot"] or task["node"]
+            if report["damages"]:
+                return "damaged"
+            if copies.get(replica, report["copy"]) != report["copy"]:
+                losses[replica] = "empty" if report["is_new"] else "older"
+            copies[replica] = report["copy"]
+        return min(losses.values(), key=DATA_FROM_WORST.index, default="kept") if copies else None
+
+    def of_node(self, host: str, number: int | None, state: State) -> Values:
+        values: Values = {"status": "none"}
+        if state["alive"] is not None:
+            values["alive"] = len(state["alive"].get(host, []))
+        ids = [node for node, its_host in self.hosts.items() if its_host == host]
+        wanted = ids[number - 1 : number] if number else ids
+        nodes = [node for node in state["store"]["nodes"] if node["id"] in wanted]
+        if nodes:
+            node = nodes[-1]
+            values |= {"status": node["status"], "availability": node["availability"], "manager": node["manager"]}
+            values["running"] = sum(is_running(task) and task["node"] == node["id"] for task in state["store"]["tasks"])
+        return values
+
+    def of_task(self, service: str, replica: int | str, store: Store) -> Values:
+        task = newest_task(store, f"{service}.{replica}")
+        if not task:
+            return {}
+        node = self.hosts.get(task["node"])
+        return {"state": task["state"], "desired": task["desired"], "node": node, "error": task["error"]}
+
+
+def is_wanted(task: Task) -> bool:
+    """The tasks of a job are meant to complete."""
+    return task["desired"] in ("running", "complete")
+
+
+def is_running(task: Task) -> bool:
+    return is_wanted(task) and task["state"] == "running"
+
+
+def host_of(store: Store, task: Task) -> str | None:
+    return next((node["host"] for node in store["nodes"] if node["id"] == task["node"]), None)
+
+
+def newest_task(store: Store, name: str) -> Task | None:
+    """The newest task of a replica such as `web.2` or `agent.w1`."""
+    for task in reversed(store["tasks"]):
+        if name in (f"{task['service']}.{task['slot'] or 0}", f"{task['service']}.{host_of(store, task)}"):
+            return task
+    return None
