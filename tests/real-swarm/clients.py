@@ -74,6 +74,8 @@ class Clients:
             exit_code=None,
             output="",
         )
+        if self.is_detached(command):
+            result["is_detached"] = True
         self.results.append(result)
         try:
             process = self.start_client(command, machine)
@@ -93,9 +95,8 @@ class Clients:
         variables, words = split_line(command["line"])
         if words[0] == "swarm":
             self.read_tokens()
-        words = self.with_real_names(with_generic_cpus(words))
-        # A waiting client polls five times a second, and changes nothing.
-        if command["waits"] and command["id"] not in self.judged:
+        words = self.with_real_names(with_generic_cpus([with_shared_folder(word) for word in words]))
+        if self.is_detached(command):
             words.insert(2, "--detach")
         settings = Path(tempfile.mkdtemp(dir=self.stage.folder))
         logins = {registry: {"auth": fresh_token()} for registry in registries_of(self.stage.script)}
@@ -109,6 +110,10 @@ class Clients:
             stderr=subprocess.STDOUT,
             text=True,
         )
+
+    def is_detached(self, command: Command) -> bool:
+        """A waiting client polls five times a second and changes nothing, so it waits only for an expectation."""
+        return command["waits"] and command["id"] not in self.judged
 
     def read_tokens(self) -> None:
         leader = self.sampler.state["leader"]
@@ -141,6 +146,13 @@ class Clients:
         for sample in list(self.sampler.samples):
             ids.update({node["id"]: None for node in sample["state"]["store"]["nodes"] if node["host"] == name[1]})
         return dict(enumerate(ids, 1)).get(int(name[2]), name[0])
+
+
+def with_shared_folder(word: str) -> str:
+    """Turns the options of an NFS volume into those that bind a folder, which all hosts share."""
+    if not re.search(r"(^|opt=)(type=nfs\b|o=)", word):
+        return word
+    return re.sub(r"\baddr=[^,\"]*", "bind", re.sub(r"\btype=nfs\b", "type=none", word))
 
 
 def with_generic_cpus(words: list[str]) -> list[str]:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import signal
 import threading
 from contextlib import suppress
-from typing import cast
 
 from machine import Machine
 from processes import Failure
@@ -45,8 +44,7 @@ class Faults:
         elif fault["kind"] == "registry":
             self.stage.registry.delays[fault["name"]] = fault["delay"]
         else:
-            of_hosts = cast(HostFault, fault)
-            self.act_on_hosts(of_hosts, self.machines(step, of_hosts["hosts"]))
+            self.act_on_hosts(fault, self.machines(step, fault["hosts"]))
 
     def machines(self, step: FaultStep, names: list[str]) -> list[Machine]:
         """A fault of the leader does nothing while there is none."""

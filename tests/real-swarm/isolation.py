@@ -45,11 +45,10 @@ def check_machine() -> None:
             raise Failure(f"a real swarm needs {need}, which this machine refuses: {result.stderr.strip()}")
 
 
-def run_isolated(commands: Iterable[list[str]], tools: Path, jobs: int = sys.maxsize, pause: float = 0) -> int:
+def run_isolated(commands: Iterable[list[str]], tools: Path, jobs: int = sys.maxsize) -> int:
     """Runs up to `jobs` commands side by side, and returns their highest exit code.
 
-    Each command has namespaces of its own, and gets an empty folder as its last argument. Commands start at least
-    `pause` seconds apart.
+    Each command has namespaces of its own, and gets an empty folder as its last argument.
     """
     handlers = {number: signal.signal(number, signal.default_int_handler) for number in STOP_SIGNALS}
     # With `--pdeathsig` the namespaces end even if this process is killed.
@@ -61,7 +60,6 @@ def run_isolated(commands: Iterable[list[str]], tools: Path, jobs: int = sys.max
             folder = Path(tempfile.mkdtemp(prefix="real-swarm-"))
             words = [*start, *command, str(folder)]
             running[folder] = subprocess.Popen(words, stdin=subprocess.DEVNULL, start_new_session=True)
-            time.sleep(pause)
             exit_codes += wait_until_fewer(running, jobs)
         return max(exit_codes + wait_until_fewer(running, 1))
     except KeyboardInterrupt:

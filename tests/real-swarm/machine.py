@@ -16,6 +16,8 @@ from script import HostSetup
 
 # The folders that each host has for itself. All others are those of the machine that runs the test.
 OWN_FOLDERS = ["/mnt", "/srv", "/var/lib"]
+# How the device of an NFS volume begins.
+EXPORT = ":"
 ENGINE_SOCKET = "/var/run/docker.sock"
 # An engine reports the CPUs of the real machine, so the scenario's CPUs are a generic resource with this name.
 CPU_RESOURCE = "millicpus"
@@ -54,6 +56,8 @@ class Machine(Engine):
             f"mount --bind {self.memory_file} /proc/meminfo",
             *(f"ip route add {address} dev eth0" for address in [GATEWAY, *neighbours] if address != self.address),
             "for own in /mnt /srv; do mkdir -p /var/lib/own$own; mount --bind /var/lib/own$own $own; done",
+            # An export is a relative path, and so the same folder on all hosts.
+            f"cd {self.disk.parent}",
             *(f"mkdir -p {shlex.quote(folder)}" for folder in folders),
             # Each line that arrives here starts the engine again, as soon as the old one has ended.
             f"exec 3<>{self.starter}",

@@ -21,8 +21,8 @@ class Status(StrEnum):
     NOT_PLAYABLE = "not playable"
     NOT_PLAYED = "not played"
 
-    def rank(self) -> int:
-        return list(Status).index(self)
+    def agrees(self) -> bool:
+        return self in (Status.CONFIRMED, Status.PARTLY_CONFIRMED)
 
 
 @dataclass

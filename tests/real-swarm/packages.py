@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import platform
 import shutil
 import tempfile
@@ -21,7 +22,14 @@ KEYRING = "/usr/share/keyrings/debian-archive-keyring.gpg"
 
 
 def install(folder: Path) -> None:
-    """Fills the folder, unless it has these packages already."""
+    """Fills the folder, unless it has these packages already. A second caller waits for the first."""
+    folder.parent.mkdir(parents=True, exist_ok=True)
+    with folder.with_suffix(".lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        unpack(folder)
+
+
+def unpack(folder: Path) -> None:
     system = platform.freedesktop_os_release()
     release = system.get("VERSION_CODENAME", "")
     if system["ID"] != "debian" or release not in ("bookworm", ENGINE_RELEASE):

@@ -6,11 +6,15 @@ SWARM_SIM=PROGRAM python3 tests/real-swarm/play.py [--jobs N] [--plays N] [SCENA
 from __future__ import annotations
 
 import argparse
+import math
+import shutil
 import sys
 from collections import Counter
 from collections.abc import Iterator
+from datetime import date
 from pathlib import Path
 
+import status
 import ties
 from isolation import INTERRUPTED
 from judge import NO_REQUESTS
@@ -20,6 +24,8 @@ from processes import Failure
 from script import LIBRARY, ROOT, resolve
 
 REMARK_MAX = 600
+# The scenarios of one day last so long together, on average.
+PART_SECONDS = 1000
 
 
 def parse_arguments() -> argparse.Namespace:
@@ -28,6 +34,9 @@ def parse_arguments() -> argparse.Namespace:
     add("scenarios", nargs="*", metavar="SCENARIO_OR_FILE", help="what to play (default: the whole library)")
     add("--jobs", type=int, default=4, help="how many swarms run side by side (default: 4)")
     add("--plays", type=int, default=1, help="play until all holds or there are so many recordings (default: 1)")
+    add("--fresh", action="store_true", help="first delete the recordings of these scenarios")
+    add("--rotate", action="store_true", help="play today's part of the library")
+    add("--save", action="store_true", help="write the results of library scenarios into the repository")
     add("--folder", type=Path, default=ROOT / "target/real-swarm", help="where the packages and recordings go")
     return parser.parse_args()
 
@@ -37,6 +46,17 @@ def file_of(name: str) -> Path:
         if file.is_file():
             return file
     raise Failure(f"`{name}` is neither a file nor a scenario of the library")
+
+
+def part_of_day(scenarios: list[Scenario], day: date) -> list[Scenario]:
+    """Deals out the scenarios that have agreed so far, longest first, so that all parts take about the same time."""
+    agreeing = {name for name, row in status.rows().items() if Status(row["status"]).agrees()}
+    chosen = [scenario for scenario in scenarios if scenario.file.stem in agreeing]
+    chosen.sort(key=lambda scenario: -scenario.script["until"])
+    parts = math.ceil(sum(scenario.script["until"] for scenario in chosen) / PART_SECONDS)
+    if not parts:
+        raise Failure("none of these scenarios has agreed so far")
+    return chosen[day.toordinal() % parts :: parts]
 
 
 def unfinished(scenarios: list[Scenario], root: Path, plays: int) -> Iterator[Scenario]:
@@ -65,11 +85,25 @@ def report(scenario: Scenario, outcome: Outcome) -> None:
         print(f"    {count} not checked: {NO_REQUESTS}")
 
 
+def exit_code(scenario: Scenario, outcome: Outcome, arguments: argparse.Namespace) -> int:
+    """1 for a difference that is not known, and 2 if a scenario that was asked for has no result."""
+    if outcome.status == Status.DIFFERS:
+        return 0 if status.is_known_difference(scenario, outcome) else 1
+    if outcome.status == Status.NOT_PLAYABLE:
+        return 2 if arguments.scenarios else 0
+    return 2 if outcome.status == Status.NOT_PLAYED and (arguments.plays or arguments.scenarios) else 0
+
+
 def main() -> int:
     arguments = parse_arguments()
     root = arguments.folder.resolve()
     files = [file_of(name) for name in arguments.scenarios] or sorted(LIBRARY.glob("*.yaml"))
     scenarios = [Scenario(file, script) for file, script in zip(files, resolve(files), strict=True)]
+    if arguments.rotate:
+        scenarios = part_of_day(scenarios, date.today())
+    if arguments.fresh:
+        for scenario in scenarios:
+            shutil.rmtree(scenario.folder(root), ignore_errors=True)
     for _ in range(arguments.plays):
         chosen = list(unfinished(scenarios, root, arguments.plays))
         if chosen and play_all(chosen, root, arguments.jobs) == INTERRUPTED:
@@ -78,8 +112,10 @@ def main() -> int:
     for scenario, outcome in zip(scenarios, outcomes, strict=True):
         report(scenario, outcome)
     counts = Counter(outcome.status for outcome in outcomes)
-    print(", ".join(f"{counts[status]} {status}" for status in Status))
-    return 1 if counts[Status.DIFFERS] else 0
+    print(", ".join(f"{counts[kind]} {kind}" for kind in Status))
+    if arguments.save:
+        status.save(zip(scenarios, outcomes, strict=True))
+    return max(exit_code(scenario, outcome, arguments) for scenario, outcome in zip(scenarios, outcomes, strict=True))
 
 
 if __name__ == "__main__":

@@ -7,8 +7,11 @@ the engines' logs of each play.
 from __future__ import annotations
 
 import json
+import os
 import signal
+import statistics
 import sys
+import time
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -20,8 +23,9 @@ import recording
 from processes import Failure
 from script import Script, timeline_digest
 
-# Seconds between the starts of two plays, since starting engines takes much CPU time.
-PAUSE = 4
+# Seconds for which the load of the machine is measured before a play starts, and how often at most.
+MEASURING = 6
+MEASUREMENTS_MAX = 3
 # A play that has not ended so many seconds after the end of its scenario hangs.
 OVERTIME = 400
 
@@ -43,11 +47,13 @@ def play_all(scenarios: Iterable[Scenario], root: Path, jobs: int) -> int:
     """Adds a recording of each scenario, and returns the highest exit code of the plays."""
     isolation.check_machine()
     packages.install(root / "packages")
-    return isolation.run_isolated(commands(scenarios, root), root / "packages", jobs, PAUSE)
+    return isolation.run_isolated(commands(scenarios, root), root / "packages", jobs)
 
 
 def commands(scenarios: Iterable[Scenario], root: Path) -> Iterator[list[str]]:
-    for scenario in scenarios:
+    for index, scenario in enumerate(scenarios):
+        if index > 0:
+            wait_for_idle_cpus()
         folder = scenario.folder(root)
         number = 1 + max((int(logs.name) for logs in folder.glob("*") if logs.name.isdigit()), default=0)
         logs = folder / str(number)
@@ -55,6 +61,17 @@ def commands(scenarios: Iterable[Scenario], root: Path) -> Iterator[list[str]]:
         (logs / "script.json").write_text(json.dumps(scenario.script))
         print(f"playing {scenario.script['name']} for {scenario.script['until']:.0f} s", flush=True)
         yield [sys.executable, __file__, str(logs), str(scenario.file.resolve().parent), str(root / "packages")]
+
+
+def wait_for_idle_cpus() -> None:
+    """Engines that have to wait for a CPU miss the times of a scenario."""
+    for _ in range(MEASUREMENTS_MAX):
+        runnable = []
+        for _ in range(10 * MEASURING):
+            time.sleep(0.1)
+            runnable.append(int(Path("/proc/loadavg").read_text().split()[3].partition("/")[0]))
+        if statistics.mean(runnable) <= 3 * (os.cpu_count() or 1):
+            return
 
 
 def play_inside(logs: Path, beside: Path, tools: Path, state: Path) -> int:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import gzip
 import json
 from pathlib import Path
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 
 class Node(TypedDict):
@@ -80,6 +80,8 @@ class CommandResult(TypedDict):
     ended: float | None
     exit_code: int | None
     output: str
+    # The player has added `--detach`, so this is not the result of the command as written.
+    is_detached: NotRequired[bool]
 
 
 class Recording(TypedDict):

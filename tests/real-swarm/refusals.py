@@ -9,7 +9,7 @@ from ipaddress import IPv4Address
 from clients import split_line
 from hosts import GATEWAY
 from images import DOCKER_HUB, parse_reference
-from machine import ENGINE_SOCKET, OWN_FOLDERS
+from machine import ENGINE_SOCKET, EXPORT, OWN_FOLDERS
 from script import Script
 
 HOSTS_MAX = 12
@@ -34,7 +34,7 @@ def of_hosts(script: Script) -> list[str]:
         if not is_usable(address.partition(":")[0]):
             reasons.append(f"no host of the rig can have the address {address}")
     for folder in script["folders"]:
-        is_own = posixpath.normpath(folder).startswith(tuple(f"{own}/" for own in OWN_FOLDERS))
+        is_own = posixpath.normpath(folder).startswith(tuple(f"{own}/" for own in [*OWN_FOLDERS, EXPORT]))
         if not is_own and folder != ENGINE_SOCKET:
             reasons.append(f"containers can only mount folders below {', '.join(OWN_FOLDERS)}, and not {folder}")
     return reasons

@@ -14,6 +14,8 @@ from recording import DataReport, Node, Sample, Service, State, Store, Task
 
 # Seconds between two looks at the leader: in a hurry, while things happen, and at rest.
 HURRIED, BUSY, CALM = 0.02, 0.2, 1.0
+# Seconds between two looks at a host that is unlikely to lead soon.
+ASIDE = 3
 # For so many seconds after a step or a change, more changes are likely.
 BUSY_FOR = 6
 ID_LENGTH = 12
@@ -58,15 +60,15 @@ class Sampler:
     def watch_swarm(self, machine: Machine) -> None:
         while True:
             looked_at = time.monotonic()
-            while time.monotonic() < looked_at + self.interval(machine):
-                time.sleep(min(self.interval(machine), 0.1))
+            while (remaining := looked_at + self.interval(machine) - time.monotonic()) > 0:
+                time.sleep(min(remaining, BUSY))
             self.look_at(machine)
 
     def interval(self, machine: Machine) -> float:
-        if self.state["leader"] is None:
+        if self.state["leader"] is None and machine.swarm_state != "active/worker":
             return BUSY
         if self.state["leader"] != machine.setup["name"]:
-            return CALM
+            return ASIDE
         if time.monotonic() < self.hurried_until:
             return HURRIED
         return BUSY if time.monotonic() < self.busy_until else CALM

@@ -202,7 +202,7 @@ class Script(TypedDict):
     endings: dict[str, Exit]
     # The programs that health checks run without a shell.
     check_programs: list[str]
-    # The paths of hosts that containers mount.
+    # The paths of hosts that containers mount, and NFS exports such as `:/export`.
     folders: list[str]
     # What `swarm join` names in place of a host of the scenario.
     strangers: list[str]

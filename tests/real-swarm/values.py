@@ -40,6 +40,8 @@ def periods(subject: Subject, recording: Recording) -> list[Period]:
 
 def command_periods(ids: list[int], recording: Recording) -> list[Period]:
     results = [result for result in recording["commands"] if result["id"] in ids]
+    if any(result.get("is_detached") for result in results):
+        return [Period(0, float("inf"), None)]
     began = min((result["began"] for result in results), default=recording["end"])
     ends = [result["ended"] for result in results if result["ended"] is not None]
     found = [Period(0, began, {"outcome": "has not begun"})]
@@ -65,6 +67,9 @@ class History:
             store = sample["state"]["store"]
             self.hosts.update({node["id"]: node["host"] for node in store["nodes"] if node["host"]})
             self.tasks.update({task["container"]: task for task in store["tasks"] if task["container"]})
+        reports = recording["samples"][-1]["state"]["data"] if recording["samples"] else []
+        reporters = [self.tasks.get(report["container"]) for report in reports]
+        self.services_with_data = {task["service"] for task in reporters if task}
 
     def values(self, subject: Subject, state: State) -> Values:
         match subject["kind"]:
@@ -82,7 +87,9 @@ class History:
         values: Values = {}
         if state["alive"] is not None:
             alive = sum(services.count(name) for services in state["alive"].values())
-            values |= {"alive": alive, "data": self.data(name, state) or ("none" if alive else "kept")}
+            # A program reports a moment after its container has started.
+            lacks_data = alive > 0 and name not in self.services_with_data
+            values |= {"alive": alive, "data": "none" if lacks_data else self.data(name, state)}
         tasks = [task for task in state["store"]["tasks"] if task["service"] == name]
         for service in state["store"]["services"]:
             if service["name"] == name:
@@ -96,7 +103,7 @@ class History:
                 }
         return values
 
-    def data(self, service: str, state: State) -> str | None:
+    def data(self, service: str, state: State) -> str:
         """Follows the copy of the data of each replica from task to task."""
         copies: dict[int | str | None, str] = {}
         losses: dict[int | str | None, str] = {}
@@ -110,7 +117,7 @@ class History:
             if copies.get(replica, report["copy"]) != report["copy"]:
                 losses[replica] = "empty" if report["is_new"] else "older"
             copies[replica] = report["copy"]
-        return min(losses.values(), key=DATA_FROM_WORST.index, default="kept") if copies else None
+        return min(losses.values(), key=DATA_FROM_WORST.index, default="kept")
 
     def of_node(self, host: str, number: int | None, state: State) -> Values:
         values: Values = {"status": "none"}

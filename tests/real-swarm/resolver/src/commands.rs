@@ -6,11 +6,12 @@ use scenarios_core::{Scenario, edit};
 use serde_json::{Value, json};
 use sim_core::internal::local::LocalCommand;
 use sim_core::model::command::{
-    ClientWait, ExtendedCommand, ServiceCommand, SpecChange, StackCommand, SwarmCommand, VolumeCommand,
+    ClientWait, ExtendedCommand, NetworkCommand, NodeCommand, ServiceCommand, SpecChange, StackCommand,
+    SwarmCommand, VolumeCommand,
 };
 use sim_core::model::setup::{ClientCommand, Stimulus};
 use sim_core::model::spec::{Mount, MountKind};
-use sim_core::model::{CommandId, ContainerSpec, DockerCommand, HostId, Setup, TaskSpec};
+use sim_core::model::{CommandId, ContainerSpec, DockerCommand, HostId, Labels, Setup, TaskSpec};
 
 use crate::images::exit_json;
 use crate::{Refusals, instant};
@@ -26,7 +27,7 @@ pub(crate) struct Commands {
     pub(crate) endings: BTreeMap<String, Value>,
     /// The programs that health checks run without a shell.
     pub(crate) check_programs: BTreeSet<String>,
-    /// The paths of hosts that containers mount.
+    /// The paths of hosts that containers mount, and NFS exports such as `:/export`.
     pub(crate) folders: BTreeSet<String>,
     /// What `swarm join` names in place of a host of the scenario.
     pub(crate) strangers: BTreeSet<String>,
@@ -37,13 +38,15 @@ struct Collector<'a> {
     setup: &'a Setup,
     refusals: &'a mut Refusals,
     commands: Commands,
+    /// The player can replace flags of a command, but no keys of a stack file.
+    is_in_stack: bool,
 }
 
 impl Commands {
     pub(crate) fn of(text: &str, scenario: &Scenario, refusals: &mut Refusals) -> Self {
         let setup = &scenario.setup;
         let inputs = inputs(text, scenario, refusals);
-        let mut collector = Collector { setup, refusals, commands: Commands::default() };
+        let mut collector = Collector { setup, refusals, commands: Commands::default(), is_in_stack: false };
         for entry in &setup.timeline {
             let Stimulus::Commands { host, commands } = &entry.stimulus else { continue };
             let mut host = *host;
@@ -100,6 +103,7 @@ impl Collector<'_> {
         host: Option<HostId>,
         input: Option<&String>,
     ) -> Value {
+        self.is_in_stack = matches!(*command.command, DockerCommand::Stack(_));
         let effect = match self.setup.extensions().commands.get(&command.id) {
             Some(extended) => self.add_extended(extended),
             None => self.add_plain(&command.command),
@@ -115,18 +119,10 @@ impl Collector<'_> {
     }
 
     fn add_plain(&mut self, command: &DockerCommand) -> Effect {
-        use sim_core::model::command::{NetworkCommand, NodeCommand};
         match command {
             DockerCommand::Service(command) => self.add_service_command(command),
             DockerCommand::Stack(StackCommand::Deploy(deploy)) => {
-                for create in &deploy.services {
-                    self.add_task(&create.spec.task);
-                    let reserved =
-                        create.spec.task.resources.iter().flat_map(|resources| &resources.reservations);
-                    let reserves_cpus = reserved.into_iter().any(|reserved| reserved.nano_cpus > 0);
-                    self.refusals
-                        .add_if(reserves_cpus, "the player does not play reserved CPUs in stack files");
-                }
+                deploy.services.iter().for_each(|create| self.add_task(&create.spec.task));
                 Effect::of(deploy.wait)
             }
             DockerCommand::Swarm(SwarmCommand::Join { remote, .. }) => {
@@ -233,6 +229,11 @@ impl Collector<'_> {
     }
 
     fn add_task(&mut self, task: &TaskSpec) {
+        let reserved = task.resources.as_ref().and_then(|resources| resources.reservations.as_ref());
+        self.refusals.add_if(
+            self.is_in_stack && reserved.is_some_and(|reserved| reserved.nano_cpus > 0),
+            "the player does not play reserved CPUs in stack files",
+        );
         self.add_container(&task.container);
     }
 
@@ -274,9 +275,10 @@ impl Collector<'_> {
         }
     }
 
-    fn add_volume_options(&mut self, options: &sim_core::model::Labels) {
+    fn add_volume_options(&mut self, options: &Labels) {
         let option = |key: &str| options.get(key).map_or("", String::as_str);
-        if option("o") == "bind" {
+        let is_export = option("type") == "nfs" && option("o").contains("addr=") && !self.is_in_stack;
+        if is_export || option("o") == "bind" {
             self.commands.folders.insert(option("device").to_owned());
         } else {
             self.refusals.add_if(!["", "tmpfs"].contains(&option("type")), "the rig has no file server");

@@ -1,8 +1,8 @@
 //! `resolve-scenario FILE...` loads scenarios as `swarm-sim` does, and prints each as one line of JSON.
 //!
-//! `tests/real-swarm/script.py` has the types of that JSON. What the rig cannot play is listed under `refusals`. Structs are
-//! taken apart field by field and matches are exhaustive, so a new key of the format does not compile until it is either
-//! played or refused.
+//! `tests/real-swarm/script.py` has the types of that JSON. What the rig cannot play is listed under `refusals`. Where the types
+//! allow it, structs are taken apart field by field and matches are exhaustive, so that the compiler notices what is new.
+//! `test_keys.py` notices the other new keys of the format.
 mod cluster;
 mod commands;
 mod expectations;
