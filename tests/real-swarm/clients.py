@@ -103,7 +103,7 @@ class Clients:
         (settings / "config.json").write_text(json.dumps({"auths": logins}))
         return subprocess.Popen(
             ["docker", *words],
-            env={**variables, **machine.environment, "DOCKER_CONFIG": str(settings)},
+            env={**variables, **machine.environment, "DOCKER_CONFIG": str(settings), "GOGC": "400"},
             cwd=self.folder,
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,

@@ -59,6 +59,8 @@ class Machine(Engine):
             # An export is a relative path, and so the same folder on all hosts.
             f"cd {self.disk.parent}",
             *(f"mkdir -p {shlex.quote(folder)}" for folder in folders),
+            # Many engines share few CPUs. Managers keep their threads, so that their races end as they usually do.
+            "export GOGC=400" if self.setup["role"] == "manager" else "export GOGC=400 GOMAXPROCS=1",
             # Each line that arrives here starts the engine again, as soon as the old one has ended.
             f"exec 3<>{self.starter}",
             f"while {shlex.join(self.dockerd)} 3<&- || true; do read -r line <&3; done",

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from clients import Clients
 from faults import Faults
-from judge import LATE, Verdict, judge
+from judge import LATE
 from processes import Failure
 from recording import Recording
 from sampler import Sampler
@@ -58,9 +58,7 @@ class Player:
             self.lag = max(self.lag, self.sampler.now() - step.at)
             self.sampler.expect_changes()
             step.act()
-        self.sleep_until(self.script["until"] + 1)
-        while self.sampler.now() < self.script["until"] + LATE + 1 and not self.is_decided():
-            time.sleep(2)
+        self.sleep_until(self.script["until"] + LATE + 1)
         if self.errors:
             raise Failure(f"a thread of the player has failed: {self.errors[0]}")
         return self.recording()
@@ -82,14 +80,6 @@ class Player:
 
     def sleep_until(self, at: float) -> None:
         time.sleep(max(0, at - self.sampler.now()))
-
-    def is_decided(self) -> bool:
-        """False while an expectation might still come true within its slack."""
-        for result in judge(self.script, self.recording()):
-            is_open = result.verdict != Verdict.HOLDS and result.expectation["subject"]["kind"] != "requests"
-            if is_open and result.expectation["last"] + LATE + 1 > self.sampler.now():
-                return False
-        return True
 
     def recording(self) -> Recording:
         with self.sampler.lock:

@@ -9,6 +9,7 @@ from script import Subject
 
 # A longer time between two samples counts as not seen.
 GAP_MAX = 5
+INSTANT = 0.0001
 DATA_FROM_WORST = ["damaged", "empty", "older", "kept"]
 
 # A subject that does not exist has no values, and so meets no condition.
@@ -29,12 +30,18 @@ def periods(subject: Subject, recording: Recording) -> list[Period]:
         return command_periods(subject["ids"], recording)
     history = History(recording)
     samples = recording["samples"]
-    found = [] if samples and samples[0]["first"] == 0 else [Period(0, samples[0]["first"] if samples else 0, None)]
-    for sample, end in zip(samples, [later["first"] for later in samples[1:]] + [recording["end"]], strict=False):
-        seen_until = end if end - sample["last"] <= GAP_MAX else sample["last"] + 0.001
-        found.append(Period(sample["first"], seen_until, history.values(subject, sample["state"])))
+    found = [Period(0, samples[0]["first"] if samples else recording["end"], None)]
+    for index, sample in enumerate(samples):
+        first = sample["first"]
+        if subject["kind"] == "task" and index > 0:
+            for values in history.replaced(subject, samples[index - 1]["state"]["store"], sample["state"]["store"]):
+                found.append(Period(first, first + INSTANT, values))
+                first += INSTANT
+        end = samples[index + 1]["first"] if index + 1 < len(samples) else recording["end"]
+        seen_until = end if end - sample["last"] <= GAP_MAX else sample["last"] + INSTANT
+        found.append(Period(first, seen_until, history.values(subject, sample["state"])))
         found.append(Period(seen_until, end, None))
-    found.append(Period(found[-1].end, float("inf"), None))
+    found.append(Period(recording["end"], float("inf"), None))
     return [period for period in found if period.first < period.end]
 
 
@@ -78,7 +85,7 @@ class History:
             case "node":
                 return self.of_node(subject["name"], subject["number"], state)
             case "task":
-                return self.of_task(subject["name"], subject["replica"], state["store"])
+                return self.of_task(newest_task(state["store"], replica_name(subject)))
             case _:
                 ready = sum(node["status"] == "ready" for node in state["store"]["nodes"])
                 return {"leader": state["leader"], "ready": ready}
@@ -132,12 +139,26 @@ class History:
             values["running"] = sum(is_running(task) and task["node"] == node["id"] for task in state["store"]["tasks"])
         return values
 
-    def of_task(self, service: str, replica: int | str, store: Store) -> Values:
-        task = newest_task(store, f"{service}.{replica}")
+    def of_task(self, task: Task | None) -> Values:
         if not task:
             return {}
         node = self.hosts.get(task["node"])
         return {"state": task["state"], "desired": task["desired"], "node": node, "error": task["error"]}
+
+    def replaced(self, subject: Subject, before: Store, after: Store) -> list[Values]:
+        """The values of the replica's tasks that have failed and got a successor between two samples.
+
+        Such a task is still the newest one until the orchestrator has reacted, which is too short to be sampled.
+        """
+        older = [task["id"] for task in tasks_of_replica(before, replica_name(subject))[:-1]]
+        tasks = [task for task in tasks_of_replica(after, replica_name(subject))[:-1] if task["id"] not in older]
+        return [
+            self.of_task({**task, "desired": "running"}) for task in tasks if task["state"] in ("failed", "rejected")
+        ]
+
+
+def replica_name(subject: Subject) -> str:
+    return f"{subject['name']}.{subject['replica']}"
 
 
 def is_wanted(task: Task) -> bool:
@@ -153,9 +174,14 @@ def host_of(store: Store, task: Task) -> str | None:
     return next((node["host"] for node in store["nodes"] if node["id"] == task["node"]), None)
 
 
+def tasks_of_replica(store: Store, name: str) -> list[Task]:
+    """The tasks of a replica such as `web.2` or `agent.w1`, from old to new."""
+    tasks = [task for task in store["tasks"] if name.startswith(f"{task['service']}.")]
+    return [
+        task for task in tasks if name[len(task["service"]) + 1 :] in (str(task["slot"] or 0), host_of(store, task))
+    ]
+
+
 def newest_task(store: Store, name: str) -> Task | None:
-    """The newest task of a replica such as `web.2` or `agent.w1`."""
-    for task in reversed(store["tasks"]):
-        if name in (f"{task['service']}.{task['slot'] or 0}", f"{task['service']}.{host_of(store, task)}"):
-            return task
-    return None
+    tasks = tasks_of_replica(store, name)
+    return tasks[-1] if tasks else None
