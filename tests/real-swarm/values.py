@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from recording import CommandResult, Recording, State, Store, Task
+from recording import CommandResult, Recording, Sample, State, Store, Task
 from script import Subject
 
 # A longer time between two samples counts as not seen.
@@ -38,11 +38,21 @@ def periods(subject: Subject, recording: Recording) -> list[Period]:
                 found.append(Period(first, first + INSTANT, values))
                 first += INSTANT
         end = samples[index + 1]["first"] if index + 1 < len(samples) else recording["end"]
-        seen_until = end if end - sample["last"] <= GAP_MAX else sample["last"] + INSTANT
+        is_seen = end - sample["last"] <= GAP_MAX or is_unchanged(subject, sample, samples[index + 1 :])
+        seen_until = end if is_seen else sample["last"] + INSTANT
         found.append(Period(first, seen_until, history.values(subject, sample["state"])))
         found.append(Period(seen_until, end, None))
     found.append(Period(recording["end"], float("inf"), None))
     return [period for period in found if period.first < period.end]
+
+
+def is_unchanged(subject: Subject, sample: Sample, later: list[Sample]) -> bool:
+    """Tasks never return to an earlier state, so if a leader lists the same ones after a gap, they have not changed."""
+    listed = next((other["state"]["store"] for other in later if other["state"]["leader"]), None)
+    store = sample["state"]["store"]
+    if subject["kind"] not in ("service", "task") or not listed:
+        return False
+    return listed["tasks"] == store["tasks"] and listed["services"] == store["services"]
 
 
 def command_periods(ids: list[int], recording: Recording) -> list[Period]:
